@@ -26,7 +26,6 @@ import {
 } from '../../class.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
-import { IS_GATE } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const REFERENCE = packagePath('reference', 'labs');
@@ -117,39 +116,37 @@ describe.skipIf(!HAS_SANDBOX)('labs grade', () => {
     expect(runs('failed').length).toBe(2 * new Set(runs('failed').map(({ key }) => key)).size);
   });
 
-  if (!IS_GATE) {
-    it('gives the same bytes when it is killed again and again, and loses nothing', async () => {
-      const other = workplace();
-      for (let kill = 0; kill < 6; kill++) {
-        const wasKilled = await killed(other, 400 + ((kill * 700) % 1_300));
-        // The run ended before the kill. Add the fragment that a death in the middle of a line leaves.
-        if (!wasKilled) appendFileSync(join(other, 'run', 'journal.jsonl'), '{"seq":');
-      }
-      const end = await labs(['grade', 'class', '--out', 'run'], { cwd: other });
-      expect(end.exitCode).toBe(0);
-      expect(read(other, 'run', 'grades.json')).toBe(read(home, 'run', 'grades.json'));
-      expect(read(other, 'run', 'grades.csv')).toBe(read(home, 'run', 'grades.csv'));
-    });
+  it('gives the same bytes when it is killed again and again, and loses nothing', async () => {
+    const other = workplace();
+    for (let kill = 0; kill < 6; kill++) {
+      const wasKilled = await killed(other, 400 + ((kill * 700) % 1_300));
+      // The run ended before the kill. Add the fragment that a death in the middle of a line leaves.
+      if (!wasKilled) appendFileSync(join(other, 'run', 'journal.jsonl'), '{"seq":');
+    }
+    const end = await labs(['grade', 'class', '--out', 'run'], { cwd: other });
+    expect(end.exitCode).toBe(0);
+    expect(read(other, 'run', 'grades.json')).toBe(read(home, 'run', 'grades.json'));
+    expect(read(other, 'run', 'grades.csv')).toBe(read(home, 'run', 'grades.csv'));
+  });
 
-    it('has grades and pages after Ctrl-C, and the same ones in the end as a run without', async () => {
-      const other = workplace();
-      const { exitCode, stderr } = await interrupted(other);
-      expect(exitCode).toBe(130);
-      expect(stderr).toMatch(
-        /interrupted: \d of 8 submissions are graded\nthe results so far: run\/grades\.json, grades\.csv, report\/index\.html\nthe same command resumes the run\n$/,
-      );
-      const { submissions, summary } = grades(other);
-      expect(summary.incomplete).toBeGreaterThan(0);
-      for (const { status, score } of submissions) expect(score === null).toBe(status === 'incomplete');
-      expect(read(other, 'run', 'report', 'index.html')).toContain('Not all tests have run yet');
-      const verified = await labs(['verify', 'run', '--cells', '0'], { cwd: other });
-      expect(verified.stdout).toMatch(/✓ grades .* match the journal\n +the run has not finished yet\n/);
-      expect((await labs(['grade', 'class', '--out', 'run'], { cwd: other })).exitCode).toBe(0);
-      for (const name of ['grades.json', 'grades.csv', 'report/index.html']) {
-        expect(read(other, 'run', name)).toBe(read(home, 'run', name));
-      }
-    });
-  }
+  it('has grades and pages after Ctrl-C, and the same ones in the end as a run without', async () => {
+    const other = workplace();
+    const { exitCode, stderr } = await interrupted(other);
+    expect(exitCode).toBe(130);
+    expect(stderr).toMatch(
+      /interrupted: \d of 8 submissions are graded\nthe results so far: run\/grades\.json, grades\.csv, report\/index\.html\nthe same command resumes the run\n$/,
+    );
+    const { submissions, summary } = grades(other);
+    expect(summary.incomplete).toBeGreaterThan(0);
+    for (const { status, score } of submissions) expect(score === null).toBe(status === 'incomplete');
+    expect(read(other, 'run', 'report', 'index.html')).toContain('Not all tests have run yet');
+    const verified = await labs(['verify', 'run', '--cells', '0'], { cwd: other });
+    expect(verified.stdout).toMatch(/✓ grades .* match the journal\n +the run has not finished yet\n/);
+    expect((await labs(['grade', 'class', '--out', 'run'], { cwd: other })).exitCode).toBe(0);
+    for (const name of ['grades.json', 'grades.csv', 'report/index.html']) {
+      expect(read(other, 'run', name)).toBe(read(home, 'run', name));
+    }
+  });
 
   it('has nothing to do the second time', async () => {
     const before = read(home, 'run', 'grades.json');

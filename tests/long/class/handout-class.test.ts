@@ -13,7 +13,6 @@ import {
   scoresIn,
   textsIn,
 } from '../../example-class.ts';
-import { everyNth, sampled } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const QUIETLY = ['--jobs', '1', '--allow-weaker-sandbox'];
@@ -58,15 +57,10 @@ describe.skipIf(!hasGo())('a class that is graded with the staff’s own tests',
     expect((await labs(['verify', 'run', '--runs', '0'], { cwd })).stdout).toContain('the code has been changed');
   });
 
-  test.each(
-    sampled(
-      [
-        ['fails', FAILS_HIDDEN, 'this hidden test failed'],
-        ['does not compile', CLASHES, 'ownMistake'],
-      ],
-      everyNth(2),
-    ),
-  )('no report of labs ci quotes a hidden test that %s', async (_, code, told) => {
+  test.each([
+    ['fails', FAILS_HIDDEN, 'this hidden test failed'],
+    ['does not compile', CLASHES, 'ownMistake'],
+  ])('no report of labs ci quotes a hidden test that %s', async (_, code, told) => {
     const cwd = exampleClass({ 'upload/counter.go': code }, { seeds: 1 });
     const reports = REPORT_FORMATS.flatMap(({ name }) => ['--report', `${name}=labs-report/${name}`]);
     const { exitCode, stdout, stderr } = await labs(

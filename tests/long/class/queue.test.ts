@@ -9,7 +9,6 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { brokenMembers, buggyMembers, correctMembers, writeClass } from '../../class.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
-import { everyNth, IS_GATE, sampled } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { freePort, hasRedis } from '../../redis.ts';
 
@@ -126,7 +125,7 @@ describe.skipIf(!hasRedis())('a queue on a real Redis', () => {
     expect(gradesOf(out)).toBe(gradesOf('alone/run'));
   }
 
-  test.each(sampled(['SIGSTOP', 'SIGKILL'] as const, everyNth(2)))(
+  test.each(['SIGSTOP', 'SIGKILL'] as const)(
     'the job of a worker that gets %s goes to another, and the grades are those of a run without a queue',
     async (signal) => {
       await startRedis();
@@ -174,78 +173,76 @@ describe.skipIf(!hasRedis())('a queue on a real Redis', () => {
     expect(worker.output()).toContain(`works for redis://:…@127.0.0.1:${port},`);
   });
 
-  if (!IS_GATE) {
-    test('code that Redis has lost is sent again', async () => {
+  test('code that Redis has lost is sent again', async () => {
+    await startRedis();
+    const grader = await startGrader('evicted/run');
+    await expect.poll(() => ask('keys', 'bull:*:wait')).not.toBe('');
+    expect(ask('del', ...ask('keys', 'labs:code:*').split('\n'))).toBe('4');
+    await startWorker();
+    await expectGradesOfOneMachine(grader, 'evicted/run');
+  });
+
+  test('a grader that is killed finds what has been done meanwhile', async () => {
+    await startRedis();
+    const first = await startGrader('resumed/run');
+    await expect.poll(() => ask('keys', 'bull:*:wait')).not.toBe('');
+    await kill(first);
+    await startWorker();
+    await expect.poll(() => ask('keys', 'bull:*:completed')).not.toBe('');
+    await expectGradesOfOneMachine(await startGrader('resumed/run'), 'resumed/run');
+  });
+
+  test('Ctrl-C ends a grader and a worker whose Redis is gone', async () => {
+    const redis = await startRedis();
+    const [worker, grader] = await Promise.all([startWorker(), startGrader('gone/run')]);
+    await stopAtWork(worker);
+    await kill(redis);
+    worker.child.kill('SIGCONT');
+    for (const { child, output } of [worker, grader]) {
+      await expect.poll(output).toContain('lost the connection');
+      child.kill('SIGINT');
+    }
+    expect([await worker.exitCode, await grader.exitCode]).toEqual([0, 130]);
+  });
+
+  test('a Redis without memory ends the grader with that reason', async () => {
+    await startRedis('--maxmemory', '1');
+    const grader = await startGrader('full/run');
+    expect(await grader.exitCode).toBe(2);
+    await expect.poll(grader.output).toMatch(/error: Redis at \S+ has no memory left/);
+  });
+
+  test.skipIf(!hasGo())(
+    'only a worker with the Go of the run takes its jobs, and no other Go goes on with it',
+    async () => {
+      const { version, root } = findToolchain();
+      const otherGo = withGo(`'${join(root, 'bin', 'go')}' "$@" | sed '1s/.*/go1.21.99/'`);
+      const parts = { '3A': { points: 1, tests: { '3A/initial-election': 1 } } };
+      writeFileSync(join(folder, 'one-test.json'), JSON.stringify({ ...CONFIG, parts }));
+      const config = ['--config', 'one-test.json'];
+      cpSync(packagePath('reference', 'go', 'src'), join(folder, 'in-go', 'ann', 'src'), { recursive: true });
       await startRedis();
-      const grader = await startGrader('evicted/run');
-      await expect.poll(() => ask('keys', 'bull:*:wait')).not.toBe('');
-      expect(ask('del', ...ask('keys', 'labs:code:*').split('\n'))).toBe('4');
+      const unfit = await Promise.all([startWorker(otherGo), startWorker(withGo('exit 1'))]);
+      const grader = await startGrader('go-run', 'in-go', ...config);
+      await expect.poll(grader.output).toContain('no worker is connected');
+      for (const words of ['and Go 1.21.99', 'and no Go', `and Go ${version}`])
+        expect(grader.output()).toContain(words);
       await startWorker();
-      await expectGradesOfOneMachine(grader, 'evicted/run');
-    });
+      expect(await grader.exitCode, grader.output()).toBe(0);
+      expect(unfit.map(({ output }) => output().includes('3A/'))).toEqual([false, false]);
+      expect(JSON.parse(gradesOf('go-run'))).toMatchObject({
+        run: { goVersions: [version] },
+        submissions: [{ score: 1 }],
+      });
 
-    test('a grader that is killed finds what has been done meanwhile', async () => {
-      await startRedis();
-      const first = await startGrader('resumed/run');
-      await expect.poll(() => ask('keys', 'bull:*:wait')).not.toBe('');
-      await kill(first);
-      await startWorker();
-      await expect.poll(() => ask('keys', 'bull:*:completed')).not.toBe('');
-      await expectGradesOfOneMachine(await startGrader('resumed/run'), 'resumed/run');
-    });
-
-    test('Ctrl-C ends a grader and a worker whose Redis is gone', async () => {
-      const redis = await startRedis();
-      const [worker, grader] = await Promise.all([startWorker(), startGrader('gone/run')]);
-      await stopAtWork(worker);
-      await kill(redis);
-      worker.child.kill('SIGCONT');
-      for (const { child, output } of [worker, grader]) {
-        await expect.poll(output).toContain('lost the connection');
-        child.kill('SIGINT');
-      }
-      expect([await worker.exitCode, await grader.exitCode]).toEqual([0, 130]);
-    });
-
-    test('a Redis without memory ends the grader with that reason', async () => {
-      await startRedis('--maxmemory', '1');
-      const grader = await startGrader('full/run');
-      expect(await grader.exitCode).toBe(2);
-      await expect.poll(grader.output).toMatch(/error: Redis at \S+ has no memory left/);
-    });
-
-    test.skipIf(!hasGo())(
-      'only a worker with the Go of the run takes its jobs, and no other Go goes on with it',
-      async () => {
-        const { version, root } = findToolchain();
-        const otherGo = withGo(`'${join(root, 'bin', 'go')}' "$@" | sed '1s/.*/go1.21.99/'`);
-        const parts = { '3A': { points: 1, tests: { '3A/initial-election': 1 } } };
-        writeFileSync(join(folder, 'one-test.json'), JSON.stringify({ ...CONFIG, parts }));
-        const config = ['--config', 'one-test.json'];
-        cpSync(packagePath('reference', 'go', 'src'), join(folder, 'in-go', 'ann', 'src'), { recursive: true });
-        await startRedis();
-        const unfit = await Promise.all([startWorker(otherGo), startWorker(withGo('exit 1'))]);
-        const grader = await startGrader('go-run', 'in-go', ...config);
-        await expect.poll(grader.output).toContain('no worker is connected');
-        for (const words of ['and Go 1.21.99', 'and no Go', `and Go ${version}`])
-          expect(grader.output()).toContain(words);
-        await startWorker();
-        expect(await grader.exitCode, grader.output()).toBe(0);
-        expect(unfit.map(({ output }) => output().includes('3A/'))).toEqual([false, false]);
-        expect(JSON.parse(gradesOf('go-run'))).toMatchObject({
-          run: { goVersions: [version] },
-          submissions: [{ score: 1 }],
-        });
-
-        writeFileSync(join(folder, 'in-go', 'ann', 'src', 'raft', 'more.go'), 'package raft\n');
-        const args = ['grade', 'in-go', '--parts', '3A', '--out', 'go-run', '--allow-weaker-jail', ...config];
-        const { exitCode, stderr } = await labs(args, { cwd: folder, env: otherGo });
-        expect(`${exitCode} ${stderr}`).toContain(
-          `2 error: the run was graded with Go ${version}, but this machine has Go 1.21.99`,
-        );
-      },
-    );
-  }
+      writeFileSync(join(folder, 'in-go', 'ann', 'src', 'raft', 'more.go'), 'package raft\n');
+      const args = ['grade', 'in-go', '--parts', '3A', '--out', 'go-run', '--allow-weaker-jail', ...config];
+      const { exitCode, stderr } = await labs(args, { cwd: folder, env: otherGo });
+      expect(`${exitCode} ${stderr}`).toContain(
+        `2 error: the run was graded with Go ${version}, but this machine has Go 1.21.99`,
+      );
+    },
+  );
 });
 
 test('an address where no Redis answers, or that is none, is explained', async () => {

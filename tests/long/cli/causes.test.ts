@@ -8,7 +8,6 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { labsCommand } from '../../../src/cli/labs-command.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith, IDLE_RAFT, raftModule, stable, startLabs } from '../../cli/labs.ts';
-import { IS_GATE } from '../../gate.ts';
 import { buggyReference, commitsOldTermsInline, votesTwice } from '../../scenario/search/buggy.ts';
 
 const TESTS = ['1/wc', '2A/initial-election', '2C/figure-8-commit'];
@@ -50,13 +49,11 @@ test('two mistakes are two entries, and the one to fix first comes last', async 
   `);
 });
 
-if (!IS_GATE) {
-  test('one mistake that breaks three properties is one error, although no line is proved wrong', async () => {
-    const bugs = labBug('M02').patches.map(({ file, find, replace }) => ({ file, from: find, to: replace }));
-    const { stdout } = await labs(['test', '1', '--course', '2022'], { cwd: buggyReference(...bugs) });
-    expect(stdout.match(/error: .*/g)).toEqual([expect.stringContaining('before all files were mapped')]);
-  });
-}
+test('one mistake that breaks three properties is one error, although no line is proved wrong', async () => {
+  const bugs = labBug('M02').patches.map(({ file, find, replace }) => ({ file, from: find, to: replace }));
+  const { stdout } = await labs(['test', '1', '--course', '2022'], { cwd: buggyReference(...bugs) });
+  expect(stdout.match(/error: .*/g)).toEqual([expect.stringContaining('before all files were mapped')]);
+});
 
 test('explain, replay and shrink take a number or a test of the last report', async () => {
   const cwd = buggyReference(reduceThrows, commitsOldTermsInline);

@@ -7,7 +7,6 @@ import { hasChromium, launchChromium } from '../../chromium.ts';
 import { labs } from '../../cli/in-process.ts';
 import { HAS_TERMINAL, inTerminal } from '../../cli/in-terminal.ts';
 import { reportedRuns, startLabs } from '../../cli/labs.ts';
-import { IS_GATE } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { LOCK_BUGS, lockHandout } from '../../go/lock-handout.ts';
 import { openUi } from '../../ui/start-ui.ts';
@@ -63,72 +62,70 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
     },
   );
 
-  if (!IS_GATE) {
-    test('the course’s verdict stays on the screen if only our tests cannot be built', async () => {
-      const cwd = lockHandout();
-      appendFileSync(join(cwd, 'lock.go'), '\nvar _ = onlyInTests\n');
-      appendFileSync(join(cwd, 'lock_test.go'), '\nconst onlyInTests = 1\n');
-      const { stdout, stderr, exitCode } = await labs(['test', '--jobs', '1'], { cwd });
-      expect(stdout).toContain(`✓ ${PASSES}`);
-      expect(stdout).toContain('Our tests count as skipped');
-      expect([exitCode, stderr]).toEqual([2, expect.stringContaining('undefined: onlyInTests')]);
-    });
+  test('the course’s verdict stays on the screen if only our tests cannot be built', async () => {
+    const cwd = lockHandout();
+    appendFileSync(join(cwd, 'lock.go'), '\nvar _ = onlyInTests\n');
+    appendFileSync(join(cwd, 'lock_test.go'), '\nconst onlyInTests = 1\n');
+    const { stdout, stderr, exitCode } = await labs(['test', '--jobs', '1'], { cwd });
+    expect(stdout).toContain(`✓ ${PASSES}`);
+    expect(stdout).toContain('Our tests count as skipped');
+    expect([exitCode, stderr]).toEqual([2, expect.stringContaining('undefined: onlyInTests')]);
+  });
 
-    test.each([
-      ['native', 'select {}', '0 of 2 pass'],
-      ['native', POLLS, '0 of 2 pass; 1 skipped'],
-      ['wasm', 'select {}', '0 of 2 pass'],
-      ['wasm', POLLS, '0 of 2 pass; 1 skipped'],
-    ])('on the %s machine, a lock that hangs in `%s` gets the verdict "%s"', async (machine, hang, verdict) => {
-      const cwd = lockHandout(['Acquire() {', `Acquire() {\n${hang}`]);
-      const { stdout, exitCode } = await labs(['test', '--suite', 'course', '--machine', machine], { cwd });
-      expect([exitCode, stdout]).toEqual([1, expect.stringContaining(`✗ the course’s tests: ${verdict}\n`)]);
-    });
+  test.each([
+    ['native', 'select {}', '0 of 2 pass'],
+    ['native', POLLS, '0 of 2 pass; 1 skipped'],
+    ['wasm', 'select {}', '0 of 2 pass'],
+    ['wasm', POLLS, '0 of 2 pass; 1 skipped'],
+  ])('on the %s machine, a lock that hangs in `%s` gets the verdict "%s"', async (machine, hang, verdict) => {
+    const cwd = lockHandout(['Acquire() {', `Acquire() {\n${hang}`]);
+    const { stdout, exitCode } = await labs(['test', '--suite', 'course', '--machine', machine], { cwd });
+    expect([exitCode, stdout]).toEqual([1, expect.stringContaining(`✗ the course’s tests: ${verdict}\n`)]);
+  });
 
-    test('--bail runs the course’s tests before a stricter failure can stop it', async () => {
-      const cwd = lockHandout(LOCK_BUGS.missesOwnPut);
-      const runs = reportedRuns(await labs(['test', '--bail', '--jobs', '1', '--reporter', 'json'], { cwd }));
-      expect(runs.filter(({ suite }) => suite === 'handout').map(({ status }) => status)).toEqual(
-        Array(8).fill('passed'),
-      );
-      expect(runs.filter(({ failure }) => failure !== null)).toHaveLength(1);
-    });
-
-    test.runIf(HAS_TERMINAL)('in WebAssembly, our cheaper tests answer first, and both verdicts follow', async () => {
-      const terminal = smallTerminal('labs test --machine wasm --jobs 1', lockHandout(LOCK_BUGS.missesOwnPut));
-      const screen = (await terminal.screen()).join('\n');
-      const shown = stripVTControlCharacters(terminal.raw());
-      expect(screen).toMatch(/✓ the course’s tests: 2 of 2 pass.*\n {2}✗ labs found/);
-      expect(shown.slice(0, shown.indexOf('✓ the course’s tests: 2 of 2 pass'))).toContain('error: ');
-    });
-
-    test.runIf(HAS_TERMINAL)('--watch clears the screen, and runs a test that was added', async () => {
-      const cwd = lockHandout();
-      const terminal = smallTerminal('labs test --suite course --watch --jobs 1', cwd);
-      expect(await terminal.sees('q ends')).toContain(PASSES);
-      appendFileSync(join(cwd, 'lock_test.go'), ADDED_TEST);
-      await expect.poll(terminal.raw).toContain('\u001B[2J');
-      expect(await terminal.sees('q ends')).toContain('TestAdded fails 4 of 4 runs: not yet');
-      terminal.type('q');
-      expect(await terminal.ended).toBe(1);
-    });
-
-    test.runIf(hasChromium('the two verdicts on the page'))(
-      'a browser shows the course’s verdict before the other one, each test once, and a test that was added',
-      async ({ onTestFinished }) => {
-        const cwd = lockHandout(LOCK_BUGS.missesOwnPut);
-        const browser = await launchChromium();
-        const { page, close } = await openUi(browser, startLabs(['ui', 'lock', '--no-open'], { cwd }));
-        onTestFinished(() => close().finally(() => browser.close()));
-        const first = await page.waitForFunction(() => document.querySelector('.verdicts:has(p)')?.textContent);
-        expect(await first.jsonValue()).toMatch(/^The course’s tests: 2 of 2 pass, [^:]*runs?( each)?$/);
-        await page.getByText(FOUND).waitFor();
-        await page.getByText(PASSES).waitFor();
-        const names = await page.locator('.test .name span').allInnerTexts();
-        expect(names.filter((name) => /many.?clients.?unreliable/i.test(name))).toEqual(['TestManyClientsUnreliable']);
-        appendFileSync(join(cwd, 'lock_test.go'), ADDED_TEST);
-        await page.getByText('The course’s tests: 2 of 3 pass').waitFor();
-      },
+  test('--bail runs the course’s tests before a stricter failure can stop it', async () => {
+    const cwd = lockHandout(LOCK_BUGS.missesOwnPut);
+    const runs = reportedRuns(await labs(['test', '--bail', '--jobs', '1', '--reporter', 'json'], { cwd }));
+    expect(runs.filter(({ suite }) => suite === 'handout').map(({ status }) => status)).toEqual(
+      Array(8).fill('passed'),
     );
-  }
+    expect(runs.filter(({ failure }) => failure !== null)).toHaveLength(1);
+  });
+
+  test.runIf(HAS_TERMINAL)('in WebAssembly, our cheaper tests answer first, and both verdicts follow', async () => {
+    const terminal = smallTerminal('labs test --machine wasm --jobs 1', lockHandout(LOCK_BUGS.missesOwnPut));
+    const screen = (await terminal.screen()).join('\n');
+    const shown = stripVTControlCharacters(terminal.raw());
+    expect(screen).toMatch(/✓ the course’s tests: 2 of 2 pass.*\n {2}✗ labs found/);
+    expect(shown.slice(0, shown.indexOf('✓ the course’s tests: 2 of 2 pass'))).toContain('error: ');
+  });
+
+  test.runIf(HAS_TERMINAL)('--watch clears the screen, and runs a test that was added', async () => {
+    const cwd = lockHandout();
+    const terminal = smallTerminal('labs test --suite course --watch --jobs 1', cwd);
+    expect(await terminal.sees('q ends')).toContain(PASSES);
+    appendFileSync(join(cwd, 'lock_test.go'), ADDED_TEST);
+    await expect.poll(terminal.raw).toContain('\u001B[2J');
+    expect(await terminal.sees('q ends')).toContain('TestAdded fails 4 of 4 runs: not yet');
+    terminal.type('q');
+    expect(await terminal.ended).toBe(1);
+  });
+
+  test.runIf(hasChromium('the two verdicts on the page'))(
+    'a browser shows the course’s verdict before the other one, each test once, and a test that was added',
+    async ({ onTestFinished }) => {
+      const cwd = lockHandout(LOCK_BUGS.missesOwnPut);
+      const browser = await launchChromium();
+      const { page, close } = await openUi(browser, startLabs(['ui', 'lock', '--no-open'], { cwd }));
+      onTestFinished(() => close().finally(() => browser.close()));
+      const first = await page.waitForFunction(() => document.querySelector('.verdicts:has(p)')?.textContent);
+      expect(await first.jsonValue()).toMatch(/^The course’s tests: 2 of 2 pass, [^:]*runs?( each)?$/);
+      await page.getByText(FOUND).waitFor();
+      await page.getByText(PASSES).waitFor();
+      const names = await page.locator('.test .name span').allInnerTexts();
+      expect(names.filter((name) => /many.?clients.?unreliable/i.test(name))).toEqual(['TestManyClientsUnreliable']);
+      appendFileSync(join(cwd, 'lock_test.go'), ADDED_TEST);
+      await page.getByText('The course’s tests: 2 of 3 pass').waitFor();
+    },
+  );
 });

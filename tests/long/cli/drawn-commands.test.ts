@@ -4,13 +4,12 @@ import { RandomStream } from '../../../src/base/random.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
-import { IS_GATE } from '../../gate.ts';
 import { drawCommand, drawModule } from '../../go/draw-go-test.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const FIRST_SEED = Number(process.env.LABS_COMMAND_SEED ?? 1);
-const MODULES = Number(process.env.LABS_COMMAND_MODULES ?? (IS_GATE ? 1 : 8));
-const [FOLDERS_MAX, COMMANDS] = IS_GATE ? [2, 3] : [4, 5];
+const MODULES = Number(process.env.LABS_COMMAND_MODULES ?? 8);
+const [FOLDERS_MAX, COMMANDS] = [4, 5];
 
 /** The results of a command, and the order in which the functions began. */
 function resultsOf(json: string) {

@@ -8,7 +8,6 @@ import { planFor } from '../../../src/cli/run-tests/plan-for.ts';
 import { partOf } from '../../../src/testkit/lab-test/lab-test.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
-import { sampled } from '../../gate.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 
@@ -56,6 +55,5 @@ test.skipIf(!hasGo())('the stubs in Go for 2026 are taken for that year, and eac
   const entries = [...new Set(config.course.tests.map(({ entry }) => entry))];
   const begun = entries.filter((entry) => submission.stubOf?.(entry) === undefined).map(({ name }) => name);
   expect([submission.courseId, begun]).toEqual(['2026', []]);
-  const built = sampled(entries, ({ name }) => name === 'shardkv1');
-  expect((await submission.load(built)).entries).toEqual(built);
+  expect((await submission.load(entries)).entries).toEqual(entries);
 });

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { STEP_RULES } from '../../../src/testkit/servers/rules/statements.ts';
 import { labs } from '../../cli/in-process.ts';
-import { IS_GATE } from '../../gate.ts';
 import { buggyReference, commitsOldTerms, votesTwice } from '../../scenario/search/buggy.ts';
 
 const alwaysTruncates = {
@@ -51,7 +50,7 @@ test('a search goes on after failures, and reports each cause once, with a repla
     STEP_RULES['own-term'],
     STEP_RULES['truncate-on-conflict'],
   ]);
-  if (!IS_GATE) expect((await search('1')).map(({ digest }) => digest)).toEqual(runs.map(({ digest }) => digest));
+  expect((await search('1')).map(({ digest }) => digest)).toEqual(runs.map(({ digest }) => digest));
   const find = finds.find(({ strategy }) => strategy?.startsWith('without.'));
   const { runs: again } = await runsOf(folder, 'replay', find.failure.replay.split(' ')[2]);
   expect(again).toMatchObject([{ digest: find.digest, failure: { message: find.failure.message } }]);

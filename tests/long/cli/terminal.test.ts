@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { HAS_TERMINAL, inTerminal, pathOf } from '../../cli/in-terminal.ts';
 import { folderWith, IDLE_RAFT, labs, raftModule } from '../../cli/labs.ts';
-import { everyNth, sampled } from '../../gate.ts';
 
 const stub = () =>
   folderWith({ 'raft.ts': raftModule(`return ${IDLE_RAFT};`), 'grading.config.json': '{"version":1,"course":"2026"}' });
@@ -23,7 +22,7 @@ describe.skipIf(!HAS_TERMINAL)('in a terminal', () => {
     expect([...text, ...list].filter(({ length }) => length > columns)).toEqual([]);
   });
 
-  test.each(sampled(['ui --help', 'lecture', 'test 3A --jobs 1', 'lecture 10/dirty-read'], everyNth(2)))(
+  test.each(['ui --help', 'lecture', 'test 3A --jobs 1', 'lecture 10/dirty-read'])(
     'labs %s fits into 80 columns',
     async (words) => {
       const cwd = folderWith({

@@ -7,7 +7,6 @@ import { planOf, type RunPlan } from '../../../src/compare/run-plan.ts';
 import { sweepSystem } from '../../../src/compare/sweep.ts';
 import { SYSTEMS } from '../../../src/compare/systems/registry.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
-import { sampled } from '../../gate.ts';
 
 const config = loadConfig(packagePath());
 const submission = { folder: config.submissionFolder, config };
@@ -28,25 +27,23 @@ function planFor(id: string, ratePerS: number, { faults = 'none', requests = 20 
 
 const run = (id: string, plan: RunPlan): Promise<ComparedSystem> => runOnSeeds(findSystem(id), plan, { submission });
 
-test.each(
-  sampled(
-    SYSTEMS.map(({ id }) => id),
-    (id) => ['kvraft1', 'pbft'].includes(id),
-  ),
-)('a request to %s costs about the same at a hundred times the rate', async (id) => {
-  const [slow, quick] = [await run(id, planFor(id, 1)), await run(id, planFor(id, 100))];
-  expect([slow.verdict, quick.verdict]).not.toContain('illegal');
-  const kinds = (['read', 'write'] as const).filter((kind) => slow.costs?.[kind]);
-  expect(kinds).not.toEqual([]);
-  for (const kind of kinds) {
-    for (const part of ['messages', 'bytes', 'diskWrites'] as const) {
-      const [one = Number.NaN, other = Number.NaN] = [slow, quick].map(({ costs }) => costs?.[kind]?.[part]);
-      expect
-        .soft(Math.abs(one - other), `${part} of a ${kind}: ${one}, ${other}`)
-        .toBeLessThanOrEqual(Math.min(one, other) / 2);
+test.each(SYSTEMS.map(({ id }) => id))(
+  'a request to %s costs about the same at a hundred times the rate',
+  async (id) => {
+    const [slow, quick] = [await run(id, planFor(id, 1)), await run(id, planFor(id, 100))];
+    expect([slow.verdict, quick.verdict]).not.toContain('illegal');
+    const kinds = (['read', 'write'] as const).filter((kind) => slow.costs?.[kind]);
+    expect(kinds).not.toEqual([]);
+    for (const kind of kinds) {
+      for (const part of ['messages', 'bytes', 'diskWrites'] as const) {
+        const [one = Number.NaN, other = Number.NaN] = [slow, quick].map(({ costs }) => costs?.[kind]?.[part]);
+        expect
+          .soft(Math.abs(one - other), `${part} of a ${kind}: ${one}, ${other}`)
+          .toBeLessThanOrEqual(Math.min(one, other) / 2);
+      }
     }
-  }
-});
+  },
+);
 
 test('leases are idle traffic, and a write to FaRM causes nine messages', async () => {
   const { costs, messagesPerOp } = await run('farm', planFor('farm', 100));

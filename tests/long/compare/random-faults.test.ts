@@ -1,5 +1,4 @@
 import { describe, test } from 'vitest';
-import { everyNth, sampled } from '../../gate.ts';
 import { expectUnnoticed, SEEN_AS_ONE } from './random-faults.ts';
 
 /** With the first seed, a server misses that it was given up and taken back. */
@@ -8,6 +7,6 @@ const SEEDS = Array.from({ length: 101 }, (_, i) => 6862 + i);
 describe.each(SEEN_AS_ONE.map((each) => [each.system.id, each] as const))(
   'clients of %s notice nothing of a hundred schedules of faults',
   (_, settled) => {
-    test.each(sampled(SEEDS, everyNth(25)))('seed %i', (seed) => expectUnnoticed(settled, seed));
+    test.each(SEEDS)('seed %i', (seed) => expectUnnoticed(settled, seed));
   },
 );

@@ -4,7 +4,6 @@ import { describe, expect, test } from 'vitest';
 import { changeFiles } from '../../../bench/change-files.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
-import { IS_GATE } from '../../gate.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 
@@ -74,19 +73,17 @@ describe('a run that reaches its CPU limit says why', () => {
   });
 });
 
-if (!IS_GATE) {
-  test.skipIf(!hasGo())(
-    'handlers in endless loops share a core, and their statements are not recorded for long',
-    async () => {
-      const cwd = changedReference(ENDLESS_HANDLER);
-      const { stdout } = await labs(['replay', '2A/initial-election@1v5', '--reporter', 'json'], { cwd });
-      const { failure } = JSON.parse(stdout).parts[0].tests[0];
-      expect(failure.stack).toEqual([expect.stringContaining('raft/replication.go:168')]);
-      // With a core for each handler, the run has more than 3,000 events.
-      expect(failure.event).toBeLessThan(1_500);
-      const { stderr } = await labs(['explain', '2A/initial-election@1v5', '--at', '500'], { cwd });
-      expect(stderr).toMatch(/recorded only before event \d\d\b/);
-    },
-    600_000,
-  );
-}
+test.skipIf(!hasGo())(
+  'handlers in endless loops share a core, and their statements are not recorded for long',
+  async () => {
+    const cwd = changedReference(ENDLESS_HANDLER);
+    const { stdout } = await labs(['replay', '2A/initial-election@1v5', '--reporter', 'json'], { cwd });
+    const { failure } = JSON.parse(stdout).parts[0].tests[0];
+    expect(failure.stack).toEqual([expect.stringContaining('raft/replication.go:168')]);
+    // With a core for each handler, the run has more than 3,000 events.
+    expect(failure.event).toBeLessThan(1_500);
+    const { stderr } = await labs(['explain', '2A/initial-election@1v5', '--at', '500'], { cwd });
+    expect(stderr).toMatch(/recorded only before event \d\d\b/);
+  },
+  600_000,
+);

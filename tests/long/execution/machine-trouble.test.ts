@@ -6,7 +6,6 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { readClassDocument } from '../../../src/class/grades/read-class-document.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { Desk, GOOD, HAS_SANDBOX } from '../../desk.ts';
-import { everyNth, IS_GATE, sampled } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const TEST = 'test raft/election/initial-election --seeds 1 --jobs 1 --submission';
@@ -61,7 +60,7 @@ describe.runIf(process.platform === 'linux')('the trouble of the machine', () =>
   });
 
   describe.runIf(hasGo())('in Go', () => {
-    test.each(sampled([8_000_000, 32_000_000], everyNth(2)))('ulimit -v %i is named', (kilobytes) => {
+    test.each([8_000_000, 32_000_000])('ulimit -v %i is named', (kilobytes) => {
       const { status, said } = shell(`ulimit -v ${kilobytes}; labs ${IN_GO}`);
       expect(status, said).toBe(3);
       expect(said).toContain('ulimit -v unlimited');
@@ -99,18 +98,16 @@ describe.runIf(process.platform === 'linux')('the trouble of the machine', () =>
       expect(desk.scores()).toEqual({ ann: 4 });
     });
 
-    if (!IS_GATE) {
-      test.runIf(hasGo())('gives no score to Go that lacks addresses for its servers', () => {
-        const desk = new Desk({});
-        const line = `mkdir class; cp -r ${packagePath('reference', 'go')} class/ann; ulimit -v 32000000; labs ${GRADE}`;
-        expect(shell(line, { cwd: desk.folder })).toEqual({
-          status: 3,
-          said: expect.stringContaining('ulimit -v unlimited'),
-        });
-        expect(readClassDocument(join(desk.folder, 'run')).submissions).toMatchObject([
-          { status: 'incomplete', problem: expect.stringContaining('ulimit -v') },
-        ]);
+    test.runIf(hasGo())('gives no score to Go that lacks addresses for its servers', () => {
+      const desk = new Desk({});
+      const line = `mkdir class; cp -r ${packagePath('reference', 'go')} class/ann; ulimit -v 32000000; labs ${GRADE}`;
+      expect(shell(line, { cwd: desk.folder })).toEqual({
+        status: 3,
+        said: expect.stringContaining('ulimit -v unlimited'),
       });
-    }
+      expect(readClassDocument(join(desk.folder, 'run')).submissions).toMatchObject([
+        { status: 'incomplete', problem: expect.stringContaining('ulimit -v') },
+      ]);
+    });
   });
 });

@@ -3,7 +3,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { IS_GATE, sampled } from '../../gate.ts';
 import { type Changes, changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 
@@ -64,17 +63,12 @@ const UNREACHABLE: Record<string, Changes> = {
 
 describe.skipIf(!hasGo())('MapReduce in Go', () => {
   // The first lines of a patch have its verdict with the course's tester.
-  test.each(sampled(readdirSync(PATCHES), (name) => !name.includes('dial')))(
-    '%s has its native verdict',
-    async (name) => {
-      const [, year, verdict] = /course: (\d+)\n# expect: (\w+)/.exec(readFileSync(join(PATCHES, name), 'utf8')) ?? [];
-      const src = changedReference({});
-      execFileSync('git', ['apply', join(PATCHES, name)], { cwd: dirname(src) });
-      expect((await run(src, 'wc', year)).status).toBe(`${verdict}ed`);
-    },
-  );
-
-  if (IS_GATE) return;
+  test.each(readdirSync(PATCHES))('%s has its native verdict', async (name) => {
+    const [, year, verdict] = /course: (\d+)\n# expect: (\w+)/.exec(readFileSync(join(PATCHES, name), 'utf8')) ?? [];
+    const src = changedReference({});
+    execFileSync('git', ['apply', join(PATCHES, name)], { cwd: dirname(src) });
+    expect((await run(src, 'wc', year)).status).toBe(`${verdict}ed`);
+  });
 
   test.each(Object.entries(NETWORKS))('%s passes the tests with crashes and lost replies', async (_, changes) => {
     const src = changedReference(changes);

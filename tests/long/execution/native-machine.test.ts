@@ -10,7 +10,6 @@ import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
 import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { Originals } from '../../../src/submission/go/go-test/originals.ts';
 import { folderWith } from '../../cli/labs.ts';
-import { IS_GATE } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 
@@ -125,42 +124,40 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('the native ma
   });
 
   // Each of these needs Go's library once more.
-  if (!IS_GATE) {
-    test('Go’s race detector watches every process, and sees nothing of our code', async () => {
-      const racing = await Originals.build({ top, folder: 'machine', machine: 'native', isRace: true });
-      const { failure, realClock } = await sandboxed.run(racing, { name: 'TestRaceInChild', seed: 1 });
-      expect([failure?.property, realClock]).toEqual(['no data race', undefined]);
-      expect(failure?.stack).toContain('processes_test.go');
-      for (const name of ['TestUnix', 'TestPollMutex', 'TestSpin'])
-        expect((await trusted.run(racing, { name, seed: 1, places: true })).failure).toBe(null);
-    });
+  test('Go’s race detector watches every process, and sees nothing of our code', async () => {
+    const racing = await Originals.build({ top, folder: 'machine', machine: 'native', isRace: true });
+    const { failure, realClock } = await sandboxed.run(racing, { name: 'TestRaceInChild', seed: 1 });
+    expect([failure?.property, realClock]).toEqual(['no data race', undefined]);
+    expect(failure?.stack).toContain('processes_test.go');
+    for (const name of ['TestUnix', 'TestPollMutex', 'TestSpin'])
+      expect((await trusted.run(racing, { name, seed: 1, places: true })).failure).toBe(null);
+  });
 
-    test('a plugin is built in the sandbox when a test opens it, and has the virtual clock', async () => {
-      const folder = folderWith({
-        'go.mod': 'module it\n\ngo 1.22\n',
-        'apps/nap.go': 'package main\n\nimport "time"\n\nfunc init() { time.Sleep(time.Minute) }\n',
-        'it_test.go':
-          'package it\n\nimport ("plugin"; "testing")\n\nfunc TestOpen(t *testing.T) { if _, err := plugin.Open("apps/nap.so"); err != nil { t.Fatal(err) } }\n',
-      });
-      const request = { top: folder, folder: '.', machine: 'native', sandbox: findSandbox().sandbox } as const;
-      const { failure, realClock, virtualMs } = await sandboxed.run(await Originals.build(request), {
-        name: 'TestOpen',
-        seed: 1,
-      });
-      expect([failure, realClock, virtualMs]).toEqual([null, undefined, 60_000]);
+  test('a plugin is built in the sandbox when a test opens it, and has the virtual clock', async () => {
+    const folder = folderWith({
+      'go.mod': 'module it\n\ngo 1.22\n',
+      'apps/nap.go': 'package main\n\nimport "time"\n\nfunc init() { time.Sleep(time.Minute) }\n',
+      'it_test.go':
+        'package it\n\nimport ("plugin"; "testing")\n\nfunc TestOpen(t *testing.T) { if _, err := plugin.Open("apps/nap.so"); err != nil { t.Fatal(err) } }\n',
     });
+    const request = { top: folder, folder: '.', machine: 'native', sandbox: findSandbox().sandbox } as const;
+    const { failure, realClock, virtualMs } = await sandboxed.run(await Originals.build(request), {
+      name: 'TestOpen',
+      seed: 1,
+    });
+    expect([failure, realClock, virtualMs]).toEqual([null, undefined, 60_000]);
+  });
 
-    test('code in C gets the real clock', async () => {
-      const folder = folderWith({
-        'go.mod': 'module it\n\ngo 1.22\n',
-        'it.go': 'package it\n\n// int two() { return 2; }\nimport "C"\n\nfunc two() int { return int(C.two()) }\n',
-        'it_test.go': 'package it\n\nimport "testing"\n\nfunc TestTwo(t *testing.T) { if two() != 2 { t.Fail() } }\n',
-      });
-      const withC = await Originals.build({ top: folder, folder: '.', machine: 'native' });
-      expect(await trusted.run(withC, { name: 'TestTwo', seed: 1 })).toMatchObject({
-        status: 'passed',
-        realClock: 'the test used code in C',
-      });
+  test('code in C gets the real clock', async () => {
+    const folder = folderWith({
+      'go.mod': 'module it\n\ngo 1.22\n',
+      'it.go': 'package it\n\n// int two() { return 2; }\nimport "C"\n\nfunc two() int { return int(C.two()) }\n',
+      'it_test.go': 'package it\n\nimport "testing"\n\nfunc TestTwo(t *testing.T) { if two() != 2 { t.Fail() } }\n',
     });
-  }
+    const withC = await Originals.build({ top: folder, folder: '.', machine: 'native' });
+    expect(await trusted.run(withC, { name: 'TestTwo', seed: 1 })).toMatchObject({
+      status: 'passed',
+      realClock: 'the test used code in C',
+    });
+  });
 });

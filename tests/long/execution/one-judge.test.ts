@@ -11,7 +11,6 @@ import { studentState } from '../../../src/ui/student/student-state.ts';
 import { Tester } from '../../../src/ui/student/tester.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
-import { IS_GATE } from '../../gate.ts';
 import {
   type Bug,
   buggyReference,
@@ -112,7 +111,7 @@ test(`every command gives a run the same verdict, cost and exit code (seed ${SEE
     expect(await inPage(cwd, id, run.seed)).toEqual({ verdicts, cost: outcome.cost });
   });
   const examples = [[{ subject: SUBJECTS[0], seed: 1, strict: false, suite: 'all' }]];
-  await fc.assert(property, { seed: SEED, numRuns: IS_GATE ? 3 : 14, examples, endOnFailure: true });
+  await fc.assert(property, { seed: SEED, numRuns: 14, examples, endOnFailure: true });
   expect([...seen]).toEqual(expect.arrayContaining(['passed advice', 'failed ']));
 });
 

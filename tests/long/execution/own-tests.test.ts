@@ -7,7 +7,6 @@ import { studentState } from '../../../src/ui/student/student-state.ts';
 import { Tester } from '../../../src/ui/student/tester.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith, reportedRuns } from '../../cli/labs.ts';
-import { IS_GATE } from '../../gate.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 
@@ -81,90 +80,86 @@ describe.skipIf(!hasGo())('in a handout with a stricter, a renamed and an added 
     });
   });
 
-  if (!IS_GATE) {
-    test('labs ci fails, and gives each seed to them', async () => {
-      const words = ['ci', 'TestInitialElection2A', '--seeds', '2', '--reporter', 'json', '--reports', folderWith({})];
-      const ci = await labs([...words, '--jobs', '1'], { cwd });
-      const runs = reportedRuns(ci).map(({ suite, seed, status }) => `${suite} ${seed} ${status}`);
-      expect(runs.filter((run) => run.startsWith('handout'))).toEqual(['handout 1 failed', 'handout 2 failed']);
-      expect(ci.exitCode).toBe(1);
-    });
+  test('labs ci fails, and gives each seed to them', async () => {
+    const words = ['ci', 'TestInitialElection2A', '--seeds', '2', '--reporter', 'json', '--reports', folderWith({})];
+    const ci = await labs([...words, '--jobs', '1'], { cwd });
+    const runs = reportedRuns(ci).map(({ suite, seed, status }) => `${suite} ${seed} ${status}`);
+    expect(runs.filter((run) => run.startsWith('handout'))).toEqual(['handout 1 failed', 'handout 2 failed']);
+    expect(ci.exitCode).toBe(1);
+  });
 
-    test('labs ui gives their verdict', async ({ onTestFinished }) => {
-      const options = { submission: cwd, suite: 'course', seeds: '1', jobs: '1', editor: 'zed' } as const;
-      const tester = new Tester(openProject(['2A'], options));
-      onTestFinished(() => tester.close());
-      const status = () => studentState(tester, []).status;
-      const verdicts = () => studentState(tester, []).parts.find(({ id }) => id === '2A')?.verdicts;
-      expect(verdicts()).toEqual([]);
-      tester.update();
-      while (status().building || status().done < status().total || status().seeksCauses) await once(tester, 'change');
-      expect(verdicts()).toMatchObject([{ state: 'failed', text: 'the course’s tests: 1 of 3 pass' }]);
-      expect(status().causes.map(({ sentence }) => sentence)).toContain('too slow');
-    });
+  test('labs ui gives their verdict', async ({ onTestFinished }) => {
+    const options = { submission: cwd, suite: 'course', seeds: '1', jobs: '1', editor: 'zed' } as const;
+    const tester = new Tester(openProject(['2A'], options));
+    onTestFinished(() => tester.close());
+    const status = () => studentState(tester, []).status;
+    const verdicts = () => studentState(tester, []).parts.find(({ id }) => id === '2A')?.verdicts;
+    expect(verdicts()).toEqual([]);
+    tester.update();
+    while (status().building || status().done < status().total || status().seeksCauses) await once(tester, 'change');
+    expect(verdicts()).toMatchObject([{ state: 'failed', text: 'the course’s tests: 1 of 3 pass' }]);
+    expect(status().causes.map(({ sentence }) => sentence)).toContain('too slow');
+  });
 
-    test('a package that belongs to no lab runs when it is named', async () => {
-      mkdirSync(join(cwd, 'paxos'));
-      writeFileSync(join(cwd, 'paxos/a_test.go'), 'package paxos\nimport "testing"\nfunc TestAgree(t *testing.T) {}\n');
-      const runs = reportedRuns(await labs(['test', 'paxos', '--reporter', 'json'], { cwd }));
-      expect(runs).toMatchObject([{ id: 'paxos/TestAgree', status: 'passed' }]);
-    });
-  }
+  test('a package that belongs to no lab runs when it is named', async () => {
+    mkdirSync(join(cwd, 'paxos'));
+    writeFileSync(join(cwd, 'paxos/a_test.go'), 'package paxos\nimport "testing"\nfunc TestAgree(t *testing.T) {}\n');
+    const runs = reportedRuns(await labs(['test', 'paxos', '--reporter', 'json'], { cwd }));
+    expect(runs).toMatchObject([{ id: 'paxos/TestAgree', status: 'passed' }]);
+  });
 });
 
-if (!IS_GATE) {
-  describe.skipIf(!hasGo())('labs test', () => {
-    test('fails code that leaves out a new field of ApplyMsg', async () => {
-      const body =
-        'c := makeCluster(t, 3); if (<-c.applyCh[c.start(1, 0, 1, 2)]).CommandTerm == 0 { t.Fatal("no term") }';
-      const cwd = handout({ TestBasicAgree2B: body }, ['raft/apply_msg.go', 'struct {', 'struct {\nCommandTerm int']);
-      expect(
-        reportedRuns(await labs(['test', 'TestBasicAgree2B', ...ONCE, '--reporter', 'json'], { cwd })),
-      ).toMatchObject([
-        { id: '2B/basic-agree', status: 'passed' },
-        { id: '2B/TestBasicAgree2B', points: 0, failure: { message: 'no term' } },
-      ]);
-    });
-
-    test('runs the handout’s tests alone if Make has a new argument, and tells of the zero that a port passes', async () => {
-      const cwd = handout(
-        { TestInitialElection2A: ELECTS },
-        ['raft/raft.go', 'ApplyMsg) *Raft {', 'ApplyMsg, timeoutMs int) *Raft { _ = 1 / timeoutMs'],
-        ['raft/raft_test.go', 'c.applyCh[i])', 'c.applyCh[i], 300)'],
-      );
-      const { stdout, stderr, exitCode } = await labs(['test', 'raft/election'], { cwd });
-      expect(stderr).toContain('raft.Make has more parameters than MIT’s, so the handout’s own tests run instead');
-      expect(stdout).toContain('✓ the course’s tests: 1 of 1 pass, in one run\n');
-      expect(exitCode).toBe(0);
-      const port = await labs(['replay', '2A/initial-election@1v5'], { cwd });
-      expect(port).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('Our ports pass zero values') });
-    });
-
-    test('runs the handout’s tests although a port fails', async () => {
-      const cwd = handout({ TestInitialElection2A: '' }, [
-        'raft/raft.go',
-        'ApplyMsg) *Raft {',
-        'ApplyMsg) *Raft { _ = 1 / me',
-      ]);
-      const runs = reportedRuns(await labs(['test', 'TestInitialElection2A', ...ONCE, '--reporter', 'json'], { cwd }));
-      expect(runs).toMatchObject([
-        { id: '2A/initial-election', status: 'crashed' },
-        { id: '2A/TestInitialElection2A', status: 'passed' },
-      ]);
-    });
-
-    test('runs another course’s tests, with the verdict of the data that they read now', async () => {
-      const body = 'if text, _ := os.ReadFile("vote.txt"); string(text) != "yes" { t.Fatal("no") }';
-      const cwd = folderWith({
-        'go.mod': 'module school\n',
-        'paxos/vote.txt': 'yes',
-        'paxos/a_test.go': `package paxos\nimport ("os"; "testing")\nfunc TestAgree(t *testing.T) { ${body} }\n`,
-      });
-      for (const name of ['LABS_NO_CACHE', 'CI']) vi.stubEnv(name, undefined);
-      expect((await labs(['test'], { cwd })).stdout).toContain('1 passed, 0 failed   1 of 1 points');
-      expect((await labs(['test'], { cwd })).stdout).toContain('(cached: ');
-      edit(cwd, ['paxos/vote.txt', 'yes', 'no']);
-      expect((await labs(['test'], { cwd })).stdout).toContain('0 passed, 1 failed   0 of 1 points');
-    });
+describe.skipIf(!hasGo())('labs test', () => {
+  test('fails code that leaves out a new field of ApplyMsg', async () => {
+    const body =
+      'c := makeCluster(t, 3); if (<-c.applyCh[c.start(1, 0, 1, 2)]).CommandTerm == 0 { t.Fatal("no term") }';
+    const cwd = handout({ TestBasicAgree2B: body }, ['raft/apply_msg.go', 'struct {', 'struct {\nCommandTerm int']);
+    expect(
+      reportedRuns(await labs(['test', 'TestBasicAgree2B', ...ONCE, '--reporter', 'json'], { cwd })),
+    ).toMatchObject([
+      { id: '2B/basic-agree', status: 'passed' },
+      { id: '2B/TestBasicAgree2B', points: 0, failure: { message: 'no term' } },
+    ]);
   });
-}
+
+  test('runs the handout’s tests alone if Make has a new argument, and tells of the zero that a port passes', async () => {
+    const cwd = handout(
+      { TestInitialElection2A: ELECTS },
+      ['raft/raft.go', 'ApplyMsg) *Raft {', 'ApplyMsg, timeoutMs int) *Raft { _ = 1 / timeoutMs'],
+      ['raft/raft_test.go', 'c.applyCh[i])', 'c.applyCh[i], 300)'],
+    );
+    const { stdout, stderr, exitCode } = await labs(['test', 'raft/election'], { cwd });
+    expect(stderr).toContain('raft.Make has more parameters than MIT’s, so the handout’s own tests run instead');
+    expect(stdout).toContain('✓ the course’s tests: 1 of 1 pass, in one run\n');
+    expect(exitCode).toBe(0);
+    const port = await labs(['replay', '2A/initial-election@1v5'], { cwd });
+    expect(port).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('Our ports pass zero values') });
+  });
+
+  test('runs the handout’s tests although a port fails', async () => {
+    const cwd = handout({ TestInitialElection2A: '' }, [
+      'raft/raft.go',
+      'ApplyMsg) *Raft {',
+      'ApplyMsg) *Raft { _ = 1 / me',
+    ]);
+    const runs = reportedRuns(await labs(['test', 'TestInitialElection2A', ...ONCE, '--reporter', 'json'], { cwd }));
+    expect(runs).toMatchObject([
+      { id: '2A/initial-election', status: 'crashed' },
+      { id: '2A/TestInitialElection2A', status: 'passed' },
+    ]);
+  });
+
+  test('runs another course’s tests, with the verdict of the data that they read now', async () => {
+    const body = 'if text, _ := os.ReadFile("vote.txt"); string(text) != "yes" { t.Fatal("no") }';
+    const cwd = folderWith({
+      'go.mod': 'module school\n',
+      'paxos/vote.txt': 'yes',
+      'paxos/a_test.go': `package paxos\nimport ("os"; "testing")\nfunc TestAgree(t *testing.T) { ${body} }\n`,
+    });
+    for (const name of ['LABS_NO_CACHE', 'CI']) vi.stubEnv(name, undefined);
+    expect((await labs(['test'], { cwd })).stdout).toContain('1 passed, 0 failed   1 of 1 points');
+    expect((await labs(['test'], { cwd })).stdout).toContain('(cached: ');
+    edit(cwd, ['paxos/vote.txt', 'yes', 'no']);
+    expect((await labs(['test'], { cwd })).stdout).toContain('0 passed, 1 failed   0 of 1 points');
+  });
+});

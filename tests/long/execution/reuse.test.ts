@@ -19,7 +19,6 @@ import { processesWith, processTree } from '../../../bench/process-tree.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { writableFolder } from '../../../src/submission/cache.ts';
 import { folderWith, labs, startLabs } from '../../cli/labs.ts';
-import { IS_GATE } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const SEED = 6824;
@@ -137,7 +136,7 @@ const STEPS = {
 };
 
 describe.runIf(process.platform === 'linux')('labs test', () => {
-  for (const [language, files] of Object.entries(LANGUAGES).slice(0, IS_GATE ? 1 : 2)) {
+  for (const [language, files] of Object.entries(LANGUAGES)) {
     test.runIf(language !== 'Go' || hasGo())(
       `reports the same with and without the cache and the background process, in ${language} (seed ${SEED})`,
       async () => {
@@ -145,7 +144,7 @@ describe.runIf(process.platform === 'linux')('labs test', () => {
         const names = Object.keys(STEPS).filter((name) => language === 'Go' || name !== 'toolchain');
         const all = [...names, 'edit', 'edit', 'config'];
         const round = fc.shuffledSubarray(all, { minLength: all.length });
-        const steps = fc.sample(round, { seed: SEED, numRuns: IS_GATE || language === 'Go' ? 1 : 3 }).flat();
+        const steps = fc.sample(round, { seed: SEED, numRuns: language === 'Go' ? 1 : 3 }).flat();
         const numbers = fc.sample(fc.nat(11), { seed: SEED, numRuns: steps.length });
         const plain = new Map();
         const exitCodes = new Set();

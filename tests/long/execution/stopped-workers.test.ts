@@ -8,7 +8,6 @@ import { processesWith, processTree, usedCpuSeconds } from '../../../bench/proce
 import { packagePath } from '../../../src/base/package-path.ts';
 import { folderWith, labs, startLabs } from '../../cli/labs.ts';
 import { Desk, GOOD, HAS_SANDBOX } from '../../desk.ts';
-import { everyNth, IS_GATE, sampled } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const TEST = ['test', 'raft/election/initial-election', '--jobs', '1', '--no-cache', '--seeds'];
@@ -75,16 +74,13 @@ function inShell(script: string, words: readonly string[], options: { cwd?: stri
 }
 
 describe.runIf(process.platform === 'linux')('a worker', () => {
-  test.each(sampled(['SIGSTOP', 'SIGKILL'] as const, everyNth(2)))(
-    'of the command is replaced after %s',
-    async (name) => {
-      const command = startLabs([...TEST, '60', ...SUBMISSION]);
-      const worker = await busyWith('/worker.cjs', () => [command.pid]);
-      expect(signal(worker, name)).toBe(true);
-      expect(await endOf(command)).toMatchObject({ exitCode: 0, stderr: '' });
-      expect(signal(worker, 0)).toBe(false);
-    },
-  );
+  test.each(['SIGSTOP', 'SIGKILL'] as const)('of the command is replaced after %s', async (name) => {
+    const command = startLabs([...TEST, '60', ...SUBMISSION]);
+    const worker = await busyWith('/worker.cjs', () => [command.pid]);
+    expect(signal(worker, name)).toBe(true);
+    expect(await endOf(command)).toMatchObject({ exitCode: 0, stderr: '' });
+    expect(signal(worker, 0)).toBe(false);
+  });
 
   test('of the background process is replaced when it is stopped', async () => {
     const { env, backgrounds } = withBackground();
@@ -95,35 +91,31 @@ describe.runIf(process.platform === 'linux')('a worker', () => {
     expect(signal(worker, 0)).toBe(false);
   });
 
-  if (!IS_GATE) {
-    test.runIf(hasGo())('that compiles is replaced when it is stopped', async () => {
-      const { env, backgrounds } = withBackground();
-      const command = startLabs([...TEST, '1', '--submission', packagePath('reference', 'go')], { env });
-      const worker = await busyWith('/compile-worker.cjs', backgrounds, 0);
-      signal(worker, 'SIGSTOP');
-      expect((await endOf(command)).exitCode).toBe(0);
-      expect(signal(worker, 0)).toBe(false);
-    });
+  test.runIf(hasGo())('that compiles is replaced when it is stopped', async () => {
+    const { env, backgrounds } = withBackground();
+    const command = startLabs([...TEST, '1', '--submission', packagePath('reference', 'go')], { env });
+    const worker = await busyWith('/compile-worker.cjs', backgrounds, 0);
+    signal(worker, 'SIGSTOP');
+    expect((await endOf(command)).exitCode).toBe(0);
+    expect(signal(worker, 0)).toBe(false);
+  });
 
-    test.runIf(hasGo())(
-      'that is borrowed and fails by itself is retired, and a fresh one repeats its run',
-      async () => {
-        const { env, backgrounds } = withBackground();
-        const inGo = ['--seeds', '1', '--jobs', '1', '--no-cache', '--submission', packagePath('reference', 'go')];
-        await labs(['test', 'raft/election/initial-election', ...inGo], { env });
-        const worker = await busyWith('/worker.cjs', backgrounds, 0);
-        // It has addresses for some more objects, but not for the further servers of the next test.
-        const kilobytes = Number(/^VmSize:\s+(\d+)/m.exec(textOf(`/proc/${worker}/status`))?.[1]);
-        execFileSync('prlimit', ['--pid', String(worker), `--as=${1_024 * kilobytes + 2e9}`]);
-        expect(await labs(['test', 'raft/election/many-elections', ...inGo], { env })).toMatchObject({ exitCode: 0 });
-        await expect.poll(() => signal(worker, 0)).toBe(false);
-      },
-    );
+  test.runIf(hasGo())('that is borrowed and fails by itself is retired, and a fresh one repeats its run', async () => {
+    const { env, backgrounds } = withBackground();
+    const inGo = ['--seeds', '1', '--jobs', '1', '--no-cache', '--submission', packagePath('reference', 'go')];
+    await labs(['test', 'raft/election/initial-election', ...inGo], { env });
+    const worker = await busyWith('/worker.cjs', backgrounds, 0);
+    // It has addresses for some more objects, but not for the further servers of the next test.
+    const kilobytes = Number(/^VmSize:\s+(\d+)/m.exec(textOf(`/proc/${worker}/status`))?.[1]);
+    execFileSync('prlimit', ['--pid', String(worker), `--as=${1_024 * kilobytes + 2e9}`]);
+    expect(await labs(['test', 'raft/election/many-elections', ...inGo], { env })).toMatchObject({ exitCode: 0 });
+    await expect.poll(() => signal(worker, 0)).toBe(false);
+  });
 
-    test.runIf(hasGo())('of labs go test is replaced when it is stopped, and no output appears twice', async () => {
-      const cwd = folderWith({
-        'go.mod': 'module m\n\ngo 1.19\n',
-        'm_test.go': `package m
+  test.runIf(hasGo())('of labs go test is replaced when it is stopped, and no output appears twice', async () => {
+    const cwd = folderWith({
+      'go.mod': 'module m\n\ngo 1.19\n',
+      'm_test.go': `package m
 import ("fmt"; "testing"; "time")
 func TestCount(t *testing.T) {
   for i := 0; i < 20; i++ {
@@ -131,33 +123,27 @@ func TestCount(t *testing.T) {
     for j := 0; j < 1500; j++ { time.Sleep(time.Millisecond) }
   }
 }`,
-      });
-      const command = startLabs(['go', 'test', '-machine=wasm', '-v', '-vet=off', '-jobs', '1'], { cwd });
-      const end = endOf(command);
-      let printed = '';
-      command.stdout.on('data', (text) => {
-        printed += text;
-      });
-      while (!printed.includes('line 0')) await sleep(5);
-      const worker = await busyWith('/go-worker.cjs', () => [command.pid], 0);
-      signal(worker, 'SIGSTOP');
-      expect(printed).not.toContain('line 19');
-      const { exitCode, stdout } = await end;
-      expect(exitCode).toBe(0);
-      expect(stdout.match(/^line \d+$/gm)).toEqual(Array.from({ length: 20 }, (_, i) => `line ${i}`));
     });
-  }
+    const command = startLabs(['go', 'test', '-machine=wasm', '-v', '-vet=off', '-jobs', '1'], { cwd });
+    const end = endOf(command);
+    let printed = '';
+    command.stdout.on('data', (text) => {
+      printed += text;
+    });
+    while (!printed.includes('line 0')) await sleep(5);
+    const worker = await busyWith('/go-worker.cjs', () => [command.pid], 0);
+    signal(worker, 'SIGSTOP');
+    expect(printed).not.toContain('line 19');
+    const { exitCode, stdout } = await end;
+    expect(exitCode).toBe(0);
+    expect(stdout.match(/^line \d+$/gm)).toEqual(Array.from({ length: 20 }, (_, i) => `line ${i}`));
+  });
 
-  test.runIf(HAS_SANDBOX).each(
-    sampled(
-      [
-        ['stopped', '/worker.cjs'],
-        ['with stopped servers', '/main.cjs'],
-        ['with a stopped bundler', '/sandboxed-build.cjs'],
-      ] as const,
-      everyNth(3),
-    ),
-  )('of labs grade, %s, costs no points', async (_, script) => {
+  test.runIf(HAS_SANDBOX).each([
+    ['stopped', '/worker.cjs'],
+    ['with stopped servers', '/main.cjs'],
+    ['with a stopped bundler', '/sandboxed-build.cjs'],
+  ] as const)('of labs grade, %s, costs no points', async (_, script) => {
     const desk = new Desk({ 'class/ann.zip': GOOD });
     const env = { XDG_CACHE_HOME: folderWith({}) };
     const command = startLabs(['grade', 'class', '--out', 'run', '--jobs', '1'], { cwd: desk.folder, env });
@@ -167,24 +153,22 @@ func TestCount(t *testing.T) {
     expect(desk.scores()).toEqual({ ann: 4 });
   });
 
-  if (!IS_GATE) {
-    test('goes on after Ctrl-Z of the whole command', async () => {
-      const command = inShell('exec "$@"', [...TEST, '200', ...SUBMISSION]);
-      const worker = await busyWith('/worker.cjs', () => [command.pid]);
-      signal(-command.pid, 'SIGSTOP');
-      await sleep(3_000);
-      signal(-command.pid, 'SIGCONT');
-      const end = endOf(command);
-      const workers = new Set<number>();
-      while (command.exitCode === null) {
-        const tree = processTree(command.pid);
-        for (const pid of tree) if (textOf(`/proc/${pid}/cmdline`).includes('/worker.cjs')) workers.add(pid);
-        await sleep(50);
-      }
-      expect((await end).exitCode).toBe(0);
-      expect([...workers]).toEqual([worker]);
-    });
-  }
+  test('goes on after Ctrl-Z of the whole command', async () => {
+    const command = inShell('exec "$@"', [...TEST, '200', ...SUBMISSION]);
+    const worker = await busyWith('/worker.cjs', () => [command.pid]);
+    signal(-command.pid, 'SIGSTOP');
+    await sleep(3_000);
+    signal(-command.pid, 'SIGCONT');
+    const end = endOf(command);
+    const workers = new Set<number>();
+    while (command.exitCode === null) {
+      const tree = processTree(command.pid);
+      for (const pid of tree) if (textOf(`/proc/${pid}/cmdline`).includes('/worker.cjs')) workers.add(pid);
+      await sleep(50);
+    }
+    expect((await end).exitCode).toBe(0);
+    expect([...workers]).toEqual([worker]);
+  });
 });
 
 describe.runIf(process.platform === 'linux')('the background process', () => {

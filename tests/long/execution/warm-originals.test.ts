@@ -5,7 +5,6 @@ import { OriginalRunner } from '../../../src/execution/go-test/original-runner.t
 import { IdleWorkers, type WorkerSource } from '../../../src/execution/idle-workers.ts';
 import { Originals } from '../../../src/submission/go/go-test/originals.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
-import { IS_GATE } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const TESTS = `package it
@@ -58,15 +57,13 @@ describe.skipIf(!hasGo())('a handout’s own test', () => {
     expect(await outdated.withHooks()).toBe(outdated);
   });
 
-  if (!IS_GATE) {
-    test('leaves a CPU profile with LABS_PROFILE', async () => {
-      const folder = folderWith({});
-      await labs(['go', 'test', '-machine=wasm', '-vet=off', '-run', 'Sleeps', '-jobs', '1'], {
-        cwd: top,
-        env: { LABS_PROFILE: folder },
-      });
-      const profiles = readdirSync(folder).map((name) => readFileSync(join(folder, name), 'utf8'));
-      expect(profiles.join()).toContain('"functionName":"#deliver"');
+  test('leaves a CPU profile with LABS_PROFILE', async () => {
+    const folder = folderWith({});
+    await labs(['go', 'test', '-machine=wasm', '-vet=off', '-run', 'Sleeps', '-jobs', '1'], {
+      cwd: top,
+      env: { LABS_PROFILE: folder },
     });
-  }
+    const profiles = readdirSync(folder).map((name) => readFileSync(join(folder, name), 'utf8'));
+    expect(profiles.join()).toContain('"functionName":"#deliver"');
+  });
 });

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { everyNth, sampled } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { explanationIn, planted, type Solution } from './explain-bug.ts';
 
@@ -95,7 +94,7 @@ const ROWS = DRAFTS.flatMap(([missing, test, rule, styles]) =>
 );
 
 describe.skipIf(!hasGo())('a half-written Raft', () => {
-  test.each(sampled(ROWS, everyNth(9)))('without $missing is told so in the style $solution', async (draft) => {
+  test.each(ROWS)('without $missing is told so in the style $solution', async (draft) => {
     const explanation = await explanationIn(planted(draft).folder, draft);
     expect(explanation?.hint).toMatch(draft.rule);
   });

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { WorkerProcess } from '../../../src/execution/worker-process.ts';
 import { labs } from '../../cli/in-process.ts';
-import { IS_GATE, sampled } from '../../gate.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { buggyReference, commitsOldTerms, inFile, votesTwice } from '../../scenario/search/buggy.ts';
@@ -39,7 +38,7 @@ const DRAFTS = [
   ['Go', '2B', () => changedReference({ 'raft/replication.go': [' && rf.log.term(n) == rf.currentTerm {', ' {'] })],
 ];
 
-for (const [language, part, draft] of sampled(DRAFTS, ([name]) => name === 'TypeScript')) {
+for (const [language, part, draft] of DRAFTS) {
   test.runIf(language !== 'Go' || hasGo())(
     `report and explanation in ${language} depend neither on the number of jobs nor on what is kept`,
     async () => {
@@ -139,13 +138,11 @@ test.each([
   expect(await type('explain 3A/speed@1v5 --at 100')).toMatchObject({ said: { exitCode: 1 }, runs: [] });
 });
 
-if (!IS_GATE) {
-  test('a failure of the search is shrunk only if the report shows it in full', async () => {
-    const type = terminalIn(buggyReference(votesTwice));
-    const shrinks = async (words) =>
-      (await type(`test ${words} --no-cached-results`)).runs.some(({ variation }) => variation.omittedFaults);
-    expect(await shrinks('2A/search --seeds 10')).toBe(true);
-    expect(await shrinks('2A/two-candidates 2A/search --seeds 10')).toBe(false);
-    expect(await shrinks('2A/two-candidates 2A/search --seeds 10 --reporter json')).toBe(true);
-  });
-}
+test('a failure of the search is shrunk only if the report shows it in full', async () => {
+  const type = terminalIn(buggyReference(votesTwice));
+  const shrinks = async (words) =>
+    (await type(`test ${words} --no-cached-results`)).runs.some(({ variation }) => variation.omittedFaults);
+  expect(await shrinks('2A/search --seeds 10')).toBe(true);
+  expect(await shrinks('2A/two-candidates 2A/search --seeds 10')).toBe(false);
+  expect(await shrinks('2A/two-candidates 2A/search --seeds 10 --reporter json')).toBe(true);
+});

@@ -4,7 +4,6 @@ import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
 import { accusationsIn } from '../../../src/failures/obligations/accusations.ts';
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { taskAttemptsOf } from '../../../src/failures/record/task-attempts.ts';
-import { IS_GATE } from '../../gate.ts';
 import { type Changes, changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { inFile } from '../../scenario/search/buggy.ts';
@@ -147,41 +146,39 @@ describe.skipIf(!hasGo())('in Go', () => {
     expect(guesses.join()).not.toMatch(/client|err != nil/);
   });
 
-  if (!IS_GATE) {
-    test('a file that a late map task empties is blamed on its writer, and not on its reader', async () => {
-      const full = await inGo('1/late-map', {
-        'mr/worker.go': [
-          'write(intermediateName(task.Number, reduce), func(w io.Writer) { check(json.NewEncoder(w).Encode(part)) })',
-          'f, _ := os.Create(intermediateName(task.Number, reduce))\njson.NewEncoder(f).Encode(part)\nf.Close()',
-          'check(json.Unmarshal(content, &pairs))',
-          'json.Unmarshal(content, &pairs)',
-        ],
-      });
-      expect(blameIn(full)).toMatchInlineSnapshot(`
+  test('a file that a late map task empties is blamed on its writer, and not on its reader', async () => {
+    const full = await inGo('1/late-map', {
+      'mr/worker.go': [
+        'write(intermediateName(task.Number, reduce), func(w io.Writer) { check(json.NewEncoder(w).Encode(part)) })',
+        'f, _ := os.Create(intermediateName(task.Number, reduce))\njson.NewEncoder(f).Encode(part)\nf.Close()',
+        'check(json.Unmarshal(content, &pairs))',
+        'json.Unmarshal(content, &pairs)',
+      ],
+    });
+    expect(blameIn(full)).toMatchInlineSnapshot(`
         {
           "place": "runMap",
           "step": "worker 0 writes mr-1-2 in place, and has not finished when the file is read",
         }
       `);
-    });
+  });
 
-    test('a task that begins by listing the folder is not taken for the rest of the task before', async () => {
-      const lists = 'folder, _ := os.Open(".")\nfolder.Readdir(-1)\nfolder.Close()\nvalues := map';
-      const full = await inGo('1/wc', { 'mr/worker.go': ['values := map', lists, '"%v %v\\n"', '"%v:%v\\n"'] });
-      const kinds = taskAttemptsOf(full.explanation.run).map(({ kind }) => kind);
-      expect(kinds.filter((kind) => kind === 'reduce')).toHaveLength(10);
-    });
+  test('a task that begins by listing the folder is not taken for the rest of the task before', async () => {
+    const lists = 'folder, _ := os.Open(".")\nfolder.Readdir(-1)\nfolder.Close()\nvalues := map';
+    const full = await inGo('1/wc', { 'mr/worker.go': ['values := map', lists, '"%v %v\\n"', '"%v:%v\\n"'] });
+    const kinds = taskAttemptsOf(full.explanation.run).map(({ kind }) => kind);
+    expect(kinds.filter((kind) => kind === 'reduce')).toHaveLength(10);
+  });
 
-    test('a reply that is used again is placed there, too', async () => {
-      const full = await inGo('1/wc', {
-        'mr/worker.go': ['\tfor {\n\t\tnext := Task{}', '\tnext := Task{}\n\tfor {'],
-      });
-      expect(blameIn(full)).toMatchInlineSnapshot(`
+  test('a reply that is used again is placed there, too', async () => {
+    const full = await inGo('1/wc', {
+      'mr/worker.go': ['\tfor {\n\t\tnext := Task{}', '\tnext := Task{}\n\tfor {'],
+    });
+    expect(blameIn(full)).toMatchInlineSnapshot(`
         {
           "place": "Worker",
           "step": "worker 1 is given {Kind: 2, Number: 0, File: "", NMap: 8, NReduce: 10}, but reads mr-0-9, as for number 9 of its last task",
         }
       `);
-    });
-  }
+  });
 });

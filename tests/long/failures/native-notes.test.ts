@@ -7,7 +7,6 @@ import { languageOf } from '../../../src/prints/languages.ts';
 import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
 import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { Originals } from '../../../src/submission/go/go-test/originals.ts';
-import { IS_GATE } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 
@@ -88,9 +87,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('the notes of 
     `);
   });
 
-  if (!IS_GATE) {
-    test('word variables as WebAssembly does', async () => {
-      expect(await lastVariables('native')).toEqual(await lastVariables('wasm'));
-    });
-  }
+  test('word variables as WebAssembly does', async () => {
+    expect(await lastVariables('native')).toEqual(await lastVariables('wasm'));
+  });
 });

@@ -4,7 +4,6 @@ import { formatExplanation } from '../../../src/cli/explain/format-explanation.t
 import { storyOf } from '../../../src/cli/explain/story-of.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
-import { IS_GATE } from '../../gate.ts';
 import { buggyReference, inFile } from '../../scenario/search/buggy.ts';
 import { explained, screenOf } from '../../scenario/search/explained.ts';
 import { explanationIn, planted } from './explain-bug.ts';
@@ -36,21 +35,16 @@ test('the variable that happens to hold a key is not offered with --var', async 
   expect(storyOf(full.failure, full, full).closerLook).toMatch(/^--at /);
 });
 
-if (!IS_GATE) {
-  test('a snapshot that is too large is not put down to a variable that it lacks', async () => {
-    const { scenario, patches } = labBug('K24');
-    const machine = inFile('kvraft/kv-machine.ts');
-    const screen = await screenOf(scenario, [
-      ...patches.map(({ file, find, replace }) => inFile(file)(find, replace)),
-      machine('private store = new KVStore();', 'private store = new KVStore();\nprivate seen: string[] = [];'),
-      machine(
-        'return this.store.apply(command);',
-        'this.seen.push("x".repeat(150));\nreturn this.store.apply(command);',
-      ),
-    ]);
-    expect(screen).toMatch(/its largest variable: \S*sessions/);
-  });
-}
+test('a snapshot that is too large is not put down to a variable that it lacks', async () => {
+  const { scenario, patches } = labBug('K24');
+  const machine = inFile('kvraft/kv-machine.ts');
+  const screen = await screenOf(scenario, [
+    ...patches.map(({ file, find, replace }) => inFile(file)(find, replace)),
+    machine('private store = new KVStore();', 'private store = new KVStore();\nprivate seen: string[] = [];'),
+    machine('return this.store.apply(command);', 'this.seen.push("x".repeat(150));\nreturn this.store.apply(command);'),
+  ]);
+  expect(screen).toMatch(/its largest variable: \S*sessions/);
+});
 
 test('the usual causes leave a full screen before anything that was seen', async () => {
   const full = await explainedBug('K29');

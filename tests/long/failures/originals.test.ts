@@ -9,7 +9,6 @@ import { explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { Originals } from '../../../src/submission/go/go-test/originals.ts';
 import { labs } from '../../cli/in-process.ts';
-import { IS_GATE } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const top = join(realpathSync(mkdtempSync(join(tmpdir(), 'labs-'))), 'council');
@@ -119,13 +118,12 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
     `);
   });
 
-  if (!IS_GATE) {
-    test('the report has the wrong step, its line and the tester’s', async () => {
-      const options = ['--machine', machine, '--seeds', '1', '--jobs', '1'];
-      const { stdout: report } = await command('test', 'TestBacksAnybody', ...options);
-      for (const note of ['(the source lines are from another run', '(not checked for data races'])
-        expect(report.includes(note), note).toBe(!isWasm);
-      expect(/^\S+ error: .*?\n\n/ms.exec(report)?.[0]).toMatchInlineSnapshot(`
+  test('the report has the wrong step, its line and the tester’s', async () => {
+    const options = ['--machine', machine, '--seeds', '1', '--jobs', '1'];
+    const { stdout: report } = await command('test', 'TestBacksAnybody', ...options);
+    for (const note of ['(the source lines are from another run', '(not checked for data races'])
+      expect(report.includes(note), note).toBe(!isWasm);
+    expect(/^\S+ error: .*?\n\n/ms.exec(report)?.[0]).toMatchInlineSnapshot(`
         "council/council.go:100:1: error: in Hear: server 2 votes for server 1, whose log ends with index 1 of term 1, although it has index 2 of term 1
         guess 104 │ last := len(m.book) - 1
         guess 105 │ isInformed := plea.LastEra > m.book[last].Era || plea.LastEra == m.book[last].Era && plea.Length >= last
@@ -138,15 +136,14 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
 
         "
       `);
-    });
+  });
 
-    test('the run has a page', async () => {
-      const page = join(top, '..', 'run.html');
-      await command('explain', tokenOf('TestBacksAnybody'), '--html', page);
-      expect(readFileSync(page, 'utf8')).toContain('<h1>decree 3 is missing</h1>');
-      expect(readFileSync(page, 'utf8')).toContain('fails at council.sit (council/council_test.go:37)');
-    });
-  }
+  test('the run has a page', async () => {
+    const page = join(top, '..', 'run.html');
+    await command('explain', tokenOf('TestBacksAnybody'), '--html', page);
+    expect(readFileSync(page, 'utf8')).toContain('<h1>decree 3 is missing</h1>');
+    expect(readFileSync(page, 'utf8')).toContain('fails at council.sit (council/council_test.go:37)');
+  });
 });
 
 describe.skipIf(!hasGo() || whyNoNativeMachine())('a native run', () => {
@@ -168,23 +165,21 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('a native run', () => {
     `);
   });
 
-  if (!IS_GATE) {
-    test('fails for a race with --race, without a claim about locks, and its notes cause no race', async () => {
-      const runner = new OriginalRunner({ limits: { memoryMb: 1_024, cpuS: 600 } });
-      onTestFinished(() => runner.close());
-      const racing = await Originals.build({ top, folder: 'council', machine: 'native', isRace: true });
-      const run = (name: string) => runner.run(racing, { name, seed: 1, records: 'events' });
-      const { failure } = await run('TestRaceAlone');
-      expect([failure?.property, failure?.actual, failure?.hint]).toMatchInlineSnapshot(`
+  test('fails for a race with --race, without a claim about locks, and its notes cause no race', async () => {
+    const runner = new OriginalRunner({ limits: { memoryMb: 1_024, cpuS: 600 } });
+    onTestFinished(() => runner.close());
+    const racing = await Originals.build({ top, folder: 'council', machine: 'native', isRace: true });
+    const run = (name: string) => runner.run(racing, { name, seed: 1, records: 'events' });
+    const { failure } = await run('TestRaceAlone');
+    expect([failure?.property, failure?.actual, failure?.hint]).toMatchInlineSnapshot(`
         [
           "no data race",
           "one goroutine writes some memory, and another one reads it",
           "hold the same lock at both lines, also for a read. A copy of a slice still shares its elements, and a variable that a closure captures is shared",
         ]
       `);
-      const flawless = await run('TestFlawless');
-      expect(flawless.failure).toBeNull();
-      expect(flawless.end.record?.steps.some(({ role }) => role?.isLeader)).toBe(true);
-    });
-  }
+    const flawless = await run('TestFlawless');
+    expect(flawless.failure).toBeNull();
+    expect(flawless.end.record?.steps.some(({ role }) => role?.isLeader)).toBe(true);
+  });
 });

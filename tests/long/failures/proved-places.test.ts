@@ -14,7 +14,6 @@ import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { advise } from '../../../src/submission/go/advise.ts';
 import { NO_UNCAUGHT_ERROR } from '../../../src/testkit/lab-test/failure.ts';
 import { labs } from '../../cli/in-process.ts';
-import { everyNth, IS_GATE, sampled } from '../../gate.ts';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { type Bug, buggyReference, followerDoesNotPersist } from '../../scenario/search/buggy.ts';
@@ -35,26 +34,21 @@ function placeIn(full, folder: string = full.folder): string {
   return place === undefined ? 'none' : (place.function ?? lineAt(place.file, place.line));
 }
 
-test.each(
-  sampled(
-    [
-      ['a wrong value has the line that gave it to a setter', 'R22', /^recordMatch\(.*lastIndex/],
-      ['a wrong vote has the function that compared the logs', 'R07', /^isUpToDate$/],
-      ['a missing step has no place', 'R53', /^none$/],
-      ['an election that a rare heartbeat may have caused has no place', 'R61', /^none$/],
-      ['a clerk’s wrong result has its function', 'P01', /^put$/],
-      ['a file that is removed too early has its line', 'M16', /files\.remove/],
-      ['a wrong answer without a wrong step has no place', 'Q03', /^none$/],
-      ['a read that bypasses the log has its handler, and not the store', 'K01', /^Get$/],
-      ['a second vote has the function that decided, and not the one that stores it', 'R01', /^onRequestVote$/],
-      ['a write that another function has allowed has no place', 'R21', /^none$/],
-      ['a reply that another function has checked has no place', 'R44', /^none$/],
-      ['a check that a helper or its only caller lacks has no place', 'K03', /^none$/],
-      ['a request that is only registered has no place', 'K17', /^none$/],
-    ] as const,
-    everyNth(2),
-  ),
-)('%s', async (_, id, place) => {
+test.each([
+  ['a wrong value has the line that gave it to a setter', 'R22', /^recordMatch\(.*lastIndex/],
+  ['a wrong vote has the function that compared the logs', 'R07', /^isUpToDate$/],
+  ['a missing step has no place', 'R53', /^none$/],
+  ['an election that a rare heartbeat may have caused has no place', 'R61', /^none$/],
+  ['a clerk’s wrong result has its function', 'P01', /^put$/],
+  ['a file that is removed too early has its line', 'M16', /files\.remove/],
+  ['a wrong answer without a wrong step has no place', 'Q03', /^none$/],
+  ['a read that bypasses the log has its handler, and not the store', 'K01', /^Get$/],
+  ['a second vote has the function that decided, and not the one that stores it', 'R01', /^onRequestVote$/],
+  ['a write that another function has allowed has no place', 'R21', /^none$/],
+  ['a reply that another function has checked has no place', 'R44', /^none$/],
+  ['a check that a helper or its only caller lacks has no place', 'K03', /^none$/],
+  ['a request that is only registered has no place', 'K17', /^none$/],
+] as const)('%s', async (_, id, place) => {
   expect(placeIn(await explained(...plantedAs(id)))).toMatch(place);
 });
 
@@ -154,88 +148,86 @@ test('the hints that a single server can get speak of neither leaders nor snapsh
   for (const text of [hint, RULES['err-maybe']]) expect(text).not.toMatch(/leader|snapshot/i);
 });
 
-if (!IS_GATE) {
-  describe.skipIf(!hasGo())('in Go', () => {
-    test('a forgotten Unlock is named at its return, also on a server with a slow clock', async () => {
-      const head = 'reply *AppendEntriesReply) {\n\trf.mu.Lock()\n\tdefer';
-      const early = head.replace(
-        'defer',
-        'if args.Term < rf.currentTerm {\nreply.Term = rf.currentTerm\nreturn\n}\ndefer',
-      );
-      const cwd = changedReference({ 'raft/replication.go': [head, early] });
-      const { failure } = await resultIn(cwd, ['2A/later-term']);
-      expect(failure.message).toMatch(/^server \d is stuck: AppendEntries returns with a lock held$/);
-      const { file, line } = failure.rootCause.place;
-      expect(lineAt(join(cwd, file), line)).toBe('return');
-    });
-
-    test.each([
-      ['releases it twice', 'c.gate <- 1\n<-c.gate\nif finished.Kind == Reduce {\n<-c.gate\n}', /a second time/],
-      ['keeps it', 'c.gate <- 1\nif finished.Kind != Reduce {\n<-c.gate\n}', /returns without releasing/],
-      ['only fills it', 'c.gate <- 1', undefined],
-    ])('a handler is blamed only if its channel is a lock: it %s', async (_, use, step) => {
-      const head = 'next *Task) error {';
-      const folder = changedReference({
-        'mr/coordinator.go': [
-          ...['type Coordinator struct {', 'type Coordinator struct {\ngate chan int'],
-          ...['&Coordinator{', '&Coordinator{gate: make(chan int, 1), '],
-          ...[head, `${head}\n${use}`],
-        ],
-      });
-      const full = await explanationIn(folder, { solution: 'go', test: '1/wc', patches: [] });
-      const wrong = full.explanation.keyEvents.find(({ rule }) => rule === 'release-channel');
-      expect(wrong && [wrong.text, placeIn(full, folder)]).toEqual(step && [expect.stringMatching(step), 'NextTask']);
-    });
-
-    test('the story of a stuck server has the call that blocks, and none of the later elections', async () => {
-      const end = 'return rf.log.lastIndex(), rf.currentTerm, true';
-      const folder = changedReference({ 'raft/raft.go': [end, `make(chan int) <- 1\n${end}`] });
-      const full = await explanationIn(folder, { solution: 'go', test: '2B/basic-agree', patches: [] });
-      const rows = keyRows(full.explanation).map((row) => wordsOf(full.explanation, row).text);
-      expect(placeIn(full, folder)).toBe('make(chan int) <- 1');
-      expect(rows.at(-1)).toMatch(/^calls Start.*, and gets stuck/);
-    });
-
-    test('a field that is never set has the function that fills the rest of its message', async () => {
-      const folder = changedReference({
-        'raft/election.go': ['LastLogIndex: rf.log.lastIndex(),\n\t\tLastLogTerm:  rf.log.lastTerm(),', ''],
-      });
-      const full = await explanationIn(folder, { solution: 'go', test: '2B/rejoin', patches: [] });
-      expect(placeIn(full, folder)).toBe('startElection');
-    });
-
-    test('a failed assertion has the line that made it, with the values of its own clerk', async () => {
-      const call = 'ck.servers.CallUntilAnswered("KVServer.PutAppend", &args)';
-      const folder = changedReference({
-        'kvraft/client.go': [call, `${call}\nmust(args.Key != "1")\n}\nfunc must(ok bool) {\nif !ok {\npanic(1)\n}`],
-      });
-      const full = await explanationIn(folder, { solution: 'go', test: '3A/concurrent', patches: [] });
-      expect(placeIn(full, folder)).toBe('must(args.Key != "1")');
-      const { run } = full.explanation;
-      const outermost = full.suspects.find(({ text }) => text.includes('ck.write('));
-      expect(run.step(outermost.event).node).toBe(run.step(full.failure.event).node);
-    });
-
-    test('a field that a coordinator keeps for itself is no mistake, although its replies lose it', async () => {
-      const folder = changedReference({
-        'mr/rpc.go': ['NReduce int', 'NReduce int\nlent *state'],
-        'mr/coordinator.go': [
-          ...['c.lend(&tasks[number])', 'next.lent = &tasks[number]\nc.lend(next.lent)'],
-          ...['10 * time.Second', 'time.Second'],
-        ],
-      });
-      const full = await explanationIn(folder, { solution: 'go', test: '1/job-count', patches: [] });
-      expect(full.failure.unsentField).toBe('lent');
-      expect(full.explanation.keyEvents.map(({ rule }) => rule)).not.toContain('export-fields');
-    });
-
-    test('a field that RPCs lose is one error, at its declaration', async () => {
-      const cwd = changedReference({ 'raft/election.go': ['VoteGranted', 'voteGranted'] });
-      const { stdout } = await labs(['test', '2A/initial-election', '2A/re-election', '--seeds', '1'], { cwd });
-      expect(stdout.match(/^.*error: .*/gm)).toEqual([
-        expect.stringMatching(/^raft.election\.go:23:.*unexported field voteGranted/),
-      ]);
-      expect(stdout).not.toContain('possible cause');
-    });
+describe.skipIf(!hasGo())('in Go', () => {
+  test('a forgotten Unlock is named at its return, also on a server with a slow clock', async () => {
+    const head = 'reply *AppendEntriesReply) {\n\trf.mu.Lock()\n\tdefer';
+    const early = head.replace(
+      'defer',
+      'if args.Term < rf.currentTerm {\nreply.Term = rf.currentTerm\nreturn\n}\ndefer',
+    );
+    const cwd = changedReference({ 'raft/replication.go': [head, early] });
+    const { failure } = await resultIn(cwd, ['2A/later-term']);
+    expect(failure.message).toMatch(/^server \d is stuck: AppendEntries returns with a lock held$/);
+    const { file, line } = failure.rootCause.place;
+    expect(lineAt(join(cwd, file), line)).toBe('return');
   });
-}
+
+  test.each([
+    ['releases it twice', 'c.gate <- 1\n<-c.gate\nif finished.Kind == Reduce {\n<-c.gate\n}', /a second time/],
+    ['keeps it', 'c.gate <- 1\nif finished.Kind != Reduce {\n<-c.gate\n}', /returns without releasing/],
+    ['only fills it', 'c.gate <- 1', undefined],
+  ])('a handler is blamed only if its channel is a lock: it %s', async (_, use, step) => {
+    const head = 'next *Task) error {';
+    const folder = changedReference({
+      'mr/coordinator.go': [
+        ...['type Coordinator struct {', 'type Coordinator struct {\ngate chan int'],
+        ...['&Coordinator{', '&Coordinator{gate: make(chan int, 1), '],
+        ...[head, `${head}\n${use}`],
+      ],
+    });
+    const full = await explanationIn(folder, { solution: 'go', test: '1/wc', patches: [] });
+    const wrong = full.explanation.keyEvents.find(({ rule }) => rule === 'release-channel');
+    expect(wrong && [wrong.text, placeIn(full, folder)]).toEqual(step && [expect.stringMatching(step), 'NextTask']);
+  });
+
+  test('the story of a stuck server has the call that blocks, and none of the later elections', async () => {
+    const end = 'return rf.log.lastIndex(), rf.currentTerm, true';
+    const folder = changedReference({ 'raft/raft.go': [end, `make(chan int) <- 1\n${end}`] });
+    const full = await explanationIn(folder, { solution: 'go', test: '2B/basic-agree', patches: [] });
+    const rows = keyRows(full.explanation).map((row) => wordsOf(full.explanation, row).text);
+    expect(placeIn(full, folder)).toBe('make(chan int) <- 1');
+    expect(rows.at(-1)).toMatch(/^calls Start.*, and gets stuck/);
+  });
+
+  test('a field that is never set has the function that fills the rest of its message', async () => {
+    const folder = changedReference({
+      'raft/election.go': ['LastLogIndex: rf.log.lastIndex(),\n\t\tLastLogTerm:  rf.log.lastTerm(),', ''],
+    });
+    const full = await explanationIn(folder, { solution: 'go', test: '2B/rejoin', patches: [] });
+    expect(placeIn(full, folder)).toBe('startElection');
+  });
+
+  test('a failed assertion has the line that made it, with the values of its own clerk', async () => {
+    const call = 'ck.servers.CallUntilAnswered("KVServer.PutAppend", &args)';
+    const folder = changedReference({
+      'kvraft/client.go': [call, `${call}\nmust(args.Key != "1")\n}\nfunc must(ok bool) {\nif !ok {\npanic(1)\n}`],
+    });
+    const full = await explanationIn(folder, { solution: 'go', test: '3A/concurrent', patches: [] });
+    expect(placeIn(full, folder)).toBe('must(args.Key != "1")');
+    const { run } = full.explanation;
+    const outermost = full.suspects.find(({ text }) => text.includes('ck.write('));
+    expect(run.step(outermost.event).node).toBe(run.step(full.failure.event).node);
+  });
+
+  test('a field that a coordinator keeps for itself is no mistake, although its replies lose it', async () => {
+    const folder = changedReference({
+      'mr/rpc.go': ['NReduce int', 'NReduce int\nlent *state'],
+      'mr/coordinator.go': [
+        ...['c.lend(&tasks[number])', 'next.lent = &tasks[number]\nc.lend(next.lent)'],
+        ...['10 * time.Second', 'time.Second'],
+      ],
+    });
+    const full = await explanationIn(folder, { solution: 'go', test: '1/job-count', patches: [] });
+    expect(full.failure.unsentField).toBe('lent');
+    expect(full.explanation.keyEvents.map(({ rule }) => rule)).not.toContain('export-fields');
+  });
+
+  test('a field that RPCs lose is one error, at its declaration', async () => {
+    const cwd = changedReference({ 'raft/election.go': ['VoteGranted', 'voteGranted'] });
+    const { stdout } = await labs(['test', '2A/initial-election', '2A/re-election', '--seeds', '1'], { cwd });
+    expect(stdout.match(/^.*error: .*/gm)).toEqual([
+      expect.stringMatching(/^raft.election\.go:23:.*unexported field voteGranted/),
+    ]);
+    expect(stdout).not.toContain('possible cause');
+  });
+});

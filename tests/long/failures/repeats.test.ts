@@ -4,7 +4,6 @@ import { openProject } from '../../../src/cli/ui/open-project.ts';
 import { studentState } from '../../../src/ui/student/student-state.ts';
 import { Tester } from '../../../src/ui/student/tester.ts';
 import { labs } from '../../cli/in-process.ts';
-import { everyNth, sampled } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { planted } from './explain-bug.ts';
 
@@ -48,7 +47,7 @@ test('labs ui stops the same run, and shows its lines in a note', async () => {
 
 const RUNNING_ON = [[['--seeds', '1']], [['--reporter', 'json']]];
 
-test.each(sampled(RUNNING_ON, everyNth(2)))('with %j, the same run gets its verdict', async (options) => {
+test.each(RUNNING_ON)('with %j, the same run gets its verdict', async (options) => {
   const { exitCode } = await labs(['test', STORM.scenario, '--course', '2022', ...options], { cwd: storming() });
   expect(exitCode).toBe(1);
 });

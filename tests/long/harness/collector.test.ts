@@ -7,7 +7,6 @@ import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { loadGo } from '../../../src/submission/go/load-go.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
-import { everyNth, sampled } from '../../gate.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { CollectingHost } from '../../go/collecting-host.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -16,17 +15,12 @@ describe.skipIf(!hasGo())('the collector of a node in Go', () => {
   const labTree = known(findLabTree(changedReference({})), 'handout');
   const bundleOf = async (name: string) => readBundle(await loadGo(labTree, definedTest(name).entry.name));
 
-  test.each(
-    sampled(
-      [
-        ['kvraft/snapshots/speed', {}],
-        ['kvraft/service/persist-partition-unreliable', {}],
-        ['kvraft/service/swarm', { strategy: { name: 'holds', salt: 1 } }],
-        ['shardkv/concurrent-1', { strategy: { name: 'goroutines', salt: 1 } }],
-      ] as const,
-      everyNth(4),
-    ),
-  )('does not change a run of %s %j', async (name, variation) => {
+  test.each([
+    ['kvraft/snapshots/speed', {}],
+    ['kvraft/service/persist-partition-unreliable', {}],
+    ['kvraft/service/swarm', { strategy: { name: 'holds', salt: 1 } }],
+    ['shardkv/concurrent-1', { strategy: { name: 'goroutines', salt: 1 } }],
+  ] as const)('does not change a run of %s %j', async (name, variation) => {
     const bundle = await bundleOf(name);
     const runs = [];
     for (const garbageBytes of [1 << 30, 1 << 20, 1 << 16]) {

@@ -8,7 +8,6 @@ import { definedTest, TESTS } from '../../../src/labs/registry.ts';
 import { testAt } from '../../../src/testkit/lab-test/edition.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
-import { everyNth, sampled } from '../../gate.ts';
 import { oldData } from '../../old-data.ts';
 import { buggyReference } from '../../scenario/search/buggy.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
@@ -97,15 +96,10 @@ const PORTS_UNTIL_2024 = [
   ['kvappend/mem-append', 'a44429385d94'],
 ];
 
-test.each(sampled(PORTS_UNTIL_2024, everyNth(6)))(
-  'a token of %s without an edition keeps its run',
-  async (name, digest) => {
-    const plannedRun = parseToken(findCourse('2024'), `${name}@1`);
-    expect((await runReference(plannedRun.test, [], plannedRun.variation, 1, released)).digest.slice(0, 12)).toBe(
-      digest,
-    );
-  },
-);
+test.each(PORTS_UNTIL_2024)('a token of %s without an edition keeps its run', async (name, digest) => {
+  const plannedRun = parseToken(findCourse('2024'), `${name}@1`);
+  expect((await runReference(plannedRun.test, [], plannedRun.variation, 1, released)).digest.slice(0, 12)).toBe(digest);
+});
 
 test('every test with a later edition has its released digest here', () => {
   const listed = [...CHANGED, ...PORTS_UNTIL_2024, ...PORTS_SINCE_2025].map(([name]) => name);
@@ -183,15 +177,10 @@ const PORTS_SINCE_2025 = [
   ['shardkv1/concurrent/partition-recovery-unreliable-clerks', '2d2ca21841ba'],
 ];
 
-test.each(sampled(PORTS_SINCE_2025, everyNth(8)))(
-  'a token of %s without an edition keeps its scenario',
-  async (name, digest) => {
-    const plannedRun = parseToken(course, `${name}@1`);
-    expect((await runReference(plannedRun.test, [], plannedRun.variation, 1, released)).digest.slice(0, 12)).toBe(
-      digest,
-    );
-  },
-);
+test.each(PORTS_SINCE_2025)('a token of %s without an edition keeps its scenario', async (name, digest) => {
+  const plannedRun = parseToken(course, `${name}@1`);
+  expect((await runReference(plannedRun.test, [], plannedRun.variation, 1, released)).digest.slice(0, 12)).toBe(digest);
+});
 
 test('a test of a lab whose nodes have changed has a new token, and its old scenario', async () => {
   const [old, today] = ['4B/stale-read@1', '4B/stale-read@1v4'].map((token) => parseToken(course, token));

@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { labs } from '../../cli/in-process.ts';
-import { IS_GATE } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 interface TestOfReport {
@@ -77,16 +76,14 @@ describe.skipIf(!hasGo())('the Go reference', () => {
     expect(JSON.parse(stdout)).toMatchObject({ systems: [{ id: 'kvraft', verdict: 'ok' }] });
   });
 
-  if (!IS_GATE) {
-    test('has services of the labs since 2025, which stand beside the four baselines', () => {
-      const cwd = join(mkdtempSync(join(tmpdir(), 'labs-go-')), '6.5840');
-      execFileSync(process.execPath, [packagePath('scripts', 'go-since-2025.mjs'), cwd]);
-      const command = [packagePath('bin', 'labs.js'), 'compare', '--requests', '50', '--clients', '6'];
-      const { stdout } = spawnSync(process.execPath, command, { cwd, encoding: 'utf8' });
-      expect(stdout.match(/^\w+(?= .* kept)/gm)).toEqual(['kvraft1', 'shardkv1', 'farm', 'spanner', 'cops', 'bitcoin']);
-      expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(24);
-    });
-  }
+  test('has services of the labs since 2025, which stand beside the four baselines', () => {
+    const cwd = join(mkdtempSync(join(tmpdir(), 'labs-go-')), '6.5840');
+    execFileSync(process.execPath, [packagePath('scripts', 'go-since-2025.mjs'), cwd]);
+    const command = [packagePath('bin', 'labs.js'), 'compare', '--requests', '50', '--clients', '6'];
+    const { stdout } = spawnSync(process.execPath, command, { cwd, encoding: 'utf8' });
+    expect(stdout.match(/^\w+(?= .* kept)/gm)).toEqual(['kvraft1', 'shardkv1', 'farm', 'spanner', 'cops', 'bitcoin']);
+    expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(24);
+  });
 
   test('has the labs since 2025 on the same Raft, in the layout of their hand-outs', async () => {
     const root = join(mkdtempSync(join(tmpdir(), 'labs-go-')), '6.5840');

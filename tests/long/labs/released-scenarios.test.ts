@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { definedTest, TESTS } from '../../../src/labs/registry.ts';
-import { everyNth, sampled } from '../../gate.ts';
 import { oldData } from '../../old-data.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
 
@@ -15,7 +14,7 @@ const BUGS = JSON.parse(readFileSync(packagePath('tests', 'fixtures', 'released-
 const RUNS = BUGS.flatMap(({ runs, ...bug }) => Object.entries(runs).map(([token, end]) => ({ ...bug, token, end })));
 const reference = join(oldData(), 'ef122b86', 'reference', 'labs');
 
-test.each(sampled(RUNS, everyNth(8)))('$token with the bug $id keeps its run', async ({ token, patches, end }) => {
+test.each(RUNS)('$token with the bug $id keeps its run', async ({ token, patches, end }) => {
   const [, name, edition, holds] = token.match(/^(.*)@1v(\d)(~holds\.1)?$/);
   const variation = { edition: Number(edition), ...(holds && { strategy: { name: 'holds', salt: 1 } }) };
   const { status, digest } = await runReference(definedTest(name), patches, variation, 1, reference);

@@ -1,12 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { ReportDocument } from '../../../src/report/document.ts';
 import { labs } from '../../cli/in-process.ts';
-import { sampled } from '../../gate.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { inYear, TRAIT_PATCHES } from '../../go/trait-patches.ts';
 
-const ROWS = sampled(TRAIT_PATCHES, ({ name }) => /to a pointer|last contact|gob encodes/.test(name)).flatMap((patch) =>
+const ROWS = TRAIT_PATCHES.flatMap((patch) =>
   patch.runs.map(([year, goName, native, says]) => [patch.name, goName, year, native, says, patch] as const),
 );
 

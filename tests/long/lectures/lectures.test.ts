@@ -5,16 +5,12 @@ import { recordQuestion } from '../../../src/lectures/record-question.ts';
 import { LECTURES } from '../../../src/lectures/registry.ts';
 import { wordsOf } from '../../../src/lectures/scene/scene.ts';
 import { sideBySide } from '../../../src/lectures/scene/side-by-side.ts';
-import { sampled } from '../../gate.ts';
 
 const JSON_TEXT = /[[{]"|":/;
 
 for (const { number, title, questions } of LECTURES) {
-  // The quick tests play the first question, so the sample begins with the last.
-  const chosen = sampled(questions, (_, index) => (questions.length - 1 - index) % 10 === 0);
-
   describe(`lecture ${number}, ${title}`, () => {
-    test.each(chosen.map((question) => [question.id, question] as const))(
+    test.each(questions.map((question) => [question.id, question] as const))(
       '%s has its answer and its deciding step, with the rule and without',
       async (_, question) => {
         const kept = await recordQuestion(question);

@@ -5,7 +5,6 @@ import { countText } from '../../../src/compare/figures.ts';
 import { PAPER_CLAIMS } from '../../../src/compare/papers/registry.ts';
 import { expectedText, type TriedClaim } from '../../../src/compare/papers/try-claim.ts';
 import { labs } from '../../cli/in-process.ts';
-import { IS_GATE } from '../../gate.ts';
 
 const PAGE = packagePath('reference', 'systems', 'README.md');
 const HEAD = '| lecture | figure | source | expected | ours | verdict |\n| ---: | --- | --- | --- | ---: | --- |\n';
@@ -31,11 +30,9 @@ test('the figures of FaRM are those in the table of the papers', async () => {
   expect(readFileSync(PAGE, 'utf8')).toContain(rows.join(''));
 });
 
-if (!IS_GATE) {
-  test('the table of the papers is up to date; `npm run manual` writes it', async () => {
-    const papers = await tried();
-    expect(papers).toHaveLength(PAPER_CLAIMS.length);
-    const [before, rest = ''] = readFileSync(PAGE, 'utf8').split(HEAD);
-    await expect(before + HEAD + papers.map(rowOf).join('') + rest.replace(/^(\|.*\n)*/, '')).toMatchFileSnapshot(PAGE);
-  });
-}
+test('the table of the papers is up to date; `npm run manual` writes it', async () => {
+  const papers = await tried();
+  expect(papers).toHaveLength(PAPER_CLAIMS.length);
+  const [before, rest = ''] = readFileSync(PAGE, 'utf8').split(HEAD);
+  await expect(before + HEAD + papers.map(rowOf).join('') + rest.replace(/^(\|.*\n)*/, '')).toMatchFileSnapshot(PAGE);
+});

@@ -5,12 +5,11 @@ import { Program } from '../../../src/failures/source/program.ts';
 import type { AddedPrint } from '../../../src/prints/added-print.ts';
 import { type Replay, sourcesOf } from '../../../src/prints/replay.ts';
 import { withPrints } from '../../../src/prints/with-prints.ts';
-import { IS_GATE, sampled } from '../../gate.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { addedLines, replayIn } from './replay-in.ts';
 
-const SEEDS = sampled([1, 2, 3], (seed) => seed === 1);
+const SEEDS = [1, 2, 3];
 
 /** A print at about every second statement of Raft. Half of them show the line's own variables. */
 function drawPrints(seed: number, replay: Replay, expressions: readonly string[]): AddedPrint[] {
@@ -82,16 +81,14 @@ func now() time.Time { return time.Now() }
     expect(lines).toContain('names[0][9] panics: runtime error: index out of range [9] with length 1');
   });
 
-  if (!IS_GATE) {
-    test('keep the run of a released token', async () => {
-      expect(await linesOfSameRun(4, await replayIn(folder, '2B/rejoin@1v4'), ['names'])).toContain('names = {');
-    });
+  test('keep the run of a released token', async () => {
+    expect(await linesOfSameRun(4, await replayIn(folder, '2B/rejoin@1v4'), ['names'])).toContain('names = {');
+  });
 
-    test('keep a run that is built and made in the sandbox', async () => {
-      const replay = await replayIn(folder, '2B/basic-agree@1v5', true);
-      expect(await linesOfSameRun(5, replay, expressions)).toContain('names = {');
-    });
-  }
+  test('keep a run that is built and made in the sandbox', async () => {
+    const replay = await replayIn(folder, '2B/basic-agree@1v5', true);
+    expect(await linesOfSameRun(5, replay, expressions)).toContain('names = {');
+  });
 });
 
 test.each(SEEDS)('prints at drawn lines of TypeScript keep the run (seed %i; with 3, in the sandbox)', async (seed) => {

@@ -4,13 +4,11 @@ import { promisify } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { IS_GATE } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { MACHINES } from '../../go/machines.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 
-// In the gate, the other tests keep the cores busy.
-const [RUNS, BUSY_LOOPS] = IS_GATE ? [5, 0] : [30, 2];
+const [RUNS, BUSY_LOOPS] = [30, 2];
 const OTHER_ROOTS = process.env.LABS_TEST_NATIVE_GOROOTS?.split(delimiter).filter(Boolean) ?? [];
 
 describe.skipIf(!hasGo() || !HAS_SANDBOX || !MACHINES.includes('native')).each(['installed', ...OTHER_ROOTS])(

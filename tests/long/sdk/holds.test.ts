@@ -10,7 +10,6 @@ import { findCourse } from '../../../src/labs/courses/registry.ts';
 import type { ReportDocument, TestReport } from '../../../src/report/document.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { labs } from '../../cli/in-process.ts';
-import { IS_GATE } from '../../gate.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { sharedWorkers } from '../../shared-workers.ts';
@@ -30,71 +29,66 @@ function codeAt(src: string, text: string): string | undefined {
 }
 
 describe.skipIf(!hasGo())('holds of goroutines', () => {
-  if (!IS_GATE) {
-    test('find a check and an act in two critical sections; explain shows the hold, and shrink keeps it', async () => {
-      const cwd = changedReference({
-        'raft/replication.go': [
-          'go rf.appendEntries(peer, rf.appendEntriesArgs(peer, nil), rf.underway[peer])',
-          `go func(peer int) {
+  test('find a check and an act in two critical sections; explain shows the hold, and shrink keeps it', async () => {
+    const cwd = changedReference({
+      'raft/replication.go': [
+        'go rf.appendEntries(peer, rf.appendEntriesArgs(peer, nil), rf.underway[peer])',
+        `go func(peer int) {
             rf.mu.Lock() // the gap
             args, call := rf.appendEntriesArgs(peer, nil), rf.underway[peer]
             rf.mu.Unlock()
             rf.appendEntries(peer, args, call)
           }(peer)`,
-        ],
-      });
-      const [plain, ...held] = await runsIn(cwd, 'test', '2B/swarm');
-      expect(plain).toMatchObject({ status: 'passed', points: 1, earned: 1 });
-      const failed = known(
-        held.find(({ failure }) => failure !== null),
-        'run with holds that fails',
-      );
-      expect(failed.failure?.property).toBe('only leaders send entries');
-      expect(codeAt(cwd, failed.failure?.actual ?? '')).toContain('// the gap');
-
-      const token = `2B/swarm@${failed.seed}v5~holds.1`;
-      const screen = await labs(['explain', token], { cwd });
-      expect(codeAt(cwd, /pauses goroutine .*/.exec(screen.stdout)?.[0] ?? '')).toContain('// the gap');
-      const explained = await labs(['explain', token, '--all'], { cwd });
-      expect(codeAt(cwd, /ms {2}server \d {2}pauses goroutine .*/s.exec(explained.stdout)?.[0] ?? '')).toContain(
-        '// the gap',
-      );
-
-      await labs(['shrink', token, '--runs', '30', '--output', 'small.json'], { cwd });
-      const { holds } = JSON.parse(readFileSync(join(cwd, 'small.json'), 'utf8')).variation as {
-        holds: { at: string }[];
-      };
-      expect([...new Set(holds.map(({ at }) => codeAt(cwd, at)))]).toEqual([expect.stringContaining('// the gap')]);
-      const [replayed] = await runsIn(cwd, 'replay', 'small.json');
-      expect(codeAt(cwd, replayed?.failure?.actual ?? '')).toContain('// the gap');
-
-      // The holds that were drawn give the same run as a list.
-      const plannedRun = parseToken(findCourse('2022'), token);
-      const submission = await findSubmission(cwd).load([plannedRun.test.entry]);
-      const limits = { memoryMb: 1_024, stepCpuMs: 60_000, cpuS: 600 };
-      const runner = new TestRunner({ submission, limits, consoleFd: undefined, workers: sharedWorkers });
-      try {
-        const { run: drawn } = await runner.run(plannedRun);
-        const list = drawn.holds?.map(({ hold }) => hold) ?? [];
-        const listed = await runner.run(
-          { ...plannedRun, variation: { ...plannedRun.variation, holds: list } },
-          'events',
-        );
-        expect([drawn.digest, listed.run.digest]).toEqual([failed.digest, failed.digest]);
-
-        // The rules of Raft read a record with the same caution as a run: a held goroutine may go on at any reply.
-        const { groups } = raftStepsOf(new RecordedRun(known(listed.observations.record, 'record')));
-        const replies = groups.flatMap(({ steps }) => steps).filter(({ returned }) => returned !== undefined);
-        const duringHolds = replies.filter(({ node, atMs }) =>
-          drawn.holds?.some(({ hold, atMs: fromMs }) => hold.node === node && fromMs < atMs && atMs < fromMs + hold.ms),
-        );
-        expect(new Set(duringHolds.map(({ mayBeLate }) => mayBeLate))).toEqual(new Set([true]));
-        expect(replies.some(({ mayBeLate }) => !mayBeLate)).toBe(true);
-      } finally {
-        runner.close();
-      }
+      ],
     });
-  }
+    const [plain, ...held] = await runsIn(cwd, 'test', '2B/swarm');
+    expect(plain).toMatchObject({ status: 'passed', points: 1, earned: 1 });
+    const failed = known(
+      held.find(({ failure }) => failure !== null),
+      'run with holds that fails',
+    );
+    expect(failed.failure?.property).toBe('only leaders send entries');
+    expect(codeAt(cwd, failed.failure?.actual ?? '')).toContain('// the gap');
+
+    const token = `2B/swarm@${failed.seed}v5~holds.1`;
+    const screen = await labs(['explain', token], { cwd });
+    expect(codeAt(cwd, /pauses goroutine .*/.exec(screen.stdout)?.[0] ?? '')).toContain('// the gap');
+    const explained = await labs(['explain', token, '--all'], { cwd });
+    expect(codeAt(cwd, /ms {2}server \d {2}pauses goroutine .*/s.exec(explained.stdout)?.[0] ?? '')).toContain(
+      '// the gap',
+    );
+
+    await labs(['shrink', token, '--runs', '30', '--output', 'small.json'], { cwd });
+    const { holds } = JSON.parse(readFileSync(join(cwd, 'small.json'), 'utf8')).variation as {
+      holds: { at: string }[];
+    };
+    expect([...new Set(holds.map(({ at }) => codeAt(cwd, at)))]).toEqual([expect.stringContaining('// the gap')]);
+    const [replayed] = await runsIn(cwd, 'replay', 'small.json');
+    expect(codeAt(cwd, replayed?.failure?.actual ?? '')).toContain('// the gap');
+
+    // The holds that were drawn give the same run as a list.
+    const plannedRun = parseToken(findCourse('2022'), token);
+    const submission = await findSubmission(cwd).load([plannedRun.test.entry]);
+    const limits = { memoryMb: 1_024, stepCpuMs: 60_000, cpuS: 600 };
+    const runner = new TestRunner({ submission, limits, consoleFd: undefined, workers: sharedWorkers });
+    try {
+      const { run: drawn } = await runner.run(plannedRun);
+      const list = drawn.holds?.map(({ hold }) => hold) ?? [];
+      const listed = await runner.run({ ...plannedRun, variation: { ...plannedRun.variation, holds: list } }, 'events');
+      expect([drawn.digest, listed.run.digest]).toEqual([failed.digest, failed.digest]);
+
+      // The rules of Raft read a record with the same caution as a run: a held goroutine may go on at any reply.
+      const { groups } = raftStepsOf(new RecordedRun(known(listed.observations.record, 'record')));
+      const replies = groups.flatMap(({ steps }) => steps).filter(({ returned }) => returned !== undefined);
+      const duringHolds = replies.filter(({ node, atMs }) =>
+        drawn.holds?.some(({ hold, atMs: fromMs }) => hold.node === node && fromMs < atMs && atMs < fromMs + hold.ms),
+      );
+      expect(new Set(duringHolds.map(({ mayBeLate }) => mayBeLate))).toEqual(new Set([true]));
+      expect(replies.some(({ mayBeLate }) => !mayBeLate)).toBe(true);
+    } finally {
+      runner.close();
+    }
+  });
 
   test('do no harm to the reference, and are no part of the course’s suite', async () => {
     const cwd = changedReference({});

@@ -8,7 +8,6 @@ import { GARBAGE_BYTES, LIBRARY_SWITCH } from '../../../src/harness/nodes/go/lib
 import type { Bundle } from '../../../src/harness/nodes/vm-host.ts';
 import { World } from '../../../src/harness/world.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
-import { sampled } from '../../gate.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { CollectingHost } from '../../go/collecting-host.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -37,71 +36,65 @@ function build(root: string): Bundle {
   return readBundle({ codePath: execFileSync(process.execPath, ['--input-type=module', '-e', script], options) });
 }
 
-describe.skipIf(!hasGo()).each(sampled(['', ...OTHER_ROOTS], (root) => root === ''))(
-  'the patched library %s',
-  (root) => {
-    let bundle: Bundle;
+describe.skipIf(!hasGo()).each(['', ...OTHER_ROOTS])('the patched library %s', (root) => {
+  let bundle: Bundle;
 
-    beforeAll(() => {
-      bundle = build(root);
-    });
+  beforeAll(() => {
+    bundle = build(root);
+  });
 
-    async function ask(command: string, garbageBytes: number | undefined, variation = {}) {
-      const host = new CollectingHost(bundle, garbageBytes);
-      const world = new World({ seed: 1, host, variation });
-      const clerk = world.addNode({ name: 'clerk', program: 'clerk', options: { servers: [] } });
-      world.boot(clerk);
-      const answer = await world.run(() => world.call(clerk, 'get', [command])).finally(() => host.close());
-      return { answer: JSON.parse(answer ?? '') as string, races: world.raceLog?.races ?? [] };
-    }
+  async function ask(command: string, garbageBytes: number | undefined, variation = {}) {
+    const host = new CollectingHost(bundle, garbageBytes);
+    const world = new World({ seed: 1, host, variation });
+    const clerk = world.addNode({ name: 'clerk', program: 'clerk', options: { servers: [] } });
+    world.boot(clerk);
+    const answer = await world.run(() => world.call(clerk, 'get', [command])).finally(() => host.close());
+    return { answer: JSON.parse(answer ?? '') as string, races: world.raceLog?.races ?? [] };
+  }
 
-    test.each(sampled([1, 2, 3, 4, 5, 6], (seed) => seed < 3))(
-      'saves the bytes of Go’s own gob, however a log changes (seed %i)',
-      async (seed) => {
-        expect((await ask(`compare ${seed}`, 256 * KB)).answer).toBe('same');
-      },
-    );
+  test.each([1, 2, 3, 4, 5, 6])('saves the bytes of Go’s own gob, however a log changes (seed %i)', async (seed) => {
+    expect((await ask(`compare ${seed}`, 256 * KB)).answer).toBe('same');
+  });
 
-    test('does not encode unchanged entries again, also with pointers and maps', async () => {
-      expect(Number((await ask('count', GARBAGE_BYTES)).answer)).toBeLessThan(20);
-    });
+  test('does not encode unchanged entries again, also with pointers and maps', async () => {
+    expect(Number((await ask('count', GARBAGE_BYTES)).answer)).toBeLessThan(20);
+  });
 
-    test.each([
-      ['a field of an entry', 0, true],
-      ['a field of an entry behind a pointer', 1, true],
-      ['a slice in an entry', 2, true],
-      ['a pointer in a command', 3, true],
-      ['a map in a command', 4, true],
-      ['a field that gob skips', 5, false],
-    ])('lets the race detector see as much of a save as Go’s own gob does: %s', async (_, way, isRace) => {
-      const waysWith = async (garbageBytes?: number) =>
-        (await ask(`race ${way}`, garbageBytes, { races: 'finding' })).races.map(({ earlier }) => earlier.way);
-      const own = await waysWith(undefined);
-      expect(own.includes('gob')).toBe(isRace);
-      expect(await waysWith(GARBAGE_BYTES)).toEqual(own);
-    });
+  test.each([
+    ['a field of an entry', 0, true],
+    ['a field of an entry behind a pointer', 1, true],
+    ['a slice in an entry', 2, true],
+    ['a pointer in a command', 3, true],
+    ['a map in a command', 4, true],
+    ['a field that gob skips', 5, false],
+  ])('lets the race detector see as much of a save as Go’s own gob does: %s', async (_, way, isRace) => {
+    const waysWith = async (garbageBytes?: number) =>
+      (await ask(`race ${way}`, garbageBytes, { races: 'finding' })).races.map(({ earlier }) => earlier.way);
+    const own = await waysWith(undefined);
+    expect(own.includes('gob')).toBe(isRace);
+    expect(await waysWith(GARBAGE_BYTES)).toEqual(own);
+  });
 
-    /** Returns the hash of what the program has observed, and its number of collections. */
-    const observe = async (extra: number, garbageBytes?: number) =>
-      (await ask(`observe ${extra}`, garbageBytes)).answer.split(' ');
+  /** Returns the hash of what the program has observed, and its number of collections. */
+  const observe = async (extra: number, garbageBytes?: number) =>
+    (await ask(`observe ${extra}`, garbageBytes)).answer.split(' ');
 
-    test('gives a program the same run, whatever it allocates and whenever it collects', async () => {
-      const runs = [
-        await observe(0, 1_024 * 1_024 * KB),
-        await observe(0, GARBAGE_BYTES),
-        await observe(0, 64 * KB),
-        await observe(50, GARBAGE_BYTES),
-      ];
-      expect(new Set(runs.map(([hash]) => hash)).size).toBe(1);
-      expect(new Set(runs.map(([, collections]) => collections)).size).toBe(runs.length);
-    });
+  test('gives a program the same run, whatever it allocates and whenever it collects', async () => {
+    const runs = [
+      await observe(0, 1_024 * 1_024 * KB),
+      await observe(0, GARBAGE_BYTES),
+      await observe(0, 64 * KB),
+      await observe(50, GARBAGE_BYTES),
+    ];
+    expect(new Set(runs.map(([hash]) => hash)).size).toBe(1);
+    expect(new Set(runs.map(([, collections]) => collections)).size).toBe(runs.length);
+  });
 
-    test('has Go’s own collector for old tokens, with which allocations change that run', async () => {
-      expect((await observe(50))[0]).not.toBe((await observe(0))[0]);
-    });
+  test('has Go’s own collector for old tokens, with which allocations change that run', async () => {
+    expect((await observe(50))[0]).not.toBe((await observe(0))[0]);
+  });
 
-    test('runs finalizers when the program asks for a collection', async () => {
-      expect((await ask('final', GARBAGE_BYTES)).answer).toBe('finalized');
-    });
-  },
-);
+  test('runs finalizers when the program asks for a collection', async () => {
+    expect((await ask('final', GARBAGE_BYTES)).answer).toBe('finalized');
+  });
+});

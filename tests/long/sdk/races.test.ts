@@ -15,7 +15,6 @@ import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
-import { IS_GATE, sampled } from '../../gate.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
@@ -41,7 +40,7 @@ describe.skipIf(!hasGo())('the race detector', () => {
     'raft/late/idioms.go': IDIOMS.replace('isLate = false', 'isLate = true'),
   });
 
-  test.each(sampled(['', ...OTHER_ROOTS], (root) => root === ''))(
+  test.each(['', ...OTHER_ROOTS])(
     'knows every way to hand a variable over, and finds a late use in each %s',
     async (root) => {
       const env = root === '' ? {} : { PATH: `${join(root, 'bin')}${delimiter}${process.env.PATH}` };
@@ -114,21 +113,19 @@ describe.skipIf(!hasGo())('the race detector', () => {
     expect(stdout).toMatch(/✗ .* reads rf\.currentTerm without a lock.*[\s:]29: term := rf\.currentTerm/s);
   });
 
-  if (!IS_GATE) {
-    test.skipIf(!HAS_SANDBOX)('in labs grade, a race is a finding, unless the config says otherwise', async () => {
-      const earned = async (race: object) => {
-        const parts = { '2A': { points: 1, tests: { [ELECTION]: 1 } } };
-        const config = { version: 1, course: '2022', seeds: 1, parts, grade: { parts: ['2A'] }, ...race };
-        const folder = folderWith({ 'grading.config.json': JSON.stringify(config) });
-        cpSync(racy, join(folder, 'class', 'student', 'src'), { recursive: true });
-        const { told, submissions } = await gradesIn(folder);
-        return [told.student, submissions[0].report.parts[0].tests[0].findings?.map(({ message }) => message)];
-      };
-      expect(await earned({})).toEqual(['1', ['a data race on rf.currentTerm']]);
-      expect(await earned({ race: false })).toEqual(['1', undefined]);
-      expect(await earned({ race: true })).toEqual(['0: a data race on rf.currentTerm', undefined]);
-    });
-  }
+  test.skipIf(!HAS_SANDBOX)('in labs grade, a race is a finding, unless the config says otherwise', async () => {
+    const earned = async (race: object) => {
+      const parts = { '2A': { points: 1, tests: { [ELECTION]: 1 } } };
+      const config = { version: 1, course: '2022', seeds: 1, parts, grade: { parts: ['2A'] }, ...race };
+      const folder = folderWith({ 'grading.config.json': JSON.stringify(config) });
+      cpSync(racy, join(folder, 'class', 'student', 'src'), { recursive: true });
+      const { told, submissions } = await gradesIn(folder);
+      return [told.student, submissions[0].report.parts[0].tests[0].findings?.map(({ message }) => message)];
+    };
+    expect(await earned({})).toEqual(['1', ['a data race on rf.currentTerm']]);
+    expect(await earned({ race: false })).toEqual(['1', undefined]);
+    expect(await earned({ race: true })).toEqual(['0: a data race on rf.currentTerm', undefined]);
+  });
 
   test('that has gone blind gives no verdict', async () => {
     const labTree = known(findLabTree(racy), 'hand-out');

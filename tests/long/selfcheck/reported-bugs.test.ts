@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { REPORTED_BUGS } from '../../../reference/planted-bugs/reported/index.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { VERDICTS } from '../../../src/report/points.ts';
-import { everyNth, sampled } from '../../gate.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
 
 /** Bug → a test that catches it. */
@@ -72,7 +71,7 @@ const MISSED = ['clerk-waits-for-cut-off-leader', 'single-server-never-commits']
 
 const CAUGHT = REPORTED_BUGS.filter(({ id }) => !MISSED.includes(id));
 
-for (const { id, patches } of sampled(CAUGHT, everyNth(3))) {
+for (const { id, patches } of CAUGHT) {
   test(`${CAUGHT_BY[id]} catches ${id}`, async () => {
     const { status } = await runReference(definedTest(CAUGHT_BY[id]), patches, { checks: 'strict' });
     expect(VERDICTS[status]).toBe('failed');

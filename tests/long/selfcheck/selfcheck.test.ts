@@ -12,7 +12,6 @@ import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
-import { everyNth, sampled } from '../../gate.ts';
 import { SELFCHECK_COURSES } from '../../selfcheck-courses.ts';
 
 const config = { ...loadConfig(packagePath()), entries: {} };
@@ -26,7 +25,7 @@ function load({ patches }: LabBug, tests: readonly LabTest[]) {
 
 // Most of these runs are shorter than the start of the process that `labs selfcheck` gives to each bug.
 describe('a planted bug is caught by its own test, for what it breaks', () => {
-  test.each(sampled(BUGS, everyNth(3)))('$id $name', async (bug) => {
+  test.each(BUGS)('$id $name', async (bug) => {
     const labTest = definedTest(bug.scenario);
     const { bundleFiles } = await load(bug, [labTest]);
     const host = hostFor(readBundle(known(bundleFiles[labTest.entry.name], 'bundle')));
@@ -37,7 +36,7 @@ describe('a planted bug is caught by its own test, for what it breaks', () => {
 });
 
 describe('a control passes all tests of its part', () => {
-  test.each(sampled(CONTROLS, ({ id }) => !['K06', 'K11'].includes(id)))('$id $name', async ({ id, part }) => {
+  test.each(CONTROLS)('$id $name', async ({ id, part }) => {
     const { course } = known(SELFCHECK_COURSES.get(part), `course with ${part}`);
     const control = (await bugsOf(course)).find((bug) => bug.id === id);
     const options = { course, seeds: [1], partSeeds: 1, limits: config.limits, load };

@@ -7,7 +7,6 @@ import { changeFiles } from '../../../bench/change-files.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { cacheFolder } from '../../../src/submission/cache.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
-import { IS_GATE, sampled } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 
@@ -35,12 +34,12 @@ const LANGUAGES = {
       { 'raft/step.ts': step("throw new Error('a new file');") },
       { 'raft/step/package.json': '{ "main": "b.ts" }', 'raft/step/b.ts': step("throw new Error('another main');") },
       { 'raft/step/index.ts': `\n${step("throw new Error('an edit');")}` },
-    ].slice(0, IS_GATE ? 2 : 4),
+    ],
     undo: (folder: string) => {
       for (const file of ['raft/step.ts', 'raft/step/package.json']) rmSync(join(folder, file), { force: true });
       changeFiles(folder, { 'raft/step/index.ts': step('') });
     },
-    steps: IS_GATE ? 4 : 36,
+    steps: 36,
   },
   Go: {
     source: packagePath('reference', 'go'),
@@ -54,12 +53,12 @@ const LANGUAGES = {
       {},
       { 'elsewhere/knob.go': knob('panic("behind a link")') },
       { 'elsewhere/more.go': 'package knob\n\nfunc init() { panic("a new file") }\n' },
-    ].slice(0, IS_GATE ? 2 : 3),
+    ],
     undo: (folder: string) => {
       rmSync(join(folder, 'elsewhere/more.go'), { force: true });
       changeFiles(folder, { 'elsewhere/knob.go': knob('') });
     },
-    steps: IS_GATE ? 2 : 12,
+    steps: 12,
   },
 };
 
@@ -111,7 +110,7 @@ for (const [name, language] of Object.entries(LANGUAGES)) {
         expected.push(await reportOf(folder, folderWith({})));
         expect(await reportOf(folder, home), `edit ${number}`).toEqual(expected[number]);
         edit(0);
-        if (!IS_GATE || name !== 'Go') expect(await reportOf(folder, home)).toEqual(expected[0]);
+        expect(await reportOf(folder, home)).toEqual(expected[0]);
       }
       expect(expected.map(({ exitCode }) => exitCode !== 0)).toEqual(language.edits.map((_, number) => number > 0));
 
@@ -136,57 +135,55 @@ for (const [name, language] of Object.entries(LANGUAGES)) {
 
     // One kind of file at a time: with its manifest damaged, too, nobody would look at a build.
     const kinds = name === 'Go' ? [/\.wasm$/, /go-rewritten-/, /go-prepare-/] : [/\.js$/, /\.js\.map$/];
-    if (!IS_GATE || name !== 'Go') {
-      test('a build, a map or a tool that is empty or cut is made again', async () => {
-        const [folder, home] = [solutionIn(language), folderWith({})];
-        changeFiles(folder, language.edits[1]);
-        const expected = await reportOf(folder, home);
-        for (const kind of kinds) {
-          for (const how of sampled(['emptied', 'cut'], (each) => each === 'emptied')) {
-            const paths = filesIn(home).filter((path) => kind.test(path));
-            expect(paths).not.toEqual([]);
-            for (const path of paths) writeFileSync(path, DAMAGES[how](readFileSync(path)));
-            // The tools are needed only for a new build.
-            const words = kind.source.startsWith('go-') ? ['--no-cache'] : ['--no-cached-results'];
-            expect(await reportOf(folder, home, ...words), `${kind} ${how}`).toEqual(expected);
-          }
+    test('a build, a map or a tool that is empty or cut is made again', async () => {
+      const [folder, home] = [solutionIn(language), folderWith({})];
+      changeFiles(folder, language.edits[1]);
+      const expected = await reportOf(folder, home);
+      for (const kind of kinds) {
+        for (const how of ['emptied', 'cut']) {
+          const paths = filesIn(home).filter((path) => kind.test(path));
+          expect(paths).not.toEqual([]);
+          for (const path of paths) writeFileSync(path, DAMAGES[how](readFileSync(path)));
+          // The tools are needed only for a new build.
+          const words = kind.source.startsWith('go-') ? ['--no-cache'] : ['--no-cached-results'];
+          expect(await reportOf(folder, home, ...words), `${kind} ${how}`).toEqual(expected);
         }
-      });
+      }
+    });
 
-      test.skipIf(!HAS_SANDBOX)('a class has its grades after the builds in the cache have been emptied', async () => {
-        const [cwd, home] = [folderWith({}), folderWith({})];
-        cpSync(language.source, join(cwd, 'class', 'ann'), { recursive: true });
-        const config = { version: 1, course: '2022', seeds: 1, parts: { '2A': { points: 2, tests: { [TEST]: 2 } } } };
-        writeFileSync(join(cwd, 'grading.config.json'), JSON.stringify(config));
-        // Go's library for sandboxes takes a minute to compile.
-        mkdirSync(join(home, 'labs'));
-        symlinkSync(join(cacheFolder(), 'go-packages'), join(home, 'labs', 'go-packages'));
-        const grade = async () => {
-          await labs(['grade', 'class', '--parts', '2A', '--jobs', '1'], { cwd, env: { XDG_CACHE_HOME: home } });
-          const grades = readFileSync(join(cwd, 'labs-grades', 'grades.csv'), 'utf8');
-          rmSync(join(cwd, 'labs-grades'), { recursive: true });
-          return grades;
-        };
-        const expected = await grade();
-        const builds = filesIn(home).filter((path) => /\.(js|wasm)$/.test(path));
-        for (const path of builds) writeFileSync(path, '');
-        expect([builds.length, await grade()]).toEqual([1, expected]);
-        expect(expected).toMatch(/^"ann",.*"graded","2","2",/m);
-      });
+    test.skipIf(!HAS_SANDBOX)('a class has its grades after the builds in the cache have been emptied', async () => {
+      const [cwd, home] = [folderWith({}), folderWith({})];
+      cpSync(language.source, join(cwd, 'class', 'ann'), { recursive: true });
+      const config = { version: 1, course: '2022', seeds: 1, parts: { '2A': { points: 2, tests: { [TEST]: 2 } } } };
+      writeFileSync(join(cwd, 'grading.config.json'), JSON.stringify(config));
+      // Go's library for sandboxes takes a minute to compile.
+      mkdirSync(join(home, 'labs'));
+      symlinkSync(join(cacheFolder(), 'go-packages'), join(home, 'labs', 'go-packages'));
+      const grade = async () => {
+        await labs(['grade', 'class', '--parts', '2A', '--jobs', '1'], { cwd, env: { XDG_CACHE_HOME: home } });
+        const grades = readFileSync(join(cwd, 'labs-grades', 'grades.csv'), 'utf8');
+        rmSync(join(cwd, 'labs-grades'), { recursive: true });
+        return grades;
+      };
+      const expected = await grade();
+      const builds = filesIn(home).filter((path) => /\.(js|wasm)$/.test(path));
+      for (const path of builds) writeFileSync(path, '');
+      expect([builds.length, await grade()]).toEqual([1, expected]);
+      expect(expected).toMatch(/^"ann",.*"graded","2","2",/m);
+    });
 
-      test.skipIf(!HAS_SANDBOX).each(['full', 'read-only'])('a cache that is %s gives the verdict', (state) => {
-        const home = folderWith({ 'labs/pruned': '' });
-        const mount = state === 'full' ? ['--size', '4096', '--tmpfs', home] : ['--ro-bind', home, home];
-        const fill = state === 'full' ? 'head -c 4096 /dev/zero >"$XDG_CACHE_HOME/filler"; ' : '';
-        const command = ['sh', '-c', `${fill}exec "$@"`, 'sh', process.execPath, packagePath('bin', 'labs.js')];
-        const { LABS_NO_CACHE, CI, ...env } = process.env;
-        const { status, stderr } = spawnSync('bwrap', ['--dev-bind', '/', '/', ...mount, ...command, ...COMMAND], {
-          cwd: language.source,
-          env: { ...env, XDG_CACHE_HOME: home },
-          encoding: 'utf8',
-        });
-        expect([status, stderr]).toEqual([0, '']);
+    test.skipIf(!HAS_SANDBOX).each(['full', 'read-only'])('a cache that is %s gives the verdict', (state) => {
+      const home = folderWith({ 'labs/pruned': '' });
+      const mount = state === 'full' ? ['--size', '4096', '--tmpfs', home] : ['--ro-bind', home, home];
+      const fill = state === 'full' ? 'head -c 4096 /dev/zero >"$XDG_CACHE_HOME/filler"; ' : '';
+      const command = ['sh', '-c', `${fill}exec "$@"`, 'sh', process.execPath, packagePath('bin', 'labs.js')];
+      const { LABS_NO_CACHE, CI, ...env } = process.env;
+      const { status, stderr } = spawnSync('bwrap', ['--dev-bind', '/', '/', ...mount, ...command, ...COMMAND], {
+        cwd: language.source,
+        env: { ...env, XDG_CACHE_HOME: home },
+        encoding: 'utf8',
       });
-    }
+      expect([status, stderr]).toEqual([0, '']);
+    });
   });
 }

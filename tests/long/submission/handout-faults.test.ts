@@ -5,7 +5,6 @@ import { describe, expect, test } from 'vitest';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { gradesIn, scoresIn } from '../../example-class.ts';
-import { IS_GATE } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { COURSE, configWith, kvFile, SOLUTION, testOf } from '../../go/small-handout.ts';
 
@@ -194,6 +193,6 @@ describe.skipIf(!hasGo())('a handout', () => {
         expect([exitCode, stderr]).toEqual([4, expect.stringContaining('warning: no verdict for ann')]);
       expect(tests.filter(({ status }) => status !== 'passed')).not.toEqual([]);
     });
-    await fc.assert(property, { seed: 91, numRuns: IS_GATE ? 4 : 40 });
+    await fc.assert(property, { seed: 91, numRuns: 40 });
   });
 });

@@ -5,7 +5,6 @@ import { cacheHome } from '../../../src/base/cache-home.ts';
 import { filesBelow } from '../../../src/base/files-below.ts';
 import { folderWith, labs, startLabs } from '../../cli/labs.ts';
 import { gradesIn, scoresIn } from '../../example-class.ts';
-import { IS_GATE } from '../../gate.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { configWith, courseWithModules, kvFile, SOLUTION } from '../../go/small-handout.ts';
 import { hasRedis, startRedis } from '../../redis.ts';
@@ -52,8 +51,6 @@ describe.skipIf(!hasGo())('the modules of the staff’s go.mod', () => {
     const { exitCode, stderr } = await labs(GRADE, { cwd, env });
     expect([exitCode, stderr]).toEqual([2, expect.stringContaining('checksum mismatch')]);
   });
-
-  if (IS_GATE) return;
 
   test('stop the grading if they cannot be downloaded', async () => {
     const cwd = folderWith({ ...courseWithModules().files, 'subs/ann/kv/kv.go': SOLUTION });

@@ -12,7 +12,6 @@ import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { LAB_ENTRIES } from '../../../src/submission/lab-entries.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
-import { IS_GATE } from '../../gate.ts';
 import { resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { HAS_SANDBOX, SANDBOX } from '../../hostile/grade-hostile.ts';
@@ -97,37 +96,35 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX)('a lab', () => {
       code: 'refused-replace',
       message: 'the folder of the module bob is not in the submission',
     });
-    if (!IS_GATE) expect(await markerOf(folder)).toBe('bob');
+    expect(await markerOf(folder)).toBe('bob');
   });
 
-  if (!IS_GATE) {
-    test('keeps the version of its language beside a module for a later one', async () => {
-      const loop = 'var p []*int; for i := 0; i < 2; i++ { p = append(p, &i) }; if p[0] != p[1] { panic("new loops") }';
-      const folder = submissionWith({
-        'go.work': 'use ./src\nuse ./dlog\n',
-        'src/go.mod': MODULE,
-        'src/raft/more.go': `${using('dlog')}\nfunc init() { ${loop} }\n`,
-        'dlog/go.mod': 'module dlog\n\ngo 1.22\n',
-        'dlog/log.go': helper(''),
-      });
-      expect((await resultIn(folder, TEST)).status).toBe('passed');
+  test('keeps the version of its language beside a module for a later one', async () => {
+    const loop = 'var p []*int; for i := 0; i < 2; i++ { p = append(p, &i) }; if p[0] != p[1] { panic("new loops") }';
+    const folder = submissionWith({
+      'go.work': 'use ./src\nuse ./dlog\n',
+      'src/go.mod': MODULE,
+      'src/raft/more.go': `${using('dlog')}\nfunc init() { ${loop} }\n`,
+      'dlog/go.mod': 'module dlog\n\ngo 1.22\n',
+      'dlog/log.go': helper(''),
     });
+    expect((await resultIn(folder, TEST)).status).toBe('passed');
+  });
 
-    test('gets the common module that a local one requires, in the version that a replace line pins', async () => {
-      const name = 'github.com/google/btree';
-      const env = await machineWith({
-        [`${name}@v1.0.1`]: { name, text: 'package btree\n' },
-        [`${name}@v1.0.2`]: { name, text: helper('') },
-      });
-      const folder = submissionWith({
-        'src/go.mod': `${MODULE}require dlog v0.0.0\nreplace dlog => ../dlog\nreplace ${name} => ${name} v1.0.2\n`,
-        'src/raft/more.go': using('dlog'),
-        'dlog/go.mod': `module dlog\n\nrequire ${name} v1.0.1\n`,
-        'dlog/log.go': `package dlog\n\nimport helper "${name}"\n\nconst Text = helper.Text\n`,
-      });
-      expect((await resultIn(folder, [...TEST, '--host', 'process'], env)).status).toBe('passed');
+  test('gets the common module that a local one requires, in the version that a replace line pins', async () => {
+    const name = 'github.com/google/btree';
+    const env = await machineWith({
+      [`${name}@v1.0.1`]: { name, text: 'package btree\n' },
+      [`${name}@v1.0.2`]: { name, text: helper('') },
     });
-  }
+    const folder = submissionWith({
+      'src/go.mod': `${MODULE}require dlog v0.0.0\nreplace dlog => ../dlog\nreplace ${name} => ${name} v1.0.2\n`,
+      'src/raft/more.go': using('dlog'),
+      'dlog/go.mod': `module dlog\n\nrequire ${name} v1.0.1\n`,
+      'dlog/log.go': `package dlog\n\nimport helper "${name}"\n\nconst Text = helper.Text\n`,
+    });
+    expect((await resultIn(folder, [...TEST, '--host', 'process'], env)).status).toBe('passed');
+  });
 });
 
 test.skipIf(!hasGo())('a fork in go.mod is compiled in place of its module', async () => {
@@ -153,5 +150,5 @@ test.skipIf(!hasGo())('a fork in go.mod is compiled in place of its module', asy
   const elsewhere = { ...env, GOMODCACHE: folderWith({}) };
   expect((await labs(['go', 'test', './untested'], { cwd, env: elsewhere })).exitCode).toBe(0);
   expect((await labs(['go', 'test', './mistyped'], { cwd, env })).exitCode).toBe(1);
-  if (!IS_GATE) expect((await resultIn(cwd, TEST, env)).status).toBe('passed');
+  expect((await resultIn(cwd, TEST, env)).status).toBe('passed');
 });

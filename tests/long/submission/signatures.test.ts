@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { IS_GATE } from '../../gate.ts';
 import { type Changes, changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 
@@ -38,13 +37,12 @@ func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply
     `);
   });
 
-  if (!IS_GATE) {
-    test('of a handler of net/rpc', async () => {
-      const changes: Changes = {
-        'mr/coordinator.go': ['Coordinator) NextTask(', 'Coordinator) Other('],
-        'mr/handler.go': 'package mr\n\nfunc (c *Coordinator) NextTask(done Task, next *Task) { c.Other(done, next) }',
-      };
-      expect(await failureOf('1/wc', changes)).toMatchInlineSnapshot(`
+  test('of a handler of net/rpc', async () => {
+    const changes: Changes = {
+      'mr/coordinator.go': ['Coordinator) NextTask(', 'Coordinator) Other('],
+      'mr/handler.go': 'package mr\n\nfunc (c *Coordinator) NextTask(done Task, next *Task) { c.Other(done, next) }',
+    };
+    expect(await failureOf('1/wc', changes)).toMatchInlineSnapshot(`
         "the MapReduce job did not finish within the time limit
         8 files were not mapped; '../pg-a_winter_in_the_observatory.txt' was never passed to the map function; no worker was running any more
         Coordinator.NextTask is called by RPC, but does not have the signature of a handler: expected func (*Coordinator) NextTask(args *Args, reply *Reply) error, found func (c *Coordinator) NextTask(done Task, next *Task)
@@ -53,15 +51,14 @@ func (rf *Raft) AppendEntries(args *AppendEntriesArgs, reply *AppendEntriesReply
         at 1,001.7 ms, worker 1 calls Coordinator.NextTask, and gets the error "rpc: can't find method Coordinator.NextTask"
         an RPC is named after the registered type and its exported method, such as Coordinator.GetTask, which takes the arguments and a pointer to the reply, and returns an error"
       `);
-    });
+  });
 
-    test('of a function that the tester is compiled with', async () => {
-      const changes: Changes = {
-        'kvraft/client.go': ['Get(key string) string', 'Get(key string) interface{}'],
-      };
-      await expect(failureOf('3A/basic', changes)).rejects.toThrow(
-        /expected {2}func \(ck \*Clerk\) Get\(key string\) string\n.*found {5}.* interface\{\}\n.*at {8}kvraft\/client\.go:\d+/,
-      );
-    });
-  }
+  test('of a function that the tester is compiled with', async () => {
+    const changes: Changes = {
+      'kvraft/client.go': ['Get(key string) string', 'Get(key string) interface{}'],
+    };
+    await expect(failureOf('3A/basic', changes)).rejects.toThrow(
+      /expected {2}func \(ck \*Clerk\) Get\(key string\) string\n.*found {5}.* interface\{\}\n.*at {8}kvraft\/client\.go:\d+/,
+    );
+  });
 });

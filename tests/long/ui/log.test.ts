@@ -4,7 +4,6 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { hasChromium, launchChromium } from '../../chromium.ts';
 import { folderWith, IDLE_RAFT, labs, raftModule } from '../../cli/labs.ts';
-import { IS_GATE } from '../../gate.ts';
 import { buggyReference, commitsOldTermsInline } from '../../scenario/search/buggy.ts';
 import { expectMistakeInView, flawsOf } from '../../ui/layout.ts';
 
@@ -34,23 +33,21 @@ test('labs explain begins with the same log', () => {
   expect(explained.slice(0, replayed.length)).toEqual(replayed);
 });
 
-if (!IS_GATE) {
-  test('a filter implies -v, says what it has not found, and no step is marked without hints', async () => {
-    const { stdout } = await labs(['replay', ...RUN, '--server', '0,9', '--from', '2s', '--hints', 'off']);
-    expect(logIn(stdout).length).toBeGreaterThan(2);
-    for (const line of logIn(stdout)) expect(line).toMatch(/^(! )?[2-9]\d{3}\.\d ms (tester|server 0)/);
-    expect(stdout).toContain('--server 9 matches no line; these have printed: server 0, server 1');
-  });
+test('a filter implies -v, says what it has not found, and no step is marked without hints', async () => {
+  const { stdout } = await labs(['replay', ...RUN, '--server', '0,9', '--from', '2s', '--hints', 'off']);
+  expect(logIn(stdout).length).toBeGreaterThan(2);
+  for (const line of logIn(stdout)) expect(line).toMatch(/^(! )?[2-9]\d{3}\.\d ms (tester|server 0)/);
+  expect(stdout).toContain('--server 9 matches no line; these have printed: server 0, server 1');
+});
 
-  test('what was printed before an endless loop is kept', async () => {
-    const cwd = folderWith({
-      'raft.ts': raftModule(`console.log('started'); setTimeout(() => { for (;;); }, 10); return ${IDLE_RAFT};`),
-      'grading.config.json': '{"version":1,"limits":{"stepCpuMs":1000}}',
-    });
-    const { stdout } = await labs(['replay', 'raft/election/initial-election@1', '-v'], { cwd });
-    expect(logIn(stdout)).toEqual([0, 1, 2].map((server) => `0.0 ms server ${server} started`));
+test('what was printed before an endless loop is kept', async () => {
+  const cwd = folderWith({
+    'raft.ts': raftModule(`console.log('started'); setTimeout(() => { for (;;); }, 10); return ${IDLE_RAFT};`),
+    'grading.config.json': '{"version":1,"limits":{"stepCpuMs":1000}}',
   });
-}
+  const { stdout } = await labs(['replay', 'raft/election/initial-election@1', '-v'], { cwd });
+  expect(logIn(stdout)).toEqual([0, 1, 2].map((server) => `0.0 ms server ${server} started`));
+});
 
 describe.skipIf(!hasChromium('the log of a run'))('the page', () => {
   let browser: Browser;

@@ -11,7 +11,6 @@ import { ResultGrid } from '../../../src/ui/student/result-grid.ts';
 import { studentState } from '../../../src/ui/student/student-state.ts';
 import { Tester } from '../../../src/ui/student/tester.ts';
 import { folderWith, IDLE_RAFT, raftModule } from '../../cli/labs.ts';
-import { IS_GATE } from '../../gate.ts';
 import { buggyReference, votesTwice } from '../../scenario/search/buggy.ts';
 
 const OPTIONS = { submission: buggyReference(), course: '2022', seeds: '2', jobs: '1', editor: 'zed' };
@@ -95,21 +94,19 @@ describe('after a save', () => {
   });
 });
 
-if (!IS_GATE) {
-  test('another test’s failure gets its cause while one test is stuck', async ({ onTestFinished }) => {
-    const submission = folderWith({
-      'raft.ts': raftModule(`while (env.peers.length === 7); return ${IDLE_RAFT};`),
-      'grading.config.json': '{"version":1,"limits":{"stepCpuMs":600000,"cpuS":600}}',
-    });
-    const options = { ...OPTIONS, submission, config: join(submission, 'grading.config.json'), seeds: '1' };
-    const tester = new Tester(openProject(['2A/many-elections', '2A/initial-election'], options));
-    onTestFinished(() => tester.close());
-    const status = () => studentState(tester, []).status;
-    tester.update();
-    while (status().causes.length === 0 || status().seeksCauses) await once(tester, 'change');
-    expect([...tester.running.keys()].map(({ row }) => row.test.id)).toEqual(['2A/many-elections']);
+test('another test’s failure gets its cause while one test is stuck', async ({ onTestFinished }) => {
+  const submission = folderWith({
+    'raft.ts': raftModule(`while (env.peers.length === 7); return ${IDLE_RAFT};`),
+    'grading.config.json': '{"version":1,"limits":{"stepCpuMs":600000,"cpuS":600}}',
   });
-}
+  const options = { ...OPTIONS, submission, config: join(submission, 'grading.config.json'), seeds: '1' };
+  const tester = new Tester(openProject(['2A/many-elections', '2A/initial-election'], options));
+  onTestFinished(() => tester.close());
+  const status = () => studentState(tester, []).status;
+  tester.update();
+  while (status().causes.length === 0 || status().seeksCauses) await once(tester, 'change');
+  expect([...tester.running.keys()].map(({ row }) => row.test.id)).toEqual(['2A/many-elections']);
+});
 
 test('a part waits until a test of the parts below it passes, unless the student switches it on', () => {
   const grid = new ResultGrid(openProject([], OPTIONS).plannedRuns, undefined);

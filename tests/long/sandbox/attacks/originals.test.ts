@@ -10,7 +10,6 @@ import { findSandbox } from '../../../../src/sandbox/find-sandbox.ts';
 import { Originals } from '../../../../src/submission/go/go-test/originals.ts';
 import { findToolchain } from '../../../../src/submission/go/toolchain.ts';
 import { folderWith } from '../../../cli/labs.ts';
-import { IS_GATE, sampled } from '../../../gate.ts';
 import { hasGo } from '../../../go/has-go.ts';
 import { MACHINES } from '../../../go/machines.ts';
 import { HAS_SANDBOX } from '../../../hostile/grade-hostile.ts';
@@ -22,8 +21,6 @@ const limits = { memoryMb: 128, cpuS: 60 };
 describe.skipIf(!hasGo() || !HAS_SANDBOX).each(MACHINES)('a handout’s own tests (%s)', (machine) => {
   const isNative = machine === 'native';
   const { sandbox } = findSandbox();
-  // The library for a sandboxed build takes a minute of CPU time.
-  const builder = IS_GATE ? undefined : sandbox;
   const runner = new OriginalRunner({ sandbox, limits });
   const top = folderWith({ '.git/config': '', 'grading.config.json': '{}', 'task/work_test.go.orig': '' });
   const outside = folderWith({ 'secret.go': 'package secret\n\nconst Answer = 42\n' });
@@ -36,7 +33,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX).each(MACHINES)('a handout’s own test
       top,
       machine,
       folder: 'task',
-      sandbox: builder,
+      sandbox,
       studentFiles: ['task/work.go'],
     });
     const options = { cwd: SOURCE, env: findToolchain().environment };
@@ -98,7 +95,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX).each(MACHINES)('a handout’s own test
     ['TestAbsent', 'inconclusive'],
     ['TestLacks', isNative ? 'failed' : 'inconclusive'],
     ['TestHoards', 'oom'],
-    ...(IS_GATE ? [] : [['TestForks', 'oom']]),
+    ['TestForks', 'oom'],
   ])('%s ends as %s', async (name, status) => {
     expect((await run(name)).status).toBe(status);
   });
@@ -128,20 +125,17 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX).each(MACHINES)('a handout’s own test
     `);
   });
 
-  test.each(sampled(['TestFloods', 'TestSpins'], (name) => name === 'TestSpins'))(
-    '%s ends at its limit, and the next test passes',
-    async (name) => {
-      const brief = new OriginalRunner({ sandbox, limits: { ...limits, cpuS: 2 } });
-      try {
-        const { failure, prints } = await brief.run(originals, { name, seed: 1, timeoutMs: 1e9 });
-        expect(failure?.cause).toBe('cpu-limit');
-        expect(prints.reduce((sum, { text }) => sum + text.length, 0)).toBeLessThanOrEqual(4_000_000);
-        expect((await brief.run(originals, { name: 'TestHonest', seed: 1 })).status).toBe('passed');
-      } finally {
-        brief.close();
-      }
-    },
-  );
+  test.each(['TestFloods', 'TestSpins'])('%s ends at its limit, and the next test passes', async (name) => {
+    const brief = new OriginalRunner({ sandbox, limits: { ...limits, cpuS: 2 } });
+    try {
+      const { failure, prints } = await brief.run(originals, { name, seed: 1, timeoutMs: 1e9 });
+      expect(failure?.cause).toBe('cpu-limit');
+      expect(prints.reduce((sum, { text }) => sum + text.length, 0)).toBeLessThanOrEqual(4_000_000);
+      expect((await brief.run(originals, { name: 'TestHonest', seed: 1 })).status).toBe('passed');
+    } finally {
+      brief.close();
+    }
+  });
 
   const TESTER =
     'import "testing"\ntype tester struct{ *testing.T }\nfunc TestIt(t *testing.T) { tester{t}.Log(cap([]int{})) }';
@@ -158,7 +152,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX).each(MACHINES)('a handout’s own test
       top: folder,
       machine,
       folder: '.',
-      sandbox: builder,
+      sandbox,
       studentFiles: Object.keys(students),
     }).then(
       async (built) => [(await run('TestIt', built)).status],
@@ -203,43 +197,41 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX).each(MACHINES)('a handout’s own test
     expect(outcome).toEqual(['passed']);
   });
 
-  if (!IS_GATE) {
-    const EPOLL = 'import "syscall"\nvar _ = syscall.EpollCreate';
-    test.each([
-      ['var _ int = ""', true, 'build-error', 'build-error'],
-      ['import "fmt"\nvar _ = fmt.Sprintf("%d", "")', true, 'build-error', 'vet-error'],
-      ['import _ "example.com/absent"', true, 'inconclusive', 'not-simulated'],
-      ...[true, false].map((goMod) => [EPOLL, goMod, ...(isNative ? ['passed'] : ['inconclusive', 'not-simulated'])]),
-    ])('%j (in a module: %s) is %s', async (text, goMod, ...expected) => {
-      expect((await outcomeOf({ 'a.go': text }, undefined, goMod)).slice(0, 2)).toEqual(expected);
-    });
+  const EPOLL = 'import "syscall"\nvar _ = syscall.EpollCreate';
+  test.each([
+    ['var _ int = ""', true, 'build-error', 'build-error'],
+    ['import "fmt"\nvar _ = fmt.Sprintf("%d", "")', true, 'build-error', 'vet-error'],
+    ['import _ "example.com/absent"', true, 'inconclusive', 'not-simulated'],
+    ...[true, false].map((goMod) => [EPOLL, goMod, ...(isNative ? ['passed'] : ['inconclusive', 'not-simulated'])]),
+  ])('%j (in a module: %s) is %s', async (text, goMod, ...expected) => {
+    expect((await outcomeOf({ 'a.go': text }, undefined, goMod)).slice(0, 2)).toEqual(expected);
+  });
 
-    test('a program that does not compile fails the test that starts it', async () => {
-      const broken = (folder: string) => {
-        mkdirSync(join(folder, 'main'));
-        writeFileSync(join(folder, 'main', 'd.go'), 'package main\n\nfunc main() { absent() }\n');
-      };
-      const starts = 'import "os/exec"\nfunc init() { exec.Command("./main/d").Run() }';
-      expect(await outcomeOf({ 'a.go': starts }, broken)).toEqual(['failed']);
-    });
+  test('a program that does not compile fails the test that starts it', async () => {
+    const broken = (folder: string) => {
+      mkdirSync(join(folder, 'main'));
+      writeFileSync(join(folder, 'main', 'd.go'), 'package main\n\nfunc main() { absent() }\n');
+    };
+    const starts = 'import "os/exec"\nfunc init() { exec.Command("./main/d").Run() }';
+    expect(await outcomeOf({ 'a.go': starts }, broken)).toEqual(['failed']);
+  });
 
-    test('a build cannot follow a link out of the handout', async () => {
-      const link = (folder: string) => symlinkSync(outside, join(folder, 'secret'));
-      expect((await outcomeOf({ 'a.go': 'import _ "it/secret"' }, link))[0]).toBe('build-error');
-    });
+  test('a build cannot follow a link out of the handout', async () => {
+    const link = (folder: string) => symlinkSync(outside, join(folder, 'secret'));
+    expect((await outcomeOf({ 'a.go': 'import _ "it/secret"' }, link))[0]).toBe('build-error');
+  });
 
-    test('a data race fails a test only with the detector, which changes no digest in WebAssembly', async () => {
-      const plain = await run('TestRaces');
-      const watched = await run(
-        'TestRaces',
-        await Originals.build({ top: SOURCE, machine, folder: 'task', sandbox, isRace: true }),
-      );
-      expect(plain.status).toBe('passed');
-      expect(watched).toMatchObject({
-        status: 'failed',
-        ...(!isNative && { digest: plain.digest }),
-        failure: { property: 'no data race' },
-      });
+  test('a data race fails a test only with the detector, which changes no digest in WebAssembly', async () => {
+    const plain = await run('TestRaces');
+    const watched = await run(
+      'TestRaces',
+      await Originals.build({ top: SOURCE, machine, folder: 'task', sandbox, isRace: true }),
+    );
+    expect(plain.status).toBe('passed');
+    expect(watched).toMatchObject({
+      status: 'failed',
+      ...(!isNative && { digest: plain.digest }),
+      failure: { property: 'no data race' },
     });
-  }
+  });
 });

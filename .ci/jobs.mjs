@@ -1,0 +1,34 @@
+// What CI runs. A job is one command, and each long test file is a job of its own.
+import { readFileSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+
+/** @typedef {{ name: string, command: string[], isVitest?: boolean }} Job */
+
+/** @type {(line: string) => Job} */
+const plain = (line) => ({ name: line, command: line.split(' ') });
+
+export const NPM_CI = plain('npm ci --no-audit --no-fund --ignore-scripts');
+export const BUILD = plain('npm run build');
+export const GO_LIBRARIES = plain('.ci/compile-go-libraries');
+/** @type {Job[]} */
+export const QUICK = [{ name: 'npm test', command: ['npm', 'test', '--'], isVitest: true }, plain('npm run check')];
+
+const CACHE = process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache');
+/** @type {Job} */
+export const WINE = { name: 'tests/platforms/wine', command: ['tests/platforms/wine', join(CACHE, 'labs-ci', 'wine')] };
+
+/** @type {(path: string) => boolean} */
+export const isLongFile = (path) =>
+  /^(tests\/long\/.*|packages\/porcupine-ts\/tests\/(.*-verdicts|picture))\.test\.ts$/.test(path);
+
+/** @type {(job: Job) => boolean} */
+export const isForRelease = (job) => job === WINE || job.name.startsWith('tests/long/release/');
+
+/** @type {(path: string) => Job} */
+export const fileJob = (path) => ({ name: path, command: ['npm', 'run', 'test:long', '--', path], isVitest: true });
+
+/** @returns {string[]} the long files of the gate. */
+export function gateFiles() {
+  return readFileSync(join(import.meta.dirname, 'gate.txt'), 'utf8').match(/^[^#\s]+/gm) ?? [];
+}

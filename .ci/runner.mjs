@@ -1,0 +1,68 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { availableParallelism, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { NPM_CI } from './jobs.mjs';
+import { runJob } from './run-job.mjs';
+
+/** @typedef {import('./jobs.mjs').Job} Job */
+
+/** Many tests wait for a watchdog, a browser or the registry, and would leave a core idle. */
+const JOBS_AT_ONCE = availableParallelism() + 1;
+
+/** Runs jobs in one checkout, prints a line for each, and counts their tests. */
+export class Runner {
+  #cwd;
+  #tally;
+
+  /**
+   * @param {string} cwd
+   * @param {import('./tally.mjs').Tally} tally
+   */
+  constructor(cwd, tally) {
+    this.#cwd = cwd;
+    this.#tally = tally;
+  }
+
+  /**
+   * Installs the packages and the tools.
+   *
+   * @param {string[]} flags for .ci/install.
+   * @returns {Promise<boolean>} true on success.
+   */
+  async install(flags = []) {
+    const folder = mkdtempSync(join(tmpdir(), 'labs-ci-'));
+    const roots = join(folder, 'goroots');
+    const isInstalled = await this.run([NPM_CI, { name: '.ci/install', command: ['.ci/install', roots, ...flags] }]);
+    const variables = { LABS_TEST_GOROOTS: roots, LABS_TEST_NATIVE_GOROOTS: `${roots}-native` };
+    for (const [name, path] of Object.entries(variables)) {
+      if (existsSync(path)) process.env[name] = readFileSync(path, 'utf8').trim();
+    }
+    rmSync(folder, { recursive: true });
+    return isInstalled;
+  }
+
+  /**
+   * Starts the jobs in their order, but none after the deadline.
+   *
+   * @param {Job[]} jobs
+   * @param {{ atOnce?: number, deadlineMs?: number, onEnd?: (job: Job, hasPassed: boolean, cpuS?: number) => void }} options
+   * @returns {Promise<boolean>} true if none has failed.
+   */
+  async run(jobs, { atOnce = JOBS_AT_ONCE, deadlineMs = Infinity, onEnd } = {}) {
+    const waiting = [...jobs];
+    let allPassed = true;
+    const work = async () => {
+      while (waiting.length > 0 && Date.now() < deadlineMs) {
+        const job = waiting.shift();
+        const outcome = await runJob(job, this.#cwd);
+        const hasPassed = this.#tally.add(job, outcome);
+        allPassed &&= hasPassed;
+        onEnd?.(job, hasPassed, outcome.cpuS);
+        const time = outcome.cpuS === undefined ? '' : `  (${outcome.cpuS} s of CPU time)`;
+        console.log(hasPassed ? `ok    ${job.name}${time}` : `FAIL  ${job.name}${time}\n${outcome.output}`);
+      }
+    };
+    await Promise.all(Array.from({ length: atOnce }, work));
+    return allPassed;
+  }
+}

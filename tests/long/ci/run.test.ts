@@ -1,0 +1,96 @@
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { appendFileSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { folderWith } from '../../cli/labs.ts';
+
+/** A tiny repository with our scripts for CI. A file in `signals` makes one of its tests fail, wait or skip. */
+function project() {
+  const signals = folderWith({});
+  const testOf = (name) => `import { existsSync } from 'node:fs';
+    const has = (signal) => existsSync(${JSON.stringify(signals)} + '/${name}-' + signal);
+    test.skipIf(has('skips'))('${name}', async () => {
+      await expect.poll(() => has('waits'), { timeout: 600_000 }).toBe(false);
+      expect(has('fails')).toBe(false);
+    }, 600_000);`;
+  const vitest = `node "${packagePath('node_modules', 'vitest', 'vitest.mjs')}" run --globals`;
+  const scripts = { build: 'true', check: 'true', test: `${vitest} quick`, 'test:long': vitest };
+  const cwd = folderWith({
+    'package.json': JSON.stringify({ scripts }),
+    'package-lock.json': JSON.stringify({ lockfileVersion: 3, packages: { '': {} } }),
+    'tests/quick.test.ts': testOf('quick'),
+    'tests/long/cli/a.test.ts': testOf('a'),
+    'tests/long/cli/b.test.ts': testOf('b'),
+    'tests/long/release/c.test.ts': testOf('c'),
+  });
+  cpSync(packagePath('.ci'), join(cwd, '.ci'), { recursive: true });
+  for (const name of ['install', 'compile-go-libraries']) writeFileSync(join(cwd, '.ci', name), '#!/bin/sh\n');
+  writeFileSync(join(cwd, '.ci', 'gate.txt'), 'tests/long/cli/a.test.ts\n');
+  writeFileSync(join(cwd, '.ci', 'times.tsv'), 'job\n');
+
+  const git = (...args) =>
+    execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.org', ...args], { cwd });
+  function commitEdit(path) {
+    appendFileSync(join(cwd, path), '\n');
+    git('add', '.');
+    git('commit', '--message', 'Edit');
+  }
+  function run(...args) {
+    const { status, stdout, stderr } = spawnSync('.ci/run', args, { cwd, encoding: 'utf8' });
+    const files = (stdout.match(/(?<=^(ok|FAIL) +tests\/long\/\w+\/)\w+/gm) ?? []).sort();
+    return { status, stdout, stderr, files, lastLine: stdout.trimEnd().split('\n').at(-1) };
+  }
+  function toggle(signal) {
+    const path = join(signals, signal);
+    if (existsSync(path)) rmSync(path);
+    else writeFileSync(path, '');
+  }
+  git('init', '--quiet');
+  commitEdit('source.ts');
+  return { cwd, run, toggle, commitEdit };
+}
+
+test('the gate runs only the files on its list, and none after a failed quick test', () => {
+  const { run, toggle } = project();
+  expect(run()).toMatchObject({ status: 0, files: ['a'], lastLine: 'Tests: 2 passed, 0 failed, 0 skipped' });
+  toggle('quick-fails');
+  expect(run()).toMatchObject({ status: 1, files: [], lastLine: 'Tests: 0 passed, 1 failed, 0 skipped' });
+});
+
+test('a long run that is killed goes on without repeating a file that passed', async () => {
+  const { cwd, run, toggle } = project();
+  toggle('b-waits');
+  const child = spawn('.ci/run', ['--all', 'tests/long'], { cwd, stdio: 'ignore' });
+  await expect.poll(() => readFileSync(join(cwd, '.ci', 'times.tsv'), 'utf8')).toMatch(/a\.test\.ts\t\d*\tpassed/);
+  child.kill('SIGKILL');
+  await once(child, 'exit');
+  toggle('b-waits');
+  expect(run('--all', 'tests/long')).toMatchObject({ status: 0, files: ['b'] });
+  expect(run('--all', 'tests/long')).toMatchObject({ status: 0, files: [] });
+});
+
+test('a file is due until it passes, and again after a commit that changes it or the source', () => {
+  const { cwd, run, toggle, commitEdit } = project();
+  toggle('b-skips');
+  expect(run('--all', 'tests/long')).toMatchObject({ status: 1, files: ['a', 'b'] });
+  toggle('b-skips');
+  commitEdit('README.md');
+  expect(run('--all', 'tests/long')).toMatchObject({ status: 0, files: ['b'] });
+  commitEdit('tests/long/cli/a.test.ts');
+  writeFileSync(join(cwd, 'tests/long/cli/a.test.ts'), 'an edit in progress');
+  expect(run('--all', 'tests/long')).toMatchObject({ status: 0, files: ['a'] });
+  commitEdit('source.ts');
+  const stdout = expect.stringContaining('2 of 2 jobs are still due');
+  expect(run('--all', 'tests/long', '--minutes', '0.00001')).toMatchObject({ files: [], stdout });
+});
+
+test.each([
+  ['--minutes 5', 'needs --all'],
+  ['--all --minutes soon', "but got 'soon'"],
+  ['--all tests/long/none', "no committed tests in 'tests/long/none'"],
+  ['--quick', "'--quick'"],
+])('.ci/run %s is refused', (line, reason) => {
+  expect(project().run(...line.split(' '))).toMatchObject({ status: 2, stderr: expect.stringContaining(reason) });
+});

@@ -1,0 +1,27 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { UNTIL_2024 } from '../../../reference/planted-bugs/student/index.ts';
+import { filesBelow } from '../../../src/base/files-below.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { labs } from '../../cli/in-process.ts';
+import { hasGo } from '../../go/has-go.ts';
+import { planted } from './explain-bug.ts';
+
+test('at least 189 of 310 stored explanations show a faulty line', () => {
+  const folder = packagePath('tests', 'fixtures', 'explanations');
+  const texts = filesBelow(folder).map((path) => readFileSync(join(folder, path), 'utf8'));
+  expect(texts.filter((text) => /^> /m.test(text)).length / texts.length).toBeGreaterThanOrEqual(189 / 310);
+});
+
+test.skipIf(!hasGo())('the lines are the same from every folder of the hand-out', async () => {
+  const { test: name, patches } = UNTIL_2024.find(({ id }) => id === 'vote-never-forgotten');
+  const { folder } = planted({ solution: 'go', test: name, patches });
+  const linesFrom = async (...path: string[]) => {
+    const { stdout } = await labs(['explain', `${name}@1v5`, '--lines', '10'], { cwd: join(folder, ...path) });
+    return stdout.match(/(?<=^ {2}\S*?)\w+\.go:\d+: .*/gm);
+  };
+  const lines = await linesFrom();
+  expect(lines).toHaveLength(10);
+  expect([await linesFrom('src', 'raft'), await linesFrom('src', 'mr')]).toEqual([lines, lines]);
+});

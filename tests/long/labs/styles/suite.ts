@@ -1,0 +1,67 @@
+import { describe, expect, test } from 'vitest';
+import { STYLE_BUGS } from '../../../../reference/styles/bugs/index.ts';
+import { RAFT_STYLES } from '../../../../reference/styles/bugs/style-bug.ts';
+import { writePatched } from '../../../../src/submission/source-patch.ts';
+import { labs } from '../../../cli/in-process.ts';
+import { hasGo } from '../../../go/has-go.ts';
+import { inStyle } from '../../../go/in-style.ts';
+import type { Shard } from '../../../shard.ts';
+
+async function runsIn(cwd: string, ...args: string[]) {
+  const { stdout, stderr } = await labs([...args, '--course', '2026', '--reporter', 'json'], { cwd });
+  expect(stdout, stderr).not.toBe('');
+  return JSON.parse(stdout).parts.flatMap(({ tests }) => tests);
+}
+
+export function defineTests(shard: Shard): void {
+  describe.skipIf(!hasGo())('solutions in other styles', () => {
+    // A Raft that sends entries only with its heartbeats is too slow for the speed tests of the services.
+    const PARTS = [
+      ...['3A', '3B', '3C', '3D'].flatMap((part) => RAFT_STYLES.map((style) => [part, style])),
+      ...['1', '2', '4', '5'].map((lab) => [lab, 'event-loop']),
+    ];
+
+    test.each(shard(PARTS))('a default run of %s finds nothing with the Raft %s', async (part, style) => {
+      const runs = await runsIn(inStyle(style), 'test', part, '--jobs', '1');
+      expect(runs.length).toBeGreaterThan(0);
+      expect(runs.filter(({ status, findings }) => status !== 'passed' || findings !== undefined)).toEqual([]);
+    });
+
+    test.each(
+      shard([
+        ['a leader has entries of its earlier term that it never sent', '3D/search@201015v4~holds.1'],
+        ['a step saves one snapshot, and is handed the next', '4C/search@901026v4~holds.1'],
+      ]),
+    )('no rule is broken if %s', async (_, token) => {
+      const [run] = await runsIn(inStyle('event-loop'), 'replay', token);
+      expect([run.status, run.findings]).toEqual(['passed', undefined]);
+    });
+
+    const BUGS = RAFT_STYLES.flatMap((style) =>
+      STYLE_BUGS.flatMap((row) => (row[style] ? [[row.test, style, row.bug, row[style]]] : [])),
+    );
+
+    test.each(shard(BUGS))('%s fails with 9 of 10 seeds in the style %s if %s', async (name, style, _bug, patches) => {
+      const folder = inStyle(style);
+      writePatched(folder, patches);
+      // This bug escapes with three seeds in a hundred, and two of them are among the first ten.
+      const seeds = name === 'raft/log/late-confirmations' && style === 'event-loop' ? 100 : 10;
+      const runs = await runsIn(
+        folder,
+        'test',
+        name,
+        '--seeds',
+        `${seeds}`,
+        '--jobs',
+        '1',
+        '--no-race',
+        '--hints',
+        'off',
+      );
+      const plain = runs.filter(({ strategy }) => strategy === undefined).map(({ status }) => status);
+      expect(plain).toHaveLength(seeds);
+      const failures = plain.filter((status) => ['failed', 'crashed'].includes(status));
+      expect(failures.length / seeds).toBeGreaterThanOrEqual(0.9);
+    });
+  });
+}
