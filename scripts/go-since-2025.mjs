@@ -1,10 +1,13 @@
 // Writes the Go reference in the layout of the hand-outs since 2025 to a new folder:
-// node scripts/go-since-2025.mjs DIR [STYLE…]. The packages of each style of reference/styles replace the reference's.
+// node scripts/go-since-2025.mjs DIR [STYLE…] [--tester]. The packages of each style of reference/styles replace the
+// reference's. --tester adds the tester and the tests of reference/go-tester.
 import { appendFileSync, cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { packagePath } from '../dist/base/package-path.js';
 
-const [folder = '6.5840', ...styles] = process.argv.slice(2);
+const { values, positionals } = parseArgs({ options: { tester: { type: 'boolean' } }, allowPositionals: true });
+const [folder = '6.5840', ...styles] = positionals;
 const styled = (style) => packagePath('reference', 'styles', style, 'src');
 const older = (path) => packagePath('reference', 'go', 'src', path);
 const newer = (path) => join(folder, 'src', path);
@@ -33,3 +36,4 @@ for (const style of styles) {
   for (const path of [...packages].filter(existsSync)) for (const name of goFilesIn(path)) rmSync(join(path, name));
   cpSync(styled(style), newer('.'), { recursive: true });
 }
+if (values.tester) cpSync(packagePath('reference', 'go-tester'), folder, { recursive: true });
