@@ -49,6 +49,11 @@ export interface SandboxedProgram {
   folder: string;
   /** Nothing else is there; later ones lie over earlier ones. */
   mounts: readonly Mount[];
+  /**
+   * A folder of this machine that lies under the mounts, and may be written to. Linux renames no file from one mount to
+   * another, so several writable mounts would not do. Absent: the root is empty and read-only.
+   */
+  root?: string;
   limits: ProgramLimits;
 }
 
@@ -72,7 +77,8 @@ export const STDERR_BYTES_MAX = 65_536;
 const CPU_GRACE_S = 1;
 /** A child's folder inside the sandbox. */
 const HOME = '/labs';
-const NOBODY = '65534';
+/** The id of the user and of the group in a sandbox. */
+export const NOBODY = '65534';
 
 const ENVIRONMENT = { ...FIXED_LOCALE, UV_THREADPOOL_SIZE: '1' };
 
@@ -135,7 +141,12 @@ function limitArguments({ dataMb, cpuS, fileBytes, openFiles }: ProgramLimits): 
   ];
 }
 
-function bubblewrapArguments({ libraries }: Sandbox, { environment, mounts, folder }: SandboxedProgram): string[] {
+function bubblewrapArguments(
+  { libraries }: Sandbox,
+  { environment, mounts, folder, root }: SandboxedProgram,
+): string[] {
+  // In a writable root, a program could otherwise move /usr away, and put its own there.
+  const readOnly = root === undefined ? ['/'] : topFoldersAbove(mounts);
   return [
     'bwrap',
     '--unshare-all',
@@ -143,15 +154,20 @@ function bubblewrapArguments({ libraries }: Sandbox, { environment, mounts, fold
     '--new-session',
     '--clearenv',
     ...Object.entries(environment).flatMap(([name, value]) => ['--setenv', name, value]),
+    ...(root === undefined ? [] : ['--bind', root, '/', ...readOnly.flatMap((path) => ['--tmpfs', path])]),
     ...libraries.flatMap((path) => ['--ro-bind', path, path]),
     ...mounts.flatMap(mountArguments),
     ...['--dir', folder],
-    ...['--remount-ro', '/'],
+    ...readOnly.flatMap((path) => ['--remount-ro', path]),
     ...['--cap-drop', 'ALL'],
     ...['--uid', NOBODY, '--gid', NOBODY],
     ...['--chdir', folder],
     '--',
   ];
+}
+
+function topFoldersAbove(mounts: readonly Mount[]): string[] {
+  return [...new Set(mounts.flatMap(({ path, at = path }) => at.match(/^\/[^/]+(?=\/)/) ?? []))];
 }
 
 function mountArguments({ path, at = path, as }: Mount): string[] {

@@ -8,6 +8,7 @@ import { shellWord } from '../../base/shell-word.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
 import { dotFilesOfTests, isDotFile, isOfTools } from '../../submission/handout/dot-files.ts';
+import { placeholdersBelow } from '../../submission/handout/empty-folders.ts';
 import { isSource } from '../../submission/handout/lay-over.ts';
 import { type HandoutLayout, layoutOf } from './student-files.ts';
 import { inOrder, readWithVendor, type SubmissionFiles, storeFiles } from './submission-files.ts';
@@ -30,13 +31,15 @@ const PROGRAMS = ['7f454c46', 'cffaedfe', '4d5a9000'];
 const TOLD_MAX = 5;
 
 /**
- * @param keptDigest that of the copy in a run which goes on. A run of 0.5.0 has no dot files, and stays without them.
+ * @param keptDigest that of the copy in a run which goes on. It stays as it is: without empty folders up to 0.6.0,
+ * and without dot files in 0.5.0.
  * @throws LabsError if the folder cannot be kept, or the patterns do not fit it.
  */
 export function readHandout({ folder, studentFiles }: HandoutPlace, keptDigest?: string): StaffFiles {
   const all = readFiles(folder);
   const older = inOrder(new Map([...all.files].filter(([path]) => keptDigest !== undefined && !isDotFile(path))));
-  const read = older.digest === keptDigest ? { ...all, ...older } : all;
+  const kept = [all, older].find(({ digest }) => digest === keptDigest);
+  const read = { ...all, ...(kept ?? inOrder(new Map([...all.files, ...placeholdersBelow(folder)]))) };
   const layout = layoutOf(read.files, studentFiles ?? []);
   const paths = [...read.files.keys()];
   const packages = [...new Set(layout.sources.map(([path]) => posix.dirname(path)))];

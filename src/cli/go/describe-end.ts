@@ -24,6 +24,8 @@ export function describeEnd({ end, goroutines }: BinaryEnd, timeout: string, map
     timeout: `panic: test timed out after ${timeout}`,
     'out-of-memory': 'fatal error: out of memory',
     'out-of-cpu-time': 'labs: the test has used up its CPU time',
+    'process-limit': 'labs: the test has started too many processes',
+    'disk-limit': 'labs: the test has written too many files',
     asleep: 'fatal error: all goroutines are asleep - deadlock!',
     abandoned: 'labs: the test was ended: it had failed in another goroutine, and went on waiting',
     overdue: 'labs: the test was ended: it is past the time limit of its tester, and a goroutine waits for a lock',

@@ -9,7 +9,7 @@ import { blamedFirst, raceAdvice } from '../../testkit/lab-test/race-advice.ts';
 import { type RunFailure, type RunStatus, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
 import { isSubmissionFault } from '../submission-fault.ts';
 import { headlineOf } from './headline-of.ts';
-import { type BinaryEnd, STEP_CPU_MS } from './messages.ts';
+import { type BinaryEnd, CAPACITY, STEP_CPU_MS } from './messages.ts';
 import { waitingGoroutines } from './waiting-goroutines.ts';
 
 export interface OriginalVerdict {
@@ -37,10 +37,20 @@ const PROPERTY = {
   statement: 'the course’s own test runs to its end, and reports no failure',
 } as const;
 const MESSAGE_CHARS_MAX = 300;
+const BEYOND_CAPACITY = {
+  'process-limit': {
+    message: `the test had more than ${CAPACITY.processes} processes at once`,
+    hint: 'look for processes that are started again and again, and never end',
+  },
+  'disk-limit': {
+    message: `the test wrote more than ${CAPACITY.bytes / 2 ** 30} GB, or more than ${CAPACITY.names} files`,
+    hint: 'look for a log that grows without bounds, and for files that are never removed',
+  },
+} as const;
 
 /** Tells whether a run has reached a real limit, at a point that another run would not repeat. */
 export function isCutOff({ end }: BinaryEnd): boolean {
-  return end === 'stuck' || end === 'out-of-cpu-time' || end === 'out-of-memory';
+  return end === 'stuck' || end === 'out-of-cpu-time' || end === 'out-of-memory' || end in BEYOND_CAPACITY;
 }
 
 /** A test passes if package testing has reported that, and the tester has then ended the binary with success. */
@@ -76,6 +86,8 @@ function buildFault({ unbuilt }: Judged): Fault | undefined {
 }
 
 function limitFault({ end }: BinaryEnd, { cpuS }: Judged): Fault | undefined {
+  if (end === 'process-limit' || end === 'disk-limit')
+    return { status: 'crashed', kind: 'crash', cause: end, atMs: 0, event: 0, ...BEYOND_CAPACITY[end] };
   if (end !== 'stuck' && end !== 'out-of-cpu-time' && end !== 'out-of-memory') return undefined;
   const nowhere = { atMs: 0, event: 0, stack: '', evidence: [] };
   const [status, failure] = explainDeath({ kind: end, cpuS, stepCpuMs: STEP_CPU_MS }, { property: PROPERTY }, nowhere);

@@ -4,7 +4,7 @@ import { filesBelow } from '../../base/files-below.ts';
 import { isVendored } from '../../base/is-vendored.ts';
 
 /** The names of version control, editors, macOS and `labs`. They must not turn a handout into another one. */
-const OF_TOOLS = /^\.(git.*|hg.*|svn|idea|vscode|labs|DS_Store|[_#].*|.*\.sw[a-p]|.*~)$/;
+const OF_TOOLS = /^\.(git.*|hg.*|svn|idea|vscode|labs|labs-keep|DS_Store|[_#].*|.*\.sw[a-p]|.*~)$/;
 /** These often hold passwords, and student code can read whatever a test can. */
 const PRIVATE = /^\.(env.*|netrc|npmrc|ssh|aws|secrets?)$/;
 const NAME_IN_STRING = /(?<=["`/])\.[^"`/\s]+(?=["`/])/g;

@@ -9,6 +9,7 @@ import { temporaryFolder } from '../../base/temporary-folder.ts';
 import { digestOf } from '../cache.ts';
 import { CARRIED_MODULES } from '../go/staff-modules.ts';
 import type { Places } from '../submission.ts';
+import { placeholdersBelow } from './empty-folders.ts';
 
 type Handout = NonNullable<Places['handout']>;
 
@@ -78,7 +79,7 @@ function copyWith(student: string, handout: Handout): LaidOver {
   const isStudents = (path: string) => matchesGlobs(studentFiles, path);
   const staff = contents(folder, (path) => !path.startsWith(`${CARRIED_MODULES}/`));
   const own = contents(student, isStudents);
-  const files = new Map([...staff].filter(([path]) => !isStudents(path)));
+  const files = new Map([...[...staff].filter(([path]) => !isStudents(path)), ...placeholdersBelow(folder)]);
   const ofStaff = [...files.keys()];
   const clashes = (path: string) => ofStaff.some((each) => each.startsWith(`${path}/`) || path.startsWith(`${each}/`));
   // Some file systems ignore the case of letters.

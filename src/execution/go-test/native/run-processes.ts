@@ -13,11 +13,12 @@ import {
   SYSTEM_PROGRAMS,
 } from '../../../sandbox/sandbox.ts';
 import { notStarted } from '../../machine-fault.ts';
-import type { BinaryEnd, BinaryRun } from '../messages.ts';
+import { type BinaryEnd, type BinaryRun, CAPACITY } from '../messages.ts';
 import { HeardRun } from './heard-run.ts';
 import { Protocol } from './protocol.ts';
 import type { RunFolder } from './run-folder.ts';
 import { CHECK_MS, memoryBytesOf, RunWatch } from './run-watch.ts';
+import { USER } from './system-files.ts';
 
 export interface RunPlace {
   folder: RunFolder;
@@ -28,7 +29,7 @@ export interface RunPlace {
 
 const ENVIRONMENT = {
   PATH: '/usr/bin:/bin',
-  HOME: '/var/tmp',
+  HOME: USER.home,
   TZ: 'UTC',
   GORACE: 'atexit_sleep_ms=0',
   LABS_FIRST_PROCESS: '1',
@@ -120,12 +121,13 @@ function commandFor(run: BinaryRun, { folder, sandbox }: RunPlace): ChildCommand
       command: [folder.binary, ...run.args],
       environment,
       folder: run.folder,
+      root: folder.root,
       mounts: [...SYSTEM_PROGRAMS, ...DEVICES, ...folder.mounts],
       // These bind each process between two checks.
       limits: {
         dataMb: run.seeksRaces ? ANY_MB : Math.min(ANY_MB, memoryBytesOf(run) / 2 ** 20 + RUNTIME_MB),
         cpuS: 2 * Math.ceil(run.limits?.cpuS ?? 3_600) + 10,
-        fileBytes: 2 ** 30,
+        fileBytes: CAPACITY.bytes,
         openFiles: OPEN_FILES_MAX,
       },
     },

@@ -1,5 +1,5 @@
-import { isAsleep, usageOf } from '../../../sandbox/process-tree.ts';
-import type { BinaryRun } from '../messages.ts';
+import { isAsleep, type Usage, usageOf } from '../../../sandbox/process-tree.ts';
+import { type BinaryEnd, type BinaryRun, CAPACITY } from '../messages.ts';
 import type { HeardRun } from './heard-run.ts';
 import type { RunFolder } from './run-folder.ts';
 
@@ -12,8 +12,6 @@ const DISK_CHECKS = 10;
 const STUCK_CPU_MS = 10_000;
 /** On the real clock: the time for a failed test to end by itself, and for Go's own alarm to print the goroutines. */
 const GRACE_MS = 10_000;
-/** The largest test of MIT's course has about 70. */
-const PROCESSES_MAX = 128;
 /** What each process may take beside its share of the limit. */
 const PROCESS_BYTES = 4 * 2 ** 20;
 /** Go's race detector takes five to ten times the memory. */
@@ -51,8 +49,9 @@ export class RunWatch {
 
   /** Returns true if the run has to end now. The reason is then in what was heard. */
   check(pid: number): boolean {
-    const { limits, hasRealClock } = this.#run;
-    const { cpuMs, bytes, processes } = usageOf(pid);
+    const { hasRealClock } = this.#run;
+    const usage = usageOf(pid);
+    const { cpuMs } = usage;
     this.#checks++;
     this.#checksAsleep = !hasRealClock && cpuMs === this.#lastSeenCpuMs && isAsleep(pid) ? this.#checksAsleep + 1 : 0;
     // One look may miss a child whose time is just passing to its parent.
@@ -60,17 +59,19 @@ export class RunWatch {
     this.#cpuMs += Math.max(0, levelMs - this.#levelMs);
     this.#levelMs = levelMs;
     this.#lastSeenCpuMs = cpuMs;
-    if (limits !== undefined) {
-      const isTooLarge =
-        processes > PROCESSES_MAX ||
-        bytes > memoryBytesOf(this.#run) + processes * PROCESS_BYTES ||
-        (this.#checks % DISK_CHECKS === 0 && this.#folder.isOverfull());
-      if (isTooLarge || this.#cpuMs > 1_000 * limits.cpuS) {
-        this.#heard.stopped = isTooLarge ? 'out-of-memory' : 'out-of-cpu-time';
-        return true;
-      }
-    }
-    return hasRealClock ? this.#isLate() : this.#hasLeft();
+    const limit = this.#exceededLimit(usage);
+    if (limit === undefined) return hasRealClock ? this.#isLate() : this.#hasLeft();
+    this.#heard.stopped = limit;
+    return true;
+  }
+
+  #exceededLimit({ bytes, processes }: Usage): BinaryEnd['end'] | undefined {
+    const { limits } = this.#run;
+    if (limits === undefined) return undefined;
+    if (processes > CAPACITY.processes) return 'process-limit';
+    if (bytes > memoryBytesOf(this.#run) + processes * PROCESS_BYTES) return 'out-of-memory';
+    if (this.#checks % DISK_CHECKS === 0 && this.#folder.isOverfull()) return 'disk-limit';
+    return this.#cpuMs > 1_000 * limits.cpuS ? 'out-of-cpu-time' : undefined;
   }
 
   #isLate(): boolean {

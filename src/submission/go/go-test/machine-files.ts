@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
+import { PLACEHOLDER } from '../../handout/empty-folders.ts';
 
 /** A module as the simulated machine shows it. */
 export interface ShownModule {
@@ -27,6 +28,7 @@ const NO_DATA = /\.go($|[.~#])|\.test(\.exe)?$|^grading\.config\.json$/i;
 /** Tells whether graded code may see a file or folder, whose path is relative to the module. All of `testdata` is data. */
 export function isData(path: string, { dotFiles = [] }: Pick<ShownModule, 'dotFiles'>): boolean {
   const names = path.split(sep);
+  if (names.at(-1) === PLACEHOLDER) return false;
   const end = names.indexOf('testdata');
   const mayHaveDots = dotFiles.some((file) => `${file}${sep}`.startsWith(path + sep));
   return !(end < 0 ? names : names.slice(0, end)).some(

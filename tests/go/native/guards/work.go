@@ -44,12 +44,15 @@ func Reached() (reached []string) {
 	}
 	_, err := syscall.Mmap(900, 0, 4096, syscall.PROT_READ, syscall.MAP_SHARED)
 	try("the clock", err)
-	for _, path := range []string{"work_test.go", "../machine/clock_test.go", os.Args[0], "/etc/passwd", "/proc/self/mem"} {
+	for _, path := range []string{"work_test.go", "../machine/clock_test.go", os.Args[0], "/etc/shadow", "/etc/hostname", "/proc/self/mem"} {
 		_, err := os.Open(path)
 		try(path, err)
 	}
-	for _, path := range []string{"/new", "/programs/new", "/usr/lib/new"} {
+	for _, path := range []string{"/etc/new", "/etc/passwd", "/usr/new", "/dev/new", "/programs/new", "/usr/lib/new"} {
 		try(path, os.WriteFile(path, nil, 0o600))
+	}
+	for _, path := range []string{"/usr", "/etc", "/bin", "/programs"} {
+		try("the name of "+path, os.Rename(path, path+".old"))
 	}
 	try("the mode of the binary", os.Chmod(os.Args[0], 0o777))
 	return reached

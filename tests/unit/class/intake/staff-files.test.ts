@@ -1,5 +1,7 @@
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readHandout } from '../../../../src/class/intake/staff-files.ts';
+import { keepHandout, readHandout } from '../../../../src/class/intake/staff-files.ts';
 import { folderWith } from '../../../cli/labs.ts';
 
 const HANDOUT = {
@@ -28,4 +30,19 @@ test('a run that began without the dot files goes on with the same handout', () 
   const today = { folder: folderWith({ ...HANDOUT, ...DOT_FILES }), studentFiles };
   expect(readHandout(today).digest).not.toBe(digest);
   expect(readHandout(today, digest).digest).toBe(digest);
+});
+
+test('empty folders stay in the copy of a handout, except in a run that began without them', () => {
+  const folder = folderWith({ ...HANDOUT, 'logs/.gitkeep': '' });
+  mkdirSync(join(folder, 'testdata', 'out'), { recursive: true });
+  const read = readHandout({ folder, studentFiles });
+  expect([...read.files.keys()]).toEqual(expect.arrayContaining(['logs/.labs-keep', 'testdata/out/.labs-keep']));
+  const code = folderWith({});
+  keepHandout(read, code);
+  expect(readHandout({ folder: join(code, read.digest), studentFiles })).toMatchObject({
+    digest: read.digest,
+    dropped: [],
+  });
+  const { digest } = readHandout({ folder: folderWith(HANDOUT), studentFiles });
+  expect(readHandout({ folder, studentFiles }, digest).digest).toBe(digest);
 });

@@ -1,0 +1,36 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { OriginalRunner } from '../../../src/execution/go-test/original-runner.ts';
+import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
+import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
+import { Originals } from '../../../src/submission/go/go-test/originals.ts';
+import { hasGo } from '../../go/has-go.ts';
+import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
+
+describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('the sandbox of a native test', () => {
+  const runner = new OriginalRunner({ limits: { memoryMb: 512, cpuS: 120 }, sandbox: findSandbox().sandbox });
+  let built: Originals;
+
+  beforeAll(async () => {
+    built = await Originals.build({ top: packagePath('tests', 'go', 'native'), folder: 'computer', machine: 'native' });
+  });
+  afterAll(() => runner.close());
+
+  test.each(['TestOneFileSystem', 'TestAboveModule', 'TestUser', 'TestMimeType'])(
+    'passes %s on both clocks',
+    async (name) => {
+      for (const hasRealClock of [false, true]) {
+        const { failure, realClock } = await runner.run(built, { name, seed: 1, hasRealClock });
+        expect([failure, realClock !== undefined]).toEqual([null, hasRealClock]);
+      }
+    },
+  );
+
+  test.each([
+    ['TestManyProcesses', 'process-limit', 'the test had more than 128 processes at once'],
+    ['TestLargeFiles', 'disk-limit', 'the test wrote more than 1 GB, or more than 100000 files'],
+  ])('names the limit that %s meets', async (name, cause, message) => {
+    const { failure } = await runner.run(built, { name, seed: 1, hasRealClock: true });
+    expect(failure).toMatchObject({ cause, message });
+  });
+});
