@@ -1,66 +1,68 @@
-import { readFileSync } from 'node:fs';
+/**
+ * Our Go code, by edition. A released edition has a list of its files with their hashes, `editions/go-N.txt`. A file that has
+ * changed since is preserved in `editions/go-N`, for the last edition that had it. All other files come from `src/sdk/go`.
+ */
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync, gzipSync } from 'node:zlib';
 import { assert } from '../../base/assert.ts';
 import { filesBelow } from '../../base/files-below.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { remembered } from '../../base/remembered.ts';
 
-/** Our Go code for the editions that have no archive. */
 export const GO_SOURCES = packagePath('src', 'sdk', 'go');
+export const GO_EDITIONS = packagePath('editions');
 
-/** The folder `src/sdk/go` of a release. */
-interface GoArchive {
-  /** The last edition that is built from it. */
-  until: number;
-  commit: string;
-  /** Folder → the later commit from which it is added. */
-  added?: Readonly<Record<string, string>>;
+interface ReleasedEdition {
+  edition: number;
+  /** Path, with slashes → the hash that git gives the file's content. */
+  hashes: ReadonlyMap<string, string>;
 }
 
-/** The oldest first. `npm run freeze -- EDITION` writes the archive of a row. */
-export const GO_ARCHIVES: readonly GoArchive[] = [
-  // Added prints are younger than this edition, and work for its runs, too.
-  { until: 4, commit: '5b658618', added: { prints: 'fcf94cb7' } },
-  { until: 5, commit: 'fcf94cb7' },
-];
-
-/** Path, with slashes → text. */
-type Files = ReadonlyMap<string, string>;
-
-/** The archive of an edition, or else {@link GO_SOURCES}. */
-export function goSourcesPath(edition: number): string {
-  const archive = GO_ARCHIVES.find(({ until }) => edition <= until);
-  return archive === undefined ? GO_SOURCES : packagePath('editions', `go-${archive.until}.txtar.gz`);
+/** The oldest first. */
+export function releasedEditions(): ReleasedEdition[] {
+  return readdirSync(GO_EDITIONS)
+    .flatMap((name) => {
+      const edition = /^go-(\d+)\.txt$/.exec(name)?.[1];
+      if (edition === undefined) return [];
+      const lines = [...readFileSync(join(GO_EDITIONS, name), 'utf8').matchAll(/^([\da-f]+) (.+)$/gm)];
+      return { edition: Number(edition), hashes: new Map(lines.map(([, hash = '', path = '']) => [path, hash])) };
+    })
+    .sort((a, b) => a.edition - b.edition);
 }
+
+/** The place for a file of a released edition, once `src/sdk/go` no longer has it. */
+export function preservedPath(released: readonly ReleasedEdition[], path: string, hash: string): string {
+  const last = released.findLast(({ hashes }) => hashes.get(path) === hash);
+  assert(last !== undefined, `no edition has ${path} with the hash ${hash}`);
+  return join(GO_EDITIONS, `go-${last.edition}`, path);
+}
+
+/** Each path of an edition's Go code → the file that is read for it. */
+export function locateGoSources(edition: number): Map<string, string> {
+  const released = releasedEditions();
+  const hashes = released.find((each) => each.edition === edition)?.hashes;
+  if (hashes === undefined) return new Map(filesBelow(GO_SOURCES).map((path) => [path, join(GO_SOURCES, path)]));
+  return new Map(
+    [...hashes].map(([path, hash]) => {
+      const preserved = preservedPath(released, path, hash);
+      return [path, existsSync(preserved) ? preserved : join(GO_SOURCES, path)];
+    }),
+  );
+}
+
+const textsOf = remembered((edition: number) =>
+  [...locateGoSources(edition)].map(([path, file]) => [path, readFileSync(file, 'utf8')] as const),
+);
 
 /**
- * The files below a folder of an edition's Go code, relative to that folder.
+ * The texts of the files below a folder of an edition's Go code, by their paths relative to that folder.
  *
- * @throws if the edition lacks the folder. No other edition stands in for it.
+ * @throws if the edition lacks the folder.
  */
-export function goSources(edition: number, folder = ''): Files {
-  const top = goSourcesPath(edition);
-  if (top === GO_SOURCES)
-    return new Map(filesBelow(join(top, folder)).map((path) => [path, readFileSync(join(top, folder, path), 'utf8')]));
+export function goSources(edition: number, folder = ''): ReadonlyMap<string, string> {
   const prefix = folder && `${folder}/`;
-  const files = [...readArchive(top)].filter(([path]) => path.startsWith(prefix));
+  const files = textsOf(edition).filter(([path]) => path.startsWith(prefix));
   assert(files.length > 0, `the Go code of edition ${edition} has no folder '${folder}'`);
   return new Map(files.map(([path, text]) => [path.slice(prefix.length), text]));
 }
-
-/** The line before each file in txtar, Go's format for archives of texts. `zless` and `zdiff` can show such an archive. */
-const MARKER = /^-- (.+) --\n/m;
-
-export function packArchive(files: Files): Buffer {
-  const entries = [...files].map(([path, text]) => {
-    assert(text.endsWith('\n') && !MARKER.test(text), `txtar cannot hold the text of ${path}`);
-    return `-- ${path} --\n${text}`;
-  });
-  return gzipSync(entries.join(''));
-}
-
-const readArchive = remembered((path: string): Files => {
-  const [, ...pieces] = String(gunzipSync(readFileSync(path))).split(MARKER);
-  return new Map(pieces.flatMap((name, i) => (i % 2 === 0 ? [[name, pieces[i + 1] ?? '']] : [])));
-});

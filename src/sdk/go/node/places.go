@@ -38,4 +38,13 @@ func describeFrames(numbers string) []byte {
 	return appendFrames(nil, pcs)
 }
 
-func nowMs() int64 { return box.now }
+// appendFrames adds functions and lines in the form of a stack that Go's runtime prints.
+func appendFrames(text []byte, pcs []uintptr) []byte {
+	for rest := runtime.CallersFrames(pcs); ; {
+		frame, more := rest.Next()
+		text = append(text, frame.Function+"()\n\t"+frame.File+":"+strconv.Itoa(frame.Line)+"\n"...)
+		if !more {
+			return text
+		}
+	}
+}

@@ -1,0 +1,174 @@
+// Joins the package node in a standalone program: one that reads messages from its standard input and writes messages to
+// its standard output, one on each line. The file's name sorts after node.go, so its init runs when the node has booted,
+// and before any package of the submission.
+package node
+
+import (
+	"bytes"
+	"log"
+	"os"
+	"strconv"
+	"syscall"
+	"syscall/js"
+	_ "unsafe"
+)
+
+// The descriptor of standard output. Text that is written to 1 and 2 goes to the log.
+const outputFD = 101
+
+type streams struct {
+	node *Node
+	// The bytes that the program has not read yet.
+	input bytes.Buffer
+	// A reader waits here for more of them.
+	more chan struct{}
+	// The beginning of a line that has no end yet.
+	output bytes.Buffer
+	floods floods
+	// The place in this step's effects of the notice that a line has no end; 0: there is none.
+	noticeEnd int
+	// The number of messages that the node has got.
+	messages int
+}
+
+// An effect that tells the router of a line without an end. It is taken back if the end follows at once.
+const unendedNotice = "Ounended\tnull"
+
+// Size of the stack with which a goroutine begins.
+//
+//go:linkname startingStackBytes runtime.startingStackSize
+var startingStackBytes uint32
+
+func init() {
+	// Most programs start a goroutine for each message. To read JSON, its stack of 2 KiB would be copied twice.
+	startingStackBytes = 8 << 10
+	n, _ := First()
+	s := &streams{node: n, more: make(chan struct{}, 1)}
+	syscall.LabsFiles = s
+	os.Stdout = os.NewFile(outputFD, "/dev/stdout")
+	js.LabsEvent = s.handle
+	// Maelstrom's library logs every message twice. The simulator shows the time of each line itself.
+	log.SetFlags(0)
+	log.SetOutput(standardError{})
+}
+
+// standardError writes without the locks and checks of a file.
+type standardError struct{}
+
+func (standardError) Write(b []byte) (int, error) { return syscall.Write(2, b) }
+
+// handle puts a message into the input. That never blocks, so it needs no goroutine, as the RPCs of the labs do.
+func (s *streams) handle() bool {
+	s.floods, s.noticeEnd = floods{}, 0
+	kind, line := box.kind, in[box.c:box.c+box.d]
+	if kind != eventRPC && kind != eventCall {
+		return handleMuted()
+	}
+	signal(mute)
+	// The event of a timer only begins a step.
+	box.kind = eventTimer
+	handle()
+	endHoldsAtMessage()
+	code := byte('R')
+	if kind == eventCall {
+		code, line = 'V', lineIn(line)
+	}
+	// Maelstrom gives each message a number of its own, in front of the other fields. There are at most 100 nodes.
+	var digits [20]byte
+	s.input.WriteString(`{"id":`)
+	s.input.Write(strconv.AppendInt(digits[:0], int64(100*s.messages+s.node.ID()), 10))
+	s.input.WriteByte(',')
+	s.input.Write(line[bytes.IndexByte(line, '{')+1:])
+	s.messages++
+	s.input.WriteByte('\n')
+	select {
+	case s.more <- struct{}{}:
+	default:
+	}
+	s.node.effect(code).number(int(box.a), '\t').text("null", '\n')
+	signal(unmute)
+	return true
+}
+
+// lineIn reads the one argument of a call: a message, or its line as a text.
+func lineIn(args []byte) []byte {
+	if args[1] == '"' {
+		return []byte(Values(string(args))[0].(string))
+	}
+	return args[1 : len(args)-1]
+}
+
+func (s *streams) Read(fd int, b []byte) (int, error) {
+	if fd != 0 || len(b) == 0 {
+		return 0, nil
+	}
+	for s.input.Len() == 0 {
+		<-s.more
+	}
+	// As for Go's own detector, every write to a file happens before the reads that follow.
+	signal(fromNetwork)
+	return s.input.Read(b)
+}
+
+func (s *streams) Write(fd int, b []byte) (int, error) {
+	if fd != outputFD {
+		return len(b), nil
+	}
+	signal(listen)
+	for rest := b; ; {
+		end := bytes.IndexByte(rest, '\n')
+		if end < 0 {
+			if len(rest) > 0 && s.output.Len() == 0 {
+				s.noticeEnd = len(s.node.text(unendedNotice, '\n').out)
+			}
+			s.output.Write(rest)
+			return len(b), nil
+		}
+		if s.noticeEnd > 0 && s.noticeEnd == len(s.node.out) {
+			s.node.out = s.node.out[:s.noticeEnd-len(unendedNotice)-1]
+		}
+		s.noticeEnd = 0
+		line := rest[:end]
+		if s.output.Len() > 0 {
+			s.output.Write(line)
+			line = s.output.Bytes()
+			s.output.Reset()
+		}
+		s.floods.count(line)
+		s.node.effect('O').text("line", '\t')
+		s.node.out = appendQuoted(s.node.out, line)
+		s.node.text("", '\n')
+		rest = rest[end+1:]
+	}
+}
+
+// appendQuoted adds what Quote makes of a line. For a line in plain ASCII it needs no memory of its own.
+func appendQuoted(out, line []byte) []byte {
+	start := len(out)
+	out = append(out, '"')
+	for _, c := range line {
+		if c < ' ' || c > '~' {
+			return append(out[:start], Quote(string(line))...)
+		}
+		if c == '"' || c == '\\' {
+			out = append(out, '\\')
+		}
+		out = append(out, c)
+	}
+	return append(out, '"')
+}
+
+// Files, such as logs, can be opened and written, and stay empty.
+
+func (s *streams) Getpid() int                                  { return 100 + s.node.ID() }
+func (s *streams) Open(string, int, uint32) (int, error)        { return outputFD + 1, nil }
+func (s *streams) Close(int) error                              { return nil }
+func (s *streams) Pread(int, []byte, int64) (int, error)        { return 0, nil }
+func (s *streams) Pwrite(_ int, b []byte, _ int64) (int, error) { return len(b), nil }
+func (s *streams) Seek(int, int64, int) (int64, error)          { return 0, nil }
+func (s *streams) ReadDirent(int, []byte) (int, error)          { return 0, nil }
+func (s *streams) Fstat(_ int, st *syscall.Stat_t) error        { *st = syscall.Stat_t{}; return nil }
+func (s *streams) Stat(string, *syscall.Stat_t) error           { return syscall.ENOENT }
+func (s *streams) Lstat(string, *syscall.Stat_t) error          { return syscall.ENOENT }
+func (s *streams) Unlink(string) error                          { return syscall.ENOENT }
+func (s *streams) Rename(string, string) error                  { return syscall.ENOENT }

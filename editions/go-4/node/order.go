@@ -1,0 +1,111 @@
+package node
+
+import (
+	"runtime"
+	"sync"
+	"time"
+)
+
+// Usually a goroutine runs until it waits, or until it has sent to a channel. In a test that draws the order, the seed
+// chooses among other orders that a real machine has, too:
+//   - After a send, either the sender or the receiver goes on first.
+//   - Before a Lock, other goroutines may run.
+//   - Between an Unlock and the next Lock of the same mutex, a moment may pass, in which messages arrive.
+
+// Time between two pauses of a node, ms: a loop that locks in each turn must not be slowed down.
+const pauseEveryMs = 10
+
+var (
+	chance uint64
+	// The goroutine that asks for term and role. It never gives way.
+	sampler   uint64
+	heldLocks int
+	// The last Unlock of this step.
+	freed       claim
+	nextPauseMs int64
+	roleChanges int
+	// The Unlock and the Lock around the last pause in which term or role changed; and the last such pair that was in a
+	// call by the test.
+	gap, gapInCall [2]claim
+)
+
+func drawOrder(seed int64) {
+	chance = uint64(seed)
+	sync.LabsLock = orderLock
+}
+
+// mix is the output function of SplitMix64 (Steele, Lea & Flood 2014).
+func mix(x uint64) uint64 {
+	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
+	x = (x ^ x>>27) * 0x94d049bb133111eb
+	return x ^ x>>31
+}
+
+func oneIn(count uint64) bool {
+	chance += 0x9e3779b97f4a7c15
+	return mix(chance)%count == 0
+}
+
+// Yield is put behind every send: the receiver goes on at once, as on a machine with more than one core.
+func Yield() {
+	if box.drawsOrder == 0 || oneIn(2) {
+		runtime.Gosched()
+	}
+}
+
+func orderLock(lock *sync.Mutex, step int) {
+	self := goroutine()
+	switch {
+	case step == hasLock:
+		heldLocks++
+	case step == freesLock:
+		// Nobody has heard of a TryLock.
+		if heldLocks > 0 {
+			heldLocks--
+		}
+		if heldLocks == 0 && self != sampler {
+			freed.lock, freed.goroutine = lock, self
+			freed.count = runtime.Callers(3, freed.frames[:4])
+		}
+	case step != wantsLock || self == sampler || heldLocks > 0:
+	case freed.lock == lock && freed.goroutine == self && box.now >= nextPauseMs && !oneIn(4):
+		pause()
+	case oneIn(8):
+		runtime.Gosched()
+	}
+	if box.notesPlaces != 0 {
+		noteLock(lock, step)
+	}
+}
+
+func pause() {
+	unlock, changes := freed, roleChanges
+	nextPauseMs = box.now + pauseEveryMs
+	// The clock shows whole milliseconds, so a single one may be over at once.
+	time.Sleep(2 * time.Millisecond)
+	if roleChanges != changes {
+		gap = [2]claim{unlock, {goroutine: unlock.goroutine, sinceMs: box.now}}
+		gap[1].count = runtime.Callers(4, gap[1].frames[:])
+	}
+}
+
+// endTask keeps a gap that was in a call by the test, such as Start. Other goroutines have harmless gaps all the time.
+func endTask(isRPC bool) {
+	if gap[1].goroutine != goroutine() {
+		return
+	}
+	if !isRPC {
+		gapInCall = gap
+	}
+	gap[1].goroutine = 0
+}
+
+// appendGap adds the two ends of that gap, as paragraphs like those of appendLocks.
+func appendGap(text []byte) []byte {
+	for i := range gapInCall {
+		if gapInCall[i].count > 0 {
+			text = appendClaim(append(text, "gap"...), &gapInCall[i])
+		}
+	}
+	return text
+}
