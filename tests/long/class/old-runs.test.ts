@@ -5,7 +5,7 @@ import { Desk, GOOD, HAS_SANDBOX } from '../../desk.ts';
 import { oldData } from '../../old-data.ts';
 
 describe.skipIf(!HAS_SANDBOX).each(['ff4e6b4', '40df7da'])('a run of %s', (version) => {
-  const desk = new Desk({ 'late/dora.zip': { ...GOOD, 'remark.md': 'Mine.' } }, join(oldData(), version));
+  const desk = new Desk({ 'late/dora.zip': { ...GOOD, 'remark.md': 'Mine.' } }, oldData(version));
   const before = desk.scores();
 
   test('is not called changed, unless a mark has been', async () => {
@@ -38,7 +38,7 @@ describe.skipIf(!HAS_SANDBOX).each(['ff4e6b4', '40df7da'])('a run of %s', (versi
 
 test('an anonymous run of the first release fills a gradebook', async () => {
   const gradebook = 'Student,ID,SIS Login ID,Lab (9)\nPoints Possible,,,12\n"Ames, Alice",1,alice,';
-  const desk = new Desk({ 'canvas.csv': gradebook }, join(oldData(), 'ff4e6b4'));
+  const desk = new Desk({ 'canvas.csv': gradebook }, oldData('ff4e6b4'));
   const { stdout, stderr } = await desk.labs('export canvas anonymous-run --roster canvas.csv --assignment 9');
   expect(stdout, stderr).toBe(`${gradebook}12`);
 });

@@ -6,16 +6,16 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { makeProgram } from '../../../src/cli/main.ts';
 import { labs } from '../../cli/in-process.ts';
 import { hasGo } from '../../go/has-go.ts';
-import { oldData } from '../../old-data.ts';
+import { oldFolders } from '../../old-data.ts';
 
 const REFERENCE = packagePath('reference', 'labs');
 
 const VERIFY = ['--jobs', '1', '--allow-weaker-jail'];
 
-const folder = oldData();
+const folderAt = oldFolders();
 
 async function run(cwd: string, ...args: string[]): Promise<string> {
-  const { exitCode, stdout, stderr } = await labs(args, { cwd: join(folder, cwd) });
+  const { exitCode, stdout, stderr } = await labs(args, { cwd: folderAt(cwd) });
   return `${exitCode}: ${stdout}${stderr}`;
 }
 
@@ -50,7 +50,7 @@ test('tokens, a corpus and a recorded run mean the runs that they meant', async 
 });
 
 describe('0.2.0', () => {
-  const cwd = join(folder, 'ac786471');
+  const cwd = folderAt('ac786471');
   const BOB = ['--submission', 'run/code/3bf8966a1800c8d9ccd1009a5cee23051fd1ef89a83275e4d2752ce3f78c197e'];
   const runsOf = (report: string) =>
     JSON.parse(report).parts[0].tests.map(({ id, seed, status, digest }) => ({ id, seed, status, digest }));
@@ -80,9 +80,10 @@ describe.each([
   ['0.3.0', 'ef122b86'],
   ['0.4.0', '8ab10a49'],
   ['0.5.0', 'fcf94cb7'],
+  ['0.6.0', '7b4447eb'],
 ])('%s', (release, commit) => {
   test('its term has the same grades when it is reported again', async () => {
-    const grades = () => readFileSync(join(folder, commit, 'term', 'grades.csv'), 'utf8');
+    const grades = () => readFileSync(join(folderAt(commit), 'term', 'grades.csv'), 'utf8');
     const before = grades();
     expect(await run(commit, 'report', 'term')).toMatch(/^0: /);
     expect(grades()).toBe(before);
@@ -95,34 +96,35 @@ describe.each([
   });
 });
 
-describe('a class that 0.5.0 graded with the handout’s own tests', () => {
-  const cwd = 'fcf94cb7/own-tests';
-
+describe.each([
+  ['0.5.0', 'fcf94cb7/own-tests', 'v5'],
+  ['0.6.0', '7b4447eb/own-tests', 'v6'],
+])('a class that %s graded with the handout’s own tests', (release, cwd, edition) => {
   test('has the same grades when it is reported again', async () => {
-    const grades = () => readFileSync(join(folder, cwd, 'run', 'grades.csv'), 'utf8');
+    const grades = () => readFileSync(join(folderAt(cwd), 'run', 'grades.csv'), 'utf8');
     const before = grades();
     expect(await run(cwd, 'report', 'run')).toMatch(/^0: .*the class, with 3 pages of submissions/);
     expect(grades()).toBe(before);
   });
 
-  test('stays on WebAssembly when it is resumed or recounted', async () => {
+  test('keeps its machine and edition when it is resumed or recounted', async () => {
     expect(await run(cwd, 'regrade', 'run', '--recount', '--out', 'again', '--allow-weaker-sandbox')).toMatch(/^0: /);
     expect(await run(cwd, 'grade', 'submissions', '--out', 'again', '--allow-weaker-sandbox')).toMatch(/^0: /);
-    const grades = readFileSync(join(folder, cwd, 'again', 'grades.json'), 'utf8');
-    expect(new Set(grades.match(/(?<=@\d+)v\d+/g))).toEqual(new Set(['v5']));
+    const grades = readFileSync(join(folderAt(cwd), 'again', 'grades.json'), 'utf8');
+    expect(new Set(grades.match(/(?<=@\d+)v\d+/g))).toEqual(new Set([edition]));
   });
 
   test.skipIf(!hasGo())('is verified, and keeps its digests', async () => {
     const verified = await run(cwd, 'verify', 'run', '--student', 'bob', ...VERIFY);
     expect(verified).toMatch(/^0: /);
-    expect(verified).not.toContain('with labs 0.5.0');
+    expect(verified).not.toContain(`with labs ${release}`);
   });
 });
 
-test.each(['ac786471', 'ef122b86', '8ab10a49', 'fcf94cb7'])(
+test.each(['ac786471', 'ef122b86', '8ab10a49', 'fcf94cb7', '7b4447eb'])(
   'the commands, options and choices of %s are still there',
   (version) => {
-    const lines = readFileSync(join(folder, version, 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
+    const lines = readFileSync(join(folderAt(version), 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
     expect(lines.length).toBeGreaterThan(250);
     const program = makeProgram();
     expect(lines.filter((line) => !accepts(program, line.split(' ').slice(1)))).toEqual([]);

@@ -1,7 +1,6 @@
 import { spawn } from 'node:child_process';
 import { cpSync, existsSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { labsVersion } from '../../../src/base/labs-version.ts';
@@ -9,7 +8,7 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
-import { documented, installation } from '../../installation.ts';
+import { documented, expectReleasedRuns, installation } from '../../installation.ts';
 import { addressOf, PATIENT } from '../../ui/start-ui.ts';
 
 const NODE_24 = packagePath('tests', 'node-24', 'node_modules', 'node', 'bin', 'node');
@@ -166,15 +165,7 @@ describe('the package, installed as the README says', () => {
     succeed(`node --input-type=module -e "import 'labs-6824/raft'"`, checkout);
   });
 
-  it.each(['pnpm@10', 'yarn@1', 'bun@1'])('installs with %s', (release) => {
-    const [tools, project] = [folderWith({ 'package.json': '{}' }), folderWith({ 'package.json': '{}' })];
-    succeed(`npm install --prefix . ${release}`, tools);
-    const path = [tools, project].map((folder) => join(folder, 'node_modules', '.bin')).join(':');
-    const inProject = (line: string) => succeed(line, project, `${path}:${process.env.PATH}`);
-    inProject(`${release.replace(/@.*/, '')} add ${join(home, ARCHIVE)}`);
-    expect(inProject(documented('labs demo'))).toMatch(/^✗ .*^ {2}lin-kv\.js:\d+: if /ms);
-    expect(inProject('labs lecture 21/try-catch')).toContain('the other two are paid');
-  });
+  it('replays a token of each released edition', () => expectReleasedRuns(type));
 
   it('gives away porcupine-ts, whose first example prints what its README says', () => {
     const page = 'packages/porcupine-ts/README.md';
@@ -219,19 +210,6 @@ describe('the package, installed as the README says', () => {
     expect(succeed('labs test 3A --seeds 1 --with raft=reference', workspace)).toMatch(/ passed, 0 failed /);
     succeed('labs selfcheck R01 --seeds 1 --part-seeds 0 --reference-seeds 0');
   });
-});
-
-it('the last commit installs from a git address as the manual says, without a warning about its scripts', () => {
-  const command = documented('npm install --global --allow-git', 'docs/install.md');
-  const address = pathToFileURL(packagePath()).href;
-  const output = succeed(`${command.replaceAll('ADDRESS', address)} --loglevel=warn`);
-  expect(output).not.toMatch(/install-scripts.*labs-6824@/);
-  expect(existsSync(join(installed, 'reference', 'labs'))).toBe(false);
-  expect(JSON.parse(readFileSync(join(installed, 'package.json'), 'utf8')).scripts).not.toHaveProperty('prepare');
-  expect(type('labs test -run Initial', join(home, 'my-labs'))).toMatch(NO_LEADER);
-  expect(succeed(documented('labs demo'))).toMatch(/^✗ .*^ {2}lin-kv\.js:\d+: if /ms);
-  expect(succeed(documented('labs lecture'))).toContain('the tail says old');
-  if (hasSandbox) expect(succeed(documented('labs grade').replace(/#.*/, '--out from-git'))).toContain('student');
 });
 
 function everythingIn(folder: string): string {

@@ -7,7 +7,7 @@ import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { oldData } from '../../old-data.ts';
 
-const OLD = join(oldData(), 'ff4e6b4');
+const OLD = oldData('ff4e6b4');
 const VOTES_TWICE = join(OLD, 'run', 'code', '295280e5d23ccbc266e81efe58866d7b65b41e7aad722df03ed5b0b5d995f5fb');
 
 describe('labs ci with code that fails only 3A/two-candidates', () => {

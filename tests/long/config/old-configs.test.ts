@@ -1,5 +1,4 @@
 import { once } from 'node:events';
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { labs, raftModule, startLabs } from '../../cli/labs.ts';
 import { writeFiles } from '../../hand-ins.ts';
@@ -14,7 +13,7 @@ describe.each([
   ['ff4e6b4', 12],
   ['40df7da', 13],
 ])('the config of %s', (version, points) => {
-  const cwd = writeFiles(join(oldData(), version), {
+  const cwd = writeFiles(oldData(version), {
     'echo.js': 'process.stdin; throw new Error(`no echo yet`);',
     'raft.ts': raftModule('throw new Error(`no Raft yet`);'),
   });

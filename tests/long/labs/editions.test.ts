@@ -13,7 +13,7 @@ import { buggyReference } from '../../scenario/search/buggy.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
 
 const course = findCourse('2026');
-const released = join(oldData(), 'ef122b86', 'reference', 'labs');
+const released = join(oldData('ef122b86'), 'reference', 'labs');
 
 /** The tests that have changed since 0.3.0, with their digests for seed 1 and the reference of that release. */
 const CHANGED = [

@@ -12,7 +12,7 @@ import { runReference } from '../../scenario/services/run-scenario.ts';
  */
 const BUGS = JSON.parse(readFileSync(packagePath('tests', 'fixtures', 'released-runs.json'), 'utf8'));
 const RUNS = BUGS.flatMap(({ runs, ...bug }) => Object.entries(runs).map(([token, end]) => ({ ...bug, token, end })));
-const reference = join(oldData(), 'ef122b86', 'reference', 'labs');
+const reference = join(oldData('ef122b86'), 'reference', 'labs');
 
 test.each(RUNS)('$token with the bug $id keeps its run', async ({ token, patches, end }) => {
   const [, name, edition, holds] = token.match(/^(.*)@1v(\d)(~holds\.1)?$/);

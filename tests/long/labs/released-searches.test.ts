@@ -13,7 +13,7 @@ import { runReference } from '../../scenario/services/run-scenario.ts';
  */
 const BUGS = JSON.parse(readFileSync(packagePath('tests', 'fixtures', 'buggy-searches.json'), 'utf8'));
 const RUNS = BUGS.flatMap(({ runs, ...bug }) => runs.map((run) => ({ ...bug, ...run })));
-const reference = join(oldData(), 'ef122b86', 'reference', 'labs');
+const reference = join(oldData('ef122b86'), 'reference', 'labs');
 
 test.each(RUNS)(
   '$token with the bug $id is the run that it was in 0.3.0',

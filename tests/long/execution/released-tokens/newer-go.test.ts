@@ -1,0 +1,57 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { digestOf } from '../../../../src/submission/cache.ts';
+import { NETWORK_PATCHES, TEST_PATCHES, withTestPatches } from '../../../../src/submission/go/go-test/test-patches.ts';
+import { nativeLibrary } from '../../../../src/submission/go/native/native-library.ts';
+import { patchedLibrary } from '../../../../src/submission/go/patches/patched-library.ts';
+import { findToolchain } from '../../../../src/submission/go/toolchain.ts';
+import { labs } from '../../../cli/in-process.ts';
+import { oldFolders } from '../../../old-data.ts';
+import { expectSameRuns, installedGo } from './replays.ts';
+
+const folderAt = oldFolders();
+
+expectSameRuns('newer-go', folderAt);
+
+test('a replay line of labs go test prints the ports, ids and times of 0.6.0 with Go 1.26.8', async ({ skip }) => {
+  skip(installedGo !== '1.26.8', 'needs exactly Go 1.26.8');
+  const cwd = folderAt('7b4447eb/processes');
+  const printed = readFileSync(join(cwd, 'go-test.txt'), 'utf8');
+  const [, line] = /replay: labs (.*)/.exec(printed);
+  const { stdout, stderr } = await labs(line.replaceAll("'", '').split(' '), { cwd });
+  expect(stdout, stderr).toBe(printed);
+});
+
+test('labs go test prints the orders, numbers and times of 0.5.0 with Go 1.26.8', async ({ skip }) => {
+  skip(installedGo !== '1.26.8', 'needs exactly Go 1.26.8');
+  const cwd = folderAt('fcf94cb7/processes');
+  const { stdout, stderr } = await labs(
+    'go test -machine wasm ./counter -v -run Chance -seed 2 -count 2 -jobs 1'.split(' '),
+    {
+      cwd,
+    },
+  );
+  expect(stdout, stderr).toBe(readFileSync(join(cwd, 'go-test.txt'), 'utf8'));
+});
+
+// The list of an edition has no patches, since they are TypeScript.
+test.for([
+  [4, 'the labs', 'ea3d3477dab2f405a9843dde8b60ecdb', []],
+  [5, 'the labs', '132517021acad3a331333b0b77e33076', []],
+  [5, 'labs with sockets', 'f6ea78e78f6429a87d4951c50a2d5a21', NETWORK_PATCHES],
+  [5, 'a handout’s own tests', '5506ac535a7b2739d46984557046812c', TEST_PATCHES],
+] as const)('edition %i patches Go 1.26.8 for %s as its release did', ([edition, , digest, further], { skip }) => {
+  skip(installedGo !== '1.26.8', 'needs exactly Go 1.26.8');
+  const toolchain = findToolchain(edition);
+  const library = withTestPatches(toolchain, patchedLibrary(toolchain, true), further);
+  expect(digestOf(...Object.values(library).sort())).toBe(digest);
+});
+
+test.for([
+  ['without', '0179108d93f737c8292b933e88dbdf0b'],
+  ['with', '723bb50993676ae5afaa5e6792a246da'],
+] as const)('edition 6 patches Go 1.26.8 %s the race detector as its release did', ([race, digest], { skip }) => {
+  skip(installedGo !== '1.26.8' || process.arch !== 'x64', 'needs exactly Go 1.26.8 for amd64');
+  expect(digestOf(...Object.values(nativeLibrary(findToolchain(6), race === 'with')).sort())).toBe(digest);
+});

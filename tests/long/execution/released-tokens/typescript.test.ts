@@ -1,0 +1,3 @@
+import { expectSameRuns } from './replays.ts';
+
+expectSameRuns('typescript');

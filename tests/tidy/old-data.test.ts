@@ -1,0 +1,25 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { filesBelow } from '../../src/base/files-below.ts';
+import { digestOf } from '../../src/submission/cache.ts';
+import { OLD_DATA, releasedRuns } from '../old-data.ts';
+
+test('the fixture of a release never changes', () => {
+  const rows = readdirSync(OLD_DATA).map((commit) => {
+    const files = filesBelow(OLD_DATA, commit).flatMap((path) => [path, readFileSync(join(OLD_DATA, path))]);
+    const runs = releasedRuns().filter(({ folder }) => folder.startsWith(commit));
+    return `${commit}: ${digestOf(...files)}, ${runs.length} tokens`;
+  });
+  expect(rows.sort()).toMatchInlineSnapshot(`
+    [
+      "40df7da: 25a05ce7d6feeef2a26d9472721960da, 0 tokens",
+      "7b4447eb: 7c2a1d0c83955afcc919f48f3cd62ea5, 9 tokens",
+      "8ab10a49: 935b175883a078ae6a62f74a307609fc, 28 tokens",
+      "ac786471: 15667b8445de3a87a7b6458148dffc3a, 23 tokens",
+      "ef122b86: 104667ee22b99fa7cf5149b67b0eea58, 14 tokens",
+      "fcf94cb7: a2d9369f2115d4348eed116772432136, 24 tokens",
+      "ff4e6b4: ce96a209c16be66c81c7b4af5a3d4606, 0 tokens",
+    ]
+  `);
+});
