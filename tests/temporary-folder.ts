@@ -16,8 +16,7 @@ export function setup(): void {
   // A test that repeats a command means a second run, and leaves no process behind.
   process.env.LABS_NO_CACHE = '1';
   process.env.LABS_NO_BACKGROUND = '1';
-  // The tests of the ports would each build and run the Go reference's own tests, too.
-  process.env.LABS_NO_ORIGINALS = '1';
+  delete process.env.LABS_NO_ORIGINALS;
   delete process.env.LABS_REPORTER;
   process.env.XDG_CACHE_HOME = join(folder, 'cache');
   mkdirSync(join(folder, 'cache', 'labs'), { recursive: true });

@@ -51,6 +51,11 @@ export function reportedRuns({ stdout, stderr }: Omit<CliRun, 'exitCode'>): Test
   return (JSON.parse(stdout) as ReportDocument).parts.flatMap(({ tests }) => tests);
 }
 
+/** Standard error without its notes, for tests that a new note should not break. Warnings and errors stay. */
+export function withoutNotes(stderr: string): string {
+  return stderr.replaceAll(/^note: .*\n?/gm, '');
+}
+
 /** Makes a folder with the given files, relative path → content. */
 export function folderWith(files: Readonly<Record<string, string>>): string {
   const folder = mkdtempSync(join(tmpdir(), 'labs-test-'));

@@ -9,7 +9,7 @@ import { BYTES_MAX, DEPTH_MAX, FILES_MAX } from '../../src/class/intake/submissi
 import { numberIn, TABLE_COLUMNS_MAX, TABLE_LINES_MAX, Table } from '../../src/class/tables/table.ts';
 import { PRINTED_CHARS_MAX } from '../../src/harness/nodes/effects/format.ts';
 import { labs } from './in-process.ts';
-import { folderWith, IDLE_RAFT, raftModule } from './labs.ts';
+import { folderWith, IDLE_RAFT, raftModule, withoutNotes } from './labs.ts';
 
 const nested = (depth: number) => '['.repeat(depth) + ']'.repeat(depth);
 const TEST = 'test raft/election/initial-election --seeds 1 --jobs 1';
@@ -27,7 +27,7 @@ describe('a file beyond a limit is refused', () => {
     const cwd = folderWith({ [name]: '', 'raft.ts': '' });
     truncateSync(join(cwd, name), 600_000_000);
     const { exitCode, stderr } = await labs(command.split(' '), { cwd });
-    expect([exitCode, stderr.split('\n')[0]]).toEqual([
+    expect([exitCode, withoutNotes(stderr).split('\n')[0]]).toEqual([
       2,
       `error: cannot read ${name}: it has 600,000,000 bytes, and a ${kind} may have at most ${INPUT_BYTES_MAX[kind] / 1e6} MB`,
     ]);
@@ -36,7 +36,7 @@ describe('a file beyond a limit is refused', () => {
   test.each(READERS)('by labs %s, for its depth', async (command, name) => {
     const cwd = folderWith({ [name]: `\n${nested(20_000)}`, 'raft.ts': '' });
     const { exitCode, stderr } = await labs(command.split(' '), { cwd });
-    expect([exitCode, stderr.split('\n')[0]]).toEqual([
+    expect([exitCode, withoutNotes(stderr).split('\n')[0]]).toEqual([
       2,
       `error: cannot read ${name}: line 2, column 501: brackets are nested more than 500 deep`,
     ]);

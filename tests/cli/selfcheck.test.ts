@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { labs } from './in-process.ts';
-import { folderWith } from './labs.ts';
+import { folderWith, withoutNotes } from './labs.ts';
 
 const FEW = ['--seeds', '1', '--reference-seeds', '0'];
 
 test('a planted bug runs against its part; the page says which test caught it, and as what', async () => {
   const page = join(folderWith({}), 'selfcheck.md');
   const { exitCode, stdout, stderr } = await labs(['selfcheck', 'R09', 'R04', ...FEW, '--page', page]);
-  expect(stderr).toBe('');
+  expect(withoutNotes(stderr)).toBe('');
   expect(stdout.trim().split('\n').sort().join('\n')).toMatchInlineSnapshot(`
     "
     caught as expected: 1 of 1; false alarms: 0

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { buggyReference, votesTwice } from '../scenario/search/buggy.ts';
 import { labs } from './in-process.ts';
-import { folderWith } from './labs.ts';
+import { folderWith, withoutNotes } from './labs.ts';
 
 test('labs test --html writes a page for each test that failed, once', async () => {
   const folder = join(folderWith({}), 'pages');
@@ -11,7 +11,7 @@ test('labs test --html writes a page for each test that failed, once', async () 
   const args = ['test', ...tests, '--seeds', '2', '--submission', buggyReference(votesTwice), '--html', folder];
   const { exitCode, stderr } = await labs(args);
   expect(exitCode, stderr).toBe(1);
-  expect(stderr.trim().split('\n')).toEqual([
+  expect(withoutNotes(stderr).trim().split('\n')).toEqual([
     expect.stringMatching(/^first failure: 2A\/two-candidates: /),
     `see it fail: ${join(folder, '2A-two-candidates@1v5.html')}`,
   ]);

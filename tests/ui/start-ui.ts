@@ -2,6 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import type { Browser, Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { withoutNotes } from '../cli/labs.ts';
 
 export interface OpenUi {
   page: Page;
@@ -31,7 +32,10 @@ export function addressOf(child: ChildProcess): Promise<string> {
 export async function openUi(browser: Browser, child: ChildProcess): Promise<OpenUi> {
   const errors: string[] = [];
   const ended = once(child, 'close');
-  child.stderr?.on('data', (text) => errors.push(String(text)));
+  let stderr = '';
+  child.stderr?.on('data', (text) => {
+    stderr += text;
+  });
   const address = await addressOf(child);
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
   page.on('pageerror', (error) => errors.push(String(error.stack)));
@@ -42,7 +46,11 @@ export async function openUi(browser: Browser, child: ChildProcess): Promise<Ope
     async close() {
       child.kill('SIGINT');
       await page.close();
-      expect({ end: await ended, errors }).toEqual({ end: [0, null], errors: [] });
+      expect({ end: await ended, errors, stderr: withoutNotes(stderr) }).toEqual({
+        end: [0, null],
+        errors: [],
+        stderr: '',
+      });
     },
   };
 }

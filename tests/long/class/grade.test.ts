@@ -25,7 +25,7 @@ import {
   writeClass,
 } from '../../class.ts';
 import { labs } from '../../cli/in-process.ts';
-import { folderWith } from '../../cli/labs.ts';
+import { folderWith, withoutNotes } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const REFERENCE = packagePath('reference', 'labs');
@@ -272,7 +272,8 @@ describe.skipIf(!HAS_SANDBOX)('a class with names and secrets', () => {
     });
     expect(exitCode).toBe(4);
     const passedOver = 'warning: ignored: hand-in/notes.txt is neither a folder nor an archive\n';
-    expect(stderr.startsWith(passedOver) && stderr.endsWith(passedOver), stderr).toBe(true);
+    const warnings = withoutNotes(stderr);
+    expect(warnings.startsWith(passedOver) && warnings.endsWith(passedOver), stderr).toBe(true);
     expect(stdout.split('\n').filter((line) => /98766 Ann|raring/.test(line))).toMatchInlineSnapshot(`
       [
         "  98766 Ann Lee  3 of 3         2A 3/3  ports 1/1  stricter 1/1  not graded: old.7z (an archive in an unsupported format: use .zip or .tar.gz)",

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../cli/in-process.ts';
-import { folderWith, IDLE_RAFT, raftModule, reportedRuns, stable } from '../../cli/labs.ts';
+import { folderWith, IDLE_RAFT, raftModule, reportedRuns, stable, withoutNotes } from '../../cli/labs.ts';
 
 /** A config with a short limit for code that does not return. */
 const IMPATIENT = join(
@@ -23,7 +23,11 @@ async function testRaft(source: string, ...options: string[]) {
     folder,
     ...options,
   ]);
-  return { exitCode, stdout: stable(stdout, folder).replaceAll(IMPATIENT, 'CONFIG'), stderr: stable(stderr, folder) };
+  return {
+    exitCode,
+    stdout: stable(stdout, folder).replaceAll(IMPATIENT, 'CONFIG'),
+    stderr: stable(withoutNotes(stderr), folder),
+  };
 }
 
 /** The report of a test that fails, with its run as JSON gives it. */

@@ -7,7 +7,7 @@ import { EXIT } from '../../../src/base/exit-code.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { labsCommand } from '../../../src/cli/labs-command.ts';
 import { labs } from '../../cli/in-process.ts';
-import { folderWith, IDLE_RAFT, raftModule, stable, startLabs } from '../../cli/labs.ts';
+import { folderWith, IDLE_RAFT, raftModule, stable, startLabs, withoutNotes } from '../../cli/labs.ts';
 import { buggyReference, commitsOldTermsInline, votesTwice } from '../../scenario/search/buggy.ts';
 
 const TESTS = ['1/wc', '2A/initial-election', '2C/figure-8-commit'];
@@ -25,7 +25,7 @@ async function report(cwd, ...words) {
 
 test('two mistakes are two entries, and the one to fix first comes last', async () => {
   const { text, stderr } = await report(buggyReference(reduceThrows, commitsOldTermsInline), ...TESTS);
-  expect(stderr).toMatch(/^note: no year is given.*\nfirst failure: [^\s@]+: /);
+  expect(withoutNotes(stderr)).toMatch(/^first failure: [^\s@]+: /);
   expect(text).toMatchInlineSnapshot(`
     "1  MapReduce   0 of 1 points
       ✗ our stand-ins for the course’s tests: 0 of 1 pass

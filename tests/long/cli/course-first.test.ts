@@ -1,7 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { hasChromium, launchChromium } from '../../chromium.ts';
 import { labs } from '../../cli/in-process.ts';
@@ -15,9 +15,6 @@ const PASSES = 'the course’s tests: 2 of 2 pass, each in 4 of 4 runs';
 const ADDED_TEST = '\nfunc TestAdded(t *testing.T) { t.Fatal("not yet") }\n';
 const POLLS = 'for { time.Sleep(20 * time.Millisecond) }';
 const FOUND = /labs found \d more bugs?, which the course’s tests/;
-
-beforeAll(() => void vi.stubEnv('LABS_NO_ORIGINALS', undefined));
-afterAll(() => void vi.unstubAllEnvs());
 
 /** The words of a report, without its title, its real time, and what depends on earlier commands. */
 function wordsOf(report: string): string {

@@ -5,7 +5,7 @@ import { setTimeout } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
-import { type CliRun, folderWith, startLabs } from '../../cli/labs.ts';
+import { type CliRun, folderWith, startLabs, withoutNotes } from '../../cli/labs.ts';
 import { buggyReference, commitsOldTerms, votesTwice } from '../../scenario/search/buggy.ts';
 
 /** Runs a command in a process group of its own. When a file appears, the whole group gets SIGINT, as with Ctrl-C. */
@@ -40,7 +40,7 @@ test('Ctrl-C ends a search for failures, which keeps what it has found', async (
   const cwd = folderWith({});
   const args = ['fuzz', '2A', '--course', '2022', '--events', '1000000000', '--submission', buggyReference(votesTwice)];
   const { exitCode, stdout, stderr } = await interrupted(args, cwd, 'fuzz.jsonl');
-  expect(stderr).toBe('');
+  expect(withoutNotes(stderr)).toBe('');
   expect(stdout).toMatch(/^FAIL {2}2A\/.*: server \d voted for two candidates in term \d+$/m);
   expect(stdout).toMatch(/^[\d,]+ runs, .*: [\d,]+ distinct failures, in [\d,]+ runs$/m);
   expect(exitCode).toBe(1);
@@ -53,7 +53,7 @@ test('Ctrl-C ends the search for a smaller run, and the smallest one so far is t
   const args = ['shrink', '2C/figure-8-commit@1', '--output', 'small.json', '--runs', '100000'];
   const submission = ['--course', '2022', '--submission', buggyReference(commitsOldTerms)];
   const { exitCode, stdout, stderr } = await interrupted([...args, ...submission], cwd, 'small.json');
-  expect(stderr).toBe('');
+  expect(withoutNotes(stderr)).toBe('');
   expect(stdout).toContain('→ servers disagree about index 2: a committed entry was replaced');
   expect(stdout).toMatch(/^found in \d+ runs; see it with$/m);
   expect(exitCode).toBe(1);

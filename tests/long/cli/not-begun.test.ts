@@ -10,6 +10,9 @@ import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 const ELECTIONS = `${readFileSync(packagePath('templates', 'workspace', 'raft.ts'), 'utf8')}\nconst begun = true;`;
 const LOG = ELECTIONS.replace('// Log: your code here.', 'this.append(command);');

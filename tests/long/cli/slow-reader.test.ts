@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { startLabs } from '../../cli/labs.ts';
+import { startLabs, withoutNotes } from '../../cli/labs.ts';
 import { buggyReference } from '../../scenario/search/buggy.ts';
 
 const LINE = 'gets AppendEntries '.repeat(200);
@@ -23,7 +23,7 @@ function start(args: readonly string[]) {
     stderr += text;
   });
   const ended = new Promise<{ exitCode: number | null; stderr: string }>((resolve) => {
-    child.on('close', (exitCode) => resolve({ exitCode, stderr }));
+    child.on('close', (exitCode) => resolve({ exitCode, stderr: withoutNotes(stderr) }));
   });
   return { stdout: child.stdout, ended };
 }

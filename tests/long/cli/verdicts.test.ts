@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../cli/in-process.ts';
-import { folderWith, stable } from '../../cli/labs.ts';
+import { folderWith, stable, withoutNotes } from '../../cli/labs.ts';
 import { buggyReference, votesTwice } from '../../scenario/search/buggy.ts';
 
 describe('labs test', () => {
   it('passes the reference in 2A and exits 0', async () => {
     const { exitCode, stdout, stderr } = await labs(['test', '2A']);
-    expect({ exitCode, stderr }).toEqual({ exitCode: 0, stderr: '' });
+    expect({ exitCode, stderr: withoutNotes(stderr) }).toEqual({ exitCode: 0, stderr: '' });
     expect(stdout).toMatch(/\n\d+ passed, 0 failed {3}/);
   });
 
@@ -87,7 +87,7 @@ describe('labs test', () => {
     const home = folderWith({});
     const env = { XDG_CACHE_HOME: '/dev/null', TMPDIR: home };
     const { stderr, exitCode } = await labs(['test', '2A', '--test', 'initial'], { env });
-    expect(stderr).toBe('');
+    expect(withoutNotes(stderr)).toBe('');
     expect(exitCode).toBe(0);
     expect(readdirSync(home)).toEqual([]);
   });

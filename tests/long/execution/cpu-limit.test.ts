@@ -6,6 +6,9 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 async function failureIn(cwd: string, id: string, ...options: string[]) {
   const config = { version: 1, course: '2022', limits: { cpuS: 2, stepCpuMs: 1_000 } };

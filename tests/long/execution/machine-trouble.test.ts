@@ -7,6 +7,9 @@ import { readClassDocument } from '../../../src/class/grades/read-class-document
 import { folderWith } from '../../cli/labs.ts';
 import { Desk, GOOD, HAS_SANDBOX } from '../../desk.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 const TEST = 'test raft/election/initial-election --seeds 1 --jobs 1 --submission';
 const IN_TYPESCRIPT = `${TEST} ${packagePath('reference', 'labs')}`;

@@ -5,6 +5,9 @@ import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { type Changes, changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 const PATCHES = packagePath('tests', 'go', 'mapreduce');
 

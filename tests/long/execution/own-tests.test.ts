@@ -31,7 +31,6 @@ function handout(tests: Record<string, string>, ...edits: Edit[]): string {
   return src;
 }
 
-beforeAll(() => void vi.stubEnv('LABS_NO_ORIGINALS', undefined));
 afterAll(() => void vi.unstubAllEnvs());
 
 describe.skipIf(!hasGo())('in a handout with a stricter, a renamed and an added test', () => {

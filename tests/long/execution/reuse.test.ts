@@ -20,6 +20,9 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { writableFolder } from '../../../src/submission/cache.ts';
 import { folderWith, labs, startLabs } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 const SEED = 6824;
 const COMMAND = ['test', 'raft/election/initial-election', 'raft/election/re-election', '--jobs', '2'];

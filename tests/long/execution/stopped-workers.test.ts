@@ -9,6 +9,9 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { folderWith, labs, startLabs } from '../../cli/labs.ts';
 import { Desk, GOOD, HAS_SANDBOX } from '../../desk.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 const TEST = ['test', 'raft/election/initial-election', '--jobs', '1', '--no-cache', '--seeds'];
 const SUBMISSION = ['--submission', packagePath('reference', 'labs')];

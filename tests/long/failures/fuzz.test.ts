@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { labs } from '../../cli/in-process.ts';
-import { folderWith } from '../../cli/labs.ts';
+import { folderWith, withoutNotes } from '../../cli/labs.ts';
 import { buggyReference, commitsOldTerms, forgetsSessions } from '../../scenario/search/buggy.ts';
 
 test('a bug is found once, kept, and looked at first the next time, whatever the number of jobs', async () => {
@@ -14,7 +14,7 @@ test('a bug is found once, kept, and looked at first the next time, whatever the
   };
   const [cwd, other] = [folderWith({}), folderWith({})];
   const first = await search(cwd, '2');
-  expect(first.stderr).toMatch(/^note: no year is given.*\n$/);
+  expect(withoutNotes(first.stderr)).toBe('');
   expect(first.stdout).toMatch(/^FAIL {2}2C\/.*: servers disagree about index \d+: a committed entry was replaced$/m);
   expect(first.exitCode).toBe(1);
   expect((await search(other, '1')).corpus).toBe(first.corpus);
@@ -57,6 +57,6 @@ test.each([
     [...args, '--course', '2022', '--submission', packagePath('reference', 'labs')],
     { cwd },
   );
-  expect(stderr.split('\n')[0]).toBe(message);
+  expect(withoutNotes(stderr).split('\n')[0]).toBe(message);
   expect(exitCode).toBe(2);
 });

@@ -3,6 +3,9 @@ import { expect, test } from 'vitest';
 import { labs } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 test.skipIf(!hasGo())(
   'an error of Go’s compiler is annotated at its place, from the root of the repository',

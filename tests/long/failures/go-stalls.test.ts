@@ -2,6 +2,9 @@ import { expect, test } from 'vitest';
 import { labs } from '../../cli/in-process.ts';
 import { type Changes, changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 async function reportOf(name: string, changes: Changes): Promise<string> {
   const cwd = changedReference(changes, 'since 2025');

@@ -5,7 +5,10 @@ import { WorkerProcess } from '../../../src/execution/worker-process.ts';
 import { labs } from '../../cli/in-process.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
 import { buggyReference, commitsOldTerms, inFile, votesTwice } from '../../scenario/search/buggy.ts';
+
+testOnlyPorts();
 
 /** A function that runs commands in a folder with the cache on, and tells which runs each has asked its workers for. */
 function terminalIn(cwd) {

@@ -2,6 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { folderWith, IDLE_RAFT, labs, raftModule } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 const ONE = ['2A/initial-election', '--course', '2022', '--seeds', '1', '--jobs', '1'];
 const env = { VERBOSE: 'loud', LEVEL: 'high', UNNAMED: 'secret' };

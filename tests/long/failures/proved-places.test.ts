@@ -16,9 +16,12 @@ import { NO_UNCAUGHT_ERROR } from '../../../src/testkit/lab-test/failure.ts';
 import { labs } from '../../cli/in-process.ts';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
 import { type Bug, buggyReference, followerDoesNotPersist } from '../../scenario/search/buggy.ts';
 import { explained, textOf } from '../../scenario/search/explained.ts';
 import { explanationIn } from './explain-bug.ts';
+
+testOnlyPorts();
 
 const bug = (file: string, from: string, to: string): Bug => ({ file: `${file}.ts`, from, to });
 const lineAt = (file: string, line: number) => readFileSync(file, 'utf8').split('\n')[line - 1].trim();

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { labs } from '../../cli/in-process.ts';
+import { withoutNotes } from '../../cli/labs.ts';
 import { buggyReference, votesTwice } from '../../scenario/search/buggy.ts';
 
 const cwd = buggyReference(votesTwice);
@@ -9,7 +10,7 @@ const cwd = buggyReference(votesTwice);
 async function ask(...options: string[]): Promise<string> {
   const command = ['explain', '2A/many-elections@1', '--submission', '.', '--course', '2022'];
   const { stdout, stderr } = await labs([...command, ...options], { cwd });
-  return stdout + stderr;
+  return stdout + withoutNotes(stderr);
 }
 
 test('--at shows the statements of an event, and the variables after it', async () => {

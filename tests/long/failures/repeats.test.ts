@@ -5,7 +5,10 @@ import { studentState } from '../../../src/ui/student/student-state.ts';
 import { Tester } from '../../../src/ui/student/tester.ts';
 import { labs } from '../../cli/in-process.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
 import { planted } from './explain-bug.ts';
+
+testOnlyPorts();
 
 /** A follower refuses what lies below its snapshot, and the leader retries at once. */
 const STORM = labBug('R62');

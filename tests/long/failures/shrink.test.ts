@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { labs } from '../../cli/in-process.ts';
-import { folderWith } from '../../cli/labs.ts';
+import { folderWith, withoutNotes } from '../../cli/labs.ts';
 import { buggyReference, commitsOldTerms, readsLocally } from '../../scenario/search/buggy.ts';
 
 const numbered = (text: string) => text.split('\n').filter((line) => /^ +\d+\. /.test(line));
@@ -12,7 +12,7 @@ test('Figure 8 shrinks to its partitions, and the file shows the same failure', 
   const cwd = folderWith({});
   const options = ['--submission', submission];
   const shrunk = await labs(['shrink', '2C/figure-8-commit@1', '--runs', '60', ...options], { cwd });
-  expect(shrunk.stderr).toMatch(/^note: no year is given.*\n$/);
+  expect(withoutNotes(shrunk.stderr)).toBe('');
   expect(shrunk.exitCode).toBe(1);
   expect(shrunk.stdout).toContain('→ servers disagree about index 2: a committed entry was replaced');
   expect(numbered(shrunk.stdout).length).toBeLessThanOrEqual(5);

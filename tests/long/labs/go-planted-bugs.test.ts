@@ -7,6 +7,9 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
 import { labs } from '../../cli/in-process.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 describe.skipIf(!hasGo())('a bug planted in the Go reference is found, and called by its name', () => {
   const folder = join(mkdtempSync(join(tmpdir(), 'labs-go-')), 'reference');

@@ -5,6 +5,9 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { definedTests, PARTS } from '../../../src/labs/registry.ts';
 import { type Changes, changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 /** With LABS_HABIT_SEEDS=30, each habit runs all tests of its lab with 30 seeds. */
 const SEEDS = process.env.LABS_HABIT_SEEDS;

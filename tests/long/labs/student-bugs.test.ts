@@ -12,7 +12,10 @@ import { worded } from '../../../src/testkit/lab-test/worded.ts';
 import { labs } from '../../cli/in-process.ts';
 import { type Changes, changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
 import { sharedWorkers } from '../../shared-workers.ts';
+
+testOnlyPorts();
 
 /** A bug from the fix commits of public solutions, written anew as a change of the reference. */
 interface StudentBug {

@@ -3,7 +3,10 @@ import type { ReportDocument } from '../../../src/report/document.ts';
 import { labs } from '../../cli/in-process.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
 import { inYear, TRAIT_PATCHES } from '../../go/trait-patches.ts';
+
+testOnlyPorts();
 
 const ROWS = TRAIT_PATCHES.flatMap((patch) =>
   patch.runs.map(([year, goName, native, says]) => [patch.name, goName, year, native, says, patch] as const),

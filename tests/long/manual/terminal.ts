@@ -26,7 +26,7 @@ export class Terminal {
   readonly #prefix: string;
 
   constructor({ env, prefix }: { env: NodeJS.ProcessEnv; prefix: string }) {
-    this.#env = { ...env, LABS_NO_ORIGINALS: undefined, CI: undefined, CLONE: packagePath() };
+    this.#env = { ...env, CI: undefined, CLONE: packagePath() };
     this.#prefix = prefix;
   }
 

@@ -19,7 +19,10 @@ import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { expectValuesAsPrinted } from '../../go/go-values.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { MACHINES } from '../../go/machines.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
+
+testOnlyPorts();
 
 const ELECTION = '2A/initial-election';
 const OTHER_ROOTS = process.env.LABS_TEST_GOROOTS?.split(delimiter).filter(Boolean) ?? [];

@@ -5,6 +5,9 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 const VOTE = 'rf.votedFor = args.';
 const beforeVote = (statement: string) => changedReference({ 'raft/election.go': [VOTE, `${statement}; ${VOTE}`] });

@@ -9,6 +9,9 @@ import { ZipFile } from 'yazl';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 const TEST = ['2A/initial-election'];
 const IN_SANDBOX = [...TEST, '--host', 'process'];

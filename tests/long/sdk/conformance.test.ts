@@ -8,6 +8,9 @@ import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { type Changes, changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 const observations = (output: string) => output.match(/observed \S+: .*;/g) ?? [];
 

@@ -12,7 +12,10 @@ import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { labs } from '../../cli/in-process.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
 import { sharedWorkers } from '../../shared-workers.ts';
+
+testOnlyPorts();
 
 async function runsIn(cwd: string, ...args: string[]): Promise<TestReport[]> {
   const { stdout, stderr } = await labs(

@@ -17,8 +17,11 @@ import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 import { gradesIn } from '../../hostile/thieves.ts';
+
+testOnlyPorts();
 
 const ELECTION = '2A/initial-election';
 const IDIOMS = readFileSync(packagePath('tests', 'go', 'races', 'idioms.go'), 'utf8');

@@ -6,6 +6,9 @@ import { folderWith, labs } from '../../cli/labs.ts';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { MACHINES } from '../../go/machines.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 const POLLING = readFileSync(packagePath('tests', 'go', 'polling', 'polling.go'), 'utf8');
 const VOTE = 'reply *RequestVoteReply) {\n\trf.mu.Lock()\n';

@@ -5,6 +5,9 @@ import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { labs } from '../../cli/in-process.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 /** The message of `labs test 2A` for the reference after a change of one of its files. */
 async function messageAfter(file: string, change: (text: string) => string): Promise<string> {

@@ -8,7 +8,10 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { cacheFolder } from '../../../src/submission/cache.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
+
+testOnlyPorts();
 
 const SEED = 6824;
 const TEST = '2A/initial-election';

@@ -14,7 +14,10 @@ import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
 import { HAS_SANDBOX, SANDBOX } from '../../hostile/grade-hostile.ts';
+
+testOnlyPorts();
 
 const RAFT = LAB_ENTRIES.filter(({ name }) => name === 'raft');
 const MODULE = 'module 6.824\n\ngo 1.19\n';

@@ -6,6 +6,9 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith, stable } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 const testFile = (...names: string[]) =>
   `package raft\n\nimport "testing"\n\n${names.map((name) => `func ${name}(t *testing.T) {}\n`).join('')}`;

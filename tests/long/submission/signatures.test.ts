@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { type Changes, changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 async function failureOf(id: string, changes: Changes): Promise<string> {
   const { failure } = await resultIn(changedReference(changes), [id, '--jobs', '1']);

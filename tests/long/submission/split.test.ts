@@ -12,6 +12,9 @@ import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { type Changes, changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 /** A field, a data race, and a panic in the second leader. They move nearly all of the program's data. */
 const EDIT: Changes = {

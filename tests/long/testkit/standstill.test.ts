@@ -3,6 +3,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
+
+testOnlyPorts();
 
 /** The failure of a test after a change of one of the reference's files, with the code at each of its places. */
 async function failureOf(id: string, file: string, find: string, replace: string, ...options: string[]) {

@@ -5,7 +5,10 @@ import { hasChromium, launchChromium } from '../../chromium.ts';
 import { startLabs } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
 import { openUi } from '../../ui/start-ui.ts';
+
+testOnlyPorts();
 
 test.skipIf(!hasGo() || !hasChromium('the live page for Go'))(
   'in Go, the page shows a typo and a bug with their lines, and knows the verdict of the mended code',

@@ -7,7 +7,10 @@ import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { testOnlyPorts } from '../../go/only-ports.ts';
 import { buggyReference } from '../../scenario/search/buggy.ts';
+
+testOnlyPorts();
 
 describe.skipIf(!hasChromium('variables in the page of a run'))('the page of a run', () => {
   let browser: Browser;

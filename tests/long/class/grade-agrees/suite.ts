@@ -13,6 +13,7 @@ import { writePatched } from '../../../../src/submission/source-patch.ts';
 import { partOf } from '../../../../src/testkit/lab-test/lab-test.ts';
 import { folderWith, labs } from '../../../cli/labs.ts';
 import { hasGo } from '../../../go/has-go.ts';
+import { testOnlyPorts } from '../../../go/only-ports.ts';
 import { gradesIn } from '../../../hostile/thieves.ts';
 import { copyOf, digestsFileOf, REFERENCES, type Write } from '../../../references.ts';
 import type { Shard } from '../../../shard.ts';
@@ -108,6 +109,7 @@ async function expectSameFailure({ scenario, patches }: LabBug, year: string, re
 }
 
 export function defineTests(shard: Shard): void {
+  testOnlyPorts();
   for (const reference of shard(REFERENCES)) {
     const { name, year, names } = reference;
     test.skipIf(name === 'go' && !hasGo())(`the reference ${name} has full marks in ${year}: ${names}`, () =>
