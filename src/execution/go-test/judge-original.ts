@@ -85,7 +85,9 @@ function buildFault({ unbuilt }: Judged): Fault | undefined {
   return { status: isSubmissionFault(unbuilt) ? 'failed' : 'inconclusive', kind: 'build', message, hint };
 }
 
-function limitFault({ end }: BinaryEnd, { cpuS }: Judged): Fault | undefined {
+/** A failure that the test has reported stands, whatever limit the run meets afterwards. */
+function limitFault({ end, report }: BinaryEnd, { cpuS }: Judged): Fault | undefined {
+  if (report.failure !== undefined) return undefined;
   if (end === 'process-limit' || end === 'disk-limit')
     return { status: 'crashed', kind: 'crash', cause: end, atMs: 0, event: 0, ...BEYOND_CAPACITY[end] };
   if (end !== 'stuck' && end !== 'out-of-cpu-time' && end !== 'out-of-memory') return undefined;
