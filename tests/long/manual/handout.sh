@@ -2,7 +2,7 @@
 cd "${start:=$PWD}"
 export start
 rm -rf 6.5840
-node "$CLONE/scripts/go-since-2025.mjs" 6.5840
+node "$CLONE/scripts/go-since-2025.mjs" 6.5840 --tester
 cd 6.5840/src/raft1
 case $bug in
   vote) sed -i 's/return lastLogTerm > rf.log.lastTerm()/& || lastLogIndex > rf.log.lastIndex()/' election.go ;;
