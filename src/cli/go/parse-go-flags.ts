@@ -15,6 +15,7 @@ const VALUED = [
   'seed',
   'jobs',
   'machine',
+  'edition',
 ] as const;
 
 /** Every build here is what these switches ask for. */

@@ -55,7 +55,7 @@ const OPTION_GROUPS: Readonly<Record<string, Groups>> = {
   ui: { ...VERDICT, ...CODE, ...SANDBOX, 'For course staff:': ['lecture', 'class', 'allow-weaker-jail'] },
   'go test': {
     'Choosing and running tests:': ['skip', 'list', 'short', 'shuffle', 'timeout', 'parallel', 'jobs'],
-    'Building:': ['machine', 'tags', 'vet', 'C'],
+    'Building:': ['machine', 'edition', 'tags', 'vet', 'C'],
     'Output:': ['json', 'fullpath'],
   },
   maelstrom: {

@@ -46,6 +46,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('the native ma
       'Pipe',
     ],
     ...['Exit', 'Panic', 'Suicide', 'Grandchild', 'Unix', 'SmallPipe', 'FullPipe', 'Spin'],
+    ...['Backlog', 'NeighbouringPorts', 'SmallWrites', 'AsksForInterrupt', 'WithinModule', 'Date'],
   ])('%s passes on the virtual clock, with the same run in the sandbox and outside', async (name) => {
     const [outside, inside] = [await run(trusted, name), await run(sandboxed, name)];
     expect([outside.failure, outside.realClock]).toEqual([null, undefined]);
@@ -60,6 +61,14 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('the native ma
     ['Shell', 'passed', 'the test used the program sh'],
     ['Term', 'passed', 'the test used a signal'],
     ['TCP', 'passed', 'the test used a TCP connection whose window was full'],
+    ['UnreadWrites', 'passed', 'the test used a TCP connection whose window was full'],
+    ['ChildSignal', 'passed', 'the test used a signal'],
+    ['AnySignal', 'passed', 'the test used a signal'],
+    ['AboveModule', 'passed', 'the test used a path outside its module'],
+    ['BesideModule', 'passed', 'the test used a path outside its module'],
+    ['BesideModuleByWholePath', 'passed', 'the test used a path outside its module'],
+    ['FilterBesideModule', 'passed', 'the test used a path outside its module'],
+    ['PathInOption', 'passed', 'the test used the program sort'],
     ['FileTime', 'passed', 'the test used the time of a file'],
     ['RandomDevice', 'passed', 'the test used /dev/urandom'],
     ['Blocking', 'passed', 'the test used a system call that blocks'],

@@ -148,7 +148,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
 
 describe.skipIf(!hasGo() || whyNoNativeMachine())('a native run', () => {
   test('shows the variables of another run, and says so', async () => {
-    const { stdout, stderr } = await command('explain', 'council/TestIdle@1v6', '--var', 'era');
+    const { stdout, stderr } = await command('explain', 'council/TestIdle@1v7', '--var', 'era');
     expect(stdout).toMatch(/era.*0 → 1/s);
     expect(stderr).toMatchInlineSnapshot(`
       "note: this answer is about another run, council/TestIdle@1v5, which fails in the same way in WebAssembly; its events and times differ
@@ -157,7 +157,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('a native run', () => {
   });
 
   test('has no variables if WebAssembly does not fail in the same way', async () => {
-    const { stderr } = await command('explain', 'council/TestNativeAlone@1v6', '--var', 'era');
+    const { stderr } = await command('explain', 'council/TestNativeAlone@1v7', '--var', 'era');
     expect(stderr).toMatchInlineSnapshot(`
       "error: only WebAssembly records statements and variables, and labs found no run there that fails in the same way
       hint:  --print FILE:LINE shows values in this run; to try more seeds: labs test council/TestNativeAlone --machine wasm --course handout --seeds 50

@@ -73,7 +73,7 @@ describe.skipIf(!hasGo())('a quoted condition', () => {
   });
 });
 
-test.skipIf(!hasGo()).each(whyNoNativeMachine() ? ['v5'] : ['v5', 'v6'])(
+test.skipIf(!hasGo()).each(whyNoNativeMachine() ? ['v5'] : ['v5', 'v6', 'v7'])(
   'a handout’s own test takes prints, too: %s',
   async (edition) => {
     const cwd = folderWith({});

@@ -4,10 +4,14 @@ import type { GoLibrary } from '../patches/go-library.ts';
 import { addFolder, GOARCH, hook, importRuntime } from './edits.ts';
 
 const PROC = 'runtime/proc.go';
+/** Linux's default for `somaxconn`. */
+const BACKLOG = 4_096;
+/** Testers and servers ask for these, to clean up. They arrive only if they are sent, and to send one leaves the simulation. */
+const SENT_SIGNALS = ['INT', 'TERM', 'HUP', 'QUIT', 'KILL', 'USR1', 'USR2'].map((name) => `syscall.SIG${name}`);
 
 export function simulationPatches(library: GoLibrary): void {
   addFolder(library, 'simulation', 'runtime');
-  for (const patch of [oneThread, schedule, clock, chance, costs, mapWrites, inputs, processes, waysOut])
+  for (const patch of [oneThread, schedule, clock, chance, costs, mapWrites, inputs, processes, signals, waysOut])
     patch(library);
 }
 
@@ -130,6 +134,8 @@ function inputs(library: GoLibrary): void {
     'ipStackCapabilities.probe',
     ({ receiver }) => `if labs.LabsIsVirtual() { ${receiver}.ipv4Enabled = true; return }`,
   );
+  if (library.edition >= 7)
+    hook(library, 'net/sock_linux.go', 'maxListenerBacklog', () => `if labs.LabsIsVirtual() { return ${BACKLOG} }`);
   hook(library, 'net/mptcpsock_linux.go', 'supportsMultipathTCP', () => 'if labs.LabsIsVirtual() { return false }');
   hook(
     library,
@@ -148,8 +154,34 @@ function processes(library: GoLibrary): void {
   hook(library, 'os/wait_waitid.go', 'Process.blockUntilWaitable', ({ receiver }) => `labs.LabsAwait(${receiver}.Pid)`);
   if (library.read('os/pidfd_linux.go') !== '')
     hook(library, 'os/pidfd_linux.go', 'pidfdWorks', () => 'if labs.LabsIsVirtual() { return false }');
-  // Testers ask for Ctrl-C. To send a signal leaves the simulation, so none arrives.
-  hook(library, 'os/signal/signal.go', 'Notify', () => 'if labs.LabsIsVirtual() { return }');
+}
+
+function signals(library: GoLibrary): void {
+  const file = 'os/signal/signal.go';
+  if (library.edition < 7) {
+    hook(library, file, 'Notify', () => 'if labs.LabsIsVirtual() { return }');
+    return;
+  }
+  hook(
+    library,
+    file,
+    'Notify',
+    ({ parameters: [, wanted] }) =>
+      `if labs.LabsIsVirtual() { if labsMayArrive(${wanted}) { labs.LabsLeave("a signal") }; return }`,
+  );
+  library.append(
+    'os/signal/signal_unix.go',
+    `func labsMayArrive(wanted []os.Signal) bool {
+	for _, each := range wanted {
+		switch each {
+		case ${SENT_SIGNALS.join(', ')}:
+		default:
+			return true
+		}
+	}
+	return len(wanted) == 0
+}`,
+  );
 }
 
 function waysOut(library: GoLibrary): void {

@@ -20,7 +20,7 @@ test('a replay line of labs go test prints the ports, ids and times of 0.6.0 wit
   const printed = readFileSync(join(cwd, 'go-test.txt'), 'utf8');
   const [, line] = /replay: labs (.*)/.exec(printed);
   const { stdout, stderr } = await labs(line.replaceAll("'", '').split(' '), { cwd });
-  expect(stdout, stderr).toBe(printed);
+  expect(stdout, stderr).toBe(printed.replace(line, () => `${line} -edition 6`));
 });
 
 test('labs go test prints the orders, numbers and times of 0.5.0 with Go 1.26.8', async ({ skip }) => {

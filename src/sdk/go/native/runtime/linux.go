@@ -30,5 +30,6 @@ const (
 	_SOCK_STREAM  = 1
 	_SOL_SOCKET   = 1
 	_SO_REUSEADDR = 2
+	_SIOCOUTQ     = 0x5411
 	_SIOCOUTQNSD  = 0x894b
 )

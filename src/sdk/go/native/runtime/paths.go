@@ -36,6 +36,9 @@ func LabsWithinRun(path string) string {
 
 // LabsUse is called before a path is used. Most tests read no file of their module, so labs copies it only on demand.
 func LabsUse(path string) {
+	if faketime != 0 && labsIsOutside(path) {
+		LabsLeave("a path outside its module")
+	}
 	if !labsRun.hasFiles && (!labsHasPrefix(path, "/") || labsIsIn("/src", path)) {
 		LabsStop("needs files", "")
 	}

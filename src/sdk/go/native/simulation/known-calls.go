@@ -17,10 +17,10 @@ func (c *labsSystemCall) simulate() {
 		c.answer(min(0, labsCall(_SYS_FCNTL, c.args[0], _F_GETFD, 0, 0)))
 	case _SYS_WRITE, _SYS_WRITEV, _SYS_SENDFILE:
 		c.make()
-		labsRequireSent(c.args[0])
+		c.requireDelivered(c.args[0])
 	case _SYS_SPLICE:
 		c.make()
-		labsRequireSent(c.args[2])
+		c.requireDelivered(c.args[2])
 	case _SYS_CLOSE:
 		*labsSocketAt(c.args[0]) = labsSocket{}
 		c.make()

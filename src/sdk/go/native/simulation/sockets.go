@@ -7,6 +7,10 @@ import "unsafe"
 
 const labsFirstPort, labsPortCount = 40000, 20000
 
+// The step from one free port to the next. A server may also take the ports just after its own, so they must stay free. This
+// is the golden section of the count, which spreads ports evenly. It shares no factor with the count, so every port is reached.
+const labsPortStep = 12361
+
 var labsLoopback = [4]byte{127, 0, 0, 1}
 
 // labsPorts replaces Linux's choice of a free port, which is random.
@@ -46,17 +50,7 @@ func (c *labsSystemCall) openSocket() {
 	}
 	if c.make(); c.result >= 0 && c.args[0] == _AF_INET {
 		*labsSocketAt(uintptr(c.result)) = labsSocket{kind: uint8(c.args[1])}
-	}
-}
-
-// labsRequireSent ends the simulation if TCP holds data back. Linux's real timers would decide when it arrives.
-func labsRequireSent(fd uintptr) {
-	if labsSocketAt(fd).kind != _SOCK_STREAM {
-		return
-	}
-	var unsent int32
-	if labsCall(_SYS_IOCTL, fd, _SIOCOUTQNSD, uintptr(unsafe.Pointer(&unsent)), 0); unsent > 0 {
-		LabsLeave("a TCP connection whose window was full")
+		labsChooseReno(uintptr(c.result))
 	}
 }
 
@@ -145,8 +139,8 @@ func labsBindFree(fd uintptr, except int) (port int) {
 	ports := &labsWorld().ports
 	labsReuse(fd, labsSocketAt(fd).kind)
 	for range labsPortCount {
-		port = labsFirstPort + ports.given%labsPortCount
 		ports.given++
+		port = labsFirstPort + ports.given*labsPortStep%labsPortCount
 		if port != except && !ports.isOurs[port] && labsBind(fd, labsRun.address, port) == 0 {
 			return port
 		}

@@ -69,7 +69,7 @@ func forkExec(path string, arguments []string, given *ProcAttr) (pid int, err er
 	if built != "" {
 		path = built
 	} else if runtime.LabsIsVirtual() {
-		labsPrepareFilter(path, arguments, attr.Files)
+		labsPrepareFilter(path, arguments, &attr)
 	}
 	if attr.Dir != "" {
 		runtime.LabsUse(attr.Dir)
@@ -87,20 +87,43 @@ func forkExec(path string, arguments []string, given *ProcAttr) (pid int, err er
 	return pid, err
 }
 
-func labsPrepareFilter(path string, arguments []string, files []uintptr) {
+func labsPrepareFilter(path string, arguments []string, attr *ProcAttr) {
 	folder, name := labsSplit(path)
 	isFilter := (folder == "/usr/bin" || folder == "/bin") && LabsIsFilter(name)
 	for _, argument := range arguments {
 		// Without a sandbox, the program would look for it outside the run's folder.
-		isFilter = isFilter && !runtime.LabsIsPrivate(argument)
+		isFilter = isFilter && !runtime.LabsIsPrivate(labsPathIn(argument))
 	}
 	if !isFilter {
 		runtime.LabsLeave("the program " + name)
 	}
 	runtime.LabsUse(".")
-	for _, fd := range files {
+	for _, argument := range arguments {
+		file := labsPathIn(argument)
+		if attr.Dir != "" && !labsBegins(file, "/") {
+			file = attr.Dir + "/" + file
+		}
+		runtime.LabsUse(file)
+	}
+	for _, fd := range attr.Files {
 		SetNonblock(int(fd), false)
 	}
+}
+
+// labsPathIn returns the part of an argument that may be a path, as in --output=/tmp/sorted or -o../sorted.
+func labsPathIn(argument string) string {
+	if !labsBegins(argument, "-") {
+		return argument
+	}
+	for i := range argument {
+		switch argument[i] {
+		case '=':
+			return argument[i+1:]
+		case '/', '.':
+			return argument[i:]
+		}
+	}
+	return ""
 }
 
 func labsPrefixed(path string) string {
