@@ -4,6 +4,7 @@ import type { ReadReal } from '../../harness/nodes/go/files/file-system.ts';
 import { unstartedProgram } from '../../harness/nodes/go/go-host.ts';
 import type { Command, Executable } from '../../harness/nodes/go/machine/go-process.ts';
 import { Machine, OWN_NAME } from '../../harness/nodes/go/machine/machine.ts';
+import { limitBehindPath, modulePathIn } from '../../harness/nodes/go/machine/machine-limits.ts';
 import { type Print, TestReports } from '../../harness/nodes/go/machine/test-reports.ts';
 import type { FoundProgram } from '../../submission/go/go-test/test-programs.ts';
 import { MachineRecorder } from '../../testkit/servers/noted-run/machine-recorder.ts';
@@ -38,6 +39,7 @@ export async function runBinary(run: BinaryRun, host: BinaryHost): Promise<void>
   const reports = new TestReports(judged ?? '');
   const recorder = records && new MachineRecorder(records === 'steps');
   const output = new Output();
+  const modulePath = modulePathIn(`/${run.module.name}`, host.readReal);
   const startCpu = process.cpuUsage();
   let toldAtMs = 0;
   const tell = (message: Omit<FromGoWorker, 'prints'>) => host.tell({ ...message, prints: output.take() });
@@ -54,6 +56,10 @@ export async function runBinary(run: BinaryRun, host: BinaryHost): Promise<void>
       return program.refusal;
     },
     readReal: host.readReal,
+    onMissing(path) {
+      const limit = limitBehindPath(path, modulePath);
+      if (limit !== undefined) reports.hear(machine.moment, ['lacks', limit]);
+    },
     beforeEvent() {
       host.onEvent();
       if (performance.now() - toldAtMs < MESSAGE_EVERY_MS) return undefined;

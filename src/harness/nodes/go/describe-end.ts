@@ -2,10 +2,12 @@ import type { Diagnostic } from '../diagnostic.ts';
 import { OUT_OF_BUFFERS } from '../out-of-buffers.ts';
 import { describePanic } from './describe-panic.ts';
 
+export const STACK_OVERFLOW = 'stack overflow: infinite recursion';
+
 /** The reason for the end of a program whose WebAssembly has thrown. */
 export function describeTrap(error: unknown): string {
   // V8's own stack is smaller than Go's: endless recursion ends here.
-  if (/call stack/.test(String(error))) return 'stack overflow: infinite recursion';
+  if (/call stack/.test(String(error))) return STACK_OVERFLOW;
   return error instanceof RangeError && /memory|allocation/i.test(error.message) ? OUT_OF_BUFFERS : String(error);
 }
 

@@ -12,6 +12,8 @@ export interface FileSystemOptions {
   mayExist?: (path: string, caller: { cwdPath: string }) => boolean;
   /** Gives the files that are there at the start. They are read when a program first asks for them. */
   readReal?: ReadReal;
+  /** Hears each path that leads to no file. */
+  onMissing?: (path: string) => void;
 }
 
 /** The process that makes a call: its working directory, and its time of day. */
@@ -85,6 +87,7 @@ export class FileSystem {
       const name = rest.pop() ?? '.';
       const entry: Entry = { folder, name, inode: this.#lookUp(folder, name), wantsFolder };
       const { inode } = entry;
+      if (inode === undefined && !how.makesPath) this.options.onMissing?.(path);
       if (inode?.kind === 'symlink' && (rest.length > 0 || how.follows)) {
         if (++symlinks > SYMLINKS_MAX) throw new FileError('ELOOP');
         wantsFolder ||= rest.length === 0 && inode.target.endsWith('/');

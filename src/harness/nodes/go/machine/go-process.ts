@@ -2,7 +2,7 @@ import { FieldReader } from '../../effects/field-reader.ts';
 import { NOTE } from '../../effects/format.ts';
 import { isPanic } from '../describe-panic.ts';
 import { USER_ID } from '../files/file-calls.ts';
-import { FileSystem, type ReadReal } from '../files/file-system.ts';
+import { FileSystem, type FileSystemOptions } from '../files/file-system.ts';
 import { ProcessFiles } from '../files/process-files.ts';
 import { type GoClock, ProcessClock } from '../go-clock.ts';
 import { ARGUMENTS_AT } from '../go-instance.ts';
@@ -11,6 +11,7 @@ import type { InstancePool } from '../instance-pool.ts';
 import { JS_GLOBAL } from '../js-global.ts';
 import { type JsTable, type JsValue, JsValues, table } from '../js-values.ts';
 import type { ProgramImage } from '../program-image.ts';
+import { limitBehindCrash } from './machine-limits.ts';
 
 /** Testers make garbage with every message. */
 const GARBAGE_BYTES = 6 << 20;
@@ -69,9 +70,8 @@ export interface Surroundings {
 
 const CAPACITY = { bytes: 2 ** 30, names: 1_000_000, dropsContent: false };
 
-/** @param readReal gives the files that the machine begins with. */
-export function surroundings(skewNs: number, readReal: ReadReal): Surroundings {
-  const options = { capacity: CAPACITY, isRoot: false, readReal };
+export function surroundings(skewNs: number, real: Pick<FileSystemOptions, 'readReal' | 'onMissing'>): Surroundings {
+  const options = { capacity: CAPACITY, isRoot: false, ...real };
   return { skewNs, files: FileSystem.create(options, clockOf('files', skewNs).wallMs) };
 }
 
@@ -124,8 +124,14 @@ export class GoProcess extends GoProgram {
 
   override onExit(code: number): void {
     this.exitCode = code;
-    if (code === CRASHED && this.#panic !== '') this.command.report(['panic', this.#panic]);
+    if (code === CRASHED && this.#panic !== '') this.#reportCrash(this.#panic);
     super.onExit(code);
+  }
+
+  #reportCrash(text: string): void {
+    const limit = limitBehindCrash(text);
+    if (limit !== undefined) this.command.report(['lacks', limit]);
+    this.command.report(['panic', text]);
   }
 
   /** Notices an end that Go's runtime could not announce, such as an overflow of the stack. */
@@ -138,7 +144,7 @@ export class GoProcess extends GoProgram {
       if (!isError) continue;
       const text = `fatal error: ${(JSON.parse(note) as { message: string }).message}\n`;
       this.command.print(text);
-      this.command.report(['panic', text]);
+      this.#reportCrash(text);
       this.exitCode = CRASHED;
     }
   }

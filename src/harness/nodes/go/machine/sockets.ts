@@ -13,6 +13,8 @@ interface Socket {
   name: string;
   /** The things that have arrived: connections for a listener, and bytes for the others. */
   arrived: string[];
+  /** Their total length. */
+  unreadBytes: number;
   waiting: Answer[];
   isAtEnd: boolean;
   /** True if the other end sends no more, but still reads. */
@@ -62,9 +64,11 @@ export class Sockets {
   take(handle: number, answer: Answer): void {
     const socket = this.#byHandle.get(handle);
     if (socket === undefined) answer(undefined);
-    else if (socket.arrived.length > 0)
-      answer(socket.peer || isUdp(socket) ? socket.arrived.splice(0).join('') : socket.arrived.shift());
-    else if (socket.isAtEnd) answer(undefined);
+    else if (socket.arrived.length > 0) {
+      const data = socket.arrived.splice(0, socket.peer || isUdp(socket) ? socket.arrived.length : 1).join('');
+      socket.unreadBytes -= data.length;
+      answer(data);
+    } else if (socket.isAtEnd) answer(undefined);
     else if (socket.isShut) answer('');
     else socket.waiting.push(answer);
   }
@@ -73,6 +77,11 @@ export class Sockets {
     const socket = this.#byHandle.get(handle);
     const peer = socket && isUdp(socket) ? this.#receiverOf(bytes, socket) : socket?.peer;
     if (peer !== undefined && !peer.isAtEnd && bytes !== '') arrive(peer, bytes);
+  }
+
+  /** The bytes that one end of a connection has written, and the other has not read. */
+  unreadBytesFrom(handle: number): number {
+    return this.#byHandle.get(handle)?.peer?.unreadBytes ?? 0;
   }
 
   /** Ends one direction of a connection. The other end then reads no bytes, instead of waiting for some. */
@@ -130,7 +139,7 @@ export class Sockets {
   }
 
   #open(owner: object, name: string, clientPort: number): [Socket, string] {
-    const socket: Socket = { owner, name, arrived: [], waiting: [], isAtEnd: false };
+    const socket: Socket = { owner, name, arrived: [], unreadBytes: 0, waiting: [], isAtEnd: false };
     const handle = this.#nextHandle++;
     this.#byHandle.set(handle, socket);
     return [socket, `${handle} ${clientPort} ${name}`];
@@ -148,8 +157,10 @@ function isUdp({ name }: Socket): boolean {
 
 function arrive(socket: Socket, data: string): void {
   const answer = socket.waiting.shift();
-  if (answer === undefined) socket.arrived.push(data);
-  else answer(data);
+  if (answer === undefined) {
+    socket.arrived.push(data);
+    socket.unreadBytes += data.length;
+  } else answer(data);
 }
 
 function end(socket: Socket): void {
