@@ -3,6 +3,7 @@ import { shownLine } from '../../base/shown-text.ts';
 import { wilsonInterval } from '../../base/wilson-interval.ts';
 import { html, type Markup } from '../../pages/markup.ts';
 import { renderPage } from '../../pages/render-page.ts';
+import { machineNote } from '../../report/machine-note.ts';
 import type { ClassDocument, ClassSummary } from '../grades/class-document.ts';
 import { countedTests, hasHistogram } from '../grades/class-figures.ts';
 import { classWarnings } from '../grades/class-warnings.ts';
@@ -23,10 +24,11 @@ const HISTOGRAM_BOTTOM = 26;
  */
 export function classPage(document: ClassDocument, hrefs: ReadonlyMap<string, string>): string {
   const { run, summary } = document;
+  const machine = machineNote(...document.submissions.map(({ report }) => report));
   const body = html`<header>
 <h1>${run.course}</h1>
 ${tiles(summary, document)}
-${runFacts(run)}${classWarnings(document).map((warning) => html`<p><b>Warning:</b> ${warning}</p>`)}
+${runFacts(run)}${machine === undefined ? undefined : html`<p>${machine}</p>`}${classWarnings(document).map((warning) => html`<p><b>Warning:</b> ${warning}</p>`)}
 </header>
 <main>
 ${needsALook(document, hrefs)}

@@ -31,7 +31,7 @@ function result(test: TestOutcome): object {
             help: failure?.hint ?? null,
             ...(failure === null ? {} : { expected: failure.expected, actual: failure.actual }),
           },
-    data: { points: test.points, earned: test.earned, seed: test.shown.seed },
+    data: { points: test.points, earned: test.earned, seed: test.shown.seed, machine: test.shown.machine },
     dependency: null,
   };
 }

@@ -33,5 +33,6 @@ function entry(test: TestOutcome) {
     filename: place?.file ?? '',
     line_no: place?.line ?? 0,
     duration: test.durationMs,
+    machine: test.shown.machine,
   };
 }

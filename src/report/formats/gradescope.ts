@@ -1,6 +1,7 @@
 import type { ReportFacts } from '../facts.ts';
 import { findingsOf } from '../findings.ts';
 import type { ReportFormat } from '../format.ts';
+import { machineNote } from '../machine-note.ts';
 import { outcomeText, plainFindingText } from '../outcome-text.ts';
 import { nameOf, outcomesOf, undecidedNote } from '../test-outcome.ts';
 import { verdictsText } from '../verdicts.ts';
@@ -20,9 +21,11 @@ export const gradescope: ReportFormat = {
     const outcomes = outcomesOf(document);
     const note = undecidedNote(outcomes);
     const { verdicts } = document.summary;
+    const machine = machineNote(document);
     const late = lateness(facts);
     const output = [
       `labs ${facts.labsVersion}, ${facts.course}, seed ${document.seed}`,
+      ...(machine === undefined ? [] : [machine]),
       ...(verdicts === undefined ? [] : [verdictsText(verdicts)]),
       ...(note === undefined ? [] : [note]),
       ...(late === undefined ? [] : [late.text]),
@@ -50,6 +53,7 @@ export const gradescope: ReportFormat = {
           visibility: facts.visibility?.get(test.id) ?? 'visible',
           extra_data: {
             verdict: test.verdict,
+            machine: test.shown.machine,
             seed: test.shown.seed,
             runs: test.runs,
             passed: test.passed,

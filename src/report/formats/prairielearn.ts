@@ -1,4 +1,5 @@
 import type { ReportFormat } from '../format.ts';
+import { machineNote } from '../machine-note.ts';
 import { outcomeLine, outcomeText } from '../outcome-text.ts';
 import { outcomesOf, undecidedNote } from '../test-outcome.ts';
 
@@ -25,7 +26,7 @@ export const prairielearn: ReportFormat = {
       gradable: errors.length === 0,
       score: errors.length > 0 || points === 0 ? 0 : Math.min(1, earned / points),
       ...(errors.length === 0 ? {} : { format_errors: errors }),
-      message: `${earned} of ${points} points`,
+      message: [`${earned} of ${points} points`, machineNote(document)].filter(Boolean).join('. '),
       tests: outcomes.map((test) => ({
         name: test.id,
         description: test.title,

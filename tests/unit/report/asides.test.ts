@@ -21,8 +21,8 @@ const FAILED: RunResult = {
 };
 const FACTS = { labsVersion: '1', course: 'c', startedAtMs: 0, finishedAtMs: 0 } as ReportFacts;
 
-function documentOf(run: RunResult, hidden: { isHidden?: true } = {}) {
-  const { tests } = originalCourse([{ id: 'kv/TestPut', package: 'kv', name: 'TestPut', digest: '0', ...hidden }]);
+function documentOf(run: RunResult, more: { isHidden?: true; machine?: 'native' } = {}) {
+  const { tests } = originalCourse([{ id: 'kv/TestPut', package: 'kv', name: 'TestPut', digest: '0', ...more }]);
   return makeDocument(
     tests.map((each) => ({ plannedRun: { test: each, seed: 1 }, run })),
     {
@@ -48,6 +48,18 @@ test.each(REPORT_FORMATS.filter(({ name }) => name !== 'classroom50'))(
     expect(render({ ...PASSED, realClock })).toContain(realClock);
     expect(render({ ...FAILED, realClock })).toContain(realClock);
     expect(render({ ...FAILED, realClock })).not.toMatch(/@1|labs replay/);
+  },
+);
+
+test.each(['gradescope', 'autolab', 'classroom50-release', 'prairielearn', 'markdown', 'check50', 'github-classroom'])(
+  'the format %s names the machine',
+  (name) => {
+    const render = (more = {}) => {
+      const text = REPORT_FORMATS.find((format) => format.name === name).render(documentOf(PASSED, more), FACTS);
+      return name === 'github-classroom' ? atob(text) : text;
+    };
+    expect(render()).toMatch(/WebAssembly machine|"machine": ?"wasm"/);
+    expect(render({ machine: 'native' })).toMatch(/native machine|"machine": ?"native"/);
   },
 );
 

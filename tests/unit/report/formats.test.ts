@@ -176,7 +176,7 @@ it('markdown', () => {
 
     - \`2A/second\`: 1 of 3
 
-    The same seed gives the same run: nothing here is flaky. The full report is \`labs-report/report.json\`.
+    A failure’s replay line repeats its run. The full report is \`labs-report/report.json\`.
     "
   `);
 });
