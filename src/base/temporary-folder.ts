@@ -10,8 +10,8 @@ const REMOVE_LATER = 'read -r _; rm -rf "$0"';
 /**
  * Makes a folder that is removed when this process ends, even by SIGKILL: a shell in a session of its own waits for the end.
  */
-export function temporaryFolder(prefix: string): string {
-  const folder = mkdtempSync(join(tmpdir(), prefix));
+export function temporaryFolder(prefix: string, parent: string = tmpdir()): string {
+  const folder = mkdtempSync(join(parent, prefix));
   const remover = spawn('sh', ['-c', REMOVE_LATER, folder], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
   // Without a shell, an ordinary end has to do.
   remover.on('error', () => {});

@@ -1,7 +1,7 @@
 import { type ConfigRequest, type LoadedConfig, loadConfig } from '../config/load-config.ts';
-import { wantedMachine } from '../submission/go/go-test/machines.ts';
 import { testBuild } from '../submission/handout/test-build.ts';
 import type { MachineName } from '../testkit/lab-test/original.ts';
+import { machineFor } from './machine-for.ts';
 
 export interface OpenRequest extends Omit<ConfigRequest, 'buildOf'> {
   /** The machine of a handout's own tests, whatever the environment and the file say. */
@@ -17,9 +17,6 @@ export function openConfig({ machine, savedMachine, isSandboxed, ...request }: O
   return loadConfig(process.cwd(), {
     ...request,
     buildOf: (config) =>
-      testBuild(
-        wantedMachine(machine, { ...config, machine: config.machine ?? savedMachine }, isSandboxed),
-        config.race,
-      ),
+      testBuild(machineFor(machine, { ...config, machine: config.machine ?? savedMachine }, isSandboxed), config.race),
   });
 }

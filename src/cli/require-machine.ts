@@ -1,7 +1,9 @@
 import { LabsError } from '../base/errors.ts';
 import { type GradeSpec, machineOfSpec } from '../class/record/grade-spec.ts';
+import { limitsThatDiffer } from '../sandbox/host-limits.ts';
 import { whyNoNativeMachine } from '../submission/go/go-test/machines.ts';
 import type { MachineName } from '../testkit/lab-test/original.ts';
+import { printNotes } from './grade/print-notes.ts';
 
 /** The machine of a run folder whose results stay; undefined without a handout. @throws LabsError if another one is asked for. */
 export function keptMachine(spec: GradeSpec, asked: MachineName | undefined): MachineName | undefined {
@@ -12,11 +14,14 @@ export function keptMachine(spec: GradeSpec, asked: MachineName | undefined): Ma
   });
 }
 
-/** @throws LabsError if this computer lacks the machine of a class run. */
+/** Warns of limits that do not hold here. @throws LabsError if this computer lacks the machine of a class run. */
 export function requireMachine(spec: GradeSpec): void {
-  const reason = machineOfSpec(spec) === 'native' ? whyNoNativeMachine() : undefined;
-  if (reason === undefined) return;
-  throw new LabsError('no-machine', `the run needs the native machine, which this computer lacks: ${reason}`, {
-    hint: 'use another computer, or grade everybody in a new folder with --machine wasm',
-  });
+  if (machineOfSpec(spec) !== 'native') return;
+  const reason = whyNoNativeMachine();
+  if (reason !== undefined) {
+    throw new LabsError('no-machine', `the run needs the native machine, which this computer lacks: ${reason}`, {
+      hint: 'use another computer, or grade everybody in a new folder with --machine wasm',
+    });
+  }
+  printNotes('warning', limitsThatDiffer());
 }

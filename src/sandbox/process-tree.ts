@@ -1,5 +1,6 @@
 import { type ChildProcess, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { groupBy } from '../base/group-by.ts';
 import { lacksProcesses } from '../base/machine-trouble.ts';
 
 /** The unit of /proc: `getconf CLK_TCK` is 100 on every Linux that Node runs on. */
@@ -121,11 +122,25 @@ function sumOf(pid: number, figure: (pid: number) => number): number {
 
 /** A process, followed by all that its threads have started. */
 function treeOf(pid: number): number[] {
+  const childrenOf = existsSync(`/proc/self/task/${process.pid}/children`) ? listedChildren : childrenByParent();
+  const below = (parent: number): number[] => [parent, ...childrenOf(parent).flatMap(below)];
+  return below(pid);
+}
+
+function listedChildren(pid: number): number[] {
   const childrenOf = (thread: string) =>
     readFileSync(`/proc/${pid}/task/${thread}/children`, 'utf8').match(/\d+/g) ?? [];
   const threads = unlessGone(() => readdirSync(`/proc/${pid}/task`), []);
-  const children = threads.flatMap((thread) => unlessGone(() => childrenOf(thread), []));
-  return [pid, ...children.map(Number).flatMap(treeOf)];
+  return threads.flatMap((thread) => unlessGone(() => childrenOf(thread), [])).map(Number);
+}
+
+/** The lists of children are an optional part of Linux. Without them, every process is asked for its parent. */
+function childrenByParent(): (pid: number) => number[] {
+  const all = unlessGone(() => readdirSync('/proc'), [])
+    .map(Number)
+    .filter(Number.isInteger);
+  const children = groupBy(all, (pid) => unlessGone(() => Number(statOf(pid)[1]), 0));
+  return (pid) => children.get(pid) ?? [];
 }
 
 function unlessGone<Value>(look: () => Value, otherwise: Value): Value {

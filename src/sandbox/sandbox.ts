@@ -2,6 +2,7 @@ import { constants } from 'node:os';
 import { known } from '../base/assert.ts';
 import { FIXED_LOCALE } from '../base/child-environment.ts';
 import { SHORT_LIVED_CODE } from '../base/engine-options.ts';
+import { openFilesAllowed } from './host-limits.ts';
 
 /**
  * The parts of a sandbox, which leaves a child process nothing but its pipes. Each part is used where the machine has it.
@@ -135,7 +136,7 @@ function limitArguments({ dataMb, cpuS, fileBytes, openFiles }: ProgramLimits): 
     `--data=${dataMb * 1024 * 1024}`,
     `--cpu=${cpuS}:${cpuS + CPU_GRACE_S}`,
     `--fsize=${fileBytes}`,
-    `--nofile=${openFiles}`,
+    `--nofile=${Math.min(openFiles, openFilesAllowed())}`,
     '--core=0',
     '--',
   ];

@@ -8,6 +8,7 @@ import { describeMissing } from '../../execution/isolation.ts';
 import { preludeSource } from '../../harness/nodes/prelude-source.ts';
 import { synchronousDrain } from '../../harness/simulation/drain.ts';
 import { findSandbox } from '../../sandbox/find-sandbox.ts';
+import { limitsThatDiffer } from '../../sandbox/host-limits.ts';
 import { openCache } from '../../submission/cache.ts';
 import { chooseMachine, wantedMachine, whyNoNativeMachine } from '../../submission/go/go-test/machines.ts';
 import { howToGetGo, isTested } from '../../submission/go/go-versions.ts';
@@ -131,8 +132,14 @@ function goMachine(): Check {
   const name = 'go tests';
   const reason = whyNoNativeMachine();
   try {
-    if (chooseMachine(wantedMachine(undefined, openConfig())) === 'native')
-      return { name, state: 'good', detail: 'run on the native machine' };
+    if (chooseMachine(wantedMachine(undefined, openConfig())) === 'native') {
+      const warnings = limitsThatDiffer().map((warning) => `; in grading, ${warning}`);
+      return {
+        name,
+        state: warnings.length === 0 ? 'good' : 'poor',
+        detail: `run on the native machine${warnings.join('')}`,
+      };
+    }
   } catch (error) {
     if (!(error instanceof LabsError)) throw error;
     return { name, state: 'poor', detail: error.message.replace(/:?\n.*/s, '') };

@@ -7,7 +7,10 @@ import { QueueWorker } from '../../class/queue/queue-worker.ts';
 import type { UnitJob, UnitJobResult } from '../../class/queue/unit-job.ts';
 import { findIsolation, requireIsolation } from '../../execution/isolation.ts';
 import { findSandbox } from '../../sandbox/find-sandbox.ts';
+import { limitsThatDiffer } from '../../sandbox/host-limits.ts';
 import { chooseMachine } from '../../submission/go/go-test/machines.ts';
+import { printNotes } from '../grade/print-notes.ts';
+import { machineFor } from '../machine-for.ts';
 import { parseJobs } from '../parse-count.ts';
 
 export interface WorkerCommandOptions {
@@ -21,7 +24,8 @@ export interface WorkerCommandOptions {
 export async function runWorker({ redis, jobs, machine, allowWeakerJail }: WorkerCommandOptions): Promise<number> {
   const atATime = parseJobs(jobs);
   const isolationOf = isolations(allowWeakerJail ?? false);
-  const isNative = chooseMachine(machine) === 'native' && findSandbox().sandbox.hasBubblewrap;
+  const isNative = chooseMachine(machineFor(machine)) === 'native' && findSandbox().sandbox.hasBubblewrap;
+  if (isNative) printNotes('warning', limitsThatDiffer());
   const tools = { labs: labsVersion(), go: installedGo(), isNative };
   const connection = await Connection.open(redis);
   const codeFolder = temporaryFolder('labs-worker-');

@@ -1,6 +1,5 @@
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { HarnessBug } from '../../base/assert.ts';
 import { withoutOptimising } from '../../base/engine-options.ts';
@@ -15,7 +14,7 @@ import { compileModule, type WasmModule } from '../../harness/nodes/go/web-assem
 import { readCached } from '../cache.ts';
 import { BREAKS_COMPILERS, unfinishedBuild } from '../unfinished-build.ts';
 import { isTested, unsupportedGo } from './go-versions.ts';
-import { FEW_THREADS, type Toolchain } from './toolchain.ts';
+import { FEW_THREADS, folderForPrograms, type Toolchain } from './toolchain.ts';
 
 /** The fields that `src/sdk/go/prepare` reads. */
 export type ToolRequest = Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
@@ -57,7 +56,7 @@ interface ToolRun {
 }
 
 function runNatively({ path, toolchain, root, request, substitutes }: ToolRun): Buffer[][] {
-  const work = mkdtempSync(join(tmpdir(), 'labs-go-'));
+  const work = mkdtempSync(join(folderForPrograms(toolchain), 'labs-go-'));
   try {
     const program = join(work, 'prepare');
     writeFileSync(program, readCached(path), { mode: 0o700 });

@@ -4,6 +4,7 @@ import type { Socket } from 'node:net';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import { finished } from 'node:stream/promises';
+import { OPEN_FILES_MAX } from '../../../sandbox/host-limits.ts';
 import { killTree, watchProcess } from '../../../sandbox/process-tree.ts';
 import {
   type ChildCommand,
@@ -39,7 +40,6 @@ const DEVICES = ['null', 'zero', 'random', 'urandom'].map((name): Mount => ({ pa
 const RUNTIME_MB = 256;
 /** Go's race detector maps terabytes. */
 const ANY_MB = 2 ** 30;
-const OPEN_FILES_MAX = 4_096;
 /** Without a sandbox, a daemon that has left the process group may keep the sockets open. */
 const CHECKS_AFTER_EXIT = 20;
 

@@ -4,6 +4,7 @@ import { findSandbox } from '../../../sandbox/find-sandbox.ts';
 import type { MachineName } from '../../../testkit/lab-test/original.ts';
 import { minorVersion } from '../go-versions.ts';
 import { hasCCompiler } from '../native/native-build.ts';
+import { probeHost } from '../native/probe-host.ts';
 import { findToolchain } from '../toolchain.ts';
 
 export type { MachineName };
@@ -12,6 +13,10 @@ const OLDEST_NATIVE_GO = '1.22';
 
 /** The reason why this computer has no native machine, as a clause; undefined if it has one. */
 export function whyNoNativeMachine(): string | undefined {
+  return whyUnsupported() ?? probeHost();
+}
+
+function whyUnsupported(): string | undefined {
   if (process.platform !== 'linux') return 'it needs Linux';
   if (process.arch !== 'x64' && process.arch !== 'arm64') return 'it needs an amd64 or arm64 processor';
   const needsGo = `it needs Go ${OLDEST_NATIVE_GO} or newer`;
@@ -24,6 +29,12 @@ export function whyNoNativeMachine(): string | undefined {
   }
 }
 
+interface Circumstances {
+  isSandboxed?: boolean;
+  /** Is told what this Linux lacks, if only that rules out the native machine. */
+  onLack?(lack: string): void;
+}
+
 /**
  * The machine that the option names, or else `LABS_MACHINE`, or else the config, or else the native one where it exists. This
  * computer may lack a machine that is named, which matters only to a command that runs tests here.
@@ -33,13 +44,17 @@ export function whyNoNativeMachine(): string | undefined {
 export function wantedMachine(
   asked?: string,
   { machine, race }: Pick<Config, 'machine' | 'race'> = {},
-  isSandboxed = false,
+  { isSandboxed = false, onLack }: Circumstances = {},
 ): MachineName {
   const name = asked ?? (process.env.LABS_MACHINE || machine);
   if (name === undefined) {
     // Go's own race detector needs a C compiler. WebAssembly confines hostile code by itself, and native code needs bubblewrap.
-    const fits = whyNoNativeMachine() === undefined && (!race || hasCCompiler());
-    return fits && (!isSandboxed || findSandbox().sandbox.hasBubblewrap) ? 'native' : 'wasm';
+    const fits = whyUnsupported() === undefined && (!race || hasCCompiler());
+    if (!fits || (isSandboxed && !findSandbox().sandbox.hasBubblewrap)) return 'wasm';
+    const lack = probeHost();
+    if (lack === undefined) return 'native';
+    onLack?.(lack);
+    return 'wasm';
   }
   if (name === 'native' || name === 'wasm') return name;
   const source = asked === undefined ? ' in LABS_MACHINE' : '';
@@ -47,8 +62,8 @@ export function wantedMachine(
 }
 
 /** The {@link wantedMachine}. @throws LabsError for an unknown name, or a machine that this computer lacks. */
-export function chooseMachine(asked?: string, isRace = false): MachineName {
-  const machine = wantedMachine(asked, { race: isRace });
+export function chooseMachine(asked?: string): MachineName {
+  const machine = wantedMachine(asked);
   const reason = machine === 'native' ? whyNoNativeMachine() : undefined;
   if (reason === undefined) return machine;
   throw new LabsError('no-machine', `this computer has no native machine: ${reason}`, {

@@ -1,0 +1,21 @@
+import type { Config } from '../config/schema.ts';
+import { type MachineName, wantedMachine } from '../submission/go/go-test/machines.ts';
+import { printNotes } from './grade/print-notes.ts';
+
+let hasTold = false;
+
+/** The {@link wantedMachine}. If that is WebAssembly only because this Linux lacks something, a note says so once. */
+export function machineFor(
+  asked?: string,
+  config: Pick<Config, 'machine' | 'race'> = {},
+  isSandboxed = false,
+): MachineName {
+  return wantedMachine(asked, config, {
+    isSandboxed,
+    onLack(lack) {
+      if (!hasTold)
+        printNotes('note', [`Go tests run in WebAssembly, because the native machine cannot run here: ${lack}`]);
+      hasTold = true;
+    },
+  });
+}

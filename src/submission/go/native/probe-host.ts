@@ -1,0 +1,56 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { known } from '../../../base/assert.ts';
+import { NATIVE_EDITION } from '../../../testkit/lab-test/edition.ts';
+import { digestOf, findCached, writeCached } from '../../cache.ts';
+import { goSources } from '../go-sources.ts';
+import { FEW_THREADS, findToolchain, folderForPrograms, type Toolchain } from '../toolchain.ts';
+
+let probed: { lack: string | undefined } | undefined;
+
+/**
+ * Runs a small program that tries what the native machine needs of Linux. Returns what is missing, as a clause.
+ *
+ * Only the program is cached on disk, because the answer depends on the limits and mounts of this process. A broken Go or a full
+ * disk gives no answer: it must not change the machine, and the build that follows reports it.
+ */
+export function probeHost(): string | undefined {
+  probed ??= { lack: findLack(findToolchain()) };
+  return probed.lack;
+}
+
+function findLack(toolchain: Toolchain): string | undefined {
+  const parent = folderForPrograms(toolchain);
+  let work: string | undefined;
+  try {
+    work = mkdtempSync(join(parent, 'labs-go-'));
+    const program = join(work, 'probe');
+    if (!writeProbe(toolchain, program)) return undefined;
+    const { error, signal, stdout } = spawnSync(program, { env: FEW_THREADS, encoding: 'utf8' });
+    if ((error as NodeJS.ErrnoException | undefined)?.code === 'EACCES')
+      return `no program may run in ${parent} (set GOTMPDIR to another folder)`;
+    return signal === 'SIGSYS' ? 'it needs a system call that is forbidden here' : stdout || undefined;
+  } catch (error) {
+    if (error instanceof Error && 'syscall' in error) return undefined;
+    throw error;
+  } finally {
+    if (work !== undefined) rmSync(work, { recursive: true, force: true });
+  }
+}
+
+/** Returns false if Go cannot build it. */
+function writeProbe({ identity, environment }: Toolchain, program: string): boolean {
+  const source = known(goSources(NATIVE_EDITION, 'native/probe').get('main.go'), 'source of the probe');
+  const name = `go-host-probe-${digestOf(identity, process.arch, source)}`;
+  const cached = findCached(name);
+  if (cached !== undefined) {
+    writeFileSync(program, cached.content, { mode: 0o700 });
+    return true;
+  }
+  writeFileSync(`${program}.go`, source);
+  const options = { cwd: dirname(program), env: { ...environment, ...FEW_THREADS, GO111MODULE: 'off' } };
+  if (spawnSync('go', ['build', '-ldflags=-s -w', '-o', program, `${program}.go`], options).status !== 0) return false;
+  writeCached(name, readFileSync(program));
+  return true;
+}
