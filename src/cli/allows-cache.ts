@@ -14,5 +14,9 @@ export function allowsCache({ cache = true, cachedResults = true }: CacheOptions
 
 /** In CI and under the profiler, a command does all of its work itself. */
 export function allowsReuse(): boolean {
-  return ['', '0', 'false'].includes(process.env.CI ?? '') && profiling().length === 0;
+  return !isInCi() && profiling().length === 0;
+}
+
+export function isInCi(): boolean {
+  return !['', '0', 'false'].includes(process.env.CI ?? '');
 }

@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { joinToken } from '../execution/token.ts';
 import type { Cause } from '../report/causes.ts';
 import type { ReportDocument } from '../report/document.ts';
+import { judge } from '../report/judgement.ts';
 import { outcomesOf } from '../report/test-outcome.ts';
 import { digestOf, readCachedJson, writeCached } from '../submission/cache.ts';
 import { FINDING_REASONS } from '../testkit/lab-test/finding.ts';
@@ -64,18 +65,20 @@ export function noteLastRun(
     Object.entries(JSON.stringify(last?.options) === JSON.stringify(options) ? (last?.tests ?? {}) : {}),
   );
   const runs = document.parts.flatMap((part) => part.tests);
-  const changes: Changes = { fixed: [], broken: [] };
+  const earlier = new Map(tests);
   for (const { id, verdict, shown } of outcomesOf(document)) {
     const before = tests.get(id);
-    if (verdict === 'failed') {
-      if (before === null) changes.broken.push(shown.goName ?? id);
-      tests.set(id, { token: joinToken(shown), seed: shown.seed });
-    } else if (verdict === 'passed') {
-      // A test is not fixed by leaving out the run that failed.
-      if (before && !runs.some((run) => run.id === id && run.seed === before.seed)) continue;
-      if (before) changes.fixed.push(shown.goName ?? id);
-      tests.set(id, null);
-    }
+    // A test is not fixed by leaving out the run that failed.
+    const isRetried = !before || runs.some((run) => run.id === id && run.seed === before.seed);
+    if (verdict === 'failed') tests.set(id, { token: joinToken(shown), seed: shown.seed });
+    else if (verdict === 'passed' && isRetried) tests.set(id, null);
+  }
+  const changes: Changes = { fixed: [], broken: [] };
+  for (const test of judge(document).tests) {
+    const failsIn = (stored: typeof tests) => test.runs.some(({ id }) => stored.get(id));
+    if (test.verdict === 'passed' && failsIn(earlier) && !failsIn(tests)) changes.fixed.push(test.name);
+    const hasBroken = test.runs.some(({ id }) => earlier.get(id) === null && tests.get(id));
+    if (hasBroken && !failsIn(earlier)) changes.broken.push(test.name);
   }
   const causes = found.map(({ run, severity, failure }) => ({
     token: joinToken(run),

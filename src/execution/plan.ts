@@ -31,8 +31,13 @@ export interface PlannedRun {
   stopsRepeats?: boolean;
   /** Present for a test of the handout whose part also has ports. These have the points. */
   isBesidePorts?: true;
-  /** Present for a further seed of such a test that is run only if the budget allows (`spare-runs.ts`). */
-  isSpare?: true;
+  /** Present for a further seed that the scheduler has added to the plan. */
+  isAdded?: true;
+}
+
+/** True for a further seed of a port, which only tells whether the port has passed the course's checks by luck. */
+export function isLuckTrial({ isAdded, isBesidePorts }: PlannedRun): boolean {
+  return isAdded === true && !isBesidePorts;
 }
 
 export interface PlanRequest {

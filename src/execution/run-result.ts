@@ -8,11 +8,22 @@ import type { PlannedRun } from './plan.ts';
 export const UNCOUNTED = ['event-limit', 'vacuous', 'undecided'] as const;
 export type Uncounted = (typeof UNCOUNTED)[number];
 
-/** The further seeds with which a test of the course was tried after it had passed, and those of them that its tester fails. */
-export interface Luck {
-  seeds: number;
-  failing: number[];
-}
+/** The reasons why a run is skipped. `src/report/schema.ts` describes them. */
+export const SKIP_REASONS = [
+  'pending',
+  'interrupted',
+  'not-begun',
+  'budget',
+  'bail',
+  'limit',
+  'stall',
+  'no-verdict',
+  'cpu-limit',
+] as const;
+export type SkipReason = (typeof SKIP_REASONS)[number];
+
+/** Ends of runs that took long. Another seed would take as long to say the same. */
+export const LIMITS: readonly RunResult['status'][] = ['timeout', 'livelock', 'oom'];
 
 /** The end of a planned run, as reported by its worker process or by the parent. */
 export interface RunResult extends Omit<TestRun, 'status'> {
@@ -26,10 +37,30 @@ export interface RunResult extends Omit<TestRun, 'status'> {
   courseFailure?: NonNullable<RunResult['failure']>;
   /** Present for a run of the search that does not count. */
   uncounted?: Uncounted;
-  /** Present for the first run of a test of the course that has passed by luck (`find-luck.ts`). */
-  luck?: Luck;
+  skipReason?: SkipReason;
   /** Real time, ms. */
   durationMs: number;
+}
+
+export interface FinishedRun {
+  plannedRun: PlannedRun;
+  run: RunResult;
+  /** The work that its verdict took (`work.ts`); absent if it was not run. */
+  work?: number;
+  /** True if all its runs are from the cache. */
+  isCached?: boolean;
+  /** True for a failure of a search whose cause no earlier run of its part has shown. */
+  isFind?: true;
+  /** Of a port's first run: the further seeds that tell whether it has passed the course's checks by luck. */
+  trials?: readonly FinishedRun[];
+}
+
+export function skippedResult(plannedRun: PlannedRun, skipReason: SkipReason): FinishedRun {
+  return { plannedRun, run: { ...EMPTY_RUN, status: 'skipped', failure: null, skipReason } };
+}
+
+export function isPending({ skipReason }: Pick<RunResult, 'skipReason'>): boolean {
+  return skipReason === 'pending';
 }
 
 /** Tells whether a judged run has failed, and not just ended without a verdict. */

@@ -2,13 +2,11 @@ import { groupBy } from '../base/group-by.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
 import { isPortOf, isSearch, type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import type { PlannedRun } from './plan.ts';
-import { NATIVE_SEEDS } from './spare-runs.ts';
-import { MAX_SEED } from './token.ts';
 
 /**
  * The runs of the handout's own tests that belong to a plan: all of a part whose ports are all in the plan, and otherwise those of the planned ports.
  *
- * @param hasAllSeeds true to give them the seeds of the ports, instead of the first one and, where they are cheap, some spare ones.
+ * @param hasAllSeeds true to give them the seeds of the ports, instead of the first one.
  */
 export function runsBesidePorts(
   plannedRuns: readonly PlannedRun[],
@@ -37,18 +35,7 @@ export function runsBesidePorts(
       );
     };
     const seeds = hasAllSeeds ? [...new Set(runs.map(({ seed }) => seed))] : [runs[0].seed];
-    const runsOf = (test: LabTest): PlannedRun[] => [
-      ...seeds.map((seed): PlannedRun => ({ test, seed, isBesidePorts: true })),
-      ...Array.from(
-        { length: hasAllSeeds || test.entry.machine !== 'native' ? 0 : NATIVE_SEEDS - 1 },
-        (_, i): PlannedRun => ({
-          test,
-          seed: (runs[0].seed + 1 + i) % (MAX_SEED + 1),
-          isBesidePorts: true,
-          isSpare: true,
-        }),
-      ),
-    ];
+    const runsOf = (test: LabTest) => seeds.map((seed): PlannedRun => ({ test, seed, isBesidePorts: true }));
     return own.filter((test) => !planned.has(test) && isWanted(test)).flatMap(runsOf);
   });
 }

@@ -1,7 +1,6 @@
 import { showNumber } from '../base/show-number.ts';
 import type { PlannedRun } from '../execution/plan.ts';
-import type { FinishedRun } from '../execution/run-plan.ts';
-import type { RunResult } from '../execution/run-result.ts';
+import type { FinishedRun, RunResult } from '../execution/run-result.ts';
 import type { TestRunner } from '../execution/test-runner.ts';
 import { tokenOf } from '../execution/token.ts';
 import type { Hold } from '../harness/nodes/hold.ts';

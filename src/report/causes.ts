@@ -4,8 +4,8 @@ import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
 import { signatureOf } from '../testkit/lab-test/signature.ts';
 import type { FailureReport, FindingReport, ReportDocument, TestReport } from './document.ts';
 import { findingsOf } from './findings.ts';
-import { VERDICTS } from './points.ts';
-import { areVersions, outcomesOf, type TestOutcome } from './test-outcome.ts';
+import { type JudgedTest, judge } from './judgement.ts';
+import { outcomesOf, type TestOutcome } from './test-outcome.ts';
 import { passesCourse } from './verdicts.ts';
 
 /** One mistake, with all that it has led to. */
@@ -43,11 +43,12 @@ export function causesOf(document: ReportDocument): Cause[] {
   // Each failure of a search has a cause of its own, as far as the search can tell.
   const runsOf = ({ id, shown }: TestOutcome) =>
     id.endsWith('/search') ? runs.filter((run) => run.id === id) : [shown];
-  const failing = outcomes.filter(({ course }) => course?.verdict === 'failed');
+  const failing = judge(document).tests.filter(({ course }) => course?.verdict === 'failed');
+  const explaining = new Set(failing.flatMap(explainingIds));
   const failed = outcomes
-    .filter((outcome) => !(failing.includes(outcome) && outcomes.some((port) => speaksFor(port, outcome))))
+    .filter(({ id }) => explaining.has(id) || !failing.some((test) => test.id === id))
     .flatMap((outcome) => {
-      const isOfCourse = failing.some((own) => own === outcome || speaksFor(outcome, own));
+      const isOfCourse = explaining.has(outcome.id);
       return runsOf(outcome).flatMap((run) =>
         [run.courseFailure, run.failure].flatMap((failure) =>
           failure
@@ -85,13 +86,9 @@ export function causesOf(document: ReportDocument): Cause[] {
   return [...errors, ...warnings];
 }
 
-/**
- * Tells whether a port fails by the course's checks, as the handout's own test does. The report then shows only the port's failure,
- * because only that has source lines.
- */
-export function speaksFor(port: TestOutcome, own: TestOutcome): boolean {
-  const { suite, courseStatus } = port.shown;
-  return suite === 'course' && VERDICTS[courseStatus ?? 'passed'] === 'failed' && areVersions(port, own);
+/** The versions of a test whose failures a report explains. A port that fails, too, has more source lines than the handout's test. */
+export function explainingIds({ id, course }: JudgedTest): readonly string[] {
+  return course?.failingPorts.length ? course.failingPorts : [id];
 }
 
 /**

@@ -1,10 +1,9 @@
 import type { ChalkInstance } from 'chalk';
 import { showNumber } from '../base/show-number.ts';
 import { layOut, wrapText } from '../base/wrap-text.ts';
-import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
-import type { PartReport, ReportDocument, TestReport } from './document.ts';
+import type { ReportDocument, TestReport } from './document.ts';
+import { judge } from './judgement.ts';
 import type { Terminal } from './test-line.ts';
-import { areVersions, countVerdicts, outcomesOfPart, type TestOutcome } from './test-outcome.ts';
 
 /** A command that the report recommends. */
 export interface NextStep {
@@ -14,25 +13,10 @@ export interface NextStep {
 
 /** The last line of a report for people. Scripts read it, so its form never changes. */
 export function tallyLine(document: ReportDocument, paint: ChalkInstance): string {
-  // A test that labs has stopped has not failed.
-  const outcomes = document.parts
-    .flatMap(tallied)
-    .map((each): TestOutcome => (wasStopped(each.shown) ? { ...each, verdict: 'skipped' } : each));
-  const { passed, skipped, failed, undecided } = countVerdicts(outcomes);
+  const { passed, failed, skipped } = judge(document).tally;
   const { earned, points } = document.summary;
-  const notPassed = failed + undecided;
-  const isStopped = outcomes.some(({ shown }) => wasStopped(shown));
-  const sums = `${passed} passed, ${notPassed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
-  return `${(notPassed > 0 ? paint.red : isStopped ? paint.yellow : paint.green)(sums)}   ${showNumber(earned)} of ${showNumber(points)} points`;
-}
-
-/** A test counts once, as its port. The handout's own version of it counts only if it fails, and the port does not. */
-function tallied(part: PartReport): TestOutcome[] {
-  const outcomes = outcomesOfPart(part);
-  if (!part.tests.some(({ suite }) => suite === 'course')) return outcomes;
-  const failing = outcomes.filter(({ shown }) => shown.failure !== null);
-  const failsAlone = (own: TestOutcome) => failing.includes(own) && !failing.some((port) => areVersions(port, own));
-  return outcomes.filter((each) => each.shown.suite !== 'handout' || each.points > 0 || failsAlone(each));
+  const sums = `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
+  return `${(failed > 0 ? paint.red : skipped > 0 ? paint.yellow : paint.green)(sums)}   ${showNumber(earned)} of ${showNumber(points)} points`;
 }
 
 export function nextLines(steps: readonly NextStep[], paint: ChalkInstance, terminal: Terminal | undefined): string[] {
@@ -43,10 +27,14 @@ export function nextLines(steps: readonly NextStep[], paint: ChalkInstance, term
 }
 
 /** The warning that the course's tester passes a test only by luck. */
-export function luckText({ id, goName, luck }: TestReport, paint: ChalkInstance, terminal?: Terminal): string[] {
+export function luckText(
+  { id, goName, luck, portOf }: TestReport,
+  paint: ChalkInstance,
+  terminal?: Terminal,
+): string[] {
   if (luck === undefined) return [];
   const { failing, seeds, replay } = luck;
-  const sentence = `${goName ?? id} passed by luck: the course’s tester fails ${failing.length} of ${seeds} more seeds`;
+  const sentence = `${portOf ? 'our version of ' : ''}${goName ?? id} passed by luck: the course’s checks fail in ${failing.length} of ${seeds} more seeds`;
   const heading = paint.yellow.bold(wrapText('', sentence, terminal?.columns));
   return [`${heading}\n  ${paint.dim('replay'.padEnd(10))} ${asTyped(replay, terminal)}`];
 }

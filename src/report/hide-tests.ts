@@ -1,5 +1,4 @@
-import type { FinishedRun } from '../execution/run-plan.ts';
-import { EMPTY_RUN, type RunResult } from '../execution/run-result.ts';
+import { EMPTY_RUN, type FinishedRun, type RunResult } from '../execution/run-result.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
 import { VERDICTS } from './points.ts';
 

@@ -1,16 +1,16 @@
 import { firstNames } from '../base/first-names.ts';
+import { groupBy } from '../base/group-by.ts';
 import { shownLine } from '../base/shown-text.ts';
-import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import { type Cause, labelOf, lookAlikeOf } from './causes.ts';
 import type { PartReport } from './document.ts';
-import { VERDICTS, type Verdict } from './points.ts';
-import { type CourseVerdict, outcomesOfPart, type TestOutcome } from './test-outcome.ts';
+import { type CourseVerdict, type JudgedTest, judge } from './judgement.ts';
+import type { Verdict } from './points.ts';
 
 /** One answer about a part. The terminal, `labs ui` and the summary for CI all show these. */
 export interface VerdictLine {
   state: 'passed' | 'failed' | 'open';
   text: string;
-  /** The course's tests that fail. */
+  /** The course's tests that fail, or the counts behind the second verdict. */
   details: readonly string[];
 }
 
@@ -18,99 +18,142 @@ export const VERDICT_MARKS = { passed: '✓', failed: '✗', open: '–' } as co
 
 /** So many failing tests have a line of their own, so that the first error still fits the screen. */
 const DETAILS_MAX = 3;
-const MESSAGE_CHARS_MAX = 120;
+const MESSAGE_CHARS_MAX = 200;
 
-type CourseTest = TestOutcome & { course: CourseVerdict };
+type CourseTest = JudgedTest & { course: CourseVerdict };
+
+/** A verdict with the runs on which it rests. */
+type Counted = Pick<JudgedTest, 'verdict' | 'runs' | 'isPending'>;
 
 /**
- * The two verdicts on a part: that of the course's tests, and then what `labs` has found beyond them.
+ * The two verdicts on some parts: that of the course's tests, and then what `labs` has found beyond them. Together they
+ * account for the tally. A tick is final: a line has none while runs are pending.
  *
  * @param causes those of the whole report.
- * @param isRunning true if the skipped runs are still to come. A line then appears only when its answer is known.
  */
-export function verdictLines(part: PartReport, causes: readonly Cause[], isRunning = false): VerdictLine[] {
-  const outcomes = outcomesOfPart(part);
-  const counted = (name: string, verdicts: readonly Verdict[]) => countLine(name, verdicts, isRunning);
-  if (outcomes.every(({ shown }) => shown.suite === undefined)) return counted('tests', outcomes.map(verdictOf));
-  const ofCourse = outcomes.filter((each): each is CourseTest => each.course !== undefined);
-  const name = ofCourse.some(({ shown }) => shown.suite === 'handout')
-    ? 'the course’s tests'
-    : 'our stand-ins for the course’s tests';
-  const first = counted(
+export function verdictLines(parts: readonly PartReport[], causes: readonly Cause[]): VerdictLine[] {
+  const { tests } = judge({ parts });
+  if (tests.every(({ runs }) => runs[0]?.suite === undefined)) return countLine('tests', tests);
+  const ofCourse = tests.filter((test): test is CourseTest => test.course !== undefined);
+  const others = tests.filter(({ course }) => course === undefined);
+  // A port whose test the handout lacks is no stricter test.
+  const ours = countLine(
+    others.every(({ runs }) => runs[0]?.suite === 'extra') ? 'our stricter tests' : 'our other tests',
+    others,
+  );
+  const differing = ofCourse.filter(
+    ({ verdict, course }) => verdict !== course.verdict && !(course.isPending && course.verdict === 'skipped'),
+  );
+  const found = foundText(parts, ofCourse, causes);
+  const [text, ...details] = [...found, ...differences(differing), ...ours.map((line) => line.text)];
+  const hasFailure = found.length > 0 || ours[0]?.state === 'failed' || differing.some(isRed);
+  const isOpen = ours[0]?.state !== 'passed' || differing.length > 0 || tests.some(({ isPending }) => isPending);
+  const state = hasFailure ? 'failed' : isOpen ? 'open' : 'passed';
+  return [...courseLine(ofCourse), ...(text === undefined ? [] : [{ state, text, details } as const])];
+}
+
+function isRed({ verdict }: Counted): boolean {
+  return verdict === 'failed' || verdict === 'undecided';
+}
+
+function courseLine(tests: readonly CourseTest[]): VerdictLine[] {
+  const standIns = tests.filter(({ runs }) => runs.every(({ suite }) => suite === 'course'));
+  const name =
+    standIns.length === tests.length
+      ? 'our stand-ins for the course’s tests'
+      : `the course’s tests${standIns.length > 0 ? ' and our stand-ins' : ''}`;
+  const lucky = standIns.filter(({ runs }) => runs.some(({ luck }) => luck !== undefined)).length;
+  return countLine(
     name,
-    ofCourse.map(({ course }) => course.verdict),
+    tests.map(({ course }) => course),
   ).map(({ state, text }) => ({
-    state,
-    text: state === 'passed' ? `${text}, ${runsText(ofCourse)}` : text,
-    details: failureDetails(ofCourse),
+    state: state === 'passed' && lucky > 0 ? 'open' : state,
+    text: lucky > 0 ? `${text}; ${lucky} passed only by luck` : text,
+    details: failureDetails(tests),
   }));
-  const found = foundLine(part.id, ofCourse, causes);
-  const stricter = outcomes.filter(({ shown }) => shown.suite === 'extra');
-  const isPending = isRunning && outcomes.some(({ verdict }) => verdict === 'skipped');
-  return [...first, ...(found ? [found] : isPending ? [] : counted('our stricter tests', stricter.map(verdictOf)))];
 }
 
-function verdictOf({ verdict, shown }: TestOutcome): Verdict {
-  return wasStopped(shown) ? 'skipped' : verdict;
-}
-
-/** `tests: 8 of 10 pass; 1 skipped`, or no line if there is nothing to say. */
-function countLine(name: string, verdicts: readonly Verdict[], isRunning: boolean): VerdictLine[] {
-  const count = (verdict: Verdict) => verdicts.filter((each) => each === verdict).length;
-  const state = count('failed') + count('undecided') > 0 ? 'failed' : count('skipped') > 0 ? 'open' : 'passed';
-  if (verdicts.length === 0 || (isRunning && state === 'open')) return [];
+/** `tests: 8 of 10 pass, each in one run; 1 skipped`, or no line if there is nothing to say yet. */
+function countLine(name: string, tests: readonly Counted[]): VerdictLine[] {
+  const having = (verdict: Verdict) => tests.filter((test) => test.verdict === verdict);
+  const waiting = having('skipped').filter(({ isPending }) => isPending).length;
+  if (waiting === tests.length) return [];
+  const isPending = tests.some((test) => test.isPending);
+  const skipped = having('skipped').length - waiting;
+  const passing = having('passed');
   const counts = [
-    `${count('passed')} of ${verdicts.length} pass`,
-    count('undecided') > 0 && `${count('undecided')} could not be judged`,
-    count('skipped') > 0 && `${count('skipped')} ${isRunning ? 'still to run' : 'skipped'}`,
+    `${passing.length} of ${tests.length} pass${isPending ? ' so far' : ''}${runsText(passing.length > 0 ? passing : tests.filter(isRed), passing.length > 0)}`,
+    having('undecided').length > 0 && `${having('undecided').length} could not be judged`,
+    skipped > 0 && `${skipped} skipped`,
+    isPending && (waiting > 0 ? `${waiting} still to run` : 'more runs to come'),
   ];
+  const state = tests.some(isRed) ? 'failed' : isPending || skipped > 0 ? 'open' : 'passed';
   return [{ state, text: `${name}: ${counts.filter(Boolean).join('; ')}`, details: [] }];
 }
 
-function runsText(passing: readonly CourseTest[]): string {
-  const counts = passing.map(({ course }) => course.runs);
-  const [fewest, most] = [Math.min(...counts), Math.max(...counts)];
-  if (fewest < most) return `in ${fewest} to ${most} runs each`;
-  const each = passing.length === 1 ? '' : 'each ';
-  return most === 1 ? `${each}in one run` : `${each}in ${most} of ${most} runs`;
+/** The number of runs of each test that passes. If none does, the runs of all together. */
+function runsText(tests: readonly Counted[], arePassing: boolean): string {
+  const counts = tests.map(
+    ({ runs }) => runs.filter(({ status }) => status !== 'skipped' && status !== 'build-error').length,
+  );
+  const total = counts.reduce((sum, count) => sum + count, 0);
+  if (total === 0) return '';
+  if (!arePassing) return `, after ${total === 1 ? 'one run' : `${total} runs`}`;
+  const fewest = Math.min(...counts);
+  const most = Math.max(...counts);
+  if (fewest < most) return `, in ${fewest} to ${most} runs each`;
+  return `, ${tests.length === 1 ? '' : 'each '}in ${most === 1 ? 'one run' : `${most} of ${most} runs`}`;
 }
 
 /** `TestBackup3B fails 3 of 4 runs: one(5) failed to reach agreement`. Only the course's own tester is quoted. */
 function failureDetails(tests: readonly CourseTest[]): string[] {
   const failing = tests.filter(({ course }) => course.verdict === 'failed');
-  const nameOf = ({ shown, id }: CourseTest) => shown.goName ?? id;
   const told = failing.length > DETAILS_MAX ? failing.slice(0, DETAILS_MAX - 1) : failing;
-  const others = failing.slice(told.length).map(nameOf);
-  const lines = told.map((test) => {
-    const { shown, course } = test;
-    const count = course.runs === 1 ? 'fails its one run' : `fails ${course.failures} of ${course.runs} runs`;
-    const message = shown.suite === 'handout' && VERDICTS[shown.status] === 'failed' ? shown.failure?.message : '';
-    return `${nameOf(test)} ${count}${message ? `: ${shownLine(message, MESSAGE_CHARS_MAX)}` : ''}`;
+  const others = failing.slice(told.length).map(({ name }) => name);
+  const lines = told.map(({ name, course: { runs, failures } }) => {
+    const count = runs.length === 1 ? 'fails its one run' : `fails ${failures.length} of ${runs.length} runs`;
+    const message = failures[0]?.suite === 'handout' ? failures[0].failure?.message : '';
+    return `${name} ${count}${message ? `: ${shownLine(message, MESSAGE_CHARS_MAX)}` : ''}`;
   });
   return others.length === 0 ? lines : [...lines, `also failing: ${firstNames(others, 2).join(', ')}`];
 }
 
-/** The errors of a part that fail none of the course's tests; undefined if there are none. */
-function foundLine(part: string, ofCourse: readonly CourseTest[], causes: readonly Cause[]): VerdictLine | undefined {
-  const found = causes.flatMap((cause) => {
-    if (cause.severity !== 'error' || labelOf(cause) !== 'error' || cause.failsCourse) return [];
-    return cause.outcomes.some((outcome) => outcome.part === part) ? cause : [];
-  });
-  if (found.length === 0) return undefined;
-  const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
-  const line = (text: string) => ({ state: 'failed', text: `labs found ${text}`, details: [] }) as const;
-  if (causes.some((cause) => cause.severity === 'error' && cause.failsCourse) || ofCourse.some(hasFailed))
-    return line(`${counted(found.length, 'more error')}, perhaps from the same bugs`);
-  const bugs = found.filter((cause) => !found.some((other) => other === lookAlikeOf(cause, causes))).length;
-  if (ofCourse.length === 0) return line(`${counted(bugs, 'bug')} with its stricter tests`);
-  // A port that fails by the course's own checks shows that the course's test can fail, too.
-  const mayBeSeen = found.some(({ outcomes }) =>
-    outcomes.some(({ shown, isFurtherFailure }) => shown.suite === 'course' && (!isFurtherFailure || shown.luck)),
+/** Counts the tests that the tally does not count as the course's verdict does. */
+function differences(tests: readonly CourseTest[]): string[] {
+  return [...groupBy(tests, (test) => differenceText(test, 1)).values()].map((alike) =>
+    differenceText(alike[0], alike.length),
   );
-  const isMissed = !mayBeSeen && ofCourse.every(({ course }) => course.verdict === 'passed');
-  return line(`${counted(bugs, 'more bug')}, which the course’s tests ${isMissed ? 'miss' : 'may find, too'}`);
 }
 
-function hasFailed({ course }: CourseTest): boolean {
-  return course.verdict === 'failed';
+function differenceText({ course, verdict }: CourseTest, count: number): string {
+  const word = (one: string, several: string) => (count === 1 ? one : several);
+  const tests = word('test', 'tests');
+  const pass = word('passes', 'pass');
+  const fail = word('fails', 'fail');
+  if (course.verdict === 'passed' && verdict === 'failed' && course.failingPorts.length === 0)
+    return `${count} ${tests} ${pass} the course’s checks and ${fail} our stricter ones`;
+  const kind = { passed: 'passing', failed: 'failing', undecided: 'unjudged', skipped: 'skipped' }[course.verdict];
+  const stopped = `${word('was', 'were')} stopped, which counts as skipped`;
+  const result = { passed: pass, failed: fail, undecided: 'could not be judged', skipped: stopped }[verdict];
+  return `our ${word('version', 'versions')} of ${count} ${kind} ${tests} ${result}`;
+}
+
+/** The bugs that only labs has found. While the course's tests fail, any further error may come from the same bug. */
+function foundText(parts: readonly PartReport[], ofCourse: readonly CourseTest[], causes: readonly Cause[]): string[] {
+  const errors = causes.flatMap((cause) => (cause.severity === 'error' && labelOf(cause) === 'error' ? cause : []));
+  const found = errors.filter(({ outcomes }) => outcomes.some(({ part }) => parts.some(({ id }) => id === part)));
+  const hasCourseFailed = errors.some(({ failsCourse }) => failsCourse) || ofCourse.some(({ course }) => isRed(course));
+  if (found.length === 0 || hasCourseFailed) return [];
+  const count = found.filter((cause) => !found.some((other) => other === lookAlikeOf(cause, causes))).length;
+  const bugs = count === 1 ? 'bug' : 'bugs';
+  if (ofCourse.length === 0) return [`labs found ${count} ${bugs} with its stricter tests`];
+  // A port that fails by the course's own checks shows that the course's test can fail, too.
+  const isMissed = ofCourse.every(
+    ({ course, runs }) =>
+      course.verdict === 'passed' &&
+      !course.isPending &&
+      course.failingPorts.length === 0 &&
+      !runs.some(({ luck }) => luck),
+  );
+  return [`labs found ${count} more ${bugs}, which the course’s tests ${isMissed ? 'miss' : 'may find, too'}`];
 }

@@ -1,24 +1,26 @@
-import { groupBy } from '../base/group-by.ts';
+import { type JudgedTest, judge } from './judgement.ts';
 import type { TestReport, Verdicts } from './schema.ts';
 
-/** The verdicts of some runs; undefined if their course does not tell its own tests from ours. */
-export function verdictsOf(runs: readonly TestReport[], year: number | undefined): Verdicts | undefined {
+/** The counts for programs, which have each suite by itself; undefined if the course does not tell its own tests from ours. */
+export function suiteCounts(runs: readonly TestReport[], year: number | undefined): Verdicts | undefined {
   if (!runs.some(({ suite }) => suite !== undefined)) return undefined;
-  const ofCourse = byTest(runs.filter(({ suite }) => suite === 'course'));
-  const extra = byTest(runs.filter(({ suite }) => suite === 'extra'));
-  const handout = byTest(runs.filter(({ suite }) => suite === 'handout'));
-  const passing = ofCourse.filter((own) => own.every(passesCourse));
+  const testsOf = (wanted: TestReport['suite']) => {
+    const tests = runs.flatMap(({ portOf: _, ...run }) => (run.suite === wanted ? run : []));
+    return judge({ parts: [{ tests }] }).tests;
+  };
+  const passes = ({ course }: JudgedTest) => course === undefined || course.verdict === 'passed';
+  const count = (tests: readonly JudgedTest[], holds = passes) => ({
+    passed: tests.filter(holds).length,
+    tests: tests.length,
+  });
+  const ports = testsOf('course');
+  const handout = testsOf('handout');
   return {
-    course: { passed: passing.length, tests: ofCourse.length },
+    course: count(ports),
     ...(year && { year }),
-    ...(handout.length > 0 && {
-      handout: { passed: handout.filter((own) => own.every(passesCourse)).length, tests: handout.length },
-    }),
-    extra: {
-      passed: extra.filter((own) => own.every(({ status }) => status === 'passed')).length,
-      tests: extra.length,
-    },
-    furtherFailures: passing.filter((own) => own.some(({ failure }) => failure !== null)).length,
+    ...(handout.length > 0 && { handout: count(handout) }),
+    extra: count(testsOf('extra'), ({ verdict }) => verdict === 'passed'),
+    furtherFailures: ports.filter((test) => passes(test) && test.runs.some(({ failure }) => failure !== null)).length,
   };
 }
 
@@ -58,8 +60,4 @@ export function seedsText(runs: readonly TestReport[]): string | undefined {
   const passed = seeds.size - new Set(own.filter((run) => !passesCourse(run)).map(({ seed }) => seed)).size;
   const which = own.some(({ suite }) => suite === 'handout') ? 'tests of the handout' : 'ports of the course’s tests';
   return `In the simulation, ${passed} of ${seeds.size} seeds pass all of these ${which}.`;
-}
-
-function byTest(runs: readonly TestReport[]): TestReport[][] {
-  return [...groupBy(runs, ({ id }) => id).values()];
 }

@@ -1,5 +1,6 @@
 import type { PlannedRun } from '../execution/plan.ts';
-import { type FinishedRun, runPlan } from '../execution/run-plan.ts';
+import { runPlan } from '../execution/run-plan.ts';
+import type { FinishedRun } from '../execution/run-result.ts';
 import type { TestRunnerOptions } from '../execution/test-runner.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
 import type { LoadedSubmission } from '../submission/loaded-submission.ts';

@@ -1,4 +1,4 @@
-import type { FinishedRun } from '../../execution/run-plan.ts';
+import type { FinishedRun } from '../../execution/run-result.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 
 /**

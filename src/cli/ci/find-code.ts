@@ -10,7 +10,7 @@ import { readHandout } from '../../class/intake/staff-files.ts';
 import { IGNORED_FOLDERS } from '../../class/intake/submission-files.ts';
 import { takeFiles } from '../../class/intake/take-files.ts';
 import { findIsolation } from '../../execution/isolation.ts';
-import type { FinishedRun } from '../../execution/run-plan.ts';
+import type { FinishedRun } from '../../execution/run-result.ts';
 import { unbuiltRun } from '../../execution/submission-fault.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { SIGNS } from '../../submission/find-submission.ts';

@@ -5,8 +5,8 @@ import type { ReportDocument } from '../../report/document.ts';
 import type { ReportFacts } from '../../report/facts.ts';
 import { github } from '../../report/formats/github.ts';
 import { markdown } from '../../report/formats/markdown.ts';
+import { judge } from '../../report/judgement.ts';
 import { renderReport } from '../../report/registry.ts';
-import { countVerdicts, outcomesOf } from '../../report/test-outcome.ts';
 
 function isOnGithub(): boolean {
   return process.env.GITHUB_ACTIONS === 'true';
@@ -44,9 +44,8 @@ export function reportToGithub(
   const { GITHUB_STEP_SUMMARY, GITHUB_OUTPUT } = facts.environment;
   if (GITHUB_STEP_SUMMARY) appendFileSync(GITHUB_STEP_SUMMARY, renderReport(markdown, document, facts));
   const { earned, points } = document.summary;
-  const { passed } = countVerdicts(outcomesOf(document));
-  const verdicts = countVerdicts(outcomesOf(gated));
-  const failed = verdicts.failed + verdicts.undecided;
+  const { passed } = judge(document).tally;
+  const { failed } = judge(gated).tally;
   if (GITHUB_OUTPUT) {
     const outputs = Object.entries({ earned, points, passed, failed, reports: resolve(reportsFolder) });
     appendFileSync(GITHUB_OUTPUT, outputs.map(([name, value]) => `${name}=${value}\n`).join(''));

@@ -1,5 +1,4 @@
 import { isAbsolute, join, relative, sep } from 'node:path';
-import { exitCodeOf } from '../../base/exit-code.ts';
 import { matchesGlobs } from '../../base/globs.ts';
 import { makeFolder } from '../../base/make-folder.ts';
 import { shownPath } from '../../base/shown-path.ts';
@@ -9,10 +8,10 @@ import type { LoadedConfig } from '../../config/load-config.ts';
 import { describeMissing, findIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
-import type { FinishedRun } from '../../execution/run-plan.ts';
 import { untestedGoNote } from '../../execution/seeking-races.ts';
-import { makeDocument, type ReportDocument, statusesOf } from '../../report/document.ts';
+import { makeDocument, type ReportDocument } from '../../report/document.ts';
 import type { IsOwnFile } from '../../report/hide-tests.ts';
+import { judge } from '../../report/judgement.ts';
 import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
 import { isSearch } from '../../testkit/lab-test/lab-test.ts';
 import { openWorkspace, replayContext, type Workspace } from '../code-options.ts';
@@ -20,13 +19,13 @@ import { printNotes } from '../grade/print-notes.ts';
 import { checkFiles, planReports, printReport, reportFacts, styleOf, writeReports } from '../reports.ts';
 import { requiredParts } from '../required-parts.ts';
 import { isExpected } from '../run-tests/choose-tests.ts';
-import { isolationOf, layersOf } from '../run-tests/execute-plan.ts';
-import { HandoutTests } from '../run-tests/handout-tests.ts';
+import { explainRound, layersOf } from '../run-tests/explain-round.ts';
+import { isolationOf } from '../run-tests/isolation-of.ts';
 import { handoutRuns, planFor } from '../run-tests/plan-for.ts';
 import { createProgress } from '../run-tests/progress.ts';
 import { runContext } from '../run-tests/run-context.ts';
-import { runLabs } from '../run-tests/run-labs.ts';
 import type { TestOptions } from '../run-tests/test-options.ts';
+import { TestRound } from '../run-tests/test-round.ts';
 import type { FoundCode } from './find-code.ts';
 import { Gate } from './gate.ts';
 import { reportToGithub, withoutCommands } from './github-actions.ts';
@@ -85,7 +84,7 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
   if (isText) console.log(`reports: ${reports.files.map(({ path }) => path).join(', ')}`);
   const gated = gate.countingPart(document);
   reportToGithub({ document, gated }, facts, { isLog: isText, reportsFolder: options.reports });
-  return exitCodeOf(statusesOf(gated));
+  return judge(gated).exitCode;
 }
 
 /** The path of a folder from the working directory; undefined for that directory itself, and for a folder outside of it. */
@@ -131,23 +130,19 @@ async function grade(
   const context = { ...runContext(options, workspace), replay, hiding: hidingIn(workspace) };
   const isolation = await sandboxOrNone(options, workspace.config);
   const required = plannedRuns.filter(({ test }) => gate.counts(test.id));
-  const following = handoutRuns(required, options, workspace);
+  const plan = [...plannedRuns, ...handoutRuns(required, options, workspace)];
   // Some systems end a job whose log is silent for long.
   const progress = await createProgress({
-    plannedRuns: [...plannedRuns, ...following],
+    plannedRuns: plan,
     context,
     style: isText ? 'list' : undefined,
     hasLog: options.verbose,
   });
-  const { onResult } = progress;
-  const looking = { ...options, looks: true };
-  const execution = { isolation, onResult };
-  const runOurs = (handout: readonly FinishedRun[]) =>
-    runLabs(plannedRuns, looking, workspace, { ...execution, handout, hidesTests: true });
-  const results = await new HandoutTests(following, looking, workspace, isolation).runAround(runOurs, execution);
+  const round = new TestRound(plan, { command: 'ci', options: { ...options, looks: true }, workspace, isolation });
+  const results = await explainRound(round, await round.run(progress), context);
   const made = makeDocument(found?.withReview(results) ?? results, {
     ...context,
-    layers: await layersOf(results, options, workspace, isolation),
+    layers: await layersOf(round, results),
   });
   const document = found?.withOriginalPaths(made) ?? made;
   progress.finish(document, [], untestedGoNote(workspace.submission.goVersion, plannedRuns));

@@ -20,7 +20,7 @@ import { gradedClass } from '../../class/run/graded-class.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
 import { requireIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
-import { statusesOf } from '../../report/document.ts';
+import { judge } from '../../report/judgement.ts';
 import type { ConfigOptions } from '../config-options.ts';
 import { parseJobs } from '../parse-count.ts';
 import { terminalSpinner } from '../spinner.ts';
@@ -174,7 +174,7 @@ export function printEnd(
  * The exit code is 3 when the harness failed somewhere, and 4 when a submission has no grade yet for another reason.
  */
 function exitCodeOfClass({ submissions, summary }: ClassDocument): number {
-  if (submissions.some(({ report }) => statusesOf(report).includes('harness-error'))) return EXIT.harness;
+  if (submissions.some(({ report }) => judge(report).exitCode === EXIT.harness)) return EXIT.harness;
   return summary.incomplete > 0 ? EXIT.inconclusive : EXIT.passed;
 }
 

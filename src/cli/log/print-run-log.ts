@@ -1,6 +1,6 @@
 import { groupBy } from '../../base/group-by.ts';
 import type { LogFile } from '../../execution/log-file.ts';
-import type { FinishedRun } from '../../execution/run-plan.ts';
+import type { FinishedRun } from '../../execution/run-result.ts';
 import { explainAgain } from '../../failures/explain/add-causes.ts';
 import type { Explainer } from '../../failures/explain/explainer.ts';
 import type { LogView } from '../../report/log/log-view.ts';

@@ -1,79 +1,79 @@
 import chalk from 'chalk';
-import type { PlannedRun } from '../../execution/plan.ts';
-import { roundsOf } from '../../execution/run-budget.ts';
-import { type FinishedRun, skippedResult } from '../../execution/run-plan.ts';
-import { failsCourse, isFailure } from '../../execution/run-result.ts';
-import { NATIVE_SEEDS } from '../../execution/spare-runs.ts';
-import { makeDocument, type RunContext } from '../../report/document.ts';
+import { uniqueBy } from '../../base/group-by.ts';
+import { type FinishedRun, isFailure, isPending } from '../../execution/run-result.ts';
+import type { Schedule } from '../../execution/schedule/schedule.ts';
+import { causesOf } from '../../report/causes.ts';
+import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import { textSoFar } from '../../report/formats/text.ts';
+import { judge } from '../../report/judgement.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
-import { isSearch, repeatsTest } from '../../testkit/lab-test/lab-test.ts';
 import { windowColumns } from '../window-columns.ts';
+import { explainOne } from './explain-round.ts';
+import type { TestRound } from './test-round.ts';
 
-interface AnswersOptions {
-  plannedRuns: readonly PlannedRun[];
-  context: RunContext;
-  /** Gives a failure its cause. */
-  explain(result: FinishedRun): Promise<FinishedRun>;
-  show(text: string): void;
-}
+/** With thousands of seeds, the screen is drawn again only when the number of results has grown by this factor. */
+const GROWTH_MIN = 1.02;
 
-/** Keeps the course's verdict and the first error on a terminal while tests run. The final report does not depend on it. */
+/** Keeps the verdicts and the first error on a terminal while tests run. The final report does not depend on it. */
 export class AnswersSoFar {
   /** Settles when the first error is on the screen. Undefined until there is one to explain. */
   explaining: Promise<void> | undefined;
-  readonly #options: AnswersOptions;
-  readonly #rounds: ReadonlyMap<PlannedRun, number>;
-  /** The first run of each test but the searches. */
-  readonly #firsts: readonly PlannedRun[];
-  readonly #results = new Map<PlannedRun, FinishedRun>();
+  readonly #round: TestRound;
+  readonly #context: RunContext;
+  readonly #show: (text: string) => void;
+  #results: FinishedRun[] = [];
+  #endedCount = 0;
   #explained: FinishedRun | undefined;
 
-  constructor(options: AnswersOptions) {
-    this.#options = options;
-    this.#rounds = roundsOf(options.plannedRuns);
-    this.#firsts = options.plannedRuns.filter((each) => this.#rounds.get(each) === 0 && !isSearch(each.test));
+  constructor(round: TestRound, context: RunContext, show: (text: string) => void) {
+    this.#round = round;
+    this.#context = context;
+    this.#show = show;
   }
 
-  note(result: FinishedRun, planned: PlannedRun): void {
-    // The error of a build ends the command, or is in its report.
-    if (result.run.status === 'build-error' || result.isOverBudget) return;
-    const isEarly = (this.#rounds.get(planned) ?? 0) < NATIVE_SEEDS;
-    const isNews = isFailure(result.run) && this.explaining === undefined;
-    // Thousands of seeds must not make thousands of documents.
-    if (!isEarly && !isNews) return;
-    this.#results.set(planned, result);
-    const [place, first] = (this.explaining === undefined && this.#firstError()) || [];
-    if (place !== undefined && first !== undefined) {
-      // The report explains the failure again, and tells of an error.
-      const explanation = this.#options.explain(first).catch(() => first);
-      this.explaining = explanation.then((explained) => {
-        this.#results.set(place, explained);
+  note({ results, due }: Schedule): void {
+    const all = [...results.values()];
+    const endedCount = all.filter(({ work }) => work !== undefined).length;
+    if (due.length === 0 || endedCount < GROWTH_MIN * this.#endedCount) return;
+    this.#endedCount = endedCount;
+    // The error of a build ends the command, or is in its report. One pending run of a test says as much as all of them.
+    const built = all.filter(({ run }) => run.status !== 'build-error');
+    this.#results = uniqueBy(built, (result) => (isPending(result.run) ? result.plannedRun.test : result));
+    const document = this.#draw();
+    const first = this.explaining === undefined ? this.#firstError(document) : undefined;
+    if (first === undefined) return;
+    // The report explains the failure again, and tells of an error.
+    this.explaining = explainOne(this.#round, first)
+      .catch(() => first)
+      .then((explained) => {
         this.#explained = explained;
-        this.#show();
+        this.#draw();
       });
-    }
-    if (!planned.test.isExtra) this.#show();
   }
 
-  /** A failure of the handout's own test comes first. It waits for its port, which has source lines if it fails, too. */
-  #firstError(): [PlannedRun, FinishedRun] | undefined {
-    const failed = [...this.#results].filter(([, { run }]) => isFailure(run));
-    const ofHandout = failed.filter(([{ isBesidePorts }]) => isBesidePorts);
-    if (ofHandout.length === 0) return failed[0];
-    const isPort = ({ test }: PlannedRun) => ofHandout.some(([own]) => repeatsTest(test, own.test));
-    const awaited = this.#firsts.filter((plannedRun) => plannedRun.isBesidePorts || isPort(plannedRun));
-    const ofPort = failed.find(([planned, result]) => isPort(planned) && failsCourse(result));
-    return ofPort ?? (awaited.every((plannedRun) => this.#results.has(plannedRun)) ? ofHandout[0] : undefined);
+  /** A failure of the handout's test waits for its port. A command that is about to stop needs no early explanation. */
+  #firstError(document: ReportDocument): FinishedRun | undefined {
+    const [cause] = causesOf(document);
+    if (cause?.severity !== 'error' || (cause.failsCourse && this.#round.rules.stopsAt)) return undefined;
+    const { id, seed, suite } = cause.run;
+    if (suite === 'handout' && judge(document).tests.some((test) => test.id === id && test.isPending)) return undefined;
+    return this.#results.find(
+      ({ plannedRun, run }) => plannedRun.test.id === id && plannedRun.seed === seed && isFailure(run),
+    );
   }
 
-  #show(): void {
-    const pending = this.#firsts.filter((plannedRun) => !this.#results.has(plannedRun)).map(skippedResult);
-    const byTest = new Map(this.#firsts.map(({ test }, place) => [test, place]));
-    const placeOf = ({ plannedRun }: FinishedRun) => byTest.get(plannedRun.test) ?? byTest.size;
-    const results = [...this.#results.values(), ...pending].sort((a, b) => placeOf(a) - placeOf(b));
-    const document = presentable(makeDocument(results, this.#options.context), MAX_TEXT_CHARS);
-    const explainedId = this.#explained?.plannedRun.test.id;
-    this.#options.show(textSoFar(document, chalk, { columns: windowColumns(process.stderr), explainedId }));
+  #draw(): ReportDocument {
+    const explained = this.#explained;
+    const results = this.#results.map((result) =>
+      result.plannedRun === explained?.plannedRun ? { ...result, run: explained.run } : result,
+    );
+    const document = presentable(makeDocument(results, this.#context), MAX_TEXT_CHARS);
+    this.#show(
+      textSoFar(document, chalk, {
+        columns: windowColumns(process.stderr),
+        explainedId: explained?.plannedRun.test.id,
+      }),
+    );
+    return document;
   }
 }

@@ -1,5 +1,5 @@
 import { shownLine } from '../../base/shown-text.ts';
-import type { FinishedRun } from '../../execution/run-plan.ts';
+import type { FinishedRun } from '../../execution/run-result.ts';
 import { joinToken, tokenOf } from '../../execution/token.ts';
 import { addCauses } from '../../failures/explain/add-causes.ts';
 import type { Explainer } from '../../failures/explain/explainer.ts';
@@ -17,8 +17,12 @@ export async function explainAll(
   results: readonly FinishedRun[],
   explainer: Explainer,
   context: RunContext,
+  shrinksFinds: boolean,
 ): Promise<FinishedRun[]> {
-  const explained = await addCauses(results, explainer, { onError });
+  const shown: FinishedRun[] = [];
+  for (const result of results)
+    shown.push(shrinksFinds && result.isFind ? { ...result, ...(await shrinkFind(result, explainer.runner)) } : result);
+  const explained = await addCauses(shown, explainer, { onError });
   return context.course.hints === 'off' ? explained : addHarm(explained, explainer.runner);
 }
 

@@ -37,13 +37,13 @@ export function planFor(
   return seekingRaces(withFurtherRuns(plannedRuns, options, { config, submission }), config.race, submission.goVersion);
 }
 
-/** The runs of the handout's own tests that belong to a plan. Whoever looks into single runs gets no others. */
+/** The runs of the handout's own tests that belong to a plan. Whoever repeats single runs gets no others. */
 export function handoutRuns(
   plannedRuns: readonly PlannedRun[],
   options: TestOptions,
   { config }: Workspace,
 ): PlannedRun[] {
-  if (!config.originals || options.isReplay || options.verbose || options.checkDeterminism) return [];
+  if (!config.originals || options.isReplay || options.checkDeterminism) return [];
   return runsBesidePorts(
     plannedRuns,
     config.course,

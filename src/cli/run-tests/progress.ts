@@ -2,7 +2,8 @@ import chalk from 'chalk';
 import { groupsOf } from '../../base/group-by.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
-import type { FinishedRun } from '../../execution/run-plan.ts';
+import { type FinishedRun, isFailure } from '../../execution/run-result.ts';
+import type { Schedule } from '../../execution/schedule/schedule.ts';
 import { tokenOf } from '../../execution/token.ts';
 import type { NextStep } from '../../report/closing-lines.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
@@ -21,10 +22,7 @@ import { windowColumns } from '../window-columns.ts';
 const ROWS = 24;
 
 export interface Progress {
-  /** @param planned the planned run of the plan, if the result is that of a smaller run. */
-  onResult(this: void, result: FinishedRun, planned?: PlannedRun): void;
-  /** Shows the first failure at once, whatever its place in the plan. */
-  onFailure(this: void, result: FinishedRun): void;
+  onSchedule(this: void, schedule: Schedule): void;
   /** Shows a text above the spinner until the report replaces it. Absent unless the default report has a spinner. */
   showSoFar?: ((text: string) => void) | undefined;
   finish(
@@ -62,31 +60,41 @@ export async function createProgress({
   hasLog,
   startedAtMs = Date.now(),
 }: ProgressOptions): Promise<Progress> {
-  const waiting = new Map<PlannedRun, FinishedRun>();
+  /** The number of tests whose lines the list has printed. */
   let printed = 0;
-  /** The results of the test whose turn it is, until its line is printed. */
-  let untold: FinishedRun[] = [];
-  let done = 0;
   let hasFailure = false;
   let part = '';
   const terminal = terminalFor(plannedRuns);
   const spinner = hasLog ? undefined : (await terminalSpinner())?.start(`0 of ${plannedRuns.length} runs`);
 
-  function printReady(): void {
-    for (;;) {
-      const plannedRun = plannedRuns[printed];
-      const result = plannedRun && waiting.get(plannedRun);
-      if (plannedRun === undefined || result === undefined) return;
-      waiting.delete(plannedRun);
-      const isFirst = plannedRuns[printed - 1]?.test !== result.plannedRun.test;
-      const isLast = plannedRuns[++printed]?.test !== result.plannedRun.test;
-      if (isFirst || untold.length > 0) untold.push(result);
+  function printReady({ results, unsettled, due }: Schedule): void {
+    for (const runs of groupsOf(results, ([{ test }]) => test).slice(printed)) {
+      const [[{ test, isBesidePorts }]] = runs;
+      const end = runs.findIndex(([planned]) => unsettled.has(planned));
+      const settled = (end < 0 ? runs : runs.slice(0, end)).map(([, result]) => result);
       // A failure is told at once, unless another seed may still change the course's verdict.
-      const { status, courseStatus = status } = result.run;
-      if (untold.length === 0 || !(isLast || (courseStatus !== 'passed' && !isSearch(plannedRun.test)))) continue;
-      tell(untold);
-      untold = [];
+      const hasFailed = !isSearch(test) && settled.some(({ run }) => isFailure(run) && run.courseStatus !== 'passed');
+      // The handout's tests get their further seeds only after all their first ones.
+      const isOpen = end >= 0 || (isBesidePorts && due.length > 0);
+      if (isOpen && !hasFailed) return;
+      if (!settled.every(({ run }) => run.skipReason === 'bail')) tell(settled);
+      printed++;
     }
+  }
+
+  /** Shows the first failure at once, whatever its place in the plan. */
+  function tellFailure({ plannedRun, run: { failure, realClock } }: FinishedRun): void {
+    // A list in a pipe tells each failure in its turn, and the default report in a terminal shows more.
+    const isWanted = style === (spinner === undefined ? 'text' : 'list');
+    if (hasFailure || failure === null || !isWanted || plannedRuns.length === 1) return;
+    hasFailure = true;
+    spinner?.clear();
+    const { test, variation } = plannedRun;
+    const isStandIn = !plannedRuns.some(({ isBesidePorts }) => isBesidePorts) && !failure.isBeyondCourse && !variation;
+    const courseName = test.original || isStandIn ? test.courseName : undefined;
+    const name = style === 'list' && realClock === undefined ? tokenOf(plannedRun) : (courseName ?? test.id);
+    const sentence = `first failure: ${name}: ${failure.message}`;
+    console.error(chalk.red(wrapText('', sentence, windowColumns(process.stderr), 2)));
   }
 
   function tell(results: readonly FinishedRun[]): void {
@@ -105,13 +113,12 @@ export async function createProgress({
   }
 
   return {
-    onResult(result, planned = result.plannedRun) {
-      done++;
-      if (style === 'list') {
-        waiting.set(planned, result);
-        printReady();
-      }
-      if (spinner !== undefined) spinner.text = `${done} of ${plannedRuns.length} runs`;
+    onSchedule(schedule) {
+      const made = [...schedule.results.values()].filter(({ work }) => work !== undefined);
+      const failed = made.find(({ run }) => isFailure(run));
+      if (failed !== undefined) tellFailure(failed);
+      if (style === 'list') printReady(schedule);
+      if (spinner !== undefined) spinner.text = `${made.length} of ${made.length + schedule.due.length} runs`;
     },
     showSoFar:
       style === 'text' && spinner !== undefined
@@ -122,20 +129,6 @@ export async function createProgress({
             spinner.render();
           }
         : undefined,
-    onFailure({ plannedRun, run: { failure, realClock } }) {
-      // A list in a pipe tells each failure in its turn, and the default report in a terminal shows more.
-      const isWanted = style === (spinner === undefined ? 'text' : 'list');
-      if (hasFailure || failure === null || !isWanted || plannedRuns.length === 1) return;
-      hasFailure = true;
-      spinner?.clear();
-      const { test, variation } = plannedRun;
-      const isStandIn =
-        !plannedRuns.some(({ isBesidePorts }) => isBesidePorts) && !failure.isBeyondCourse && !variation;
-      const courseName = test.original || isStandIn ? test.courseName : undefined;
-      const name = style === 'list' && realClock === undefined ? tokenOf(plannedRun) : (courseName ?? test.id);
-      const sentence = `first failure: ${name}: ${failure.message}`;
-      console.error(chalk.red(wrapText('', sentence, windowColumns(process.stderr), 2)));
-    },
     stop: () => spinner?.stop(),
     finish(document, next = [], notes = [], changes = []) {
       spinner?.stop();
@@ -145,8 +138,6 @@ export async function createProgress({
         if (title !== undefined) write(`${chalk.dim(wrapText('', title, terminal?.columns))}\n`);
         return write(`${reportText(shown, chalk, { terminal, notes, changes, next })}   ${chalk.dim(`${seconds} s`)}`);
       }
-      // --bail leaves gaps in the plan, behind which results wait.
-      for (const own of groupsOf([...untold, ...waiting.values()], ({ plannedRun }) => plannedRun.test)) tell(own);
       const closing = closingText(shown, chalk, { terminal, next });
       for (const note of notes) write(`\n${chalk.yellow(wrapText('', note, terminal?.columns))}`);
       write(`\n${closing.trimEnd()}   ${chalk.dim(`${seconds} s`)}`);

@@ -1,10 +1,10 @@
 import { firstNames } from '../../base/first-names.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
-import type { FinishedRun } from '../../execution/run-plan.ts';
+import type { FinishedRun } from '../../execution/run-result.ts';
 import { testsOf } from '../../labs/courses/course.ts';
 import { isInSuite } from '../../labs/courses/suite.ts';
 import type { ReportDocument } from '../../report/document.ts';
-import { outcomesOfPart } from '../../report/test-outcome.ts';
+import { verdictLines } from '../../report/verdict-lines.ts';
 import { isSearch } from '../../testkit/lab-test/lab-test.ts';
 
 /** The green screen suggests at least so many seeds. */
@@ -13,14 +13,10 @@ const PARTS_MAX = 12;
 
 /** Says that the parts of a report have passed, if all their tests have, and how to run more. */
 export function passedNote({ parts }: ReportDocument, { course, suite }: LoadedConfig, seeds = 0): string[] {
-  const hasPassed = parts.every((part) => {
-    const outcomes = outcomesOfPart(part);
-    return (
-      outcomes.every(({ verdict, course }) => verdict === 'passed' && course?.verdict !== 'failed') &&
-      testsOf(course, part.id).every((test) => !isInSuite(test, suite) || outcomes.some(({ id }) => id === test.id))
-    );
-  });
-  if (!hasPassed || parts.length === 0) return [];
+  const isWhole = parts.every((part) =>
+    testsOf(course, part.id).every((test) => !isInSuite(test, suite) || part.tests.some(({ id }) => id === test.id)),
+  );
+  if (!isWhole || parts.length === 0 || verdictLines(parts, []).some(({ state }) => state !== 'passed')) return [];
   const names = firstNames(
     parts.map(({ id }) => id),
     PARTS_MAX,
@@ -40,7 +36,7 @@ export function cachedNote(results: readonly FinishedRun[]): string[] {
 /** Tells how many of our runs were beyond the budget. */
 export function budgetNote(results: readonly FinishedRun[]): string[] {
   const ours = results.filter(({ plannedRun }) => !plannedRun.isBesidePorts);
-  const leftOut = ours.filter(({ isOverBudget }) => isOverBudget);
+  const leftOut = ours.filter(({ run }) => run.skipReason === 'budget');
   const isGraded = leftOut.some(({ plannedRun }) => plannedRun.variation === undefined && !isSearch(plannedRun.test));
   const share = `${leftOut.length} of ${ours.length} runs left out to save time${isGraded ? ', some of them graded' : ''}`;
   return leftOut.length === 0 ? [] : [`(${share}; --seeds N runs each test N times)`];

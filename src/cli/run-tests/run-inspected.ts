@@ -3,51 +3,58 @@ import { pathToFileURL } from 'node:url';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
-import type { FinishedRun } from '../../execution/run-plan.ts';
+import type { FinishedRun } from '../../execution/run-result.ts';
+import { ScheduledRuns } from '../../execution/schedule/scheduled-runs.ts';
 import { VmHost } from '../../harness/nodes/vm-host.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { readBundle } from '../../submission/read-bundle.ts';
 import { BUNDLE_NAME } from '../../submission/typescript/bundle-source-map.ts';
 import { runTest } from '../../testkit/lab-test/run-test.ts';
-
-export interface InspectedRun {
-  plannedRuns: readonly PlannedRun[];
-  submission: LoadedSubmission;
-  /** Address `[host:]port`; true for the default address. */
-  address: string | true;
-  onResult(result: FinishedRun): void;
-}
+import type { RoundListener, TestRound } from './test-round.ts';
 
 /** Waits for a debugger and makes the runs in this process, where breakpoints in the student's files are hit. */
-export async function runInspected({
-  plannedRuns,
-  submission,
-  address,
-  onResult,
-}: InspectedRun): Promise<FinishedRun[]> {
+export async function runInspected(
+  round: TestRound,
+  address: string | true,
+  listener: RoundListener,
+): Promise<FinishedRun[]> {
+  const { options, workspace } = round.setting;
+  const { canInspect, language } = workspace.submission;
+  if (!canInspect) {
+    throw new LabsError('bad-option', `--inspect cannot debug a submission in ${language}`, {
+      hint: '`labs explain TOKEN --line FILE:LINE` lists the events that ran a line, and `--at EVENT` shows the variables',
+    });
+  }
+  if (options.checkDeterminism) {
+    throw new LabsError('bad-option', '--check-determinism cannot be combined with --inspect', {
+      hint: 'run --check-determinism alone first, then debug the test that it names',
+    });
+  }
   const { host, port } = parseAddress(address);
   process.env.TZ = 'UTC';
   inspector.open(port, host, true);
-  const results: FinishedRun[] = [];
-  for (const plannedRun of plannedRuns) {
-    const entry = plannedRun.test.entry.name;
-    const nodes = new VmHost({
-      code: debuggableCode(submission, entry),
-      fileName: BUNDLE_NAME,
-      env: submission.bundleFiles[entry]?.env,
-    });
-    const startMs = performance.now();
-    const run = await runTest(plannedRun.test, { seed: plannedRun.seed, variation: plannedRun.variation, host: nodes });
-    nodes.close();
-    const result = {
-      plannedRun,
-      run: submission.explainFailure(entry, { ...run, durationMs: performance.now() - startMs }),
-    };
-    results.push(result);
-    onResult(result);
-  }
-  inspector.close();
-  return results;
+  const play = async (plannedRun: PlannedRun) => {
+    const code = await round.builds.codeFor(plannedRun);
+    return code === undefined ? round.builds.unbuiltResult(plannedRun) : runHere(plannedRun, code);
+  };
+  const runs = new ScheduledRuns(round.plan, { jobs: 1, play, onSchedule: listener.onSchedule, keepsOrder: true });
+  return runs.run({}).finally(() => inspector.close());
+}
+
+async function runHere(plannedRun: PlannedRun, submission: LoadedSubmission): Promise<FinishedRun> {
+  const entry = plannedRun.test.entry.name;
+  const nodes = new VmHost({
+    code: debuggableCode(submission, entry),
+    fileName: BUNDLE_NAME,
+    env: submission.bundleFiles[entry]?.env,
+  });
+  const startMs = performance.now();
+  const run = await runTest(plannedRun.test, { seed: plannedRun.seed, variation: plannedRun.variation, host: nodes });
+  nodes.close();
+  return {
+    plannedRun,
+    run: submission.explainFailure(entry, { ...run, durationMs: performance.now() - startMs }),
+  };
 }
 
 /** The bundle with an inline source map, which debuggers need to find the source. */

@@ -1,13 +1,14 @@
-import { EventEmitter } from 'node:events';
 import { existsSync, statSync } from 'node:fs';
-import { join } from 'node:path';
 import chalk from 'chalk';
+import type { FSWatcher } from 'chokidar';
 import { LabsError } from '../../base/errors.ts';
+import { EXIT } from '../../base/exit-code.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { concernsOneLab } from '../../execution/submission-fault.ts';
 import { isTestFile, watchFolder } from '../../ui/student/watch-folder.ts';
 import { printError } from '../print-error.ts';
+import { type Wish, Wishes } from './wishes.ts';
 
 /** A run that `labs test --watch` may repeat. */
 export interface Round {
@@ -18,18 +19,20 @@ export interface Round {
   failed: string[];
 }
 
-/** The reason why a wait ends. */
-type Wish = 'again' | 'all' | 'failed' | 'quit';
+export interface RoundRequest {
+  /** The ids of the tests to run; none for all. */
+  only: readonly string[];
+  /** True if the tests have to be listed again. */
+  hasNewTests: boolean;
+  /** Interrupts the round. Its reason has `wantsReport`, which is false if another round follows at once. */
+  signal: AbortSignal;
+}
 
-/** In raw mode Ctrl-C and Ctrl-D arrive as characters. */
-const KEYS: Readonly<Record<string, Wish>> = {
-  '\r': 'again',
-  a: 'all',
-  f: 'failed',
-  q: 'quit',
-  '\u0003': 'quit',
-  '\u0004': 'quit',
-};
+interface Actions {
+  run(request: RoundRequest): Promise<Round>;
+  /** Explains the first error of the last report. */
+  explain(): Promise<void>;
+}
 
 /** Time without changes after which a new run starts, ms. Editors write a file in several steps. */
 const QUIET_MS = 80;
@@ -38,92 +41,85 @@ const QUIET_MS = 80;
 const CLEAR_SCREEN = '\u001B[H\u001B[2J';
 
 /**
- * Repeats a run whenever an input changes, or a source file is saved, created or deleted, until interrupted.
+ * Repeats a round whenever an input changes, or a source file is saved, created or deleted. A save or a key also interrupts a round.
  *
  * @param folder the folder with all of the code.
- * @param run runs the tests with the given ids, or all tests if there are none. It is told if it has to list the tests again.
  */
-export async function watch(
-  folder: string,
-  run: (only: readonly string[], hasNewTests: boolean) => Promise<Round>,
-): Promise<number> {
+export async function watch(folder: string, { run, explain }: Actions): Promise<number> {
   let last: Round = { exitCode: 0, inputs: [], failed: [] };
   let isFailedOnly = false;
+  /** When the last round ended with an error, after which any JSON file may be the one to mend. */
+  let brokenAtMs = Number.POSITIVE_INFINITY;
   const changed = new Set<string>();
-  for (;;) {
-    const startMs = Date.now();
-    let isBuilt = true;
+  const wishes = new Wishes();
+  const saves = new Saves(folder, (path) => {
+    // Reports are JSON, too. One that a round has written must not start the next round.
+    if (path.endsWith('.json') && !last.inputs.includes(path) && !isSavedSince(path, brokenAtMs)) return;
+    changed.add(path);
+    setTimeout(() => changed.size > 0 && wishes.make('again'), QUIET_MS);
+  });
+
+  async function runRound(): Promise<void> {
     const [first] = changed;
     if (process.stdout.isTTY) process.stdout.write(CLEAR_SCREEN);
     if (first !== undefined) console.log(chalk.dim(`\n${shownLine(shownPath(first))} has changed\n`));
     const hasNewTests = [...changed].some(isTestFile);
     changed.clear();
+    brokenAtMs = Number.POSITIVE_INFINITY;
+    const signal = wishes.beginRound();
     try {
-      last = await run(isFailedOnly ? last.failed : [], hasNewTests);
+      last = await run({ only: isFailedOnly ? last.failed : [], hasNewTests, signal });
     } catch (error) {
+      const isInterrupted = signal.aborted && error === signal.reason;
       // The test that was named may be half written.
-      if (!concernsOneLab(error) && !(first !== undefined && error instanceof LabsError)) throw error;
-      last = { ...last, exitCode: printError(error) };
-      isBuilt = false;
+      if (!isInterrupted && !concernsOneLab(error) && !(first !== undefined && error instanceof LabsError)) throw error;
+      last = { ...last, exitCode: isInterrupted ? EXIT.failed : printError(error) };
+      brokenAtMs = Date.now();
     }
-    const wish = await nextWish(folder, { inputs: last.inputs, isBuilt, changed }, startMs);
-    if (wish === 'quit') return last.exitCode;
-    if (wish !== 'again') isFailedOnly = wish === 'failed';
+  }
+
+  try {
+    await saves.include([]);
+    for (let wish: Wish = 'again'; wish !== 'quit'; wish = await wishes.next()) {
+      if (wish === 'all' || wish === 'failed') isFailedOnly = wish === 'failed';
+      await (wish === 'explain' ? explain().catch(printError) : runRound());
+      await saves.include(last.inputs);
+      if (changed.size > 0) wishes.make('again');
+    }
+    return last.exitCode;
+  } finally {
+    wishes.close();
+    await saves.close();
   }
 }
 
-/**
- * Waits for a change, a key or an interrupt. Keys are read only meanwhile, so that Ctrl-C stays a signal during a run.
- *
- * @param changed gets the files that have changed.
- */
-async function nextWish(
-  folder: string,
-  { inputs, isBuilt, changed }: { inputs: readonly string[]; isBuilt: boolean; changed: Set<string> },
-  sinceMs: number,
-): Promise<Wish> {
-  // Reports are JSON, too. One that the run has written must not start the next run.
-  const isCode = (path: string) => !path.endsWith('.json') || inputs.includes(path);
-  const saves = new EventEmitter<{ save: [path: string] }>();
-  const watcher = watchFolder([folder, ...inputs.filter(existsSync)], (path) => {
-    if (isCode(path) || !isBuilt) saves.emit('save', path);
-  });
-  const keyboard = process.stdin.isTTY && process.stdout.isTTY ? process.stdin : undefined;
-  const keys = keyboard === undefined ? 'Ctrl-C ends' : 'f runs only the failed tests, a runs all, q ends';
-  let stopListening = () => {};
-  const wish = await new Promise<Wish>((resolve) => {
-    const onInterrupt = () => resolve('quit');
-    const onKey = (typed: Buffer) => {
-      const wanted = KEYS[typed.toString().slice(-1)];
-      if (wanted !== undefined) resolve(wanted);
-    };
-    process.once('SIGINT', onInterrupt);
-    keyboard?.setRawMode(true).on('data', onKey).resume();
-    stopListening = () => {
-      process.off('SIGINT', onInterrupt);
-      keyboard?.setRawMode(false).off('data', onKey).pause();
-    };
-    const onChange = (path: string) => {
-      changed.add(path);
-      setTimeout(() => resolve('again'), QUIET_MS);
-    };
-    saves.on('save', onChange);
-    watcher.once('ready', () => {
-      const files = Object.entries(watcher.getWatched()).flatMap(([parent, names]) =>
-        names.map((name) => join(parent, name)),
-      );
-      const missed = files.filter((path) => isCode(path) && isSavedSince(path, sinceMs));
-      if (missed.length === 0) console.log(chalk.dim(`\nwaiting for a change; ${keys}`));
-      for (const path of missed) onChange(path);
-    });
-  });
-  stopListening();
-  await watcher.close();
-  return wish;
+/** Watches a folder, and the inputs of the last build, which may lie outside it. */
+class Saves {
+  readonly #folder: string;
+  readonly #onSave: (path: string) => void;
+  readonly #paths = new Set<string>();
+  readonly #watchers: FSWatcher[] = [];
+
+  constructor(folder: string, onSave: (path: string) => void) {
+    this.#folder = folder;
+    this.#onSave = onSave;
+  }
+
+  async include(inputs: readonly string[]): Promise<void> {
+    const added = [this.#folder, ...inputs].filter((path) => !this.#paths.has(path) && existsSync(path));
+    if (added.length === 0) return;
+    for (const path of added) this.#paths.add(path);
+    const watcher = watchFolder(added, this.#onSave);
+    this.#watchers.push(watcher);
+    await new Promise<void>((resolve) => watcher.once('ready', resolve));
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.#watchers.map((watcher) => watcher.close()));
+  }
 }
 
-/** True for a file that was saved while the tests ran. A date in the future would repeat them for ever, and does not count. */
+/** A file that is gone counts as saved now. */
 function isSavedSince(path: string, sinceMs: number): boolean {
-  const stats = statSync(path, { throwIfNoEntry: false });
-  return stats?.isFile() === true && stats.mtimeMs > sinceMs && stats.mtimeMs <= Date.now();
+  return Math.floor(statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? Date.now()) > sinceMs;
 }

@@ -1,8 +1,10 @@
 import { availableParallelism } from 'node:os';
 import { LabsError } from '../../base/errors.ts';
+import { ResultCache } from '../../execution/result-cache.ts';
 import { untestedGoNote } from '../../execution/seeking-races.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { Project } from '../../ui/student/project.ts';
+import { allowsCache } from '../allows-cache.ts';
 import {
   type CodeOptions,
   codeFolderOf,
@@ -16,6 +18,7 @@ import { lastRunKeeper } from '../last-run.ts';
 import { parseJobs } from '../parse-count.ts';
 import { whereToStart } from '../run-tests/not-begun.ts';
 import { handoutRuns, planFor } from '../run-tests/plan-for.ts';
+import { rulesFor } from '../run-tests/schedule-rules.ts';
 
 export interface ProjectOptions extends CodeOptions {
   seeds?: string;
@@ -50,6 +53,8 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
       ...others,
       ...handoutRuns([...named, ...others], { ...options, reporter: 'text' }, workspace),
     ],
+    rules: rulesFor('ui', { ...options, reporter: 'text' }, workspace),
+    cacheFor: (submission) => (allowsCache(options) ? new ResultCache(submission, workspace.config.limits) : undefined),
     parts: names.length === 0 ? undefined : [...parts],
     jobs: jobs === undefined ? jobsBesideEditor(workspace) : parseJobs(jobs),
     editor,

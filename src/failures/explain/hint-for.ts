@@ -1,4 +1,4 @@
-import type { FinishedRun } from '../../execution/run-plan.ts';
+import type { FinishedRun } from '../../execution/run-result.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
 
 /** The amount of help in a failure: none, the mistake and its rule, or also the simplest scenario that shows it. */

@@ -5,16 +5,18 @@ import { asideLines } from '../asides.ts';
 import { causeHeading, causeText, reachOf } from '../cause-text.ts';
 import { type Cause, causesOf, lookAlikeOf } from '../causes.ts';
 import { luckText, type NextStep, nextLines, tallyLine } from '../closing-lines.ts';
-import { skippedPointsText } from '../costs.ts';
+import { otherPointsText, skippedPointsText } from '../costs.ts';
 import type { PartReport, ReportDocument } from '../document.ts';
 import type { ReportFormat } from '../format.ts';
+import { judge } from '../judgement.ts';
+import { sumPoints } from '../points.ts';
 import { pollingNote } from '../polling-note.ts';
 import type { Terminal } from '../test-line.ts';
-import { outcomesOf, outcomesOfPart } from '../test-outcome.ts';
+import { outcomesOf } from '../test-outcome.ts';
 import { VERDICT_MARKS, type VerdictLine, verdictLines } from '../verdict-lines.ts';
 import { partHeading } from './list.ts';
 
-/** The report for people: the parts, a line for each cause, and the one to fix first in full. */
+/** The report for people: a line for each cause, the one to fix first in full, and the verdicts. */
 export const text: ReportFormat = {
   name: 'text',
   render: (document) => `${reportText(document, new Chalk({ level: 0 }))}\n`,
@@ -37,20 +39,24 @@ const WARNINGS_MAX = 4;
 export function reportText(document: ReportDocument, paint: ChalkInstance, surroundings: Surroundings = {}): string {
   const { terminal, notes = [], changes = [], next = [] } = surroundings;
   const wrapped = (words: string) => wrapText('', words, terminal?.columns);
-  const runs = document.parts.flatMap(({ tests }) => tests);
+  const { parts } = document;
+  const runs = parts.flatMap(({ tests }) => tests);
   const causes = causesOf(document);
   const hasOutput = causes[0]?.failure.rootCause?.hasOutput;
   return [
-    document.parts.map((part) => partSummary(part, causes, paint, terminal?.columns)),
+    parts.length > 1 ? parts.map((part) => summaryOf([part], causes, paint, terminal?.columns)) : [],
+    figuresOf(document).map((line) => paint.dim(wrapped(line))),
+    asideLines(runs).map((line) => paint.yellow(wrapped(line))),
     notes.map(wrapped),
     pollingNote(document).map((line) => line.trimEnd()),
     runs.flatMap((run) => luckText(run, paint, terminal)),
     laterCauses(causes, paint, terminal?.columns),
     causes.slice(0, 1).map((cause) => causeText(cause, paint, terminal?.columns)),
+    [summaryOf(parts, causes, paint, terminal?.columns)],
     [
       ...changes.map(wrapped),
       ...(hasOutput ? [wrapped('That run has printed something; labs replay -v shows it.')] : []),
-      ...skippedPointsText(outcomesOf(document)),
+      ...[...skippedPointsText(outcomesOf(document)), ...otherPointsText(judge(document).tests)].map(wrapped),
       ...nextLines(next, paint, terminal),
       tallyLine(document, paint),
     ],
@@ -78,18 +84,26 @@ function laterCauses(causes: readonly Cause[], paint: ChalkInstance, columns: nu
   return [...lines, ...(left === 0 ? [] : [paint.dim(more)])].reverse();
 }
 
-/** A part's title and points, and its two verdicts. */
-function partSummary(part: PartReport, causes: readonly Cause[], paint: ChalkInstance, columns?: number): string {
-  const points = `${showNumber(part.earned)} of ${showNumber(part.points)} points`;
-  const figures = outcomesOfPart(part).flatMap(({ id, shown }) =>
+/** The title and the points of one part or of all, and their two verdicts. */
+function summaryOf(
+  parts: readonly PartReport[],
+  causes: readonly Cause[],
+  paint: ChalkInstance,
+  columns?: number,
+): string {
+  const sum = (key: 'earned' | 'points') => showNumber(sumPoints(parts.map((part) => part[key])));
+  const [first] = parts;
+  const heading = first && parts.length === 1 ? partHeading(first, paint) : paint.bold('All parts together');
+  return [
+    `${heading}   ${paint.dim(`${sum('earned')} of ${sum('points')} points`)}`,
+    ...verdictLines(parts, causes).map((line) => verdictText(line, paint, columns)),
+  ].join('\n');
+}
+
+function figuresOf(document: ReportDocument): string[] {
+  return outcomesOf(document).flatMap(({ id, shown }) =>
     shown.figures === undefined || shown.skip ? [] : `${id}: ${shown.figures}`,
   );
-  return [
-    `${partHeading(part, paint)}   ${paint.dim(points)}`,
-    ...verdictLines(part, causes).map((line) => verdictText(line, paint, columns)),
-    ...figures.map((text) => paint.dim(wrapText('    ', text, columns))),
-    ...asideLines(part.tests).map((text) => paint.yellow(wrapText('    ', text, columns))),
-  ].join('\n');
 }
 
 function verdictText({ state, text, details }: VerdictLine, paint: ChalkInstance, columns?: number): string {
@@ -103,7 +117,6 @@ function verdictText({ state, text, details }: VerdictLine, paint: ChalkInstance
 /**
  * The answers that are known while tests still run: the verdicts so far, and the first error.
  *
- * @param document its skipped runs are still to come.
  * @param explainedId the test whose failure has its cause.
  */
 export function textSoFar(
@@ -114,10 +127,10 @@ export function textSoFar(
   const errors = causesOf(document).filter((cause) => cause.severity === 'error');
   const first = errors.filter(({ outcomes }) => outcomes.some(({ id }) => id === explainedId)).slice(0, 1);
   const parts = document.parts.flatMap((part) => {
-    const lines = verdictLines(part, first, true).map((line) => verdictText(line, paint, columns));
+    const lines = verdictLines([part], first).map((line) => verdictText(line, paint, columns));
     return lines.length === 0 ? [] : [partHeading(part, paint), ...lines];
   });
   // Nobody knows yet which tests it fails, and what that costs.
   const error = first.map((cause) => causeText({ ...cause, outcomes: [] }, paint, columns));
-  return [parts.join('\n'), ...error].filter(Boolean).join('\n\n');
+  return [...error, parts.join('\n')].filter(Boolean).join('\n\n');
 }

@@ -51,7 +51,7 @@ export function noteSearched(slot: Slot, grid: ResultGrid, folder: string): void
   const isFind = causes.add(plannedRunOf(slot), run);
   if (isFind) new RunHistory(folder).remember(plannedRunOf(slot));
   const keys = new Set(row.slots.flatMap((each) => each.run?.findings?.map(({ key }) => key) ?? []));
-  if (isFind || run.findings?.some(({ key }) => !keys.has(key))) row.slots.push(slot);
+  if (isFind || run.findings?.some(({ key }) => !keys.has(key))) grid.add(slot);
 }
 
 /** The number of runs without a square in which the search has tried today's code. */

@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
+import type { ResultCache } from '../../execution/result-cache.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { keyOf } from '../lru-cache.ts';
 
 /** The code of one lab at one moment. */
 export interface LabBuild {
   submission: LoadedSubmission;
+  cache: ResultCache | undefined;
   /** Names the program that runs. Files that the lab does not use have no part in it, nor have comments in TypeScript. */
   code: string;
   /** Names the program together with its sources. */
@@ -13,7 +15,7 @@ export interface LabBuild {
   texts: ReadonlyMap<string, string>;
 }
 
-export function labBuild(submission: LoadedSubmission): LabBuild {
+export function labBuild(submission: LoadedSubmission, cache?: ResultCache): LabBuild {
   const texts = new Map<string, string>();
   for (const path of submission.inputs) {
     try {
@@ -23,5 +25,5 @@ export function labBuild(submission: LoadedSubmission): LabBuild {
     }
   }
   const code = keyOf(submission.entries.map(({ name }) => [name, submission.digestOf(name)]));
-  return { submission, code, id: keyOf(code, [...texts]), texts };
+  return { submission, cache, code, id: keyOf(code, [...texts]), texts };
 }

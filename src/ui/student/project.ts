@@ -1,6 +1,8 @@
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
 import type { ReplayContext } from '../../execution/replay-line.ts';
+import type { ResultCache } from '../../execution/result-cache.ts';
+import type { ScheduleRules } from '../../execution/schedule/rules.ts';
 import type { Explainer } from '../../failures/explain/explainer.ts';
 import type { Cause } from '../../report/causes.ts';
 import type { ReportDocument } from '../../report/document.ts';
@@ -17,6 +19,9 @@ export interface Project {
   language: string;
   /** All runs that the page lists. */
   plannedRuns: readonly PlannedRun[];
+  rules: ScheduleRules;
+  /** The results that the page shares with `labs test`. */
+  cacheFor(submission: LoadedSubmission): ResultCache | undefined;
   /** The parts that the student has named; undefined: all parts run, each as soon as it has a chance to pass. */
   parts: readonly string[] | undefined;
   jobs: number;

@@ -1,9 +1,12 @@
 import { known } from '../../base/assert.ts';
+import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
-import { LIMITS } from '../../execution/run-plan.ts';
+import { isLuckTrial } from '../../execution/plan.ts';
 import type { RunResult } from '../../execution/run-result.ts';
+import { type FinishedRun, isPending, LIMITS, skippedResult } from '../../execution/run-result.ts';
+import type { ScheduleRules } from '../../execution/schedule/rules.ts';
+import { type Schedule, schedule } from '../../execution/schedule/schedule.ts';
 import type { Search } from '../../execution/search/search.ts';
-import { affordableRuns } from '../../execution/spare-runs.ts';
 import type { Variation } from '../../harness/variation.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import type { Problem, RunName } from '../../pages/student-data.ts';
@@ -15,9 +18,6 @@ import type { LabBuild } from './lab-build.ts';
 
 /** Number of verdicts that are kept, of today's code and of earlier code. */
 const VERDICTS_MAX = 10_000;
-
-/** Above the rank of any seed of another test. */
-const REPEAT_RANK = 1_000_000;
 
 export interface Lab {
   entry: LabEntry;
@@ -39,9 +39,11 @@ export interface Row {
   test: LabTest;
   part: string;
   lab: Lab;
+  plannedRuns: PlannedRun[];
+  /** The seeds that were added on the page, and the finds of its search. */
+  unplanned: Slot[];
+  /** The runs that have a square. */
   slots: Slot[];
-  /** Of a test of the handout: its spare runs, of which those within the budget are among the slots. */
-  spare: Slot[];
   /** Of a port: the handout's own version of the test. */
   own?: Row | undefined;
   /** Of a search: the runs beyond its slots, and the code that they have tried. Only a find gets a slot. */
@@ -55,12 +57,14 @@ export interface Slot {
   variation?: Variation;
   seeksRaces?: boolean;
   isBesidePorts?: true;
-  isSpare?: true;
   /** Was the seed added on the page, or are goroutines held in its run? Then it counts for no points. */
   isExtra: boolean;
   /** The last run, and the code that it ran. It stays until there is a newer one, so that a save does not clear the score. */
   run?: RunResult;
   code?: string;
+  work?: number;
+  /** True if the scheduler leaves the run out. */
+  isSkipped?: boolean;
 }
 
 /**
@@ -76,20 +80,23 @@ export class ResultGrid {
   focus: RunName | null = null;
   /** Parts that the student has asked for. They wait for no other part. */
   readonly #chosen: Set<string>;
-  readonly #verdicts = new LruCache<RunResult>(VERDICTS_MAX);
+  readonly #verdicts = new LruCache<{ run: RunResult; work: number }>(VERDICTS_MAX);
+  readonly #rules: ScheduleRules;
+  readonly #slots = new Map<PlannedRun, Slot>();
 
-  constructor(plannedRuns: readonly PlannedRun[], chosen: readonly string[] | undefined) {
+  constructor(plannedRuns: readonly PlannedRun[], chosen: readonly string[] | undefined, rules: ScheduleRules = {}) {
+    this.#rules = rules;
     this.labs = [...new Set(plannedRuns.map(({ test }) => test.entry))].map((entry) => ({ entry, isStale: true }));
-    const rows = new Map<LabTest, Row>();
-    for (const { test, ...plannedRun } of plannedRuns) {
-      const row = rows.get(test) ?? { test, part: partOf(test.id), lab: this.#labOf(test), slots: [], spare: [] };
-      if (plannedRun.isSpare) row.spare.push({ row, ...plannedRun, isExtra: true });
+    this.rows = [...groupBy(plannedRuns, ({ test }) => test)].map(([test, runs]) => ({
+      test,
+      part: partOf(test.id),
+      lab: this.#labOf(test),
       // The other seeds of a search wait until nothing else is due.
-      else if (!isSearch(test) || row.slots.length === 0)
-        row.slots.push({ row, ...plannedRun, isExtra: plannedRun.variation !== undefined });
-      rows.set(test, row);
-    }
-    this.rows = [...rows.values()];
+      plannedRuns: isSearch(test) ? runs.slice(0, 1) : runs,
+      unplanned: [],
+      slots: [],
+    }));
+    for (const row of this.rows) row.slots = row.plannedRuns.map((each) => this.#slotOf(each));
     const ofHandout = this.rows.filter(isBesidePorts);
     for (const row of this.rows) row.own = ofHandout.find(({ test }) => repeatsTest(row.test, test));
     this.#chosen = new Set(chosen);
@@ -108,8 +115,13 @@ export class ResultGrid {
   }
 
   addSeeds(row: Row, count: number): void {
-    const first = Math.max(row.slots.at(-1)?.seed ?? 0, row.spare.at(-1)?.seed ?? 0) + 1;
-    for (let seed = first; seed < first + count; seed++) row.slots.push({ row, seed, isExtra: true });
+    const first = Math.max(...[...row.plannedRuns, ...row.slots].map(({ seed }) => seed)) + 1;
+    for (let seed = first; seed < first + count; seed++) this.add({ row, seed, isExtra: true });
+  }
+
+  add(slot: Slot): void {
+    slot.row.unplanned.push(slot);
+    slot.row.slots.push(slot);
   }
 
   /** Gives a lab new code. @returns the number of verdicts that are known for it. */
@@ -118,39 +130,22 @@ export class ResultGrid {
     lab.build = build;
     lab.problem = undefined;
     let restored = 0;
-    for (const slot of this.rows.flatMap((row) => (row.lab === lab ? [...row.slots, ...row.spare] : []))) {
-      const run = slot.code === build.code ? undefined : this.#verdicts.get(keyOf(slot, build));
-      if (run === undefined) continue;
-      this.note(slot, build, run);
+    const slots = [...this.#slots.values(), ...this.rows.flatMap(({ unplanned }) => unplanned)];
+    for (const slot of slots.filter(({ row, code }) => row.lab === lab && code !== build.code)) {
+      const kept = this.#verdicts.get(keyOf(slot, build));
+      if (kept === undefined) continue;
+      this.note(slot, build, kept.run, kept.work);
       restored++;
     }
     return restored;
   }
 
-  note(slot: Slot, build: LabBuild, run: RunResult): void {
-    slot.run = this.#verdicts.set(keyOf(slot, build), { ...run, losses: [], holds: [], faults: [], nodes: [] });
+  /** @param work absent for a run that was repeated with a record, or has got its cause. */
+  note(slot: Slot, build: LabBuild, run: RunResult, work?: number): void {
+    slot.work = work ?? (slot.code === build.code ? slot.work : undefined) ?? run.events;
+    slot.run = { ...run, losses: [], holds: [], faults: [], nodes: [] };
     slot.code = build.code;
-    if (slot.isBesidePorts && !slot.isExtra) this.#fitSpareRuns(slot.row.part);
-  }
-
-  /** Gives the handout's tests of a part the same spare runs as `labs test`, once their first runs have ended. */
-  #fitSpareRuns(part: string): void {
-    const rows = this.rows.filter((row) => row.part === part && row.spare.length > 0 && !this.#isUnbegun(row));
-    const firsts = rows.flatMap(({ test, slots: [slot] }) =>
-      slot?.run && isCurrent(slot) ? { plannedRun: { test, seed: slot.seed }, run: slot.run } : [],
-    );
-    if (firsts.length < rows.length) return;
-    const affordable = affordableRuns(
-      rows.flatMap(({ spare }) => spare.map(plannedRunOf)),
-      firsts,
-    );
-    for (const row of rows) {
-      const others = row.slots.filter(({ isSpare }) => !isSpare);
-      const bought = row.spare.filter(({ seed }) =>
-        affordable.some((each) => each.test === row.test && each.seed === seed),
-      );
-      row.slots = others.toSpliced(1, 0, ...bought);
-    }
+    this.#verdicts.set(keyOf(slot, build), { run: slot.run, work: slot.work });
   }
 
   /** The labs of the ports of a test of the handout, or else those of its part. */
@@ -192,12 +187,8 @@ export class ResultGrid {
   /** The tests that run by themselves, those of the lab that was changed last first. */
   activeRows(): Row[] {
     const waits = this.waits();
-    const isOpen = ({ test, lab, slots: [first] }: Row) =>
-      !isSearch(test) && first !== undefined && (lab.isStale || !isCurrent(first));
-    const open = new Set(this.rows.filter((row) => !isBesidePorts(row) && isOpen(row)).map(({ part }) => part));
-    const isHeld = (row: Row) => this.#isUnbegun(row) || (!comesFirst(row) && open.has(row.part));
     const isDue = (row: Row) =>
-      this.watched.has(row.part) && !waits.has(row.part) && !(isBesidePorts(row) && isHeld(row));
+      this.watched.has(row.part) && !waits.has(row.part) && !(isBesidePorts(row) && this.#isUnbegun(row));
     const rows = this.rows.filter((row) => row.test.id === this.focus?.test || isDue(row));
     const labOf = (row: Row) => (isBesidePorts(row) ? this.#labsBeside(row)[0] : row.lab);
     const rankOf = (row: Row) => 2 * this.labs.indexOf(labOf(row) ?? row.lab) + Number(!comesFirst(row));
@@ -205,28 +196,73 @@ export class ResultGrid {
     return rows.sort((a, b) => (ranks.get(a) ?? 0) - (ranks.get(b) ?? 0));
   }
 
-  /**
-   * The runs that are due: the one in view, those that have failed or may explain a failure, the course's tests, one seed of each
-   * other test, the other seeds, and last the ports that repeat a passed test.
-   */
+  /** The runs that are due: what the student has just asked for or seen fail, then the scheduler's, and then the other added seeds. */
   due(): Slot[] {
-    const { test, seed } = this.focus ?? {};
-    const ranked = this.activeRows().flatMap((row) => {
-      if (row.lab.problem !== undefined || hasReachedLimit(row)) return [];
-      const rankOf = (slot: Slot, place: number): number => {
-        if (row.test.id === test && slot.seed === seed) return 0;
-        const ofHandout = row.own?.slots.filter(isCurrent) ?? [];
-        if (hasFailed(slot) || (place === 0 && ofHandout.some(hasFailed))) return 1;
-        if (row.test.id === test && (!slot.isExtra || slot.run === undefined)) return 2;
-        const givesVerdict = !row.test.isExtra && !(row.own && comesFirst(row.own));
-        if (place === 0 && givesVerdict) return 3;
-        if (slot.isSpare) return 4;
-        const isRepeat = ofHandout.length > 0 && slot.variation === undefined;
-        return (isRepeat ? REPEAT_RANK : 5) + place;
-      };
-      return row.slots.flatMap((slot, place) => (isCurrent(slot) ? [] : [{ slot, rank: rankOf(slot, place) }]));
-    });
-    return ranked.sort((a, b) => a.rank - b.rank).map(({ slot }) => slot);
+    const { rows, due } = this.#schedule();
+    const inView =
+      rows.find(({ test }) => test.id === this.focus?.test)?.slots.filter(({ seed }) => seed === this.focus?.seed) ??
+      [];
+    const unplanned = rows.flatMap((row) => row.unplanned.filter(({ isSkipped }) => !isSkipped));
+    const all = [
+      ...inView,
+      ...unplanned.filter((slot) => hasFailed(slot) || slot.run === undefined),
+      ...due.map((each) => this.#slotOf(each)),
+      ...unplanned,
+    ];
+    return [...new Set(all)].filter((slot) => !isCurrent(slot));
+  }
+
+  /** The results of today's code, as `labs test` would have them, and those of the runs that the student has asked for. */
+  results(): FinishedRun[] {
+    const { rows, results } = this.#schedule();
+    const scheduled = [...results].map(
+      ([planned, result]): FinishedRun => ({ ...result, ...resultOf(this.#slotOf(planned), planned) }),
+    );
+    const slots = new Set([...results.keys()].map((planned) => this.#slotOf(planned)));
+    const others = rows.flatMap((row) => row.slots.filter((slot) => !slots.has(slot) && !slot.isSkipped));
+    return [...scheduled, ...others.map((slot) => resultOf(slot) ?? skippedResult(plannedRunOf(slot), 'pending'))];
+  }
+
+  /** Asks the scheduler, and gives each of its runs a square. */
+  #schedule(): Schedule & { rows: Row[] } {
+    const rows = this.activeRows().filter(({ lab }) => lab.problem === undefined);
+    const ended = new Map<PlannedRun, FinishedRun>();
+    for (const [planned, slot] of this.#slots) {
+      const result = resultOf(slot, planned);
+      if (result !== undefined) ended.set(planned, result);
+    }
+    const history = { hasFailed: (each: PlannedRun) => hasFailed(this.#slotOf(each)), workPerFailure: () => 0 };
+    const current = schedule(
+      rows.flatMap(({ plannedRuns }) => plannedRuns),
+      ended,
+      { ...this.#rules, history },
+    );
+    const byTest = groupBy(current.results, ([{ test }]) => test);
+    for (const row of rows) {
+      const scheduled = (byTest.get(row.test) ?? []).flatMap(([planned, { run }], place) => {
+        const slot = this.#slotOf(planned);
+        slot.isSkipped = run.status === 'skipped' && !isPending(run);
+        return isLuckTrial(planned) || (run.skipReason === 'budget' && place > 0 && !isCurrent(slot)) ? [] : slot;
+      });
+      for (const slot of row.unplanned) slot.isSkipped = hasReachedLimit(row) && !isCurrent(slot);
+      // A run of today's code that the page has shown keeps its square.
+      const slots = [...scheduled, ...row.unplanned, ...row.slots.filter(isCurrent)];
+      row.slots = uniqueBy(slots, ({ seed }) => seed);
+    }
+    return { ...current, rows };
+  }
+
+  #slotOf(plannedRun: PlannedRun): Slot {
+    const kept = this.#slots.get(plannedRun);
+    if (kept !== undefined) return kept;
+    const { test, isAdded = false, ...run } = plannedRun;
+    const slot = {
+      row: known(this.find(test.id), `row of ${test.id}`),
+      ...run,
+      isExtra: isAdded || run.variation !== undefined,
+    };
+    this.#slots.set(plannedRun, slot);
+    return slot;
   }
 
   #labOf({ entry }: LabTest): Lab {
@@ -237,7 +273,7 @@ export class ResultGrid {
   }
 }
 
-/** Is it a test of the handout that runs before our tests? In WebAssembly, ours are cheaper. */
+/** Is it a test of the handout that is built before our tests? */
 export function comesFirst(row: Row): boolean {
   return isBesidePorts(row) && row.test.entry.machine === 'native';
 }
@@ -262,10 +298,22 @@ export function hasReachedLimit({ slots }: Row): boolean {
 }
 
 /** The planned run that a slot runs. */
-export function plannedRunOf({ row: { test }, seed, variation, seeksRaces }: Slot): PlannedRun {
-  return { test, seed, ...(variation && { variation }), ...(seeksRaces && { seeksRaces }), stopsRepeats: true };
+export function plannedRunOf({ row: { test }, seed, variation, seeksRaces, isBesidePorts }: Slot): PlannedRun {
+  return {
+    test,
+    seed,
+    ...(variation && { variation }),
+    ...(seeksRaces && { seeksRaces }),
+    ...(isBesidePorts && { isBesidePorts }),
+    stopsRepeats: true,
+  };
 }
 
-function keyOf({ row, seed }: Slot, { code }: LabBuild): string {
-  return `${code} ${row.test.name} ${seed}`;
+/** Undefined unless the slot has a run of today's code. */
+function resultOf(slot: Slot, plannedRun = plannedRunOf(slot)): FinishedRun | undefined {
+  return slot.run && isCurrent(slot) ? { plannedRun, run: slot.run, work: slot.work ?? 0 } : undefined;
+}
+
+function keyOf({ row, seed, variation }: Slot, { code }: LabBuild): string {
+  return `${code} ${row.test.name} ${seed} ${JSON.stringify(variation)}`;
 }

@@ -3,7 +3,7 @@ import { findReference } from '../../base/reference-path.ts';
 import type { Problem, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
 import { earnedShare, roundPoints, VERDICTS } from '../../report/points.ts';
 import { searchedRuns } from './idle-search.ts';
-import { hasFailed, hasReachedLimit, isBesidePorts, isCurrent, type Row, type Slot } from './result-grid.ts';
+import { hasFailed, isBesidePorts, isCurrent, type Row, type Slot } from './result-grid.ts';
 import { untraced } from './seek-causes.ts';
 import { studentCauses, studentVerdicts } from './student-verdicts.ts';
 import type { Tester } from './tester.ts';
@@ -14,7 +14,7 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
   const { config, language } = project;
   const waits = grid.waits();
   const active = grid.activeRows();
-  const verdicts = studentVerdicts(active, tester);
+  const verdicts = studentVerdicts(tester);
   const parts = config.course.parts.flatMap(({ id, title }) => {
     const rows = grid.rows.filter(({ part }) => part === id);
     if (rows.length === 0) return [];
@@ -71,7 +71,6 @@ function testView(row: Row, { project: { config }, running, grid, building }: Te
   const { test, part, lab, slots } = row;
   const points = config.parts[part]?.tests[test.id] ?? 0;
   const statuses = slots.flatMap(({ run, isExtra }) => (isExtra ? [] : [run?.status ?? 'skipped']));
-  const isLimited = hasReachedLimit(row);
   const isOld = (slot: Slot) => slot.run !== undefined && (!isCurrent(slot) || lab.isStale || lab === building);
   const seedView = (slot: Slot): SeedView => {
     const last = slot.run === undefined ? 'open' : VERDICTS[slot.run.status];
@@ -79,7 +78,7 @@ function testView(row: Row, { project: { config }, running, grid, building }: Te
     return {
       seed,
       ...(variation && { hasHolds: true }),
-      state: isLimited && !isCurrent(slot) ? 'skipped' : last,
+      state: slot.isSkipped && !isCurrent(slot) ? 'skipped' : last,
       isOld: isOld(slot),
       isRunning: running.has(slot),
     };

@@ -1,6 +1,6 @@
 import { basename, resolve } from 'node:path';
-import { skippedResult } from '../../execution/run-plan.ts';
-import type { RunResult } from '../../execution/run-result.ts';
+import type { FinishedRun } from '../../execution/run-result.ts';
+import { skippedResult } from '../../execution/run-result.ts';
 import { hasExtraTests } from '../../labs/courses/suite.ts';
 import type { CauseView, Status } from '../../pages/student-data.ts';
 import { asideLines } from '../../report/asides.ts';
@@ -12,13 +12,20 @@ import { gradedPart } from '../../report/points.ts';
 import { type VerdictLine, verdictLines } from '../../report/verdict-lines.ts';
 import { editorLink } from './problem.ts';
 import type { Project } from './project.ts';
-import { hasReachedLimit, isCurrent, plannedRunOf, type Row, type Slot } from './result-grid.ts';
+import { isCurrent, plannedRunOf, type Row, type Slot } from './result-grid.ts';
 import type { Tester } from './tester.ts';
 
 /** The notes and the causes of some tests, as `labs test` would report them. They stay after a save, until there are newer ones. */
 export function studentCauses(rows: readonly Row[], project: Project): Pick<Status, 'notes' | 'causes' | 'next'> {
-  const slots = slotsOf(rows).filter(({ run, isExtra }) => run !== undefined || !isExtra);
-  const document = documentOf(slots, project, ({ run }) => run);
+  const slots = slotsOf(rows).filter((slot) =>
+    slot.isSkipped ? isCurrent(slot) : slot.run !== undefined || !slot.isExtra,
+  );
+  const document = documentOf(
+    slots.map((slot) =>
+      slot.run ? { plannedRun: plannedRunOf(slot), run: slot.run } : skippedResult(plannedRunOf(slot), 'pending'),
+    ),
+    project,
+  );
   const found = causesOf(document);
   const hasEnded = slots.length > 0 && slots.every(({ run }) => run !== undefined);
   if (found.length > 0 || hasEnded) project.onReport?.(document, found);
@@ -31,28 +38,23 @@ export function studentCauses(rows: readonly Row[], project: Project): Pick<Stat
 }
 
 /** Part → the verdicts on today's code that are known. */
-export function studentVerdicts(rows: readonly Row[], tester: Tester): Map<string, VerdictLine[]> {
-  const isNew = (slot: Slot) => isCurrent(slot) && !slot.row.lab.isStale && slot.row.lab !== tester.building;
-  const slots = slotsOf(rows).filter((slot) => isNew(slot) || (!slot.isExtra && !hasReachedLimit(slot.row)));
-  const document = documentOf(slots, tester.project, (slot) => (isNew(slot) ? slot.run : undefined));
+export function studentVerdicts({ grid, building, project }: Tester): Map<string, VerdictLine[]> {
+  const changing = new Set(grid.labs.flatMap((lab) => (lab.isStale || lab === building ? lab.entry : [])));
+  const results = grid
+    .results()
+    .map((result) =>
+      changing.has(result.plannedRun.test.entry) ? skippedResult(result.plannedRun, 'pending') : result,
+    );
+  const document = documentOf(results, project);
   const causes = causesOf(document);
-  return new Map(document.parts.map((part) => [part.id, verdictLines(part, causes, true)]));
+  return new Map(document.parts.map((part) => [part.id, verdictLines([part], causes)]));
 }
 
 function slotsOf(rows: readonly Row[]): Slot[] {
   return rows.flatMap(({ lab, slots }) => (lab.problem === undefined ? slots : []));
 }
 
-/** @param runOf gives undefined for a run that is still to come. */
-function documentOf(
-  slots: readonly Slot[],
-  { config, replay }: Project,
-  runOf: (slot: Slot) => RunResult | undefined,
-): ReportDocument {
-  const results = slots.map((slot) => {
-    const [plannedRun, run] = [plannedRunOf(slot), runOf(slot)];
-    return run === undefined ? skippedResult(plannedRun) : { plannedRun, run };
-  });
+function documentOf(results: readonly FinishedRun[], { config, replay }: Project): ReportDocument {
   return makeDocument(results, {
     course: {
       parts: config.course.parts.map(({ id }) => gradedPart(id, config)),

@@ -49,7 +49,7 @@ export class Tester extends EventEmitter {
     super();
     this.setMaxListeners(0);
     this.project = project;
-    this.grid = new ResultGrid(project.plannedRuns, project.parts);
+    this.grid = new ResultGrid(project.plannedRuns, project.parts, project.rules);
     // A search takes turns with the student's code and the reference.
     this.workers = new Workers(project.config.limits, Math.max(2, project.jobs));
     this.#noteStubs();
@@ -181,7 +181,8 @@ export class Tester extends EventEmitter {
     lab.isStale = false;
     try {
       if (lab.start !== undefined) throw new LabsError('no-entry', lab.start);
-      const build = labBuild(await this.project.load(test));
+      const submission = await this.project.load(test);
+      const build = labBuild(submission, this.project.cacheFor(submission));
       // Code that is out of date already must not become the code "before the change".
       if (!lab.isStale) this.#adopt(lab, build, change);
     } catch (error) {
@@ -222,8 +223,8 @@ export class Tester extends EventEmitter {
       this.update();
     }, OVERDUE_MS).unref();
     try {
-      const { run } = await this.workers.use(build, stop.signal, (runner) => runner.grade(plannedRunOf(slot)));
-      this.grid.note(slot, build, run);
+      const { run, work } = await this.workers.use(build, stop.signal, (runner) => runner.finish(plannedRunOf(slot)));
+      this.grid.note(slot, build, run, work);
       noteSearched(slot, this.grid, this.project.folder);
     } catch (error) {
       if (!stop.signal.aborted) lab.problem = problemOf(error, this.project);
@@ -255,12 +256,18 @@ class Workers {
 
   /** Lends a runner for a build to a task, until the signal ends it. */
   async use<Result>(
-    { submission }: LabBuild,
+    { submission, cache }: LabBuild,
     signal: AbortSignal,
     task: (runner: TestRunner) => Promise<Result>,
   ): Promise<Result> {
     signal.throwIfAborted();
-    const runner = new TestRunner({ submission, limits: this.#limits, consoleFd: undefined, workers: this.#workers });
+    const runner = new TestRunner({
+      submission,
+      cache,
+      limits: this.#limits,
+      consoleFd: undefined,
+      workers: this.#workers,
+    });
     const stop = () => runner.close();
     signal.addEventListener('abort', stop);
     try {

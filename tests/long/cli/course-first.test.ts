@@ -12,6 +12,8 @@ import { LOCK_BUGS, lockHandout } from '../../go/lock-handout.ts';
 import { openUi } from '../../ui/start-ui.ts';
 
 const PASSES = 'the course’s tests: 2 of 2 pass, each in 4 of 4 runs';
+/** The port of one test fails the course's checks, so that test gets more seeds. */
+const PASSES_AFTER_DOUBT = 'the course’s tests: 2 of 2 pass, in 4 to 20 runs each';
 const ADDED_TEST = '\nfunc TestAdded(t *testing.T) { t.Fatal("not yet") }\n';
 const POLLS = 'for { time.Sleep(20 * time.Millisecond) }';
 const FOUND = /labs found \d more bugs?, which the course’s tests/;
@@ -35,7 +37,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
     const cwd = lockHandout(LOCK_BUGS.takesMaybeForSuccess);
     const { stdout, exitCode } = await labs(['test', '--jobs', '1'], { cwd });
     expect(stdout).toMatch(
-      /✗ the course’s tests: 1 of 2 pass\n {4}TestManyClientsUnreliable fails [1-4] of 4 runs: two clients hold the lock\n/,
+      /✗ the course’s tests: 1 of 2 pass, in one run\n {4}TestManyClientsUnreliable fails [1-4] of 4 runs: two clients hold the lock\n/,
     );
     expect(stdout).not.toMatch(/tests miss|\bports?\b/);
     expect(exitCode).toBe(1);
@@ -49,11 +51,13 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
       const screen = await terminal.screen();
       const frames = terminal.raw().split('\u001B[?2026h').map(stripVTControlCharacters);
       const running = frames.slice(0, -1);
-      const first = running.findIndex((frame) => frame.includes(PASSES));
+      const first = running.findIndex((frame) => frame.includes('– the course’s tests: 2 of 2 pass so far'));
+      const ticks = frames.flatMap((frame) => frame.match(/(?<=✓ )the course.*/) ?? []);
+      expect(new Set(ticks)).toEqual(new Set([PASSES_AFTER_DOUBT]));
       expect(running[first]).not.toMatch(FOUND);
       expect(running.slice(first).find((frame) => FOUND.test(frame))).toMatch(/error: .*hint .* of \d+ runs/s);
       const piped = await labs(['test', '--jobs', '1'], { cwd });
-      expect(piped.stdout).toContain(`✓ ${PASSES}\n  ✗ labs found`);
+      expect(piped.stdout).toContain(`✓ ${PASSES_AFTER_DOUBT}\n  ✗ labs found`);
       const summaryAndEnd = (report: string) => wordsOf(report.replace(/^(guess|>| +\d+ │).*/gm, ''));
       expect(summaryAndEnd(screen.join('\n'))).toBe(summaryAndEnd(piped.stdout));
     },
@@ -70,26 +74,29 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
   });
 
   test.each([
-    ['native', 'select {}', '0 of 2 pass'],
-    ['native', POLLS, '0 of 2 pass; 1 skipped'],
-    ['wasm', 'select {}', '0 of 2 pass'],
-    ['wasm', POLLS, '0 of 2 pass; 1 skipped'],
-  ])('on the %s machine, a lock that hangs in `%s` gets the verdict "%s"', async (machine, hang, verdict) => {
+    ['native', 'select {}', ''],
+    ['native', POLLS, '; 1 skipped'],
+    ['wasm', 'select {}', ''],
+    ['wasm', POLLS, '; 1 skipped'],
+  ])('on the %s machine, a lock that hangs in `%s` passes no test%s', async (machine, hang, skipped) => {
     const cwd = lockHandout(['Acquire() {', `Acquire() {\n${hang}`]);
     const { stdout, exitCode } = await labs(['test', '--suite', 'course', '--machine', machine], { cwd });
-    expect([exitCode, stdout]).toEqual([1, expect.stringContaining(`✗ the course’s tests: ${verdict}\n`)]);
+    expect([exitCode, stdout]).toEqual([
+      1,
+      expect.stringMatching(`✗ the course’s tests: 0 of 2 pass, after \\w+ runs?${skipped}\n`),
+    ]);
   });
 
   test('--bail runs the course’s tests before a stricter failure can stop it', async () => {
     const cwd = lockHandout(LOCK_BUGS.missesOwnPut);
     const runs = reportedRuns(await labs(['test', '--bail', '--jobs', '1', '--reporter', 'json'], { cwd }));
     expect(runs.filter(({ suite }) => suite === 'handout').map(({ status }) => status)).toEqual(
-      Array(8).fill('passed'),
+      Array(4 + 20).fill('passed'),
     );
     expect(runs.filter(({ failure }) => failure !== null)).toHaveLength(1);
   });
 
-  test.runIf(HAS_TERMINAL)('in WebAssembly, our cheaper tests answer first, and both verdicts follow', async () => {
+  test.runIf(HAS_TERMINAL)('in WebAssembly, a port answers first, and both verdicts follow', async () => {
     const terminal = smallTerminal('labs test --machine wasm --jobs 1', lockHandout(LOCK_BUGS.missesOwnPut));
     const screen = (await terminal.screen()).join('\n');
     const shown = stripVTControlCharacters(terminal.raw());
@@ -103,7 +110,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
     expect(await terminal.sees('q ends')).toContain(PASSES);
     appendFileSync(join(cwd, 'lock_test.go'), ADDED_TEST);
     await expect.poll(terminal.raw).toContain('\u001B[2J');
-    expect(await terminal.sees('q ends')).toContain('TestAdded fails 4 of 4 runs: not yet');
+    expect(await terminal.sees('q ends')).toContain('TestAdded fails its one run: not yet');
     terminal.type('q');
     expect(await terminal.ended).toBe(1);
   });
@@ -116,9 +123,9 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
       const { page, close } = await openUi(browser, startLabs(['ui', 'lock', '--no-open'], { cwd }));
       onTestFinished(() => close().finally(() => browser.close()));
       const first = await page.waitForFunction(() => document.querySelector('.verdicts:has(p)')?.textContent);
-      expect(await first.jsonValue()).toMatch(/^The course’s tests: 2 of 2 pass, [^:]*runs?( each)?$/);
+      expect(await first.jsonValue()).toMatch(/^The course’s tests: [12] of 2 pass so far, [^:]*$/);
       await page.getByText(FOUND).waitFor();
-      await page.getByText(PASSES).waitFor();
+      await page.getByText(PASSES_AFTER_DOUBT).waitFor();
       const names = await page.locator('.test .name span').allInnerTexts();
       expect(names.filter((name) => /many.?clients.?unreliable/i.test(name))).toEqual(['TestManyClientsUnreliable']);
       appendFileSync(join(cwd, 'lock_test.go'), ADDED_TEST);

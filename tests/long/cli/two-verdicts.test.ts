@@ -95,7 +95,7 @@ describe('the course’s verdict', () => {
       timer('MAX_MS = 800', 'MAX_MS = 150'),
     );
     const { stdout } = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent]);
-    expect(stdout).toMatch(/✗ our stand-ins .*: 0 of 1 pass\n {4}TestInitialElection2A fails \d+ of \d\d runs\n/);
+    expect(stdout).toMatch(/– our stand-ins .*: 1 of 1 pass, .*; 1 passed only by luck\n/);
     const [, replay] = /TestInitialElection2A passed by luck: .* of \d+ more seeds\n +replay +labs (.*)/.exec(stdout);
     expect((await labs(replay.split(' '))).stdout).toContain('Our ports of the 2022 tests: 0 of 1.');
     const strict = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent, '--strict']);
@@ -289,11 +289,11 @@ describe('the first hour', () => {
     const { stdout, exitCode } = await labs(['test', '3B'], { cwd });
     expect(exitCode).toBe(1);
     expect(stable(stdout)).toMatchInlineSnapshot(`
-      "3B  Raft: log   0 of 23 points
+      "Lab 3B (raft) is not begun: start in raft.ts, which is still the stub.
+
+      3B  Raft: log   0 of 23 points
         – our stand-ins for the course’s tests: 0 of 10 pass; 10 skipped
         – our stricter tests: 0 of 11 pass; 11 skipped
-
-      Lab 3B (raft) is not begun: start in raft.ts, which is still the stub.
 
       next: labs test 3B/basic-agree   # runs the first test anyway
       0 passed, 0 failed, 21 skipped   0 of 23 points   N s"

@@ -46,7 +46,7 @@ describe.skipIf(!hasGo())('in a handout with a stricter, a renamed and an added 
   test('its tests fail the command although the ports pass, and cost no points', async () => {
     const { stdout, exitCode } = await labs(['test', '2A', ...ONCE], { cwd });
     expect(stdout).toContain(
-      '✗ the course’s tests: 1 of 3 pass\n    TestInitialElection2A fails its one run: too slow\n',
+      '✗ the course’s tests: 1 of 3 pass, in one run\n    TestInitialElection2A fails its one run: too slow\n',
     );
     expect(stdout).toContain('\n3 passed, 2 failed   6 of 6 points');
     expect(exitCode).toBe(1);
@@ -96,7 +96,10 @@ describe.skipIf(!hasGo())('in a handout with a stricter, a renamed and an added 
     expect(verdicts()).toEqual([]);
     tester.update();
     while (status().building || status().done < status().total || status().seeksCauses) await once(tester, 'change');
-    expect(verdicts()).toMatchObject([{ state: 'failed', text: 'the course’s tests: 1 of 3 pass' }]);
+    expect(verdicts()).toMatchObject([
+      { state: 'failed', text: 'the course’s tests: 1 of 3 pass, in one run' },
+      { state: 'passed', text: 'our other tests: 2 of 2 pass, each in one run' },
+    ]);
     expect(status().causes.map(({ sentence }) => sentence)).toContain('too slow');
   });
 

@@ -1,70 +1,40 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { planRuns } from '../../../src/execution/plan.ts';
-import { portRoles } from '../../../src/execution/port-roles.ts';
-import { RunBudget } from '../../../src/execution/run-budget.ts';
 import { RunHistory } from '../../../src/execution/run-history.ts';
-import { EMPTY_RUN } from '../../../src/execution/run-result.ts';
-import { withSearchRuns } from '../../../src/execution/search/search-runs.ts';
-import { tokenOf } from '../../../src/execution/token.ts';
-import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { isSearch } from '../../../src/testkit/lab-test/lab-test.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { checkProperty } from '../../property.ts';
+import { nameOf, OURS, originals, PIPE, playAll, runWith } from './scheduled.ts';
 
-const course = findCourse('2026');
-const planned = planRuns({ course, parts: ['3A'], pattern: undefined, seed: 1, seeds: 3 });
-const plannedRuns = withSearchRuns(planned, course, undefined, true);
-const firsts = plannedRuns.filter(({ test, seed }) => seed === 1 && !isSearch(test));
+const firsts = OURS.filter(({ test, seed }) => seed === 1 && !isSearch(test));
+const [original] = originals();
 
-/** The planned runs within the budget, if runs begin and end in this order. */
-function admitted(order, workOf) {
-  const budget = new RunBudget(plannedRuns, 1);
-  for (const plannedRun of order)
-    budget.spend(plannedRun, budget.admits(plannedRun) === false ? 0 : workOf(plannedRun));
-  expect(plannedRuns.map((plannedRun) => budget.admits(plannedRun))).not.toContain(undefined);
-  return plannedRuns.filter((plannedRun) => budget.admits(plannedRun));
-}
+const admitted = ({ results }) => results.flatMap(({ plannedRun, run }) => (run.skipReason ? [] : plannedRun));
+const leftOut = ({ results }) => results.flatMap(({ plannedRun, run }) => (run.skipReason ? plannedRun : []));
+const withWork = (work: number) => playAll(OURS, PIPE, () => runWith('passed', work));
 
 test('cheap code gets all runs', () => {
-  expect(admitted(plannedRuns, () => 1_000)).toEqual(plannedRuns);
+  expect(admitted(withWork(1_000))).toEqual(OURS);
 });
 
 test('dear code gets the first run of each test, and a few further seeds and runs of the search', () => {
-  const further = admitted(plannedRuns, () => 15_000).filter((plannedRun) => !firsts.includes(plannedRun));
-  expect(admitted(plannedRuns, () => 1e9)).toEqual(firsts);
-  expect(further.map(({ test, seed }) => `${test.id} ${seed}`)).toEqual([
-    `${firsts[0].test.id} 2`,
-    `${firsts[1].test.id} 2`,
-    '3A/search 1000',
-    '3A/search 1001',
-  ]);
+  const further = admitted(withWork(15_000)).filter((plannedRun) => !firsts.includes(plannedRun));
+  expect(admitted(withWork(1e9))).toEqual(firsts);
+  expect(further.map(nameOf)).toEqual(['initial-election 2', 're-election 2', 'search 1000', 'search 1001']);
 });
 
 test('a handout’s own test replaces the further seeds of its port, and no run with holds or of the search', () => {
-  const all = [...plannedRuns, { ...firsts[0], seed: 4, variation: { strategy: { name: 'holds', salt: 1 } } }];
-  const plannedRun = { test: { id: '3A/TestInitialElection3A', title: 'TestInitialElection3A' }, seed: 1 };
-  const budget = new RunBudget(
-    all,
-    1,
-    portRoles(all, [{ plannedRun, run: { ...EMPTY_RUN, status: 'passed', failure: null } }]),
-  );
-  for (const plannedRun of all) budget.spend(plannedRun, 1_000);
-  expect(all.filter((each) => !budget.admits(each)).map(({ test, seed }) => `${test.id} ${seed}`)).toEqual([
-    '3A/initial-election 2',
-    '3A/initial-election 3',
-  ]);
+  const held = { ...firsts[0], seed: 4, variation: { strategy: { name: 'holds', salt: 1 } } };
+  const played = playAll([...OURS.toSpliced(3, 0, held), original], PIPE, () => runWith());
+  expect(leftOut(played).map(nameOf)).toEqual(['initial-election 2', 'initial-election 3']);
 });
 
 test('the search makes only its first run where a port has repeated the failure of the handout’s test', () => {
-  const plannedRun = { test: { id: '3A/TestInitialElection3A', title: 'TestInitialElection3A' }, seed: 1 };
-  const roles = portRoles(plannedRuns, [{ plannedRun, run: { ...EMPTY_RUN, status: 'failed', failure: {} } }]);
-  const leftOutIfFailing = (failing) => {
-    const budget = new RunBudget(plannedRuns, 1, roles);
-    for (const each of plannedRuns) budget.spend(each, 1_000, each === failing);
-    return plannedRuns.filter((each) => !budget.admits(each));
-  };
-  const later = plannedRuns.filter(({ test }) => isSearch(test)).slice(1);
+  const leftOutIfFailing = (port) =>
+    leftOut(
+      playAll([...OURS, original], PIPE, (each) => runWith([original, port].includes(each) ? 'failed' : 'passed')),
+    );
+  const later = OURS.filter(({ test }) => isSearch(test)).slice(1);
   expect(later).not.toEqual([]);
   expect(leftOutIfFailing(firsts[0])).toEqual(later);
   expect(leftOutIfFailing(firsts[1])).toEqual([]);
@@ -73,34 +43,31 @@ test('the search makes only its first run where a port has repeated the failure 
 checkProperty(
   'the runs within the budget do not depend on the order in which runs end',
   fc.property(
-    fc.shuffledSubarray(plannedRuns, { minLength: plannedRuns.length }),
-    fc.array(fc.nat(20_000), { minLength: plannedRuns.length, maxLength: plannedRuns.length }),
+    fc.shuffledSubarray(OURS, { minLength: OURS.length }),
+    fc.array(fc.nat(20_000), { minLength: OURS.length, maxLength: OURS.length }),
     (order, works) => {
-      const workOf = (plannedRun) => works[plannedRuns.indexOf(plannedRun)];
-      expect(admitted(order, workOf)).toEqual(admitted(plannedRuns, workOf));
+      const runOf = (plannedRun) => runWith('passed', works[OURS.indexOf(plannedRun)]);
+      const pick = ({ due }) => order.find((each) => due.includes(each));
+      expect(admitted(playAll(OURS, PIPE, runOf, pick))).toEqual(admitted(playAll(OURS, PIPE, runOf)));
     },
   ),
 );
 
-test('the last failure runs first, then short tests that often fail, then further seeds, then the search', () => {
+test('the last failure runs first, then the ports, short tests that often fail, further seeds, and the search', () => {
   const folder = folderWith({});
-  const [long, short, often] = firsts;
-  const rare = plannedRuns.findLast(({ test }) => test === long.test);
-  const note = (failing) => {
+  const ports = firsts.filter(({ test }) => !test.isExtra);
+  const [long, short, often] = firsts.filter(({ test }) => test.isExtra);
+  const rare = OURS.findLast(({ test }) => test === long.test);
+  for (const failing of [undefined, often, rare]) {
     const resultOf = (plannedRun) => ({
       plannedRun,
       work: plannedRun.test === long.test ? 9_000 : plannedRun.test === short.test ? 1_000 : 1_500,
-      run: {
-        ...EMPTY_RUN,
-        status: plannedRun === failing ? 'failed' : 'passed',
-        failure: plannedRun === failing ? {} : null,
-      },
+      run: runWith(plannedRun === failing ? 'failed' : 'passed'),
     });
-    new RunHistory(folder).note(plannedRuns, plannedRuns.map(resultOf));
-  };
-  for (const failing of [undefined, often, rare]) note(failing);
-  const order = new RunHistory(folder).ordered(plannedRuns);
-  expect(order.slice(0, 3).map(tokenOf)).toEqual([rare, often, short].map(tokenOf));
-  expect(order[firsts.length]).toBe(long);
-  expect(isSearch(order.at(-1).test)).toBe(true);
+    new RunHistory(folder).note(OURS.map(resultOf));
+  }
+  const { made } = playAll(OURS, { ...PIPE, history: new RunHistory(folder) }, () => runWith());
+  expect(made.slice(0, 6).map(nameOf)).toEqual([rare, ...ports, often, short].map(nameOf));
+  expect(made[firsts.length]).toBe(long);
+  expect(isSearch(made.at(-1).test)).toBe(true);
 });

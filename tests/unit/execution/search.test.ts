@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { planRuns } from '../../../src/execution/plan.ts';
 import { RunHistory } from '../../../src/execution/run-history.ts';
-import { withEffort } from '../../../src/execution/run-plan.ts';
 import { EMPTY_RUN } from '../../../src/execution/run-result.ts';
+import { withEffort } from '../../../src/execution/search/finds.ts';
 import { KnownCauses } from '../../../src/execution/search/known-causes.ts';
 import { Search } from '../../../src/execution/search/search.ts';
 import { withSearchRuns } from '../../../src/execution/search/search-runs.ts';
@@ -83,9 +83,9 @@ test('a find is remembered for its folder, until it passes', () => {
   const find = parseToken(course, '3B/search@77v5~without.2-5');
   const remembered = (where: string) =>
     [...new RunHistory(where).remembered(plannedRuns, course).values()].map(tokenOf);
-  new RunHistory(folder).note([find], [{ plannedRun: find, run: failed('a'), isFind: true }]);
+  new RunHistory(folder).note([{ plannedRun: find, run: failed('a'), isFind: true }]);
   expect(remembered(folder)).toEqual([tokenOf(find)]);
   expect(remembered(folderWith({}))).toEqual([]);
-  new RunHistory(folder).note([find], [{ plannedRun: find, run: passed() }]);
+  new RunHistory(folder).note([{ plannedRun: find, run: passed() }]);
   expect(remembered(folder)).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { EMPTY_RUN, type RunResult } from '../../../src/execution/run-result.ts';
-import { StalledTests } from '../../../src/execution/stalled-tests.ts';
+import { StalledTests } from '../../../src/execution/schedule/stalled-tests.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 
 const [first, second, third, ofOtherPart] = ['2A/a', '2A/b', '2A/c', '2B/a'].map((id) => ({ id }) as LabTest);
@@ -54,7 +54,7 @@ test('deadlocks that cost nothing skip nothing, but a timeout on the real clock 
 });
 
 test('the handout’s tests go on after one reaches the CPU limit, and end after two', () => {
-  const run = { ...runWith({ cause: 'cpu-limit' }), status: 'timeout' };
+  const run = { ...runWith(null), status: 'skipped', skipReason: 'cpu-limit' };
   const stalled = new StalledTests();
   stalled.note({ test: first, isBesidePorts: true }, 0, run);
   stalled.note({ test: second, isBesidePorts: true }, 1, run);

@@ -129,8 +129,8 @@ it('markdown', () => {
 
     <table>
     <tr><th>part</th><th>verdicts</th><th>points</th></tr>
-    <tr><td>2A</td><td>✗ tests: 1 of 3 pass</td><td>2 of 5.5</td></tr>
-    <tr><td>2B</td><td>✗ tests: 0 of 2 pass; 1 could not be judged; 1 skipped</td><td>0 of 2.5</td></tr>
+    <tr><td>2A</td><td>✗ tests: 1 of 3 pass, in one run</td><td>2 of 5.5</td></tr>
+    <tr><td>2B</td><td>✗ tests: 0 of 2 pass, after one run; 1 could not be judged; 1 skipped</td><td>0 of 2.5</td></tr>
     </table>
 
     ### What to fix, the most urgent first

@@ -40,6 +40,8 @@ function wordsFor(page: StudentPage): [title: string, text: string] {
   if (tests.some(({ seeds }) => seeds.some((seed) => seed.state === 'undecided' && !seed.isOld))) {
     return ['Some runs have no verdict', 'Open a brown square to see why.'];
   }
+  if (state.parts.some(({ verdicts }) => verdicts.some((verdict) => verdict.state !== 'passed')))
+    return ['No test has failed', 'Some tests have not clearly passed, either. The list says why.'];
   const isAll = state.parts.every(({ isWatched, waits }) => isWatched && waits === undefined);
   return [
     isAll ? 'Everything passes' : 'Everything that runs passes',

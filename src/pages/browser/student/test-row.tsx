@@ -27,7 +27,8 @@ export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
     if (isHere) row.current?.scrollIntoView({ block: 'nearest' });
   }, [isHere]);
   const state =
-    (['failed', 'undecided', 'open'] as const).find((each) => seeds.some((seed) => seed.state === each)) ?? 'passed';
+    (['failed', 'undecided', 'open', 'passed'] as const).find((each) => seeds.some((seed) => seed.state === each)) ??
+    'skipped';
   const name = page.courseNameOf(test) ?? id.slice(id.indexOf('/') + 1);
   return (
     <li ref={row} class={`test ${state} ${isHere ? 'here' : ''} ${seeds.length > SQUARES_MAX ? 'many' : ''}`}>
@@ -41,7 +42,9 @@ export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
       >
         <i class={`dot ${state} ${seeds.some(({ isOld }) => isOld) ? 'old' : ''}`} />
         <span>{name}</span>
-        {isExtra || isOurs ? <em>{isExtra ? 'stricter' : 'stricter check'}</em> : null}
+        {isExtra || isOurs ? (
+          <em>{isExtra ? 'stricter' : isFurtherFailure ? 'stricter check' : 'our version'}</em>
+        ) : null}
       </button>
       <span class="squares">
         {seeds.map((each) => (
@@ -49,8 +52,8 @@ export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
             key={`${each.test}@${each.seed}`}
             type="button"
             tabIndex={-1}
-            class={`square ${each.state} ${each.isOld ? 'old' : ''} ${each.isRunning ? 'runs' : ''}`}
-            title={`${each.test}, seed ${each.seed}${each.hasHolds ? ', with held goroutines' : ''}: ${describeSeed(each)}`}
+            class={`square ${each.state} ${each.isOld ? 'old' : ''} ${each.isRunning ? 'runs' : ''} ${own && each.test === id ? 'ours' : ''}`}
+            title={`${own && each.test === id ? 'our version, ' : ''}${each.test}, seed ${each.seed}${each.hasHolds ? ', with held goroutines' : ''}: ${describeSeed(each)}`}
             aria-current={plannedRun?.test === each.test && plannedRun.seed === each.seed}
             onClick={() => page.open({ test: each.test, seed: each.seed })}
           />

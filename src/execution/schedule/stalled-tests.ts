@@ -1,7 +1,7 @@
-import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
-import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
-import type { PlannedRun } from './plan.ts';
-import type { RunResult } from './run-result.ts';
+import { type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
+import { wasStopped } from '../../testkit/lab-test/only-repeats.ts';
+import type { PlannedRun } from '../plan.ts';
+import type { RunResult } from '../run-result.ts';
 
 /** One test that repeats itself says little about the others of its part. */
 const STALLS_MAX = 2;
@@ -18,8 +18,8 @@ export class StalledTests {
   note({ test, isBesidePorts }: PlannedRun, position: number, run: RunResult): void {
     const isCostly = isBesidePorts === true && isCostlyTimeout(run);
     // An endless loop is certainly a bug, and `go test` also ends at a test that hangs. Correct code may reach the CPU limit.
-    const endsPart = run.failure?.stuck?.isEndless === true || (isCostly && run.failure?.cause !== 'cpu-limit');
-    if (endsPart || isCostly || wasStopped(run)) this.#stalls.push({ test, position, endsPart });
+    const endsPart = run.failure?.stuck?.isEndless === true || isCostly;
+    if (endsPart || run.skipReason === 'cpu-limit' || wasStopped(run)) this.#stalls.push({ test, position, endsPart });
   }
 
   /** Tells whether a run comes after a stall of its own test, or after enough of them in its part. */

@@ -1,0 +1,79 @@
+import { groupBy } from '../../base/group-by.ts';
+import type { PlannedRun } from '../../execution/plan.ts';
+import type { FinishedRun } from '../../execution/run-result.ts';
+import { causesOf, explainingIds } from '../../report/causes.ts';
+import { makeDocument, type RunContext } from '../../report/document.ts';
+import { judge } from '../../report/judgement.ts';
+import { parseJobs } from '../parse-count.ts';
+import type { TestRound } from './test-round.ts';
+
+/** Gives failures and findings the causes that the report shows. A round that has stopped early may make a few more runs for that. */
+export async function explainRound(
+  round: TestRound,
+  results: FinishedRun[],
+  context: RunContext,
+): Promise<FinishedRun[]> {
+  if (results.every(({ run }) => run.failure === null && run.findings === undefined)) return results;
+  const explained = await withCauses(round, results, context);
+  if (round.rules.stopsAt !== 'course' || !round.isBrief) return explained;
+  const { place, stall } = causesOf(makeDocument(explained, context))[0]?.failure.rootCause ?? {};
+  if (place !== undefined || stall !== undefined) return explained;
+  const more = await round.seekPlace();
+  const madeIn = (some: readonly FinishedRun[]) => some.filter(({ work }) => work !== undefined).length;
+  return madeIn(more) === madeIn(results) ? explained : withCauses(round, more, context);
+}
+
+async function withCauses(
+  round: TestRound,
+  results: readonly FinishedRun[],
+  context: RunContext,
+): Promise<FinishedRun[]> {
+  const { explainAll, explainFirst } = await import('./explain-results.ts');
+  const { tests } = judge(makeDocument(results, context));
+  const leftToPorts = new Set(
+    tests.flatMap((test) => (round.isBrief && !explainingIds(test).includes(test.id) ? test.id : [])),
+  );
+  const wanted = results.filter(({ plannedRun, work }) => work !== undefined && !leftToPorts.has(plannedRun.test.id));
+  const built = await Promise.all(
+    wanted.map(async (result) => ({ result, code: await round.builds.codeFor(result.plannedRun) })),
+  );
+  const explained = new Map<FinishedRun, FinishedRun | undefined>();
+  for (const [code, group] of groupBy(built, (each) => each.code)) {
+    round.setting.signal?.throwIfAborted();
+    if (code === undefined) continue;
+    const plain = group.map(({ result }) => result);
+    const withCause = await round.withExplainer(code, (explainer) =>
+      round.isBrief
+        ? explainFirst(plain, explainer, context)
+        : explainAll(plain, explainer, context, !round.setting.options.isReplay),
+    );
+    for (const [at, result] of plain.entries()) explained.set(result, withCause[at]);
+  }
+  return results.map((result) => explained.get(result) ?? result);
+}
+
+/** Gives one failure its cause, for a screen on which tests still run. */
+export async function explainOne(round: TestRound, result: FinishedRun): Promise<FinishedRun> {
+  const { addCauses } = await import('../../failures/explain/add-causes.ts');
+  const code = await round.builds.codeFor(result.plannedRun);
+  if (code === undefined) return result;
+  const [explained = result] = await round.withExplainer(code, (explainer) =>
+    addCauses([result], explainer, { inFull: new Set([result]) }),
+  );
+  return explained;
+}
+
+/**
+ * The layers to which failures point. They are not searched when the user has replaced a layer with `--with`, or waits
+ * in a debugger.
+ */
+export async function layersOf(
+  round: TestRound,
+  results: readonly FinishedRun[],
+): Promise<ReadonlyMap<PlannedRun, string>> {
+  const { options, workspace, isolation } = round.setting;
+  const { config, submission } = workspace;
+  if (options.with !== undefined || options.inspect !== undefined || config.hints === 'off') return new Map();
+  const { whichLayer } = await import('../../failures/explain/which-layer.ts');
+  return whichLayer({ results, submission, limits: config.limits, jobs: parseJobs(options.jobs), isolation });
+}

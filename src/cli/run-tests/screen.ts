@@ -1,0 +1,92 @@
+import { sep } from 'node:path';
+import chalk from 'chalk';
+import { packagePath } from '../../base/package-path.ts';
+import { shownPath } from '../../base/shown-path.ts';
+import type { FinishedRun } from '../../execution/run-result.ts';
+import { isPending, skippedResult } from '../../execution/run-result.ts';
+import type { Schedule } from '../../execution/schedule/schedule.ts';
+import { causesOf } from '../../report/causes.ts';
+import type { ReportDocument, RunContext } from '../../report/document.ts';
+import { sameCodeOptions, type Workspace } from '../code-options.ts';
+import { type Changes, noteLastRun } from '../last-run.ts';
+import { AnswersSoFar } from './answers-so-far.ts';
+import { nextStep, nextSteps } from './next-steps.ts';
+import type { NotBegun } from './not-begun.ts';
+import { createProgress } from './progress.ts';
+import { shownStyle } from './run-context.ts';
+import type { RoundListener, TestRound } from './test-round.ts';
+
+const NAMES_MAX = 2;
+
+/** What `labs test` shows to people: the answers so far while tests run, and then the report. */
+export interface Screen extends RoundListener {
+  /** For the report of a command that ends early. */
+  resultsSoFar(): FinishedRun[];
+  finish(document: ReportDocument, notes: readonly string[]): void;
+  stop(): void;
+}
+
+export async function openScreen(
+  round: TestRound,
+  { context, stubs, startedAtMs }: { context: RunContext; stubs: NotBegun; startedAtMs: number },
+): Promise<Screen> {
+  const { options, workspace } = round.setting;
+  const { config, submission } = workspace;
+  const style = shownStyle(options);
+  const title = reportTitle(workspace);
+  // The first log comes before the first result.
+  if (options.verbose && style && title) console.log(`${chalk.dim(title)}\n`);
+  const progress = await createProgress({
+    plannedRuns: round.plan,
+    context,
+    style,
+    startedAtMs,
+    title: options.verbose ? undefined : title,
+    hasLog: options.verbose,
+  });
+  const answers = progress.showSoFar && new AnswersSoFar(round, context, progress.showSoFar);
+  let latest: Schedule | undefined;
+  return {
+    onSchedule(schedule) {
+      latest = schedule;
+      progress.onSchedule(schedule);
+      answers?.note(schedule);
+    },
+    beforeRun: () => answers?.explaining,
+    resultsSoFar: () =>
+      [...(latest?.results.values() ?? [])].map((result) =>
+        isPending(result.run) ? skippedResult(result.plannedRun, 'interrupted') : result,
+      ),
+    stop: progress.stop,
+    finish(document, notes) {
+      const causes = causesOf(document);
+      // `labs explain 2` means the report that a person has read.
+      const isRead = style !== undefined && !options.isReplay;
+      const changes = isRead ? changeLines(noteLastRun(submission.folder, document, causes, options)) : [];
+      const sameCode = sameCodeOptions(options);
+      const next =
+        style === 'text'
+          ? nextStep(causes[0], document, config.course, sameCode)
+          : nextSteps(document, config.course, sameCode);
+      const steps = stubs.hasStopped && causes.length === 0 ? stubs.next : next;
+      progress.finish(document, options.checkDeterminism ? [] : steps, [...stubs.notes, ...notes], changes);
+    },
+  };
+}
+
+/** `fixed: TestBackup3B`, and `new: …` for the tests that have passed before. */
+function changeLines({ fixed, broken }: Changes): string[] {
+  return Object.entries({ fixed, new: broken }).flatMap(([label, names]) => {
+    const more = names.length > NAMES_MAX ? ` and ${names.length - NAMES_MAX} more` : '';
+    return names.length === 0 ? [] : `${label}: ${names.slice(0, NAMES_MAX).join(', ')}${more}`;
+  });
+}
+
+/** The line that names the code and the course of a report. A pipe gets one only if the code is not the user's. */
+function reportTitle({ config, submission: { folder, language } }: Workspace): string | undefined {
+  const isBundled = folder.startsWith(packagePath('reference') + sep);
+  if (!isBundled && !process.stdout.isTTY) return undefined;
+  const place = shownPath(folder) === '.' ? 'this folder' : shownPath(folder);
+  const whose = isBundled ? 'the bundled solution' : 'the code';
+  return `Testing ${whose} in ${place} (${language}), for ${config.course.name}`;
+}

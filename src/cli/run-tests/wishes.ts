@@ -1,0 +1,73 @@
+import chalk from 'chalk';
+import { known } from '../../base/assert.ts';
+import { Conditions } from '../../base/conditions.ts';
+
+/** The reason why a round or a wait ends. */
+export type Wish = 'again' | 'all' | 'failed' | 'explain' | 'quit';
+
+/** In raw mode Ctrl-C and Ctrl-D arrive as characters. */
+const CTRL_C = '\u0003';
+const KEYS: Readonly<Record<string, Wish>> = {
+  '\r': 'again',
+  a: 'all',
+  e: 'explain',
+  f: 'failed',
+  q: 'quit',
+  [CTRL_C]: 'quit',
+  '\u0004': 'quit',
+};
+
+/** Reads the keys of `--watch`, during a round and between rounds. */
+export class Wishes {
+  readonly #keyboard = process.stdin.isTTY && process.stdout.isTTY ? process.stdin : undefined;
+  readonly #changes = new Conditions();
+  #wish: Wish | undefined;
+  #round: AbortController | undefined;
+  #isWaiting = false;
+
+  readonly #onKey = (typed: Buffer): void => {
+    const key = typed.toString().slice(-1);
+    const wish = KEYS[key];
+    if (key === CTRL_C && !this.#isWaiting) {
+      // As a terminal would, interrupt the whole process group, with its compilers.
+      this.close();
+      process.kill(0, 'SIGINT');
+    } else if (wish !== undefined) this.make(wish);
+  };
+
+  constructor() {
+    this.#keyboard?.setRawMode(true).on('data', this.#onKey).resume();
+  }
+
+  /** Returns the signal with which the next wish interrupts this round. */
+  beginRound(): AbortSignal {
+    this.#round = new AbortController();
+    return this.#round.signal;
+  }
+
+  /** A save does not replace the wish of a key. */
+  make(wish: Wish): void {
+    if (wish !== 'again' || this.#wish === undefined) this.#wish = wish;
+    this.#round?.abort({ wantsReport: wish === 'explain' || wish === 'quit' });
+    this.#changes.signal();
+  }
+
+  async next(): Promise<Wish> {
+    const keys =
+      this.#keyboard === undefined ? 'Ctrl-C ends' : 'e explains, f runs the failed tests, a runs all, q ends';
+    const quit = () => this.make('quit');
+    process.once('SIGINT', quit);
+    this.#isWaiting = true;
+    if (this.#wish === undefined) console.log(chalk.dim(`\nwaiting for a change; ${keys}`));
+    await this.#changes.until(() => this.#wish !== undefined);
+    this.#isWaiting = false;
+    process.off('SIGINT', quit);
+    const wish = known(this.#wish, 'wish');
+    this.#wish = undefined;
+    return wish;
+  }
+
+  close(): void {
+    this.#keyboard?.setRawMode(false).off('data', this.#onKey).pause();
+  }
+}

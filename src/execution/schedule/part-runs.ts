@@ -1,0 +1,76 @@
+import { groupsOf } from '../../base/group-by.ts';
+import { isSearch, type LabTest, repeatsTest } from '../../testkit/lab-test/lab-test.ts';
+import type { PlannedRun } from '../plan.ts';
+import { type FinishedRun, isFailure, isPending } from '../run-result.ts';
+
+/** One part's planned runs by their kinds, and what the scheduler has decided about them so far. A test's first run stands for it. */
+export class PartRuns {
+  /** The handout's tests that run beside their ports. */
+  readonly originals: PlannedRun[];
+  /** These give the course's verdict if there are no originals. So a handout's test that runs by itself is among them. */
+  readonly ports: PlannedRun[];
+  readonly stricter: PlannedRun[];
+  /** The other seeds of all these tests, and their runs with holds. Tests take turns. */
+  readonly further: PlannedRun[];
+  readonly search: PlannedRun[];
+  readonly #results = new Map<LabTest, FinishedRun[]>();
+  readonly #originalOf: ReadonlyMap<LabTest, PlannedRun | undefined>;
+
+  constructor(plannedRuns: readonly PlannedRun[]) {
+    const byTest = groupsOf(
+      plannedRuns.filter(({ test }) => !isSearch(test)),
+      ({ test }) => test,
+    );
+    const firsts = byTest.map(([first]) => first);
+    this.originals = firsts.filter(({ isBesidePorts }) => isBesidePorts);
+    this.ports = firsts.filter(({ test, isBesidePorts }) => !isBesidePorts && !test.isExtra);
+    this.stricter = firsts.filter(({ test }) => test.isExtra);
+    this.further = inTurns(byTest.map((runs) => runs.slice(1)));
+    this.search = plannedRuns.filter(({ test }) => isSearch(test));
+    this.#originalOf = new Map(
+      this.ports.map(({ test }) => [test, this.originals.find((each) => repeatsTest(test, each.test))]),
+    );
+  }
+
+  add(test: LabTest, result: FinishedRun): void {
+    const results = this.#results.get(test) ?? [];
+    results.push(result);
+    this.#results.set(test, results);
+  }
+
+  /** The results that the earlier stages have given to the tests of these runs. */
+  resultsOf(...plannedRuns: PlannedRun[]): FinishedRun[] {
+    return plannedRuns.flatMap(({ test }) => this.#results.get(test) ?? []);
+  }
+
+  hasFailed(plannedRun: PlannedRun): boolean {
+    return this.resultsOf(plannedRun).some(({ run }) => isFailure(run));
+  }
+
+  isPending(plannedRun: PlannedRun): boolean {
+    return this.resultsOf(plannedRun).some(({ run }) => isPending(run));
+  }
+
+  originalOf({ test }: PlannedRun): PlannedRun | undefined {
+    return this.#originalOf.get(test);
+  }
+
+  portsOf(original: PlannedRun): PlannedRun[] {
+    return this.ports.filter((port) => this.originalOf(port) === original);
+  }
+
+  /** The work of a test's first run (`work.ts`). */
+  workOf({ test }: PlannedRun): number {
+    return this.#results.get(test)?.[0]?.work ?? 0;
+  }
+
+  givesVerdict({ test, isBesidePorts, variation }: PlannedRun): boolean {
+    return isBesidePorts ?? (this.originals.length === 0 && !test.isExtra && variation === undefined);
+  }
+}
+
+/** The first item of each list, then the second of each, and so on. */
+export function inTurns<Item>(lists: readonly (readonly Item[])[]): Item[] {
+  const turns = lists.flatMap((list) => list.map((item, turn) => ({ item, turn })));
+  return turns.sort((a, b) => a.turn - b.turn).map(({ item }) => item);
+}

@@ -1,0 +1,28 @@
+import type { PlannedRun } from '../plan.ts';
+import type { RunHistory } from '../run-history.ts';
+
+/** What a command asks of the scheduler. Without any rule, it makes all runs of the plan, and no others. */
+export interface ScheduleRules {
+  /** Bounds the further seeds of our tests, and the search: a multiple of the budget in Go. */
+  budgetScale?: number | undefined;
+  /** True if nobody has chosen the seeds, so that the handout's tests may get more. */
+  addsSeeds?: boolean;
+  /** True to give more seeds to a test of the handout that passes while its port fails the course's checks. */
+  settlesDoubts?: boolean;
+  /** True to try more seeds of a port that passes the course's checks, but not our stricter ones. */
+  seeksLuck?: boolean;
+  /** True to skip the other seeds of a test that has reached a limit: each would take as long to say the same. */
+  endsAtLimits?: boolean;
+  /** True to skip the runs that would probably hang as an earlier one did. */
+  skipsStalls?: boolean;
+  /** The failures after which the command stops: those of the course's tests, or all. */
+  stopsAt?: 'course' | 'any' | undefined;
+  /** True if a command that has stopped needs a place for its error. */
+  seeksPlace?: boolean;
+  /** The native runs that are taking long. Their ports can tell whether the code only repeats itself. */
+  overdue?: ReadonlySet<PlannedRun>;
+  /** A place in a search → the earlier find that is run there, outside the budget. */
+  remembered?: ReadonlyMap<PlannedRun, PlannedRun> | undefined;
+  /** Brings likely failures forward, which changes no result. */
+  history?: Pick<RunHistory, 'hasFailed' | 'workPerFailure'> | undefined;
+}

@@ -1,0 +1,157 @@
+import type { PlannedRun } from '../plan.ts';
+import { failsCourse, type RunResult } from '../run-result.ts';
+import { MAX_SEED } from '../token.ts';
+import { WORK_OF_DEATH } from '../work.ts';
+import { inTurns, type PartRuns } from './part-runs.ts';
+import type { ScheduleRules } from './rules.ts';
+
+export interface Stage {
+  /** The stage's runs in one part. Those that an earlier stage has had are left out. */
+  runs(part: PartRuns, rules: ScheduleRules): PlannedRun[];
+  /** The work that the stage may spend in one part. Without it, all its runs are required. */
+  budget?(part: PartRuns, rules: ScheduleRules): number | undefined;
+  /** The work that it may spend after the command has found something to fix, and that for finding the error's place. */
+  afterFailure?: number;
+  forPlace?: number;
+}
+
+/** The budget, in units of work (`work.ts`). It depends on no clock, so a command makes the same runs everywhere. */
+const WORK = {
+  /** About two seconds of native runs. */
+  moreSeeds: 250_000,
+  /** All our tests of a part in Go. The references need less in all parts but those of sharding. */
+  ours: 150_000,
+  /** Further runs get at least this, however costly the first runs are. */
+  furtherMin: 40_000,
+  luck: 30_000,
+  /** About a second of our tests. */
+  explanation: 15_000,
+} as const;
+
+/** All parts go through one stage before any begins the next. */
+export const STAGES: readonly Stage[] = [
+  { runs: courseTests },
+  { runs: plannedCourseSeeds },
+  { runs: moreCourseSeeds, budget: () => WORK.moreSeeds },
+  { runs: portsOfFailedTests, afterFailure: WORK.explanation },
+  { runs: ({ ports }) => ports },
+  { runs: seedsOfDoubtfulTests, budget: () => WORK.moreSeeds, afterFailure: WORK.moreSeeds },
+  { runs: ({ stricter }) => stricter, forPlace: 2 * WORK.explanation },
+  { runs: furtherRuns, budget: furtherBudget, forPlace: WORK.explanation },
+  { runs: seedsForLuck, budget: () => WORK.luck },
+  { runs: rememberedFinds },
+  { runs: search, budget: searchBudget },
+];
+
+/** The most seeds that a stage adds to a test. Of 50 seeds, one shows a failure of 5 % with a chance of 92 %. */
+const ADDED_SEEDS_MAX = { usual: 3, inDoubt: 19, forLuck: 50 } as const;
+
+/** In WebAssembly a port is cheaper than its original, so it goes first. */
+function courseTests(part: PartRuns, { overdue }: ScheduleRules): PlannedRun[] {
+  if (part.originals.length === 0) return part.ports;
+  return part.originals.flatMap((each) =>
+    isNative(each) && !overdue?.has(each) ? each : [...part.portsOf(each), each],
+  );
+}
+
+function plannedCourseSeeds({ further }: PartRuns): PlannedRun[] {
+  return further.filter(({ isBesidePorts }) => isBesidePorts);
+}
+
+/** Once a test has failed, the part's verdict is known. More seeds then only tell how often the failure comes. */
+function moreCourseSeeds(part: PartRuns, { addsSeeds }: ScheduleRules): PlannedRun[] {
+  if (!addsSeeds || part.originals.some((each) => part.isPending(each))) return [];
+  const failed = part.originals.filter((each) => part.hasFailed(each));
+  return seedsInTurns(part, (failed.length > 0 ? failed : part.originals).filter(isNative), ADDED_SEEDS_MAX.usual);
+}
+
+function portsOfFailedTests(part: PartRuns): PlannedRun[] {
+  return part.originals.flatMap((each) => (part.hasFailed(each) ? part.portsOf(each) : []));
+}
+
+function seedsOfDoubtfulTests(part: PartRuns, { settlesDoubts }: ScheduleRules): PlannedRun[] {
+  const isDoubtful = (each: PlannedRun) =>
+    !part.hasFailed(each) && part.resultsOf(...part.portsOf(each)).some(failsCourse);
+  return settlesDoubts ? seedsInTurns(part, part.originals.filter(isDoubtful), ADDED_SEEDS_MAX.inDoubt) : [];
+}
+
+/** Within a budget, an original that does not fail gets the further seeds instead of its port. */
+function furtherRuns(part: PartRuns, { budgetScale }: ScheduleRules): PlannedRun[] {
+  return part.further.filter((each) => {
+    const original = budgetScale === undefined || each.variation ? undefined : part.originalOf(each);
+    return original === undefined || part.hasFailed(original) || part.isPending(original);
+  });
+}
+
+function seedsForLuck(part: PartRuns, { seeksLuck }: ScheduleRules): PlannedRun[] {
+  return (seeksLuck ? part.ports : []).flatMap((port) => {
+    const made = part
+      .resultsOf(port)
+      .filter(({ plannedRun, run }) => !plannedRun.variation && run.status !== 'skipped');
+    const passes = made.every(({ run }) => (run.courseStatus ?? run.status) === 'passed');
+    if (!passes || part.isPending(port) || !made.some(({ run }) => failsStricterCheck(run))) return [];
+    const lastSeed = Math.max(...made.map(({ plannedRun }) => plannedRun.seed));
+    return addedSeeds(port, lastSeed, ADDED_SEEDS_MAX.forLuck);
+  });
+}
+
+function rememberedFinds(part: PartRuns, { remembered }: ScheduleRules): PlannedRun[] {
+  return part.search.filter((each) => remembered?.has(each));
+}
+
+/** A part in which no test passes is not searched, unless its search was asked for by name. */
+function search(part: PartRuns): PlannedRun[] {
+  const results = part.resultsOf(...part.originals, ...part.ports, ...part.stricter);
+  return part.search[0]?.steered && !results.some(({ run }) => run.status === 'passed') ? [] : part.search;
+}
+
+/** Half of what the first runs have left. A search that was asked for alone has no budget. */
+function furtherBudget(part: PartRuns, { budgetScale }: ScheduleRules): number | undefined {
+  const firsts = [...part.ports, ...part.stricter];
+  if (budgetScale === undefined || firsts.length === 0) return undefined;
+  const spent = firsts.reduce((sum, each) => sum + part.workOf(each), 0);
+  return spent >= WORK_OF_DEATH ? 0 : Math.max(budgetScale * WORK.ours - spent, budgetScale * WORK.furtherMin) / 2;
+}
+
+/** The other half, and what the further runs have left. If a port explains its original's failure, one run is enough. */
+function searchBudget(part: PartRuns, rules: ScheduleRules): number | undefined {
+  const half = furtherBudget(part, rules);
+  if (!half) return half;
+  if (part.resultsOf(...portsOfFailedTests(part)).some(failsCourse)) return 1;
+  const further = [...part.ports, ...part.stricter].flatMap((each) => part.resultsOf(each).slice(1));
+  const spent = further.reduce((sum, { plannedRun, work = 0 }) => sum + (plannedRun.isAdded ? 0 : work), 0);
+  return half + Math.max(0, half - spent);
+}
+
+/** The cheapest test comes first. A run without events was not built, was cut off, or has waited for the real clock. */
+function seedsInTurns(part: PartRuns, originals: readonly PlannedRun[], count: number): PlannedRun[] {
+  const repeatable = originals.filter((each) => part.resultsOf(each)[0]?.run.events);
+  return inTurns(
+    repeatable.sort((a, b) => part.workOf(a) - part.workOf(b)).map((each) => addedSeeds(each, each.seed, count)),
+  );
+}
+
+/** Results are looked up by their planned runs, so each added run is made only once. */
+const added = new WeakMap<PlannedRun, Map<number, PlannedRun>>();
+
+/** Runs of a test with the seeds after `lastSeed`, and only the course's checks. */
+function addedSeeds(first: PlannedRun, lastSeed: number, count: number): PlannedRun[] {
+  const { test, isBesidePorts } = first;
+  const kind = isBesidePorts ? { isBesidePorts } : ({ variation: { checks: 'course' }, stopsRepeats: true } as const);
+  const bySeed = added.get(first) ?? new Map<number, PlannedRun>();
+  added.set(first, bySeed);
+  return Array.from({ length: count }, (_, index) => {
+    const seed = (lastSeed + 1 + index) % (MAX_SEED + 1);
+    const plannedRun = bySeed.get(seed) ?? { test, seed, isAdded: true, ...kind };
+    bySeed.set(seed, plannedRun);
+    return plannedRun;
+  });
+}
+
+function isNative({ test }: PlannedRun): boolean {
+  return test.entry.machine === 'native';
+}
+
+function failsStricterCheck({ failure, findings = [] }: RunResult): boolean {
+  return (failure !== null && failure.race === undefined) || findings.some(({ reason }) => reason === 'further check');
+}

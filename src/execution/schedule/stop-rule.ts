@@ -1,0 +1,70 @@
+import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
+import { wasStopped } from '../../testkit/lab-test/only-repeats.ts';
+import type { PlannedRun } from '../plan.ts';
+import { type FinishedRun, failsCourse, LIMITS, type SkipReason } from '../run-result.ts';
+import type { PartRuns } from './part-runs.ts';
+import type { ScheduleRules } from './rules.ts';
+import { STAGES, type Stage } from './stages.ts';
+import { StalledTests } from './stalled-tests.ts';
+
+interface Place {
+  stage: Stage;
+  part: PartRuns;
+}
+
+/** Decides which runs the failures before them have made needless. */
+export class StopRule {
+  readonly #rules: ScheduleRules;
+  readonly #positions: ReadonlyMap<PlannedRun, number>;
+  readonly #limited = new Set<LabTest>();
+  /** A hang of the handout's tests says nothing about ours, which end it much sooner, or about more seeds of a cheap test. */
+  readonly #stalled = { handout: new StalledTests(), ours: new StalledTests(), added: new StalledTests() };
+  /** What a command that stops early still runs, apart from that which explains its failure. */
+  #left: 'all' | 'course' | 'first round' | 'nothing' = 'all';
+  #failedPart: PartRuns | undefined;
+
+  constructor(plan: readonly PlannedRun[], rules: ScheduleRules) {
+    this.#rules = rules;
+    this.#positions = new Map(plan.map((plannedRun, position) => [plannedRun, position]));
+  }
+
+  note(plannedRun: PlannedRun, result: FinishedRun, { stage, part }: Place): void {
+    const { endsAtLimits, skipsStalls, stopsAt } = this.#rules;
+    const { run } = result;
+    const isAtLimit = LIMITS.includes(run.status);
+    // The budget knows what another seed of the handout's test would cost.
+    if (endsAtLimits && isAtLimit && !plannedRun.isBesidePorts) this.#limited.add(plannedRun.test);
+    if (skipsStalls) this.#stalledFor(plannedRun).note(plannedRun, this.#positionOf(plannedRun), run);
+    if (this.#left === 'nothing' || run.failure === null) return;
+    const isCourseFailure = part.givesVerdict(plannedRun) && failsCourse(result);
+    if (isCourseFailure) this.#failedPart ??= part;
+    if (stopsAt === 'any') this.#left = isCourseFailure ? 'nothing' : 'course';
+    // A lab that does not build leaves the others intact.
+    if (stopsAt !== 'course' || run.status === 'build-error') return;
+    if (stage === STAGES[0] && wasStopped(run)) this.#left = 'nothing';
+    else if (isCourseFailure) this.#left = isAtLimit ? 'nothing' : 'first round';
+  }
+
+  /** @param spent the work of the stage in this part so far. */
+  reasonFor(plannedRun: PlannedRun, { stage, part, spent }: Place & { spent: number }): SkipReason | undefined {
+    const isLeft = {
+      all: true,
+      course: part.givesVerdict(plannedRun),
+      'first round': stage === STAGES[0],
+      nothing: false,
+    }[this.#left];
+    const seeksPlace = this.#rules.seeksPlace && part === this.#failedPart;
+    if (!isLeft && spent >= (stage.afterFailure ?? (seeksPlace ? stage.forPlace : undefined) ?? 0)) return 'bail';
+    if (this.#limited.has(plannedRun.test)) return 'limit';
+    return this.#stalledFor(plannedRun).skips(plannedRun.test, this.#positionOf(plannedRun)) ? 'stall' : undefined;
+  }
+
+  #stalledFor({ isBesidePorts, isAdded }: PlannedRun): StalledTests {
+    return this.#stalled[isAdded ? 'added' : isBesidePorts ? 'handout' : 'ours'];
+  }
+
+  /** Added runs have no place in the plan, and take turns by their seeds. */
+  #positionOf(plannedRun: PlannedRun): number {
+    return this.#positions.get(plannedRun) ?? plannedRun.seed;
+  }
+}

@@ -1,0 +1,107 @@
+import { exitCodeOf } from '../base/exit-code.ts';
+import { groupsOf } from '../base/group-by.ts';
+import { partOf } from '../testkit/lab-test/lab-test.ts';
+import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
+import { VERDICTS, type Verdict } from './points.ts';
+import type { TestReport } from './schema.ts';
+
+/** One test as a student counts it. A test of the handout and its port are one. */
+export interface JudgedTest {
+  /** The id of the handout's test, if that is among the runs. */
+  id: string;
+  /** The course's name for the test, if it has one. */
+  name: string;
+  runs: readonly TestReport[];
+  /** Present for a test of the handout, and for a port that stands in, because its part has no such tests. */
+  course: CourseVerdict | undefined;
+  /** The verdict in the tally, by the course's checks and by ours. */
+  verdict: Verdict;
+  /** True while some of its runs are still to come. */
+  isPending: boolean;
+}
+
+export interface CourseVerdict {
+  verdict: Verdict;
+  /** The runs that were made and judged, and those of them that fail. */
+  runs: readonly TestReport[];
+  failures: readonly TestReport[];
+  /** True while a run is still to come that may fail the test, or get it more seeds. */
+  isPending: boolean;
+  /** The ids of the ports that fail by the course's checks. */
+  failingPorts: readonly string[];
+}
+
+export interface Judgement {
+  tests: JudgedTest[];
+  /** A test that could not be judged counts as failed. */
+  tally: Record<'passed' | 'failed' | 'skipped', number>;
+  exitCode: number;
+}
+
+/** A test with one failed run has failed, whatever the other runs say. */
+export const WORST_FIRST: readonly Verdict[] = ['failed', 'undecided', 'skipped', 'passed'];
+
+/** Gives the verdicts, the counts and the exit code of a report. The terminal, the page and CI all show these. */
+export function judge({ parts }: { parts: readonly { tests: readonly TestReport[] }[] }): Judgement {
+  const runs = parts.flatMap((part) => part.tests);
+  const withHandout = new Set(runs.flatMap(({ id, suite }) => (suite === 'handout' ? partOf(id) : [])));
+  const tests = groupsOf(runs, ({ id, portOf }) => portOf ?? id).map((own) =>
+    judgeTest(own, withHandout.has(partOf(own[0].id)) ? 'handout' : 'course'),
+  );
+  const count = (...verdicts: Verdict[]) => tests.filter(({ verdict }) => verdicts.includes(verdict)).length;
+  // Our tests have the points, so skipping one is a failure, unless labs has stopped a run that might have passed.
+  const hasStopped = runs.some(wasStopped);
+  const counted = runs.filter(
+    ({ status, suite, skipReason }) =>
+      status !== 'skipped' || skipReason === 'not-begun' || !(hasStopped || suite === 'handout'),
+  );
+  return {
+    tests,
+    tally: { passed: count('passed'), failed: count('failed', 'undecided'), skipped: count('skipped') },
+    exitCode: exitCodeOf(counted.map(({ status }) => status)),
+  };
+}
+
+/** @param deciding the suite that gives the course's verdict in this part. */
+function judgeTest(runs: readonly [TestReport, ...TestReport[]], deciding: TestReport['suite']): JudgedTest {
+  const { id, goName = id } = runs.find(({ suite }) => suite === 'handout') ?? runs[0];
+  const course = judgeForCourse(runs, deciding);
+  // Where the course's test has a verdict, a port that was not run takes nothing away.
+  const isDecided = course !== undefined && course.verdict !== 'skipped';
+  const counted = runs.filter(({ status, suite }) => status !== 'skipped' || !(isDecided || suite === 'handout'));
+  const verdict = worstOf(counted.map((run) => (wasStopped(run) ? 'skipped' : VERDICTS[run.status])));
+  return {
+    id,
+    name: goName,
+    runs,
+    course,
+    verdict,
+    isPending: runs.some(({ skipReason }) => skipReason === 'pending'),
+  };
+}
+
+function judgeForCourse(all: readonly TestReport[], deciding: TestReport['suite']): CourseVerdict | undefined {
+  const verdictOf = ({ courseStatus = 'skipped' }: TestReport) => VERDICTS[courseStatus];
+  // The course has no say on a run with another order of messages or goroutines.
+  const plain = all.filter(({ courseStatus }) => courseStatus !== undefined);
+  const runs = plain.filter(({ suite }) => suite === deciding);
+  if (runs.length === 0) return undefined;
+  const counted = runs.filter(({ skipReason }) => skipReason !== 'pending' && !isUnjudged(skipReason));
+  return {
+    verdict: worstOf(counted.map(verdictOf)),
+    runs: runs.filter((run) => verdictOf(run) !== 'skipped'),
+    failures: runs.filter((run) => verdictOf(run) === 'failed'),
+    isPending: plain.some(({ skipReason }) => skipReason === 'pending'),
+    failingPorts: [
+      ...new Set(plain.flatMap((run) => (run.suite !== deciding && verdictOf(run) === 'failed' ? run.id : []))),
+    ],
+  };
+}
+
+function isUnjudged(reason: TestReport['skipReason']): boolean {
+  return reason === 'no-verdict' || reason === 'cpu-limit';
+}
+
+function worstOf(verdicts: readonly Verdict[]): Verdict {
+  return WORST_FIRST.find((verdict) => verdicts.includes(verdict)) ?? 'skipped';
+}

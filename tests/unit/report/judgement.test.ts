@@ -1,0 +1,170 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { openWorkspace } from '../../../src/cli/code-options.ts';
+import { runContext } from '../../../src/cli/run-tests/run-context.ts';
+import { headlineOf } from '../../../src/execution/go-test/headline-of.ts';
+import { judgeBesidePorts } from '../../../src/execution/judge-run.ts';
+import { causesOf } from '../../../src/report/causes.ts';
+import { makeDocument } from '../../../src/report/document.ts';
+import { markdown } from '../../../src/report/formats/markdown.ts';
+import { text } from '../../../src/report/formats/text.ts';
+import { judge } from '../../../src/report/judgement.ts';
+import { reportSchema, STATUSES } from '../../../src/report/schema.ts';
+import { VERDICT_MARKS, verdictLines } from '../../../src/report/verdict-lines.ts';
+import { ResultGrid } from '../../../src/ui/student/result-grid.ts';
+import { studentVerdicts } from '../../../src/ui/student/student-verdicts.ts';
+import { checkProperty } from '../../property.ts';
+import { COURSE_NAMES, OURS, originals, PIPE, playAll, runWith, TERMINAL } from '../execution/scheduled.ts';
+
+const options = { course: '2026', reporter: 'text', submission: packagePath('reference', 'labs') };
+const workspace = openWorkspace(options);
+const context = runContext(options, workspace);
+
+const linesOf = (document) => verdictLines(document.parts, causesOf(document));
+
+/** `stricter` fails only our checks, and `stopped` only repeats itself. */
+function endOf(plannedRun, kind: string, events = 1_000) {
+  const isPort = !plannedRun.isBesidePorts && !plannedRun.test.isExtra;
+  const run = {
+    stricter: { ...runWith('failed', events), ...(isPort && { courseStatus: 'passed' }) },
+    stopped: { ...runWith('inconclusive', events, { cause: 'repeats' }), ...(isPort && { courseStatus: 'skipped' }) },
+  }[kind];
+  return judgeBesidePorts(plannedRun, run ?? runWith(kind, events));
+}
+
+/** The tally as a reader works it out from the two verdicts. */
+function tallyFrom(lines) {
+  const tally = { passed: 0, failed: 0, skipped: 0 };
+  const move = (count, from, to) => {
+    tally[from] -= Number(count);
+    tally[to] += Number(count);
+  };
+  const kindOf = (word) => (/^pass/.test(word) ? 'passed' : /^(skipped|was|were)/.test(word) ? 'skipped' : 'failed');
+  for (const line of lines.flatMap(({ text, details }) => [text, ...details])) {
+    const [, passed = 0, all = 0] = /: (\d+) of (\d+) pass/.exec(line) ?? [];
+    tally.failed += Number(all);
+    move(passed, 'failed', 'passed');
+    move(/; (\d+) skipped/.exec(line)?.[1] ?? 0, 'failed', 'skipped');
+    move(
+      /^(\d+) tests? pass\w* the course’s checks and fails? our stricter ones/.exec(line)?.[1] ?? 0,
+      'passed',
+      'failed',
+    );
+    const [, count = 0, from, to] = /^our versions? of (\d+) (\w+) tests? (\w+)/.exec(line) ?? [];
+    move(count, kindOf(from), kindOf(to));
+  }
+  return tally;
+}
+
+describe('a test of the course and its port count as one', () => {
+  const FAILING = ['failed', 'timeout', 'livelock', 'crashed', 'build-error'];
+  const COURSE = { passed: ['passed'], failed: FAILING, open: ['skipped', 'oom', 'inconclusive', 'harness-error'] };
+  /** The port's ends, and then the tally and the exit code for each of the course's three verdicts. */
+  const TABLE = [
+    [['passed'], { passed: 'passed 0', failed: 'failed 1', open: 'passed 0' }],
+    [[...FAILING, 'oom', 'stricter'], { passed: 'failed 1', failed: 'failed 1', open: 'failed 1' }],
+    [['inconclusive'], { passed: 'failed 4', failed: 'failed 1', open: 'failed 4' }],
+    [['harness-error'], { passed: 'failed 3', failed: 'failed 3', open: 'failed 3' }],
+    [['stopped'], { passed: 'skipped 4', failed: 'failed 1', open: 'skipped 4' }],
+    // A port is skipped only after another failure.
+    [['skipped'], { passed: 'passed 1', failed: 'failed 1', open: 'skipped 1' }],
+  ];
+  const pairs = STATUSES.flatMap((own) => [...STATUSES, 'stricter', 'stopped'].map((port) => [own, port]));
+
+  test.each(pairs)('if the test is %s and its port is %s', (own, port) => {
+    const results = [
+      [OURS[0], port],
+      [originals()[0], own],
+    ].map(([plannedRun, kind]) => ({ plannedRun, run: endOf(plannedRun, kind) }));
+    const document = makeDocument(results, context);
+    const state = Object.keys(COURSE).find((key) => COURSE[key].includes(own));
+    const [counted, exitCode] = TABLE.find(([ends]) => ends.includes(port))[1][state].split(' ');
+    const tally = { passed: 0, failed: 0, skipped: 0, [counted]: 1 };
+    expect(judge(document)).toMatchObject({ tally, exitCode: Number(exitCode) });
+    expect(linesOf(document)[0].state).toBe(state);
+    expect(tallyFrom(linesOf(document))).toEqual(tally);
+    expect(text.render(document)).not.toContain('costs no points');
+    if (state === 'failed' && port === 'passed')
+      expect(text.render(document)).toContain('differ from the course’s verdict');
+  });
+});
+
+const NAMES = [...COURSE_NAMES.slice(0, 2), 'TestWithoutPort3A'];
+const ENDS = fc.oneof(
+  { arbitrary: fc.constant('passed'), weight: 8 },
+  fc.constantFrom('failed', 'failed', 'stricter', 'stricter', 'timeout', 'oom', 'inconclusive', 'stopped'),
+);
+const COMMANDS = fc
+  .record({
+    handout: fc.constantFrom(originals(NAMES), originals(NAMES, 'wasm'), []),
+    ends: fc.array(fc.tuple(ENDS, fc.integer({ min: 2_000, max: 40_000 })), { minLength: 41, maxLength: 41 }),
+    picks: fc.array(fc.nat(), { minLength: 20, maxLength: 20 }),
+  })
+  .map(({ handout, ends, picks }) => {
+    // The page has a search of its own, which goes on while it is idle.
+    const plan = [...OURS.filter(({ test }) => !test.isSearch), ...handout];
+    const runOf = (each) =>
+      endOf(each, ...ends[(7 * plan.findIndex(({ test }) => test === each.test) + each.seed) % ends.length]);
+    return { plan, runOf, picks };
+  });
+
+checkProperty(
+  'the terminal, CI and JSON agree in any order of arrival, their counts add up, and a tick is final',
+  fc.property(
+    COMMANDS,
+    fc.constantFrom(PIPE, TERMINAL, { stopsAt: 'any', addsSeeds: true }, {}),
+    ({ plan, runOf, picks }, rules) => {
+      const ticked = new Set();
+      const pick = ({ due, results }) => {
+        for (const { state, text } of linesOf(makeDocument([...results.values()], context)))
+          if (state === 'passed') ticked.add(text);
+        return due[picks[due.length % picks.length] % due.length];
+      };
+      const { results } = playAll(plan, rules, runOf, pick);
+      const document = makeDocument(results, context);
+      expect(document).toEqual(makeDocument(playAll(plan, rules, runOf).results, context));
+      const lines = linesOf(document);
+      expect(lines.flatMap(({ state, text }) => (state === 'passed' ? text : []))).toEqual(
+        expect.arrayContaining([...ticked]),
+      );
+
+      const json = reportSchema.parse(JSON.parse(JSON.stringify(document)));
+      const { tally, exitCode } = judge(json);
+      expect(tallyFrom(lines)).toEqual(tally);
+      expect(text.render(document)).toContain(`\n${tally.passed} passed, ${tally.failed} failed`);
+      for (const report of [text.render(document), markdown.render(document, { course: '' })])
+        for (const line of lines) expect(report).toContain(`${VERDICT_MARKS[line.state]} ${line.text}`);
+      const { handout, course } = json.summary.verdicts;
+      expect(lines[0].text).toContain(`: ${(handout ?? course).passed} of ${(handout ?? course).tests} pass`);
+      expect(results.filter(({ run }) => run.status === 'skipped' && run.skipReason === undefined)).toEqual([]);
+      const failsFirstSeed = plan.some(
+        (each) => !each.test.isExtra && each.seed === 1 && runOf(each).status === 'failed',
+      );
+      if (failsFirstSeed || lines[0].state === 'failed' || tally.failed > 0) expect(exitCode).not.toBe(0);
+    },
+  ),
+  100,
+);
+
+checkProperty(
+  'the page makes the runs of a pipe, and gives the same verdicts',
+  fc.property(COMMANDS, ({ plan, runOf }) => {
+    const grid = new ResultGrid(plan, ['3A'], PIPE);
+    for (const lab of grid.labs) Object.assign(lab, { isStale: false, build: { code: 'code' } });
+    for (let [slot] = grid.due(); slot !== undefined; [slot] = grid.due())
+      grid.note(slot, slot.row.lab.build, runOf({ ...slot, test: slot.row.test }));
+    const onPage = studentVerdicts({ grid, project: { config: workspace.config, replay: context.replay } });
+    expect(onPage.get('3A')).toEqual(linesOf(makeDocument(playAll(plan, PIPE, runOf).results, context)));
+  }),
+  100,
+);
+
+test('the tester’s message keeps the values that it puts on lines of their own', () => {
+  expect(headlineOf('get wrong value, key 0, wanted:\nx 0 1 y\n, got\nx 0 2 y\n')).toBe(
+    'get wrong value, key 0, wanted: x 0 1 y , got x 0 2 y',
+  );
+  expect(headlineOf(`wanted:\n${'x'.repeat(900)}1\n, got\n${'x'.repeat(900)}2`)).toMatch(
+    /^wanted: x+…x+1 , got x+…x+2$/,
+  );
+});
