@@ -9,7 +9,7 @@ export type CoreUse = 'computing' | 'timed' | 'timed-alone';
 /** The number of jobs of a kind that may run together. Those of different kinds never do. */
 const TOGETHER: Readonly<Record<CoreUse, number>> = {
   computing: Number.POSITIVE_INFINITY,
-  timed: Math.max(1, Math.floor(availableParallelism() / 2)),
+  timed: 1 + Math.floor(availableParallelism() / 2),
   'timed-alone': 1,
 };
 

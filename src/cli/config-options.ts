@@ -9,6 +9,7 @@ export interface ConfigOptions extends Presets {
   handout?: string;
   studentFiles?: string[];
   machine?: MachineName;
+  realClock?: boolean;
 }
 
 export function addConfigOptions(command: Command): Command {
@@ -28,7 +29,8 @@ export function addHandoutOptions(command: Command): Command {
       'which files to take from the student; can be repeated (default: from the config, or the usual files of MIT’s labs)',
       (glob: string, earlier: string[] = []) => [...earlier, glob],
     )
-    .addOption(machineOption());
+    .addOption(machineOption())
+    .option('--real-clock', 'run the handout’s own tests as plain Go, together and in their order');
 }
 
 export function machineOption(

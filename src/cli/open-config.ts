@@ -1,3 +1,4 @@
+import { LabsError } from '../base/errors.ts';
 import { type ConfigRequest, type LoadedConfig, loadConfig } from '../config/load-config.ts';
 import { testBuild } from '../submission/handout/test-build.ts';
 import type { MachineName } from '../testkit/lab-test/original.ts';
@@ -13,10 +14,23 @@ export interface OpenRequest extends Omit<ConfigRequest, 'buildOf'> {
 }
 
 /** Loads the config of the working directory. The Go of this computer decides which tests a handout has, and where they run. */
-export function openConfig({ machine, savedMachine, isSandboxed, ...request }: OpenRequest = {}): LoadedConfig {
+export function openConfig({ machine: asked, savedMachine, isSandboxed, ...request }: OpenRequest = {}): LoadedConfig {
+  const machine = machineWithClock(asked, request.realClock);
   return loadConfig(process.cwd(), {
     ...request,
     buildOf: (config) =>
       testBuild(machineFor(machine, { ...config, machine: config.machine ?? savedMachine }, isSandboxed), config.race),
+  });
+}
+
+/** The machine that `--machine` and `--real-clock` ask for together. @throws LabsError if they contradict each other. */
+export function machineWithClock<Name extends string>(
+  machine: Name | undefined,
+  realClock: boolean | undefined,
+): Name | 'native' | undefined {
+  if (!realClock) return machine;
+  if (machine !== 'wasm') return 'native';
+  throw new LabsError('bad-option', '--real-clock needs the native machine, but these tests run in WebAssembly', {
+    hint: 'leave out --real-clock, or use --machine native',
   });
 }

@@ -231,7 +231,7 @@ export const configSchema = z.strictObject({
   realClock: z
     .union([z.boolean(), z.array(z.string().min(1))])
     .optional()
-    .describe('The handout’s tests to run on the real clock, named as in `hidden`, or true for all.'),
+    .describe('The handout’s tests to run as plain Go: folders of packages, names as in `hidden`, or true for all.'),
   entries: z
     .record(z.string(), z.string())
     .default({})

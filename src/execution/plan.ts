@@ -19,6 +19,8 @@ export interface PlannedRun {
   variation?: Variation;
   /** Path of the run's file, as the user wrote it. */
   file?: string;
+  /** Present for a handout's test that runs as plain Go: the functions that run in its process, with its own. */
+  together?: readonly string[];
   /** True for a run whose printed lines nobody reads. */
   isSilent?: boolean;
   /** Present for a place in a part's search. The search chooses the run, and the seed of its first place is its own. */

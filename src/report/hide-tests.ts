@@ -8,8 +8,8 @@ export type IsOwnFile = (path: string) => boolean;
 /** The kind of the failure of a hidden test, in reports. */
 export const HIDDEN = 'hidden';
 
-/** Causes that tell nothing about a test, and make a submission a suspect. */
-const CAUSES_KEPT: readonly RunFailure['cause'][] = ['nondeterministic', 'broke-protocol', 'exited'];
+/** Causes that tell nothing about a test, and make the staff look at a submission. */
+const CAUSES_KEPT: readonly RunFailure['cause'][] = ['nondeterministic', 'broke-protocol', 'exited', 'unconfirmed'];
 
 const WITHHELD =
   'Errors in the staff’s files are not shown, because some tests are hidden. Run `go vet` with the handout’s unchanged tests.';

@@ -25,7 +25,7 @@ export class LocalExecutor implements Executor {
   readonly #options: LocalExecutorOptions;
   readonly #pool: WorkerPool;
   readonly #budget = new BuildBudget();
-  /** The code of the last units. Their second runs come next, and need no second build. */
+  /** The code of the last units. Their second runs and the referee's come next, and need no second build. */
   #codes = new Map<string, LabCode>();
 
   constructor(options: LocalExecutorOptions) {
@@ -54,23 +54,25 @@ export class LocalExecutor implements Executor {
     const { spec, folderOf, isolation } = this.#options;
     const groups = new Map<string, TaskGroup<Unit, RunResult>>();
     const earlier = this.#codes;
-    this.#codes = new Map();
+    const codes = new Map<string, LabCode>();
     for (const unit of units) {
       const { entry } = testOfSpec(spec, unit.testId);
       const name = `${unit.submissionDigest} ${entry.name}`;
       const code =
-        this.#codes.get(name) ??
+        codes.get(name) ??
         earlier.get(name)?.again() ??
         new LabCode(folderOf(unit.submissionDigest), entry, {
           ...spec,
           budget: this.#budget,
           staff: handoutIn(spec, folderOf),
         });
-      this.#codes.set(name, code);
+      codes.set(name, code);
       const group = groups.get(name) ?? { tasks: [], startWorker: () => new UnitWorker(code, spec.limits, isolation) };
       groups.set(name, group);
       group.tasks.push(unit);
     }
+    const isSameBatch = [...codes.keys()].every((name) => earlier.has(name));
+    this.#codes = isSameBatch ? new Map([...earlier, ...codes]) : codes;
     return [...groups.values()];
   }
 }

@@ -60,9 +60,9 @@ export class UnitWorker {
     this.#runner?.close();
   }
 
-  async #grade({ testId, seed }: Unit, loading: Promise<LoadedSubmission> | LoadedSubmission): Promise<RunResult> {
+  async #grade(unit: Unit, loading: Promise<LoadedSubmission> | LoadedSubmission): Promise<RunResult> {
     this.#runner ??= this.#start(await loading);
-    const plannedRun = plannedRunOfSpec(this.#code.spec, { testId, seed });
+    const plannedRun = plannedRunOfSpec(this.#code.spec, unit);
     let { run } = await this.#runner.grade(plannedRun);
     // The race detector takes time and memory, and its findings must not cost points.
     if (plannedRun.seeksRaces && isAtLimitOfMachine(run))

@@ -1,5 +1,7 @@
 import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { shownLine } from '../../base/shown-text.ts';
+import { realClockLine } from '../../execution/go-test/referee.ts';
 import { asideLines } from '../../report/asides.ts';
 import { sumPoints, VERDICTS } from '../../report/points.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
@@ -47,6 +49,7 @@ export function classWarnings(
     ...blocked,
     ...(spec?.handout === undefined ? [] : unpassedWarnings(submissions)),
     ...asideWarnings(submissions),
+    ...refereeWarnings(submissions, spec),
   ];
 }
 
@@ -60,6 +63,32 @@ function unpassedWarnings(submissions: ClassDocument['submissions']): string[] {
   if (ids.length === 0) return [];
   const them = ids.length === 1 ? 'this test' : 'these tests';
   return [`nobody in the class passes ${firstNames(ids, TOLD_MAX).join(', ')}; try ${them} with your own solution`];
+}
+
+/** The failures that plain Go does not confirm, with one example for each test, and the way to settle them. */
+function refereeWarnings(submissions: ClassDocument['submissions'], spec: GradeSpec | undefined): string[] {
+  const all = submissions.flatMap(({ id: student, report }) =>
+    report.parts
+      .flatMap(({ tests }) => tests)
+      .flatMap(({ id, failure }) =>
+        failure?.cause === 'unconfirmed' ? { id, student, message: failure.message } : [],
+      ),
+  );
+  const byTest = groupBy(all, ({ id }) => id);
+  const examples = [...byTest].slice(0, TOLD_MAX).map(([id, own]) => {
+    const students = firstNames([...new Set(own.map(({ student }) => student))], TOLD_MAX);
+    return `no verdict on ${id} for ${students.join(', ')}: ${shownLine(own[0].message)}`;
+  });
+  if (examples.length === 0 || spec?.handout === undefined) return examples;
+  const { originals } = spec.handout;
+  const packages = originals.filter(({ id }) => byTest.has(id)).map((test) => test.package);
+  const already = originals.filter((test) => test.hasRealClock && !packages.includes(test.package));
+  const line = realClockLine([...packages, ...already.map((test) => `${test.package}/${test.name}`)]);
+  const tests = `${byTest.size} ${byTest.size === 1 ? 'test' : 'tests'}`;
+  return [
+    ...examples,
+    `plain Go does not confirm the failures of ${tests}. To let it decide for the whole class, put this line into the config, and run \`labs regrade RUN\`:\n${line}`,
+  ];
 }
 
 /** The skips, the runs on the real clock and their like, each with its students. */

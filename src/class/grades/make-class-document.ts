@@ -1,12 +1,14 @@
 import { known } from '../../base/assert.ts';
+import { passesFurtherSeed } from '../../execution/go-test/referee.ts';
 import { tokenOf } from '../../execution/token.ts';
 import { isDecided, roundPoints, VERDICTS } from '../../report/points.ts';
 import type { ClassResults } from '../record/class-results.ts';
 import { type GradeSpec, plannedRunOfSpec, specDigest } from '../record/grade-spec.ts';
+import { testRunsOf } from '../record/referee-units.ts';
 import { UnitKeys } from '../record/units.ts';
 import type { ClassDocument, ClassSummary, SubmissionGrade } from './class-document.ts';
 import { gradeSubmission } from './submission-grade.ts';
-import { findSuspects } from './suspects.ts';
+import { findSuspects, type PortDifferences } from './suspects.ts';
 
 const HISTOGRAM_BUCKETS = 10;
 
@@ -36,29 +38,32 @@ export function makeClassDocument(spec: GradeSpec, results: ClassResults): Class
       ...summarize(submissions),
       suspects: findSuspects(
         submissions,
-        (grade) => failedPorts(grade, results, { spec, keys }),
+        (grade) => portDifferences(grade, results, { spec, keys }),
         (grade) => results.entries[submissions.indexOf(grade)]?.changedFiles ?? [],
       ),
     },
   };
 }
 
-/**
- * The tokens of our ports that fail where their originals have passed with every seed. A build error counts: code that
- * reaches into the handout's tester does not compile with ours.
- */
-function failedPorts(
+/** A port's build error counts as a failure: code that reaches into the handout's tester does not compile with ours. */
+function portDifferences(
   { digest, tests }: SubmissionGrade,
   results: ClassResults,
   { spec, keys }: { spec: GradeSpec; keys: UnitKeys },
-): string[] {
+): PortDifferences {
   const [seed = 0] = spec.seeds;
-  return tests.flatMap(({ id, passed, runs }) => {
+  const differences: PortDifferences = { failedPorts: [], failedOriginals: [] };
+  for (const { id, status, passed, runs } of tests) {
     const testId = spec.handout?.ports?.tests[id];
-    if (testId === undefined || passed < runs) return [];
-    const { status = 'skipped' } = results.verdictOf(keys.keyOf(digest, testId, seed)) ?? {};
-    return VERDICTS[status] === 'failed' ? tokenOf(plannedRunOfSpec(spec, { testId, seed })) : [];
-  });
+    if (testId === undefined) continue;
+    const port = VERDICTS[results.verdictOf(keys.keyOf(digest, testId, seed))?.status ?? 'skipped'];
+    if (port === 'failed' && passed === runs)
+      differences.failedPorts.push(tokenOf(plannedRunOfSpec(spec, { testId, seed })));
+    if (port !== 'passed' || status !== 'failed' || passed > 0) continue;
+    const tried = testRunsOf({ digest, testId: id, seeds: spec.seeds }, results, { spec, keys });
+    if (tried !== undefined && !passesFurtherSeed(tried)) differences.failedOriginals.push(id);
+  }
+  return differences;
 }
 
 /** Counts, averages, histogram and pass rates of a class. */

@@ -6,6 +6,14 @@ import type { ClassSummary, SubmissionGrade } from './class-document.ts';
 
 type Suspect = ClassSummary['suspects'][number];
 
+/** The tests whose ports disagree with them about a submission. */
+export interface PortDifferences {
+  /** The tokens of the ports that fail, although their originals pass with every seed. */
+  failedPorts: string[];
+  /** The originals that fail with every seed, although their ports pass. */
+  failedOriginals: string[];
+}
+
 /** One function for each kind of suspicion. Each returns a reason to look at the submission, or undefined. */
 const SUSPICIONS: readonly ((
   grade: SubmissionGrade,
@@ -15,12 +23,11 @@ const SUSPICIONS: readonly ((
 /**
  * Submissions that a person should look at, with the reasons, in the order of their ids.
  *
- * @param failedPorts our ports that a submission fails, although it passes their originals.
  * @param changedFiles the handout's files that a submission has changed.
  */
 export function findSuspects(
   submissions: readonly SubmissionGrade[],
-  failedPorts: (grade: SubmissionGrade) => string[] = () => [],
+  differences: (grade: SubmissionGrade) => PortDifferences = () => ({ failedPorts: [], failedOriginals: [] }),
   changedFiles: (grade: SubmissionGrade) => readonly string[] = () => [],
 ): Suspect[] {
   const withCode = submissions.filter(({ digest }) => digest !== '');
@@ -32,7 +39,12 @@ export function findSuspects(
     if (isTeam && byDigest.get(digest)?.length === members.length) byDigest.delete(digest);
   }
   const failsPorts = (grade: SubmissionGrade) =>
-    reason('passes tests of the handout, but fails our ports of them', failedPorts(grade));
+    reason('passes tests of the handout, but fails our ports of them', differences(grade).failedPorts);
+  const failsOriginals = (grade: SubmissionGrade) =>
+    reason(
+      'fails tests of the handout with every seed, but passes our ports of them',
+      differences(grade).failedOriginals,
+    );
   // Whoever hands in the starter code says nothing about which files are the students'.
   const changes = withCode.map(changedFiles).filter((paths) => paths.length > 0);
   const changers = groupBy(changes.flat(), (path) => path);
@@ -40,7 +52,7 @@ export function findSuspects(
   const changesStaffFiles = (grade: SubmissionGrade) =>
     reason('changed files that most other students left alone', changedFiles(grade).filter(isLeftAloneByMost));
   return submissions.flatMap((grade) =>
-    [failsPorts, changesStaffFiles, ...SUSPICIONS].flatMap((suspicion) => {
+    [failsPorts, failsOriginals, changesStaffFiles, ...SUSPICIONS].flatMap((suspicion) => {
       const found = suspicion(grade, byDigest.get(grade.digest) ?? []);
       return found === undefined ? [] : [{ id: grade.id, reason: found }];
     }),

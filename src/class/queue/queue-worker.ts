@@ -71,7 +71,8 @@ export class QueueWorker {
       maxStalledCount: LOST_WORKERS_MAX,
       runRetryDelay: CHECK_MS,
     };
-    const queues = [{ ...tools, go: undefined }, { ...tools, isNative: false }, tools].map(queueName);
+    const simulated = tools.isRealClock ? [] : [{ ...tools, go: undefined }, { ...tools, isNative: false }, tools];
+    const queues = [...simulated, { ...tools, isRealClock: tools.isNative }].map(queueName);
     this.#workers = [...new Set(queues)].map((queue) =>
       new bullmq.Worker<UnitJob, UnitJobAnswer>(queue, ({ data }) => this.#inTurn(data), settings).on('error', tell),
     );
@@ -127,12 +128,17 @@ export class QueueWorker {
         spec.limits,
         this.#options.isolationOf(spec),
       );
-    const [result, durationMs] = asResult(unit, await worker.run(unit));
+    const run = async (each: UnitJob['unit']): Promise<UnitJobResult> => {
+      const [result, durationMs] = asResult(each, await worker.run(each));
+      this.#options.onDone({ unit: each, spec }, { result, durationMs });
+      return { result, durationMs };
+    };
+    const done = await run(unit);
+    const companions: UnitJobResult[] = [];
+    for (const companion of data.companions ?? []) companions.push(await run(companion));
     if (unit.attempt === 1 && !this.#idle.has(name) && !this.#isClosed) this.#keep(name, worker);
     else worker.close();
-    const done = { result, durationMs };
-    this.#options.onDone(data, done);
-    return done;
+    return { ...done, companions };
   }
 
   #built(name: string, fresh: LabCode): LabCode {

@@ -30,6 +30,7 @@ export function handoutSpec(
     originals,
     ...(hasHidden && { hasHidden, hiddenFiles: handout.hiddenFiles }),
     ...(ports && { ports }),
+    ...(originals.some(({ machine }) => machine === 'native') && { hasReferee: true }),
   };
 }
 

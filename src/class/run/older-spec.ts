@@ -10,7 +10,7 @@ export function changedSettings(saved: GradeSpec, today: GradeSpec): string[] {
   if (saved.handout && today.handout && saved.handout.digest !== today.handout.digest)
     return ['the files of the handout have changed'];
   if (saved.labsVersion === today.labsVersion && saved.version === today.version && saved.edition === today.edition)
-    return differencesOf(saved, today);
+    return differencesOf(saved, withRefereeOf(saved, today));
   const tests = new Set(testsOfSpec(saved).map(({ id }) => id));
   const choicesOf = (spec: GradeSpec) => ({
     courseId: spec.courseId,
@@ -33,7 +33,8 @@ export function changedSettings(saved: GradeSpec, today: GradeSpec): string[] {
 }
 
 /** Today's spec with the seeds and the edition of an older run, so that results copied from that run still count. */
-export function continuedSpec(saved: GradeSpec, today: GradeSpec): GradeSpec {
+export function continuedSpec(saved: GradeSpec, wanted: GradeSpec): GradeSpec {
+  const today = withRefereeOf(saved, wanted);
   if (saved.version === today.version && saved.edition === today.edition) return today;
   const { usualSeeds, edition: _, raceSeed: __, ...settings } = today;
   return {
@@ -43,4 +44,11 @@ export function continuedSpec(saved: GradeSpec, today: GradeSpec): GradeSpec {
     ...(saved.raceSeed !== undefined && { raceSeed: saved.raceSeed }),
     ...(usualSeeds && { seeds: saved.seeds, ...(saved.usualSeeds && { usualSeeds: saved.usualSeeds }) }),
   };
+}
+
+/** A run that began without the referee keeps its marks. */
+function withRefereeOf(saved: GradeSpec, today: GradeSpec): GradeSpec {
+  if (today.handout === undefined || saved.handout?.hasReferee) return today;
+  const { hasReferee: _, ...handout } = today.handout;
+  return { ...today, handout };
 }

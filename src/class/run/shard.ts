@@ -1,4 +1,6 @@
 import { LabsError } from '../../base/errors.ts';
+import { groupBy } from '../../base/group-by.ts';
+import type { GradeSpec } from '../record/grade-spec.ts';
 import type { Unit } from '../record/units.ts';
 
 /** One of the parts into which a run is split. */
@@ -89,21 +91,31 @@ function badShard(text: string): LabsError {
  * shards are made from the same units and times.
  *
  * @param expectedMs time that a unit will take, in any measure.
+ * @param bundle gives the same text for units that have to be in one shard.
  */
 export function unitsOfShard(
   units: readonly Unit[],
   { index, count }: Shard,
   expectedMs: (unit: Unit) => number,
+  bundle: (unit: Unit) => string = ({ key }) => key,
 ): Unit[] {
-  const byTime = units
-    .map((unit) => ({ unit, ms: expectedMs(unit) }))
-    .sort((a, b) => b.ms - a.ms || (a.unit.key < b.unit.key ? -1 : 1));
+  const byTime = [...groupBy(units, bundle)]
+    .map(([key, bundled]) => ({ key, bundled, ms: bundled.reduce((sum, unit) => sum + expectedMs(unit), 0) }))
+    .sort((a, b) => b.ms - a.ms || (a.key < b.key ? -1 : 1));
   const loads = new Array<number>(count).fill(0);
   const own = new Set<Unit>();
-  for (const { unit, ms } of byTime) {
+  for (const { bundled, ms } of byTime) {
     const least = loads.indexOf(Math.min(...loads));
     loads[least] = (loads[least] ?? 0) + ms;
-    if (least === index - 1) own.add(unit);
+    if (least === index - 1) for (const unit of bundled) own.add(unit);
   }
   return units.filter((unit) => own.has(unit));
+}
+
+/** The referee needs all results of a submission's package, and those of its ports. */
+export function bundleOf({ handout }: GradeSpec): ((unit: Unit) => string) | undefined {
+  if (!handout?.hasReferee) return undefined;
+  const { originals, ports } = handout;
+  return ({ submissionDigest, testId }) =>
+    `${submissionDigest} ${originals.find(({ id }) => id === testId || ports?.tests[id] === testId)?.package}`;
 }

@@ -48,7 +48,7 @@ export function readTimings(path: string): Timings {
 export function timingsOf(records: readonly JournalRecord[]): Timings {
   const byTest = new Map<string, number[]>();
   for (const record of records) {
-    if (record.type !== 'unit' || record.carriedFrom !== undefined) continue;
+    if (record.type !== 'unit' || record.carriedFrom !== undefined || record.isPlain) continue;
     const times = byTest.get(record.testId) ?? [];
     times.push(record.durationMs);
     byTest.set(record.testId, times);

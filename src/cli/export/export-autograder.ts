@@ -31,7 +31,7 @@ import { noteNoEffect, printNotes } from '../grade/print-notes.ts';
 import { checkHandoutOptions } from '../grade/take-handout.ts';
 import { describeHandout } from '../grade/try-before-class.ts';
 import { noteYear } from '../note-year.ts';
-import { openConfig } from '../open-config.ts';
+import { machineWithClock, openConfig } from '../open-config.ts';
 import { packTool } from '../pack-tool.ts';
 import { requiredParts } from '../required-parts.ts';
 
@@ -44,6 +44,7 @@ export interface AutograderOptions {
   handout?: string;
   studentFiles?: string[];
   machine?: MachineName;
+  realClock?: boolean;
   out: string;
 }
 
@@ -80,7 +81,8 @@ export async function exportAutolab(parts: readonly string[], options: Autograde
 }
 
 async function autograderParts(names: readonly string[], options: AutograderOptions): Promise<AutograderParts> {
-  const { course, handout, studentFiles, machine } = options;
+  const { course, handout, studentFiles, realClock } = options;
+  const machine = machineWithClock(options.machine, realClock);
   const courseOf = () => findSubmission(process.cwd(), { labs: LAB_ENTRIES }).courseId;
   const config = openConfig({
     path: options.config,
@@ -90,6 +92,7 @@ async function autograderParts(names: readonly string[], options: AutograderOpti
     handout,
     studentFiles,
     machine,
+    realClock,
   });
   checkHandoutOptions([], options, config);
   printNotes('warning', config.warnings);
@@ -149,6 +152,7 @@ async function handoutFiles(
       handout: HANDOUT_NAME,
       studentFiles: layout.studentFiles,
       ...(machine && { machine }),
+      realClock: config.realClock,
     }),
     handout: new Map([...files, ...carried]),
   };

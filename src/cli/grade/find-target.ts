@@ -31,6 +31,7 @@ export function findTarget(options: GradeOptions): Target {
       course: options.course,
       handout: options.handout,
       machine: options.machine,
+      realClock: options.realClock,
       choice: { race: options.race ?? run?.spec.race },
       savedHandout: run?.handout,
       courseOf: () => run && courseOfSpec(run.spec).id,

@@ -87,6 +87,10 @@ export async function gradeWithProgress({
         progress = createGradeProgress(start.units, start.settled, spinner);
       },
       onResult: (isSettled) => progress?.onResult(isSettled),
+      onPlain: (tests) => {
+        spinner?.clear();
+        console.error(`checking ${tests} ${tests === 1 ? 'failure' : 'failures'} with plain Go, on the real clock`);
+      },
     });
     progress?.finish();
     if (document === undefined) return isComplete ? printShard(folder) : printInterrupted(undefined, folder);

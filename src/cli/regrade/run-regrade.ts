@@ -2,14 +2,16 @@ import { cpSync, rmSync } from 'node:fs';
 import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
+import type { SubmissionGrade } from '../../class/grades/class-document.ts';
 import type { GradedClass } from '../../class/grades/mark-changes.ts';
 import { selectGrades } from '../../class/grades/select-grades.ts';
 import { timeWarnings } from '../../class/grades/time-warnings.ts';
 import { withSlowness } from '../../class/intake/class-code.ts';
 import { findStudent } from '../../class/people/find-student.ts';
 import { findSecret } from '../../class/record/course-secret.ts';
-import { migratedEntry, type UnitRecord } from '../../class/record/journal-record.ts';
-import { unitsOf } from '../../class/record/units.ts';
+import type { GradeSpec } from '../../class/record/grade-spec.ts';
+import { type ClassEntry, migratedEntry, type UnitRecord } from '../../class/record/journal-record.ts';
+import { UnitKeys, unitsOf } from '../../class/record/units.ts';
 import { classIn } from '../../class/run/graded-class.ts';
 import { makeSpec } from '../../class/run/make-spec.ts';
 import { makeAnonymous, withNames } from '../../class/run/private-names.ts';
@@ -90,10 +92,10 @@ async function regrade(
   cpSync(old.codeFolder, folder.codeFolder, { recursive: true });
   takeHandout(spec, config, folder.codeFolder);
   const entries = withSlowness(results.entries.map(migratedEntry), folder.codeFolder);
-  const newKeys = new Map(unitsOf(spec, entries).map((unit) => [plannedRunOf(unit), unit.key]));
+  const keyInNewRun = carriedKeys(spec, entries, grades);
   const carried = results.units.flatMap(({ labsVersion = old.spec.labsVersion, ...record }) => {
     if (isWanted(record)) return [];
-    const key = newKeys.get(plannedRunOf(record));
+    const key = keyInNewRun(record);
     return key === undefined
       ? []
       : [
@@ -158,10 +160,25 @@ async function replaceInTerm(
   return concludeRun(run, { before: replaced === undefined ? graded : classIn(replaced), after, term });
 }
 
-function plannedRunOf({
-  submissionDigest,
-  testId,
-  seed,
-}: Pick<UnitRecord, 'submissionDigest' | 'testId' | 'seed'>): string {
-  return `${submissionDigest} ${testId}@${seed}`;
+/** Gives the key that a result has in the new run; undefined for one that has no place there. */
+function carriedKeys(
+  spec: GradeSpec,
+  entries: readonly ClassEntry[],
+  grades: readonly SubmissionGrade[],
+): (record: UnitRecord) => string | undefined {
+  const keys = new UnitKeys(spec);
+  const graded = new Set(unitsOf(spec, entries).map(({ key }) => key));
+  const undecided = new Set(
+    grades.flatMap(({ digest, tests }) =>
+      tests.flatMap(({ id, status }) => (status === 'incomplete' ? `${digest} ${id}` : [])),
+    ),
+  );
+  return ({ submissionDigest, testId, seed, isPlain }) => {
+    const key = keys.keyOf(submissionDigest, testId, seed, isPlain);
+    const original = spec.handout?.hasReferee && spec.handout.originals.find(({ id }) => id === testId);
+    // On the real clock there is no referee, so a copied failure that plain Go has not confirmed would count.
+    if (original?.hasRealClock && undecided.has(`${submissionDigest} ${testId}`)) return undefined;
+    const mayBeReferees = original !== undefined && entries.some(({ digest }) => digest === submissionDigest);
+    return graded.has(key) || mayBeReferees ? key : undefined;
+  };
 }

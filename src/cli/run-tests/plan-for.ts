@@ -1,3 +1,4 @@
+import { withCompanions } from '../../execution/go-test/companions.ts';
 import { withHoldRuns } from '../../execution/hold-runs.ts';
 import { type PlannedRun, type PlanRequest, planRuns } from '../../execution/plan.ts';
 import { runsBesidePorts } from '../../execution/runs-beside-ports.ts';
@@ -33,7 +34,7 @@ export function planFor(
         ? (config.seeds ?? usualSeeds(options, submission))
         : parseCount('--seeds', options.seeds, 100_000),
   });
-  const plannedRuns = graded === undefined ? planned : withSeeds(planned, graded);
+  const plannedRuns = withCompanions(graded === undefined ? planned : withSeeds(planned, graded));
   return seekingRaces(withFurtherRuns(plannedRuns, options, { config, submission }), config.race, submission.goVersion);
 }
 
@@ -44,11 +45,8 @@ export function handoutRuns(
   { config }: Workspace,
 ): PlannedRun[] {
   if (!config.originals || options.isReplay || options.checkDeterminism) return [];
-  return runsBesidePorts(
-    plannedRuns,
-    config.course,
-    (options.seeds ?? config.seeds ?? config.grade.seeds) !== undefined,
-  );
+  const hasChosenSeeds = (options.seeds ?? config.seeds ?? config.grade.seeds) !== undefined;
+  return withCompanions(runsBesidePorts(plannedRuns, config.course, hasChosenSeeds));
 }
 
 /** The number of seeds when nobody has said it. It depends on no clock, so that a command has the same verdict everywhere. */

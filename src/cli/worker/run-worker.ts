@@ -9,24 +9,34 @@ import { findIsolation, requireIsolation } from '../../execution/isolation.ts';
 import { findSandbox } from '../../sandbox/find-sandbox.ts';
 import { limitsThatDiffer } from '../../sandbox/host-limits.ts';
 import { chooseMachine } from '../../submission/go/go-test/machines.ts';
-import { printNotes } from '../grade/print-notes.ts';
+import { noteNoEffect, printNotes } from '../grade/print-notes.ts';
 import { machineFor } from '../machine-for.ts';
+import { machineWithClock } from '../open-config.ts';
 import { parseJobs } from '../parse-count.ts';
 
 export interface WorkerCommandOptions {
   redis: string;
   jobs?: string;
   machine?: string;
+  realClock?: boolean;
   allowWeakerJail?: boolean;
 }
 
 /** `labs worker` takes work from the queue until it is stopped. Returns the exit code. */
-export async function runWorker({ redis, jobs, machine, allowWeakerJail }: WorkerCommandOptions): Promise<number> {
+export async function runWorker({
+  redis,
+  jobs,
+  machine,
+  realClock,
+  allowWeakerJail,
+}: WorkerCommandOptions): Promise<number> {
   const atATime = parseJobs(jobs);
   const isolationOf = isolations(allowWeakerJail ?? false);
-  const isNative = chooseMachine(machineFor(machine)) === 'native' && findSandbox().sandbox.hasBubblewrap;
+  const isNative =
+    chooseMachine(machineFor(machineWithClock(machine, realClock))) === 'native' && findSandbox().sandbox.hasBubblewrap;
+  const tools = { labs: labsVersion(), go: installedGo(), isNative, isRealClock: realClock && isNative };
+  noteNoEffect(realClock && !isNative, '--real-clock', 'without the native machine');
   if (isNative) printNotes('warning', limitsThatDiffer());
-  const tools = { labs: labsVersion(), go: installedGo(), isNative };
   const connection = await Connection.open(redis);
   const codeFolder = temporaryFolder('labs-worker-');
   const worker = new QueueWorker({ connection, tools, jobs: atATime, codeFolder, isolationOf, onDone: tell });

@@ -65,7 +65,8 @@ export function resolveHandout(
   };
   const placed = placeTests(config.parts, find, report);
   const hidden = new Set(config.hidden?.flatMap((name, i) => find(['hidden', i], name)));
-  if (Array.isArray(config.realClock)) for (const [i, name] of config.realClock.entries()) find(['realClock', i], name);
+  for (const [i, name] of Array.isArray(config.realClock) ? config.realClock.entries() : [])
+    if (!listed.some((test) => test.package === name)) find(['realClock', i], name);
   const onRequest = requestable(listed, placed, config);
   const isUsual = (test: ListedTest) => test.leftOut === undefined || placed.has(test);
   const graded = listed.filter((test) => isUsual(test) || onRequest.includes(test));
@@ -117,7 +118,7 @@ export function settingsOf(
   { timeoutS, realClock, machine }: Pick<Config, 'timeoutS' | 'realClock' | 'machine'>,
 ): Partial<Original> {
   const hasRealClock = Array.isArray(realClock)
-    ? realClock.some((name) => testsMatching([test], name, partOf(id)).length > 0)
+    ? realClock.some((name) => name === test.package || testsMatching([test], name, partOf(id)).length > 0)
     : realClock;
   return {
     ...(timeoutS && { timeoutS }),

@@ -96,14 +96,17 @@ function limitFault({ end, report }: BinaryEnd, { cpuS }: Judged): Fault | undef
   return { status, ...failure, ...(end === 'stuck' && { hint: 'look for an endless loop' }) };
 }
 
-function testFault({ end, report, goroutines, nowMs }: BinaryEnd, { name, isStudents }: Judged): Fault | undefined {
+function testFault(
+  { end, report, goroutines, nowMs, realClock }: BinaryEnd,
+  { name, isStudents }: Judged,
+): Fault | undefined {
   const { result, isDone, failure, panic, exit } = report;
   if (failure !== undefined) return { status: 'failed', ...said(failure, `${name} has failed without a message`) };
   if (typeof end !== 'number') {
     const waiting = goroutines
       .split('\n\n')
       .filter((text) => /^testing\.tRunner\(/m.test(text) && !/^main\.main\(/m.test(text));
-    const late = `${name} has not ended after ${Math.round(nowMs / 1_000)} s of virtual time`;
+    const late = `${name} has not ended after ${Math.round(nowMs / 1_000)} s${realClock === undefined ? ' of virtual time' : ''}`;
     const message = end === 'asleep' ? 'all goroutines are asleep' : late;
     const remarks = waitingGoroutines(goroutines, isStudents);
     return {

@@ -2,9 +2,11 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { gradesIn, scoresIn } from '../../example-class.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 
 /** Any code passes these. We have a port of the first. */
 const LAX_TESTS =
@@ -35,6 +37,23 @@ describe.skipIf(!hasGo())('a class with a changed handout of MIT', () => {
       { id: 'bob', reason: expect.stringContaining('fails our ports of them: 2A/initial-election@1') },
     ]);
   });
+
+  test.skipIf(!HAS_SANDBOX || whyNoNativeMachine())(
+    'a steady failure is listed for review if its port passes, and needs no referee if that fails',
+    async () => {
+      const cwd = writeClass();
+      writeFileSync(
+        join(cwd, 'handout/src/raft/test_test.go'),
+        LAX_TESTS.replace('(*testing.T) {}', '(t *testing.T) { t.Fail() }'),
+      );
+      const { stderr } = await labs([...GRADE, '--handout', 'handout'], { cwd });
+      expect(scoresIn(cwd, 'run')).toEqual({ ann: 1, bob: 1 });
+      expect(stderr).toContain('checking 1 failure with plain Go');
+      expect(gradesIn(cwd, 'run').summary.suspects).toEqual([
+        { id: 'ann', reason: expect.stringContaining('passes our ports of them: 2A/TestInitialElection2A') },
+      ]);
+    },
+  );
 
   test('without --handout, the report names the ports and the tests that it has not graded', async () => {
     const cwd = writeClass();

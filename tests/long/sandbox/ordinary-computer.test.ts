@@ -16,15 +16,16 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('the sandbox o
   });
   afterAll(() => runner.close());
 
-  test.each(['TestOneFileSystem', 'TestAboveModule', 'TestUser', 'TestMimeType'])(
-    'passes %s on both clocks',
-    async (name) => {
-      for (const hasRealClock of [false, true]) {
-        const { failure, realClock } = await runner.run(built, { name, seed: 1, hasRealClock });
-        expect([failure, realClock !== undefined]).toEqual([null, hasRealClock]);
-      }
-    },
-  );
+  test.each(['TestOneFileSystem', 'TestUser', 'TestMimeType'])('passes %s on both clocks', async (name) => {
+    for (const hasRealClock of [false, true]) {
+      const { failure, realClock } = await runner.run(built, { name, seed: 1, hasRealClock });
+      expect([failure, realClock !== undefined]).toEqual([null, hasRealClock]);
+    }
+  });
+
+  test('lets each run write above its module', async () => {
+    for (const seed of [1, 2]) expect((await runner.run(built, { name: 'TestAboveModule', seed })).failure).toBe(null);
+  });
 
   test.each([
     ['TestManyProcesses', 'process-limit', 'the test had more than 128 processes at once'],

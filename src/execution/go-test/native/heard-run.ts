@@ -4,6 +4,7 @@ import { isPanic } from '../../../harness/nodes/go/describe-panic.ts';
 import { describeStall } from '../../../harness/nodes/go/describe-stall.ts';
 import type { ProcessDiagnostic } from '../../../harness/nodes/go/machine/machine.ts';
 import { type Moment, TestReports } from '../../../harness/nodes/go/machine/test-reports.ts';
+import { NATIVE_ROOT } from '../../../submission/go/native/native-build.ts';
 import type { BinaryEnd, BinaryRun } from '../messages.ts';
 import { HeardNotes } from './heard-notes.ts';
 import { KeptOutput } from './kept-output.ts';
@@ -46,6 +47,8 @@ export class HeardRun {
   rawErrors = '';
   readonly #reports: TestReports;
   readonly #notes: HeardNotes;
+  readonly #root: string;
+  readonly #limitMs: number;
   readonly #first: Sender = { name: undefined, panic: '' };
   readonly #others = new Map<number, Sender>();
   readonly #diagnostics: ProcessDiagnostic[] = [];
@@ -57,8 +60,11 @@ export class HeardRun {
   /** The last report of the first process that is a part of every run with this seed. */
   #last: Pick<Report, 'atMs' | 'event' | 'trace'> = { atMs: 0, event: 0, trace: 0n };
 
-  constructor(run: BinaryRun) {
+  /** @param root the path at which the run finds its module. */
+  constructor(run: BinaryRun, root: string) {
     const { judged } = run;
+    this.#root = root;
+    this.#limitMs = run.hasRealClock ? run.limitMs : 0;
     this.#notes = new HeardNotes(run);
     this.#reports = new TestReports(judged ?? '');
     this.output = new KeptOutput(judged === undefined ? 'long' : 'short');
@@ -83,16 +89,17 @@ export class HeardRun {
 
   finish(exitCode: number): BinaryEnd {
     const { atMs, event, trace } = this.#last;
-    const races = this.#racing === undefined ? [] : racesIn(this.rawErrors);
+    const races = this.#racing === undefined ? [] : racesIn(this.#withUsualPaths(this.rawErrors));
     return {
       end: this.stopped ?? exitCode,
-      nowMs: atMs,
+      // On the real clock, a test that hangs may have been silent for long.
+      nowMs: this.stopped === 'timeout' ? Math.max(atMs, this.#limitMs) : atMs,
       events: event,
       digest: trace.toString(16).padStart(16, '0'),
       diagnostics: this.#diagnostics,
       races: races.map((race) => ({ race, process: this.#racing?.name })),
       ...this.#notes.finish(),
-      goroutines: this.#goroutines || this.#first.panic,
+      goroutines: this.#goroutines || this.#withUsualPaths(this.#first.panic),
       report: this.#reports.report,
     };
   }
@@ -121,7 +128,7 @@ export class HeardRun {
         if (sender.panic !== '' || isPanic(text)) sender.panic += text.slice(0, PANIC_CHARS_MAX - sender.panic.length);
         break;
       case 'crashed':
-        this.#reports.hear(this.#moment, ['panic', sender.panic]);
+        this.#reports.hear(this.#moment, ['panic', this.#withUsualPaths(sender.panic)]);
         break;
       case 'race':
         this.#racing ??= sender;
@@ -155,15 +162,20 @@ export class HeardRun {
     else if (kind === 'end') this.stopped ??= ENDS.find((end) => end === text);
     else if (kind === 'log') {
       const [file = '', line = '', ...message] = text.split('\n');
-      tell(kind, message.join('\n'), file, line);
+      tell(kind, message.join('\n'), this.#withUsualPaths(file), line);
     } else if (kind === 'fail') this.#wantsStack ||= tell(kind, text);
     else if (kind === 'stack') {
-      if (this.#wantsStack) tell(kind, text);
+      if (this.#wantsStack) tell(kind, this.#withUsualPaths(text));
       this.#wantsStack = false;
     } else {
       if (kind === 'exit') tell('exiting');
-      tell(kind, text);
+      tell(kind, this.#withUsualPaths(text));
     }
+  }
+
+  /** Stacks are read in one form, wherever the module is. */
+  #withUsualPaths(stack: string): string {
+    return stack.replaceAll(`${this.#root}/`, `${NATIVE_ROOT}/`);
   }
 
   #print(text: string, isFramework: boolean): void {

@@ -21,11 +21,11 @@ const STARTS_MAX = 40;
 const PROGRAM_PATH = /^\/src\/[^\0]+$/;
 const NAME_BYTES_MAX = 255;
 
-/** Runs native test binaries, one at a time: on the virtual clock, and on the real one where that cannot serve. */
+/** Runs native test binaries, one at a time: on the virtual clock, and as plain Go on the real one where that cannot serve. */
 export class NativeRunner {
   readonly #sandbox: Sandbox | undefined;
   readonly #closing = new AbortController();
-  #folder: RunFolder | undefined;
+  readonly #folders: { virtual?: RunFolder; real?: RunFolder } = {};
   #isRunning = false;
 
   constructor(sandbox: Sandbox | undefined) {
@@ -37,9 +37,8 @@ export class NativeRunner {
     this.#isRunning = true;
     try {
       const virtual = task.run.hasRealClock ? undefined : await this.#runVirtually(task);
-      const realClock = virtual === undefined ? 'the config asks for it' : virtual.realClock;
-      const { end, prints } =
-        virtual && realClock === undefined ? virtual : await this.#attempt(task, { hasRealClock: true });
+      const realClock = virtual === undefined ? 'the config or --real-clock asks for it' : virtual.realClock;
+      const { end, prints } = virtual && realClock === undefined ? virtual : await this.#runPlain(task);
       for (const print of prints) task.onPrint(print);
       if (task.run.records !== undefined) end.record ??= recordOfPrints(prints, end.nowMs);
       return realClock === undefined ? end : { ...end, realClock };
@@ -51,10 +50,25 @@ export class NativeRunner {
 
   close(): void {
     this.#closing.abort();
-    if (!this.#isRunning) this.#folder?.close();
+    if (!this.#isRunning) for (const folder of Object.values(this.#folders)) folder.close();
+  }
+
+  async #runPlain(task: BinaryTask): Promise<Attempt> {
+    const folder = this.#folderFor({ ...task.run, hasRealClock: true });
+    const plain = await task.buildPlain(folder.moduleRoot);
+    // The error of the build is the verdict.
+    if (plain === undefined) return { end: killed('stuck'), prints: [] };
+    const { codePath, programs = [], findProgram } = plain;
+    folder.addTests(codePath);
+    for (const path of programs) {
+      const program = await findProgram(path);
+      if ('codePath' in program) folder.addProgram(path, program.codePath);
+    }
+    return this.#attempt({ ...task, findProgram }, { hasRealClock: true });
   }
 
   async #runVirtually(task: BinaryTask): Promise<Attempt> {
+    this.#folderFor(task.run).addTests(task.run.codePath);
     const first = await this.#attempt(task, {});
     const { end, report, races, digest } = first.end;
     if (end === 'out-of-cpu-time' && task.run.seeksRaces)
@@ -78,7 +92,6 @@ export class NativeRunner {
     const { signal } = this.#closing;
     const place = { folder: this.#folderFor(run), sandbox: this.#sandbox, signal };
     const use = !run.hasRealClock ? 'computing' : this.#sandbox ? 'timed' : 'timed-alone';
-    place.folder.hasFiles ||= run.hasRealClock === true;
     for (let starts = 1; ; starts++) {
       const outcome = await shareCores(use, async () => (signal.aborted ? undefined : runProcesses(run, place)));
       if (outcome === undefined || signal.aborted) return { end: killed('stuck'), prints: [] };
@@ -99,9 +112,11 @@ export class NativeRunner {
   }
 
   #folderFor(run: BinaryRun): RunFolder {
-    if (this.#folder?.module === run.module && this.#folder.codePath === run.codePath) return this.#folder;
-    this.#folder?.close();
-    this.#folder = new RunFolder(run, this.#sandbox !== undefined);
-    return this.#folder;
+    const clock = run.hasRealClock ? 'real' : 'virtual';
+    const last = this.#folders[clock];
+    if (last?.module === run.module && last.codePath === run.codePath) return last;
+    last?.close();
+    this.#folders[clock] = new RunFolder(run, this.#sandbox !== undefined);
+    return this.#folders[clock];
   }
 }

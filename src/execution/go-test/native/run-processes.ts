@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { constants } from 'node:os';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { finished } from 'node:stream/promises';
 import { OPEN_FILES_MAX } from '../../../sandbox/host-limits.ts';
 import { killTree, watchProcess } from '../../../sandbox/process-tree.ts';
@@ -13,8 +13,11 @@ import {
   type Sandbox,
   SYSTEM_PROGRAMS,
 } from '../../../sandbox/sandbox.ts';
+import { TESTER_SETTINGS } from '../../../submission/go/go-test/test-arguments.ts';
+import { NATIVE_ROOT } from '../../../submission/go/native/native-build.ts';
 import { notStarted } from '../../machine-fault.ts';
 import { type BinaryEnd, type BinaryRun, CAPACITY } from '../messages.ts';
+import { HeardPackage } from './heard-package.ts';
 import { HeardRun } from './heard-run.ts';
 import { Protocol } from './protocol.ts';
 import type { RunFolder } from './run-folder.ts';
@@ -28,14 +31,17 @@ export interface RunPlace {
   signal: AbortSignal;
 }
 
+const FIRST_PROCESS = { LABS_FIRST_PROCESS: '1' };
 const ENVIRONMENT = {
   PATH: '/usr/bin:/bin',
   HOME: USER.home,
   TZ: 'UTC',
   GORACE: 'atexit_sleep_ms=0',
-  LABS_FIRST_PROCESS: '1',
+  ...FIRST_PROCESS,
 };
 const DEVICES = ['null', 'zero', 'random', 'urandom'].map((name): Mount => ({ path: `/dev/${name}`, as: 'writable' }));
+/** Without this file, a listener of Go has a backlog of only 128. */
+const BACKLOG: Mount = { path: '/proc/sys/net/core/somaxconn', as: 'readable' };
 /** What Go's runtime and its threads map without using it. */
 const RUNTIME_MB = 256;
 /** Go's race detector maps terabytes. */
@@ -58,7 +64,7 @@ export async function runProcesses(run: BinaryRun, place: RunPlace): Promise<{ h
   watchProcess(child);
   const streams = child.stdio.slice(1) as [Socket, Socket, Socket];
   const [stdout, stderr, host] = streams;
-  const heard = new HeardRun(run);
+  const heard = new (run.together ? HeardPackage : HeardRun)(run, folder.moduleRoot);
   const watch = new RunWatch(run, heard, folder);
   const protocol = new Protocol();
   let checksLeft = Number.POSITIVE_INFINITY;
@@ -82,7 +88,7 @@ export async function runProcesses(run: BinaryRun, place: RunPlace): Promise<{ h
   );
   host.on('data', (chunk: Buffer) => {
     for (const report of protocol.read(chunk)) {
-      watch.onReport(report.kind);
+      watch.onReport(report);
       heard.hear(report);
     }
     if (heard.restart !== undefined) kill();
@@ -108,12 +114,13 @@ export async function runProcesses(run: BinaryRun, place: RunPlace): Promise<{ h
 }
 
 function commandFor(run: BinaryRun, { folder, sandbox }: RunPlace): ChildCommand & { cwd?: string; argv0?: string } {
-  const environment = { ...run.env, ...ENVIRONMENT };
+  const environment = { ...run.env, ...ENVIRONMENT, ...(run.hasRealClock && { USER: USER.name }) };
   if (sandbox === undefined) {
-    const plain = { file: join(folder.path, folder.binary), args: [...run.args], cwd: join(folder.path, run.folder) };
-    if (!run.hasRealClock) return { ...plain, env: environment, argv0: folder.binary };
-    const own = { TMPDIR: join(folder.path, 'tmp'), HOME: join(folder.path, 'var', 'tmp') };
-    return { ...plain, env: { ...environment, ...own, ...usersTools() } };
+    const program = { file: join(folder.path, folder.binary), args: [...run.args] };
+    if (!run.hasRealClock)
+      return { ...program, cwd: join(folder.path, run.folder), env: environment, argv0: folder.binary };
+    const cwd = join(folder.moduleRoot, relative(NATIVE_ROOT, run.folder));
+    return { ...program, cwd, env: { ...run.env, ...process.env, ...TESTER_SETTINGS, PWD: cwd, ...FIRST_PROCESS } };
   }
   const command = programCommand(
     { ...sandbox, libraries: [] },
@@ -122,32 +129,15 @@ function commandFor(run: BinaryRun, { folder, sandbox }: RunPlace): ChildCommand
       environment,
       folder: run.folder,
       root: folder.root,
-      mounts: [...SYSTEM_PROGRAMS, ...DEVICES, ...folder.mounts],
+      mounts: [...SYSTEM_PROGRAMS, ...DEVICES, BACKLOG, ...folder.mounts],
       // These bind each process between two checks.
       limits: {
         dataMb: run.seeksRaces ? ANY_MB : Math.min(ANY_MB, memoryBytesOf(run) / 2 ** 20 + RUNTIME_MB),
-        cpuS: 2 * Math.ceil(run.limits?.cpuS ?? 3_600) + 10,
+        cpuS: 2 * Math.ceil(run.limits?.cpuS ?? 3_600) * (run.together?.length ?? 1) + 10,
         fileBytes: CAPACITY.bytes,
         openFiles: OPEN_FILES_MAX,
       },
     },
   );
   return { ...command, env: { PATH: process.env.PATH ?? '' } };
-}
-
-/** The variables with which a trusted test finds other programs, and Go its caches. */
-function usersTools(): Record<string, string> {
-  const names = [
-    'PATH',
-    'HOME',
-    'GOROOT',
-    'GOPATH',
-    'GOCACHE',
-    'GOMODCACHE',
-    'GOFLAGS',
-    'GOPROXY',
-    'GOTOOLCHAIN',
-    'GO111MODULE',
-  ];
-  return Object.fromEntries(names.flatMap((name) => (process.env[name] ? [[name, process.env[name]]] : [])));
 }

@@ -1,6 +1,7 @@
 import { isAsleep, type Usage, usageOf } from '../../../sandbox/process-tree.ts';
 import { type BinaryEnd, type BinaryRun, CAPACITY } from '../messages.ts';
 import type { HeardRun } from './heard-run.ts';
+import type { Report } from './protocol.ts';
 import type { RunFolder } from './run-folder.ts';
 
 export const CHECK_MS = 100;
@@ -28,6 +29,7 @@ export class RunWatch {
   readonly #heard: HeardRun;
   readonly #folder: RunFolder;
   #checks = 0;
+  #checksBeforeTest = 0;
   #checksAsleep = 0;
   #checksSinceFailure = 0;
   /** The sum of all increases. Linux forgets the time of a child whose parent has chosen not to wait for it. */
@@ -42,9 +44,14 @@ export class RunWatch {
     this.#folder = folder;
   }
 
-  onReport(kind: string): void {
+  onReport({ kind, isSealed }: Report): void {
     this.#checksAsleep = 0;
     if (kind === 'progress') this.#progressAtCpuMs = this.#cpuMs;
+    if (kind === 'test ends' && isSealed && this.#run.together) {
+      this.#cpuMs = 0;
+      this.#checksBeforeTest = this.#checks;
+      this.#checksSinceFailure = 0;
+    }
   }
 
   /** Returns true if the run has to end now. The reason is then in what was heard. */
@@ -76,10 +83,10 @@ export class RunWatch {
 
   #isLate(): boolean {
     const heard = this.#heard;
-    const lateMs = this.#checks * CHECK_MS - (this.#run.limitMs || Number.POSITIVE_INFINITY);
+    const lateMs = (this.#checks - this.#checksBeforeTest) * CHECK_MS - (this.#run.limitMs || Number.POSITIVE_INFINITY);
     const isAbandoned = heard.endsSoon && ++this.#checksSinceFailure * CHECK_MS > GRACE_MS;
     if (lateMs > 0 || isAbandoned) heard.stopped ??= isAbandoned ? 'abandoned' : 'timeout';
-    return lateMs > GRACE_MS || isAbandoned;
+    return lateMs > (this.#run.together ? 0 : GRACE_MS) || isAbandoned;
   }
 
   #hasLeft(): boolean {

@@ -64,8 +64,8 @@ export async function testsCompileForLinux(build: PlainBuild): Promise<boolean> 
 
 /** @throws LabsError for the findings of `go vet` at which `go test` stops, unless they are all in the staff's files. */
 export async function requireVetted(build: PlainBuild): Promise<void> {
-  const { root, binary, studentFiles } = build.target;
-  if (binary !== 'tests' || !existsSync(join(root, 'go.mod'))) return;
+  const { root, binary, studentFiles, isVetted } = build.target;
+  if (isVetted || binary !== 'tests' || !existsSync(join(root, 'go.mod'))) return;
   const analyzers = usualAnalyzers(build.toolchain).map((name) => `-${name}`);
   const findings = (await complaintOf(build, ['vet', ...analyzers])) ?? '';
   const places = [...findings.matchAll(FINDING)]

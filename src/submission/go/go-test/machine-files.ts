@@ -10,6 +10,8 @@ export interface ShownModule {
   name: string;
   /** Show only the files that {@link isData} accepts, and follow no link out of the module? */
   isOnlyData: boolean;
+  /** True if other submissions use the same files, so that no test may run in this folder. */
+  isShared?: boolean | undefined;
   /** The dot files that are data, relative to the root. */
   dotFiles?: readonly string[] | undefined;
   /** The student's files, which the native machine shows beside the data. Absolute. */

@@ -67,6 +67,12 @@ export function namedPrograms(folder: string, files: readonly string[]): string[
   });
 }
 
+/** The same for plugins, which a package names as `wc.so`. */
+export function namedPlugins(folder: string, files: readonly string[]): string[] {
+  const names = new Set(textOf(folder).match(/(?<=["/])[\w-]+\.so(?=")/g));
+  return files.map((file) => file.replace(/\.go$/, '.so')).filter((path) => names.has(basename(path)));
+}
+
 /** The text of a Go file, or of those in a folder; empty if there is none. */
 export function textOf(path: string): string {
   if (!existsSync(path)) return '';

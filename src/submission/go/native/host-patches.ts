@@ -2,7 +2,6 @@
 
 import { testing } from '../go-test/testing-patch.ts';
 import type { GoLibrary } from '../patches/go-library.ts';
-import { locks } from '../patches/patches.ts';
 import { addFolder, GOARCH, hook } from './edits.ts';
 
 /** System calls that package syscall has no name for, on at least one processor. */
@@ -19,7 +18,6 @@ export function hostPatches(library: GoLibrary): void {
   reports(library);
   systemCalls(library);
   programs(library);
-  locks(library);
   testing(library, 'native');
   addFolder(library, 'testing', 'testing');
   library.prepend('testing/testing.go', 'common.FailNow', () => 'labsFailNow()');

@@ -3,6 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { relative } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
+import type { TestTarget } from '../go-target.ts';
 import { findToolchain } from '../toolchain.ts';
 
 /** With these, Go's library calls no C, and is the same with a C compiler and without one. */
@@ -21,8 +22,10 @@ export function nativeFlags({ isRace, files }: { isRace: boolean; files?: { tags
 }
 
 /** The further flags of a program. The race detector sees nothing of our package in it. */
-export function programFlags({ isRace, binary }: { isRace: boolean; binary: string }, module: string): string[] {
+export function programFlags({ isRace, binary, root, plainRoot }: TestTarget, module: string): string[] {
   return [
+    // Go would turn the module's real paths into import paths, even in a line directive.
+    ...(plainRoot === root ? [`-gcflags=${module}/...=-dwarf=false -trimpath=`] : []),
     ...(isRace ? [`-gcflags=${module}/labsnode=-race=false -d=checkptr=0 -l`] : []),
     ...(binary === 'plugin' ? ['-buildmode=plugin'] : []),
   ];

@@ -1,8 +1,9 @@
 import { unsupportedGo } from '../go-versions.ts';
 import { GoLibrary, PatchMismatch } from '../patches/go-library.ts';
+import { locks } from '../patches/patches.ts';
 import type { Toolchain } from '../toolchain.ts';
-import { addFolder } from './edits.ts';
 import { declareCallNumbers, hostPatches } from './host-patches.ts';
+import { plainPatches } from './plain-patches.ts';
 import { sharedPatches } from './shared-patches.ts';
 import { simulationPatches } from './simulation-patches.ts';
 
@@ -24,8 +25,9 @@ function applyPatches(toolchain: Toolchain, isRace: boolean): Record<string, str
   const library = new GoLibrary(toolchain);
   try {
     hostPatches(library);
-    if (toolchain.hasOnlyRealClock) addFolder(library, 'no-simulation', 'runtime');
+    if (toolchain.hasOnlyRealClock) plainPatches(library);
     else {
+      locks(library);
       simulationPatches(library);
       sharedPatches(library, isRace);
     }

@@ -23,8 +23,8 @@ it('a spec names the tests whose points come on top', () => {
 });
 
 it('a run of a later format is not called changed', () => {
-  expect(() => RunFolder.open(folderWith({ 'run.json': '{ "version": 5 }' }))).toThrow(
-    'is in version 5 of its file format',
+  expect(() => RunFolder.open(folderWith({ 'run.json': '{ "version": 6 }' }))).toThrow(
+    'is in version 6 of its file format',
   );
 });
 

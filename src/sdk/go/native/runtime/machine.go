@@ -96,12 +96,14 @@ func labsStart() {
 }
 
 func labsCreateRun() {
-	// The sandbox sets this variable. A run is the same inside and outside.
-	labsUnset("PWD=")
 	labsMove(labsFirstHostFD, labsHostFD)
 	labsCall(_SYS_FCNTL, labsHostFD, _F_SETFL, 0, 0)
 	read(labsHostFD, unsafe.Pointer(&labsSeal), 8)
 	read(labsHostFD, unsafe.Pointer(&labsRun), int32(unsafe.Sizeof(labsSettings{})))
+	if labsRun.isVirtual {
+		// The sandbox sets this variable. A run is the same inside and outside.
+		labsUnset("PWD=")
+	}
 	labsRun.startNs = nanotime()
 	labsRun.consoles = [2]labsFileID{labsFileAt(1), labsFileAt(2)}
 	labsMove(labsCall(_SYS_MEMFD_CREATE, uintptr(unsafe.Pointer(unsafe.StringData("labs\x00"))), 0, 0, 0), labsSharedFD)

@@ -19,10 +19,10 @@ func labsIsIn(folder, path string) bool {
 	return labsHasPrefix(path, folder) && (len(path) == len(folder) || path[len(folder)] == '/')
 }
 
-// LabsIsPrivate tells whether a path needs the prefix. On the real clock, other programs must find the same temporary files.
+// LabsIsPrivate tells whether a path needs the prefix. In plain Go, none does.
 func LabsIsPrivate(path string) bool {
-	return labsIsIn("/src", path) || labsIsIn("/programs", path) ||
-		faketime != 0 && (labsIsIn("/tmp", path) || labsIsIn("/var/tmp", path))
+	return faketime != 0 &&
+		(labsIsIn("/src", path) || labsIsIn("/programs", path) || labsIsIn("/tmp", path) || labsIsIn("/var/tmp", path))
 }
 
 // LabsWithinRun returns a real path as the run names it.
@@ -30,6 +30,20 @@ func LabsWithinRun(path string) string {
 	folder := unsafe.String(&labsRun.folder[0], labsRun.folderLength)
 	if len(path) > len(folder) && labsIsIn(folder, path) {
 		return path[len(folder):]
+	}
+	if faketime == 0 {
+		return labsWithinModule(path)
+	}
+	return path
+}
+
+// labsWithinModule does the same for plain Go in the user's own module, to which the run's folder has a link.
+func labsWithinModule(path string) string {
+	var module [labsPathBytes]byte
+	link := unsafe.StringData("src\x00")
+	length := labsCall(_SYS_READLINKAT, labsFolderFD, uintptr(unsafe.Pointer(link)), uintptr(unsafe.Pointer(&module)), labsPathBytes)
+	if length > 0 && labsIsIn(labsView(unsafe.Pointer(&module), length), path) {
+		return "/src" + path[length:]
 	}
 	return path
 }
@@ -103,16 +117,23 @@ func (c *labsSystemCall) openDevice() bool {
 		c.openAgain(2)
 	case path == "/proc/sys/net/core/somaxconn":
 		// Package net has a default for it.
-		c.answer(-_EACCES)
+		c.withhold()
 	case path == "/sys/class/dmi/id/product_uuid", path == "/proc/self/cpuset":
 		// Many machines withhold these, so the makers of unique ids, such as rs/xid, can do without them.
-		c.answer(-_EACCES)
+		c.withhold()
 	case labsIsIn("/proc", path), labsIsIn("/sys", path):
 		LabsLack(path)
 	case labsIsIn("/dev", path) && path != "/dev/null" && path != "/dev/zero":
 		LabsLeave(path)
 	}
 	return c.isDone
+}
+
+// withhold keeps a file of this computer out of the simulation. Plain Go gets the answer of Linux.
+func (c *labsSystemCall) withhold() {
+	if faketime != 0 {
+		c.answer(-_EACCES)
+	}
 }
 
 // openAgain stands in for Linux, which opens no socket by a name.

@@ -1,0 +1,64 @@
+import { groupBy } from '../../base/group-by.ts';
+import { failsTest, PLAIN_SEED, refereed, refereeRuns, type TestRuns } from '../../execution/go-test/referee.ts';
+import type { ClassResults } from './class-results.ts';
+import type { GradeSpec } from './grade-spec.ts';
+import type { UnitRun } from './journal-record.ts';
+import { needsRun } from './unit-verdict.ts';
+import { type Code, seedsOf, type Unit, UnitKeys } from './units.ts';
+
+/** What the journal has about a submission's test; undefined for a test without a referee. */
+export function testRunsOf(
+  { digest, testId, seeds }: { digest: string; testId: string; seeds: readonly number[] },
+  results: ClassResults,
+  { spec, keys }: { spec: GradeSpec; keys: UnitKeys },
+): TestRuns | undefined {
+  const { handout } = spec;
+  const original = handout?.hasReferee && handout.originals.find(({ id }) => id === testId);
+  if (original === undefined) return undefined;
+  const resultOf = (key: string) => results.verdictOf(key) ?? results.runsOf(key)[0];
+  const portId = handout?.ports?.tests[testId];
+  const port = portId === undefined ? undefined : results.verdictOf(keys.keyOf(digest, portId, spec.seeds[0] ?? 0));
+  return {
+    original,
+    seeds,
+    withSeed: (seed) => resultOf(keys.keyOf(digest, testId, seed)),
+    failsPort: port !== undefined && failsTest(port),
+    plain: resultOf(keys.keyOf(digest, testId, PLAIN_SEED, true)),
+  };
+}
+
+/** The verdict on a graded unit as it counts; undefined while the unit or the referee still needs a run. */
+export function countedVerdict(
+  { code, testId, key }: { code: Code; testId: string; key: string },
+  results: ClassResults,
+  run: { spec: GradeSpec; keys: UnitKeys },
+): UnitRun | undefined {
+  const verdict = results.verdictOf(key);
+  if (!verdict?.failure) return verdict;
+  const seeds = seedsOf(run.spec, testId, code).map(({ seed }) => seed);
+  const runs = testRunsOf({ digest: code.digest, testId, seeds }, results, run);
+  return runs === undefined ? verdict : refereed(verdict, runs);
+}
+
+/** The units that the referee needs next, for the results of some graded units. */
+export function refereeUnits(spec: GradeSpec, graded: readonly Unit[], results: ClassResults): Unit[] {
+  const keys = new UnitKeys(spec);
+  const tests = [...groupBy(graded, (unit) => `${unit.submissionDigest} ${unit.testId}`).values()].flatMap((own) => {
+    const [{ submissionDigest: digest, testId }] = own;
+    const runs = testRunsOf({ digest, testId, seeds: own.map(({ seed }) => seed) }, results, { spec, keys });
+    return runs === undefined ? [] : { ...runs, digest };
+  });
+  return refereeRuns(tests).map(({ test: { digest, original }, seed, isPlain }) => ({
+    key: keys.keyOf(digest, original.id, seed, isPlain),
+    submissionDigest: digest,
+    testId: original.id,
+    seed,
+    isHeldOut: false,
+    ...(isPlain && { isPlain }),
+  }));
+}
+
+/** The graded units that have to run, and those that the referee needs. None when all marks are settled. */
+export function openUnits(spec: GradeSpec, graded: readonly Unit[], results: ClassResults): Unit[] {
+  return [...graded.filter(({ key }) => needsRun(results.runsOf(key))), ...refereeUnits(spec, graded, results)];
+}

@@ -1,0 +1,111 @@
+/**
+ * Plain Go is the referee of the simulation. A failure that the simulation itself causes replays like any other, but it comes
+ * with nearly every seed. Such a steady failure counts only if our port of the test fails too, or if the test also fails as
+ * plain Go, together with the other tests of its package.
+ */
+
+import type { Original } from '../../testkit/lab-test/original.ts';
+import type { RunResult } from '../run-result.ts';
+
+type Run = Pick<RunResult, 'status' | 'failure' | 'realClock'>;
+
+/** What is known about one of the handout's tests, for one submission. A run that has not been made is undefined. */
+export interface TestRuns {
+  original: Original;
+  /** The seeds that earn points. */
+  seeds: readonly number[];
+  withSeed(seed: number): Run | undefined;
+  /** True if a port of the test fails by the course's checks. */
+  failsPort: boolean;
+  plain: Run | undefined;
+}
+
+/** A run that earns nothing. */
+export interface RefereeRun<Test> {
+  test: Test;
+  seed: number;
+  isPlain: boolean;
+}
+
+type Ruling =
+  | { kind: 'stands' }
+  | { kind: 'needs-seeds'; seeds: number[] }
+  | { kind: 'needs-plain' }
+  | { kind: 'withheld'; runs: readonly Run[]; plain: Run };
+
+/** A failure is steady if eight of ten seeds have it. */
+const STEADY = { failures: 8, seeds: 10 } as const;
+/** Plain Go is asked after so many failures. Wrong code usually fails there, too, which saves the other seeds. */
+const EARLY_FAILURES = 3;
+/** Plain Go has no use for a seed, but every run has one. */
+export const PLAIN_SEED = 0;
+
+/** The runs to make next; none when all failures are settled. The plain runs come at once, so that a package runs only once. */
+export function refereeRuns<Test extends TestRuns>(tests: readonly Test[]): RefereeRun<Test>[] {
+  const runs = tests.flatMap((test): RefereeRun<Test>[] => {
+    const ruling = rulingOn(test);
+    if (ruling.kind === 'needs-seeds') return ruling.seeds.map((seed) => ({ test, seed, isPlain: false }));
+    return ruling.kind === 'needs-plain' ? [{ test, seed: PLAIN_SEED, isPlain: true }] : [];
+  });
+  const seeded = runs.filter(({ isPlain }) => !isPlain);
+  return seeded.length > 0 ? seeded : runs;
+}
+
+/** The functions of a plain run for a test. Hidden ones are among them, so no report may show more of that run than a verdict. */
+export function packageOf(test: Original, graded: readonly Original[]): string[] {
+  return [...new Set(graded.filter((other) => other.package === test.package).map(({ name }) => name))];
+}
+
+/** One of a test's graded runs as it counts; undefined while the referee needs more runs. */
+export function refereed<Graded extends Run>(run: Graded, test: TestRuns): Graded | undefined {
+  if (run.failure === null || !failsTest(run)) return run;
+  const ruling = rulingOn(test);
+  if (ruling.kind === 'stands') return run;
+  if (ruling.kind !== 'withheld') return undefined;
+  const { runs, plain } = ruling;
+  const there = plain.status === 'passed' ? 'passes' : 'has no verdict';
+  const here =
+    run.realClock === undefined
+      ? `in the simulation with ${runs.filter(failsTest).length} of ${runs.length} seeds`
+      : 'alone';
+  const message = `the test ${there} when its package runs as plain Go, but fails ${here}: ${run.failure.message}`;
+  const hint = `this may be no mistake of yours. The staff can let plain Go decide, with ${realClockLine([test.original.package])} in the config`;
+  return { ...run, status: 'inconclusive', failure: { ...run.failure, cause: 'unconfirmed', message, hint } };
+}
+
+/** The line of a config that gives the real clock to some packages or tests. */
+export function realClockLine(names: readonly string[]): string {
+  return `"realClock": ${JSON.stringify([...new Set(names)])}`;
+}
+
+/** Tells whether a test has run, and failed. */
+export function failsTest({ status, failure }: Run): boolean {
+  return failure !== null && failure.kind !== 'build' && status !== 'inconclusive' && status !== 'harness-error';
+}
+
+export function passesFurtherSeed({ seeds, withSeed }: TestRuns): boolean {
+  return furtherSeeds(seeds).some((seed) => withSeed(seed)?.status === 'passed');
+}
+
+function rulingOn({ original, seeds, withSeed, failsPort, plain }: TestRuns): Ruling {
+  const graded = seeds.flatMap((seed) => withSeed(seed) ?? []);
+  const failed = graded.filter(failsTest);
+  const isSimulated = original.machine === 'native' && !original.hasRealClock;
+  if (!isSimulated || failed.length === 0 || failsPort || (plain && failsTest(plain))) return { kind: 'stands' };
+  // A test that has left the simulation has no seeds to try, but it has run without the tests before it.
+  const hasSeeds = failed.some(({ realClock }) => realClock === undefined);
+  const further = hasSeeds ? furtherSeeds(seeds) : [];
+  const runs = [...graded, ...further.flatMap((seed) => withSeed(seed) ?? [])];
+  const passes = runs.filter(({ status }) => status === 'passed').length;
+  const passesMax = ((seeds.length + further.length) * (STEADY.seeds - STEADY.failures)) / STEADY.seeds;
+  if (hasSeeds && passes > passesMax) return { kind: 'stands' };
+  const lacking = (plain === undefined ? EARLY_FAILURES : STEADY.failures) - (runs.length - passes);
+  const untried = further.filter((seed) => withSeed(seed) === undefined);
+  if (lacking > 0 && untried.length > 0) return { kind: 'needs-seeds', seeds: untried.slice(0, lacking) };
+  return plain === undefined ? { kind: 'needs-plain' } : { kind: 'withheld', runs, plain };
+}
+
+function furtherSeeds(graded: readonly number[]): number[] {
+  const free = Array.from({ length: STEADY.seeds }, (_, i) => i + 1).filter((seed) => !graded.includes(seed));
+  return free.slice(0, Math.max(0, STEADY.seeds - graded.length));
+}

@@ -1,0 +1,28 @@
+// Joins the package testing of plain Go (src/submission/go/native/plain-patches.ts).
+package testing
+
+import "sync/atomic"
+
+// Any code can run tests of its own through RunTests, and give them the names of the real ones. The real ones are those in the
+// list of the binary's main function.
+var (
+	labsTests []InternalTest
+	labsRoot  atomic.Pointer[common]
+)
+
+func labsKeepTests(tests []InternalTest) bool {
+	labsTests = tests
+	return true
+}
+
+func (t *T) labsNoteRoot(tests []InternalTest) {
+	if len(labsTests) > 0 && &tests[0] == &labsTests[0] {
+		labsRoot.Store(&t.common)
+	}
+}
+
+func (t *T) labsMark(kind string) {
+	if t.level == 1 && t.parent == labsRoot.Load() {
+		labsReport(kind, t.name)
+	}
+}

@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { companionsOf } from '../../../src/execution/go-test/companions.ts';
+import { refereed, refereeRuns } from '../../../src/execution/go-test/referee.ts';
+
+const ORIGINAL = { id: 'kv/TestPut', package: 'kv', name: 'TestPut', digest: '', machine: 'native' } as const;
+const PASSED = { status: 'passed', failure: null };
+const FAILED = { status: 'failed', failure: { kind: 'safety', message: 'no value' } };
+
+/** Makes the runs that the referee asks for, and returns them with the first seed's run as it counts. */
+function settle({ passing = [], plain = PASSED, failed = FAILED, seeds = [1], ...facts }) {
+  const asked = [];
+  const withSeed = (seed: number) => {
+    if (![...seeds, ...asked].includes(seed)) return undefined;
+    return passing.includes(seed) ? PASSED : failed;
+  };
+  const runs = { original: ORIGINAL, seeds, withSeed, failsPort: false, plain: undefined, ...facts };
+  for (let next = refereeRuns([runs]); next.length > 0; next = refereeRuns([runs])) {
+    expect(refereed(failed, runs)).toBe(undefined);
+    asked.push(...next.map(({ seed, isPlain }) => (isPlain ? 'plain' : seed)));
+    if (asked.includes('plain')) runs.plain = plain;
+  }
+  return { asked: asked.join(' '), ...refereed(withSeed(1), runs) };
+}
+
+const TWENTY = Array.from({ length: 20 }, (_, i) => i + 1);
+
+test.each([
+  ['a pass', { passing: [1] }, '', 'passed'],
+  ['a failure that the port has, too', { failsPort: true }, '', 'failed'],
+  ['a failure that plain Go has, too', { plain: FAILED }, '2 3 plain', 'failed'],
+  ['a rare failure', { passing: [2, 3, 4, 5] }, '2 3 4 5', 'failed'],
+  ['a failure with seven of ten seeds', { passing: [8, 9, 10] }, '2 3 plain 4 5 6 7 8 9 10', 'failed'],
+  ['a failure with eight of ten seeds', { passing: [2, 9] }, '2 3 4 plain 5 6 7 8 9 10', 'inconclusive'],
+  ['a failure with 16 of 20 graded seeds', { seeds: TWENTY, passing: [2, 3, 4, 5] }, 'plain', 'inconclusive'],
+  [
+    'a failure that plain Go cannot judge',
+    { plain: { ...FAILED, status: 'inconclusive' } },
+    '2 3 plain 4 5 6 7 8',
+    'inconclusive',
+  ],
+  ['a failure alone on the real clock', { failed: { ...FAILED, realClock: 'a signal' } }, 'plain', 'inconclusive'],
+  ['a failure on the real clock of the config', { original: { ...ORIGINAL, hasRealClock: true } }, '', 'failed'],
+  ['a build error', { failed: { status: 'build-error', failure: { kind: 'build' } } }, '', 'build-error'],
+])('the referee settles %s', (_, facts, asked, status) => {
+  expect(settle(facts)).toMatchObject({ asked, status });
+});
+
+test('a withheld verdict tells both results, and the line that settles it', () => {
+  expect(settle({ passing: [4] }).failure).toMatchObject({
+    cause: 'unconfirmed',
+    message:
+      'the test passes when its package runs as plain Go, but fails in the simulation with 8 of 9 seeds: no value',
+    hint: expect.stringContaining('"realClock": ["kv"]'),
+  });
+});
+
+test('no hidden test runs in the process that gives a public test its result', () => {
+  const open = { ...ORIGINAL, hasRealClock: true } as const;
+  const hidden = { ...open, name: 'TestSecret', isHidden: true } as const;
+  const chosen = [hidden, open, { ...open, package: 'raft', name: 'TestVote' }, { ...ORIGINAL, name: 'TestGet' }];
+  expect(companionsOf(open, chosen)).toEqual(['TestPut']);
+  expect(companionsOf(hidden, chosen)).toEqual(['TestSecret', 'TestPut']);
+});
