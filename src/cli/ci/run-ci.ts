@@ -5,6 +5,7 @@ import { shownPath } from '../../base/shown-path.ts';
 import { findAssignment } from '../../config/assignments.ts';
 import { describeLeftOut } from '../../config/handout/list-tests.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
+import { askReferee } from '../../execution/go-test/ask-referee.ts';
 import { describeMissing, findIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
@@ -139,7 +140,13 @@ async function grade(
     hasLog: options.verbose,
   });
   const round = new TestRound(plan, { command: 'ci', options: { ...options, looks: true }, workspace, isolation });
-  const results = await explainRound(round, await round.run(progress), context);
+  const refereed = await askReferee(await round.run(progress), (further) => {
+    progress.stop();
+    if (further.some(({ together }) => together))
+      console.error('checking the failures with plain Go, on the real clock');
+    return round.playAside(further);
+  });
+  const results = await explainRound(round, refereed, context);
   const made = makeDocument(found?.withReview(results) ?? results, {
     ...context,
     layers: await layersOf(round, results),

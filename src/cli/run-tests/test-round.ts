@@ -1,16 +1,18 @@
 import { known } from '../../base/assert.ts';
+import { groupsOf } from '../../base/group-by.ts';
 import { remembered } from '../../base/remembered.ts';
 import { LogFile } from '../../execution/log-file.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
 import { ResultCache } from '../../execution/result-cache.ts';
 import { RunHistory } from '../../execution/run-history.ts';
-import { type FinishedRun, isFailure } from '../../execution/run-result.ts';
+import { type FinishedRun, isFailure, type RunResult } from '../../execution/run-result.ts';
 import { type Schedule, schedule } from '../../execution/schedule/schedule.ts';
 import { type RunnerFor, ScheduledRuns } from '../../execution/schedule/scheduled-runs.ts';
 import { withEffort, withFinds } from '../../execution/search/finds.ts';
-import type { TestRunnerOptions } from '../../execution/test-runner.ts';
+import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
 import { tokenOf } from '../../execution/token.ts';
+import { WorkerPool } from '../../execution/worker-pool.ts';
 import type { Explainer } from '../../failures/explain/explainer.ts';
 import { digestOf } from '../../submission/cache.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
@@ -101,6 +103,18 @@ export class TestRound {
   /** Goes on after an early stop, with the few runs that are likeliest to show the place of the error. */
   seekPlace(): Promise<FinishedRun[]> {
     return this.#run(true);
+  }
+
+  /** Makes runs outside the plan and without a log, of labs that have been built. */
+  async playAside(plannedRuns: readonly PlannedRun[]): Promise<Map<PlannedRun, RunResult>> {
+    const groups = groupsOf(plannedRuns, ({ test }) => test.entry).map(async (tasks) => {
+      const code = known(await this.builds.codeFor(tasks[0]), 'build of a lab that has run');
+      return { tasks, startWorker: () => new TestRunner(this.#quietly(code)) };
+    });
+    const ended = new Map<PlannedRun, RunResult>();
+    const pool = new WorkerPool(parseJobs(this.setting.options.jobs));
+    await pool.run(await Promise.all(groups), async (plannedRun, { run }) => void ended.set(plannedRun, run));
+    return ended;
   }
 
   /** Stores the failures that the next command tries first. */

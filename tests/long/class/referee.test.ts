@@ -75,6 +75,17 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())(
       expect(gradesIn(out, '.').submissions[0]?.tests.map(({ status }) => status)).toEqual(PLAIN);
     });
 
+    test('has the same verdicts in labs ci', async () => {
+      const ci = (more: string) => run(`ci --submission class/ann ${more}`);
+      const statuses = () => JSON.parse(textOf('reports/report.json')).parts[0].tests.map(({ status }) => status);
+      const { stdout } = await ci('--reports reports');
+      expect(statuses()).toEqual(['passed', 'failed', 'inconclusive', 'inconclusive']);
+      expect(stdout).toContain('"realClock": ["kv"]');
+      expect(stdout).not.toContain('a secret');
+      await ci('--reports reports --config real.json');
+      expect(statuses()).toEqual(PLAIN);
+    });
+
     test('is not checked again by a recount', async () => {
       expect((await run('regrade run --recount --out recounted')).stderr).not.toContain('checking');
       expect(statusesIn('recounted')).toEqual(REFEREED);

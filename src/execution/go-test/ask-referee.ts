@@ -1,0 +1,52 @@
+import { known } from '../../base/assert.ts';
+import { groupsOf } from '../../base/group-by.ts';
+import { repeatsTest } from '../../testkit/lab-test/lab-test.ts';
+import type { PlannedRun } from '../plan.ts';
+import { type FinishedRun, failsCourse, type RunResult } from '../run-result.ts';
+import { failsTest, packageOf, refereed, refereeRuns, type TestRuns } from './referee.ts';
+
+/**
+ * Makes the runs that the referee needs for the results of one command, and returns these results as they count.
+ *
+ * @param play makes runs that appear in no report.
+ */
+export async function askReferee(
+  results: readonly FinishedRun[],
+  play: (plannedRuns: readonly PlannedRun[]) => Promise<ReadonlyMap<PlannedRun, RunResult>>,
+): Promise<FinishedRun[]> {
+  const failedPorts = results.filter(
+    (each) => !each.plannedRun.test.original && failsCourse(each) && failsTest(each.run),
+  );
+  const tests = groupsOf(results, ({ plannedRun }) => plannedRun.test).flatMap((own) => {
+    const { test } = own[0].plannedRun;
+    if (test.original === undefined) return [];
+    const bySeed = new Map(
+      own.flatMap(({ plannedRun, run }) => (run.status === 'skipped' ? [] : [[plannedRun.seed, run]])),
+    );
+    const runs: TestRuns = {
+      original: test.original,
+      seeds: [...bySeed.keys()],
+      withSeed: (seed) => bySeed.get(seed),
+      failsPort: failedPorts.some(({ plannedRun }) => repeatsTest(plannedRun.test, test)),
+      plain: undefined,
+    };
+    return { ...runs, labTest: test, bySeed };
+  });
+  const graded = tests.map(({ original }) => original);
+  for (let next = refereeRuns(tests); next.length > 0; next = refereeRuns(tests)) {
+    const planned = next.map(({ test, seed, isPlain }) => ({
+      test,
+      plannedRun: { test: test.labTest, seed, ...(isPlain && { together: packageOf(test.original, graded) }) },
+    }));
+    const ended = await play(planned.map(({ plannedRun }) => plannedRun));
+    for (const { test, plannedRun } of planned) {
+      const run = known(ended.get(plannedRun), 'run for the referee');
+      if (plannedRun.together) test.plain = run;
+      else test.bySeed.set(plannedRun.seed, run);
+    }
+  }
+  return results.map((result) => {
+    const test = tests.find(({ labTest }) => labTest === result.plannedRun.test);
+    return test ? { ...result, run: known(refereed(result.run, test), 'ruling') } : result;
+  });
+}
