@@ -12,12 +12,12 @@ const SAMPLE_MS = 500;
 const CPU_SAMPLE_MS = 100;
 /** The row of a failed test, the line that comes before all rows, or a red verdict. */
 const FAILURE = /(?:^|\n|\r) {2}(?:FAIL|TIMEOUT|LIVELOCK|CRASH|MEMORY|✗) |first failure: /;
-/** The course's verdict on a whole part. */
-const VERDICT = /([✓✗]) the course’s tests: \d+ of \d+ pass(?:,|\r|; \d+ (?:skipped|could))/;
+/** The course's verdict on a whole part, once each test has had a run. */
+const VERDICT = /([✓✗–]) the course’s tests: \d+ of \d+ pass(?![^\r]*still to run)[^\r]*\r/;
 /** The heading of an error that is shown in full. */
 const ERROR = /^(?:\S+: )?error: /m;
 /** A match may begin in so many characters before the latest output. */
-const OVERLAP_CHARS = 100;
+const OVERLAP_CHARS = 150;
 
 /**
  * The time until something was on the screen, s.

@@ -2,7 +2,7 @@ import chalk from 'chalk';
 import { groupsOf } from '../../base/group-by.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
-import { type FinishedRun, isFailure } from '../../execution/run-result.ts';
+import { type FinishedRun, isFailure, isPending } from '../../execution/run-result.ts';
 import type { Schedule } from '../../execution/schedule/schedule.ts';
 import { tokenOf } from '../../execution/token.ts';
 import type { NextStep } from '../../report/closing-lines.ts';
@@ -70,7 +70,8 @@ export async function createProgress({
   function printReady({ results, unsettled, due }: Schedule): void {
     for (const runs of groupsOf(results, ([{ test }]) => test).slice(printed)) {
       const [[{ test, isBesidePorts }]] = runs;
-      const end = runs.findIndex(([planned]) => unsettled.has(planned));
+      // A test's line ends its log, so it cannot wait for other tests.
+      const end = runs.findIndex(([planned, { run }]) => (hasLog ? isPending(run) : unsettled.has(planned)));
       const settled = (end < 0 ? runs : runs.slice(0, end)).map(([, result]) => result);
       // A failure is told at once, unless another seed may still change the course's verdict.
       const hasFailed = !isSearch(test) && settled.some(({ run }) => isFailure(run) && run.courseStatus !== 'passed');

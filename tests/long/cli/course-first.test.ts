@@ -91,7 +91,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
     const cwd = lockHandout(LOCK_BUGS.missesOwnPut);
     const runs = reportedRuns(await labs(['test', '--bail', '--jobs', '1', '--reporter', 'json'], { cwd }));
     expect(runs.filter(({ suite }) => suite === 'handout').map(({ status }) => status)).toEqual(
-      Array(4 + 20).fill('passed'),
+      Array(8).fill('passed'),
     );
     expect(runs.filter(({ failure }) => failure !== null)).toHaveLength(1);
   });

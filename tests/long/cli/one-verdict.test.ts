@@ -101,7 +101,7 @@ describe.runIf(hasGo() && HAS_TERMINAL && MACHINES.includes('native'))('in a ter
     const shown = (await terminal.sees('q ends')).split('\n').slice(-24).join('\n');
     expect(shown).toContain('✗ the course’s tests: 0 of 1 pass');
     terminal.type('e');
-    expect(await terminal.sees('q ends')).toMatch(/lock\.go:\d+.*replay/s);
+    expect(await terminal.sees('q ends')).toMatch(/lock\.go:\d+.*--at \d+/s);
     cpSync(join(lockHandout(), 'lock.go'), join(cwd, 'lock.go'));
     expect(await terminal.sees('q ends')).toMatch(/^fixed: TestManyClientsUnreliable\r\n.*^1 passed, 0 failed/ms);
     terminal.type('q');
@@ -112,7 +112,7 @@ describe.runIf(hasGo() && HAS_TERMINAL && MACHINES.includes('native'))('in a ter
 test.runIf(HAS_TERMINAL)('a save and a key each interrupt a round of --watch', async () => {
   const cwd = folderWith({
     'raft.ts': raftModule('for (;;);'),
-    'grading.config.json': '{"version":1,"limits":{"stepCpuMs":3600000,"cpuS":3600}}',
+    'grading.config.json': '{"version":1,"limits":{"stepCpuMs":600000,"cpuS":600}}',
   });
   const terminal = smallTerminal('labs test raft/election --watch --jobs 1', cwd);
   await terminal.sees(' runs');
