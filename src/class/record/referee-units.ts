@@ -37,7 +37,11 @@ export function countedVerdict(
   if (!verdict?.failure) return verdict;
   const seeds = seedsOf(run.spec, testId, code).map(({ seed }) => seed);
   const runs = testRunsOf({ digest: code.digest, testId, seeds }, results, run);
-  return runs === undefined ? verdict : refereed(verdict, runs);
+  if (runs === undefined) return verdict;
+  // The verdict on runs that differ says that a single failure counts, which a withheld one must not repeat.
+  const failed = results.runsOf(key).find(failsTest) ?? verdict;
+  const counted = refereed(failed, runs);
+  return counted === failed ? verdict : counted;
 }
 
 /** The units that the referee needs next, for the results of some graded units. */
