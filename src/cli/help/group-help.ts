@@ -16,7 +16,7 @@ const VERDICT: Groups = {
 };
 const CACHING: Groups = { 'Caching:': ['no-cache', 'no-cached-results', 'no-background'] };
 const CODE: Groups = {
-  'Code and course:': ['config', 'course', 'submission', 'with', 'handout', 'student-files', 'machine'],
+  'Code and course:': ['config', 'course', 'submission', 'with', 'handout', 'student-files', 'machine', 'real-clock'],
 };
 const REPORTS: Groups = { 'Reports for other programs:': ['reporter', 'output', 'report', 'reports', 'metadata'] };
 const MACHINES: Groups = {
@@ -55,7 +55,7 @@ const OPTION_GROUPS: Readonly<Record<string, Groups>> = {
   ui: { ...VERDICT, ...CODE, ...SANDBOX, 'For course staff:': ['lecture', 'class', 'allow-weaker-jail'] },
   'go test': {
     'Choosing and running tests:': ['skip', 'list', 'short', 'shuffle', 'timeout', 'parallel', 'jobs'],
-    'Building:': ['machine', 'edition', 'tags', 'vet', 'C'],
+    'Building:': ['machine', 'real-clock', 'edition', 'tags', 'vet', 'C'],
     'Output:': ['json', 'fullpath'],
   },
   maelstrom: {
