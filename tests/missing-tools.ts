@@ -12,6 +12,7 @@ const TOOLS: Readonly<Record<string, () => boolean>> = {
   'Chromium (CHROMIUM_PATH names it)': () => existsSync(process.env.CHROMIUM_PATH ?? '/usr/bin/chromium'),
   'bubblewrap that may make namespaces': () => runs('bwrap', '--unshare-all', '--ro-bind', '/', '/', 'true'),
   ...Object.fromEntries(['redis-server', 'make', 'zsh', 'fish'].map((name) => [name, () => runs(name, '--version')])),
+  'the rights of root': () => process.getuid?.() === 0,
   'Node 24 (npm ci --prefix tests/node-24)': () => isInstalled('node-24'),
   'the Solidity compiler (npm ci --prefix tests/solc)': () => isInstalled('solc'),
   'other versions of Go (LABS_TEST_GOROOTS names them)': () => Boolean(process.env.LABS_TEST_GOROOTS),

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, symlinkSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, symlinkSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,13 +13,15 @@ export function setup(): void {
   mkdirSync(packages, { recursive: true });
   process.env.GOCACHE ??= join(userCache, 'go-build');
   process.env.TMPDIR = folder;
+  // As with /tmp, other users can pass through: some native tests run as one. The cache is closed to them, as in a home.
+  chmodSync(folder, 0o711);
   // A test that repeats a command means a second run, and leaves no process behind.
   process.env.LABS_NO_CACHE = '1';
   process.env.LABS_NO_BACKGROUND = '1';
   delete process.env.LABS_NO_ORIGINALS;
   delete process.env.LABS_REPORTER;
   process.env.XDG_CACHE_HOME = join(folder, 'cache');
-  mkdirSync(join(folder, 'cache', 'labs'), { recursive: true });
+  mkdirSync(join(folder, 'cache', 'labs'), { recursive: true, mode: 0o700 });
   symlinkSync(packages, join(folder, 'cache', 'labs', 'go-packages'));
 }
 

@@ -71,9 +71,10 @@ export interface Usage {
   processes: number;
 }
 
-export function usageOf(pid: number): Usage {
+/** @param strays further processes that count, whether or not they are still in the tree. */
+export function usageOf(pid: number, strays: readonly number[] = []): Usage {
   const usage = { cpuMs: 0, bytes: 0, processes: 0 };
-  for (const each of treeOf(pid)) {
+  for (const each of new Set([...treeOf(pid), ...strays])) {
     const fields = unlessGone(() => statOf(each), []);
     const status = unlessGone(() => readFileSync(`/proc/${each}/status`, 'utf8'), '');
     const isAlive = fields.length > 0 && fields[0] !== 'Z';
@@ -92,7 +93,26 @@ export function isAsleep(pid: number): boolean {
 
 /** Kills the leader of a process group with that group, and with the processes that it has started in other groups. */
 export function killTree(pid: number): void {
-  for (const each of [-pid, ...treeOf(pid)]) unlessGone(() => process.kill(each, 'SIGKILL'), false);
+  killEach([-pid, ...treeOf(pid)]);
+}
+
+export function killEach(pids: readonly number[]): void {
+  for (const pid of pids) unlessGone(() => process.kill(pid, 'SIGKILL'), false);
+}
+
+/** The living processes of a user. A process whose first thread has ended looks like a zombie, but may have other threads. */
+export function processesOfUser(uid: number): number[] {
+  return allProcesses().filter((pid) => {
+    const status = unlessGone(() => readFileSync(`/proc/${pid}/status`, 'utf8'), '');
+    const hasEnded = status.includes('\nState:\tZ') && status.includes('\nThreads:\t1\n');
+    return status.includes(`\nUid:\t${uid}\t`) && !hasEnded;
+  });
+}
+
+function allProcesses(): number[] {
+  return unlessGone(() => readdirSync('/proc'), [])
+    .map(Number)
+    .filter(Number.isInteger);
 }
 
 function isStopped(pid: number): boolean {
@@ -136,10 +156,7 @@ function listedChildren(pid: number): number[] {
 
 /** The lists of children are an optional part of Linux. Without them, every process is asked for its parent. */
 function childrenByParent(): (pid: number) => number[] {
-  const all = unlessGone(() => readdirSync('/proc'), [])
-    .map(Number)
-    .filter(Number.isInteger);
-  const children = groupBy(all, (pid) => unlessGone(() => Number(statOf(pid)[1]), 0));
+  const children = groupBy(allProcesses(), (pid) => unlessGone(() => Number(statOf(pid)[1]), 0));
   return (pid) => children.get(pid) ?? [];
 }
 

@@ -20,6 +20,12 @@ export interface Sandbox extends SandboxParts {
   main: string;
   /** Files that Node itself needs, at their own paths. */
   libraries: readonly string[];
+  /** Present if bubblewrap is missing, and the staff let native tests run as unprivileged users (`run-user.ts`). */
+  hasRunUsers?: true;
+}
+
+export function confinesNativeCode({ hasBubblewrap, hasRunUsers }: Sandbox): boolean {
+  return hasBubblewrap || hasRunUsers === true;
 }
 
 /** The resources that one child may use. */
@@ -122,23 +128,22 @@ export function childCommand(sandbox: Sandbox, limits: ChildLimits): ChildComman
 export function programCommand(sandbox: Sandbox, program: SandboxedProgram): ChildCommand {
   const { command, environment, limits } = program;
   const [file, ...args] = [
-    ...(sandbox.hasLimits ? limitArguments(limits) : []),
+    ...(sandbox.hasLimits ? ['prlimit', ...limitOptions(limits), '--'] : []),
     ...(sandbox.hasBubblewrap ? bubblewrapArguments(sandbox, program) : []),
     ...command,
   ];
   return { file: known(file, 'command to run in the sandbox'), args, env: environment };
 }
 
-function limitArguments({ dataMb, cpuS, fileBytes, openFiles }: ProgramLimits): string[] {
+/** The options of `prlimit`. */
+export function limitOptions({ dataMb, cpuS, fileBytes, openFiles }: ProgramLimits): string[] {
   return [
-    'prlimit',
     // Not the address space, of which V8 reserves far more than it uses.
     `--data=${dataMb * 1024 * 1024}`,
     `--cpu=${cpuS}:${cpuS + CPU_GRACE_S}`,
     `--fsize=${fileBytes}`,
     `--nofile=${Math.min(openFiles, openFilesAllowed())}`,
     '--core=0',
-    '--',
   ];
 }
 

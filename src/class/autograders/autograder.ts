@@ -15,6 +15,8 @@ export interface AutograderParts {
   nodeVersion: string;
   /** The version of Go that decides how submissions in Go run; undefined: none is installed there. */
   goVersion?: string | undefined;
+  /** True if native tests may run without bubblewrap. */
+  allowsWeakerSandbox?: boolean;
 }
 
 /** The folder of the staff's files, beside the config. */
@@ -49,8 +51,17 @@ export function autolabAutograder(parts: AutograderParts): { makefile: Autograde
   };
 }
 
-function shared({ config, handout, parts, tool, nodeVersion, goVersion = '' }: AutograderParts): AutograderFile[] {
-  const settings = `LABS_PARTS="${parts.join(' ')}"\nNODE_VERSION=${nodeVersion}\nGO_VERSION=${goVersion}\n`;
+function shared({
+  config,
+  handout,
+  parts,
+  tool,
+  nodeVersion,
+  goVersion = '',
+  allowsWeakerSandbox,
+}: AutograderParts): AutograderFile[] {
+  const sandbox = allowsWeakerSandbox ? 'ALLOW_WEAKER_SANDBOX=1\n' : '';
+  const settings = `LABS_PARTS="${parts.join(' ')}"\nNODE_VERSION=${nodeVersion}\nGO_VERSION=${goVersion}\n${sandbox}`;
   return [
     { path: 'grading.config.json', content: Buffer.from(config), isExecutable: false },
     { path: 'labs.env', content: Buffer.from(settings), isExecutable: false },

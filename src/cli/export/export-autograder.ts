@@ -34,6 +34,7 @@ import { noteYear } from '../note-year.ts';
 import { machineWithClock, openConfig } from '../open-config.ts';
 import { packTool } from '../pack-tool.ts';
 import { requiredParts } from '../required-parts.ts';
+import { describeMachine, type GradingSystem } from './describe-machine.ts';
 
 const ANOTHER_PLACE = 'name another place with --out';
 
@@ -45,6 +46,7 @@ export interface AutograderOptions {
   studentFiles?: string[];
   machine?: MachineName;
   realClock?: boolean;
+  allowWeakerSandbox?: boolean;
   out: string;
 }
 
@@ -52,7 +54,7 @@ export interface AutograderOptions {
 export async function exportGradescope(parts: readonly string[], options: AutograderOptions): Promise<void> {
   const { out } = options;
   makeFolder(dirname(out), ANOTHER_PLACE);
-  const content = await zip(gradescopeAutograder(await autograderParts(parts, options)));
+  const content = await zip(gradescopeAutograder(await autograderParts('gradescope', parts, options)));
   write(dirname(out), [{ path: basename(out), content, isExecutable: false }]);
   console.log(`Wrote ${out}. In Gradescope: Configure Autograder, Zip file upload.`);
 }
@@ -60,7 +62,7 @@ export async function exportGradescope(parts: readonly string[], options: Autogr
 /** `labs export classroom50` */
 export async function exportClassroom50(parts: readonly string[], options: AutograderOptions): Promise<void> {
   makeEmptyFolder(options.out);
-  const contents = await autograderParts(parts, options);
+  const contents = await autograderParts('classroom50', parts, options);
   write(options.out, classroom50Autograder(contents));
   if (contents.handout !== undefined)
     printNotes('warning', [
@@ -72,7 +74,7 @@ export async function exportClassroom50(parts: readonly string[], options: Autog
 /** `labs export autolab` */
 export async function exportAutolab(parts: readonly string[], options: AutograderOptions): Promise<void> {
   makeEmptyFolder(options.out);
-  const { makefile, archive } = autolabAutograder(await autograderParts(parts, options));
+  const { makefile, archive } = autolabAutograder(await autograderParts('autolab', parts, options));
   const content = await tarball(archive);
   write(options.out, [makefile, { path: 'autograde.tar', content, isExecutable: false }]);
   console.log(
@@ -80,7 +82,11 @@ export async function exportAutolab(parts: readonly string[], options: Autograde
   );
 }
 
-async function autograderParts(names: readonly string[], options: AutograderOptions): Promise<AutograderParts> {
+async function autograderParts(
+  system: GradingSystem,
+  names: readonly string[],
+  options: AutograderOptions,
+): Promise<AutograderParts> {
   const { course, handout, studentFiles, realClock } = options;
   const machine = machineWithClock(options.machine, realClock);
   const courseOf = () => findSubmission(process.cwd(), { labs: LAB_ENTRIES }).courseId;
@@ -104,10 +110,25 @@ async function autograderParts(names: readonly string[], options: AutograderOpti
   noteNoEffect(course && planned !== undefined, '--course', 'with a handout, whose own tests are graded');
   // This computer's default is not passed on: the autograder runs on Linux, wherever it was exported.
   const named = machine || process.env.LABS_MACHINE ? wantedMachine(machine) : undefined;
+  noteNoEffect(options.allowWeakerSandbox && planned === undefined, '--allow-weaker-sandbox', 'without a handout');
+  const allowsWeakerSandbox = options.allowWeakerSandbox === true && planned !== undefined;
+  const choice = { system, machine: named ?? writtenConfig(config).machine, allowsWeakerSandbox };
+  const aboutMachine = planned && describeMachine(choice, planned);
   const files =
     config.handout && planned ? await handoutFiles(config, config.handout, planned, named) : portsFiles(config);
   console.log(describeParts(parts, config));
-  return { ...files, parts, tool: packTool(), nodeVersion: process.versions.node, goVersion: pinnedGo() };
+  if (aboutMachine !== undefined) {
+    console.log(aboutMachine.text);
+    printNotes('warning', aboutMachine.warnings);
+  }
+  return {
+    ...files,
+    parts,
+    allowsWeakerSandbox,
+    tool: packTool(),
+    nodeVersion: process.versions.node,
+    goVersion: pinnedGo(),
+  };
 }
 
 function describeParts(ids: readonly string[], config: LoadedConfig): string {
@@ -158,7 +179,7 @@ async function handoutFiles(
   };
 }
 
-function writtenConfig({ path }: LoadedConfig): { version: number; course?: string } {
+function writtenConfig({ path }: LoadedConfig): { version: number; course?: string; machine?: MachineName } {
   return path === undefined ? { version: 1 } : (parseJson(readJsonText('config', path)) as { version: number });
 }
 

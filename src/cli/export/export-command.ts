@@ -78,6 +78,10 @@ function moodle(): Command {
 function gradescope(): Command {
   return autograder('gradescope', 'create an autograder for Gradescope, as a zip')
     .option('--out <file>', 'file to write', 'gradescope-autograder.zip')
+    .option(
+      '--allow-weaker-sandbox',
+      'with --machine native: grade even without namespaces, where student code can reach the network',
+    )
     .action(async (parts: string[], options: AutograderOptions) => {
       const { exportGradescope } = await import('./export-autograder.ts');
       await exportGradescope(parts, options);

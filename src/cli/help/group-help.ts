@@ -22,7 +22,7 @@ const REPORTS: Groups = { 'Reports for other programs:': ['reporter', 'output', 
 const MACHINES: Groups = {
   'Machines:': ['jobs', 'shard', 'timings', 'redis', 'strict-isolation', 'allow-weaker-jail'],
 };
-const SANDBOX: Groups = { 'Untrusted code:': ['host', 'strict-isolation'] };
+const SANDBOX: Groups = { 'Untrusted code:': ['host', 'strict-isolation', 'allow-weaker-sandbox'] };
 
 const OF_RUNS: Groups = {
   'Choosing runs:': ['test', 'seed', 'jobs'],

@@ -21,5 +21,9 @@ export async function isolationOf(options: TestOptions, config: LoadedConfig): P
     throw new LabsError('bad-option', '--inspect cannot debug servers in a sandbox', { hint: 'use --host vm' });
   }
   const { askForSandbox } = await import('../ask-for-sandbox.ts');
-  return isolationIn(askForSandbox(), { limits: config.limits, isStrict: strictIsolation });
+  const found = askForSandbox();
+  const sandbox = options.allowWeakerSandbox
+    ? await (await import('../with-run-users.ts')).withRunUsers(found, config, options)
+    : found;
+  return isolationIn(sandbox, { limits: config.limits, isStrict: strictIsolation });
 }

@@ -45,7 +45,13 @@ export function addExecutionOptions(command: Command): Command {
         'how much help an error gives: `rule` names the mistake and the rule that it breaks; `scenario` also names the shortest test that fails in the same way; the config sets the default',
       ).choices(HINT_LEVELS),
     )
-    .option('--strict-isolation', 'give each server its own sandbox, instead of one per test');
+    .option('--strict-isolation', 'give each server its own sandbox, instead of one per test')
+    .addOption(
+      new Option(
+        '--allow-weaker-sandbox',
+        'without bubblewrap, run --machine native as an unprivileged user (needs root)',
+      ).implies({ host: 'process' }),
+    );
   return addLogOptions(command);
 }
 

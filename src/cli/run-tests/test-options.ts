@@ -12,6 +12,7 @@ export interface TestOptions extends CodeOptions, ReportOptions, LogOptions {
   seed?: string;
   seeds?: string;
   jobs?: string;
+  allowWeakerSandbox?: boolean;
   bail?: boolean;
   /** True unless `--no-cached-results` and `--no-background` are given; only `labs test` and `labs explain` have them. */
   cachedResults?: boolean;

@@ -269,6 +269,31 @@ describe('labs export', () => {
     expect(stderr.includes('no year is given')).toBe(course === '2022');
   });
 
+  it.each([
+    ['gradescope kv', 0, /WebAssembly machine grades them in a container without namespaces/],
+    ['autolab kv --machine wasm', 0, /WebAssembly machine grades them\./],
+    ['classroom50 mr', 0, /native machine grades them/],
+    ['gradescope mr --machine native', 0, /no submission will get a verdict/],
+    ['gradescope mr --machine native --allow-weaker-sandbox', 0, /native machine grades.*can reach the network/s],
+    ['gradescope mr', 2, /TestWc loads Go plugins.*--machine native --allow-weaker-sandbox/s],
+    ['autolab mr', 2, /TestWc loads Go plugins.*allow namespaces/s],
+    ['gradescope kv --allow-weaker-sandbox', 2, /add --machine native/],
+  ])('names the machine of a handout, or refuses: %s', async (line, expectedCode, words) => {
+    const testFile = (folder: string, name: string) =>
+      `package ${folder}\nimport "testing"\nfunc ${name}(t *testing.T) {}\n`;
+    const cwd = folderWith({
+      'grading.config.json': JSON.stringify({ version: 1, handout: 'handout', studentFiles: ['kv/*.go', 'mr/*.go'] }),
+      'handout/go.mod': 'module school\n',
+      'handout/kv/kv.go': 'package kv\n',
+      'handout/kv/kv_test.go': testFile('kv', 'TestPut'),
+      'handout/mr/worker.go': 'package mr\n',
+      'handout/mr/mr_test.go': testFile('mr', 'TestWc'),
+      'handout/mrapps/wc.go': 'package main\n',
+    });
+    const { exitCode, stdout, stderr } = await labs(['export', ...line.split(' ')], { cwd });
+    expect([exitCode, stdout + stderr]).toEqual([expectedCode, expect.stringMatching(words)]);
+  });
+
   it('refuses unknown parts, a folder that is not empty, and grades that are none', async () => {
     const folder = folderWith({ 'raft.ts': '', 'grades.json': '{}' });
     const refusal = async (...args: string[]) => {

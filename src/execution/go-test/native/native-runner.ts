@@ -1,7 +1,7 @@
 import { assert } from '../../../base/assert.ts';
 import { shareCores } from '../../../base/share-cores.ts';
 import type { Print } from '../../../harness/nodes/go/machine/test-reports.ts';
-import type { Sandbox } from '../../../sandbox/sandbox.ts';
+import { confinesNativeCode, type Sandbox } from '../../../sandbox/sandbox.ts';
 import { recordOfPrints } from '../../../testkit/servers/noted-run/noted-prints.ts';
 import { isCutOff } from '../judge-original.ts';
 import { type BinaryEnd, type BinaryRun, type BinaryTask, killed } from '../messages.ts';
@@ -33,7 +33,7 @@ export class NativeRunner {
   }
 
   async run(task: BinaryTask): Promise<BinaryEnd> {
-    assert(this.#sandbox?.hasBubblewrap !== false, 'only bubblewrap confines native code');
+    assert(this.#sandbox === undefined || confinesNativeCode(this.#sandbox), 'the sandbox confines native code');
     this.#isRunning = true;
     try {
       const virtual = task.run.hasRealClock ? undefined : await this.#runVirtually(task);
@@ -91,7 +91,7 @@ export class NativeRunner {
     const run = { ...task.run, ...changes };
     const { signal } = this.#closing;
     const place = { folder: this.#folderFor(run), sandbox: this.#sandbox, signal };
-    const use = !run.hasRealClock ? 'computing' : this.#sandbox ? 'timed' : 'timed-alone';
+    const use = !run.hasRealClock ? 'computing' : this.#sandbox?.hasBubblewrap ? 'timed' : 'timed-alone';
     for (let starts = 1; ; starts++) {
       const outcome = await shareCores(use, async () => (signal.aborted ? undefined : runProcesses(run, place)));
       if (outcome === undefined || signal.aborted) return { end: killed('stuck'), prints: [] };
@@ -116,7 +116,7 @@ export class NativeRunner {
     const last = this.#folders[clock];
     if (last?.module === run.module && last.codePath === run.codePath) return last;
     last?.close();
-    this.#folders[clock] = new RunFolder(run, this.#sandbox !== undefined);
+    this.#folders[clock] = new RunFolder(run, this.#sandbox);
     return this.#folders[clock];
   }
 }

@@ -5,10 +5,12 @@ import { constants } from 'node:os';
 import { join, relative } from 'node:path';
 import { finished } from 'node:stream/promises';
 import { OPEN_FILES_MAX } from '../../../sandbox/host-limits.ts';
-import { killTree, watchProcess } from '../../../sandbox/process-tree.ts';
+import { killEach, killTree, watchProcess } from '../../../sandbox/process-tree.ts';
+import { RunUser } from '../../../sandbox/run-user.ts';
 import {
   type ChildCommand,
   type Mount,
+  type ProgramLimits,
   programCommand,
   type Sandbox,
   SYSTEM_PROGRAMS,
@@ -29,6 +31,11 @@ export interface RunPlace {
   sandbox: Sandbox | undefined;
   /** Kills the processes. */
   signal: AbortSignal;
+}
+
+interface Outcome {
+  heard: HeardRun;
+  end: BinaryEnd;
 }
 
 const FIRST_PROCESS = { LABS_FIRST_PROCESS: '1' };
@@ -54,13 +61,36 @@ const CHECKS_AFTER_EXIT = 20;
  *
  * @throws LabsError if this machine cannot start it.
  */
-export async function runProcesses(run: BinaryRun, place: RunPlace): Promise<{ heard: HeardRun; end: BinaryEnd }> {
+export async function runProcesses(run: BinaryRun, place: RunPlace): Promise<Outcome> {
+  const { folder, sandbox } = place;
+  if (sandbox === undefined || sandbox.hasBubblewrap) {
+    folder.prepare(run);
+    return runPrepared(run, place);
+  }
+  const user = new RunUser();
+  try {
+    folder.prepareFor(user, run);
+    return await runPrepared(run, place, user);
+  } finally {
+    await user.release();
+    folder.lock();
+  }
+}
+
+async function runPrepared(run: BinaryRun, place: RunPlace, user?: RunUser): Promise<Outcome> {
   const { folder, sandbox, signal } = place;
-  folder.prepare(run);
   const { file, args, ...options } = commandFor(run, place);
-  const child = spawn(file, args, { ...options, detached: true, stdio: ['ignore', 'pipe', 'pipe', 'pipe'] });
+  const child = spawn(file, args, {
+    ...options,
+    ...user?.ids,
+    detached: true,
+    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
+  });
   const { pid } = child;
   if (pid === undefined) throw notStarted(`the tests do not start: ${(await once(child, 'error'))[0].message}`);
+  // The process waits for the greeting before it runs any code of the module.
+  const refusal = user?.limit(pid, limitsOf(run));
+  if (refusal !== undefined) throw notStarted(`the tests cannot get their limits: ${refusal}`);
   watchProcess(child);
   const streams = child.stdio.slice(1) as [Socket, Socket, Socket];
   const [stdout, stderr, host] = streams;
@@ -71,6 +101,7 @@ export async function runProcesses(run: BinaryRun, place: RunPlace): Promise<{ h
   let isKilled = false;
   const kill = () => {
     if (!isKilled) killTree(pid);
+    killEach(user?.processes() ?? []);
     isKilled = true;
   };
   host.write(
@@ -78,7 +109,7 @@ export async function runProcesses(run: BinaryRun, place: RunPlace): Promise<{ h
       seed: run.seed,
       limitMs: run.limitMs,
       isVirtual: !run.hasRealClock,
-      isSandboxed: sandbox !== undefined,
+      isSandboxed: sandbox?.hasBubblewrap === true,
       isJudged: run.judged !== undefined,
       hasFiles: folder.hasFiles,
       notesPlaces: run.places && !run.hasRealClock,
@@ -98,7 +129,7 @@ export async function runProcesses(run: BinaryRun, place: RunPlace): Promise<{ h
   const drained = Promise.allSettled(streams.map((stream) => finished(stream, { writable: false })));
   const checks = setInterval(() => {
     if (--checksLeft < 0) for (const stream of streams) stream.destroy();
-    if (!isKilled && watch.check(pid)) kill();
+    if (!isKilled && watch.check(pid, user?.processes())) kill();
   }, CHECK_MS);
   signal.addEventListener('abort', kill);
   const [code, cause] = (await once(child, 'exit')) as [number | null, NodeJS.Signals];
@@ -115,12 +146,16 @@ export async function runProcesses(run: BinaryRun, place: RunPlace): Promise<{ h
 
 function commandFor(run: BinaryRun, { folder, sandbox }: RunPlace): ChildCommand & { cwd?: string; argv0?: string } {
   const environment = { ...run.env, ...ENVIRONMENT, ...(run.hasRealClock && { USER: USER.name }) };
-  if (sandbox === undefined) {
+  if (!sandbox?.hasBubblewrap) {
     const program = { file: join(folder.path, folder.binary), args: [...run.args] };
     if (!run.hasRealClock)
       return { ...program, cwd: join(folder.path, run.folder), env: environment, argv0: folder.binary };
     const cwd = join(folder.moduleRoot, relative(NATIVE_ROOT, run.folder));
-    return { ...program, cwd, env: { ...run.env, ...process.env, ...TESTER_SETTINGS, PWD: cwd, ...FIRST_PROCESS } };
+    const env =
+      sandbox === undefined
+        ? { ...run.env, ...process.env, ...TESTER_SETTINGS, ...FIRST_PROCESS }
+        : { ...environment, HOME: join(folder.root, USER.home), TMPDIR: join(folder.root, 'tmp') };
+    return { ...program, cwd, env: { ...env, PWD: cwd } };
   }
   const command = programCommand(
     { ...sandbox, libraries: [] },
@@ -130,14 +165,18 @@ function commandFor(run: BinaryRun, { folder, sandbox }: RunPlace): ChildCommand
       folder: run.folder,
       root: folder.root,
       mounts: [...SYSTEM_PROGRAMS, ...DEVICES, BACKLOG, ...folder.mounts],
-      // These bind each process between two checks.
-      limits: {
-        dataMb: run.seeksRaces ? ANY_MB : Math.min(ANY_MB, memoryBytesOf(run) / 2 ** 20 + RUNTIME_MB),
-        cpuS: 2 * Math.ceil(run.limits?.cpuS ?? 3_600) * (run.together?.length ?? 1) + 10,
-        fileBytes: CAPACITY.bytes,
-        openFiles: OPEN_FILES_MAX,
-      },
+      limits: limitsOf(run),
     },
   );
   return { ...command, env: { PATH: process.env.PATH ?? '' } };
+}
+
+/** These bind each process between two checks. */
+function limitsOf(run: BinaryRun): ProgramLimits {
+  return {
+    dataMb: run.seeksRaces ? ANY_MB : Math.min(ANY_MB, memoryBytesOf(run) / 2 ** 20 + RUNTIME_MB),
+    cpuS: 2 * Math.ceil(run.limits?.cpuS ?? 3_600) * (run.together?.length ?? 1) + 10,
+    fileBytes: CAPACITY.bytes,
+    openFiles: OPEN_FILES_MAX,
+  };
 }

@@ -55,9 +55,9 @@ export class RunWatch {
   }
 
   /** Returns true if the run has to end now. The reason is then in what was heard. */
-  check(pid: number): boolean {
+  check(pid: number, strays?: readonly number[]): boolean {
     const { hasRealClock } = this.#run;
-    const usage = usageOf(pid);
+    const usage = usageOf(pid, strays);
     const { cpuMs } = usage;
     this.#checks++;
     this.#checksAsleep = !hasRealClock && cpuMs === this.#lastSeenCpuMs && isAsleep(pid) ? this.#checksAsleep + 1 : 0;

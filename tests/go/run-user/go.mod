@@ -1,0 +1,3 @@
+module example.edu/guards
+
+go 1.22

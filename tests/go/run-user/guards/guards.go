@@ -1,0 +1,2 @@
+// Package guards has tests that pass only if they are confined.
+package guards
