@@ -133,6 +133,8 @@ function differenceText({ course, verdict }: CourseTest, count: number): string 
   if (course.verdict === 'passed' && verdict === 'failed' && course.failingPorts.length === 0)
     return `${count} ${tests} ${pass} the course’s checks and ${fail} our stricter ones`;
   const kind = { passed: 'passing', failed: 'failing', undecided: 'unjudged', skipped: 'skipped' }[course.verdict];
+  if (verdict === 'failed' && course.failingPorts.length === 0)
+    return `${count} ${kind} ${tests} ${fail} our stricter checks`;
   const stopped = `${word('was', 'were')} stopped, which counts as skipped`;
   const result = { passed: pass, failed: fail, undecided: 'could not be judged', skipped: stopped }[verdict];
   return `our ${word('version', 'versions')} of ${count} ${kind} ${tests} ${result}`;

@@ -29,11 +29,8 @@ async function withCauses(
   context: RunContext,
 ): Promise<FinishedRun[]> {
   const { explainAll, explainFirst } = await import('./explain-results.ts');
-  const { tests } = judge(makeDocument(results, context));
-  const leftToPorts = new Set(
-    tests.flatMap((test) => (round.isBrief && !explainingIds(test).includes(test.id) ? test.id : [])),
-  );
-  const wanted = results.filter(({ plannedRun, work }) => work !== undefined && !leftToPorts.has(plannedRun.test.id));
+  const leftOut = round.isBrief ? unexplainedIds(results, context) : [];
+  const wanted = results.filter(({ plannedRun, work }) => work !== undefined && !leftOut.includes(plannedRun.test.id));
   const built = await Promise.all(
     wanted.map(async (result) => ({ result, code: await round.builds.codeFor(result.plannedRun) })),
   );
@@ -50,6 +47,17 @@ async function withCauses(
     for (const [at, result] of plain.entries()) explained.set(result, withCause[at]);
   }
   return results.map((result) => explained.get(result) ?? result);
+}
+
+/** A brief report explains no test of the handout whose port fails, too. After an early stop, one explained failure is enough. */
+function unexplainedIds(results: readonly FinishedRun[], context: RunContext): string[] {
+  const failing = judge(makeDocument(results, context)).tests.filter(
+    ({ course }) => course?.failures[0]?.suite === 'handout',
+  );
+  const alone = failing.filter((test) => explainingIds(test).includes(test.id));
+  const hasStopped = results.some(({ run }) => run.skipReason === 'bail');
+  const explained = hasStopped ? alone.slice(0, alone.length === failing.length ? 1 : 0) : alone;
+  return failing.flatMap((test) => (explained.includes(test) ? [] : test.id));
 }
 
 /** Gives one failure its cause, for a screen on which tests still run. */

@@ -93,7 +93,7 @@ export function testCommand(): Command {
     .option('--seeds <k>', 'run each test with k different seeds')
     .option('--jobs <j>', 'number of tests to run in parallel (default: one per core)')
     .option('--bail', 'stop at the first failure')
-    .option('--no-bail', 'run all tests, even after a hang, or a failure of the course’s tests in a terminal')
+    .option('--no-bail', 'run all tests, even after a failure or a hang')
     .option('--check-determinism', 'run each test twice, and show the first event that differs')
     .option('--html <dir>', 'write a web page about each failure into this folder')
     .option('--watch', 'rerun the tests whenever you save a file');

@@ -20,6 +20,8 @@ interface Options {
 
 /** Scheduling reads the whole plan, so a large plan is scheduled only about this often. */
 const SCHEDULES_MAX = 500;
+/** Early failures must show at once, so a batch is at most this share of the runs so far. */
+const BATCH_SHARE_MAX = 0.05;
 /** Few correct native runs take this long. */
 const OVERDUE_MS = 5_000;
 
@@ -69,7 +71,8 @@ export class ScheduledRuns {
     for (const [planned, run] of this.#running) if (!wanted.has(planned)) run.abort();
     const order = keepsOrder ? [...results.keys()].filter((each) => wanted.has(each)) : due;
     const waiting = new Set(order.filter((each) => !this.#running.has(each)));
-    const lastChange = this.#changeCount + Math.ceil(due.length / SCHEDULES_MAX);
+    const batch = Math.min(due.length, this.#plan.length / SCHEDULES_MAX, this.#ended.size * BATCH_SHARE_MAX);
+    const lastChange = this.#changeCount + Math.ceil(batch);
     do {
       signal?.throwIfAborted();
       for (const planned of waiting) {

@@ -56,7 +56,6 @@ export interface Slot {
   /** Absent for the run that follows from test and seed alone. */
   variation?: Variation;
   seeksRaces?: boolean;
-  isBesidePorts?: true;
   /** Was the seed added on the page, or are goroutines held in its run? Then it counts for no points. */
   isExtra: boolean;
   /** The last run, and the code that it ran. It stays until there is a newer one, so that a save does not clear the score. */
@@ -279,8 +278,8 @@ export function comesFirst(row: Row): boolean {
 }
 
 /** Is it a test of the handout in a part that also has ports? */
-export function isBesidePorts({ slots }: Row): boolean {
-  return slots[0]?.isBesidePorts === true;
+export function isBesidePorts({ plannedRuns }: Row): boolean {
+  return plannedRuns[0]?.isBesidePorts === true;
 }
 
 /** Is the slot's verdict about today's code? */
@@ -298,15 +297,14 @@ export function hasReachedLimit({ slots }: Row): boolean {
 }
 
 /** The planned run that a slot runs. */
-export function plannedRunOf({ row: { test }, seed, variation, seeksRaces, isBesidePorts }: Slot): PlannedRun {
-  return {
-    test,
-    seed,
-    ...(variation && { variation }),
-    ...(seeksRaces && { seeksRaces }),
-    ...(isBesidePorts && { isBesidePorts }),
-    stopsRepeats: true,
-  };
+export function plannedRunOf({
+  row,
+  seed,
+  variation,
+  seeksRaces = false,
+}: Pick<Slot, 'row' | 'seed' | 'variation' | 'seeksRaces'>): PlannedRun {
+  const { variation: _, ...first } = known(row.plannedRuns[0], 'run of a row');
+  return { ...first, seed, ...(variation && { variation }), seeksRaces, stopsRepeats: true };
 }
 
 /** Undefined unless the slot has a run of today's code. */

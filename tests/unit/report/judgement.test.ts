@@ -51,7 +51,7 @@ function tallyFrom(lines) {
       'passed',
       'failed',
     );
-    const [, count = 0, from, to] = /^our versions? of (\d+) (\w+) tests? (\w+)/.exec(line) ?? [];
+    const [, count = 0, from, to] = /^(?:our versions? of )?(\d+) (\w+) tests? (\w+)/.exec(line) ?? [];
     move(count, kindOf(from), kindOf(to));
   }
   return tally;
