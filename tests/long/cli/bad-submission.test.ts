@@ -176,14 +176,14 @@ describe('a submission that misbehaves while it runs fails its test, with the re
     const { stdout, status, failure } = await failingRaft(source);
     expect([status, failure]).toMatchObject(['crashed', { property: 'no uncaught error', event: 4, atMs: 5 }]);
     expect(stdout).toMatchInlineSnapshot(`
-      "2A  Raft: leader election   0 of 2 points
-        ✗ our stand-ins for the course’s tests: 0 of 1 pass
-          TestInitialElection2A fails 6 of 6 runs
-
-      DIR/raft.ts:4:11: error: server 0 crashed: RangeError: too far
+      "DIR/raft.ts:4:11: error: server 0 crashed: RangeError: too far
               4 │ throw new RangeError('too far');
         actual    RangeError: too far
         fails     TestInitialElection2A; costs 2 points
+
+      2A  Raft: leader election   0 of 2 points
+        ✗ our stand-ins for the course’s tests: 0 of 1 pass, after 6 runs
+          TestInitialElection2A fails 6 of 6 runs
 
       next: labs explain --submission DIR   # shows what led to this error
       0 passed, 1 failed   0 of 2 points   N s"
@@ -213,16 +213,16 @@ describe('a submission that misbehaves while it runs fails its test, with the re
     );
     expect([status, failure.property]).toEqual(['livelock', 'steps end']);
     expect(stdout).toMatchInlineSnapshot(`
-      "2A  Raft: leader election   0 of 2 points
-        ✗ our stand-ins for the course’s tests: 0 of 1 pass
-          TestInitialElection2A fails its one run
-
-      DIR/raft.ts:4:5: error: a server’s code did not return within 0.5 s of CPU time
+      "DIR/raft.ts:4:5: error: a server’s code did not return within 0.5 s of CPU time
               4 │ for (;;) ;
         actual    the code kept running until it was killed; virtual time stood still meanwhile
                   the step of server 0 began at 5 ms, with a timer
         hint      look for a loop that never awaits, or awaits something already settled: wait with setTimeout or a promise that an event resolves
         fails     TestInitialElection2A; costs 2 points
+
+      2A  Raft: leader election   0 of 2 points
+        ✗ our stand-ins for the course’s tests: 0 of 1 pass, after one run
+          TestInitialElection2A fails its one run
 
       0 passed, 1 failed   0 of 2 points   N s"
     `);

@@ -28,12 +28,12 @@ test('two mistakes are two entries, and the one to fix first comes last', async 
   expect(withoutNotes(stderr)).toMatch(/^first failure: [^\s@]+: /);
   expect(text).toMatchInlineSnapshot(`
     "1  MapReduce   0 of 1 points
-      ✗ our stand-ins for the course’s tests: 0 of 1 pass
+      ✗ our stand-ins for the course’s tests: 0 of 1 pass, after one run
         1/wc fails its one run
     2A  Raft: leader election   2 of 2 points
       ✓ our stand-ins for the course’s tests: 1 of 1 pass, in one run
     2C  Raft: persistence   0 of 2 points
-      ✗ labs found 1 more error, perhaps from the same bugs
+      ✗ our stricter tests: 0 of 1 pass, after one run
 
     raft/leader.ts:126:3: error: server 3 applies index 2, an entry from term 1, as leader of term 4 (fails 1 test; labs explain 2)
 
@@ -43,6 +43,11 @@ test('two mistakes are two entries, and the one to fix first comes last', async 
     guess worker.ts 24 │ await runReduce(env, assignment);
       actual    Error: not written yet
       fails     1/wc; costs 1 point
+
+    All parts together   2 of 5 points
+      ✗ our stand-ins for the course’s tests: 1 of 2 pass, in one run
+        1/wc fails its one run
+      ✗ our stricter tests: 0 of 1 pass, after one run
 
     next: labs explain   # shows what led to this error
     1 passed, 2 failed   2 of 5 points   N s"
@@ -78,11 +83,11 @@ test('the report says what an edit has fixed and broken, and a passing part is s
   cpSync(packagePath('reference', 'labs'), cwd, { recursive: true });
   expect((await report(cwd, '2C/figure-8-commit', '--seed', '2')).text).not.toContain('fixed:');
   expect((await report(cwd, '2A')).text).toMatchInlineSnapshot(`
-    "2A  Raft: leader election   13 of 13 points
-      ✓ our stand-ins for the course’s tests: 3 of 3 pass, each in one run
-      ✓ our stricter tests: 7 of 7 pass
+    "Part 2A has passed. To look for rarer bugs, add --seeds 20.
 
-    Part 2A has passed. To look for rarer bugs, add --seeds 20.
+    2A  Raft: leader election   13 of 13 points
+      ✓ our stand-ins for the course’s tests: 3 of 3 pass, each in one run
+      ✓ our stricter tests: 7 of 7 pass, each in one run
 
     next: labs test 2B   # tests the next part (Raft: log)
     10 passed, 0 failed   13 of 13 points   N s"

@@ -50,11 +50,7 @@ describe('labs init', () => {
     const { exitCode, stdout } = await labs(['test', '2A', '--test', 'initial'], { cwd: workspace });
     expect(exitCode).toBe(1);
     expect(stable(stdout, workspace)).toMatchInlineSnapshot(`
-      "2A  Raft: leader election   0 of 2 points
-        ✗ our stand-ins for the course’s tests: 0 of 1 pass
-          TestInitialElection2A fails 6 of 6 runs
-
-      error: server 0 starts and never sends an RPC
+      "error: server 0 starts and never sends an RPC
       guess  raft.ts 6 │ return new MyRaft(env);
       guess raft.ts 32 │ this.env = env;
       guess raft.ts 47 │ return { term: this.currentTerm, isLeader: this.isLeader };
@@ -62,6 +58,10 @@ describe('labs init', () => {
         result    no leader was elected
         hint      a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)
         fails     TestInitialElection2A; costs 2 points
+
+      2A  Raft: leader election   0 of 2 points
+        ✗ our stand-ins for the course’s tests: 0 of 1 pass, after 6 runs
+          TestInitialElection2A fails 6 of 6 runs
 
       next: labs explain   # shows what led to this error
       0 passed, 1 failed   0 of 2 points   N s"
