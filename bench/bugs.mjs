@@ -1,5 +1,5 @@
 // npm run bench -- bugs [FOLDER…] measures whether a default `labs test` reports a bug, and whether `labs explain` quotes
-// its line. It needs no labels, and runs on Linux. docs/internals/measuring.md describes the folders and the options.
+// its line. It needs no labels, and runs on Linux. README.md describes the folders and the options.
 // LABS_BENCH_BASELINE names a built clone of another version, which is then measured in place of this one.
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

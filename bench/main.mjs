@@ -1,4 +1,4 @@
-// npm run bench -- [--smallest] NAME [WORD…] runs a benchmark. README.md and docs/internals/measuring.md describe them.
+// npm run bench -- [--smallest] NAME [WORD…] runs a benchmark. README.md describes them.
 import { LabsError } from '../dist/base/errors.js';
 import { EXIT } from '../dist/base/exit-code.js';
 import { printError } from '../dist/cli/print-error.js';

@@ -1,5 +1,5 @@
 // npm run bench -- ports PARTS FOLDER… holds our versions of the course's tests against the originals, on the solutions in
-// these copies of the handout and on faulty and slow copies of them. docs/internals/measuring.md describes the options.
+// these copies of the handout and on faulty and slow copies of them. README.md describes the options.
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';

@@ -1,5 +1,5 @@
 // npm run bench -- results FOLDER measures the figures of docs/reference/results.md, and writes them into that page.
-// docs/internals/measuring.md describes the folder.
+// README.md describes the folder.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
