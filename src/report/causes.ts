@@ -87,8 +87,11 @@ export function causesOf(document: ReportDocument): Cause[] {
 }
 
 /** The versions of a test whose failures a report explains. A port that fails, too, has more source lines than the handout's test. */
-export function explainingIds({ id, course }: JudgedTest): readonly string[] {
-  return course?.failingPorts.length ? course.failingPorts : [id];
+export function explainingIds({ id, course, runs }: JudgedTest): readonly string[] {
+  // Code may build with the course's tester, but not with ours.
+  const isUnbuilt = (version: string) => runs.some((run) => run.id === version && run.status === 'build-error');
+  const ports = course?.failingPorts.filter((port) => isUnbuilt(port) === isUnbuilt(id)) ?? [];
+  return ports.length > 0 ? ports : [id];
 }
 
 /**
@@ -109,9 +112,13 @@ export function lookAlikeOf({ severity, failure }: Cause, causes: readonly Cause
 }
 
 /** The sentence of a cause: the wrong step if it is known, else what has come of it. */
-export function sentenceOf({ failure: { kind, message, rootCause } }: Cause): string {
+export function sentenceOf(cause: Cause): string {
+  const { kind, message, rootCause } = cause.failure;
+  const isOnlyOurs = cause.severity === 'error' && !cause.failsCourse && cause.run.portOf !== undefined;
   const ofCompiler = kind === 'build' ? rootCause?.lines[0]?.note : undefined;
-  return ofCompiler === undefined ? (rootCause?.mistake ?? message) : `${message}: ${ofCompiler}`;
+  return ofCompiler === undefined
+    ? (rootCause?.mistake ?? message)
+    : `${isOnlyOurs ? 'with our tester, ' : ''}${message}: ${ofCompiler}`;
 }
 
 /** The word before a cause's sentence. A run without a verdict says nothing against the code, so it is no error. */

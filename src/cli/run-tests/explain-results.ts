@@ -3,6 +3,8 @@ import type { FinishedRun } from '../../execution/run-result.ts';
 import { joinToken, tokenOf } from '../../execution/token.ts';
 import { addCauses } from '../../failures/explain/add-causes.ts';
 import type { Explainer } from '../../failures/explain/explainer.ts';
+import { rootCauseOf } from '../../failures/explain/root-cause-of.ts';
+import { SourceFiles } from '../../failures/own-code/source-files.ts';
 import { addHarm } from '../../failures/race-harm.ts';
 import { shrinkFind } from '../../failures/shrink/shrink-find.ts';
 import { type Cause, causesOf } from '../../report/causes.ts';
@@ -52,6 +54,14 @@ export async function explainFirst(
     results[results.indexOf(leading)] = better;
     inFull.add(better);
   }
+}
+
+/** A panic has its place in its stack, so that needs no further run. */
+export function withOwnPlace(result: FinishedRun, folder: string): FinishedRun {
+  const { failure } = result.run;
+  if (failure?.thrown === undefined) return result;
+  const rootCause = rootCauseOf(failure, new SourceFiles(folder));
+  return { ...result, run: { ...result.run, failure: { ...failure, rootCause } } };
 }
 
 /** The result of the run that stands for a cause. A search may have the token once more, among its skipped runs. */

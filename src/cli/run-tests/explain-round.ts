@@ -4,6 +4,7 @@ import type { FinishedRun } from '../../execution/run-result.ts';
 import { causesOf, explainingIds } from '../../report/causes.ts';
 import { makeDocument, type RunContext } from '../../report/document.ts';
 import { judge } from '../../report/judgement.ts';
+import { codeFolderOf } from '../code-options.ts';
 import { parseJobs } from '../parse-count.ts';
 import type { TestRound } from './test-round.ts';
 
@@ -28,7 +29,7 @@ async function withCauses(
   results: readonly FinishedRun[],
   context: RunContext,
 ): Promise<FinishedRun[]> {
-  const { explainAll, explainFirst } = await import('./explain-results.ts');
+  const { explainAll, explainFirst, withOwnPlace } = await import('./explain-results.ts');
   const leftOut = round.isBrief ? unexplainedIds(results, context) : [];
   const wanted = results.filter(({ plannedRun, work }) => work !== undefined && !leftOut.includes(plannedRun.test.id));
   const built = await Promise.all(
@@ -46,7 +47,8 @@ async function withCauses(
     );
     for (const [at, result] of plain.entries()) explained.set(result, withCause[at]);
   }
-  return results.map((result) => explained.get(result) ?? result);
+  const folder = codeFolderOf(round.setting.workspace);
+  return results.map((result) => explained.get(result) ?? withOwnPlace(result, folder));
 }
 
 /** A brief report explains no test of the handout whose port fails, too. After an early stop, one explained failure is enough. */

@@ -65,7 +65,10 @@ function moreCourseSeeds(part: PartRuns, { addsSeeds }: ScheduleRules): PlannedR
   return seedsInTurns(part, (failed.length > 0 ? failed : part.originals).filter(isNative), ADDED_SEEDS_MAX.usual);
 }
 
-function portsOfFailedTests(part: PartRuns): PlannedRun[] {
+/** A panic names its own line, so a command that stops there can do without the build for the ports. */
+function portsOfFailedTests(part: PartRuns, { stopsAt, seeksPlace }: ScheduleRules): PlannedRun[] {
+  const failures = part.resultsOf(...part.originals).flatMap(({ run }) => run.failure ?? []);
+  if (stopsAt === 'course' && !seeksPlace && failures.every(({ thrown }) => thrown !== undefined)) return [];
   return part.originals.flatMap((each) => (part.hasFailed(each) ? part.portsOf(each) : []));
 }
 
@@ -117,7 +120,7 @@ function furtherBudget(part: PartRuns, { budgetScale }: ScheduleRules): number |
 function searchBudget(part: PartRuns, rules: ScheduleRules): number | undefined {
   const half = furtherBudget(part, rules);
   if (!half) return half;
-  if (part.resultsOf(...portsOfFailedTests(part)).some(failsCourse)) return 1;
+  if (part.resultsOf(...portsOfFailedTests(part, rules)).some(failsCourse)) return 1;
   const further = [...part.ports, ...part.stricter].flatMap((each) => part.resultsOf(each).slice(1));
   const spent = further.reduce((sum, { plannedRun, work = 0 }) => sum + (plannedRun.isAdded ? 0 : work), 0);
   return half + Math.max(0, half - spent);

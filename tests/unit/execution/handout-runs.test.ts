@@ -63,6 +63,12 @@ describe('in a terminal', () => {
     expect(made.filter(({ test, seed }) => test.isExtra && seed === 1)).toHaveLength(3);
   });
 
+  test('a panic needs no port, unless its stack gives no place', () => {
+    const panics = { 'TestReElection3A 1': runWith('crashed', 1_000, { thrown: 'panic' }) };
+    expect(madeWith(panics, TERMINAL)).toEqual(FIRST_ROUND);
+    expect(madeWith(panics, { ...TERMINAL, seeksPlace: true })).toContain('re-election 1');
+  });
+
   test('a hang ends the round', () => {
     expect(madeWith({ [FIRST_ROUND[0]]: runWith('timeout') }, TERMINAL)).toEqual([
       FIRST_ROUND[0],

@@ -90,6 +90,14 @@ describe('a test of the course and its port count as one', () => {
   });
 });
 
+test('a port that does not build does not hide the failure of the course’s test', () => {
+  const results = [
+    { plannedRun: OURS[0], run: runWith('build-error', 0, { kind: 'build' }) },
+    { plannedRun: originals()[0], run: runWith('timeout') },
+  ];
+  expect(causesOf(makeDocument(results, context)).map(({ run }) => run.status)).toEqual(['timeout', 'build-error']);
+});
+
 const NAMES = [...COURSE_NAMES.slice(0, 2), 'TestWithoutPort3A'];
 const ENDS = fc.oneof(
   { arbitrary: fc.constant('passed'), weight: 8 },
