@@ -7,8 +7,8 @@ import { folderWith, labs, reportedRuns } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { digestsFileOf, REFERENCES } from '../../references.ts';
 
-/** Go is slower, so only the first tests of each part run here. `tests/long/class/grade-agrees` grades them all. */
-const GO_TESTS_PER_PART = 2;
+/** Only the first tests of each part run here, and fewer in Go, which is slower. `tests/long/class/grade-agrees` grades them all. */
+const TESTS_PER_PART = { labs: 4, go: 1 };
 
 for (const reference of REFERENCES.filter(({ name }) => name !== 'second-raft')) {
   const { name, year, names, write } = reference;
@@ -18,7 +18,7 @@ for (const reference of REFERENCES.filter(({ name }) => name !== 'second-raft'))
     async () => {
       const course = findCourse(year);
       const ids = expandParts(course, [names])
-        .flatMap((part) => testsOf(course, part).slice(0, name === 'go' ? GO_TESTS_PER_PART : undefined))
+        .flatMap((part) => testsOf(course, part).slice(0, TESTS_PER_PART[name]))
         .map(({ id }) => id);
       const cwd = folderWith({ 'grading.config.json': JSON.stringify({ version: 1, course: year, seeds: 1 }) });
       write(cwd);

@@ -1,4 +1,4 @@
-/** The same for the ports of MapReduce and of the labs up to 2024. In some, only faulty code has another run today. */
+/** The digests of 0.3.0 with seed 1, for the ports of MapReduce and of the labs up to 2024. In some, only faulty code has another run today. */
 export const PORTS_UNTIL_2024 = [
   ['mapreduce/wc', 'f6b73dae4a4c'],
   ['mapreduce/indexer', '8e1c22a52189'],

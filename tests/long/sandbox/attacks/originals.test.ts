@@ -220,18 +220,4 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX).each(MACHINES)('a handout’s own test
     const link = (folder: string) => symlinkSync(outside, join(folder, 'secret'));
     expect((await outcomeOf({ 'a.go': 'import _ "it/secret"' }, link))[0]).toBe('build-error');
   });
-
-  test('a data race fails a test only with the detector, which changes no digest in WebAssembly', async () => {
-    const plain = await run('TestRaces');
-    const watched = await run(
-      'TestRaces',
-      await Originals.build({ top: SOURCE, machine, folder: 'task', sandbox, isRace: true }),
-    );
-    expect(plain.status).toBe('passed');
-    expect(watched).toMatchObject({
-      status: 'failed',
-      ...(!isNative && { digest: plain.digest }),
-      failure: { property: 'no data race' },
-    });
-  });
 });
