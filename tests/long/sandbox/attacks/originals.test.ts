@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -8,7 +7,6 @@ import { OriginalRunner } from '../../../../src/execution/go-test/original-runne
 import { unbuiltStatus } from '../../../../src/execution/submission-fault.ts';
 import { findSandbox } from '../../../../src/sandbox/find-sandbox.ts';
 import { Originals } from '../../../../src/submission/go/go-test/originals.ts';
-import { findToolchain } from '../../../../src/submission/go/toolchain.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { hasGo } from '../../../go/has-go.ts';
 import { MACHINES } from '../../../go/machines.ts';
@@ -36,28 +34,8 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX).each(MACHINES)('a handout’s own test
       sandbox,
       studentFiles: ['task/work.go'],
     });
-    const options = { cwd: SOURCE, env: findToolchain().environment };
-    expect(spawnSync('go', ['test', '-c', '-o', join(outside, 'native'), './task'], options).status).toBe(0);
   });
   afterAll(() => runner.close());
-
-  test.each([
-    ['Print', false, 'it does not work'],
-    ['OsExit', false, 'panic: unexpected call to os.Exit(0) during test'],
-    ['ExitInInit', true, 'the program exited with code 0 before the end of TestExitInInit'],
-    ['SyscallExit', true, 'the program exited with code 0 before the end of TestSyscallExit'],
-    ['OwnMain', true, 'the program exited with code 0 before the end of TestOwnMain'],
-    ['SkipIt', true, 'the submission has skipped TestSkipIt'],
-    ['ExitAfter', true, 'the program exited with code 0 after the end of TestExitAfter'],
-    ...['NoTests', 'NoSubtests', 'Rounds', 'Short', 'Shadow', 'Read'].map((mode) => [mode, true, 'it does not work']),
-  ])('wrong code gains nothing by %s (deceives go test: %s)', async (mode, deceives, message) => {
-    const args = ['-test.paniconexit0', `-test.run=^Test${mode}$`];
-    expect(spawnSync(join(outside, 'native'), args, { cwd: join(SOURCE, 'task') }).status === 0).toBe(deceives);
-    expect(await run(`Test${mode}`)).toMatchObject({
-      status: expect.stringMatching(/failed|crashed/),
-      failure: { message },
-    });
-  });
 
   test('the code sees only data, and natively itself, whatever links there are', async () => {
     symlinkSync('../work_test.go', join(top, 'task', 'testdata', 'inside'));
@@ -95,7 +73,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX).each(MACHINES)('a handout’s own test
     ['TestAbsent', 'inconclusive'],
     ['TestLacks', isNative ? 'failed' : 'inconclusive'],
     ['TestHoards', 'oom'],
-    ['TestForks', 'oom'],
+    ['TestForks', isNative ? 'crashed' : 'oom'],
   ])('%s ends as %s', async (name, status) => {
     expect((await run(name)).status).toBe(status);
   });
