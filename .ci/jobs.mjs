@@ -32,3 +32,6 @@ export const fileJob = (path) => ({ name: path, command: ['npm', 'run', 'test:lo
 export function gateFiles() {
   return readFileSync(join(import.meta.dirname, 'gate.txt'), 'utf8').match(/^[^#\s]+/gm) ?? [];
 }
+
+/** @type {(job: Job) => boolean} */
+export const isInGate = (job) => QUICK.includes(job) || gateFiles().includes(job.name);

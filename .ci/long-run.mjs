@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { chmodSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, normalize } from 'node:path';
-import { BUILD, fileJob, GO_LIBRARIES, isForRelease, isLongFile, QUICK, WINE } from './jobs.mjs';
+import { BUILD, fileJob, GO_LIBRARIES, isForRelease, isInGate, isLongFile, QUICK, WINE } from './jobs.mjs';
 import { UsageError } from './options.mjs';
 import { Runner } from './runner.mjs';
 import { readTable, TABLE, updateRow } from './table.mjs';
@@ -109,7 +109,7 @@ export async function runLong(options, tally) {
     updateRow({
       job: job.name,
       // The gate's rows have to say what the gate costs, without other versions of Go.
-      ...(hasPassed && cpuS !== undefined && (options.mode === 'all' || isForRelease(job)) && { cpuS }),
+      ...(hasPassed && cpuS !== undefined && (options.mode === 'all' || !isInGate(job)) && { cpuS }),
       result: hasPassed ? 'passed' : 'failed',
       date: new Date().toISOString().replace(/\.\d+/, ''),
       commit,

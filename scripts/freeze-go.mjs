@@ -19,7 +19,7 @@ import {
 import { goEditionOf, NATIVE_EDITION } from '../dist/testkit/lab-test/edition.js';
 
 const ONLY_NATIVE = /^native\/|_linux\.go$/;
-const ON_BOTH_MACHINES = /^(library|prepare)\/(?!library\/|.*_js\.go$)/;
+const ON_BOTH_MACHINES = /^(library|prepare)\/(?!library\/|.*_js\.go$)|^node\/hold-draws\.go$/;
 
 /** Today's edition of each machine, and the files that the machine builds. */
 const MACHINES = [
