@@ -12,7 +12,6 @@ import (
 // machine is the replicated state of a group: its configuration, the shards that it holds, and those that it has yet
 // to hand over.
 type machine struct {
-	gid    int
 	Config shardctrler.Config
 	// Owners has the group that each shard was assigned to last: a shard that nobody serves for a while stays there.
 	Owners  [shardctrler.NShards]int
@@ -27,9 +26,15 @@ type departure struct {
 	Servers []string      // of the new owner
 }
 
-func newMachine(gid int) *machine { return &machine{gid: gid, Held: map[int]*kvraft.Store{}} }
+// group keeps the id out of the snapshot, because MIT's labgob panics when it decodes into a lower-case field.
+type group struct {
+	gid int
+	machine
+}
 
-func (m *machine) Apply(op rsm.Operation) rsm.Reply {
+func newGroup(gid int) *group { return &group{gid, machine{Held: map[int]*kvraft.Store{}}} }
+
+func (m *group) Apply(op rsm.Operation) rsm.Reply {
 	switch op := op.(type) {
 	case kvraft.GetArgs:
 		return m.access(key2shard(op.Key), op)
@@ -50,7 +55,7 @@ func (m *machine) Apply(op rsm.Operation) rsm.Reply {
 
 // access serves shard by shard: one that is still missing keeps nobody waiting for the others. Only here is it
 // certain whether the group has the shard: it may have gone since the request came in.
-func (m *machine) access(shard int, op rsm.Operation) rsm.Reply {
+func (m *group) access(shard int, op rsm.Operation) rsm.Reply {
 	if m.Config.Shards[shard] != m.gid || m.Held[shard] == nil {
 		return rsm.Reply{Err: ErrWrongGroup}
 	}
@@ -59,7 +64,7 @@ func (m *machine) access(shard int, op rsm.Operation) rsm.Reply {
 
 // adopt goes over to the next configuration, but finishes one before the next: a shard to give away later must have
 // arrived first. The same configuration may be in the log twice, proposed by two leaders.
-func (m *machine) adopt(config shardctrler.Config) {
+func (m *group) adopt(config shardctrler.Config) {
 	if config.Num != m.Config.Num+1 || !m.isComplete() {
 		return
 	}
@@ -80,7 +85,7 @@ func (m *machine) adopt(config shardctrler.Config) {
 }
 
 // isComplete tells whether all shards of this group have arrived.
-func (m *machine) isComplete() bool {
+func (m *group) isComplete() bool {
 	for shard := range m.Config.Shards {
 		if m.isAwaited(shard) {
 			return false
@@ -89,24 +94,24 @@ func (m *machine) isComplete() bool {
 	return true
 }
 
-func (m *machine) isAwaited(shard int) bool {
+func (m *group) isAwaited(shard int) bool {
 	return m.Config.Shards[shard] == m.gid && m.Held[shard] == nil
 }
 
 // install ignores late copies of what arrived long ago. It copies the data, which is also in the log.
-func (m *machine) install(args InstallShardArgs) {
+func (m *group) install(args InstallShardArgs) {
 	if args.ConfigNum == m.Config.Num && m.isAwaited(args.Shard) {
 		m.Held[args.Shard] = args.Store.Clone()
 	}
 }
 
 // hasReceived tells whether the shard is safe here, whatever happens to its previous owner.
-func (m *machine) hasReceived(move ShardMove) bool {
+func (m *group) hasReceived(move ShardMove) bool {
 	return move.ConfigNum < m.Config.Num || move.ConfigNum == m.Config.Num && !m.isAwaited(move.Shard)
 }
 
 // drop makes a new list: others may be reading the old one.
-func (m *machine) drop(move ShardMove) {
+func (m *group) drop(move ShardMove) {
 	var rest []departure
 	for _, departure := range m.Leaving {
 		if departure.ShardMove != move {
@@ -116,13 +121,13 @@ func (m *machine) drop(move ShardMove) {
 	m.Leaving = rest
 }
 
-func (m *machine) Encode() []byte {
+func (m *group) Encode() []byte {
 	var b bytes.Buffer
-	labgob.NewEncoder(&b).Encode(m)
+	labgob.NewEncoder(&b).Encode(&m.machine)
 	return b.Bytes()
 }
 
-func (m *machine) Restore(snapshot []byte) {
-	*m = *newMachine(m.gid)
-	labgob.NewDecoder(bytes.NewReader(snapshot)).Decode(m)
+func (m *group) Restore(snapshot []byte) {
+	*m = *newGroup(m.gid)
+	labgob.NewDecoder(bytes.NewReader(snapshot)).Decode(&m.machine)
 }
