@@ -24,8 +24,8 @@ export function nextSearchSlot(grid: ResultGrid, isGo: boolean): Slot | undefine
     return slots.length === 0 || !slots.every(hasFailed);
   };
   const [row] = rows
-    .filter(({ test, part, lab, slots }) => isSearch(test) && works(part) && !lab.isStale && slots.every(isCurrent))
-    .filter((each) => !hasReachedLimit(each) && searchOf(each, isGo).begun < RUNS_MAX)
+    .filter(isStillSearched)
+    .filter(({ part, lab, slots }) => works(part) && !lab.isStale && slots.every(isCurrent))
     .sort((a, b) => searchOf(a, isGo).begun - searchOf(b, isGo).begun);
   if (row === undefined) return undefined;
   const search = searchOf(row, isGo);
@@ -57,6 +57,12 @@ export function noteSearched(slot: Slot, grid: ResultGrid, folder: string): void
 /** The number of runs without a square in which the search has tried today's code. */
 export function searchedRuns(row: Row): number {
   return row.search !== undefined && row.search.code === row.lab.build?.code ? row.search.counted : 0;
+}
+
+/** Tells whether a row is a search that may still find a failure in today's code. */
+export function isStillSearched(row: Row): boolean {
+  const hasEnded = row.search !== undefined && row.search.code === row.lab.build?.code && row.search.noted >= RUNS_MAX;
+  return isSearch(row.test) && !hasReachedLimit(row) && !hasEnded;
 }
 
 function searchOf(row: Row, holds: boolean): NonNullable<Row['search']> {

@@ -51,6 +51,15 @@ export function studentVerdicts({ grid, building, project }: Tester): Map<string
   return new Map(document.parts.map((part) => [part.id, verdictLines([part], causes)]));
 }
 
+/** A tick is final, so the last verdict of a part has none while the page still searches that part. */
+export function whileSearching(verdicts: readonly VerdictLine[]): VerdictLine[] {
+  return verdicts.map((line) =>
+    line === verdicts.at(-1) && line.state === 'passed'
+      ? { ...line, state: 'open', text: `${line.text}; the search for rare bugs goes on` }
+      : line,
+  );
+}
+
 function slotsOf(rows: readonly Row[]): Slot[] {
   return rows.flatMap(({ lab, slots }) => (lab.problem === undefined ? slots : []));
 }

@@ -101,7 +101,7 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
       /before the change: server \d applies nothing.*now: server \d applies "command \d"/s,
     );
     expect(await run().getByTitle('Open in the editor').first().getAttribute('href')).toMatch(
-      /my%20labs\/raft\/[\w-]+.ts:\d+$/,
+      /my%20labs\/raft\/append-entries\.ts:\d+$/,
     );
     expect(await run().locator('.answer').innerText()).toContain('while (n > server.commitIndex');
     expect(await button('Copy command').getAttribute('title')).toMatch(/^labs replay \d\w\/[\w-]+@\d+/);

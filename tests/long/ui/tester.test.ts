@@ -157,6 +157,13 @@ describe('while nothing is due', () => {
     expect(state['test 2A/search'].seeds).toHaveLength(1);
   });
 
+  test('the verdict gets its tick only when the search has ended', () => {
+    const verdicts = () => studentState(tester, []).parts[0].verdicts;
+    expect(verdicts()).toMatchObject([{ state: 'open', text: expect.stringContaining('the search for rare bugs') }]);
+    Object.assign(tester.grid.rows[0].search, { begun: 1_000, noted: 1_000 });
+    expect(verdicts()).toMatchObject([{ state: 'passed' }]);
+  });
+
   test('a change begins the count anew, and a find gets a square', async () => {
     writeFileSync(file, readFileSync(file, 'utf8').replace(votesTwice.from, votesTwice.to));
     tester.onSave(file, Date.now());
