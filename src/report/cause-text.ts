@@ -10,6 +10,7 @@ import { type Cause, labelOf, sentenceOf } from './causes.ts';
 import { costText } from './costs.ts';
 import type { FailureReport } from './document.ts';
 import { FINDING_WORDS } from './findings.ts';
+import { failsWithHolds } from './judgement.ts';
 import { NO_PLACE, placeText, sentenceAt } from './place-text.ts';
 import { momentLines, quotedRow, stallLines } from './seen-lines.ts';
 
@@ -36,15 +37,24 @@ export function causeHeading(cause: Cause, paint: ChalkInstance, columns?: numbe
   return aside === '' ? text : text.replace(whole, paint.dim(aside));
 }
 
-/** A cause with its source lines, the rule, and what it costs. */
-export function causeText(cause: Cause, paint: ChalkInstance, columns?: number, linesMax = ROW_LINES_MAX): string {
+/**
+ * A cause with its source lines, the rule, and what it costs.
+ *
+ * @param isBrief true to leave out the usual causes, which say nothing about this run.
+ */
+export function causeText(
+  cause: Cause,
+  paint: ChalkInstance,
+  columns?: number,
+  { linesMax = ROW_LINES_MAX, isBrief = false }: { linesMax?: number; isBrief?: boolean } = {},
+): string {
   const { kind } = cause.failure;
   const linesOf = (name: string, text = '') => rowLines([name, text], paint, columns);
   const facts = new Map(ownRows(cause));
   const [general, specific] = splitAdvice(facts.get('hint') ?? '');
   // General advice gives its lines to what was seen, before any of that is cut.
   const isFull = kind !== 'build' && linesOf('actual', facts.get('actual')).length > linesMax;
-  if (isFull && facts.has('hint')) facts.set('hint', specific);
+  if ((isFull || isBrief) && facts.has('hint')) facts.set('hint', specific);
   const most = Math.max(
     linesMax + linesOf('hint', general).length,
     cause.failure.cause === 'cpu-limit' ? BUSY_LINES_MAX : 0,
@@ -213,11 +223,10 @@ function failsText(cause: Extract<Cause, { severity: 'error' }>): string {
   const isOfCourse = failsCourse.includes(id);
   const isOurs = shown.suite === 'course' && !isOfCourse && verdict === 'failed';
   const name = shown.goName === undefined ? id : `${isOurs ? 'our version of ' : ''}${shown.goName}`;
-  const isHeld = shown.suite === 'handout' && shown.strategy !== undefined;
   // The course's verdict has counted its runs.
   const some = passed > 0 && !isOfCourse ? ` (${failedSeeds.length} of ${passed + failedSeeds.length} runs)` : '';
   const more = outcomes.length > 1 ? ` and ${testsText(outcomes.length - 1, 'more ')}` : '';
-  return `${name}${isHeld ? ' with holds' : some}${more}${doubtOf(cause)}; ${costText(outcomes)}`;
+  return `${name}${failsWithHolds(shown) ? ' with holds' : some}${more}${doubtOf(cause)}; ${costText(outcomes)}`;
 }
 
 /** The words after the tests of an error, if one fix may not mend all of them. */

@@ -98,6 +98,11 @@ function judgeForCourse(all: readonly TestReport[], deciding: TestReport['suite'
   };
 }
 
+/** Tells whether a run is a test of the handout that has failed with paused goroutines. */
+export function failsWithHolds({ suite, strategy, failure }: TestReport): boolean {
+  return suite === 'handout' && strategy !== undefined && failure !== null;
+}
+
 function isUnjudged(reason: TestReport['skipReason']): boolean {
   return reason === 'no-verdict' || reason === 'cpu-limit';
 }

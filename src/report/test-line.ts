@@ -23,6 +23,8 @@ export const SUITE_WORDS = { course: 'ours', extra: 'stricter', handout: 'course
 /** A terminal in which a person reads the report. */
 export interface Terminal {
   columns: number;
+  /** Absent if the window does not tell its height. */
+  rows?: number | undefined;
   /** The words that start `labs` there. */
   labs: string;
   /** Lengths of the longest name or replay token, and of the longest title among the tests. */

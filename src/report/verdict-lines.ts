@@ -2,8 +2,8 @@ import { firstNames } from '../base/first-names.ts';
 import { groupBy } from '../base/group-by.ts';
 import { shownLine } from '../base/shown-text.ts';
 import { type Cause, labelOf, lookAlikeOf } from './causes.ts';
-import type { PartReport, TestReport } from './document.ts';
-import { type CourseVerdict, type JudgedTest, judge } from './judgement.ts';
+import type { PartReport } from './document.ts';
+import { type CourseVerdict, failsWithHolds, type JudgedTest, judge } from './judgement.ts';
 import type { Verdict } from './points.ts';
 
 /** One answer about a part. The terminal, `labs ui` and the summary for CI all show these. */
@@ -30,8 +30,13 @@ type Counted = Pick<JudgedTest, 'verdict' | 'runs' | 'isPending'>;
  * account for the tally. A tick is final: a line has none while runs are pending.
  *
  * @param causes those of the whole report.
+ * @param isBrief true to quote only the first of the failing tests.
  */
-export function verdictLines(parts: readonly PartReport[], causes: readonly Cause[]): VerdictLine[] {
+export function verdictLines(
+  parts: readonly PartReport[],
+  causes: readonly Cause[],
+  isBrief: boolean = false,
+): VerdictLine[] {
   const { tests } = judge({ parts });
   if (tests.every(({ runs }) => runs[0]?.suite === undefined)) return countLine('tests', tests);
   const ofCourse = tests.filter((test): test is CourseTest => test.course !== undefined);
@@ -49,14 +54,14 @@ export function verdictLines(parts: readonly PartReport[], causes: readonly Caus
   const hasFailure = found.length > 0 || ours[0]?.state === 'failed' || differing.some(isRed);
   const isOpen = ours[0]?.state !== 'passed' || differing.length > 0 || tests.some(({ isPending }) => isPending);
   const state = hasFailure ? 'failed' : isOpen ? 'open' : 'passed';
-  return [...courseLine(ofCourse), ...(text === undefined ? [] : [{ state, text, details } as const])];
+  return [...courseLine(ofCourse, isBrief), ...(text === undefined ? [] : [{ state, text, details } as const])];
 }
 
 function isRed({ verdict }: Counted): boolean {
   return verdict === 'failed' || verdict === 'undecided';
 }
 
-function courseLine(tests: readonly CourseTest[]): VerdictLine[] {
+function courseLine(tests: readonly CourseTest[], isBrief: boolean): VerdictLine[] {
   const ports = tests.filter(({ runs }) => runs.every(({ suite }) => suite === 'course'));
   const name =
     ports.length === tests.length
@@ -69,7 +74,7 @@ function courseLine(tests: readonly CourseTest[]): VerdictLine[] {
   ).map(({ state, text }) => ({
     state: state === 'passed' && lucky > 0 ? 'open' : state,
     text: lucky > 0 ? `${text}; ${lucky} passed only by luck` : text,
-    details: failureDetails(tests),
+    details: failureDetails(tests, isBrief),
   }));
 }
 
@@ -106,9 +111,10 @@ function runsText(tests: readonly Counted[], arePassing: boolean): string {
 }
 
 /** `TestBackup3B fails 3 of 4 runs: one(5) failed to reach agreement`. Only the course's own tester is quoted. */
-function failureDetails(tests: readonly CourseTest[]): string[] {
+function failureDetails(tests: readonly CourseTest[], isBrief: boolean): string[] {
   const failing = tests.filter(({ course }) => course.verdict === 'failed');
-  const told = failing.length > DETAILS_MAX ? failing.slice(0, DETAILS_MAX - 1) : failing;
+  const room = failing.length > DETAILS_MAX ? DETAILS_MAX - 1 : DETAILS_MAX;
+  const told = failing.slice(0, isBrief ? 1 : room);
   const others = failing.slice(told.length).map(({ name }) => name);
   const lines = told.map(({ name, course: { runs, failures } }) => {
     const count = runs.length === 1 ? 'fails its one run' : `fails ${failures.length} of ${runs.length} runs`;
@@ -140,10 +146,6 @@ function differenceText({ course, verdict, runs }: CourseTest, count: number): s
   const stopped = `${word('was', 'were')} stopped, which counts as skipped`;
   const result = { passed: pass, failed: fail, undecided: 'could not be judged', skipped: stopped }[verdict];
   return `our ${word('version', 'versions')} of ${count} ${kind} ${tests} ${result}`;
-}
-
-function failsWithHolds({ suite, strategy, failure }: TestReport): boolean {
-  return suite === 'handout' && strategy !== undefined && failure !== null;
 }
 
 /** The bugs that only labs has found. While the course's tests fail, any further error may come from the same bug. */

@@ -157,6 +157,7 @@ function terminalFor(plannedRuns: readonly PlannedRun[]): Terminal | undefined {
     plannedRuns.reduce((most, plannedRun) => Math.max(most, text(plannedRun).length), 0);
   return {
     columns,
+    rows: process.stdout.rows || undefined,
     labs: labsCommand(process.cwd()),
     tokenWidth: widest(({ test, seed }) => test.courseName ?? tokenOf({ test, seed })),
     titleWidth: widest(({ test }) => test.title),

@@ -35,7 +35,7 @@ export interface Surroundings {
 /** At most this many warnings fit a screen, beside the one in full. */
 const WARNINGS_MAX = 4;
 
-/** A terminal scrolls, so the most important things come last. */
+/** A terminal scrolls, so the most important things come last. They are shortened if the first error would leave the window. */
 export function reportText(document: ReportDocument, paint: ChalkInstance, surroundings: Surroundings = {}): string {
   const { terminal, notes = [], changes = [], next = [] } = surroundings;
   const wrapped = (words: string) => wrapText('', words, terminal?.columns);
@@ -43,7 +43,22 @@ export function reportText(document: ReportDocument, paint: ChalkInstance, surro
   const runs = parts.flatMap(({ tests }) => tests);
   const causes = causesOf(document);
   const hasOutput = causes[0]?.failure.rootCause?.hasOutput;
-  return [
+  const closing = [
+    ...changes.map(wrapped),
+    ...(hasOutput ? [wrapped('That run has printed something; labs replay -v shows it.')] : []),
+    ...[...skippedPointsText(outcomesOf(document)), ...otherPointsText(judge(document).tests)].map(wrapped),
+    ...nextLines(next, paint, terminal),
+    tallyLine(document, paint),
+  ];
+  const lastScreen = (isBrief: boolean) => [
+    causes.slice(0, 1).map((cause) => causeText(cause, paint, terminal?.columns, { isBrief })),
+    [summaryOf(parts, causes, paint, terminal?.columns, isBrief)],
+    closing,
+  ];
+  const whole = paragraphsText(lastScreen(false));
+  // The prompt takes a row, too.
+  const fits = terminal?.rows === undefined || whole.split('\n').length < terminal.rows;
+  return paragraphsText([
     parts.length > 1 ? parts.map((part) => summaryOf([part], causes, paint, terminal?.columns)) : [],
     figuresOf(document).map((line) => paint.dim(wrapped(line))),
     asideLines(runs).map((line) => paint.yellow(wrapped(line))),
@@ -51,16 +66,12 @@ export function reportText(document: ReportDocument, paint: ChalkInstance, surro
     pollingNote(document).map((line) => line.trimEnd()),
     runs.flatMap((run) => luckText(run, paint, terminal)),
     laterCauses(causes, paint, terminal?.columns),
-    causes.slice(0, 1).map((cause) => causeText(cause, paint, terminal?.columns)),
-    [summaryOf(parts, causes, paint, terminal?.columns)],
-    [
-      ...changes.map(wrapped),
-      ...(hasOutput ? [wrapped('That run has printed something; labs replay -v shows it.')] : []),
-      ...[...skippedPointsText(outcomesOf(document)), ...otherPointsText(judge(document).tests)].map(wrapped),
-      ...nextLines(next, paint, terminal),
-      tallyLine(document, paint),
-    ],
-  ]
+    fits ? [whole] : lastScreen(true).flat(),
+  ]);
+}
+
+function paragraphsText(paragraphs: readonly (readonly string[])[]): string {
+  return paragraphs
     .filter(({ length }) => length > 0)
     .map((lines) => lines.join('\n'))
     .join('\n\n');
@@ -90,13 +101,14 @@ function summaryOf(
   causes: readonly Cause[],
   paint: ChalkInstance,
   columns?: number,
+  isBrief?: boolean,
 ): string {
   const sum = (key: 'earned' | 'points') => showNumber(sumPoints(parts.map((part) => part[key])));
   const [first] = parts;
   const heading = first && parts.length === 1 ? partHeading(first, paint) : paint.bold('All parts together');
   return [
     `${heading}   ${paint.dim(`${sum('earned')} of ${sum('points')} points`)}`,
-    ...verdictLines(parts, causes).map((line) => verdictText(line, paint, columns)),
+    ...verdictLines(parts, causes, isBrief).map((line) => verdictText(line, paint, columns)),
   ].join('\n');
 }
 

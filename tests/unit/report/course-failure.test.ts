@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { causeRows, causeText } from '../../../src/report/cause-text.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import type { FailureReport } from '../../../src/report/document.ts';
+import { reportText } from '../../../src/report/formats/text.ts';
 import { TEST_PASSES } from '../../../src/testkit/lab-test/test-run.ts';
 import { documentOf, failure, part, run } from './nasty-document.ts';
 
@@ -88,4 +89,24 @@ test('warnings with the same words and the same stacks are one', () => {
   }));
   const causes = causesOf(documentOf([part('2A', [run({ findings })])]));
   expect(causes).toMatchObject([{ failure: { key: 'race 0' } }, { failure: { key: 'race 2' } }]);
+});
+
+test('a low window loses usual causes and repeated messages before it loses the top of the error', () => {
+  const said = failure({ property: TEST_PASSES, message: 'no agreement', hint: 'Usual causes: a lost reply' });
+  const failed = { status: 'failed', courseStatus: 'failed', suite: 'handout', failure: said } as const;
+  const runs = ['TestA', 'TestB', 'TestC'].map((goName) => run({ ...failed, id: `3B/${goName}`, goName }));
+  const linesIn = (rows?: number) =>
+    reportText(documentOf([part('3B', runs)]), PLAIN, { terminal: { columns: 80, rows } }).split('\n');
+  const whole = linesIn();
+  expect(whole.join('\n')).toMatch(/Usual causes.*TestC fails/s);
+  expect(linesIn(whole.length + 1)).toEqual(whole);
+  const brief = linesIn(whole.length);
+  expect(whole.filter((line) => !brief.includes(line))).toEqual([
+    '  hint      Usual causes: a lost reply',
+    '',
+    '    TestB fails its one run: no agreement',
+    '    TestC fails its one run: no agreement',
+    '',
+  ]);
+  expect(brief).toContain('    also failing: TestB, TestC');
 });
