@@ -8,17 +8,11 @@ import { conditionsOf, describeConditions } from '../../testkit/lab-test/conditi
 import { endOf, type RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { replayContext } from '../code-options.ts';
 import { labsCommand } from '../labs-command.ts';
-import type { ExplainedRun } from './explained-run.ts';
+import type { ExplainedRun, RunNames } from './explained-run.ts';
 import { screenAbove } from './fit-screen.ts';
 import { formatExplanation, type Story, type Verdict } from './format-explanation.ts';
 import { nextCommand } from './next-command.ts';
-
-export interface RunNames {
-  /** The token or the file that names the run. */
-  token: string;
-  /** The command that explains this failure again. */
-  command: string;
-}
+import { mayHaveTwin } from './wasm-twin.ts';
 
 /** Prints a story with the run's verdict. Returns the lines with the next commands, for which it has left room. */
 export function printStory(
@@ -38,7 +32,7 @@ export function printStory(
       .map((aside) => `note: ${aside}`),
     ...(repeats && original ? [`replay: ${replayLine(plannedRun, replayContext(options, workspace))}`] : []),
     ...(repeats && story.isRecorded && options.html === undefined
-      ? nextCommand(typed, story, { isWhole, isNative: entry.machine === 'native' })
+      ? nextCommand(typed, story, { isWhole, isNative: entry.machine === 'native', hasTwin: mayHaveTwin(subject) })
       : []),
   ];
   const verdict: Verdict = { failure, passes: passingLine(token, title, run, failure) };

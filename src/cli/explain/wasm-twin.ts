@@ -14,11 +14,10 @@ import { signatureOf } from '../../testkit/lab-test/signature.ts';
 import { TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
 import { loadAsAsked, loadOptionsFor, replayContext, sameCodeOptions } from '../code-options.ts';
 import { terminalSpinner } from '../spinner.ts';
-import { ExplainedRun, type Setting } from './explained-run.ts';
+import { ExplainedRun, type RunNames, type Setting } from './explained-run.ts';
 import { explainerFor } from './explainer-for.ts';
 import type { Story } from './format-explanation.ts';
 import { judgeAgain } from './judge-again.ts';
-import type { RunNames } from './print-story.ts';
 import { isSameLine } from './quoted-lines.ts';
 
 /** The search ends after this many seeds, or once their runs have had this many events. */

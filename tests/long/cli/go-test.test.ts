@@ -90,7 +90,7 @@ describe.skipIf(!hasGo())('labs go test', () => {
     const call = () =>
       labs(['go', 'test', '-run', 'SameFail'], { cwd: join(SRC, 'plain'), env: { LABS_SEED: 'random' } });
     const seeds = [await call(), await call()].map(
-      ({ stdout }) => /-seed (\d+) -machine \w+(?: -edition \d+)?\nlabs: seed \1, drawn at random\n/.exec(stdout)?.[1],
+      ({ stdout }) => /-seed (\d+) -machine \w+ -edition \d+\nlabs: seed \1, drawn at random\n/.exec(stdout)?.[1],
     );
     expect(new Set([...seeds, undefined]).size).toBe(3);
   });
