@@ -26,15 +26,17 @@ type departure struct {
 	Servers []string      // of the new owner
 }
 
-// group keeps the id out of the snapshot, because MIT's labgob panics when it decodes into a lower-case field.
-type group struct {
+// groupMachine keeps the id out of the snapshot, because MIT's labgob panics when it decodes into a lower-case field.
+type groupMachine struct {
 	gid int
 	machine
 }
 
-func newGroup(gid int) *group { return &group{gid, machine{Held: map[int]*kvraft.Store{}}} }
+func newMachine(gid int) *groupMachine {
+	return &groupMachine{gid, machine{Held: map[int]*kvraft.Store{}}}
+}
 
-func (m *group) Apply(op rsm.Operation) rsm.Reply {
+func (m *groupMachine) Apply(op rsm.Operation) rsm.Reply {
 	switch op := op.(type) {
 	case kvraft.GetArgs:
 		return m.access(key2shard(op.Key), op)
@@ -55,7 +57,7 @@ func (m *group) Apply(op rsm.Operation) rsm.Reply {
 
 // access serves shard by shard: one that is still missing keeps nobody waiting for the others. Only here is it
 // certain whether the group has the shard: it may have gone since the request came in.
-func (m *group) access(shard int, op rsm.Operation) rsm.Reply {
+func (m *groupMachine) access(shard int, op rsm.Operation) rsm.Reply {
 	if m.Config.Shards[shard] != m.gid || m.Held[shard] == nil {
 		return rsm.Reply{Err: ErrWrongGroup}
 	}
@@ -64,7 +66,7 @@ func (m *group) access(shard int, op rsm.Operation) rsm.Reply {
 
 // adopt goes over to the next configuration, but finishes one before the next: a shard to give away later must have
 // arrived first. The same configuration may be in the log twice, proposed by two leaders.
-func (m *group) adopt(config shardctrler.Config) {
+func (m *groupMachine) adopt(config shardctrler.Config) {
 	if config.Num != m.Config.Num+1 || !m.isComplete() {
 		return
 	}
@@ -85,7 +87,7 @@ func (m *group) adopt(config shardctrler.Config) {
 }
 
 // isComplete tells whether all shards of this group have arrived.
-func (m *group) isComplete() bool {
+func (m *groupMachine) isComplete() bool {
 	for shard := range m.Config.Shards {
 		if m.isAwaited(shard) {
 			return false
@@ -94,24 +96,24 @@ func (m *group) isComplete() bool {
 	return true
 }
 
-func (m *group) isAwaited(shard int) bool {
+func (m *groupMachine) isAwaited(shard int) bool {
 	return m.Config.Shards[shard] == m.gid && m.Held[shard] == nil
 }
 
 // install ignores late copies of what arrived long ago. It copies the data, which is also in the log.
-func (m *group) install(args InstallShardArgs) {
+func (m *groupMachine) install(args InstallShardArgs) {
 	if args.ConfigNum == m.Config.Num && m.isAwaited(args.Shard) {
 		m.Held[args.Shard] = args.Store.Clone()
 	}
 }
 
 // hasReceived tells whether the shard is safe here, whatever happens to its previous owner.
-func (m *group) hasReceived(move ShardMove) bool {
+func (m *groupMachine) hasReceived(move ShardMove) bool {
 	return move.ConfigNum < m.Config.Num || move.ConfigNum == m.Config.Num && !m.isAwaited(move.Shard)
 }
 
 // drop makes a new list: others may be reading the old one.
-func (m *group) drop(move ShardMove) {
+func (m *groupMachine) drop(move ShardMove) {
 	var rest []departure
 	for _, departure := range m.Leaving {
 		if departure.ShardMove != move {
@@ -121,13 +123,13 @@ func (m *group) drop(move ShardMove) {
 	m.Leaving = rest
 }
 
-func (m *group) Encode() []byte {
+func (m *groupMachine) Encode() []byte {
 	var b bytes.Buffer
 	labgob.NewEncoder(&b).Encode(&m.machine)
 	return b.Bytes()
 }
 
-func (m *group) Restore(snapshot []byte) {
-	*m = *newGroup(m.gid)
+func (m *groupMachine) Restore(snapshot []byte) {
+	*m = *newMachine(m.gid)
 	labgob.NewDecoder(bytes.NewReader(snapshot)).Decode(&m.machine)
 }

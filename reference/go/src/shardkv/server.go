@@ -16,7 +16,7 @@ import (
 type ShardKV struct {
 	rf      *raft.Raft
 	replica *rsm.Replica
-	machine *group // to be read in replica.Look
+	machine *groupMachine // to be read in replica.Look
 	ctrler  *shardctrler.Clerk
 	makeEnd func(string) *labrpc.ClientEnd
 	dead    atomic.Bool
@@ -29,7 +29,7 @@ type ShardKV struct {
 // a configuration names.
 func StartServer(servers []*labrpc.ClientEnd, me int, persister *raft.Persister, maxraftstate int, gid int,
 	ctrlers []*labrpc.ClientEnd, makeEnd func(string) *labrpc.ClientEnd) *ShardKV {
-	machine := newGroup(gid)
+	machine := newMachine(gid)
 	replica := rsm.MakeReplica(servers, me, persister, maxraftstate, machine)
 	kv := &ShardKV{
 		rf:       replica.Raft(),
