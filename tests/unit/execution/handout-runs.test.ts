@@ -84,6 +84,14 @@ describe('in a terminal', () => {
     expect(madeWith({}, rules, handout).sort()).toEqual(madeWith({}).sort());
   });
 
+  test('an overdue native run whose port hangs is given up only after another test has failed', () => {
+    const handout = originals();
+    const rules = { ...TERMINAL, overdue: new Set([handout[1]]) };
+    const hangs = { 're-election 1': runWith('failed', 1_000, { kind: 'liveness' }) };
+    expect(madeWith(hangs, rules, handout)).toContain(FIRST_ROUND[1]);
+    expect(madeWith({ ...hangs, [FIRST_ROUND[0]]: runWith('failed') }, rules, handout)).not.toContain(FIRST_ROUND[1]);
+  });
+
   test('a stricter failure stops nothing', () => {
     const runs = { 'two-candidates 1': runWith('failed') };
     expect(madeWith(runs, TERMINAL)).toEqual(madeWith(runs, PIPE));
