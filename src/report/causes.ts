@@ -143,9 +143,12 @@ export function sentenceOf(cause: Cause): string {
   const { kind, message, rootCause } = cause.failure;
   const isOnlyOurs = cause.severity === 'error' && !cause.failsCourse && cause.run.portOf !== undefined;
   const ofCompiler = kind === 'build' ? rootCause?.lines[0]?.note : undefined;
-  return ofCompiler === undefined
-    ? (rootCause?.mistake ?? message)
-    : `${isOnlyOurs ? 'with our tester, ' : ''}${message}: ${ofCompiler}`;
+  if (ofCompiler !== undefined) return `${isOnlyOurs ? 'with our tester, ' : ''}${message}: ${ofCompiler}`;
+  // The tester cannot see a stuck goroutine, so its message may be about another bug than the one at this place.
+  const isAlsoStuck = cause.run.suite === 'handout' && cause.failure.cause === 'deadlock' && kind !== 'liveness';
+  if (isAlsoStuck && rootCause?.place && !rootCause.mistake)
+    return `a goroutine is stuck here, and the test fails: ${message}`;
+  return rootCause?.mistake ?? message;
 }
 
 /** The word before a cause's sentence. A run without a verdict says nothing against the code, so it is no error. */

@@ -101,7 +101,8 @@ export async function storyWithLines(
     const { files, stall, closerLook } = told;
     const quoted = borrowedQuotes(story, told);
     const hasLines = quoted.guesses.length > 0 || quoted.proved !== undefined || stall !== undefined;
-    const races = racesIn(explained.subject) ? undefined : racesIn(twin.subject);
+    // The stacks of another run's race would read as the rest of a panic's stack.
+    const races = explained.subject.failure?.thrown || racesIn(explained.subject) ? undefined : racesIn(twin.subject);
     if (!hasLines && races === undefined) return story;
     const borrowed = hasLines
       ? `the ${stall ? 'other waits' : takesTwinsPlace(story.rootCause) ? 'source lines' : 'guesses'}${races ? ' and the data race' : ''} are`

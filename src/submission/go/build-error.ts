@@ -25,6 +25,9 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
 const OF_PLATFORM =
   /\b(syscall|sys|unix)\.|\/labsnet\b|build constraints exclude|@v\d\S*\.go:\d|\bvendor[\\/]\S*\.go:\d/;
 
+/** After a place that a `//line` comment gives, the compiler may add the place in our temporary copy. */
+const PLACE_IN_COPY = /(?<=\.go:\d+(?::\d+)?)\[[^[\]]+\.go:[\d:]+\]/g;
+
 /** The error of a build that fails only here. It costs no points. */
 export async function lackOfOurs(
   build: FailedBuild,
@@ -45,7 +48,7 @@ export async function lackOfOurs(
 
 function linesOf(build: FailedBuild): string[] {
   const lines = build.output.split('\n').filter((line) => line !== '' && !/^(# |go: downloading )/.test(line));
-  return lines.map((line) => withPath(line, build));
+  return lines.map((line) => withPath(line.replace(PLACE_IN_COPY, ''), build));
 }
 
 /** The error for an output of the `go` command that shows a shortage of the machine. */

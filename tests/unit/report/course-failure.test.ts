@@ -63,6 +63,13 @@ describe('the failure of the course’s test', () => {
     ]);
   });
 
+  test('is not blamed on a goroutine that is also stuck', () => {
+    const [cause] = causesWith({ cause: 'deadlock', ...showing({ place: lineAt(9) }) }, {});
+    expect(causeText(cause, PLAIN)).toContain(
+      'raft.go:9:2: error: a goroutine is stuck here, and the test fails: no agreement',
+    );
+  });
+
   test('needs no other run if it has the same place, and costs the port’s points', () => {
     expect(causesWith(crashAt(1), crashAt(1))).toMatchObject([
       { run: { id: ORIGINAL }, course: undefined, outcomes: [{ points: 2 }] },

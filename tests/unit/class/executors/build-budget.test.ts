@@ -59,3 +59,8 @@ test.each([
 test('an error in a module that is named like a folder of Go’s library is the submission’s', () => {
   expect(unbuiltStatus(errorOf('# database\n./main.go:3:1: undefined: x', 'database'))).toBe('build-error');
 });
+
+test('a compile error does not name the temporary copy of a file', () => {
+  const { message } = errorOf('\traft/config.go:45:6[/tmp/labs-go-x/raft+config.go:45:6]: other declaration of group');
+  expect(message).toContain('config.go:45:6: other declaration of group');
+});
