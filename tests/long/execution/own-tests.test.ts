@@ -107,7 +107,8 @@ describe.skipIf(!hasGo())('in a handout with a stricter, a renamed and an added 
     mkdirSync(join(cwd, 'paxos'));
     writeFileSync(join(cwd, 'paxos/a_test.go'), 'package paxos\nimport "testing"\nfunc TestAgree(t *testing.T) {}\n');
     const runs = reportedRuns(await labs(['test', 'paxos', '--reporter', 'json'], { cwd }));
-    expect(runs).toMatchObject([{ id: 'paxos/TestAgree', status: 'passed' }]);
+    const passed = { id: 'paxos/TestAgree', status: 'passed' };
+    expect(runs).toMatchObject([{ ...passed, seed: 1 }, ...Array(6).fill({ ...passed, strategy: 'holds.1' })]);
   });
 });
 
