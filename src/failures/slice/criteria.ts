@@ -317,11 +317,11 @@ function furthestOfOverlap(trace: Trace, step: RecordedStep): Execution | undefi
     .at(-1);
 }
 
-/** The statement up to which a call or a handler has got in its first step, and the way there. */
+/** The statement up to which a call or a handler has got in its first step, and the way there in its function. */
 function ofBlocked(trace: Trace, step: RecordedStep): Lead[] {
   const first = furthestOfOverlap(trace, step) ?? trace.executionsIn(step)[0];
   const execution = first && trace.lastOfGoroutine(first, endOf(first.step));
-  return execution ? [...examine(1, execution), [1, { kind: 'reach', execution }]] : [];
+  return execution ? [...examine(1, execution), [1, { kind: 'reach', execution, isLocal: true }]] : [];
 }
 
 /** Without a focus: what a step has changed, answered and decided. A service's step often begins in Raft, which is not in question then. */
