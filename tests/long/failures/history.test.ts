@@ -44,7 +44,7 @@ describe('the screen has the history of', () => {
         'export function onAppendEntries(server: Server, args: AppendEntriesArgs) {\nif (server.commitIndex === 2) server.commitIndex = 1;\nif (server.commitIndex < server.lastApplied) throw new Error("behind");\nreturn handle(server, args);\n}\nfunction handle(',
       ),
     ]);
-    expect(screen).toMatch(/^ \S+ ms server \d commitIndex 2 → 1/m);
+    expect(screen).toMatch(/^ \S+ ms #\d+ server \d commitIndex 2 → 1/m);
     expect(screen).toContain('server.commitIndex = 1;');
   });
 

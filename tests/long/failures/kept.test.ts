@@ -23,7 +23,7 @@ function terminalIn(cwd) {
     const { stdout, exitCode } = await labs([...line.split(' '), '--course', '2022'], { cwd });
     const runs = exchange.mock.calls.flatMap(([message]) => (message.type === 'run' ? message : []));
     const text = stdout
-      .replace(/\(cached: .*\n/, '')
+      .replace(/\(cached: .*\n+/, '')
       .replaceAll(/\n+/g, '\n')
       .replace(/[\d.]+ s\n$/, '');
     return { said: { exitCode, text }, runs, recorded: runs.filter(({ aspect }) => aspect !== undefined) };
