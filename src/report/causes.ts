@@ -146,8 +146,7 @@ export function sentenceOf(cause: Cause): string {
   if (ofCompiler !== undefined) return `${isOnlyOurs ? 'with our tester, ' : ''}${message}: ${ofCompiler}`;
   // The tester cannot see a stuck goroutine, so its message may be about another bug than the one at this place.
   const isAlsoStuck = cause.run.suite === 'handout' && cause.failure.cause === 'deadlock' && kind !== 'liveness';
-  if (isAlsoStuck && rootCause?.place && !rootCause.mistake)
-    return `a goroutine is stuck here, and the test fails: ${message}`;
+  if (isAlsoStuck && rootCause?.place && !rootCause.mistake) return `a goroutine hangs, and the test fails: ${message}`;
   return rootCause?.mistake ?? message;
 }
 

@@ -66,7 +66,7 @@ describe('the failure of the course’s test', () => {
   test('is not blamed on a goroutine that is also stuck', () => {
     const [cause] = causesWith({ cause: 'deadlock', ...showing({ place: lineAt(9) }) }, {});
     expect(causeText(cause, PLAIN)).toContain(
-      'raft.go:9:2: error: a goroutine is stuck here, and the test fails: no agreement',
+      'raft.go:9:2: error: a goroutine hangs, and the test fails: no agreement',
     );
   });
 
