@@ -16,16 +16,27 @@ import {
 /** The page stays open all day, so the search of a part makes at most this many runs of the same code. */
 const RUNS_MAX = 1_000;
 
-/** The next run of the search: in the part that has had the fewest, unless all its tests fail. It has no square yet. */
-export function nextSearchSlot(grid: ResultGrid, isGo: boolean): Slot | undefined {
+/** The searches that have runs to come. A part in which all tests fail is not searched. */
+export function openSearches(grid: ResultGrid): Row[] {
   const rows = grid.activeRows();
   const works = (part: string) => {
     const slots = rows.flatMap((row) => (row.part === part && !isSearch(row.test) ? row.slots : []));
     return slots.length === 0 || !slots.every(hasFailed);
   };
-  const [row] = rows
-    .filter(isStillSearched)
-    .filter(({ part, lab, slots }) => works(part) && !lab.isStale && slots.every(isCurrent))
+  return rows.filter(
+    (row) =>
+      isSearch(row.test) &&
+      row.slots.every(isCurrent) &&
+      works(row.part) &&
+      !hasReachedLimit(row) &&
+      (currentSearch(row)?.noted ?? 0) < RUNS_MAX,
+  );
+}
+
+/** The next run of the search, in the part that has had the fewest. It has no square yet. */
+export function nextSearchSlot(grid: ResultGrid, isGo: boolean): Slot | undefined {
+  const [row] = openSearches(grid)
+    .filter(({ lab }) => !lab.isStale)
     .sort((a, b) => searchOf(a, isGo).begun - searchOf(b, isGo).begun);
   if (row === undefined) return undefined;
   const search = searchOf(row, isGo);
@@ -56,13 +67,11 @@ export function noteSearched(slot: Slot, grid: ResultGrid, folder: string): void
 
 /** The number of runs without a square in which the search has tried today's code. */
 export function searchedRuns(row: Row): number {
-  return row.search !== undefined && row.search.code === row.lab.build?.code ? row.search.counted : 0;
+  return currentSearch(row)?.counted ?? 0;
 }
 
-/** Tells whether a row is a search that may still find a failure in today's code. */
-export function isStillSearched(row: Row): boolean {
-  const hasEnded = row.search !== undefined && row.search.code === row.lab.build?.code && row.search.noted >= RUNS_MAX;
-  return isSearch(row.test) && !hasReachedLimit(row) && !hasEnded;
+function currentSearch({ search, lab }: Row): Row['search'] {
+  return search?.code === lab.build?.code ? search : undefined;
 }
 
 function searchOf(row: Row, holds: boolean): NonNullable<Row['search']> {

@@ -2,10 +2,10 @@ import { basename, dirname } from 'node:path';
 import { findReference } from '../../base/reference-path.ts';
 import type { Problem, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
 import { earnedShare, roundPoints, VERDICTS } from '../../report/points.ts';
-import { isStillSearched, searchedRuns } from './idle-search.ts';
+import { searchedRuns } from './idle-search.ts';
 import { hasFailed, isBesidePorts, isCurrent, type Row, type Slot } from './result-grid.ts';
 import { untraced } from './seek-causes.ts';
-import { studentCauses, studentVerdicts, whileSearching } from './student-verdicts.ts';
+import { studentCauses, studentVerdicts } from './student-verdicts.ts';
 import type { Tester } from './tester.ts';
 
 /** Everything that the student's page shows. @param problems besides those of the labs. */
@@ -26,9 +26,7 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
     // A test of the handout shares the row of its port, and the course's tests come first.
     const listed = rows.filter((row) => !rows.some(({ own }) => own === row));
     const tests = listed.toSorted((a, b) => Number(a.test.isExtra) - Number(b.test.isExtra)).map(({ test }) => test.id);
-    const known = verdicts.get(id) ?? [];
-    const shown = rows.some(isStillSearched) ? whileSearching(known) : known;
-    return [{ id, title, tests, verdicts: shown, isWatched: grid.watched.has(id), waits: reason }];
+    return [{ id, title, tests, verdicts: verdicts.get(id) ?? [], isWatched: grid.watched.has(id), waits: reason }];
   });
   const hasReference = findReference('labs') !== undefined;
   return {

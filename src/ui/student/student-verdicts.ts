@@ -11,6 +11,7 @@ import { sentenceAt } from '../../report/place-text.ts';
 import { gradedPart } from '../../report/points.ts';
 import { type VerdictLine, verdictLines } from '../../report/verdict-lines.ts';
 import { linesBesideStall } from '../../testkit/lab-test/root-cause.ts';
+import { openSearches } from './idle-search.ts';
 import { editorLink } from './problem.ts';
 import type { Project } from './project.ts';
 import { isCurrent, plannedRunOf, type Row, type Slot } from './result-grid.ts';
@@ -46,18 +47,11 @@ export function studentVerdicts({ grid, building, project }: Tester): Map<string
     .map((result) =>
       changing.has(result.plannedRun.test.entry) ? skippedResult(result.plannedRun, 'pending') : result,
     );
-  const document = documentOf(results, project);
+  // A tick is final, so each open search counts as one more run to come.
+  const toCome = openSearches(grid).map((row) => skippedResult(plannedRunOf({ row, seed: 0 }), 'pending'));
+  const document = documentOf([...results, ...toCome], project);
   const causes = causesOf(document);
   return new Map(document.parts.map((part) => [part.id, verdictLines([part], causes)]));
-}
-
-/** A tick is final, so the last verdict of a part has none while the page still searches that part. */
-export function whileSearching(verdicts: readonly VerdictLine[]): VerdictLine[] {
-  return verdicts.map((line) =>
-    line === verdicts.at(-1) && line.state === 'passed'
-      ? { ...line, state: 'open', text: `${line.text}; the search for rare bugs goes on` }
-      : line,
-  );
 }
 
 function slotsOf(rows: readonly Row[]): Slot[] {
