@@ -131,8 +131,8 @@ export function historyOfValue(known: Known, suspects: readonly Suspect[]): Hist
   // Of a list and an index into it, the index has more often gone astray.
   const isIndex = ({ event: at, variable = [] }: Suspect) => {
     const { told, changes = [] } = run.step(at) ?? {};
-    const fields = fieldsIn(variable).join();
-    return told !== 'boot' && changes.some(([path, value]) => Number(value) > 0 && fieldsIn(path).join() === fields);
+    const own = changes.filter(([path]) => fieldsIn(path).join() === fieldsIn(variable).join());
+    return told !== 'boot' && own.some(([, value]) => typeof value === 'string' && Number.isInteger(Number(value)));
   };
   const read = ((wrong ? undefined : writers.find(isIndex)) ?? writers[0])?.variable;
   const written = run.step(event)?.changes?.find(([, , site]) => site !== undefined && site === wrong?.site)?.[0];

@@ -57,6 +57,15 @@ describe('the screen has the history of', () => {
     expect(closer).toContain('1 → 8');
   });
 
+  test('an index that has fallen to zero', async () => {
+    const { next } = await shown('raft/log/basic-agree', [
+      leader('Math.max(server.nextIndex[peer]!, server.matchIndex[peer] + 1)', '0'),
+      leader('nextIndex <= log.lastIncludedIndex', 'false'),
+      leader('Math.max(server.nextIndex[peer]! - 1, log.lastIncludedIndex)', 'server.nextIndex[peer]! - 1'),
+    ]);
+    expect(next).toBe('next: labs explain 1 --var server.nextIndex');
+  });
+
   test('a key, on each server', async () => {
     const { history, screen } = await shown('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
     expect(screen).toMatch(/^The history of key "k".*kv-store\.ts:\d+: this\.data\.set/s);
