@@ -16,15 +16,19 @@ import {
   preservedPath,
   releasedEditions,
 } from '../dist/submission/go/go-sources.js';
+import { isNativePart } from '../dist/submission/go/program-parts.js';
 import { goEditionOf, NATIVE_EDITION } from '../dist/testkit/lab-test/edition.js';
 
 const ONLY_NATIVE = /^native\/|_linux\.go$/;
-const ON_BOTH_MACHINES = /^(library|prepare)\/(?!library\/|.*_js\.go$)|^node\/hold-draws\.go$/;
+const ON_BOTH_MACHINES = /^(library|prepare)\/(?!library\/|.*_js\.go$)/;
 
 /** Today's edition of each machine, and the files that the machine builds. */
 const MACHINES = [
   { edition: goEditionOf(), builds: (path) => !ONLY_NATIVE.test(path) },
-  { edition: NATIVE_EDITION, builds: (path) => ONLY_NATIVE.test(path) || ON_BOTH_MACHINES.test(path) },
+  {
+    edition: NATIVE_EDITION,
+    builds: (path) => ONLY_NATIVE.test(path) || ON_BOTH_MACHINES.test(path) || isNativePart(path),
+  },
 ];
 
 const shown = (file) => relative(packagePath(), file);
