@@ -57,11 +57,13 @@ describe('the screen has the history of', () => {
     expect(closer).toContain('1 → 8');
   });
 
-  test('an index that has fallen to zero', async () => {
+  test('an index that has fallen to zero, and not the term that was checked before', async () => {
     const { next } = await shown('raft/log/basic-agree', [
       leader('Math.max(server.nextIndex[peer]!, server.matchIndex[peer] + 1)', '0'),
-      leader('nextIndex <= log.lastIncludedIndex', 'false'),
-      leader('Math.max(server.nextIndex[peer]! - 1, log.lastIncludedIndex)', 'server.nextIndex[peer]! - 1'),
+      leader(
+        'if (pacing.isWaiting) return;',
+        'if (server.currentTerm === 0) return;\n[log][nextIndex - 1]!.termAt(0);',
+      ),
     ]);
     expect(next).toBe('next: labs explain 1 --var server.nextIndex');
   });
