@@ -81,6 +81,7 @@ describe.each([
   ['0.4.0', '8ab10a49'],
   ['0.5.0', 'fcf94cb7'],
   ['0.6.0', '7b4447eb'],
+  ['0.7.0', '9250cc62'],
 ])('%s', (release, commit) => {
   test('its term has the same grades when it is reported again', async () => {
     const grades = () => readFileSync(join(folderAt(commit), 'term', 'grades.csv'), 'utf8');
@@ -99,6 +100,7 @@ describe.each([
 describe.each([
   ['0.5.0', 'fcf94cb7/own-tests', 'v5'],
   ['0.6.0', '7b4447eb/own-tests', 'v6'],
+  ['0.7.0', '9250cc62/own-tests', 'v7'],
 ])('a class that %s graded with the handout’s own tests', (release, cwd, edition) => {
   test('has the same grades when it is reported again', async () => {
     const grades = () => readFileSync(join(folderAt(cwd), 'run', 'grades.csv'), 'utf8');
@@ -121,7 +123,7 @@ describe.each([
   });
 });
 
-test.each(['ac786471', 'ef122b86', '8ab10a49', 'fcf94cb7', '7b4447eb'])(
+test.each(['ac786471', 'ef122b86', '8ab10a49', 'fcf94cb7', '7b4447eb', '9250cc62'])(
   'the commands, options and choices of %s are still there',
   (version) => {
     const lines = readFileSync(join(folderAt(version), 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];

@@ -14,14 +14,20 @@ const folderAt = oldFolders();
 
 expectSameRuns('newer-go', folderAt);
 
-test('a replay line of labs go test prints the ports, ids and times of 0.6.0 with Go 1.26.8', async ({ skip }) => {
-  skip(installedGo !== '1.26.8', 'needs exactly Go 1.26.8');
-  const cwd = folderAt('7b4447eb/processes');
-  const printed = readFileSync(join(cwd, 'go-test.txt'), 'utf8');
-  const [, line] = /replay: labs (.*)/.exec(printed);
-  const { stdout, stderr } = await labs(line.replaceAll("'", '').split(' '), { cwd });
-  expect(stdout, stderr).toBe(printed.replace(line, () => `${line} -edition 6`));
-});
+test.for([
+  ['0.6.0', '7b4447eb', ' -edition 6'],
+  ['0.7.0', '9250cc62', ''],
+])(
+  'a replay line of labs go test prints the ports, ids and times of %s with Go 1.26.8',
+  async ([, commit, added], { skip }) => {
+    skip(installedGo !== '1.26.8', 'needs exactly Go 1.26.8');
+    const cwd = folderAt(`${commit}/processes`);
+    const printed = readFileSync(join(cwd, 'go-test.txt'), 'utf8');
+    const [, line] = /replay: labs (.*)/.exec(printed);
+    const { stdout, stderr } = await labs(line.replaceAll("'", '').split(' '), { cwd });
+    expect(stdout, stderr).toBe(printed.replace(line, () => line + added));
+  },
+);
 
 test('labs go test prints the orders, numbers and times of 0.5.0 with Go 1.26.8', async ({ skip }) => {
   skip(installedGo !== '1.26.8', 'needs exactly Go 1.26.8');
@@ -49,9 +55,14 @@ test.for([
 });
 
 test.for([
-  ['without', '0179108d93f737c8292b933e88dbdf0b'],
-  ['with', '723bb50993676ae5afaa5e6792a246da'],
-] as const)('edition 6 patches Go 1.26.8 %s the race detector as its release did', ([race, digest], { skip }) => {
-  skip(installedGo !== '1.26.8' || process.arch !== 'x64', 'needs exactly Go 1.26.8 for amd64');
-  expect(digestOf(...Object.values(nativeLibrary(findToolchain(6), race === 'with')).sort())).toBe(digest);
-});
+  [6, 'without', '0179108d93f737c8292b933e88dbdf0b'],
+  [6, 'with', '723bb50993676ae5afaa5e6792a246da'],
+  [7, 'without', '39be992e2cee09284e328f821471a2a8'],
+  [7, 'with', '56dd32f46b57677a9e4948c8422e7a48'],
+] as const)(
+  'edition %i patches Go 1.26.8 %s the race detector as its release did',
+  ([edition, race, digest], { skip }) => {
+    skip(installedGo !== '1.26.8' || process.arch !== 'x64', 'needs exactly Go 1.26.8 for amd64');
+    expect(digestOf(...Object.values(nativeLibrary(findToolchain(edition), race === 'with')).sort())).toBe(digest);
+  },
+);
