@@ -192,7 +192,7 @@ const grade = z.strictObject({
     .max(86_400)
     .default(600)
     .describe(
-      'CPU time that a submission may use per part, in seconds. Each run gets an equal share, but at least 20 s and at most `limits.cpuS`. Not used with `handout`.',
+      'CPU time that a submission may use per part, in seconds. Each run gets an equal share, but at least 60 s and at most `limits.cpuS`. Not used with `handout`.',
     ),
   latePolicy: latePolicy.optional().describe('Penalties for late submissions. Default: none.'),
 });

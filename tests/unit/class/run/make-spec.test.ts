@@ -9,11 +9,11 @@ import { folderWith } from '../../../cli/labs.ts';
 it('the runs of a part share its CPU time, and each has enough for a correct submission', () => {
   const config = loadConfig(packagePath());
   const cpuS = (seeds: number) => {
-    const grade = { ...config.grade, seeds: Array.from({ length: seeds }, (_, i) => i), partCpuS: 600 };
+    const grade = { ...config.grade, seeds: Array.from({ length: seeds }, (_, i) => i), partCpuS: 1_800, limits: {} };
     return makeSpec({ config: { ...config, grade }, parts: ['2A'], host: 'process', secret: undefined }).limits.cpuS;
   };
-  // 2A has ten tests; the course allows 60 s for a run.
-  expect([1, 2, 100].map(cpuS)).toEqual([60, 30, 20]);
+  // 2A has ten tests; the course allows 120 s for a run.
+  expect([1, 2, 100].map(cpuS)).toEqual([120, 90, 60]);
 });
 
 it('a spec names the tests whose points come on top', () => {
