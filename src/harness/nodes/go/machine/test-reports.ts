@@ -89,6 +89,8 @@ export class TestReports {
       report.skippers = [...new Set([...(report.skippers ?? []), ...framesOf(text, '').split('\n', 1)])];
     if (kind === 'done') report.isDone = true;
     if (kind === 'lacks' && report.failure === undefined) report.lack ??= shortened(text);
+    // The machine sees the system calls of a step only afterwards, so they may have come before a failure in that step.
+    if (kind === 'lacked' && (report.failure ?? moment).event === moment.event) report.lack ??= shortened(text);
     if (kind === 'exiting') this.#lastWords ||= this.#lastLine(moment);
     if (kind === 'exit') {
       const isOfMain = /^main\.main\(/m.test(text);
