@@ -55,7 +55,8 @@ describe.skipIf(!hasGo())('the Go reference', () => {
     const { PATH, XDG_CACHE_HOME } = process.env;
     const unset = Object.fromEntries(Object.keys(process.env).map((name) => [name, undefined]));
     const env = { ...unset, PATH, XDG_CACHE_HOME, HOME: root, GOCACHE: cache, ...settings };
-    expect(await runIn({ root, env }, '.', '2B', '--test', 'agree', '--host', 'process')).toEqual(here);
+    const note = 'note: unlike go test, the simulation ignores GODEBUG=randautoseed=0 and GOGC=20 and TZ=Asia/Tokyo\n';
+    expect(await runIn({ root, env, note }, '.', '2B', '--test', 'agree', '--host', 'process')).toEqual(here);
   });
 
   test('a replay says when the run was seen with another version of Go, and that there is no debugger', () => {
