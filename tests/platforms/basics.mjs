@@ -15,22 +15,24 @@ assert(digestsPath !== undefined, 'name the file for the digests');
 const home = mkdtempSync(join(tmpdir(), 'my labs '));
 let commands = 0;
 
-/** Output goes to a file, because it cannot be a pipe under Wine. */
+/** Output goes to files, because it cannot be a pipe under Wine. */
 function start(cwd, line) {
   console.log(`labs ${line}`);
-  const path = join(home, `output-${commands++}`);
-  const fd = openSync(path, 'w');
+  commands++;
+  const paths = ['stdout', 'stderr'].map((name) => join(home, `${name}-${commands}`));
+  const fds = paths.map((path) => openSync(path, 'w'));
   const args = [join(project, 'bin', 'labs.js'), ...line.split(' ')];
-  const child = spawn(process.execPath, args, { cwd, stdio: ['ignore', fd, fd], timeout: PATIENCE_MS });
-  closeSync(fd);
-  return { child, output: () => readFileSync(path, 'utf8') };
+  const child = spawn(process.execPath, args, { cwd, stdio: ['ignore', ...fds], timeout: PATIENCE_MS });
+  for (const fd of fds) closeSync(fd);
+  const [stdout, stderr] = paths.map((path) => () => readFileSync(path, 'utf8'));
+  return { child, stdout, output: () => stdout() + stderr() };
 }
 
 async function labs(cwd, line, expectedCode = 0) {
-  const { child, output } = start(cwd, line);
+  const { child, stdout, output } = start(cwd, line);
   const [code] = await once(child, 'exit');
   assert.equal(code, expectedCode, output());
-  return output();
+  return stdout();
 }
 
 async function expectOutput({ child, output }, pattern) {
@@ -61,7 +63,6 @@ for (const { reference, init, file, mistake, place } of LANGUAGES) {
 
   const solution = join(home, `solution-${reference}`);
   cpSync(join(project, 'reference', reference), solution, { recursive: true });
-  // Without the year, a note would share the file with the JSON.
   const chosen = '1/wc 2A 3A/unreliable-one-key --course 2022';
   const report = await labs(solution, `test ${chosen} --seeds 1 --jobs 1 --reporter json`);
   for (const { id, digest } of JSON.parse(report).parts.flatMap(({ tests }) => tests)) {
