@@ -159,7 +159,8 @@ describe('while nothing is due', () => {
 
   test('the verdict gets its tick only when the search has ended', () => {
     const verdicts = () => studentState(tester, []).parts.find(({ id }) => id === '2A').verdicts;
-    expect(verdicts()).toMatchObject([{ state: 'open', text: expect.stringContaining('still to run') }]);
+    // As in a terminal, there is no verdict while the only test is pending.
+    expect(verdicts()).toEqual([]);
     Object.assign(tester.grid.rows[0].search, { begun: 1_000, noted: 1_000 });
     expect(verdicts()).toMatchObject([{ state: 'passed' }]);
   });
