@@ -140,6 +140,17 @@ test('a folder without code and a wrong editor are refused', () => {
   expect(() => openProject([], { ...OPTIONS, editor: 'code -g' })).toThrow(/but got 'code -g'/);
 });
 
+test('a verdict stays open while the search goes on beside a test that has passed', async ({ onTestFinished }) => {
+  const tester = new Tester(
+    openProject(['2A/two-candidates', '2A/search'], { ...OPTIONS, submission: buggyReference() }),
+  );
+  onTestFinished(() => tester.close());
+  tester.update();
+  while (studentState(tester, []).status.searched < 1) await once(tester, 'change');
+  const { verdicts } = studentState(tester, []).parts.find(({ id }) => id === '2A');
+  expect(verdicts).toMatchObject([{ state: 'open' }]);
+});
+
 describe('while nothing is due', () => {
   const tester = new Tester(openProject(['2A/search'], { ...OPTIONS, submission: buggyReference() }));
   const file = join(tester.project.folder, votesTwice.file);

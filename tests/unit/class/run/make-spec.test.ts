@@ -8,12 +8,13 @@ import { folderWith } from '../../../cli/labs.ts';
 
 it('the runs of a part share its CPU time, and each has enough for a correct submission', () => {
   const config = loadConfig(packagePath());
-  const cpuS = (seeds: number) => {
-    const grade = { ...config.grade, seeds: Array.from({ length: seeds }, (_, i) => i), partCpuS: 1_800, limits: {} };
+  const cpuS = (seeds: number, limits = {}) => {
+    const grade = { ...config.grade, seeds: Array.from({ length: seeds }, (_, i) => i), partCpuS: 1_800, limits };
     return makeSpec({ config: { ...config, grade }, parts: ['2A'], host: 'process', secret: undefined }).limits.cpuS;
   };
   // 2A has ten tests; the course allows 120 s for a run.
-  expect([1, 2, 100].map(cpuS)).toEqual([120, 90, 60]);
+  expect([1, 2, 100].map((seeds) => cpuS(seeds))).toEqual([120, 90, 60]);
+  expect([1, 100].map((seeds) => cpuS(seeds, { cpuS: 20 }))).toEqual([20, 20]);
 });
 
 it('a spec names the tests whose points come on top', () => {
