@@ -9,8 +9,8 @@ import { unbuiltRun, unbuiltStatus } from '../../execution/submission-fault.ts';
 import { TestRunner } from '../../execution/test-runner.ts';
 import { withHint } from '../../failures/explain/add-causes.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
-import { STEPS_END } from '../../testkit/lab-test/failure.ts';
 import { type GradeSpec, plannedRunOfSpec } from '../record/grade-spec.ts';
+import { isAtLimitOfMachine } from '../record/unit-verdict.ts';
 import type { Unit } from '../record/units.ts';
 import type { LabCode } from './lab-code.ts';
 
@@ -83,10 +83,6 @@ export class UnitWorker {
 function mayComeFromCache(error: unknown): error is LabsError {
   if (!(error instanceof LabsError) || error.code === 'build-limit') return false;
   return error.code === 'damaged-cache' || unbuiltStatus(error) === 'build-error';
-}
-
-function isAtLimitOfMachine({ status, failure }: RunResult): boolean {
-  return status === 'oom' || failure?.cause === 'cpu-limit' || failure?.property === STEPS_END;
 }
 
 /** Code that cannot be loaded has failed every test; that we could not load it costs no points. */

@@ -1,5 +1,5 @@
 import type { ClassEntry, JournalRecord, UnitRecord, UnitRun } from './journal-record.ts';
-import { unitVerdict } from './unit-verdict.ts';
+import { isAtLimitOfMachine, unitVerdict } from './unit-verdict.ts';
 
 /** The current contents of a run's journal, by unit. */
 export class ClassResults {
@@ -34,7 +34,9 @@ export class ClassResults {
           ({ labsVersion, goVersion = record.goVersion }) =>
             labsVersion === record.labsVersion && goVersion === (record.goVersion ?? goVersion),
         );
-        this.#units.set(record.key, [...comparable, record]);
+        const all = [...comparable, record];
+        const isOverruled = all.some(({ overrulesLimit }) => overrulesLimit);
+        this.#units.set(record.key, isOverruled ? all.filter(({ run }) => !isAtLimitOfMachine(run)) : all);
         break;
       }
       case 'resume':

@@ -1,6 +1,7 @@
 import { known } from '../../base/assert.ts';
-import { EMPTY_RUN } from '../../execution/run-result.ts';
+import { EMPTY_RUN, type RunResult } from '../../execution/run-result.ts';
 import { isDecided, VERDICTS } from '../../report/points.ts';
+import { STEPS_END } from '../../testkit/lab-test/failure.ts';
 import type { UnitRun } from './journal-record.ts';
 
 /** Statuses that the machine's limits bring about: where exactly they strike may differ from run to run. */
@@ -46,6 +47,16 @@ export function unitVerdict(runs: readonly UnitRun[]): UnitRun | undefined {
 /** Tells whether the real clock has decided one of some runs, which may then differ through nobody's fault. */
 export function hasRealClock(runs: readonly UnitRun[]): boolean {
   return runs.some(({ realClock }) => realClock !== undefined);
+}
+
+/** Tells whether a run has used up its CPU time or memory. The same run may need less of either the next time. */
+export function isAtLimitOfMachine({ status, failure }: Pick<RunResult, 'status' | 'failure'>): boolean {
+  return status === 'oom' || failure?.cause === 'cpu-limit' || failure?.property === STEPS_END;
+}
+
+/** Tells whether a repeat shows that an earlier run was only cut short. On the real clock, a repeat is another run. */
+export function overrulesLimit(repeat: UnitRun, earlier: readonly UnitRun[]): boolean {
+  return repeat.status === 'passed' && earlier.some(isAtLimitOfMachine) && !hasRealClock([...earlier, repeat]);
 }
 
 function unconfirmed(run: UnitRun, other: UnitRun): UnitRun {

@@ -1,0 +1,64 @@
+import { expect, it } from 'vitest';
+import { ClassResults } from '../../../../src/class/record/class-results.ts';
+import { checkRecord } from '../../../../src/class/record/journal-record.ts';
+import { unitsOf } from '../../../../src/class/record/units.ts';
+import { settleUnits } from '../../../../src/class/run/settle-units.ts';
+import { explainDeath } from '../../../../src/testkit/lab-test/explain-death.ts';
+import { recordOf, run, SPEC } from '../grades/small-class.ts';
+
+const [UNIT] = unitsOf(SPEC, [{ digest: 'code' }]);
+const PASSED = run('passed', 'whole');
+
+function killed(death) {
+  const property = { name: 'p', statement: 's' };
+  const [status, failure] = explainDeath(death, { property }, { atMs: 1, event: 1, stack: '', evidence: [] });
+  return { ...run(status), failure };
+}
+
+const TOO_SLOW = killed({ kind: 'out-of-cpu-time', cpuS: 60 });
+
+/** The journal of a unit whose attempts have these results. */
+async function journalOf(...runs) {
+  const journal = [];
+  const results = new ClassResults([]);
+  await settleUnits({
+    spec: SPEC,
+    units: [UNIT],
+    results,
+    executor: { run: ([{ key, attempt }], onResult) => onResult({ key, run: runs[attempt - 1] }, 1) },
+    record: async (record) => {
+      checkRecord(record);
+      journal.push(record);
+      results.record(record);
+    },
+    scrub: (each) => each,
+    onResult: () => undefined,
+  });
+  return journal;
+}
+
+const verdictIn = (journal) => new ClassResults(journal).verdictOf(UNIT.key);
+
+it.each([
+  ['the CPU time of the run', TOO_SLOW],
+  ['the CPU time of a step', killed({ kind: 'stuck', stepCpuMs: 1_000 })],
+  ['the memory', killed({ kind: 'out-of-memory' })],
+])('a repeat that passes counts if the first run has used up %s', async (_, first) => {
+  const journal = await journalOf(first, PASSED);
+  expect(journal).toHaveLength(2);
+  expect(verdictIn(journal)).toEqual(PASSED);
+  expect(verdictIn(journal.toReversed())).toEqual(PASSED);
+});
+
+it.each([
+  ['a limit that is reached twice', TOO_SLOW, TOO_SLOW],
+  ['a failed check', run('failed'), PASSED],
+  ['a timeout on the virtual clock', run('timeout'), PASSED],
+  ['a limit on the real clock', { ...TOO_SLOW, realClock: 'asked' }, { ...PASSED, realClock: 'asked' }],
+])('%s remains a failure', async (_, first, repeat) => {
+  expect(verdictIn(await journalOf(first, repeat)).status).toBe(first.status);
+});
+
+it('an older journal keeps its verdict', () => {
+  expect(verdictIn([recordOf(UNIT, TOO_SLOW), recordOf(UNIT, PASSED)]).status).toBe('timeout');
+});
