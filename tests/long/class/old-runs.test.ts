@@ -11,6 +11,7 @@ describe.skipIf(!HAS_SANDBOX).each(['ff4e6b4', '40df7da'])('a run of %s', (versi
   test('is not called changed, unless a mark has been', async () => {
     const { exitCode, stdout } = await desk.labs('verify run --student bob');
     expect(exitCode, stdout).toBe(0);
+    expect(stdout).toContain('the run was made by labs 0.1.0');
     const csv = desk.read('run/grades.csv');
     writeFileSync(join(desk.folder, 'run', 'grades.csv'), csv.replace('"missing"', '"graded"'));
     expect((await desk.labs('verify run --cells 0')).stdout).toContain('does not match the journal: grades.csv\n');
@@ -19,6 +20,12 @@ describe.skipIf(!HAS_SANDBOX).each(['ff4e6b4', '40df7da'])('a run of %s', (versi
   test('is counted anew with the same marks', async () => {
     expect((await desk.labs('regrade run --recount --out again')).stderr).toMatch(/ (\d+) runs to grade; \1 are in/);
     expect(desk.scores('again')).toEqual(before);
+  });
+
+  test('keeps its edition in a regrade, and verifying says so', async () => {
+    await desk.labs('regrade run --recount --out recounted');
+    const { exitCode, stdout } = await desk.labs('verify recounted --cells 0');
+    expect([exitCode, stdout]).toEqual([0, expect.stringContaining('the run uses an older edition of the tests')]);
   });
 
   test('is not joined with a run of today', async () => {
