@@ -44,13 +44,17 @@ function submissionLine(grade: SubmissionGrade, width: number, paint: ChalkInsta
   return `  ${name}  ${colour(total.padEnd(14))} ${paint.dim(byPart + talliesOf(grade))}${lateness}${paint.dim(reason + others)}`.trimEnd();
 }
 
-/** The numbers of the ports and of the stricter tests that pass. */
+/** The numbers of the ports and of the stricter tests that pass. A port can pass by the course's checks, and still lose points. */
 function talliesOf({ status, report }: SubmissionGrade): string {
   const { verdicts } = report.summary;
   if (verdicts === undefined || status !== 'graded') return '';
-  return (['course', 'extra'] as const)
-    .filter((suite) => verdicts[suite].tests > 0)
-    .map((suite) => `  ${suite === 'course' ? 'ours' : 'stricter'} ${verdicts[suite].passed}/${verdicts[suite].tests}`)
+  const { course, extra, furtherFailures } = verdicts;
+  return [
+    course.tests > 0 && `  ours ${course.passed}/${course.tests}`,
+    furtherFailures > 0 && ` (stricter checks fail in ${furtherFailures})`,
+    extra.tests > 0 && `  stricter ${extra.passed}/${extra.tests}`,
+  ]
+    .filter(Boolean)
     .join('');
 }
 

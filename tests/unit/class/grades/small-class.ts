@@ -50,11 +50,13 @@ export interface Student extends Partial<ClassEntry> {
   id: string;
   /** The status of a unit's runs; undefined: the unit has not run. */
   fate?: (unit: Unit) => UnitRun['status'] | undefined;
+  /** The verdict of the course's checks on each run, if it differs. */
+  courseStatus?: UnitRun['status'];
 }
 
 /** The document of a class, made from a journal in which every failure has happened twice. */
 export function classOf(students: readonly Student[], spec = SPEC): ClassDocument {
-  const entries = students.map(({ fate, ...facts }) => ({
+  const entries = students.map(({ fate, courseStatus: _, ...facts }) => ({
     student: {},
     digest: fate === undefined ? '' : `code of ${facts.id}`,
     problem: fate === undefined ? 'nothing was submitted' : null,
@@ -64,11 +66,12 @@ export function classOf(students: readonly Student[], spec = SPEC): ClassDocumen
     extension: null,
     ...facts,
   }));
-  const records = students.flatMap(({ id, fate }) =>
+  const records = students.flatMap(({ id, fate, courseStatus }) =>
     unitsOf(spec, fate === undefined ? [] : [{ digest: `code of ${id}` }]).flatMap((unit) => {
       const status = fate?.(unit);
       if (status === undefined) return [];
-      return Array.from({ length: status === 'passed' ? 1 : 2 }, () => recordOf(unit, run(status)));
+      const result = { ...run(status), ...(courseStatus && { courseStatus }) };
+      return Array.from({ length: status === 'passed' ? 1 : 2 }, () => recordOf(unit, result));
     }),
   );
   return makeClassDocument(spec, new ClassResults([{ type: 'class', entries }, ...records]));
