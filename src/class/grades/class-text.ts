@@ -51,7 +51,7 @@ function talliesOf({ status, report }: SubmissionGrade): string {
   const { course, extra, furtherFailures } = verdicts;
   return [
     course.tests > 0 && `  ours ${course.passed}/${course.tests}`,
-    furtherFailures > 0 && ` (stricter checks fail in ${furtherFailures})`,
+    furtherFailures > 0 && ` (stricter checks fail in ${furtherFailures} of them)`,
     extra.tests > 0 && `  stricter ${extra.passed}/${extra.tests}`,
   ]
     .filter(Boolean)
