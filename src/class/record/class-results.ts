@@ -34,9 +34,7 @@ export class ClassResults {
           ({ labsVersion, goVersion = record.goVersion }) =>
             labsVersion === record.labsVersion && goVersion === (record.goVersion ?? goVersion),
         );
-        const all = [...comparable, record];
-        const isOverruled = all.some(({ overrulesLimit }) => overrulesLimit);
-        this.#units.set(record.key, isOverruled ? all.filter(({ run }) => !isAtLimitOfMachine(run)) : all);
+        this.#units.set(record.key, [...comparable, record]);
         break;
       }
       case 'resume':
@@ -45,7 +43,7 @@ export class ClassResults {
     }
   }
 
-  /** The records of all runs that count. */
+  /** The records of all units. */
   get units(): UnitRecord[] {
     return [...this.#units.values()].flat();
   }
@@ -59,9 +57,11 @@ export class ClassResults {
     return this.#units.get(key) ?? [];
   }
 
-  /** All known runs of a unit. */
+  /** The runs of a unit, except those that a passing repeat has overruled. */
   runsOf(key: string): readonly UnitRun[] {
-    return this.recordsOf(key).map(({ run }) => run);
+    const records = this.recordsOf(key);
+    const runs = records.map(({ run }) => run);
+    return records.some(({ overrulesLimit }) => overrulesLimit) ? runs.filter((run) => !isAtLimitOfMachine(run)) : runs;
   }
 
   /** Lets the units without a verdict run again. Go may have been installed since, or the machine may be less busy. */

@@ -3,6 +3,7 @@ import { ClassResults } from '../../../../src/class/record/class-results.ts';
 import { checkRecord } from '../../../../src/class/record/journal-record.ts';
 import { unitsOf } from '../../../../src/class/record/units.ts';
 import { settleUnits } from '../../../../src/class/run/settle-units.ts';
+import { replayUnits } from '../../../../src/class/run/verify-run.ts';
 import { explainDeath } from '../../../../src/testkit/lab-test/explain-death.ts';
 import { recordOf, run, SPEC } from '../grades/small-class.ts';
 
@@ -57,6 +58,16 @@ it.each([
   ['a limit on the real clock', { ...TOO_SLOW, realClock: 'asked' }, { ...PASSED, realClock: 'asked' }],
 ])('%s remains a failure', async (_, first, repeat) => {
   expect(verdictIn(await journalOf(first, repeat)).status).toBe(first.status);
+});
+
+it.each([
+  ['passes', true, PASSED],
+  ['reaches the limit again', true, TOO_SLOW],
+  ['fails a check', false, run('failed')],
+])('after a limit and a pass, a replay that %s agrees with the journal: %s', async (_, isRight, replay) => {
+  const results = new ClassResults(await journalOf(TOO_SLOW, PASSED));
+  const executor = { run: ([{ key }], onResult) => onResult({ key, run: replay }, 1) };
+  expect(await replayUnits([UNIT], { results, spec: SPEC }, executor)).toMatchObject({ isRight });
 });
 
 it('an older journal keeps its verdict', () => {
