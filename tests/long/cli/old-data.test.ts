@@ -82,7 +82,8 @@ describe.each([
   ['0.5.0', 'fcf94cb7'],
   ['0.6.0', '7b4447eb'],
   ['0.7.0', '9250cc62'],
-])('%s', (release, commit) => {
+  ['0.7.0', '691d7c12'],
+])('%s at %s', (release, commit) => {
   test('its term has the same grades when it is reported again', async () => {
     const grades = () => readFileSync(join(folderAt(commit), 'term', 'grades.csv'), 'utf8');
     const before = grades();
@@ -101,7 +102,8 @@ describe.each([
   ['0.5.0', 'fcf94cb7/own-tests', 'v5'],
   ['0.6.0', '7b4447eb/own-tests', 'v6'],
   ['0.7.0', '9250cc62/own-tests', 'v7'],
-])('a class that %s graded with the handout’s own tests', (release, cwd, edition) => {
+  ['0.7.0', '691d7c12/own-tests', 'v7'],
+])('a class that %s graded with the handout’s own tests, in %s', (release, cwd, edition) => {
   test('has the same grades when it is reported again', async () => {
     const grades = () => readFileSync(join(folderAt(cwd), 'run', 'grades.csv'), 'utf8');
     const before = grades();
@@ -123,7 +125,7 @@ describe.each([
   });
 });
 
-test.each(['ac786471', 'ef122b86', '8ab10a49', 'fcf94cb7', '7b4447eb', '9250cc62'])(
+test.each(['ac786471', 'ef122b86', '8ab10a49', 'fcf94cb7', '7b4447eb', '9250cc62', '691d7c12'])(
   'the commands, options and choices of %s are still there',
   (version) => {
     const lines = readFileSync(join(folderAt(version), 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
