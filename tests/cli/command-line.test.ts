@@ -103,7 +103,7 @@ test('the list, too, tells one mistake once', async () => {
   expect(stdout.match(/^FAIL /gm)).toHaveLength(1);
   expect(stdout).toMatch(/same in +\d+ more tests fail in this way \(costs \d+ points in all\): 2A\/re-election, /);
   expect(stdout).toMatch(
-    /\nnext: labs explain 2A\/initial-election@1v5 .*\n\nOur versions of the 2022 tests: .*\n0 passed, .*\n$/,
+    /\nnext: labs explain 2A\/initial-election@1v8 .*\n\nOur versions of the 2022 tests: .*\n0 passed, .*\n$/,
   );
 });
 

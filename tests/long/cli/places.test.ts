@@ -58,7 +58,7 @@ describe('an error has its place in every format', () => {
     const cwd = folderWith(MALFORMED);
     const { exitCode, stdout } = await labs(['ci', ...ONE, '--host', 'vm', ...options, ...REPORTS], { cwd });
     expect(exitCode).toBe(1);
-    expect(stdout).toContain('labs replay 2A/initial-election@1v5 --submission lab ');
+    expect(stdout).toContain('labs replay 2A/initial-election@1v8 --submission lab ');
     await expectPlace(cwd, 'lab/存储 größe.ts', [2, 25]);
   });
 

@@ -64,6 +64,7 @@ test.each([
   ['3B/search@7v4~holds.1~without.2-3', '3B/search@7v4~holds.1~without.2-3'],
   ['3B/basic-agree@7v4', '3B/basic-agree@7'],
   ['3B/basic-agree@7v5', '3B/basic-agree@7v5'],
+  ['3B/basic-agree@7v8', '3B/basic-agree@7v8'],
 ])('the token %s is printed as %s', (given, printed) => {
   expect(tokenOf(parseToken(course, given))).toBe(printed);
 });
@@ -86,10 +87,10 @@ test('the failure of a changed test is replayed by its token, and by its shrunk 
   const runOf = async (...args: string[]) =>
     JSON.parse((await labs([...args, '--course', '2026', '--reporter', 'json'], { cwd })).stdout).parts[0].tests[0];
   const failed = await runOf('test', '3B/overtaken-append', '--seeds', '1');
-  expect(failed).toMatchObject({ status: 'failed', seed: 1, edition: 5 });
+  expect(failed).toMatchObject({ status: 'failed', seed: 1, edition: 8 });
   const [token] = failed.failure.replay.match(/\S+@\S+/);
-  expect(token).toBe('3B/overtaken-append@1v5');
+  expect(token).toBe('3B/overtaken-append@1v8');
   expect((await runOf('replay', token)).digest).toBe(failed.digest);
   await labs(['shrink', token, '--course', '2026', '--runs', '2', '--output', 'small.json'], { cwd });
-  expect(await runOf('replay', 'small.json')).toMatchObject({ status: 'failed', edition: 5 });
+  expect(await runOf('replay', 'small.json')).toMatchObject({ status: 'failed', edition: 8 });
 });
