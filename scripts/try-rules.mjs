@@ -5,13 +5,14 @@
 import { statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { LabsError } from '../dist/base/errors.js';
-import { loadCode, openForPorts } from '../dist/cli/code-options.js';
 import { planFor } from '../dist/cli/run-tests/plan-for.js';
 import { withHoldRuns } from '../dist/execution/holds/hold-runs.js';
 import { TestRunner } from '../dist/execution/test-runner.js';
 import { tokenOf } from '../dist/execution/token.js';
 import { explainRun } from '../dist/failures/explain/explain-run.js';
 import { accusationsIn } from '../dist/failures/obligations/accusations.js';
+import { openForPorts } from '../dist/plan/workspace.js';
+import { loadCode } from '../dist/round/load-code.js';
 import { wasStopped } from '../dist/testkit/lab-test/only-repeats.js';
 
 /** Undefined if the run does not pass, and so says nothing about correct code. */

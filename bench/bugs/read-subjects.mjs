@@ -99,7 +99,7 @@ function labsOf(folder, parts) {
   return [...new Set(planFor(parts, {}, workspaceOf(folder)).map(({ test }) => test.entry.name))];
 }
 
-/** @param {string} folder @returns {import('../../dist/cli/code-options.js').Workspace} */
+/** @param {string} folder @returns {import('../../dist/plan/workspace.js').Workspace} */
 export function workspaceOf(folder) {
   const submission = isFolder(folder) ? findSubmission(folder) : undefined;
   if (submission?.courseId === undefined)

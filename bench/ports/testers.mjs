@@ -2,9 +2,9 @@
 import { join, resolve } from 'node:path';
 import { EXIT } from '../../dist/base/exit-code.js';
 import { packagePath } from '../../dist/base/package-path.js';
-import { loadCode } from '../../dist/cli/code-options.js';
 import { planFor } from '../../dist/cli/run-tests/plan-for.js';
 import { concernsOneLab } from '../../dist/execution/submission-fault.js';
+import { loadCode } from '../../dist/round/load-code.js';
 import { findLabTree, folderOf } from '../../dist/submission/go/lab-tree.js';
 import { LabsProcess } from '../bugs/labs-process.mjs';
 import { workspaceOf } from '../bugs/read-subjects.mjs';

@@ -2,10 +2,11 @@ import { statSync } from 'node:fs';
 import { LabsError } from '../base/errors.ts';
 import { findTest, namesOneTest } from '../config/names.ts';
 import { tokenOf } from '../execution/token.ts';
+import { noteYear } from '../plan/note-year.ts';
+import type { CodeOptions } from '../plan/options.ts';
+import { openWorkspace, type Workspace } from '../plan/workspace.ts';
 import { type Presets, presetThatCounts } from '../testkit/lab-test/policy.ts';
-import { type CodeOptions, openWorkspace, type Workspace } from './code-options.ts';
 import { type LastRun, readLastRun } from './last-run.ts';
-import { noteYear } from './note-year.ts';
 
 /** The run that the argument of `labs explain`, `replay` or `shrink` stands for. */
 export interface ChosenRun<Options> {

@@ -1,16 +1,6 @@
 import { type Command, Option } from 'commander';
-import { MACHINES, type MachineName } from '../testkit/lab-test/original.ts';
-import { type Presets, SUITES } from '../testkit/lab-test/policy.ts';
-
-/** The options that decide the course and its settings, as commander delivers them. */
-export interface ConfigOptions extends Presets {
-  config?: string;
-  course?: string;
-  handout?: string;
-  studentFiles?: string[];
-  machine?: MachineName;
-  realClock?: boolean;
-}
+import { MACHINES } from '../testkit/lab-test/original.ts';
+import { SUITES } from '../testkit/lab-test/policy.ts';
 
 export function addConfigOptions(command: Command): Command {
   return command

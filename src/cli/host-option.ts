@@ -3,11 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { type Command, Option } from 'commander';
 import { LabsError } from '../base/errors.ts';
 import { realPath } from '../base/real-path.ts';
-
-export interface HostOptions {
-  host?: 'vm' | 'process';
-  strictIsolation?: boolean;
-}
+import type { HostOptions } from '../plan/options.ts';
 
 /** Adds `--host`. Code that a class has handed in runs in the sandbox unless somebody says otherwise. */
 export function addHostOption(command: Command): Command {
@@ -33,10 +29,6 @@ function isInRunFolder(path: string): boolean {
   for (let at = realPath(resolve(path)); at !== dirname(at); at = dirname(at))
     if (basename(at) === 'code' && existsSync(join(dirname(at), 'run.json'))) return true;
   return false;
-}
-
-export function wantsSandbox({ host, strictIsolation = false }: HostOptions): boolean {
-  return host === 'process' || strictIsolation;
 }
 
 /**

@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { joinToken } from '../execution/token.ts';
+import type { CodeOptions } from '../plan/options.ts';
 import type { Cause } from '../report/causes.ts';
 import type { ReportDocument } from '../report/document.ts';
 import { judge } from '../report/judgement.ts';
@@ -8,7 +9,6 @@ import { digestOf, readCachedJson, writeCached } from '../submission/cache.ts';
 import { FINDING_REASONS } from '../testkit/lab-test/finding.ts';
 import { MACHINES } from '../testkit/lab-test/original.ts';
 import { SUITES } from '../testkit/lab-test/policy.ts';
-import type { CodeOptions } from './code-options.ts';
 
 const lastRunSchema = z.object({
   command: z.enum(['test', 'ui']).default('test'),

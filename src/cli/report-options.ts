@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander';
+import type { ReportOptions } from '../plan/options.ts';
 import { noteIdleOptions } from './idle-options.ts';
-import type { ReportOptions } from './reports.ts';
 
 /**
  * The names in `report/registry.ts`. Importing that file would load every format for `labs --help`, so a test compares

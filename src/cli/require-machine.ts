@@ -1,9 +1,9 @@
 import { LabsError } from '../base/errors.ts';
+import { printNotes } from '../base/print-notes.ts';
 import { type GradeSpec, machineOfSpec } from '../class/record/grade-spec.ts';
 import { limitsThatDiffer } from '../sandbox/host-limits.ts';
 import { whyNoNativeMachine } from '../submission/go/go-test/machines.ts';
 import type { MachineName } from '../testkit/lab-test/original.ts';
-import { printNotes } from './grade/print-notes.ts';
 
 /** The machine of a run folder whose results stay; undefined without a handout. @throws LabsError if another one is asked for. */
 export function keptMachine(spec: GradeSpec, asked: MachineName | undefined): MachineName | undefined {

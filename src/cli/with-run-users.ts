@@ -1,13 +1,14 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { LabsError } from '../base/errors.ts';
+import { printNotes } from '../base/print-notes.ts';
 import type { LoadedConfig } from '../config/load-config.ts';
+import type { ReportOptions } from '../plan/options.ts';
+import { planReports } from '../plan/plan-reports.ts';
 import { RunUser } from '../sandbox/run-user.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';
 import { writableFolder } from '../submission/cache.ts';
 import { findToolchain, folderForPrograms } from '../submission/go/toolchain.ts';
-import { printNotes } from './grade/print-notes.ts';
-import { planReports, type ReportOptions } from './reports.ts';
 
 /** With the value 1, a test could read and change its own memory through `/proc`, although its binary is unreadable. */
 const DUMPABLE = '/proc/sys/fs/suid_dumpable';

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
-import { openWorkspace } from '../../src/cli/code-options.ts';
 import { completions } from '../../src/cli/completion/completions.ts';
 import { withRawArguments } from '../../src/cli/go/go-command.ts';
 import { readFlags } from '../../src/cli/go/go-test-flags.ts';
@@ -12,6 +11,7 @@ import { makeProgram } from '../../src/cli/main.ts';
 import { fromGoTest } from '../../src/cli/run-tests/go-flags.ts';
 import { planFor } from '../../src/cli/run-tests/plan-for.ts';
 import { testCommand } from '../../src/cli/run-tests/test-command.ts';
+import { openWorkspace } from '../../src/plan/workspace.ts';
 import { labs } from './in-process.ts';
 import { folderWith, IDLE_RAFT, raftModule } from './labs.ts';
 

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { groupBy } from '../../base/group-by.ts';
+import { printNotes } from '../../base/print-notes.ts';
 import { realPath } from '../../base/real-path.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
@@ -12,10 +13,9 @@ import { takeFiles } from '../../class/intake/take-files.ts';
 import { findIsolation } from '../../execution/isolation.ts';
 import type { FinishedRun } from '../../execution/run-result.ts';
 import { unbuiltRun } from '../../execution/submission-fault.ts';
+import type { Workspace } from '../../plan/workspace.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
-import type { Workspace } from '../code-options.ts';
-import { printNotes } from '../grade/print-notes.ts';
 
 export interface FoundCode {
   /** Undefined if no code could be taken from the submission. */

@@ -1,11 +1,11 @@
 import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
+import { printNotes } from '../../base/print-notes.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { namesOneTest, testsCalled } from '../../config/names.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
-import { printNotes } from '../grade/print-notes.ts';
 
 const TOLD_MAX = 5;
 

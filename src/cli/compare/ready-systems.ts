@@ -1,9 +1,9 @@
 import { LabsError } from '../../base/errors.ts';
+import { printNotes } from '../../base/print-notes.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import type { System } from '../../compare/system.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
-import { printNotes } from '../grade/print-notes.ts';
 import type { ComparisonOptions } from './compare-systems.ts';
 
 /** Codes of the errors that say that a folder has no code for a lab. */

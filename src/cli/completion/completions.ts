@@ -69,7 +69,7 @@ function namesOf(things: readonly { id: string; name: string }[]): string[] {
 
 /** The course that the command would use with the options that have been typed so far. */
 async function courseOf(words: readonly string[]): Promise<Course> {
-  const { openWorkspace } = await import('../code-options.ts');
+  const { openWorkspace } = await import('../../plan/workspace.ts');
   const options = ['course', 'config', 'submission'].flatMap((name) => {
     const at = words.indexOf(`--${name}`);
     return at < 0 ? [] : [[name, words[at + 1]]];

@@ -1,10 +1,10 @@
 import chalk from 'chalk';
 import { EXIT } from '../../base/exit-code.ts';
+import { printNotes } from '../../base/print-notes.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { classWarnings } from '../../class/grades/class-warnings.ts';
 import { type ClassComparison, compareClasses, type GradeChange } from '../../class/grades/compare-classes.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
-import { printNotes } from '../grade/print-notes.ts';
 
 /** Runs `labs diff` and returns the exit code. */
 export function runDiff(before: string, after: string, { reporter }: { reporter: string }): number {

@@ -7,6 +7,8 @@ import { wrapText } from '../../base/wrap-text.ts';
 import { describeMissing } from '../../execution/isolation.ts';
 import { preludeSource } from '../../harness/nodes/prelude-source.ts';
 import { synchronousDrain } from '../../harness/simulation/drain.ts';
+import { openConfig } from '../../plan/open-config.ts';
+import { printWait } from '../../round/load-code.ts';
 import { findSandbox } from '../../sandbox/find-sandbox.ts';
 import { limitsThatDiffer } from '../../sandbox/host-limits.ts';
 import { openCache } from '../../submission/cache.ts';
@@ -15,8 +17,6 @@ import { howToGetGo, isTested } from '../../submission/go/go-versions.ts';
 import { findLabTree } from '../../submission/go/lab-tree.ts';
 import { probeToolchain } from '../../submission/go/probe.ts';
 import { findToolchain } from '../../submission/go/toolchain.ts';
-import { printWait } from '../code-options.ts';
-import { openConfig } from '../open-config.ts';
 import { windowColumns } from '../window-columns.ts';
 
 interface Check {

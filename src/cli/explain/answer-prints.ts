@@ -1,6 +1,8 @@
 import chalk from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 import { explainRun, type FullExplanation } from '../../failures/explain/explain-run.ts';
+import { logViewOf } from '../../plan/log-view-of.ts';
+import type { LogOptions } from '../../plan/options.ts';
 import { type AddedPrint, badPrint, parsePrint } from '../../prints/added-print.ts';
 import { printsOfLocal } from '../../prints/prints-of-local.ts';
 import type { Replay } from '../../prints/replay.ts';
@@ -11,7 +13,6 @@ import { ADDED_LEVEL, type LogEntry } from '../../testkit/lab-test/observed-run/
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { type RunFailure, shownFailure } from '../../testkit/lab-test/test-run.ts';
 import { formatLog } from '../log/format-log.ts';
-import { type LogOptions, logViewOf } from '../log/log-options.ts';
 import { stepAt } from './answer-questions.ts';
 import type { Questions } from './explain-options.ts';
 import { screenAbove } from './fit-screen.ts';

@@ -3,7 +3,7 @@ import type { PlannedRun } from '../../execution/plan.ts';
 import type { TestRunner } from '../../execution/test-runner.ts';
 import { type FailedRun, findCertainFrom } from '../../failures/explain/certain-from.ts';
 import type { Continuation } from '../../harness/variation.ts';
-import type { Workspace } from '../code-options.ts';
+import type { Workspace } from '../../plan/workspace.ts';
 import { referenceRunner } from '../shrink/reference-runner.ts';
 import { terminalSpinner } from '../spinner.ts';
 

@@ -1,5 +1,4 @@
-import type { CodeOptions } from '../code-options.ts';
-import type { LogOptions } from '../log/log-options.ts';
+import type { CodeOptions, LogOptions } from '../../plan/options.ts';
 
 /** The questions about the student's own code in a run. */
 export interface Questions {

@@ -17,12 +17,13 @@ import {
 } from '../../failures/own-code/coverage.ts';
 import { findOwnCode } from '../../failures/own-code/find-own-code.ts';
 import { SourceFiles } from '../../failures/own-code/source-files.ts';
+import { chooseTests } from '../../plan/choose-tests.ts';
+import { parseJobs } from '../../plan/parse-count.ts';
+import { openForPorts } from '../../plan/workspace.ts';
+import { loadCode } from '../../round/load-code.ts';
 import type { RecordedCode } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { loadCode, openForPorts } from '../code-options.ts';
 import { findRun } from '../find-run.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
-import { parseJobs } from '../parse-count.ts';
-import { chooseTests } from '../run-tests/choose-tests.ts';
 import { terminalSpinner } from '../spinner.ts';
 import { type ExplainOptions, hasQuestion } from './explain-options.ts';
 import { hanging } from './format-code.ts';

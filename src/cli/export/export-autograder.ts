@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { makeFolder } from '../../base/make-folder.ts';
+import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { readJsonText } from '../../base/read-input.ts';
 import { tarball, zip } from '../../class/autograders/archives.ts';
 import {
@@ -19,6 +20,9 @@ import { describeLeftOut } from '../../config/handout/list-tests.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { expandParts } from '../../config/names.ts';
 import { parseJson } from '../../config/parse-json.ts';
+import { noteYear } from '../../plan/note-year.ts';
+import { machineWithClock, openConfig } from '../../plan/open-config.ts';
+import { requiredParts } from '../../plan/required-parts.ts';
 import { gradedPart } from '../../report/points.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import { wantedMachine } from '../../submission/go/go-test/machines.ts';
@@ -27,13 +31,9 @@ import { CARRIED_MODULES, modulesToCarry } from '../../submission/go/staff-modul
 import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { MachineName, Original } from '../../testkit/lab-test/original.ts';
-import { noteNoEffect, printNotes } from '../grade/print-notes.ts';
 import { checkHandoutOptions } from '../grade/take-handout.ts';
 import { describeHandout } from '../grade/try-before-class.ts';
-import { noteYear } from '../note-year.ts';
-import { machineWithClock, openConfig } from '../open-config.ts';
 import { packTool } from '../pack-tool.ts';
-import { requiredParts } from '../required-parts.ts';
 import { describeMachine, type GradingSystem } from './describe-machine.ts';
 
 const ANOTHER_PLACE = 'name another place with --out';

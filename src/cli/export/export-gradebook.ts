@@ -2,6 +2,7 @@ import { dirname, join, resolve } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
+import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { type CanvasRequest, fillCanvasExport } from '../../class/gradebooks/canvas-csv.ts';
 import type { FilledExport } from '../../class/gradebooks/fill-gradebook.ts';
@@ -16,7 +17,6 @@ import { RunFolder } from '../../class/run/run-folder.ts';
 import { numberIn, Table } from '../../class/tables/table.ts';
 import { termCsv } from '../../class/term/term-csv.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
-import { noteNoEffect, printNotes } from '../grade/print-notes.ts';
 import { writeOutput } from '../output-file.ts';
 
 interface OutOptions {

@@ -2,10 +2,10 @@ import { basename } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { shownPath } from '../../base/shown-path.ts';
+import { labTreeOf, type Workspace } from '../../plan/workspace.ts';
 import { testedFolders } from '../../submission/go/go-test/go-package.ts';
 import { packageWord } from '../../submission/go/go-test/package-word.ts';
 import { unknownLayout, unknownPackages } from '../../submission/go/unknown-tests.ts';
-import { labTreeOf, type Workspace } from '../code-options.ts';
 
 /** The command that runs the tests of a folder. */
 export function goTestLine(folder: string, flags: readonly string[] = []): string {

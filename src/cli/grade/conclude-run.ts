@@ -10,7 +10,7 @@ import type { RunFolder } from '../../class/run/run-folder.ts';
 import { settleTerm } from '../../class/term/settle-term.ts';
 import { TERM_NAME, type TermFolder } from '../../class/term/term-folder.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
-import { openConfig } from '../open-config.ts';
+import { openConfig } from '../../plan/open-config.ts';
 import { termWarnings } from '../term/term-warnings.ts';
 
 /** A term with the config that lists its assignments. */

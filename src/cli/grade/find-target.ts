@@ -5,7 +5,7 @@ import { RunFolder } from '../../class/run/run-folder.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { assignmentsOf, findAssignment } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
-import { openConfig } from '../open-config.ts';
+import { openConfig } from '../../plan/open-config.ts';
 import type { Term } from './conclude-run.ts';
 import type { GradeOptions } from './grade-options.ts';
 

@@ -3,6 +3,7 @@ import chalk from 'chalk';
 import type { Ora } from 'ora';
 import { EXIT } from '../../base/exit-code.ts';
 import { labsVersion } from '../../base/labs-version.ts';
+import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import type { Executor } from '../../class/executors/executor.ts';
 import { LocalExecutor } from '../../class/executors/local-executor.ts';
@@ -20,12 +21,11 @@ import { gradedClass } from '../../class/run/graded-class.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
 import { requireIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
+import type { ConfigOptions } from '../../plan/options.ts';
+import { parseJobs } from '../../plan/parse-count.ts';
 import { judge } from '../../report/judgement.ts';
-import type { ConfigOptions } from '../config-options.ts';
-import { parseJobs } from '../parse-count.ts';
 import { terminalSpinner } from '../spinner.ts';
 import type { Conclusion } from './conclude-run.ts';
-import { noteNoEffect, printNotes } from './print-notes.ts';
 
 /** Options of the commands that run a class, as commander delivers them. */
 export interface ClassOptions extends ConfigOptions {

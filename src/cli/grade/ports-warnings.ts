@@ -6,11 +6,11 @@ import type { ClassEntry } from '../../class/record/journal-record.ts';
 import { testsOfSpec } from '../../class/record/units.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
 import { glanceAtTests } from '../../config/handout/list-tests.ts';
+import { labTreeOf } from '../../plan/workspace.ts';
 import type { LabTree } from '../../submission/go/go-target.ts';
 import { containsLab } from '../../submission/go/lab-tree.ts';
 import { misfitOf } from '../../submission/go/signatures/misfit.ts';
 import { unknownTests } from '../../submission/go/unknown-tests.ts';
-import { labTreeOf } from '../code-options.ts';
 
 const TOLD_MAX = 5;
 

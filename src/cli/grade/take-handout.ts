@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, relative, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { printNotes } from '../../base/print-notes.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { keepHandout, readHandout, type StaffFiles } from '../../class/intake/staff-files.ts';
 import { type GradeSpec, handoutIn } from '../../class/record/grade-spec.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
-import { printNotes } from './print-notes.ts';
 
 /**
  * Makes sure that a run has its copy of the staff's files, and returns them; undefined for a run of our own tests.

@@ -1,12 +1,12 @@
+import { printNotes } from '../../base/print-notes.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import { describeLeftOut } from '../../config/handout/list-tests.ts';
 import { planRuns } from '../../execution/plan.ts';
 import type { Course } from '../../labs/courses/course.ts';
+import { noteYear } from '../../plan/note-year.ts';
+import type { ConfigOptions } from '../../plan/options.ts';
+import { openWorkspace } from '../../plan/workspace.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
-import { openWorkspace } from '../code-options.ts';
-import type { ConfigOptions } from '../config-options.ts';
-import { printNotes } from '../grade/print-notes.ts';
-import { noteYear } from '../note-year.ts';
 import { windowColumns } from '../window-columns.ts';
 
 export interface ListOptions extends ConfigOptions {

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { noteNoEffect } from '../../base/print-notes.ts';
 import type { GradedClass } from '../../class/grades/mark-changes.ts';
 import { ClassResults } from '../../class/record/class-results.ts';
 import { courseOfSpec } from '../../class/record/grade-spec.ts';
@@ -8,10 +9,9 @@ import { RunFolder } from '../../class/run/run-folder.ts';
 import { writeGrades } from '../../class/run/write-grades.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { findAssignment } from '../../config/assignments.ts';
+import { openConfig } from '../../plan/open-config.ts';
 import { concludeRun, inTerm, type Term } from '../grade/conclude-run.ts';
 import { printEnd } from '../grade/grade-with-progress.ts';
-import { noteNoEffect } from '../grade/print-notes.ts';
-import { openConfig } from '../open-config.ts';
 
 export interface MergeReportsOptions {
   out: string;

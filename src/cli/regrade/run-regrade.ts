@@ -1,5 +1,6 @@
 import { cpSync, rmSync } from 'node:fs';
 import { LabsError } from '../../base/errors.ts';
+import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
 import type { SubmissionGrade } from '../../class/grades/class-document.ts';
@@ -23,7 +24,6 @@ import { expandParts } from '../../config/names.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { type Conclusion, concludeRun, inTerm, type Term } from '../grade/conclude-run.ts';
 import { gradeWithProgress, hostOf, isolationFor } from '../grade/grade-with-progress.ts';
-import { noteNoEffect, printNotes } from '../grade/print-notes.ts';
 import { takeHandout } from '../grade/take-handout.ts';
 import { tryBeforeClass } from '../grade/try-before-class.ts';
 import { requireMachine } from '../require-machine.ts';

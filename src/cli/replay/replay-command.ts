@@ -1,7 +1,7 @@
 import { Command } from 'commander';
+import type { TestOptions } from '../../plan/options.ts';
 import { noteIdleOptions } from '../idle-options.ts';
 import { addRunOptions, idleSuite } from '../run-tests/test-command.ts';
-import type { TestOptions } from '../run-tests/test-options.ts';
 
 /** `labs replay TOKEN|FILE` */
 export function replayCommand(): Command {

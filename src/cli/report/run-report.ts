@@ -1,5 +1,6 @@
 import { dirname, join, relative, sep } from 'node:path';
 import { EXIT } from '../../base/exit-code.ts';
+import { printNotes } from '../../base/print-notes.ts';
 import { classWarnings, recountWarnings } from '../../class/grades/class-warnings.ts';
 import { findGrades, readClassDocument } from '../../class/grades/read-class-document.ts';
 import { classPages } from '../../class/pages/class-pages.ts';
@@ -7,7 +8,6 @@ import { writePages } from '../../class/pages/write-pages.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { termPage } from '../../class/term/term-page.ts';
-import { printNotes } from '../grade/print-notes.ts';
 
 /** `labs report` writes the pages of a run. Returns the exit code. */
 export function runReport(run: string, options: { out?: string }): number {

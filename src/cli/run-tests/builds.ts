@@ -5,11 +5,12 @@ import { judgeBesidePorts } from '../../execution/judge-run.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
 import type { FinishedRun } from '../../execution/run-result.ts';
 import { concernsOneLab, unbuiltRun, unbuiltStatus } from '../../execution/submission-fault.ts';
+import type { TestOptions } from '../../plan/options.ts';
+import { codeFolderOf, type Workspace } from '../../plan/workspace.ts';
+import { loadCode } from '../../round/load-code.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
-import { codeFolderOf, loadCode, type Workspace } from '../code-options.ts';
-import type { TestOptions } from './test-options.ts';
 
 interface Setting {
   options: TestOptions;

@@ -1,7 +1,7 @@
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
+import type { TestOptions } from '../../plan/options.ts';
 import { isSearch } from '../../testkit/lab-test/lab-test.ts';
-import type { TestOptions } from './test-options.ts';
 
 /** The seeds that the config lists for grading, ascending; undefined if it lists none, or if other seeds are asked for. */
 export function gradedSeeds(options: TestOptions, { grade, seeds }: LoadedConfig): number[] | undefined {

@@ -1,13 +1,14 @@
 import { shownPath } from '../../base/shown-path.ts';
 import { namesOneTest } from '../../config/names.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
+import type { TestOptions } from '../../plan/options.ts';
+import { styleOf } from '../../plan/plan-reports.ts';
+import { sameCodeOptions } from '../../plan/replay-context.ts';
+import type { Workspace } from '../../plan/workspace.ts';
 import type { NextStep } from '../../report/closing-lines.ts';
 import type { Stub, Submission } from '../../submission/submission.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
-import { sameCodeOptions, type Workspace } from '../code-options.ts';
-import { styleOf } from '../reports.ts';
-import type { TestOptions } from './test-options.ts';
 
 /** The place to start, in words, for a lab whose code is still the stub; undefined for any other. */
 export function whereToStart(entry: LabEntry, submission: Submission): string | undefined {

@@ -5,13 +5,13 @@ import { runsBesidePorts } from '../../execution/runs-beside-ports.ts';
 import { searchRun, withSearchRuns } from '../../execution/search/search-runs.ts';
 import { seekingRaces } from '../../execution/seeking-races.ts';
 import { parseSeed } from '../../execution/token.ts';
+import { chooseTests } from '../../plan/choose-tests.ts';
+import type { TestOptions } from '../../plan/options.ts';
+import { parseCount } from '../../plan/parse-count.ts';
+import type { Workspace } from '../../plan/workspace.ts';
 import type { Submission } from '../../submission/submission.ts';
 import { isSearch, partOf } from '../../testkit/lab-test/lab-test.ts';
-import type { Workspace } from '../code-options.ts';
-import { parseCount } from '../parse-count.ts';
-import { chooseTests } from './choose-tests.ts';
 import { gradedSeeds, withSeeds } from './graded-seeds.ts';
-import type { TestOptions } from './test-options.ts';
 
 /**
  * The planned runs for the given parts and options. @throws LabsError for an unknown part or test, or an invalid seed or

@@ -1,9 +1,9 @@
 import { LabsError } from '../../base/errors.ts';
 import { HANDOUT_COURSE } from '../../labs/courses/original-course.ts';
+import type { TestOptions } from '../../plan/options.ts';
+import { labTreeOf, openWorkspace, type Workspace } from '../../plan/workspace.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
-import { labTreeOf, openWorkspace, type Workspace } from '../code-options.ts';
 import { planFor } from './plan-for.ts';
-import type { TestOptions } from './test-options.ts';
 
 export interface Chosen {
   options: TestOptions;

@@ -2,11 +2,11 @@ import { BackgroundWorkers } from '../../execution/background/background-workers
 import { socketPath } from '../../execution/background/socket-path.ts';
 import { compileInWorker } from '../../execution/compile-in-worker.ts';
 import { IdleWorkers, type WorkerSource } from '../../execution/idle-workers.ts';
+import { allowsCache, allowsReuse } from '../../plan/allows-cache.ts';
+import type { TestOptions } from '../../plan/options.ts';
+import { parseJobs } from '../../plan/parse-count.ts';
+import { planReports } from '../../plan/plan-reports.ts';
 import type { LoadOptions } from '../../submission/submission.ts';
-import { allowsCache, allowsReuse } from '../allows-cache.ts';
-import { parseJobs } from '../parse-count.ts';
-import { planReports } from '../reports.ts';
-import type { TestOptions } from './test-options.ts';
 
 /** The work of earlier runs that a command uses. Sandboxed and verbose runs use none of it (`TestRunner`). */
 export interface Reuse {

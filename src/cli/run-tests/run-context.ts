@@ -1,10 +1,11 @@
 import { shownPath } from '../../base/shown-path.ts';
 import { hasExtraTests } from '../../labs/courses/suite.ts';
+import type { TestOptions } from '../../plan/options.ts';
+import { type Style, styleOf } from '../../plan/plan-reports.ts';
+import { replayContext } from '../../plan/replay-context.ts';
+import type { Workspace } from '../../plan/workspace.ts';
 import type { RunContext } from '../../report/document.ts';
 import { gradedPart } from '../../report/points.ts';
-import { replayContext, type Workspace } from '../code-options.ts';
-import { type Style, styleOf } from '../reports.ts';
-import type { TestOptions } from './test-options.ts';
 
 /** The facts for a run's document besides the results. */
 export function runContext(options: TestOptions, workspace: Workspace): RunContext {

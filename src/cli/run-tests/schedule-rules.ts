@@ -1,8 +1,8 @@
 import type { ScheduleRules } from '../../execution/schedule/rules.ts';
-import { isInCi } from '../allows-cache.ts';
-import type { Workspace } from '../code-options.ts';
+import { isInCi } from '../../plan/allows-cache.ts';
+import type { TestOptions } from '../../plan/options.ts';
+import type { Workspace } from '../../plan/workspace.ts';
 import { isOnlyForPeople } from './run-context.ts';
-import type { TestOptions } from './test-options.ts';
 
 export interface CommandRules extends ScheduleRules {
   /** True to end a run that only repeats itself, without a verdict. */

@@ -1,11 +1,11 @@
 import { Command, Option } from 'commander';
 import type { HintLevel } from '../../failures/explain/hint-for.ts';
-import { addConfigOptions, addHandoutOptions, addSuiteOptions, type ConfigOptions } from '../config-options.ts';
+import type { ConfigOptions, TestOptions } from '../../plan/options.ts';
+import { addConfigOptions, addHandoutOptions, addSuiteOptions } from '../config-options.ts';
 import { addHostOption } from '../host-option.ts';
 import { allIdle, noteIdleOptions } from '../idle-options.ts';
 import { addLogOptions } from '../log/log-options.ts';
 import { addReportOptions } from '../report-options.ts';
-import type { TestOptions } from './test-options.ts';
 
 const HINT_LEVELS: HintLevel[] = ['off', 'rule', 'scenario'];
 

@@ -12,6 +12,7 @@ import { type PlannedRun, planRuns } from '../../execution/plan.ts';
 import { runPlan } from '../../execution/run-plan.ts';
 import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
+import { parseCount, parseJobs } from '../../plan/parse-count.ts';
 import { isSound, type ReferenceReport, type SelfcheckDocument, selfcheckDocument } from '../../selfcheck/document.ts';
 import { loadReference } from '../../selfcheck/load-reference.ts';
 import { selfcheckPage } from '../../selfcheck/page.ts';
@@ -22,7 +23,6 @@ import type { Variant } from '../../selfcheck/variant.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import type { LoadOptions } from '../../submission/submission.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
-import { parseCount, parseJobs } from '../parse-count.ts';
 
 export interface SelfcheckCommandOptions {
   course?: string;

@@ -2,8 +2,8 @@ import { realpathSync } from 'node:fs';
 import { findReference } from '../../base/reference-path.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
 import { TestRunner } from '../../execution/test-runner.ts';
+import type { Workspace } from '../../plan/workspace.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
-import type { Workspace } from '../code-options.ts';
 
 /**
  * A runner of the reference, which passes every test; undefined when the reference is not installed, or is the submission

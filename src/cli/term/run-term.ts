@@ -1,15 +1,15 @@
 import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
+import { printNotes } from '../../base/print-notes.ts';
 import { changesText } from '../../class/grades/mark-changes.ts';
 import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import { settleTerm } from '../../class/term/settle-term.ts';
 import { TERM_NAME, TermFolder } from '../../class/term/term-folder.ts';
 import { termText } from '../../class/term/term-text.ts';
 import { assignmentsOf } from '../../config/assignments.ts';
-import type { ConfigOptions } from '../config-options.ts';
+import { openConfig } from '../../plan/open-config.ts';
+import type { ConfigOptions } from '../../plan/options.ts';
 import { inTerm, termFiles } from '../grade/conclude-run.ts';
-import { printNotes } from '../grade/print-notes.ts';
-import { openConfig } from '../open-config.ts';
 import { termWarnings } from './term-warnings.ts';
 
 export interface TermOptions extends ConfigOptions {

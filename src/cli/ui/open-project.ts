@@ -2,20 +2,16 @@ import { availableParallelism } from 'node:os';
 import { LabsError } from '../../base/errors.ts';
 import { ResultCache } from '../../execution/result-cache.ts';
 import { untestedGoNote } from '../../execution/seeking-races.ts';
+import { allowsCache } from '../../plan/allows-cache.ts';
+import type { CodeOptions } from '../../plan/options.ts';
+import { parseJobs } from '../../plan/parse-count.ts';
+import { replayContext } from '../../plan/replay-context.ts';
+import { codeFolderOf, openWorkspace, type Workspace } from '../../plan/workspace.ts';
+import { loadCode } from '../../round/load-code.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { Project } from '../../ui/student/project.ts';
-import { allowsCache } from '../allows-cache.ts';
-import {
-  type CodeOptions,
-  codeFolderOf,
-  loadCode,
-  openWorkspace,
-  replayContext,
-  type Workspace,
-} from '../code-options.ts';
 import { explainerFor } from '../explain/explainer-for.ts';
 import { lastRunKeeper } from '../last-run.ts';
-import { parseJobs } from '../parse-count.ts';
 import { whereToStart } from '../run-tests/not-begun.ts';
 import { handoutRuns, planFor } from '../run-tests/plan-for.ts';
 import { rulesFor } from '../run-tests/schedule-rules.ts';

@@ -1,18 +1,18 @@
 import { EXIT } from '../../base/exit-code.ts';
 import { labsVersion } from '../../base/labs-version.ts';
+import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
 import { Connection } from '../../class/queue/connect.ts';
 import { QueueWorker } from '../../class/queue/queue-worker.ts';
 import type { UnitJob, UnitJobResult } from '../../class/queue/unit-job.ts';
 import { findIsolation, requireIsolation } from '../../execution/isolation.ts';
+import { machineFor } from '../../plan/machine-for.ts';
+import { machineWithClock } from '../../plan/open-config.ts';
+import { parseJobs } from '../../plan/parse-count.ts';
 import { findSandbox } from '../../sandbox/find-sandbox.ts';
 import { limitsThatDiffer } from '../../sandbox/host-limits.ts';
 import { chooseMachine } from '../../submission/go/go-test/machines.ts';
-import { noteNoEffect, printNotes } from '../grade/print-notes.ts';
-import { machineFor } from '../machine-for.ts';
-import { machineWithClock } from '../open-config.ts';
-import { parseJobs } from '../parse-count.ts';
 
 export interface WorkerCommandOptions {
   redis: string;

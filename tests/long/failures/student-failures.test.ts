@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
-import { openWorkspace } from '../../../src/cli/code-options.ts';
 import { planFor } from '../../../src/cli/run-tests/plan-for.ts';
 import { runPlan } from '../../../src/execution/run-plan.ts';
 import { addCauses } from '../../../src/failures/explain/add-causes.ts';
@@ -10,6 +9,7 @@ import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import { hintFromExplanation } from '../../../src/failures/explain/hint-from-explanation.ts';
 import { describeStep } from '../../../src/failures/record/describe-step.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
+import { openWorkspace } from '../../../src/plan/workspace.ts';
 import type { SourcePatch } from '../../../src/submission/source-patch.ts';
 import { isSearch } from '../../../src/testkit/lab-test/lab-test.ts';
 import { aimOf } from '../../../src/testkit/search/counterexamples/aim-of.ts';

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { openWorkspace } from '../../../src/cli/code-options.ts';
 import { runContext } from '../../../src/cli/run-tests/run-context.ts';
 import { headlineOf } from '../../../src/execution/go-test/headline-of.ts';
 import { judgeBesidePorts } from '../../../src/execution/judge-run.ts';
+import { openWorkspace } from '../../../src/plan/workspace.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import { makeDocument } from '../../../src/report/document.ts';
 import { markdown } from '../../../src/report/formats/markdown.ts';

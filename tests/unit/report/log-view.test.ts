@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { logViewOf } from '../../../src/cli/log/log-options.ts';
+import { logViewOf } from '../../../src/plan/log-view-of.ts';
 import { type LogView, namesNode, viewed } from '../../../src/report/log/log-view.ts';
 import type { LogEntry } from '../../../src/testkit/lab-test/observed-run/log-entry.ts';
 

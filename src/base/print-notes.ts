@@ -1,4 +1,4 @@
-import { ERROR_MAX, shownLine } from '../../base/shown-text.ts';
+import { ERROR_MAX, shownLine } from './shown-text.ts';
 
 /** Prints notes on standard error, because standard output may be a file. They quote names that students chose. */
 export function printNotes(kind: 'note' | 'warning', notes: Iterable<string>): void {

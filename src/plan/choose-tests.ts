@@ -1,13 +1,13 @@
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
-import { LabsError } from '../../base/errors.ts';
-import { expandParts, goNamesIn, partsCalled, testsCalled, testsOfPackage } from '../../config/names.ts';
-import type { Course } from '../../labs/courses/course.ts';
-import type { Submission } from '../../submission/submission.ts';
-import { conventionalModule } from '../../submission/typescript/locate.ts';
-import { isPortOf, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
-import type { Workspace } from '../code-options.ts';
-import { noteYear } from '../note-year.ts';
+import { LabsError } from '../base/errors.ts';
+import { expandParts, goNamesIn, partsCalled, testsCalled, testsOfPackage } from '../config/names.ts';
+import type { Course } from '../labs/courses/course.ts';
+import type { Submission } from '../submission/submission.ts';
+import { conventionalModule } from '../submission/typescript/locate.ts';
+import { isPortOf, type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
+import { noteYear } from './note-year.ts';
+import type { Workspace } from './workspace.ts';
 
 /**
  * The names of the parts and tests that a command line asks for.

@@ -1,0 +1,84 @@
+import type { HintLevel } from '../failures/explain/hint-for.ts';
+import type { LoadOptions } from '../submission/submission.ts';
+import type { MachineName } from '../testkit/lab-test/original.ts';
+import type { Presets } from '../testkit/lab-test/policy.ts';
+
+/** The options that decide the course and its settings, as commander delivers them. */
+export interface ConfigOptions extends Presets {
+  config?: string;
+  course?: string;
+  handout?: string;
+  studentFiles?: string[];
+  machine?: MachineName;
+  realClock?: boolean;
+}
+
+export interface HostOptions {
+  host?: 'vm' | 'process';
+  strictIsolation?: boolean;
+}
+
+/** The options that decide which code runs, as commander delivers them. */
+export interface CodeOptions extends ConfigOptions, HostOptions {
+  submission?: string;
+  with?: string[];
+  /** Version of Go with which the run was seen, if it was. */
+  go?: string | undefined;
+  /** The digest of the handout's test with which the run was seen. */
+  tester?: string;
+  /** False with `--no-originals`. */
+  originals?: boolean;
+  /** Does the command look at the statements and variables of runs? */
+  looks?: boolean;
+  /** False with `--no-cache`. */
+  cache?: boolean;
+  compile?: LoadOptions['compile'];
+  probed?: LoadOptions['probed'];
+}
+
+/** The options for reports, as commander delivers them. */
+export interface ReportOptions {
+  /** Format of the report on standard output. */
+  reporter: string;
+  /** A file for the same report. */
+  output?: string;
+  /** Further reports, as `FORMAT=FILE`. */
+  report?: string[];
+  /** File with the grading system's facts about the submission. */
+  metadata?: string;
+}
+
+export interface LogOptions {
+  verbose?: boolean;
+  server?: string;
+  from?: string;
+  to?: string;
+  fold?: boolean;
+}
+
+/** The options as commander delivers them: text, or a boolean for a flag. */
+export interface TestOptions extends CodeOptions, ReportOptions, LogOptions {
+  inspect?: string | true;
+  /** A regular expression for names of tests, as `go test -run` takes it. */
+  run?: string;
+  test?: string;
+  seed?: string;
+  seeds?: string;
+  jobs?: string;
+  allowWeakerSandbox?: boolean;
+  bail?: boolean;
+  /** True unless `--no-cached-results` and `--no-background` are given; only `labs test` and `labs explain` have them. */
+  cachedResults?: boolean;
+  background?: boolean;
+  watch?: boolean;
+  checkDeterminism?: boolean;
+  /** Folder for the pages of runs that failed. */
+  html?: string;
+  hints?: HintLevel;
+  /** True for `labs replay`, which runs just what it is given. */
+  isReplay?: boolean;
+}
+
+export function wantsSandbox({ host, strictIsolation = false }: HostOptions): boolean {
+  return host === 'process' || strictIsolation;
+}

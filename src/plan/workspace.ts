@@ -1,0 +1,127 @@
+import { existsSync, realpathSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { LabsError } from '../base/errors.ts';
+import { isOutside } from '../base/is-outside.ts';
+import { noteNoEffect, printNotes } from '../base/print-notes.ts';
+import { shownPath } from '../base/shown-path.ts';
+import type { LoadedConfig } from '../config/load-config.ts';
+import type { HintLevel } from '../failures/explain/hint-for.ts';
+import { HANDOUT_COURSE } from '../labs/courses/original-course.ts';
+import { findSubmission } from '../submission/find-submission.ts';
+import type { LabTree } from '../submission/go/go-target.ts';
+import { findLabTree } from '../submission/go/lab-tree.ts';
+import { distrustWorkingDirectory } from '../submission/go/toolchain.ts';
+import { lacksPorts, topOf, withOwnTests } from '../submission/handout/own-tests.ts';
+import { LAB_ENTRIES } from '../submission/lab-entries.ts';
+import type { Submission } from '../submission/submission.ts';
+import { TYPESCRIPT } from '../submission/typescript/typescript-submission.ts';
+import { machineFor } from './machine-for.ts';
+import { machineWithClock, openConfig } from './open-config.ts';
+import type { CodeOptions } from './options.ts';
+import { wantsSandbox } from './options.ts';
+
+/** The config and the submission that a command works on. */
+export interface Workspace {
+  config: LoadedConfig;
+  submission: Submission;
+}
+
+/**
+ * Loads the config for a command, and finds the submission. Where the config names no course, the submission's layout does.
+ *
+ * @param told the warnings about the config that the command has printed already.
+ */
+export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told: readonly string[] = []): Workspace {
+  const isSandboxed = wantsSandbox(options);
+  if (isSandboxed) distrustWorkingDirectory();
+  let submission: Submission | undefined;
+  let ownTop: string | undefined;
+  const find = ({ entries, submissionFolder }: FoundConfig) =>
+    (submission ??= submissionOf(options, { entries, submissionFolder }));
+  const loaded = openConfig({
+    path: options.config,
+    course: options.course,
+    choice: options,
+    handout: options.handout,
+    studentFiles: options.studentFiles,
+    machine: options.machine,
+    realClock: options.realClock,
+    isSandboxed,
+    mayLackHidden: true,
+    ownTests: (found) =>
+      (ownTop = ownTestsOf(find(found), options, found.originals !== false && Object.keys(found.entries).length === 0)),
+    courseOf: (found) => find(found).courseId,
+  });
+  const { handout, submissionFolder } = loaded;
+  if (handout !== undefined)
+    submission = findSubmission(ownTop ?? resolve(options.submission ?? submissionFolder), { handout });
+  noteNoEffect(options.studentFiles && (ownTop !== undefined || !handout), '--student-files', 'without --handout');
+  noteNoEffect(handout && (options.course ?? HANDOUT_COURSE) !== HANDOUT_COURSE, '--course', 'with the course’s tests');
+  const chosen = { ...loaded, originals: options.originals !== false && loaded.originals !== false };
+  const labTree = labTreeOf(find(loaded));
+  const config =
+    labTree === undefined
+      ? chosen
+      : withOwnTests(
+          chosen,
+          labTree,
+          machineFor(machineWithClock(options.machine, options.realClock), loaded, isSandboxed),
+        );
+  printNotes(
+    'warning',
+    config.warnings.filter((warning) => !told.includes(warning)),
+  );
+  return {
+    config: options.hints === undefined ? config : { ...config, hints: options.hints },
+    submission: find(config),
+  };
+}
+
+/** The workspace of a command that works only with our ports. It has them wherever they can run. */
+export function openForPorts(options: CodeOptions): Workspace {
+  const workspace = openWorkspace(options);
+  const { handout, course, warnings } = workspace.config;
+  const isMixed = handout === undefined && course.tests.some(({ original }) => original !== undefined);
+  return isMixed ? openWorkspace({ ...options, originals: false }, warnings) : workspace;
+}
+
+/** MIT's handout that a submission is a part of; undefined for one that our ports in Go do not test. */
+export function labTreeOf({ folder, courseId = '' }: Submission): LabTree | undefined {
+  return /^\d+$/.test(courseId) ? findLabTree(folder) : undefined;
+}
+
+/** The top of a submission's Go tests, if only these run. */
+function ownTestsOf(submission: Submission, { course, originals }: CodeOptions, isWanted: boolean): string | undefined {
+  const { folder, courseId } = submission;
+  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
+    return course === HANDOUT_COURSE ? folder : undefined;
+  if (course === HANDOUT_COURSE) return topOf(folder);
+  if (course !== undefined || originals === false || !isWanted) return undefined;
+  const mayBeGo =
+    courseId === undefined ? TYPESCRIPT.find(folder, {}) === undefined : labTreeOf(submission) !== undefined;
+  return mayBeGo && lacksPorts(folder) ? topOf(folder) : undefined;
+}
+
+/** The config as far as it says where the submission is. */
+type FoundConfig = Pick<LoadedConfig, 'entries' | 'submissionFolder'>;
+
+function submissionOf({ submission, config: configFile }: CodeOptions, config: FoundConfig): Submission {
+  if (submission !== undefined) return findSubmission(resolve(submission), config);
+  const here = process.cwd();
+  if (configFile === undefined && isOutside(config.submissionFolder, here)) {
+    // Whoever works in a hand-out means that one, also below a folder whose config is about another submission.
+    const handout = findSubmission(here, { labs: LAB_ENTRIES });
+    if (handout.courseId !== undefined) return handout;
+  }
+  return findSubmission(config.submissionFolder, config);
+}
+
+/** The real path of the folder with all of the code. A student who works in one package of a hand-out edits the others, too. */
+export function codeFolderOf({ submission }: Workspace): string {
+  const { folder } = submission;
+  if (!existsSync(folder))
+    throw new LabsError('no-submission', `there is no folder ${shownPath(folder)}`, {
+      hint: 'name the folder with your code: --submission DIR',
+    });
+  return realpathSync.native(labTreeOf(submission)?.moduleFolder ?? folder);
+}
