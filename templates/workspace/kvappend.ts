@@ -1,6 +1,6 @@
 import type { Clerk, ClerkEnv, KVServer } from 'labs/kvappend';
 
-// One key/value server. A clerk retries when a message is lost, and each put and append must still take effect once.
+// One key/value server. Read instructions/kvappend.md first.
 // The memory tests measure what your Maps and Sets hold.
 
 interface WriteArgs {

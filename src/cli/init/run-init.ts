@@ -11,6 +11,7 @@ import { examplesText } from '../help/add-examples.ts';
 import { labsCommand } from '../labs-command.ts';
 import { packTool } from '../pack-tool.ts';
 import { GO_LAYOUTS } from './write-go-workspace.ts';
+import { writeInstructions } from './write-instructions.ts';
 
 /** Types of the SDK that are copied into a workspace, so that an editor can check the code without any installation. */
 const SDK_TYPES = [
@@ -45,12 +46,13 @@ export function runInit(folder: string, { isGo = false, course: year }: InitOpti
   if (layout !== undefined) layout.complete(folder);
   else {
     fitCourse(folder, course);
+    writeInstructions(folder, course);
     addTypes(folder);
     addTool(folder);
   }
   const [contents, stub] = layout
     ? ['a package for every lab', layout.first]
-    : ['a stub for every lab, types, config and a CI workflow', 'raft.ts'];
+    : ['instructions and a stub for every lab, types, config and a CI workflow', 'raft.ts'];
   const labs = labsCommand(folder);
   return `${[
     `Wrote a workspace to ${folder}: ${contents}.`,

@@ -1,6 +1,7 @@
 import { type Scenario, type TestDefinition, TestList } from '../../testkit/verbs.ts';
 import type { AppendClerk, KvappendCluster } from './cluster.ts';
 import { KVAPPEND, type KvappendScenario } from './lab.ts';
+import { APPEND_FACTOR, LARGE_BYTES, LEFT_OVER_BYTES, TWO_APPENDS_BYTES } from './limits.ts';
 import { crowdOfReaders, crowdOfWriters, expectGrowth, kilobytes, type MemoryWork, SMALL_BYTES } from './memory.ts';
 import { memoryIsFreed, oneAtATime } from './properties.ts';
 
@@ -131,16 +132,13 @@ tests.add(KVAPPEND, {
   }),
 });
 
-// The course has values of 10 MB and 1,000 appends. Smaller numbers show the same growth.
-const LARGE_BYTES = 256_000;
-
 tests.add(KVAPPEND, {
   name: 'kvappend/mem-get',
   goName: 'TestMemGet<part>',
   ...memoryTest({
     title: 'memory use get: the server keeps no copy of a value that a get returned',
     after: `a value of ${kilobytes(LARGE_BYTES)} was read and then replaced`,
-    growthBytesMax: LARGE_BYTES / 2,
+    growthBytesMax: LEFT_OVER_BYTES,
     isAtOnce: true,
     checksGets: true,
     async work(one, other, { faults }) {
@@ -175,7 +173,7 @@ tests.add(KVAPPEND, {
   ...memoryTest({
     title: 'memory use put: the server frees a value that a put has replaced',
     after: `a value of ${kilobytes(LARGE_BYTES)} was replaced`,
-    growthBytesMax: LARGE_BYTES / 2,
+    growthBytesMax: LEFT_OVER_BYTES,
     isAtOnce: true,
     async work(one, other) {
       await one.put('k', 'a'.repeat(LARGE_BYTES));
@@ -190,8 +188,7 @@ tests.add(KVAPPEND, {
   ...memoryTest({
     title: 'memory use append: the server keeps few copies of appended data',
     after: `two appends of ${kilobytes(LARGE_BYTES)}`,
-    // Two for the value, and one for the answer to the second append.
-    growthBytesMax: 3.5 * LARGE_BYTES,
+    growthBytesMax: TWO_APPENDS_BYTES,
     isAtOnce: true,
     async work(one, other) {
       await one.append('k', 'a'.repeat(LARGE_BYTES));
@@ -220,7 +217,7 @@ tests.add(KVAPPEND, {
   ...memoryTest({
     title: 'memory use many appends: the server frees its replies to earlier appends',
     after: `${MANY_APPENDS} appends of ${kilobytes(SMALL_BYTES)} by one client`,
-    growthBytesMax: 3.5 * MANY_APPENDS * SMALL_BYTES,
+    growthBytesMax: APPEND_FACTOR * MANY_APPENDS * SMALL_BYTES,
     async work(one) {
       for (let n = 0; n < MANY_APPENDS; n++) await one.append('k', String(n).padEnd(SMALL_BYTES, '.'));
     },

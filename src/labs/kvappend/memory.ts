@@ -1,4 +1,5 @@
 import type { AppendClerk, KvappendCluster } from './cluster.ts';
+import { READER_BYTES, WRITER_BYTES } from './limits.ts';
 import { memoryIsFreed } from './properties.ts';
 
 export const SMALL_BYTES = 1_000;
@@ -59,13 +60,12 @@ async function sendCrowd(cluster: KvappendCluster, op: 'get' | 'put'): Promise<v
 
 export const crowdOfWriters: MemoryWork = {
   after: `${CLIENTS} clients have written one key`,
-  // The course allows 200 bytes. A hash table of another size may have twice the room for each entry.
-  growthBytesMax: 400 * CLIENTS,
+  growthBytesMax: WRITER_BYTES * CLIENTS,
   work: (_one, _other, cluster) => sendCrowd(cluster, 'put'),
 };
 
 export const crowdOfReaders: MemoryWork = {
   after: `${CLIENTS} clients have read one key`,
-  growthBytesMax: 10 * CLIENTS,
+  growthBytesMax: READER_BYTES * CLIENTS,
   work: (_one, _other, cluster) => sendCrowd(cluster, 'get'),
 };

@@ -2,9 +2,9 @@ import { everyCallReturns } from '../../testkit/key-value/one-server.ts';
 import type { KvsrvCluster } from './cluster.ts';
 import { memoryless } from './properties.ts';
 
-const CLERKS = 2_000;
+export const CLERKS = 2_000;
 /** One entry for every tenth client may have other reasons. */
-const KEPT_PER_CLERK = 0.1;
+export const KEPT_PER_CLERK = 0.1;
 
 /** @throws PropertyViolated when the server grows while a crowd of clerks writes the key `k`, which must be new. */
 export async function expectMemoryless(cluster: KvsrvCluster): Promise<void> {

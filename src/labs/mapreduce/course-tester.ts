@@ -7,6 +7,11 @@ import { cleanOutput, exitWhenFinished, jobCompletion, processesExit, sequential
 /** The script's limit for a program in the handouts of 2024 and 2025. */
 const SHORT_LIMIT_MS = 45_000;
 
+/** The time that the tester of a year allows for a job without crashes. */
+export function jobLimitMs(year: number): number {
+  return year === 2024 || year === 2025 ? SHORT_LIMIT_MS : JOB_MS;
+}
+
 /**
  * The way in which the course's tester of a year waits for a job and reads its output. Up to 2025 that is a script. It
  * kills a program at its limit, and judges only the files. The Go tests of 2026 wait for the coordinator to exit.
@@ -24,9 +29,8 @@ export class CourseTester {
     this.cluster = cluster;
     this.year = cluster.world.variation.year ?? 2022;
     this.isScript = this.year < 2026;
-    // Bad luck with the crashes takes a correct job beyond the 120 s that these years allow for it.
-    const isShort = this.isScript && this.year >= 2024 && cluster.job.application !== 'crash';
-    this.#limitMs = isShort ? SHORT_LIMIT_MS : JOB_MS;
+    // Bad luck with the crashes takes a correct job beyond the 120 s that some years allow for it.
+    this.#limitMs = cluster.job.application === 'crash' ? JOB_MS : jobLimitMs(this.year);
   }
 
   /** @returns false if the script's time is over first. */

@@ -12,6 +12,7 @@ import { appendToOwnKey, ClientLoad } from './client-load.ts';
 import type { ShardKvCluster } from './cluster.ts';
 import { KnownKeys } from './known-keys.ts';
 import { SHARDKV_COURSE } from './lab.ts';
+import { DELETION_KEYS, HOT_KEYS, NEXT_ANSWER_MS, STORED_MAX_BYTES, VALUE_BYTES } from './limits.ts';
 import { shardDeletion, shardProgress, shardsAreSpread, unaffectedShards } from './properties.ts';
 
 /** The course's tests of the sharded service, in its order. */
@@ -22,8 +23,6 @@ const CLIENTS = 10;
 const STATIC_KEYS = 10;
 /** A get of a shard that is served takes far less. */
 const SILENCE_MS = 5_000;
-/** The course's test counts answers until none has come for this long. */
-const NEXT_ANSWER_MS = 2_000;
 
 tests.add(SHARDKV_COURSE, {
   name: 'shardkv/static-shards',
@@ -413,13 +412,6 @@ tests.add(SHARDKV_COURSE, {
   },
 });
 
-const DELETION_KEYS = 30;
-const VALUE_BYTES = 1_000;
-/** These keys are read all the time, so the duplicate tables may hold their values too. */
-const HOT_KEYS = 3;
-/** Three replicas may hold 27 keys once, 3 keys twice, and some more, as in Go. */
-const STORED_BYTES_MAX = 3 * ((DELETION_KEYS - HOT_KEYS) * VALUE_BYTES + 2 * HOT_KEYS * VALUE_BYTES + 6_000);
-
 tests.add(SHARDKV_COURSE, {
   name: 'shardkv/challenge-1-delete',
   title: 'shard deletion (challenge 1)',
@@ -457,10 +449,10 @@ tests.add(SHARDKV_COURSE, {
     }
 
     const stored = cluster.storedBytes;
-    if (stored > STORED_BYTES_MAX) {
+    if (stored > STORED_MAX_BYTES) {
       cluster.fail(shardDeletion, {
         message: 'groups keep shards that they no longer own',
-        expected: `at most ${STORED_BYTES_MAX} bytes in all snapshots and Raft states: ${DELETION_KEYS} keys of ${VALUE_BYTES} bytes on three replicas, plus an allowance for overhead`,
+        expected: `at most ${STORED_MAX_BYTES} bytes in all snapshots and Raft states: ${DELETION_KEYS} keys of ${VALUE_BYTES} bytes on three replicas, plus an allowance for overhead`,
         actual: `${stored} bytes`,
       });
     }

@@ -6,11 +6,11 @@ import { promptReplication } from './properties.ts';
 /** A request, the entry to a follower, and two answers. They cost next to nothing in the course's own tests. */
 const MESSAGES = 4;
 /** The course's limit is a third of a heartbeat interval. */
-const LIMIT_MS = 100 / 3 + MESSAGES * Math.max(...LABRPC.latencyMs);
+export const OPERATION_MS = 100 / 3 + MESSAGES * Math.max(...LABRPC.latencyMs);
 
 /** Tells whether operations of a single client were fast enough since `startMs`, one after the other. */
 export function isPrompt({ world }: Cluster, operations: number, startMs: number): boolean {
-  return (world.nowMs - startMs) / operations <= LIMIT_MS;
+  return (world.nowMs - startMs) / operations <= OPERATION_MS;
 }
 
 /** @throws PropertyViolated when operations of a single client took too long since `startMs`, one after the other. */
@@ -24,7 +24,7 @@ export function expectPrompt(
   const averageMs = (cluster.world.nowMs - startMs) / operations;
   cluster.fail(promptReplication, {
     message: 'operations take too long',
-    expected: `at most ${LIMIT_MS.toFixed(1)} ms each, with ${operations} of them one after the other`,
+    expected: `at most ${OPERATION_MS.toFixed(1)} ms each, with ${operations} of them one after the other`,
     actual: `${averageMs.toFixed(1)} ms each`,
     ...(evidence && { evidence }),
   });

@@ -3,9 +3,9 @@ import { PropertyViolated } from '../lab-test/failure.ts';
 import { logIsTrimmed, smallSnapshots, snapshotsOnlyWhenAsked } from './properties.ts';
 
 /** Entries come in while a snapshot is made, so the state may be this many times `maxRaftState`. */
-const SLACK = 8;
+export const SLACK = 8;
 /** Smaller limits count as this one: a single entry can exceed them, and the course's tester does not check them. */
-const LEAST_LIMIT_BYTES = 1_000;
+export const LEAST_LIMIT_BYTES = 1_000;
 
 interface Servers {
   maxRaftState: number;
@@ -44,7 +44,7 @@ export function expectSizes({ maxRaftState, servers }: Servers): void {
 }
 
 /** Enough for one key and one client. */
-const SNAPSHOT_BYTES = 500;
+export const SNAPSHOT_BYTES = 500;
 
 /** @throws PropertyViolated when a server's snapshot of one key, which one client has written, is large. */
 export function expectSmallSnapshots({ servers }: { servers: readonly SimNode[] }): void {

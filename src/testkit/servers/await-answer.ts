@@ -4,7 +4,7 @@ import type { PropertyViolated } from '../lab-test/failure.ts';
 import { within } from '../lab-test/within.ts';
 
 /** Retries, elections and migrations fit in, and servers that give up waiting only after seconds. */
-const ANSWER_MS = 30_000;
+export const ANSWER_MS = 30_000;
 
 /**
  * Waits for something that clients do and nothing hinders. The course's tester limits only the time of the whole test, so

@@ -23,6 +23,7 @@ describe('labs init', () => {
         ".labs",
         "README.md",
         "grading.config.json",
+        "instructions",
         "kvraft.ts",
         "mapreduce.ts",
         "package.json",

@@ -12,6 +12,7 @@ import type { KvCluster } from '../cluster.ts';
 import { expectAppends } from '../expect-appends.ts';
 import { genericTest } from '../generic-test.ts';
 import { KVRAFT } from '../lab.ts';
+import { COMPLETION_MS } from '../limits.ts';
 import { speedTest } from '../speed-test.ts';
 
 /** The course's tests of the key/value service, in its order. */
@@ -68,8 +69,6 @@ tests.add(KVRAFT, {
 });
 
 const SILENCE_MS = 1_000;
-/** An election may be due after the heal, and then the clerks' next attempt. */
-const COMPLETION_MS = 4_000;
 
 tests.add(KVRAFT, {
   name: 'kvraft/service/one-partition',

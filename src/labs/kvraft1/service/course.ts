@@ -9,6 +9,7 @@ import {
 } from '../../../testkit/verbs.ts';
 import { genericTest } from '../generic-test.ts';
 import { KVRAFT1_COURSE } from '../lab.ts';
+import { COMPLETION_MS } from '../limits.ts';
 import { expectEntry, putAtLeastOnce } from '../put-at-least-once.ts';
 import { speedTest } from '../speed-test.ts';
 
@@ -40,7 +41,6 @@ tests.add(KVRAFT1_COURSE, {
 });
 
 const SILENCE_MS = 1_000;
-const COMPLETION_MS = ELECTION_MS + 3_000;
 
 tests.add(KVRAFT1_COURSE, {
   name: 'kvraft1/service/one-partition',

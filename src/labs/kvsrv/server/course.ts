@@ -18,6 +18,7 @@ import {
   usualCauses,
 } from '../../../testkit/verbs.ts';
 import { KVSRV, KVSRV_COURSE } from '../lab.ts';
+import { PUTS_MS } from '../limits.ts';
 import { expectFewKept, keptForCrowd } from '../memory.ts';
 import { memoryless } from '../properties.ts';
 
@@ -102,8 +103,6 @@ function needlessMaybes(counts: AnswerCounts): FailureDetails {
 
 /** The test of 2025 allows 200 bytes for each client, and that of 2026 allows 10. An entry stands for 100 bytes. */
 const ENTRIES_PER_CLERK_IN_2025 = 2;
-/** The course's 120 s are for 40,000 puts, or 200,000 in 2025. Ours are 2,000, which spend 6 s in the network. */
-const PUTS_MS = 12_000;
 
 tests.add(KVSRV_COURSE, {
   name: 'kvsrv/mem-put-many-clients-reliable',

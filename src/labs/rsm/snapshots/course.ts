@@ -1,6 +1,7 @@
 import { logIsTrimmed, scenario, TestList } from '../../../testkit/verbs.ts';
 import type { RsmCluster } from '../cluster.ts';
 import { RSM, RSM_COURSE } from '../lab.ts';
+import { STATE_FACTOR } from '../limits.ts';
 import { Submitter } from '../submitter.ts';
 
 /** The course's tests of the replicated state machine with snapshots, in its order. */
@@ -46,10 +47,10 @@ tests.add(RSM_COURSE, {
 /** @throws PropertyViolated when a server has more than twice as much Raft state as it should. */
 function expectTrimmed(cluster: RsmCluster): void {
   for (const { disk, spec } of cluster.servers) {
-    if (disk.stateSizeBytes <= 2 * MAX_RAFT_STATE) continue;
+    if (disk.stateSizeBytes <= STATE_FACTOR * MAX_RAFT_STATE) continue;
     cluster.fail(logIsTrimmed, {
       message: `the persisted Raft state of ${spec.name} is too large`,
-      expected: `at most ${2 * MAX_RAFT_STATE} bytes of Raft state: maxRaftState is ${MAX_RAFT_STATE}`,
+      expected: `at most ${STATE_FACTOR * MAX_RAFT_STATE} bytes of Raft state: maxRaftState is ${MAX_RAFT_STATE}`,
       actual: `${disk.stateSizeBytes} bytes`,
     });
   }

@@ -15,6 +15,7 @@ import { type KnownValues, keysOf, type Shardkv1Cluster } from '../cluster.ts';
 import { FIRST_GID, firstConfig, nextConfig } from '../configs.ts';
 import type { Controller } from '../controller.ts';
 import { SHARDKV1, SHARDKV1_COURSE, type Shardkv1Scenario } from '../lab.ts';
+import { GETS_MIN, GETS_MS, LEAST_SHARE, PROGRESS_GETS_MS, SLACK_BYTES } from '../limits.ts';
 import { KEY, raceOnOneKey } from '../one-key-clients.ts';
 import { configChanges, shardDeletion, shardsAreSpread, unaffectedShards } from '../properties.ts';
 import { isMember, KEYS, ShardTester, spreadValues } from '../shard-tester.ts';
@@ -127,7 +128,6 @@ const VALUE_BYTES = 1_000;
  * types shorter names, so the entry of a get has about two thirds of its size there.
  */
 const READS = 10;
-const SLACK_BYTES = 10_000;
 
 tests.add(SHARDKV1_COURSE, {
   name: 'shardkv1/groups/delete-basic',
@@ -272,7 +272,6 @@ tests.add(SHARDKV1_COURSE, {
   groups: 5,
   minimum: { operations: KEYS, faults: { crash: 6 } },
   async run({ cluster, controller }) {
-    const GETS_MS = 2_000;
     const tester = await ShardTester.withValues(cluster);
     const gids = await tester.joinNew(controller, 4);
     for (const gid of gids.slice(0, 2)) cluster.group(gid).crashAll();
@@ -290,14 +289,10 @@ tests.add(SHARDKV1_COURSE, {
 });
 
 const PROGRESS_GROUPS = 4;
-const PROGRESS_GETS_MS = 4_000;
-const GETS_MIN = 100;
 /** A join and a leave take at least 0.4 s, and go on while the gets do. */
 const ROUNDS_MAX = (2 * PROGRESS_GETS_MS) / 400 + 1;
 const CALM_MS = 1_000;
 const CHANGES_MS = 4_000;
-/** Changes are work for the groups too: half as many gets as without them are enough. */
-const LEAST_SHARE = 0.5;
 
 tests.add(SHARDKV1_COURSE, {
   name: 'shardkv1/groups/progress-join',

@@ -2,6 +2,7 @@ import { background, scenario, TestList, usualCauses, within } from '../../../te
 import type { Shardkv1Cluster } from '../cluster.ts';
 import { atEveryStep } from '../every-step.ts';
 import { SHARDKV1, SHARDKV1_COURSE } from '../lab.ts';
+import { RESUME_MS } from '../limits.ts';
 import { GROUPS_PER_TURN, partitionController } from '../partition-controller.ts';
 import { changesEnd, changeWaitsForGroups } from '../properties.ts';
 import { KEYS, ShardTester, unlimited } from '../shard-tester.ts';
@@ -10,7 +11,6 @@ import { controllerLost, groupsRestart } from '../step-faults.ts';
 /** The course's tests of a controller that fails, in its order. */
 export const tests = new TestList();
 
-const LIMIT_MS = 2_000;
 const SLOW_CAUSES =
   'the controller or its clerk pauses for too long between attempts or steps; an election takes more than a second; the controller gives up a group that does not answer';
 const JOIN_LEAVE_KEYS = 60;
@@ -33,7 +33,7 @@ tests.add(SHARDKV1_COURSE, {
       if (
         await within(
           cluster.world,
-          LIMIT_MS,
+          RESUME_MS,
           change.then(() => true),
         )
       )
@@ -41,7 +41,7 @@ tests.add(SHARDKV1_COURSE, {
       cluster.fail(changesEnd, {
         message: 'a configuration change took too long',
         actual: 'the controller is still working on it',
-        expected: `it finishes within ${LIMIT_MS / 1000} s after group ${gid} has restarted, with its election and a pause of 0.2 s`,
+        expected: `it finishes within ${RESUME_MS / 1000} s after group ${gid} has restarted, with its election and a pause of 0.2 s`,
         hint: usualCauses(SLOW_CAUSES),
       });
     };
@@ -56,7 +56,7 @@ tests.add(SHARDKV1_COURSE, {
     if (
       await within(
         cluster.world,
-        LIMIT_MS,
+        RESUME_MS,
         leaving.then(() => true),
       )
     ) {

@@ -1,0 +1,53 @@
+import { readFileSync } from 'node:fs';
+import { assert, known } from '../../base/assert.ts';
+import { packagePath } from '../../base/package-path.ts';
+import { showNumber } from '../../base/show-number.ts';
+import type { Course } from '../../labs/courses/course.ts';
+import { COURSES } from '../../labs/courses/registry.ts';
+import { statedLimits } from '../../labs/stated-limits.ts';
+
+/**
+ * The instructions for a course's labs in TypeScript, as Markdown. Each page has the name of its lab's stub, such as
+ * `raft`, and `README` has the rules of all labs. A course without stubs has no pages.
+ */
+export function instructionsOf(course: Course): Map<string, string> {
+  const labs = new Set(course.tests.flatMap(({ entry }) => (entry.standalone ? [] : entry.name)));
+  const names = labs.size === 0 ? [] : ['README', ...labs];
+  const templateOf = (name: string): string =>
+    readFileSync(packagePath('templates', 'instructions', `${name}.md`), 'utf8');
+  return new Map(names.map((name) => [name, fillIn(templateOf(name), course)]));
+}
+
+/**
+ * Fits a page to a course.
+ *
+ * - `{{raft/log}}` and `{{raft/log/backup}}` become the ids of that year: `3B` and `3B/backup`.
+ * - `{{raft.IDLE_RPCS}}` becomes a value of {@link statedLimits}, with the unit in which its name ends.
+ * - The lines from `{{if NAME}}` to `{{end}}` stay only in a course with that part, test or year. `unless` is the opposite.
+ *
+ * @throws HarnessBug for a name that means nothing.
+ */
+export function fillIn(template: string, course: Course): string {
+  const limits = statedLimits(Number(course.id));
+  return template
+    .replaceAll(/^\{\{(if|unless) (\S+)\}\}\r?\n(.*?)^\{\{end\}\}\r?\n/gms, (_, keyword, name, lines) => {
+      const isIn = (each: Course): boolean => each.id === name || idOf(name, each) !== undefined;
+      assert(COURSES.some(isIn), `no course has ${name}`);
+      return isIn(course) === (keyword === 'if') ? lines : '';
+    })
+    .replaceAll(/\{\{(\w+)\.(\w+)\}\}/g, (_, subject, name) =>
+      withUnit(name, known(limits[subject]?.[name], `limit ${subject}.${name}`)),
+    )
+    .replaceAll(/\{\{(.*?)\}\}/g, (_, name) => known(idOf(name, course), `part or test ${name} in ${course.name}`));
+}
+
+function idOf(name: string, { parts, tests }: Course): string | undefined {
+  return [...parts, ...tests].find((each) => each.name === name)?.id;
+}
+
+function withUnit(name: string, value: number): string {
+  if (name.endsWith('_MS')) return value < 1_000 ? `${showNumber(value)} ms` : `${showNumber(value / 1_000)} s`;
+  if (name.endsWith('_BYTES')) return `${showNumber(value)} bytes`;
+  if (name.endsWith('_SHARE')) return `${showNumber(100 * value)}%`;
+  return showNumber(value);
+}
