@@ -4,6 +4,7 @@ import { withReleases } from '../../testkit/lab-test/edition.ts';
 import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
 import { tests as anyFaults } from './any-faults.ts';
 import { tests as edition1 } from './edition-1.ts';
+import { tests as edition7 } from './edition-7.ts';
 import { tests as kvappend } from './kvappend.ts';
 import { tests as kvraft } from './kvraft.ts';
 import { tests as kvraft1 } from './kvraft1.ts';
@@ -20,6 +21,7 @@ const RELEASES = [
   { files: [raft, kvraft, shardctrler, shardkv, kvappend], until: 3 },
   // Runs with holds would miss the time limits and exact counts that these tests have had since.
   { files: [mapreduce, kvsrv, rsm, kvraft1, shardkv1], until: 3, holdsUntil: 4 },
+  { files: [edition7], until: 7 },
 ].flatMap(({ files, ...editions }) => files.flatMap(({ all }) => all.map((test) => ({ test, ...editions }))));
 
 /** The test with the scenarios that it had in released versions. */

@@ -15,6 +15,7 @@ import { appendToOwnKey, ClientLoad } from './client-load.ts';
 import { GIDS, type Gid } from './cluster.ts';
 import { KnownKeys } from './known-keys.ts';
 import { SHARDKV } from './lab.ts';
+import { moveOddTexts } from './move-odd-texts.ts';
 import { shardProgress } from './properties.ts';
 
 /** Our own tests of requests and messages that cross the handover of a shard. */
@@ -484,5 +485,6 @@ tests.add(SHARDKV, {
     await cluster.readAll();
     cluster.group(101).restartAll();
     await cluster.readAll();
+    await moveOddTexts(cluster, phase, { from: 101, to: 100 });
   },
 });

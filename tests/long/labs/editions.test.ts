@@ -27,10 +27,13 @@ const CHANGED = [
   ['raft/snapshots/snapshot-in-turn', '1b696fb8d179'],
   ['raft/snapshots/overtaken-snapshot', '53cc0b10d510'],
   ['raft/snapshots/crash-between-effects', 'c324c76ec6c9'],
+  ['shardkv/restart-after-handover', 'dbb5dad82000'],
+  ['shardkv/retry-after-restore', '04bdd0650728'],
+  ['shardkv1/groups/late-steps', '8165d0489c02'],
 ];
 
 test.each(CHANGED)('a token of %s without an edition plays the run of 0.3.0', async (name, digest) => {
-  const plannedRun = parseToken(course, `${name}@1`);
+  const plannedRun = parseToken(name.startsWith('shardkv/') ? findCourse('2024') : course, `${name}@1`);
   const digestWith = async (variation) => (await runReference(plannedRun.test, [], variation, 1, released)).digest;
   expect((await digestWith(plannedRun.variation)).slice(0, 12)).toBe(digest);
   expect((await digestWith({})).slice(0, 12)).not.toBe(digest);

@@ -1,4 +1,4 @@
-import { background, certainRefusal, durableWrites, TestList, workUntil } from '../../../testkit/verbs.ts';
+import { background, certainRefusal, durableWrites, ODD_TEXTS, TestList, workUntil } from '../../../testkit/verbs.ts';
 import { type AfterStepFaults, atEveryStep } from '../every-step.ts';
 import { SHARDKV1 } from '../lab.ts';
 import { answersLost } from '../step-faults.ts';
@@ -44,6 +44,7 @@ tests.add(SHARDKV1, {
   end: atEveryStep(answersLost, async (groups) => {
     await copiesMeetFrozenShard(groups);
     await certainRefusal(groups.cluster, groups.phase);
+    await moveOddTexts(groups);
   }),
 });
 
@@ -69,4 +70,24 @@ async function copiesMeetFrozenShard({ cluster, phase, controller, write, exchan
   letHear();
   await done;
   await write();
+}
+
+/** Reads odd keys before they exist, and again after a write, a move and a restart. */
+async function moveOddTexts({ cluster, phase, controller, write }: AfterStepFaults): Promise<void> {
+  phase.stage('keys such as "" and "__proto__" are read and written, and move to another group, which restarts');
+  const clerk = cluster.newClerk();
+  const read = async (): Promise<void> => {
+    for (const key of ODD_TEXTS) await cluster.soon(clerk.get(key));
+    cluster.expectLinearizable();
+  };
+  for (const key of ODD_TEXTS) await cluster.soon(clerk.overwrite(key, `x ${key} y`));
+  await read();
+  const config = await cluster.changed(controller.query());
+  const gids = [...new Set(config.shards)];
+  const shards = config.shards.map((gid) => gids.find((other) => other !== gid) ?? gid);
+  await cluster.changed(controller.assign({ ...config, shards }));
+  await write();
+  await read();
+  for (const gid of gids) cluster.group(gid).restartAll();
+  await read();
 }

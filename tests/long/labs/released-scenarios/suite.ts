@@ -8,7 +8,7 @@ import { runReference } from '../../../scenario/services/run-scenario.ts';
 import type { Shard } from '../../../shard.ts';
 
 /**
- * Runs of labs 0.4.0 on the reference of 0.3.0, most of them with a planted bug: correct code never reaches a scenario's
+ * Runs of released versions on the reference of 0.3.0, most of them with a planted bug: correct code never reaches a scenario's
  * assertions. The runs with holds are those of tests that have another scenario for them.
  */
 const BUGS = JSON.parse(readFileSync(packagePath('tests', 'fixtures', 'released-runs.json'), 'utf8'));
