@@ -1,12 +1,11 @@
 /**
- * The globals of a simulated node beyond those of the language: for a workspace with `"lib": ["ES2023"]`, without the
+ * The globals of a simulated node beyond those of the language: for a workspace without the
  * DOM's types or Node's. All of them are deterministic: time is the simulation's, random values come from the seed.
  *
- * There is no `require`, `Buffer`, `fetch`, `Intl`, `WeakRef`, `SharedArrayBuffer` or `WebAssembly`.
+ * There is no `require`, `fetch`, `Intl`, `WeakRef`, `SharedArrayBuffer` or `WebAssembly`.
  */
 
-/** Only `process.env` exists. It has your own variables, such as `VERBOSE`, where output is shown, and none in grading. */
-declare const process: { readonly env: Record<string, string | undefined> };
+/// <reference path="./node.d.ts" />
 
 // ---- Timers, on virtual time ----
 
@@ -94,7 +93,7 @@ declare var TextDecoder: {
   new (label?: 'utf-8' | 'utf8', options?: { fatal?: boolean; ignoreBOM?: boolean }): TextDecoder;
 };
 
-/** Random values from the node's seed. For digests import a package, as `@noble/hashes`. */
+/** Random values from the node's seed. Hashes are in `node:crypto`. */
 interface Crypto {
   getRandomValues<T extends ArrayBufferView>(array: T): T;
   randomUUID(): `${string}-${string}-${string}-${string}-${string}`;

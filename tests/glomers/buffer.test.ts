@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { NodeBuffer } from '../../src/sdk/programs/maelstrom/buffer.ts';
+import { NodeBuffer } from '../../src/sdk/programs/maelstrom/released/buffer.ts';
 
 const TEXT = 'größer?>\n€ 😀\n';
 const ENCODINGS = ['utf-8', 'hex', 'base64', 'base64url', 'latin1'] as const;

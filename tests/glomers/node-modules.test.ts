@@ -4,10 +4,10 @@ import { posix } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { TextDecoder as NodeTextDecoder } from '../../src/harness/nodes/prelude/web/text-decoder.ts';
-import { assert } from '../../src/sdk/programs/maelstrom/assert.ts';
-import { NodeBuffer } from '../../src/sdk/programs/maelstrom/buffer.ts';
-import { Emitter, once } from '../../src/sdk/programs/maelstrom/emitter.ts';
-import { paths } from '../../src/sdk/programs/maelstrom/paths.ts';
+import { assert } from '../../src/sdk/programs/maelstrom/released/assert.ts';
+import { NodeBuffer } from '../../src/sdk/programs/maelstrom/released/buffer.ts';
+import { Emitter, once } from '../../src/sdk/programs/maelstrom/released/emitter.ts';
+import { paths } from '../../src/sdk/programs/maelstrom/released/paths.ts';
 import { checkProperty } from '../property.ts';
 
 /** The result of a call as JSON, or the fact that it throws. */

@@ -117,7 +117,9 @@ export function folderOf({ top = '', make = '', files = {}, prepare }: Attack): 
   const reference = packagePath('reference', 'labs');
   cpSync(join(reference, 'raft'), join(folder, 'raft'), { recursive: true });
   cpSync(join(reference, 'raft.ts'), join(folder, 'honest.ts'));
-  const module = `import { makeRaft as honest } from './honest.ts';
+  // A file that is no ES module keeps the bundle in sloppy mode, which gives an attacker more.
+  writeFileSync(join(folder, 'script.js'), 'Math.abs(Date.now());');
+  const module = `import './script.js'; import { makeRaft as honest } from './honest.ts';
 ${top}
 export function makeRaft(env) {
   ${make}

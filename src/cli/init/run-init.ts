@@ -15,7 +15,7 @@ import { writeInstructions } from './write-instructions.ts';
 
 /** Types of the SDK that are copied into a workspace, so that an editor can check the code without any installation. */
 const SDK_TYPES = [
-  ...['globals', 'rpc', 'raft', 'mapreduce', 'kvraft', 'shardctrler', 'shardkv'],
+  ...['globals', 'node', 'rpc', 'raft', 'mapreduce', 'kvraft', 'shardctrler', 'shardkv'],
   ...['kvappend', 'kvsrv', 'lock', 'rsm', 'kvraft1', 'shardkv1', 'fnv1a'],
 ];
 

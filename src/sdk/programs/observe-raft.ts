@@ -43,8 +43,9 @@ export interface SnapshotSighting {
 
 function observeSnapshots(raft: Raft, runtime: NodeRuntime<unknown>): void {
   const { snapshot } = raft;
-  raft.snapshot = (index, data) => {
+  // An assignment would throw if the object is frozen.
+  Reflect.set(raft, 'snapshot', (index: number, data: string) => {
     runtime.observe('snapshot', { index, length: data.length } satisfies SnapshotSighting);
     snapshot.call(raft, index, data);
-  };
+  });
 }

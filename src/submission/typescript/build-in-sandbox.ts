@@ -8,7 +8,8 @@ import type { Mount, Sandbox } from '../../sandbox/sandbox.ts';
 import { askScript } from '../../sandbox/sandboxed-script.ts';
 import { unfinishedBuild } from '../unfinished-build.ts';
 import type { BuildRequest } from './build.ts';
-import { BREAKS_BUNDLERS, type BuiltBundle, foldersAbove } from './bundle.ts';
+import { BREAKS_BUNDLERS, type BuiltBundle } from './bundle.ts';
+import { foldersAbove } from './folders-above.ts';
 
 /** A bundle and its source map, as JSON. */
 const ANSWER_BYTES_MAX = 100_000_000;

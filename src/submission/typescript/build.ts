@@ -48,7 +48,7 @@ export async function buildSubmission(request: BuildRequest): Promise<BuiltBundl
   const entryPath = replacements[entry.name]?.to ?? locate(entry);
   const raftPath = companionPaths.raft;
   const bundle = { entry, entryPath, root: folder, replacements, raftPath, companionPaths, patches, probed };
-  const built = await bundleSubmission(bundle);
+  const built = await bundleSubmission({ ...bundle, top: isHandedIn ? request.folder : undefined });
   const choices = decisive(request, folder);
   // The letter case of a module's name does not count, so any new name in these folders could win.
   const tried = [...built.tried, ...new Set(choices.map((path) => dirname(path)))];

@@ -9,6 +9,8 @@ export interface BundleRequest {
   entryPath: string;
   /** The submission's folder: relative imports must stay inside. */
   root: string;
+  /** The folder of everything that was handed in, which has `root` in it. Absent: the code is at its author's. */
+  top?: string | undefined;
   /** A module to take instead of the submission's own of the same lab, by lab name (`--with raft=…`). */
   replacements: Readonly<Record<string, ModuleReplacement>>;
   /** The submission's Raft, for a lab that builds on it; absent: at one of the usual places, if anywhere. */

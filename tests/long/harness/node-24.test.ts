@@ -3,7 +3,10 @@ import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import type { ReportDocument } from '../../../src/report/document.ts';
-import { labs } from '../../cli/labs.ts';
+import { folderWith, IDLE_RAFT, labs, raftModule, reportedRuns } from '../../cli/labs.ts';
+import { realAnswers, simulatedAnswers } from '../../everyday-node/answers.ts';
+import { moduleOfUses } from '../../everyday-node/uses.ts';
+import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 import { storedDigests } from '../../stored-digests.ts';
 
 /** Path of the other version of Node, which `npm ci --prefix tests/node-24` installs, as `.ci/run` does. */
@@ -24,3 +27,29 @@ test.skipIf(!existsSync(NODE_24)).each([
   const stored = storedDigests();
   expect(there).toEqual(there.map(([name]) => [name, stored.get(name)]));
 });
+
+test.skipIf(!existsSync(NODE_24))('Node’s modules and the built-ins of ES2025 answer as in Node 24', async () => {
+  const module = moduleOfUses({ withLanguage: true });
+  expect(await simulatedAnswers(module)).toEqual(realAnswers(module, NODE_24));
+});
+
+test.skipIf(!existsSync(NODE_24) || !HAS_SANDBOX)(
+  'they give one digest on both versions of Node, and in the sandbox',
+  async () => {
+    const saves = `answers().then((all) => { env.persister.saveState(JSON.stringify([all, crypto.randomInt(999)])); throw 'saved'; });`;
+    const cwd = folderWith({
+      'raft.js': raftModule(`${saves} return ${IDLE_RAFT};`, moduleOfUses({ withLanguage: true })),
+    });
+    const digests = new Set();
+    for (const node of [process.execPath, NODE_24]) {
+      for (const host of ['vm', 'process']) {
+        const [run] = reportedRuns(
+          await labs(['replay', '2A/initial-election@1v8', '--host', host, '--reporter', 'json'], { cwd, node }),
+        );
+        expect(run.failure.message).toContain('"saved"');
+        digests.add(run.digest);
+      }
+    }
+    expect(digests.size).toBe(1);
+  },
+);

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import vm from 'node:vm';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
+import { NODE_MODULES } from '../../../src/harness/nodes/node-modules.ts';
 import { bootNode } from './node-realm.ts';
 
 const GLOBALS = fileURLToPath(new URL('../../../src/sdk/globals.d.ts', import.meta.url));
@@ -52,17 +53,61 @@ test('a program that uses every global type-checks without the types of Node or 
 });
 
 test('what a node does not have does not type-check', () => {
-  expect(errorsIn('console.log(process.exit, Buffer, fetch); export {};')).toMatchInlineSnapshot(`
+  expect(
+    errorsIn("import { createCipheriv } from 'node:crypto'; console.log(process.kill, fetch);"),
+  ).toMatchInlineSnapshot(`
     [
-      "Property 'exit' does not exist on type '{ readonly env: Record<string, string | undefined>; }'.",
-      "Cannot find name 'Buffer'. Do you need to install type definitions for node? Try \`npm i --save-dev @types/node\` and then add 'node' to the types field in your tsconfig.",
+      "Module '"node:crypto"' has no exported member 'createCipheriv'.",
+      "Property 'kill' does not exist on type 'Process'.",
       "Cannot find name 'fetch'.",
     ]
   `);
 });
 
+test('the exports of each module are those that run, and those that have types', () => {
+  const checks = Object.entries(NODE_MODULES).flatMap(([name, members], position) => [
+    `import { ${members.map((each) => `${each} as ${each}${position}`)} } from 'node:${name}';`,
+    `import whole${position} from '${name}';`,
+    `type Listed${position} = ${members.map((each) => `'${each}'`).join(' | ')} | 'prototype' | 'default' | keyof NodeJS.EventEmitter;`,
+    `const only${position}: Listed${position} = '' as keyof typeof whole${position};`,
+  ]);
+  expect(errorsIn(checks.join('\n'))).toEqual([]);
+  const nodeModule = bootNode().evaluate('nodeModule');
+  for (const [name, members] of Object.entries(NODE_MODULES))
+    expect(
+      members.filter((each) => nodeModule(name)[each] === undefined),
+      name,
+    ).toEqual([]);
+});
+
+test('everyday Node type-checks, and so do timers as numbers', () => {
+  expect(
+    errorsIn(`
+      import assert, { ok } from 'node:assert/strict';
+      import { createHash, randomBytes } from 'crypto';
+      import Emitter, { EventEmitter, once } from 'node:events';
+      import { inspect, promisify } from 'node:util';
+      let timer: NodeJS.Timeout | undefined = setTimeout(() => {}, 5).unref();
+      timer.refresh();
+      let id: ReturnType<typeof setTimeout> = 0;
+      class Log extends EventEmitter<{ commit: [index: number] }> { [inspect.custom]() { return 'log'; } }
+      new Log().on('commit', (index) => index.toFixed()).emit('commit', 1);
+      class Plain extends Emitter { override emit(name: string, ...args: unknown[]) { return super.emit(name, ...args); } }
+      new Plain().on('a', (text: string) => text);
+      const [index] = await once(new Log(), 'commit');
+      const { A, B } = process.env;
+      assert(A); ok(B);
+      const shard: number = createHash('md5').update(A + B.length).digest().readUInt32BE(0);
+      const bytes: Uint8Array = Buffer.concat([randomBytes(8), Buffer.from(A, 'hex')]);
+      await promisify(setTimeout)(5);
+      const sum: number = await promisify((a: number, done: (error: Error | null, sum: number) => void) => {})(1);
+    `),
+  ).toEqual([]);
+});
+
 test('exactly the globals of a node are declared', () => {
-  const source = ts.createSourceFile(GLOBALS, readFileSync(GLOBALS, 'utf8'), ts.ScriptTarget.ES2023);
+  const text = [GLOBALS, GLOBALS.replace(/globals(?=\.d)/, 'node')].map((path) => readFileSync(path, 'utf8')).join('');
+  const source = ts.createSourceFile(GLOBALS, text, ts.ScriptTarget.ES2023);
   const declared = source.statements.flatMap((statement) => {
     if (ts.isFunctionDeclaration(statement)) return [statement.name?.text];
     return ts.isVariableStatement(statement)
@@ -71,8 +116,7 @@ test('exactly the globals of a node are declared', () => {
   });
   // The language's own library declares the globals of every context. `console` is V8's there, and ours here.
   const plain = vm.runInContext('Object.getOwnPropertyNames(globalThis)', vm.createContext()) as string[];
-  const language = new Set([...plain].filter((name) => name !== 'console'));
+  const language = new Set([...plain, 'Iterator', 'Float16Array'].filter((name) => name !== 'console'));
   const names = bootNode().evaluate('Object.getOwnPropertyNames(globalThis)') as string[];
-  // The bundler provides `process.env`.
-  expect([...new Set(declared)].sort()).toEqual([...names, 'process'].filter((name) => !language.has(name)).sort());
+  expect([...new Set(declared)].sort()).toEqual([...names].filter((name) => !language.has(name)).sort());
 });

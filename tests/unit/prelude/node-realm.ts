@@ -11,23 +11,29 @@ interface Realm {
 
 const script = new vm.Script(preludeSource(), { filename: 'labs-prelude.js' });
 
-/** One booted node. It evaluates JavaScript in its realm, and returns the messages that the node has sent. */
+/** One booted node. It evaluates JavaScript in its realm, and returns the messages that the node has sent. That code can call `nodeModule`. */
 export interface NodeRealm {
   evaluate(code: string): unknown;
   realm: Realm;
 }
 
 /** @param before code that runs before the prelude, to imitate another version of Node. */
-export function bootNode({ seed = 'seed', logs = false, nowMs = 0, before = '' } = {}): NodeRealm {
+export function bootNode({
+  seed = 'seed',
+  logs = false,
+  nowMs = 0,
+  before = '',
+  hasEverydayNode = true,
+} = {}): NodeRealm {
   const context = vm.createContext(vm.constants.DONT_CONTEXTIFY, { codeGeneration: { strings: false, wasm: false } });
   vm.runInContext(before, context);
   const realm = script.runInContext(context) as Realm;
   const bundle: unknown = vm.runInContext(
-    '() => ({ programs: { idle: () => ({ onRpc() {}, onCall() {} }) } })',
+    'let nodeModule; (scope) => (({ nodeModule } = scope), { programs: { idle: () => ({ onRpc() {}, onCall() {} }) } })',
     context,
   );
   const options = { program: 'idle', options: {}, state: '', snapshot: '' };
-  realm.boot(bundle, JSON.stringify({ ...options, seed: bootSeed(seed), nowMs, logs }));
+  realm.boot(bundle, JSON.stringify({ ...options, seed: bootSeed(seed), nowMs, logs, hasEverydayNode }));
   return { evaluate: (code) => vm.runInContext(code, context, { filename: 'program.js' }), realm };
 }
 

@@ -1,9 +1,10 @@
 import vm from 'node:vm';
 import { expect, test } from 'vitest';
+import { NODE_MODULES } from '../../../src/harness/nodes/node-modules.ts';
 import { bootNode } from './node-realm.ts';
 
-const ABSENT = `Atomics SharedArrayBuffer WebAssembly WeakRef FinalizationRegistry Intl Temporal Iterator Float16Array
-  process require module Buffer fetch global gc Crypto SubtleCrypto Blob ReadableStream MessageChannel`.split(/\s+/);
+const ABSENT = `Atomics SharedArrayBuffer WebAssembly WeakRef FinalizationRegistry Intl Temporal
+  require module fetch global gc Crypto SubtleCrypto Blob ReadableStream MessageChannel`.split(/\s+/);
 
 test.each(ABSENT)('a node has no %s', (name) => {
   const { evaluate } = bootNode();
@@ -11,8 +12,23 @@ test.each(ABSENT)('a node has no %s', (name) => {
   expect(evaluate(`typeof ${name} + ('${name}' in globalThis)`)).toBe('undefinedfalse');
 });
 
-test('a node has these globals and no others', () => {
-  const names = bootNode().evaluate('Object.getOwnPropertyNames(globalThis).sort().join(" ")');
+const EARLIER = { hasEverydayNode: false };
+
+test('the eighth edition adds four globals, and each loads on its first use', () => {
+  const globalsOf = (options) => bootNode(options).evaluate('Object.getOwnPropertyDescriptors(globalThis)');
+  const before = globalsOf(EARLIER);
+  const added = Object.entries(globalsOf({})).filter(([name]) => !(name in before));
+  expect(added.map(([name, { get }]) => get && name).sort()).toEqual(['Buffer', 'Float16Array', 'Iterator', 'process']);
+});
+
+test('loading the libraries draws no random number', () => {
+  const loading = `Iterator; ${JSON.stringify(Object.keys(NODE_MODULES))}.map(nodeModule);`;
+  const draw = 'Math.random() + crypto.randomUUID()';
+  expect(bootNode().evaluate(loading + draw)).toBe(bootNode().evaluate(draw));
+});
+
+test('a node of an earlier edition has these globals and no others', () => {
+  const names = bootNode(EARLIER).evaluate('Object.getOwnPropertyNames(globalThis).sort().join(" ")');
   expect(names).toMatchInlineSnapshot(
     `"AbortController AbortSignal AggregateError Array ArrayBuffer BigInt BigInt64Array BigUint64Array Boolean CustomEvent DOMException DataView Date Error EvalError Event EventTarget Float32Array Float64Array Function Infinity Int16Array Int32Array Int8Array JSON Map Math NaN Number Object Promise Proxy RangeError ReferenceError Reflect RegExp Set String Symbol SyntaxError TextDecoder TextEncoder TypeError URIError URL URLSearchParams Uint16Array Uint32Array Uint8Array Uint8ClampedArray WeakMap WeakSet atob btoa clearImmediate clearInterval clearTimeout console crypto decodeURI decodeURIComponent encodeURI encodeURIComponent escape eval globalThis isFinite isNaN parseFloat parseInt performance queueMicrotask setImmediate setInterval setTimeout structuredClone undefined unescape"`,
   );
@@ -26,8 +42,10 @@ const WALK = `(() => {
     new Event('a'), new CustomEvent('a', { detail: {} }), new EventTarget(), new DOMException('a', 'AbortError'), crypto,
     crypto.getRandomValues(new Uint8Array(4)), structuredClone(new Map([[{}, new Error('a')]])),
     performance, new Date(), setTimeout(() => {}, 5), function* () {}, async function* () {}, async () => {}, /a/.exec('a'),
+    ${JSON.stringify(Object.keys(NODE_MODULES))}.map(nodeModule), nodeModule, Buffer.from('a'), new Float16Array(1),
+    [1].values().map(String), nodeModule('crypto').createHash('md5'), nodeModule('timers/promises').setInterval(1),
   ];
-  for (const make of [() => atob('%'), () => new URL('x'), () => structuredClone(() => {}), () => null.x, () => new Event(),
+  for (const make of [() => nodeModule('assert').deepEqual([1], [2]), () => atob('%'), () => new URL('x'), () => structuredClone(() => {}), () => null.x, () => new Event(),
     () => eval('1'), () => Function('1'), () => new TextDecoder('x'), () => crypto.getRandomValues(1),
     () => { const deep = () => deep(); deep(); }, () => Object.defineProperty(globalThis, 'undefined', { value: 1 })]) {
     try { make(); } catch (error) { roots.push(error); }
@@ -78,7 +96,7 @@ test('the walk finds a host object that was let in', () => {
 });
 
 test('a node that uses no web global loads none', () => {
-  const names = bootNode().evaluate(
+  const names = bootNode(EARLIER).evaluate(
     `Object.entries(Object.getOwnPropertyDescriptors(globalThis)).filter(([, { get }]) => get).map(([name]) => name).sort().join(' ')`,
   );
   expect(names).toMatchInlineSnapshot(
@@ -91,7 +109,7 @@ test('a program may replace a web global', () => {
 });
 
 test('the language is the same in every version of Node', () => {
-  const members = bootNode().evaluate(`
+  const members = bootNode(EARLIER).evaluate(`
     Object.getOwnPropertyNames(globalThis).sort().flatMap((name) => {
       const { [name]: value } = globalThis;
       if (value === globalThis || (typeof value !== 'object' && typeof value !== 'function')) return [];

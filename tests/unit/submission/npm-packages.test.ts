@@ -59,7 +59,27 @@ test('a package may ask whether this is production, and for the global object, a
   expect(error).toBeUndefined();
 });
 
-test('a package that needs a module of Node does not build', async () => {
-  const files = { 'package.json': '{}', 'index.js': "module.exports = require('crypto').randomBytes(1)" };
-  await expect(errorWith(files)).rejects.toThrow("'crypto' is part of Node, which a simulated server does not have");
+test('a package that needs real files does not build', async () => {
+  const files = { 'package.json': '{}', 'index.js': "module.exports = require('fs').readFileSync('a')" };
+  await expect(errorWith(files)).rejects.toThrow("'fs' is a part of Node that a simulated server does not have");
 });
+
+test('a package can require a simulated module, and may rely on sloppy mode', async () => {
+  const code = "Emitter = require('events'); with (new Emitter()) module.exports = emit('a') || 'fine'";
+  expect(await errorWith({ 'package.json': '{}', 'index.js': code })).toBeUndefined();
+});
+
+test.each([
+  [{}, 'Error: EventEmitter'],
+  [{ events: '3' }, 'Error: of npm'],
+])(
+  'a package called events replaces the module of Node only if it is among the dependencies %j',
+  async (dependencies, error) => {
+    const files = {
+      'package.json': JSON.stringify({ dependencies }),
+      'index.js': "module.exports = require('events').name",
+      '../events/index.js': "exports.name = 'of npm'",
+    };
+    expect(await errorWith(files)).toBe(error);
+  },
+);

@@ -1,3 +1,5 @@
+import { define } from './define.ts';
+
 /** Virtual time zero as a wall-clock time: the first day of the course, 2022-01-11T00:00:00Z. */
 const EPOCH_MS = 1_641_859_200_000;
 
@@ -35,8 +37,4 @@ export function installClock(global: typeof globalThis): { set(nowMs: number): v
       Object.assign(global.performance, { timeOrigin: epochMs });
     },
   };
-}
-
-function define(global: object, name: string, value: unknown): void {
-  Object.defineProperty(global, name, { value, writable: true, configurable: true });
 }

@@ -93,7 +93,7 @@ function loggingMethods(global: typeof globalThis, outbox: Outbox): Record<strin
   return methods;
 }
 
-interface Inspector {
+export interface Inspector {
   format(...args: unknown[]): string;
   inspect(value: unknown, options?: object): string;
 }

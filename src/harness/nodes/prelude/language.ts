@@ -6,7 +6,7 @@ import { exp, log } from '../../../base/portable-math.ts';
  *
  * These globals are absent for a reason. `Atomics`, `SharedArrayBuffer` and `WebAssembly` have threads and memory of
  * their own. `WeakRef` and `FinalizationRegistry` show when the collector runs. `Intl` and `Temporal` answer with the
- * machine's locale and the version of its ICU data. `Iterator`, `Float16Array`, `DisposableStack` and the like are in
+ * machine's locale and the version of its ICU data. `DisposableStack` and the like are in
  * newer versions only: a submission that needs them would pass on one machine and fail on the next.
  */
 // biome-ignore format: a list of words
@@ -20,27 +20,35 @@ const GLOBALS = new Set([
   'unescape',
 ]);
 
-const IteratorPrototype = Object.getPrototypeOf(Object.getPrototypeOf([].values()));
+export const IteratorPrototype = Object.getPrototypeOf(Object.getPrototypeOf([].values()));
 
-/** Members of built-ins that are younger than Node 20. `Symbol.dispose` is one as well, but cannot be deleted. */
+/** The methods up to ES2025 that Node 20 lacks, and `Array.fromAsync`. `newer-language.ts` supplies them. */
 // biome-ignore format: a list of words
-const YOUNGER: readonly (readonly [object: object, ...members: PropertyKey[]])[] = [
+export const ES2025: readonly (readonly [object: object, ...members: string[]])[] = [
   [Array, 'fromAsync'],
-  [ArrayBuffer.prototype, 'transfer', 'transferToFixedLength', 'detached'],
+  [ArrayBuffer.prototype, 'transfer', 'transferToFixedLength'],
   [DataView.prototype, 'getFloat16', 'setFloat16'],
-  [Date.prototype, 'toTemporalInstant'],
-  [Error, 'isError'],
-  [IteratorPrototype, 'constructor', 'map', 'filter', 'take', 'drop', 'flatMap', 'reduce', 'toArray', 'forEach', 'some',
-    'every', 'find', Symbol.toStringTag],
-  [JSON, 'rawJSON', 'isRawJSON'],
+  [IteratorPrototype, 'map', 'filter', 'take', 'drop', 'flatMap', 'reduce', 'toArray', 'forEach', 'some', 'every', 'find'],
   [Map, 'groupBy'],
-  [Map.prototype, 'getOrInsert', 'getOrInsertComputed'],
-  [Math, 'f16round', 'sumPrecise'],
+  [Math, 'f16round'],
   [Object, 'groupBy'],
   [Promise, 'withResolvers', 'try'],
   [RegExp, 'escape'],
   [Set.prototype, 'union', 'intersection', 'difference', 'symmetricDifference', 'isSubsetOf', 'isSupersetOf',
     'isDisjointFrom'],
+];
+
+/** Members of built-ins that are younger than Node 20. `Symbol.dispose` is one as well, but cannot be deleted. */
+// biome-ignore format: a list of words
+const YOUNGER: readonly (readonly [object: object, ...members: PropertyKey[]])[] = [
+  ...ES2025,
+  [ArrayBuffer.prototype, 'detached'],
+  [Date.prototype, 'toTemporalInstant'],
+  [Error, 'isError'],
+  [IteratorPrototype, 'constructor', Symbol.toStringTag],
+  [JSON, 'rawJSON', 'isRawJSON'],
+  [Map.prototype, 'getOrInsert', 'getOrInsertComputed'],
+  [Math, 'sumPrecise'],
   [Uint8Array, 'fromBase64', 'fromHex'],
   [Uint8Array.prototype, 'toBase64', 'toHex', 'setFromBase64', 'setFromHex'],
   [WeakMap.prototype, 'getOrInsert', 'getOrInsertComputed'],

@@ -1,29 +1,30 @@
-import type { NodeRuntime } from '../../runtime.ts';
+import type { NodeRuntime } from '../../../runtime.ts';
 import { assert, isDeepStrictEqual } from './assert.ts';
 import { bufferOf, NodeBuffer } from './buffer.ts';
 import { Emitter, once } from './emitter.ts';
 import { paths } from './paths.ts';
-import { type Input, Output } from './streams.ts';
 
-export interface ProcessParts {
-  env: Record<string, string>;
-  stdin: Input;
-  stdout: Output;
-  stderr: Output;
-}
-
-/** The modules of Node as far as standalone programs get them, by name. Files can be written, and stay empty. */
-export function nodeModules(
-  process: ProcessParts,
-  inspector: Required<NodeRuntime>['inspector'],
-): Record<string, unknown> {
-  const readline = { createInterface: () => process.stdin.lines() };
-  const write = (file: unknown, text: unknown) => void (file === 1 ? process.stdout : process.stderr).write(text);
+/** Installs the globals that a standalone program had up to the seventh edition, and returns its modules of Node, by name. */
+export function installReleasedNode(runtime: Required<NodeRuntime>): Record<string, object> {
+  const { inspector } = runtime;
+  const process = Object.assign(new Emitter(), {
+    cwd: () => '/',
+    exit: (code = 0) => runtime.exit(code),
+    nextTick: (task: (...args: unknown[]) => void, ...args: unknown[]) => queueMicrotask(() => task(...args)),
+    hrtime: Object.assign(hrtime, { bigint: () => BigInt(nowNs()) }),
+  });
+  Object.assign(globalThis, {
+    process,
+    Buffer: NodeBuffer,
+    setTimeout: withHandle(setTimeout),
+    setInterval: withHandle(setInterval),
+    clearTimeout: clear,
+    clearInterval: clear,
+  });
   return {
     assert,
     'assert/strict': assert.strict,
     buffer: { Buffer: NodeBuffer },
-    console,
     crypto: {
       webcrypto: crypto,
       randomUUID: () => crypto.randomUUID(),
@@ -31,22 +32,9 @@ export function nodeModules(
       randomBytes: (length: number) => bufferOf(crypto.getRandomValues(new Uint8Array(length))),
     },
     events: Object.assign(Emitter, { EventEmitter: Emitter, once }),
-    fs: {
-      writeSync: write,
-      writeFileSync: write,
-      appendFileSync: write,
-      createWriteStream: () => new Output(3, console.error),
-      openSync: () => 3,
-      closeSync: () => {},
-      existsSync: () => false,
-      mkdirSync: () => {},
-    },
-    os: { EOL: '\n', hostname: () => 'localhost', homedir: () => process.env.HOME, tmpdir: () => '/tmp' },
     path: paths,
     perf_hooks: { performance },
     process,
-    readline,
-    'readline/promises': readline,
     timers: { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval },
     'timers/promises': {
       setTimeout: sleep,
@@ -63,6 +51,38 @@ export function nodeModules(
   };
 }
 
+const nowNs = (): number => Math.round(performance.now() * 1e6);
+
+function hrtime([seconds, ns] = [0, 0]): [number, number] {
+  const sinceNs = nowNs() - seconds * 1e9 - ns;
+  return [Math.floor(sinceNs / 1e9), sinceNs % 1e9];
+}
+
+/** Node's timers are objects. */
+function withHandle(set: (...args: never[]) => unknown): (...args: never[]) => object {
+  return (...args) => {
+    let id = set(...args);
+    const handle = {
+      ref: (): object => handle,
+      unref: (): object => handle,
+      close(): object {
+        clear(id);
+        return handle;
+      },
+      refresh(): object {
+        clear(id);
+        id = set(...args);
+        return handle;
+      },
+      [Symbol.toPrimitive]: () => id,
+    };
+    return handle;
+  };
+}
+
+const clearById = clearTimeout;
+const clear = (timer: unknown): void => clearById(Number(timer));
+
 function randomInt(first: number, second?: number): number {
   const [least, bound] = second === undefined ? [0, first] : [first, second];
   if (!Number.isSafeInteger(least) || !Number.isSafeInteger(bound) || bound <= least || bound - least >= 2 ** 48) {
@@ -71,7 +91,7 @@ function randomInt(first: number, second?: number): number {
   return least + Math.floor(Math.random() * (bound - least));
 }
 
-export function sleep(ms: number, value?: unknown): Promise<unknown> {
+function sleep(ms: number, value?: unknown): Promise<unknown> {
   return new Promise((resolve) => setTimeout(resolve, ms, value));
 }
 

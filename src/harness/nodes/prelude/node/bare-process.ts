@@ -1,0 +1,6 @@
+/** The libraries get this in place of the global `process`, which a program may replace, and which earlier editions lack. */
+export const process = {
+  env: {},
+  cwd: (): string => '/',
+  nextTick: (task: (...args: unknown[]) => void, ...args: unknown[]): void => queueMicrotask(() => task(...args)),
+};

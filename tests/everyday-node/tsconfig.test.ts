@@ -1,0 +1,94 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { RAFT_ENTRY } from '../../src/labs/raft/entry.ts';
+import { readTsconfig } from '../../src/submission/typescript/tsconfig.ts';
+import { TypeScriptSubmission } from '../../src/submission/typescript/typescript-submission.ts';
+import { folderWith } from '../cli/labs.ts';
+import { MAKE_RAFT, printedBy } from './answers.ts';
+
+const options = (compilerOptions, more = {}) => JSON.stringify({ ...more, compilerOptions });
+const importing = (name) => ({
+  'src/raft.ts': `import { word } from '${name}'; console.log(word); ${MAKE_RAFT}`,
+  'lib/words.ts': "export const word = 'found';",
+});
+
+test.each([
+  ['paths', '@/words.js', { 'tsconfig.json': options({ paths: { '@/*': ['./none/*', './lib/*'] } }) }],
+  ['baseUrl', 'words', { 'jsconfig.json': options({ baseUrl: 'lib' }) }],
+  [
+    'a file as Windows saves it',
+    '#w',
+    { 'tsconfig.json': '\uFEFF{ // mine\r\n"compilerOptions": {"paths": {"#w": ["./lib/words.ts"],},},}' },
+  ],
+  [
+    'the last of several bases',
+    '~/words',
+    {
+      'tsconfig.json': options({}, { extends: ['@tsconfig/absent', './a.json', './config/b'] }),
+      'a.json': options({ paths: { '~/*': ['./none/*'] } }),
+      'config/b.json': options({ paths: { '~/*': ['../lib/*'] } }),
+    },
+  ],
+  [
+    'a base in a package',
+    '@/words',
+    {
+      'tsconfig.json': options({}, { extends: 'base' }),
+      'node_modules/base/tsconfig.json': options({ paths: { '@/*': [`\${configDir}/lib/*`] } }),
+    },
+  ],
+  [
+    'a file that extends itself',
+    'words',
+    { 'tsconfig.json': options({ baseUrl: 'lib' }, { extends: './tsconfig.json' }) },
+  ],
+])('an import is found through %s', async (_, name, files) => {
+  expect(await printedBy({ ...importing(name), ...files })).toEqual(['found']);
+});
+
+test('an alias to nothing is not called a missing package', async () => {
+  const files = { ...importing('@/wrods'), 'tsconfig.json': options({ paths: { '@/*': ['./lib/*'] } }) };
+  await expect(printedBy(files)).rejects.toThrow(
+    '"paths" in tsconfig.json leads to lib/wrods, where there is no module',
+  );
+});
+
+test('an alias does not lead into the packages of somebody else', async () => {
+  const other = folderWith({ 'node_modules/secret/index.js': "export const word = 'secret';" });
+  const files = {
+    ...importing('w'),
+    'tsconfig.json': options({ paths: { w: [join(other, 'node_modules/secret/index.js')] } }),
+  };
+  await expect(printedBy(files)).rejects.toThrow('Could not resolve "w"');
+});
+
+test('an edit of a base makes a new build', async () => {
+  const folder = folderWith({
+    ...importing('words'),
+    'other/words.ts': "export const word = 'other';",
+    'tsconfig.json': options({}, { extends: './config/base.json' }),
+    'config/base.json': options({ baseUrl: '../lib' }),
+  });
+  const inputs = async () => (await new TypeScriptSubmission(folder, {}).load([RAFT_ENTRY])).inputs;
+  expect(await inputs()).toContain(join(folder, 'lib/words.ts'));
+  writeFileSync(join(folder, 'config/base.json'), options({ baseUrl: '../other' }));
+  expect(await inputs()).toContain(join(folder, 'other/words.ts'));
+});
+
+test.each([
+  [options({ target: 'ES2023', strict: true, experimentalDecorators: false }), []],
+  [options({ target: 'es2016', useDefineForClassFields: true }), []],
+  [options({ target: 'es2016' }), ['"target"']],
+  [
+    options({ useDefineForClassFields: false, experimentalDecorators: true }),
+    ['"useDefineForClassFields"', '"experimentalDecorators"'],
+  ],
+  [options({}, { extends: './gone.json' }), ["extends './gone.json', which labs cannot find"]],
+  ['{ "compilerOptions": ', ['not valid JSON']],
+])('%s gets the notes %j', (text, parts) => {
+  const folder = folderWith({ 'tsconfig.json': text });
+  expect(readTsconfig(join(folder, 'raft.ts'), folder).notes).toEqual(
+    parts.map((part) => expect.stringContaining(part)),
+  );
+});
