@@ -2,16 +2,17 @@
 //   node scripts/try-rules.mjs FOLDER [PART_OR_TEST…] [--course YEAR] [--seed N]
 // Prints each run that is accused or stopped, and exits with 1 if there is one, or if no run passes.
 // The solution runs without a sandbox.
+
 import { statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { LabsError } from '../dist/base/errors.js';
-import { planFor } from '../dist/cli/run-tests/plan-for.js';
 import { withHoldRuns } from '../dist/execution/holds/hold-runs.js';
 import { TestRunner } from '../dist/execution/test-runner.js';
 import { tokenOf } from '../dist/execution/token.js';
 import { explainRun } from '../dist/failures/explain/explain-run.js';
 import { accusationsIn } from '../dist/failures/obligations/accusations.js';
-import { openForPorts } from '../dist/plan/workspace.js';
+import { makePlan } from '../dist/plan/make-plan.js';
+import { runsOf } from '../dist/plan/plan.js';
 import { loadCode } from '../dist/round/load-code.js';
 import { wasStopped } from '../dist/testkit/lab-test/only-repeats.js';
 
@@ -38,9 +39,10 @@ async function tryRules([folder, ...names], values) {
     throw new LabsError('bad-option', `expected the folder of a solution, and got '${folder}'`);
   // The config of this repository would choose the year.
   process.chdir(folder);
-  const options = { ...values, submission: '.', seeds: '1', looks: true };
-  const workspace = openForPorts(options);
-  const plannedRuns = withHolds(planFor(names, options, workspace), workspace.submission.language === 'Go');
+  const options = { ...values, submission: '.', seeds: '1', looks: true, originals: false, reporter: 'json' };
+  const plan = makePlan('test', names, options);
+  const { workspace } = plan;
+  const plannedRuns = withHolds(runsOf(plan), workspace.submission.language === 'Go');
   const submission = await loadCode(plannedRuns, options, workspace);
   // The record of a whole run needs more memory than the run itself.
   const limits = { ...workspace.config.limits, memoryMb: 4 * workspace.config.limits.memoryMb };

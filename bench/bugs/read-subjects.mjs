@@ -2,8 +2,8 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as z from 'zod';
 import { LabsError } from '../../dist/base/errors.js';
-import { planFor } from '../../dist/cli/run-tests/plan-for.js';
 import { loadConfig } from '../../dist/config/load-config.js';
+import { testsCalled } from '../../dist/config/names.js';
 import { findSubmission } from '../../dist/submission/find-submission.js';
 import { ownFiles } from './own-files.mjs';
 
@@ -96,7 +96,7 @@ export function readSettings(path, schema, hint) {
 
 /** The names of the labs whose code the parts test. */
 function labsOf(folder, parts) {
-  return [...new Set(planFor(parts, {}, workspaceOf(folder)).map(({ test }) => test.entry.name))];
+  return [...new Set(testsCalled(workspaceOf(folder).config.course, parts).map(({ entry }) => entry.name))];
 }
 
 /** @param {string} folder @returns {import('../../dist/plan/workspace.js').Workspace} */

@@ -1,8 +1,9 @@
 // Both testers yield a verdict for each pair that they are given.
+
 import { join, resolve } from 'node:path';
 import { EXIT } from '../../dist/base/exit-code.js';
 import { packagePath } from '../../dist/base/package-path.js';
-import { planFor } from '../../dist/cli/run-tests/plan-for.js';
+import { planRuns } from '../../dist/execution/plan.js';
 import { concernsOneLab } from '../../dist/execution/submission-fault.js';
 import { loadCode } from '../../dist/round/load-code.js';
 import { findLabTree, folderOf } from '../../dist/submission/go/lab-tree.js';
@@ -62,7 +63,8 @@ async function* runPorts(labs, folder, pairs, seed) {
 /** Builds the code in this process, because the command does not print its error's code. */
 function isRefused(folder, ids) {
   const workspace = workspaceOf(folder);
-  return loadCode(planFor(ids, {}, workspace), {}, workspace).then(() => false, concernsOneLab);
+  const runs = planRuns({ course: workspace.config.course, parts: ids, seed: 1, seeds: 1 });
+  return loadCode(runs, {}, workspace).then(() => false, concernsOneLab);
 }
 
 async function* runOriginals(labs, folder, pairs, seed) {

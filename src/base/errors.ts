@@ -39,3 +39,13 @@ export class LabsError extends Error {
     this.places = options.places ?? [];
   }
 }
+
+/** The result of some work, or the user's error with which it has ended. */
+export function orError<Result>(work: () => Result): Result | LabsError {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof LabsError) return error;
+    throw error;
+  }
+}

@@ -3,8 +3,7 @@ import { dirname, resolve } from 'node:path';
 import { LabsError } from '../base/errors.ts';
 import { printNotes } from '../base/print-notes.ts';
 import type { LoadedConfig } from '../config/load-config.ts';
-import type { ReportOptions } from '../plan/options.ts';
-import { planReports } from '../plan/plan-reports.ts';
+import type { PlannedReports } from '../plan/plan-reports.ts';
 import { RunUser } from '../sandbox/run-user.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';
 import { writableFolder } from '../submission/cache.ts';
@@ -22,16 +21,16 @@ const DUMPABLE = '/proc/sys/fs/suid_dumpable';
 export async function withRunUsers(
   sandbox: Sandbox,
   config: LoadedConfig,
-  options: ReportOptions & { reports?: string },
+  { files, metadataPath }: PlannedReports,
 ): Promise<Sandbox> {
   if (sandbox.hasBubblewrap || !config.course.tests.some(({ entry }) => entry.machine === 'native')) return sandbox;
   if (process.getuid?.() !== 0) throw refusal('labs does not run as root', 'run it as root in a disposable container');
   if (!sandbox.hasLimits) throw refusal('prlimit does not work', 'install util-linux');
   if (existsSync(DUMPABLE) && readFileSync(DUMPABLE, 'utf8').trim() === '1')
     throw refusal(`${DUMPABLE} is 1`, 'set it to 0');
-  const results = [options.reports, ...planReports(options).files.map(({ path }) => dirname(path))];
+  const results = files.map(({ path }) => dirname(path));
   // The cache has the compiled tests.
-  const secrets = [config.handout?.folder, config.path, options.metadata, writableFolder()];
+  const secrets = [config.handout?.folder, config.path, metadataPath, writableFolder()];
   await tryPermissions([...secrets, ...results].flatMap((path) => (path === undefined ? [] : resolve(path))));
   printNotes('warning', ['native tests run as an unprivileged user, and can reach the network']);
   return { ...sandbox, hasRunUsers: true };

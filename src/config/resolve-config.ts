@@ -1,4 +1,4 @@
-import { LabsError } from '../base/errors.ts';
+import { LabsError, orError } from '../base/errors.ts';
 import { suggest } from '../base/suggest.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
 import { COURSES, findCourse } from '../labs/courses/registry.ts';
@@ -131,7 +131,7 @@ class Names {
   /** The id of the one part that a key of `parts` names. */
   part(key: string, earlier: Parts): string | undefined {
     const path = ['parts', key];
-    const ids = attempt(() => expandParts(this.#course, [key]));
+    const ids = orError(() => expandParts(this.#course, [key]));
     if (ids instanceof LabsError) return this.report(path, `${ids.message}; ${ids.hint}`, true);
     const [id = ''] = ids;
     if (ids.length > 1)
@@ -149,7 +149,7 @@ class Names {
     const ids = testsOf(course, part).map(({ id }) => id);
     if (ids.includes(name)) return name;
     const refuse = (message: string) => this.report(path, message, changesScores);
-    const test = attempt(() => findTest(course, name));
+    const test = orError(() => findTest(course, name));
     if (test instanceof LabsError) {
       const isSection = course.tests.some(({ courseName }) => courseName === name);
       return refuse(
@@ -168,7 +168,7 @@ class Names {
     const labsOf = (tests: Course['tests']) => [...new Set(tests.map(({ entry }) => entry.name))];
     const labs = labsOf(this.#course.tests);
     if (labs.includes(key)) return;
-    const tests = attempt(() => testsCalled(this.#course, [key]));
+    const tests = orError(() => testsCalled(this.#course, [key]));
     const meant = tests instanceof LabsError ? [] : labsOf(tests).filter((lab) => !Object.hasOwn(entries, lab));
     const isLeftOver =
       meant.length === 0 &&
@@ -179,17 +179,8 @@ class Names {
 
   list(path: Path, names: readonly string[] = [], resolve: (course: Course, names: string[]) => unknown): void {
     for (const [i, name] of names.entries()) {
-      const found = attempt(() => resolve(this.#course, [name]));
+      const found = orError(() => resolve(this.#course, [name]));
       if (found instanceof LabsError) this.report([...path, i], `${found.message}; ${found.hint}`, false);
     }
-  }
-}
-
-function attempt<T>(find: () => T): T | LabsError {
-  try {
-    return find();
-  } catch (error) {
-    if (error instanceof LabsError) return error;
-    throw error;
   }
 }

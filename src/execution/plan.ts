@@ -31,15 +31,13 @@ export interface PlannedRun {
   seeksRaces?: boolean;
   /** True for a run that ends without a verdict if it only repeats itself. Never for a grade. */
   stopsRepeats?: boolean;
-  /** Present for a test of the handout whose part also has ports. These have the points. */
-  isBesidePorts?: true;
   /** Present for a further seed that the scheduler has added to the plan. */
   isAdded?: true;
 }
 
 /** True for a further seed of a port, which only tells whether the port has passed the course's checks by luck. */
-export function isLuckTrial({ isAdded, isBesidePorts }: PlannedRun): boolean {
-  return isAdded === true && !isBesidePorts;
+export function isLuckTrial({ isAdded, test }: PlannedRun): boolean {
+  return isAdded === true && test.original === undefined;
 }
 
 /** True for a run of a handout's own test with holds. It never gives the course's verdict. */
@@ -64,7 +62,12 @@ export interface PlanRequest {
  *
  * @throws LabsError for a part or test that does not exist.
  */
-export function planRuns({ course, parts, pattern, suite, seed, seeds }: PlanRequest): PlannedRun[] {
+export function planRuns(request: PlanRequest): PlannedRun[] {
+  return withSeeds(requestedTests(request), request);
+}
+
+/** @throws LabsError for a part or test that does not exist. */
+export function requestedTests({ course, parts, pattern, suite }: Omit<PlanRequest, 'seed' | 'seeds'>): LabTest[] {
   const tests = ofSuite(testsCalled(course, parts), suite);
   const wanted = pattern === undefined ? tests : tests.filter(({ id }) => matches(id, pattern));
   if (tests.length === 0 && course.unlisted !== undefined) {
@@ -88,13 +91,20 @@ export function planRuns({ course, parts, pattern, suite, seed, seeds }: PlanReq
       },
     );
   }
+  return wanted;
+}
+
+export function withSeeds(
+  tests: readonly LabTest[],
+  { course, seed, seeds }: Pick<PlanRequest, 'course' | 'seed' | 'seeds'>,
+): PlannedRun[] {
   const length = (test: LabTest) =>
     typeof seeds === 'number'
       ? seeds
       : seeds({
           seeds: test.isSearch ? NAMED_SEARCH_SEEDS : usualSeeds(test, course),
         });
-  return wanted.flatMap((test) => Array.from({ length: length(test) }, (_, i) => ({ test, seed: seed + i })));
+  return tests.flatMap((test) => Array.from({ length: length(test) }, (_, i) => ({ test, seed: seed + i })));
 }
 
 function usualSeeds({ id, original }: LabTest, { parts }: Course): number {

@@ -19,6 +19,7 @@ export const SKIP_REASONS = [
   'stall',
   'no-verdict',
   'cpu-limit',
+  'no-port',
 ] as const;
 export type SkipReason = (typeof SKIP_REASONS)[number];
 
@@ -61,6 +62,11 @@ export function skippedResult(plannedRun: PlannedRun, skipReason: SkipReason): F
 
 export function isPending({ skipReason }: Pick<RunResult, 'skipReason'>): boolean {
   return skipReason === 'pending';
+}
+
+/** Tells whether a run was still to come when its report was made. */
+export function isUnfinished({ skipReason }: Pick<RunResult, 'skipReason'>): boolean {
+  return skipReason === 'pending' || skipReason === 'interrupted';
 }
 
 /** Tells whether a judged run has failed, and not just ended without a verdict. */

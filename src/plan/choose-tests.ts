@@ -5,7 +5,7 @@ import { expandParts, goNamesIn, partsCalled, testsCalled, testsOfPackage } from
 import type { Course } from '../labs/courses/course.ts';
 import type { Submission } from '../submission/submission.ts';
 import { conventionalModule } from '../submission/typescript/locate.ts';
-import { isPortOf, type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
+import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import { noteYear } from './note-year.ts';
 import type { Workspace } from './workspace.ts';
 
@@ -24,8 +24,7 @@ export function chooseTests(parts: readonly string[], run: string | undefined, w
   const offeredParts = new Set(offered.map(({ id }) => partOf(id)));
   // The others follow their ports.
   const unported = (course.unlisted ?? []).filter(
-    ({ id, original }) =>
-      original && offeredParts.has(partOf(id)) && !course.tests.some((test) => isPortOf(test, original.name)),
+    ({ id, ports }) => ports?.length === 0 && offeredParts.has(partOf(id)),
   );
   const all = [...offered, ...(workspace.config.originals ? unported : [])];
   const patterns = run.includes('(') ? [run] : run.split('|');
@@ -67,7 +66,10 @@ function presentTests({ config: { course, entries }, submission }: Workspace): L
       hint: 'go to your copy of the course’s handout, name it with --submission DIR, or start with `labs init my-labs`',
     });
   }
-  const begun = present.filter((lab) => submission.stubOf?.(lab) === undefined);
+  const written = present.filter((lab) => submission.stubOf?.(lab) === undefined);
+  // We do not know the stub of a new lab, so that lab counts as begun once all others are.
+  const newLabs = all.flatMap(({ entry, ports, lab }) => (ports !== undefined && lab === undefined ? entry : []));
+  const begun = written.filter((lab) => written.length === present.length || !newLabs.includes(lab));
   if (begun.length > 0)
     return latestFirst(
       all.filter(({ entry }) => begun.includes(entry)),

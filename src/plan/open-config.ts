@@ -5,6 +5,8 @@ import type { MachineName } from '../testkit/lab-test/original.ts';
 import { machineFor } from './machine-for.ts';
 
 export interface OpenRequest extends Omit<ConfigRequest, 'buildOf'> {
+  /** Absent: the working directory. */
+  cwd?: string | undefined;
   /** The machine of a handout's own tests, whatever the environment and the file say. */
   machine?: MachineName | undefined;
   /** The machine where nobody names one. */
@@ -14,9 +16,15 @@ export interface OpenRequest extends Omit<ConfigRequest, 'buildOf'> {
 }
 
 /** Loads the config of the working directory. The Go of this computer decides which tests a handout has, and where they run. */
-export function openConfig({ machine: asked, savedMachine, isSandboxed, ...request }: OpenRequest = {}): LoadedConfig {
+export function openConfig({
+  cwd = process.cwd(),
+  machine: asked,
+  savedMachine,
+  isSandboxed,
+  ...request
+}: OpenRequest = {}): LoadedConfig {
   const machine = machineWithClock(asked, request.realClock);
-  return loadConfig(process.cwd(), {
+  return loadConfig(cwd, {
     ...request,
     buildOf: (config) =>
       testBuild(machineFor(machine, { ...config, machine: config.machine ?? savedMachine }, isSandboxed), config.race),

@@ -20,6 +20,8 @@ export interface HostOptions {
 
 /** The options that decide which code runs, as commander delivers them. */
 export interface CodeOptions extends ConfigOptions, HostOptions {
+  /** The folder in which the config and the code are looked for; absent: the working directory. */
+  cwd?: string;
   submission?: string;
   with?: string[];
   /** Version of Go with which the run was seen, if it was. */
@@ -57,7 +59,7 @@ export interface LogOptions {
 }
 
 /** The options as commander delivers them: text, or a boolean for a flag. */
-export interface TestOptions extends CodeOptions, ReportOptions, LogOptions {
+export interface TestOptions extends CodeOptions, Partial<ReportOptions>, LogOptions {
   inspect?: string | true;
   /** A regular expression for names of tests, as `go test -run` takes it. */
   run?: string;
@@ -75,10 +77,12 @@ export interface TestOptions extends CodeOptions, ReportOptions, LogOptions {
   /** Folder for the pages of runs that failed. */
   html?: string;
   hints?: HintLevel;
-  /** True for `labs replay`, which runs just what it is given. */
-  isReplay?: boolean;
+  /** Of `labs ci`: the assignment whose parts are required. */
+  assignment?: string;
 }
 
 export function wantsSandbox({ host, strictIsolation = false }: HostOptions): boolean {
   return host === 'process' || strictIsolation;
 }
+
+export type PlanCommand = 'test' | 'replay' | 'ci' | 'ui' | 'list';

@@ -19,10 +19,16 @@ export interface PlannedReports {
   reporter: ReportFormat;
   files: { format: ReportFormat; path: string }[];
   metadata: ReportFacts['metadata'];
+  metadataPath: string | undefined;
 }
 
 /** @throws LabsError for an unknown format, or one that needs a variable that is not set. */
-export function planReports({ reporter: name, output, report = [], metadata }: ReportOptions): PlannedReports {
+export function planReports({
+  reporter: name = 'text',
+  output,
+  report = [],
+  metadata,
+}: Partial<ReportOptions>): PlannedReports {
   const reporter = findFormat(name);
   const files = report.map((text) => {
     const [format = '', path = ''] = text.split(/=(.*)/s);
@@ -33,7 +39,12 @@ export function planReports({ reporter: name, output, report = [], metadata }: R
   });
   if (output !== undefined) files.push({ format: reporter, path: output });
   for (const format of [reporter, ...files.map((file) => file.format)]) checkNeeds(format);
-  return { reporter, files, metadata: metadata === undefined ? undefined : readMetadata(metadata) };
+  return {
+    reporter,
+    files,
+    metadata: metadata === undefined ? undefined : readMetadata(metadata),
+    metadataPath: metadata,
+  };
 }
 
 function checkNeeds({ name, needs = [] }: ReportFormat): void {

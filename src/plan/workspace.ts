@@ -39,6 +39,7 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
   const find = ({ entries, submissionFolder }: FoundConfig) =>
     (submission ??= submissionOf(options, { entries, submissionFolder }));
   const loaded = openConfig({
+    cwd: options.cwd,
     path: options.config,
     course: options.course,
     choice: options,
@@ -54,7 +55,9 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
   });
   const { handout, submissionFolder } = loaded;
   if (handout !== undefined)
-    submission = findSubmission(ownTop ?? resolve(options.submission ?? submissionFolder), { handout });
+    submission = findSubmission(ownTop ?? resolve(options.cwd ?? '', options.submission ?? submissionFolder), {
+      handout,
+    });
   noteNoEffect(options.studentFiles && (ownTop !== undefined || !handout), '--student-files', 'without --handout');
   noteNoEffect(handout && (options.course ?? HANDOUT_COURSE) !== HANDOUT_COURSE, '--course', 'with the course’s tests');
   const chosen = { ...loaded, originals: options.originals !== false && loaded.originals !== false };
@@ -105,9 +108,11 @@ function ownTestsOf(submission: Submission, { course, originals }: CodeOptions, 
 /** The config as far as it says where the submission is. */
 type FoundConfig = Pick<LoadedConfig, 'entries' | 'submissionFolder'>;
 
-function submissionOf({ submission, config: configFile }: CodeOptions, config: FoundConfig): Submission {
-  if (submission !== undefined) return findSubmission(resolve(submission), config);
-  const here = process.cwd();
+function submissionOf(
+  { cwd: here = process.cwd(), submission, config: configFile }: CodeOptions,
+  config: FoundConfig,
+): Submission {
+  if (submission !== undefined) return findSubmission(resolve(here, submission), config);
   if (configFile === undefined && isOutside(config.submissionFolder, here)) {
     // Whoever works in a hand-out means that one, also below a folder whose config is about another submission.
     const handout = findSubmission(here, { labs: LAB_ENTRIES });

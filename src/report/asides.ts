@@ -9,10 +9,11 @@ const NAMES_MAX = 5;
 const SKIPS = { test: 'the test has skipped itself', subtest: 'a subtest was skipped' } as const;
 
 /** The asides of a run, one sentence each. */
-export function asidesOf({ skip, realClock, lack, unlistedTests, noVerdict }: Asides): string[] {
+export function asidesOf({ skip, realClock, lack, unlistedTests, noVerdict, whyNoPort }: Asides): string[] {
   return [
     skip && SKIPS[skip],
     noVerdict && `labs could not judge a run, so use \`go test\`: ${noVerdict}`,
+    whyNoPort && `our tests cannot run with this code, so the course’s tests decide: ${whyNoPort}`,
     realClock && `the real clock decided the run, so it cannot be replayed: ${realClock}`,
     lack &&
       `the test used ${lack}, which the ${realClock ? 'sandbox' : 'WebAssembly machine'} lacks, so \`go test\` may give another result`,

@@ -1,5 +1,8 @@
 import { exitCodeOf } from '../base/exit-code.ts';
 import { groupsOf } from '../base/group-by.ts';
+import { isHeldOriginal } from '../execution/plan.ts';
+import type { FinishedRun } from '../execution/run-result.ts';
+import { isUnfinished, skippedResult } from '../execution/run-result.ts';
 import { partOf } from '../testkit/lab-test/lab-test.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import { VERDICTS, type Verdict } from './points.ts';
@@ -49,17 +52,22 @@ export function judge({ parts }: { parts: readonly { tests: readonly TestReport[
     judgeTest(own, withHandout.has(partOf(own[0].id)) ? 'handout' : 'course'),
   );
   const count = (...verdicts: Verdict[]) => tests.filter(({ verdict }) => verdicts.includes(verdict)).length;
-  // Our tests have the points, so skipping one is a failure, unless labs has stopped a run that might have passed.
-  const hasStopped = runs.some(wasStopped);
-  const counted = runs.filter(
-    ({ status, suite, skipReason }) =>
-      status !== 'skipped' || skipReason === 'not-begun' || !(hasStopped || suite === 'handout'),
-  );
   return {
     tests,
     tally: { passed: count('passed'), failed: count('failed', 'undecided'), skipped: count('skipped') },
-    exitCode: exitCodeOf(counted.map(({ status }) => status)),
+    exitCode: exitCodeOf(tests.flatMap(statusesOf)),
   };
+}
+
+/** What a test adds to the exit code. One without any run is undecided, unless it is ours and the course's tests decide instead. */
+function statusesOf({ runs }: JudgedTest): TestReport['status'][] {
+  if (runs.some(({ skipReason }) => skipReason === 'not-begun')) return ['failed'];
+  if (runs.some(wasMade)) return runs.filter(wasMade).map(({ status }) => status);
+  return runs.every(({ skipReason }) => skipReason === 'no-port') ? [] : ['inconclusive'];
+}
+
+function wasMade({ status }: Pick<TestReport, 'status'>): boolean {
+  return status !== 'skipped';
 }
 
 /** @param deciding the suite that gives the course's verdict in this part. */
@@ -96,6 +104,24 @@ function judgeForCourse(all: readonly TestReport[], deciding: TestReport['suite'
       ...new Set(plain.flatMap((run) => (run.suite !== deciding && verdictOf(run) === 'failed' ? run.id : []))),
     ],
   };
+}
+
+/**
+ * A run of the course's test that labs could not judge counts as skipped, if another seed or a port answers for that test.
+ * Otherwise it stays undecided.
+ */
+export function excusingUnjudged(results: readonly FinishedRun[]): FinishedRun[] {
+  const answers = ({ plannedRun, run }: FinishedRun) =>
+    !isHeldOriginal(plannedRun) && run.noVerdict === undefined && (run.status !== 'skipped' || isUnfinished(run));
+  const answered = new Set(results.filter(answers).map(({ plannedRun }) => plannedRun.test));
+  return results.map((result) => {
+    const { test } = result.plannedRun;
+    const { noVerdict, failure } = result.run;
+    if (noVerdict === undefined || failure === null) return result;
+    if (![test, ...(test.ports ?? [])].some((each) => answered.has(each))) return result;
+    const { run } = skippedResult(result.plannedRun, failure.cause === 'cpu-limit' ? 'cpu-limit' : 'no-verdict');
+    return { ...result, run: { ...run, noVerdict } };
+  });
 }
 
 /** Tells whether a run is a test of the handout that has failed with paused goroutines. */

@@ -9,11 +9,14 @@ import { readFlags } from '../../src/cli/go/go-test-flags.ts';
 import { EXAMPLES, FIRST_STEPS } from '../../src/cli/help/examples.ts';
 import { makeProgram } from '../../src/cli/main.ts';
 import { fromGoTest } from '../../src/cli/run-tests/go-flags.ts';
-import { planFor } from '../../src/cli/run-tests/plan-for.ts';
 import { testCommand } from '../../src/cli/run-tests/test-command.ts';
+import { makePlan } from '../../src/plan/make-plan.ts';
+import { runsOf } from '../../src/plan/plan.ts';
 import { openWorkspace } from '../../src/plan/workspace.ts';
 import { labs } from './in-process.ts';
 import { folderWith, IDLE_RAFT, raftModule } from './labs.ts';
+
+const allRuns = (plan) => [...runsOf(plan), ...plan.notBegun.plannedRuns];
 
 /** The ids of the runs that `labs test` plans for these arguments. */
 function planned(words: readonly string[], submission = packagePath('reference', 'labs'), course = '2026'): string[] {
@@ -21,8 +24,7 @@ function planned(words: readonly string[], submission = packagePath('reference',
     .exitOverride()
     .action(() => {});
   command.parse(fromGoTest(['-count=1', ...words]), { from: 'user' });
-  const workspace = openWorkspace({ course, submission });
-  return planFor(command.args, command.opts(), workspace).map(({ test }) => test.id);
+  return allRuns(makePlan('test', command.args, { ...command.opts(), course, submission })).map(({ test }) => test.id);
 }
 
 const partsOf = (ids: readonly string[]) => [...new Set(ids.map((id) => id.split('/')[0]))].join(' ');

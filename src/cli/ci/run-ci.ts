@@ -3,34 +3,28 @@ import { matchesGlobs } from '../../base/globs.ts';
 import { makeFolder } from '../../base/make-folder.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { shownPath } from '../../base/shown-path.ts';
-import { findAssignment } from '../../config/assignments.ts';
-import { describeLeftOut } from '../../config/handout/list-tests.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { askReferee } from '../../execution/go-test/ask-referee.ts';
 import { describeMissing, findIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
-import { isHeldOriginal, type PlannedRun } from '../../execution/plan.ts';
 import { untestedGoNote } from '../../execution/seeking-races.ts';
-import { isExpected } from '../../plan/choose-tests.ts';
+import { makePlan } from '../../plan/make-plan.ts';
 import type { TestOptions } from '../../plan/options.ts';
-import { planReports, styleOf } from '../../plan/plan-reports.ts';
+import type { Plan } from '../../plan/plan.ts';
+import { runsOf } from '../../plan/plan.ts';
 import { replayContext } from '../../plan/replay-context.ts';
-import { requiredParts } from '../../plan/required-parts.ts';
+import { runContext } from '../../plan/run-context.ts';
 import { openWorkspace, type Workspace } from '../../plan/workspace.ts';
 import { makeDocument, type ReportDocument } from '../../report/document.ts';
 import type { IsOwnFile } from '../../report/hide-tests.ts';
 import { judge } from '../../report/judgement.ts';
+import { explainRound, layersOf } from '../../round/explain-round.ts';
 import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
-import { isSearch } from '../../testkit/lab-test/lab-test.ts';
 import { checkFiles, printReport, reportFacts, writeReports } from '../reports.ts';
-import { explainRound, layersOf } from '../run-tests/explain-round.ts';
 import { isolationOf } from '../run-tests/isolation-of.ts';
-import { handoutRuns, planFor } from '../run-tests/plan-for.ts';
+import { openRound } from '../run-tests/open-round.ts';
 import { createProgress } from '../run-tests/progress.ts';
-import { runContext } from '../run-tests/run-context.ts';
-import { TestRound } from '../run-tests/test-round.ts';
 import type { FoundCode } from './find-code.ts';
-import { Gate } from './gate.ts';
 import { reportToGithub, withoutCommands } from './github-actions.ts';
 
 /** The options as commander delivers them. */
@@ -38,7 +32,6 @@ export interface CiOptions extends Omit<TestOptions, 'inspect' | 'watch' | 'chec
   /** Folder for the reports. */
   reports: string;
   findCode?: boolean;
-  assignment?: string;
 }
 
 /**
@@ -49,46 +42,40 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
   // An autograder scores as `labs grade` does, which never runs a student's own tests.
   const options = typed.findCode ? { ...typed, originals: false } : typed;
   distrustWorkingDirectory();
-  const given = openWorkspace(options);
-  const found = options.findCode ? await (await import('./find-code.ts')).findCode(given) : undefined;
+  const given = options.findCode ? openWorkspace(options) : undefined;
+  const found = given && (await (await import('./find-code.ts')).findCode(given));
   const copy = found?.copy;
-  const workspace = copy === undefined ? given : openWorkspace({ ...options, submission: copy }, given.config.warnings);
-  const { config } = workspace;
-  const named = [
-    ...parts,
-    ...(options.assignment === undefined ? [] : findAssignment(config, options.assignment).parts),
-  ];
-  const isNamed = named.length > 0 || config.ci.parts !== undefined;
-  const required = requiredParts(named, config).filter((part) => isNamed || isExpected(part, workspace));
-  if (!isNamed) printNotes('note', describeLeftOut(config.leftOut));
-  const gate = new Gate(required, config);
-  // The search and the runs with holds cost no points, but their failures would fail the job.
-  const isFurther = ({ test, variation }: PlannedRun) => variation !== undefined || isSearch(test);
-  const planned = planFor(required, options, workspace).filter(
-    (plannedRun) =>
-      config.strict || !isFurther(plannedRun) || (gate.isNamed(plannedRun.test.id) && !isHeldOriginal(plannedRun)),
-  );
-  const plannedRuns = gate.runsToMake(planned);
-  const reports = planReports({ ...options, report: [...standardReports(options), ...(options.report ?? [])] });
+  const report = [...standardReports(options), ...(options.report ?? [])];
+  const plan = makePlan('ci', parts, { ...options, report, ...(copy && { submission: copy }) }, given?.config.warnings);
+  const { config } = plan.workspace;
+  const { reports, style } = plan.settings;
+  printNotes('note', plan.notes);
   makeFolder(options.reports, 'name another one with --reports DIR');
   checkFiles(reports);
   const startedAtMs = Date.now();
-  const isText = styleOf(reports.reporter.name) !== undefined;
+  const isText = style !== undefined;
   const home = process.cwd();
-  const folder = folderBelow(options.submission === undefined ? (found?.folder ?? home) : given.submission.folder);
+  const folder = folderBelow(
+    options.submission === undefined ? (found?.folder ?? home) : (given ?? plan.workspace).submission.folder,
+  );
   // Paths are then relative to the copy, whose place means nothing to the readers of the reports.
   if (copy !== undefined) process.chdir(copy);
-  const document = await withoutCommands(isText, () =>
-    grade(plannedRuns, options, workspace, { isText, folder, found, gate }),
-  );
+  const document = await withoutCommands(isText, () => grade(plan, { folder, found }));
   if (copy !== undefined) process.chdir(home);
   const facts = { ...reportFacts(startedAtMs, config.title, reports), visibility: visibilityOf(config) };
   printReport(document, reports, facts);
   writeReports(document, reports, facts);
   if (isText) console.log(`reports: ${reports.files.map(({ path }) => path).join(', ')}`);
-  const gated = gate.countingPart(document);
+  const gated = requiredPart(document, plan);
   reportToGithub({ document, gated }, facts, { isLog: isText, reportsFolder: options.reports });
   return judge(gated).exitCode;
+}
+
+/** The document with only the tests that have to pass. */
+function requiredPart(document: ReportDocument, { tests }: Plan): ReportDocument {
+  const optional = new Set(tests.flatMap(({ test, isRequired }) => (isRequired ? [] : test.id)));
+  const parts = document.parts.map((part) => ({ ...part, tests: part.tests.filter(({ id }) => !optional.has(id)) }));
+  return { ...document, parts };
 }
 
 /** The path of a folder from the working directory; undefined for that directory itself, and for a folder outside of it. */
@@ -119,33 +106,27 @@ function standardReports({ reports }: CiOptions): string[] {
 }
 
 async function grade(
-  plannedRuns: readonly PlannedRun[],
-  options: CiOptions,
-  workspace: Workspace,
-  {
-    isText,
-    folder,
-    found,
-    gate,
-  }: { gate: Gate; isText: boolean; folder: string | undefined; found: FoundCode | undefined },
+  plan: Plan,
+  { folder, found }: { folder: string | undefined; found: FoundCode | undefined },
 ): Promise<ReportDocument> {
+  const { settings, workspace } = plan;
+  const plannedRuns = runsOf(plan);
   // The readers of the reports have the submission, but not this machine's folders and files.
-  const replay = replayContext({ with: options.with ?? [], ...(folder && { submission: folder }) }, workspace, true);
-  const context = { ...runContext(options, workspace), replay, hiding: hidingIn(workspace) };
-  const isolation = await sandboxOrNone(options, workspace.config);
-  const required = plannedRuns.filter(({ test }) => gate.counts(test.id));
-  const ofHandout = handoutRuns(required, options, workspace).filter(
-    (each) => workspace.config.strict || !isHeldOriginal(each),
+  const replay = replayContext(
+    { with: settings.code.with ?? [], ...(folder && { submission: folder }) },
+    workspace,
+    true,
   );
-  const plan = [...plannedRuns, ...ofHandout];
+  const context = { ...runContext(plan), replay, hiding: hidingIn(workspace) };
+  const isolation = await sandboxOrNone(plan);
   // Some systems end a job whose log is silent for long.
   const progress = await createProgress({
-    plannedRuns: plan,
+    plannedRuns,
     context,
-    style: isText ? 'list' : undefined,
-    hasLog: options.verbose,
+    style: settings.style,
+    hasLog: settings.log !== undefined,
   });
-  const round = new TestRound(plan, { command: 'ci', options: { ...options, looks: true }, workspace, isolation });
+  const round = openRound(plan, { isolation });
   const refereed = await askReferee(await round.run(progress), (further) => {
     progress.stop();
     if (further.some(({ together }) => together))
@@ -165,9 +146,10 @@ async function grade(
 /**
  * The sandbox if it is complete on this machine. Otherwise the choice is that of `labs test`, unless `--host` is given.
  */
-async function sandboxOrNone(options: CiOptions, config: LoadedConfig): Promise<ProcessIsolation | undefined> {
-  if (options.host !== undefined || options.strictIsolation) return isolationOf(options, config);
-  const { isolation, missing } = findIsolation({ limits: config.limits, isStrict: false });
+async function sandboxOrNone(plan: Plan): Promise<ProcessIsolation | undefined> {
+  const { host, strictIsolation } = plan.settings.code;
+  if (host !== undefined || strictIsolation) return isolationOf(plan);
+  const { isolation, missing } = findIsolation({ limits: plan.workspace.config.limits, isStrict: false });
   if (missing.length === 0) return isolation;
   console.error(
     `note: the code runs without a sandbox, which is not complete here (\`labs doctor\`):\n${describeMissing(missing)}`,

@@ -1,11 +1,8 @@
 import { printNotes } from '../../base/print-notes.ts';
 import { wrapText } from '../../base/wrap-text.ts';
-import { describeLeftOut } from '../../config/handout/list-tests.ts';
-import { planRuns } from '../../execution/plan.ts';
 import type { Course } from '../../labs/courses/course.ts';
-import { noteYear } from '../../plan/note-year.ts';
+import { makePlan } from '../../plan/make-plan.ts';
 import type { ConfigOptions } from '../../plan/options.ts';
-import { openWorkspace } from '../../plan/workspace.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { windowColumns } from '../window-columns.ts';
 
@@ -28,25 +25,18 @@ interface ListedTest {
 
 /** Lists the tests of parts, by default of all parts, as text or JSON. */
 export function runList(parts: readonly string[], options: ListOptions): string {
-  const { config } = openWorkspace(options);
-  const { course } = config;
-  noteYear(parts, config);
-  if (parts.length === 0) printNotes('note', describeLeftOut(config.leftOut));
-  const plannedRuns = planRuns({
-    course,
-    parts: parts.length === 0 ? ['all'] : parts,
-    pattern: undefined,
-    suite: config.suite,
-    seed: 1,
-    seeds: 1,
-  });
-  const tests = plannedRuns.map(({ test }): ListedTest => {
+  const plan = makePlan('list', parts, options);
+  const { course } = plan.workspace.config;
+  printNotes('note', plan.notes);
+  // A test of the handout shares the entry of its port.
+  const listed = plan.tests.filter(({ test }) => !plan.tests.some((other) => test.ports?.includes(other.test)));
+  const tests = listed.map(({ test, points }): ListedTest => {
     const part = partOf(test.id);
     return {
       id: test.id,
       part,
       title: test.title,
-      points: config.parts[part]?.tests[test.id] ?? 0,
+      points,
       property: test.property.name,
       checks: test.property.statement,
       faults: test.faults,

@@ -7,9 +7,9 @@ import { makeDocument, type ReportDocument, type RunContext } from '../../report
 import { textSoFar } from '../../report/formats/text.ts';
 import { judge } from '../../report/judgement.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
+import { explainOne } from '../../round/explain-round.ts';
+import type { TestRound } from '../../round/test-round.ts';
 import { windowColumns } from '../window-columns.ts';
-import { explainOne } from './explain-round.ts';
-import type { TestRound } from './test-round.ts';
 
 /** With thousands of seeds, the screen is drawn again only when the number of results has grown by this factor. */
 const GROWTH_MIN = 1.02;
@@ -54,7 +54,7 @@ export class AnswersSoFar {
   /** A failure of the handout's test waits for its port. A command that is about to stop needs no early explanation. */
   #firstError(document: ReportDocument): FinishedRun | undefined {
     const [cause] = causesOf(document);
-    if (cause?.severity !== 'error' || (cause.failsCourse && this.#round.rules.stopsAt)) return undefined;
+    if (cause?.severity !== 'error' || (cause.failsCourse && this.#round.plan.settings.rules.stopsAt)) return undefined;
     const { id, seed, suite } = cause.run;
     if (suite === 'handout' && judge(document).tests.some((test) => test.id === id && test.isPending)) return undefined;
     return this.#results.find(

@@ -1,9 +1,9 @@
 import type { FinishedRun } from '../../execution/run-result.ts';
 import type { Explainer } from '../../failures/explain/explainer.ts';
 import type { Cause } from '../../report/causes.ts';
+import { onError, resultOf } from '../../round/explain-results.ts';
+import type { TestRound } from '../../round/test-round.ts';
 import { describeTwin, takesTwinsPlace, wantsTwin, withTwin } from '../explain/wasm-twin.ts';
-import { onError, resultOf } from './explain-results.ts';
-import type { TestRound } from './test-round.ts';
 
 /**
  * Gives the main error of a report the source lines of its twin in WebAssembly. That takes another build, so it is done only for a
@@ -21,7 +21,8 @@ export async function borrowLines(
   const subject = { ...shown, failure };
   if (!wantsTwin(subject)) return undefined;
   const code = await round.builds.codeFor(shown.plannedRun);
-  const { options, workspace } = round.setting;
+  const { settings, workspace } = round.plan;
+  const options = { ...settings.code, compile: round.tools.reuse?.compile };
   const borrow = (explainer: Explainer) =>
     withTwin(
       { subject, setting: { explainer, options, workspace, lastEvent: undefined } },

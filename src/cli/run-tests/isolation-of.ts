@@ -1,12 +1,11 @@
 import { LabsError } from '../../base/errors.ts';
-import type { LoadedConfig } from '../../config/load-config.ts';
 import { isolationIn } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
-import type { TestOptions } from '../../plan/options.ts';
+import type { Plan } from '../../plan/plan.ts';
 
 /** The isolation of the nodes; undefined when nodes run in the process of the simulation. */
-export async function isolationOf(options: TestOptions, config: LoadedConfig): Promise<ProcessIsolation | undefined> {
-  const { host, strictIsolation = false, inspect } = options;
+export async function isolationOf({ settings, workspace: { config } }: Plan): Promise<ProcessIsolation | undefined> {
+  const { host, strictIsolation = false } = settings.code;
   if (host !== 'process' && !strictIsolation) return undefined;
   if (host === 'vm') {
     throw new LabsError(
@@ -17,13 +16,13 @@ export async function isolationOf(options: TestOptions, config: LoadedConfig): P
       },
     );
   }
-  if (inspect !== undefined) {
+  if (settings.inspect !== undefined) {
     throw new LabsError('bad-option', '--inspect cannot debug servers in a sandbox', { hint: 'use --host vm' });
   }
   const { askForSandbox } = await import('../../plan/ask-for-sandbox.ts');
   const found = askForSandbox();
-  const sandbox = options.allowWeakerSandbox
-    ? await (await import('../with-run-users.ts')).withRunUsers(found, config, options)
+  const sandbox = settings.allowsWeakerSandbox
+    ? await (await import('../with-run-users.ts')).withRunUsers(found, config, settings.reports)
     : found;
   return isolationIn(sandbox, { limits: config.limits, isStrict: strictIsolation });
 }

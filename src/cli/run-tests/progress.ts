@@ -6,10 +6,12 @@ import { type FinishedRun, isFailure, isPending } from '../../execution/run-resu
 import type { Schedule } from '../../execution/schedule/schedule.ts';
 import { tokenOf } from '../../execution/token.ts';
 import type { Style } from '../../plan/plan-reports.ts';
+import { asideLines } from '../../report/asides.ts';
 import type { NextStep } from '../../report/closing-lines.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import { closingText, partHeading } from '../../report/formats/list.ts';
 import { reportText } from '../../report/formats/text.ts';
+import { excusingUnjudged } from '../../report/judgement.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
 import { type Terminal, testLine } from '../../report/test-line.ts';
 import { outcomesOfPart } from '../../report/test-outcome.ts';
@@ -71,16 +73,18 @@ export async function createProgress({
 
   function printReady({ results, unsettled, due }: Schedule): void {
     for (const runs of groupsOf(results, ([{ test }]) => test).slice(printed)) {
-      const [[{ test, isBesidePorts }]] = runs;
+      const [[{ test }]] = runs;
       // A test's line ends its log, so it cannot wait for other tests.
       const end = runs.findIndex(([planned, { run }]) => (hasLog ? isPending(run) : unsettled.has(planned)));
       const settled = (end < 0 ? runs : runs.slice(0, end)).map(([, result]) => result);
       // A failure is told at once, unless another seed may still change the course's verdict.
       const hasFailed = !isSearch(test) && settled.some(({ run }) => isFailure(run) && run.courseStatus !== 'passed');
       // The handout's tests get their further seeds only after all their first ones.
-      const isOpen = end >= 0 || (isBesidePorts && due.length > 0);
+      const isOpen = end >= 0 || (test.ports !== undefined && due.length > 0);
       if (isOpen && !hasFailed) return;
-      if (!settled.every(({ run }) => run.skipReason === 'bail')) tell(settled);
+      const ofPorts = [...results.values()].filter(({ plannedRun }) => test.ports?.includes(plannedRun.test));
+      if (!settled.every(({ run }) => run.skipReason === 'bail' || run.skipReason === 'no-port'))
+        tell(excusingUnjudged([...settled, ...ofPorts]).slice(0, settled.length));
       printed++;
     }
   }
@@ -93,8 +97,7 @@ export async function createProgress({
     hasFailure = true;
     spinner?.clear();
     const { test, variation } = plannedRun;
-    const givesVerdict =
-      !plannedRuns.some(({ isBesidePorts }) => isBesidePorts) && !failure.isBeyondCourse && !variation;
+    const givesVerdict = !plannedRuns.some((each) => each.test.original) && !failure.isBeyondCourse && !variation;
     const courseName = test.original || givesVerdict ? test.courseName : undefined;
     const name = style === 'list' && realClock === undefined ? tokenOf(plannedRun) : (courseName ?? test.id);
     const sentence = `first failure: ${name}${variation && name === courseName ? ' with holds' : ''}: ${failure.message}`;
@@ -144,7 +147,9 @@ export async function createProgress({
         return write(`${reportText(shown, chalk, { terminal, notes, changes, next })}   ${chalk.dim(`${seconds} s`)}`);
       }
       const closing = closingText(shown, chalk, { terminal, next });
-      for (const note of notes) write(`\n${chalk.yellow(wrapText('', note, terminal?.columns))}`);
+      const unported = shown.parts.flatMap(({ tests }) => tests.filter(({ whyNoPort }) => whyNoPort));
+      for (const note of [...asideLines(unported), ...notes])
+        write(`\n${chalk.yellow(wrapText('', note, terminal?.columns))}`);
       write(`\n${closing.trimEnd()}   ${chalk.dim(`${seconds} s`)}`);
     },
   };

@@ -35,7 +35,7 @@ export function cachedNote(results: readonly FinishedRun[]): string[] {
 
 /** Tells how many of our runs were beyond the budget. */
 export function budgetNote(results: readonly FinishedRun[]): string[] {
-  const ours = results.filter(({ plannedRun }) => !plannedRun.isBesidePorts);
+  const ours = results.filter(({ plannedRun }) => !plannedRun.test.original);
   const leftOut = ours.filter(({ run }) => run.skipReason === 'budget');
   const isGraded = leftOut.some(({ plannedRun }) => plannedRun.variation === undefined && !isSearch(plannedRun.test));
   const share = `${leftOut.length} of ${ours.length} runs left out to save time${isGraded ? ', some of them graded' : ''}`;

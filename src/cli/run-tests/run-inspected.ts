@@ -6,26 +6,23 @@ import type { PlannedRun } from '../../execution/plan.ts';
 import type { FinishedRun } from '../../execution/run-result.ts';
 import { ScheduledRuns } from '../../execution/schedule/scheduled-runs.ts';
 import { VmHost } from '../../harness/nodes/vm-host.ts';
+import { runsOf } from '../../plan/plan.ts';
+import type { RoundListener, TestRound } from '../../round/test-round.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { readBundle } from '../../submission/read-bundle.ts';
 import { BUNDLE_NAME } from '../../submission/typescript/bundle-source-map.ts';
 import { runTest } from '../../testkit/lab-test/run-test.ts';
-import type { RoundListener, TestRound } from './test-round.ts';
 
 /** Waits for a debugger and makes the runs in this process, where breakpoints in the student's files are hit. */
-export async function runInspected(
-  round: TestRound,
-  address: string | true,
-  listener: RoundListener,
-): Promise<FinishedRun[]> {
-  const { options, workspace } = round.setting;
+export async function runInspected(round: TestRound, address: string, listener: RoundListener): Promise<FinishedRun[]> {
+  const { settings, workspace } = round.plan;
   const { canInspect, language } = workspace.submission;
   if (!canInspect) {
     throw new LabsError('bad-option', `--inspect cannot debug a submission in ${language}`, {
       hint: '`labs explain TOKEN --line FILE:LINE` lists the events that ran a line, and `--at EVENT` shows the variables',
     });
   }
-  if (options.checkDeterminism) {
+  if (settings.checksDeterminism) {
     throw new LabsError('bad-option', '--check-determinism cannot be combined with --inspect', {
       hint: 'run --check-determinism alone first, then debug the test that it names',
     });
@@ -37,7 +34,12 @@ export async function runInspected(
     const code = await round.builds.codeFor(plannedRun);
     return code === undefined ? round.builds.unbuiltResult(plannedRun) : runHere(plannedRun, code);
   };
-  const runs = new ScheduledRuns(round.plan, { jobs: 1, play, onSchedule: listener.onSchedule, keepsOrder: true });
+  const runs = new ScheduledRuns(runsOf(round.plan), {
+    jobs: 1,
+    play,
+    onSchedule: listener.onSchedule,
+    keepsOrder: true,
+  });
   return runs.run({}).finally(() => inspector.close());
 }
 
@@ -66,8 +68,7 @@ function debuggableCode(submission: LoadedSubmission, entry: string): string {
   return `${code}\n//# sourceMappingURL=data:application/json;base64,${encoded}\n`;
 }
 
-function parseAddress(address: string | true): { host: string; port: number } {
-  const text = address === true ? '9229' : address;
+function parseAddress(text: string): { host: string; port: number } {
   const colon = text.lastIndexOf(':');
   const port = Number(text.slice(colon + 1));
   if (!Number.isInteger(port) || port < 0 || port > 65_535) {

@@ -5,17 +5,16 @@ import { shownPath } from '../../base/shown-path.ts';
 import type { FinishedRun } from '../../execution/run-result.ts';
 import { isPending, skippedResult } from '../../execution/run-result.ts';
 import type { Schedule } from '../../execution/schedule/schedule.ts';
+import { runsOf } from '../../plan/plan.ts';
 import { sameCodeOptions } from '../../plan/replay-context.ts';
 import type { Workspace } from '../../plan/workspace.ts';
 import { causesOf } from '../../report/causes.ts';
 import type { ReportDocument, RunContext } from '../../report/document.ts';
+import type { RoundListener, TestRound } from '../../round/test-round.ts';
 import { type Changes, noteLastRun } from '../last-run.ts';
 import { AnswersSoFar } from './answers-so-far.ts';
 import { nextStep, nextSteps } from './next-steps.ts';
-import type { NotBegun } from './not-begun.ts';
 import { createProgress } from './progress.ts';
-import { shownStyle } from './run-context.ts';
-import type { RoundListener, TestRound } from './test-round.ts';
 
 const NAMES_MAX = 2;
 
@@ -29,21 +28,22 @@ export interface Screen extends RoundListener {
 
 export async function openScreen(
   round: TestRound,
-  { context, stubs, startedAtMs }: { context: RunContext; stubs: NotBegun; startedAtMs: number },
+  { context, startedAtMs }: { context: RunContext; startedAtMs: number },
 ): Promise<Screen> {
-  const { options, workspace } = round.setting;
+  const { settings, workspace, notBegun: stubs } = round.plan;
   const { config, submission } = workspace;
-  const style = shownStyle(options);
+  const { style } = settings;
+  const hasLog = settings.log !== undefined;
   const title = reportTitle(workspace);
   // The first log comes before the first result.
-  if (options.verbose && style && title) console.log(`${chalk.dim(title)}\n`);
+  if (hasLog && style && title) console.log(`${chalk.dim(title)}\n`);
   const progress = await createProgress({
-    plannedRuns: round.plan,
+    plannedRuns: runsOf(round.plan),
     context,
     style,
     startedAtMs,
-    title: options.verbose ? undefined : title,
-    hasLog: options.verbose,
+    title: hasLog ? undefined : title,
+    hasLog,
   });
   const answers = progress.showSoFar && new AnswersSoFar(round, context, progress.showSoFar);
   let latest: Schedule | undefined;
@@ -62,15 +62,15 @@ export async function openScreen(
     finish(document, notes) {
       const causes = causesOf(document);
       // `labs explain 2` means the report that a person has read.
-      const isRead = style !== undefined && !options.isReplay;
-      const changes = isRead ? changeLines(noteLastRun(submission.folder, document, causes, options)) : [];
-      const sameCode = sameCodeOptions(options);
+      const isRead = style !== undefined && settings.command !== 'replay';
+      const changes = isRead ? changeLines(noteLastRun(submission.folder, document, causes, settings.code)) : [];
+      const sameCode = sameCodeOptions(settings.code);
       const next =
         style === 'text'
           ? nextStep(causes[0], document, config.course, sameCode)
           : nextSteps(document, config.course, sameCode);
       const steps = stubs.hasStopped && causes.length === 0 ? stubs.next : next;
-      progress.finish(document, options.checkDeterminism ? [] : steps, [...stubs.notes, ...notes], changes);
+      progress.finish(document, settings.checksDeterminism ? [] : steps, [...stubs.notes, ...notes], changes);
     },
   };
 }

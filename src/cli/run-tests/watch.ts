@@ -6,7 +6,7 @@ import { EXIT } from '../../base/exit-code.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { concernsOneLab } from '../../execution/submission-fault.ts';
-import { isTestFile, watchFolder } from '../../ui/student/watch-folder.ts';
+import { watchFolder } from '../../ui/student/watch-folder.ts';
 import { printError } from '../print-error.ts';
 import { type Wish, Wishes } from './wishes.ts';
 
@@ -19,11 +19,9 @@ export interface Round {
   failed: string[];
 }
 
-export interface RoundRequest {
+interface RoundRequest {
   /** The ids of the tests to run; none for all. */
   only: readonly string[];
-  /** True if the tests have to be listed again. */
-  hasNewTests: boolean;
   /** Interrupts the round. Its reason has `wantsReport`, which is false if another round follows at once. */
   signal: AbortSignal;
 }
@@ -63,12 +61,11 @@ export async function watch(folder: string, { run, explain }: Actions): Promise<
     const [first] = changed;
     if (process.stdout.isTTY) process.stdout.write(CLEAR_SCREEN);
     if (first !== undefined) console.log(chalk.dim(`\n${shownLine(shownPath(first))} has changed\n`));
-    const hasNewTests = [...changed].some(isTestFile);
     changed.clear();
     brokenAtMs = Number.POSITIVE_INFINITY;
     const signal = wishes.beginRound();
     try {
-      last = await run({ only: isFailedOnly ? last.failed : [], hasNewTests, signal });
+      last = await run({ only: isFailedOnly ? last.failed : [], signal });
     } catch (error) {
       const isInterrupted = signal.aborted && error === signal.reason;
       // The test that was named may be half written.

@@ -15,7 +15,7 @@ export const ADDED_COURSE_SEEDS_MAX = 19;
 export function withHoldRuns(plannedRuns: readonly PlannedRun[], usualSeeds: (test: LabTest) => number): PlannedRun[] {
   let seeds = 0;
   return plannedRuns.flatMap((plannedRun, place) => {
-    const { test, seed, isBesidePorts } = plannedRun;
+    const { test, seed } = plannedRun;
     seeds = plannedRuns[place - 1]?.test === test ? seeds + 1 : 1;
     if (plannedRuns[place + 1]?.test === test) return [plannedRun];
     const length = test.original
@@ -23,15 +23,7 @@ export function withHoldRuns(plannedRuns: readonly PlannedRun[], usualSeeds: (te
       : Math.ceil(((test.holdRuns ?? 0) * seeds) / usualSeeds(test));
     const first = seed + 1 + (test.original && seeds === 1 ? ADDED_COURSE_SEEDS_MAX : 0);
     const variation = { strategy: { name: 'holds', salt: 1 } } as const;
-    return [
-      plannedRun,
-      ...Array.from({ length }, (_, i) => ({
-        test,
-        seed: first + i,
-        variation,
-        ...(isBesidePorts && { isBesidePorts }),
-      })),
-    ];
+    return [plannedRun, ...Array.from({ length }, (_, i) => ({ test, seed: first + i, variation }))];
   });
 }
 

@@ -5,9 +5,8 @@ import { type FinishedRun, isFailure, isPending } from '../run-result.ts';
 
 /** One part's planned runs by their kinds, and what the scheduler has decided about them so far. A test is represented by its first run. */
 export class PartRuns {
-  /** The handout's tests that run beside their ports. */
   readonly originals: PlannedRun[];
-  /** These give the course's verdict if there are no originals. So a handout's test that runs by itself is among them. */
+  /** These give the course's verdict if there are no originals. */
   readonly ports: PlannedRun[];
   readonly stricter: PlannedRun[];
   /** The other seeds of all these tests, and the runs with holds of ours. Tests take turns. */
@@ -24,8 +23,8 @@ export class PartRuns {
       ({ test }) => test,
     );
     const firsts = byTest.map(([first]) => first);
-    this.originals = firsts.filter(({ isBesidePorts }) => isBesidePorts);
-    this.ports = firsts.filter(({ test, isBesidePorts }) => !isBesidePorts && !test.isExtra);
+    this.originals = firsts.filter(({ test }) => test.original);
+    this.ports = firsts.filter(({ test }) => !test.original && !test.isExtra);
     this.stricter = firsts.filter(({ test }) => test.isExtra);
     const others = inTurns(byTest.map((runs) => runs.slice(1)));
     this.further = others.filter((each) => !isHeldOriginal(each));
@@ -69,8 +68,8 @@ export class PartRuns {
     return this.#results.get(test)?.[0]?.work ?? 0;
   }
 
-  givesVerdict({ test, isBesidePorts, variation }: PlannedRun): boolean {
-    return variation === undefined && (isBesidePorts ?? (this.originals.length === 0 && !test.isExtra));
+  givesVerdict({ test, variation }: PlannedRun): boolean {
+    return variation === undefined && (test.original !== undefined || (this.originals.length === 0 && !test.isExtra));
   }
 }
 

@@ -48,7 +48,7 @@ export function schedule(
       const reason = whySkipped(stop.reasonFor(plannedRun, { stage, part, spent }), spent + (estimate || 1), budget);
       if (reason !== undefined && isOptional) continue;
       const result = (reason ? undefined : ended.get(plannedRun)) ?? skippedResult(plannedRun, reason ?? 'pending');
-      const work = LIMITS.includes(result.run.status) && !plannedRun.isBesidePorts ? WORK_OF_DEATH : (result.work ?? 0);
+      const work = LIMITS.includes(result.run.status) && !plannedRun.test.original ? WORK_OF_DEATH : (result.work ?? 0);
       spent += work >= WORK_OF_DEATH ? work : (estimate ?? work);
       decided.set(plannedRun, result);
       part.add(plannedRun.test, { ...result, work });
@@ -81,7 +81,7 @@ function rankOf(
   { history, remembered }: ScheduleRules,
 ): number[] {
   const isOfHandout =
-    (plannedRun.isBesidePorts && !isHeldOriginal(plannedRun)) || (stage.isFirstRound && part.originals.length > 0);
+    (plannedRun.test.original && !isHeldOriginal(plannedRun)) || (stage.isFirstRound && part.originals.length > 0);
   const hasFailed = history?.hasFailed(plannedRun) || remembered?.has(plannedRun);
   const isFree = history !== undefined && part.stricter.includes(plannedRun);
   return [

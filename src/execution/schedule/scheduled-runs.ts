@@ -99,7 +99,7 @@ export class ScheduledRuns {
       stop.signal.throwIfAborted();
       const runner = this.#takeRunner(code);
       const mayBeOverdue =
-        stopsAt === 'course' && planned.isBesidePorts && !planned.variation && code.consoleFd === undefined;
+        stopsAt === 'course' && planned.test.ports?.length && !planned.variation && code.consoleFd === undefined;
       const timer = mayBeOverdue ? setTimeout(() => this.#noteOverdue(planned), OVERDUE_MS) : undefined;
       stop.signal.addEventListener('abort', () => runner.close());
       release = () => {

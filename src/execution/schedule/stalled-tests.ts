@@ -15,11 +15,12 @@ const CHEAP_EVENTS_MAX = 10_000;
 export class StalledTests {
   readonly #stalls: { test: LabTest; position: number; endsPart: boolean }[] = [];
 
-  note({ test, isBesidePorts }: PlannedRun, position: number, run: RunResult): void {
-    const isCostly = isBesidePorts === true && isCostlyTimeout(run);
+  note({ test }: PlannedRun, position: number, run: RunResult): void {
+    const isCostly = test.ports !== undefined && isCostlyTimeout(run);
     // An endless loop is certainly a bug, and `go test` also ends at a test that hangs. Correct code may reach the CPU limit.
     const endsPart = run.failure?.stuck?.isEndless === true || isCostly;
-    if (endsPart || run.skipReason === 'cpu-limit' || wasStopped(run)) this.#stalls.push({ test, position, endsPart });
+    const isTooSlow = run.noVerdict !== undefined && run.failure?.cause === 'cpu-limit';
+    if (endsPart || isTooSlow || wasStopped(run)) this.#stalls.push({ test, position, endsPart });
   }
 
   /** Tells whether a run comes after a stall of its own test, or after enough of them in its part. */

@@ -1,13 +1,15 @@
 import { existsSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
+import { groupsOf } from '../../base/group-by.ts';
 import { glanceAtTests, isBuilt, type ListedTest, listTests } from '../../config/handout/list-tests.ts';
-import { nameTests, partInName } from '../../config/handout/name-tests.ts';
+import { nameTests, partInName, usualPart } from '../../config/handout/name-tests.ts';
 import { settingsOf } from '../../config/handout/resolve-handout.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { requiredPoints } from '../../config/resolve-config.ts';
+import type { Course } from '../../labs/courses/course.ts';
 import { originalCourse } from '../../labs/courses/original-course.ts';
 import { withPolicy } from '../../labs/courses/suite.ts';
-import { isPortOf, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
+import { isPortOf, type LabTest, partOf, repeatsTest } from '../../testkit/lab-test/lab-test.ts';
 import type { MachineName, Original } from '../../testkit/lab-test/original.ts';
 import { policyOf } from '../../testkit/lab-test/policy.ts';
 import { folderWith } from '../glomers/go-module.ts';
@@ -39,16 +41,18 @@ export function lacksPorts(folder: string): boolean {
 }
 
 /**
- * Adds the tests of a student's copy of MIT's handout to the course. They follow the ports of their parts, without points. In a
- * lab that the ports do not fit, they take their place, with one point each. Every id of a port keeps its meaning.
+ * Adds the tests of a student's copy of MIT's handout to the course. Each gets its ports, which keep the points. In a
+ * new lab, and in one that the ports do not fit, each test has one point. Every id of a port keeps its meaning.
  */
 export function withOwnTests(config: LoadedConfig, labTree: LabTree, machine: MachineName): LoadedConfig {
   const { course } = config;
   const listed = listTests(labTree.moduleFolder, testBuild(machine, config.race));
   const labs = labsWithTests(config, labTree, listed.filter(isBuilt));
-  const parts = new Map(
-    labs.flatMap(({ ports, own }) => own.map((test) => [test, partFor(test, ports, own)] as const)),
-  );
+  const ofNewLabs = testsOfNewLabs(course, labTree, listed);
+  const parts = new Map([
+    ...labs.flatMap(({ ports, own }) => own.map((test) => [test, partFor(test, ports, own)] as const)),
+    ...ofNewLabs.map((test) => [test, usualPart(test)] as const),
+  ]);
   const named = nameTests([...parts.keys()], (test) => parts.get(test) ?? '');
   const hasPort = (test: ListedTest) =>
     labs.some(({ ports, own }) => own.includes(test) && ports.some((port) => isPortOf(port, test.name)));
@@ -60,7 +64,12 @@ export function withOwnTests(config: LoadedConfig, labTree: LabTree, machine: Ma
       ...(test.leftOut === 'plugins' && { needsPlugins: true }),
     }),
   );
-  const added = withPolicy(originalCourse(originals), policyOf(config));
+  const ofHandout = withPolicy(originalCourse(originals), policyOf(config));
+  const withPorts = (test: LabTest): LabTest => {
+    const ours = labs.find(({ path }) => path === test.entry.goPackage)?.ports ?? [];
+    return { ...test, ports: ours.filter((port) => repeatsTest(port, test)), ...(ours[0] && { lab: ours[0].entry }) };
+  };
+  const added = { ...ofHandout, tests: ofHandout.tests.map(withPorts) };
   if (config.originals === false) return { ...config, course: { ...course, unlisted: added.tests } };
   const misfits = labs.flatMap((lab) => {
     // The tester of MapReduce differs by the year, and ours adapts to it.
@@ -71,7 +80,8 @@ export function withOwnTests(config: LoadedConfig, labTree: LabTree, machine: Ma
   const newParts = added.parts.filter(({ id }) => !course.parts.some((part) => part.id === id));
   const alone = added.tests.flatMap((test) => {
     const reason = misfits.find(({ path }) => path === test.entry.goPackage)?.misfit.text;
-    if (reason !== undefined) return { ...test, misfit: reason };
+    if (reason !== undefined) return { ...test, ports: [], misfit: reason };
+    if (test.lab === undefined) return test;
     return newParts.some(({ id }) => id === partOf(test.id)) ? { ...test, points: 0 } : [];
   });
   const tests = [...course.tests.filter((test) => !displaced(test)), ...alone];
@@ -99,6 +109,19 @@ export function withOwnTests(config: LoadedConfig, labTree: LabTree, machine: Ma
       ]),
     ),
   };
+}
+
+/**
+ * A new lab is a package that we do not know, in which the names of tests end with the number of a lab that the year lacks. Other
+ * unknown packages may be the student's own.
+ */
+function testsOfNewLabs({ parts }: Course, labTree: LabTree, listed: readonly ListedTest[]): ListedTest[] {
+  const known = labFolders(labTree).map((name) => join(labTree.root, name));
+  const others = listed.filter((test) => !test.leftOut && !known.includes(join(labTree.moduleFolder, test.package)));
+  return groupsOf(others, (test) => test.package).flatMap((tests) => {
+    const numbers = tests.flatMap((test) => partInName(test)?.[0] ?? []);
+    return numbers.length > 0 && parts.every(({ id }) => !numbers.includes(id.charAt(0))) ? tests : [];
+  });
 }
 
 function labsWithTests({ course }: LoadedConfig, labTree: LabTree, listed: readonly ListedTest[]) {

@@ -5,12 +5,14 @@ import { type FinishedRun, isPending, LIMITS, type RunResult, skippedResult } fr
 import type { ScheduleRules } from '../../execution/schedule/rules.ts';
 import { type Schedule, schedule } from '../../execution/schedule/schedule.ts';
 import type { Search } from '../../execution/search/search.ts';
+import { concernsOneLab } from '../../execution/submission-fault.ts';
 import type { Variation } from '../../harness/variation.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import type { Problem, RunName } from '../../pages/student-data.ts';
 import { VERDICTS } from '../../report/points.ts';
+import { noPortResult, standsInFor } from '../../round/no-port.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
-import { isSearch, type LabTest, partOf, repeatsTest } from '../../testkit/lab-test/lab-test.ts';
+import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { LruCache } from '../lru-cache.ts';
 import type { LabBuild } from './lab-build.ts';
 
@@ -24,6 +26,8 @@ export interface Lab {
   earlier?: LabBuild | undefined;
   /** `absent`: the folder has no code for this lab. */
   problem?: Problem | 'absent' | undefined;
+  /** The error behind the problem. */
+  error?: unknown;
   /** Present if the lab is absent because it is still a stub: the place to start, in words. */
   start?: string | undefined;
   /** The parts that are still as the hand-out has them, although the lab is begun. */
@@ -44,6 +48,8 @@ export interface Row {
   slots: Slot[];
   /** Of a port: the handout's own version of the test. */
   own?: Row | undefined;
+  /** Of a test of the handout: the lab of our tests for the same code, if the page has any. */
+  ourLab?: Lab | undefined;
   /** Of a search: the runs beyond its slots, and the code that they have tried. Only a find gets a slot. */
   search?: { code: string; runs: Search; begun: number; noted: number; counted: number };
 }
@@ -95,8 +101,10 @@ export class ResultGrid {
       slots: [],
     }));
     for (const row of this.rows) row.slots = row.plannedRuns.map((each) => this.#slotOf(each));
-    const ofHandout = this.rows.filter(isBesidePorts);
-    for (const row of this.rows) row.own = ofHandout.find(({ test }) => repeatsTest(row.test, test));
+    for (const row of this.rows) {
+      row.own = this.rows.find(({ test }) => test.ports?.includes(row.test));
+      row.ourLab = this.rows.find(({ test }) => standsInFor(row.test, test))?.lab;
+    }
     this.#chosen = new Set(chosen);
     this.watched = new Set(chosen ?? this.rows.map(({ part }) => part));
   }
@@ -146,16 +154,15 @@ export class ResultGrid {
     this.#verdicts.set(keyOf(slot, build), { run: slot.run, work: slot.work });
   }
 
-  /** The labs of the ports of a test of the handout, or else those of its part. */
-  #labsBeside(row: Row): Lab[] {
-    const ports = this.rows.filter(({ own }) => own === row);
-    const others =
-      ports.length > 0 ? ports : this.rows.filter((each) => each.part === row.part && !isBesidePorts(each));
-    return others.map(({ lab }) => lab);
-  }
-
-  #isUnbegun(row: Row): boolean {
-    return this.#labsBeside(row).every(({ start, problem }) => start !== undefined || problem === 'absent');
+  /** The results of our tests that cannot be built, and for which the course's tests stand in. */
+  unported(rows: readonly Row[]): FinishedRun[] {
+    return rows.flatMap((row) => {
+      const { problem, error } = row.lab;
+      if (typeof problem !== 'object' || !concernsOneLab(error)) return [];
+      const lab = this.rows.find(({ test }) => standsInFor(test, row.test))?.lab;
+      const compiles = lab?.build !== undefined && lab.problem === undefined;
+      return compiles ? row.plannedRuns.map((each) => noPortResult(each, error)) : [];
+    });
   }
 
   /**
@@ -166,9 +173,9 @@ export class ResultGrid {
     const passing = new Set(
       this.rows.filter(({ slots }) => slots.some(({ run }) => run?.status === 'passed')).map(({ part }) => part),
     );
-    const parts = [
-      ...new Map(this.rows.filter((row) => !isBesidePorts(row)).map(({ part, lab }) => [part, lab])),
-    ].filter(([part, lab]) => this.watched.has(part) && lab.problem !== 'absent');
+    const parts = [...new Map(this.rows.filter(({ ourLab }) => !ourLab).map(({ part, lab }) => [part, lab]))].filter(
+      ([part, lab]) => this.watched.has(part) && lab.problem !== 'absent',
+    );
     const waits = new Map<string, string>();
     for (const [place, [part, lab]] of parts.entries()) {
       const earlier = (entry: LabEntry) => parts.slice(0, place).filter(([, other]) => other.entry === entry);
@@ -186,10 +193,12 @@ export class ResultGrid {
   activeRows(): Row[] {
     const waits = this.waits();
     const isDue = (row: Row) =>
-      this.watched.has(row.part) && !waits.has(row.part) && !(isBesidePorts(row) && this.#isUnbegun(row));
+      this.watched.has(row.part) &&
+      !waits.has(row.part) &&
+      row.ourLab?.start === undefined &&
+      row.ourLab?.problem !== 'absent';
     const rows = this.rows.filter((row) => row.test.id === this.focus?.test || isDue(row));
-    const labOf = (row: Row) => (isBesidePorts(row) ? this.#labsBeside(row)[0] : row.lab);
-    const rankOf = (row: Row) => 2 * this.labs.indexOf(labOf(row) ?? row.lab) + Number(!comesFirst(row));
+    const rankOf = (row: Row) => 2 * this.labs.indexOf(row.ourLab ?? row.lab) + Number(!comesFirst(row));
     const ranks = new Map(rows.map((row) => [row, rankOf(row)]));
     return rows.sort((a, b) => (ranks.get(a) ?? 0) - (ranks.get(b) ?? 0));
   }
@@ -218,7 +227,11 @@ export class ResultGrid {
     );
     const slots = new Set([...results.keys()].map((planned) => this.#slotOf(planned)));
     const others = rows.flatMap((row) => row.slots.filter((slot) => !slots.has(slot) && !slot.isSkipped));
-    return [...scheduled, ...others.map((slot) => resultOf(slot) ?? skippedResult(plannedRunOf(slot), 'pending'))];
+    return [
+      ...scheduled,
+      ...this.unported(this.activeRows()),
+      ...others.map((slot) => resultOf(slot) ?? skippedResult(plannedRunOf(slot), 'pending')),
+    ];
   }
 
   /** Asks the scheduler after a change, and gives each of its runs a square. */
@@ -273,12 +286,7 @@ export class ResultGrid {
 
 /** Is it a test of the handout that is built before our tests? */
 export function comesFirst(row: Row): boolean {
-  return isBesidePorts(row) && row.test.entry.machine === 'native';
-}
-
-/** Is it a test of the handout in a part that also has ports? */
-export function isBesidePorts({ plannedRuns }: Row): boolean {
-  return plannedRuns[0]?.isBesidePorts === true;
+  return row.ourLab !== undefined && row.test.entry.machine === 'native';
 }
 
 /** Is the slot's verdict about today's code? */

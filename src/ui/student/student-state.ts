@@ -3,7 +3,7 @@ import { findReference } from '../../base/reference-path.ts';
 import type { Problem, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
 import { earnedShare, roundPoints, VERDICTS } from '../../report/points.ts';
 import { searchedRuns } from './idle-search.ts';
-import { hasFailed, isBesidePorts, isCurrent, type Row, type Slot } from './result-grid.ts';
+import { hasFailed, isCurrent, type Row, type Slot } from './result-grid.ts';
 import { untraced } from './seek-causes.ts';
 import { studentCauses, studentVerdicts } from './student-verdicts.ts';
 import type { Tester } from './tester.ts';
@@ -18,7 +18,7 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
   const parts = config.course.parts.flatMap(({ id, title }) => {
     const rows = grid.rows.filter(({ part }) => part === id);
     if (rows.length === 0) return [];
-    const reason = rows.every((row) => isBesidePorts(row) || row.lab.problem === 'absent')
+    const reason = rows.every((row) => row.ourLab || row.lab.problem === 'absent')
       ? rows[0]?.lab.start === undefined
         ? 'no code yet'
         : 'not begun'
@@ -45,9 +45,12 @@ export function nameOf(folder: string): string {
 function statusOf(tester: Tester, rows: readonly Row[], others: readonly Problem[]): Status {
   const { grid, building, change, isPaused } = tester;
   const done = rows.flatMap(({ slots }) => slots.filter(isCurrent)).length;
-  const broken = rows.filter(({ lab }) => typeof lab.problem === 'object');
+  const unported = grid.unported(rows);
+  const broken = rows.filter(
+    ({ lab, test }) => typeof lab.problem === 'object' && !unported.some(({ plannedRun }) => plannedRun.test === test),
+  );
   // The compiler says the same about the handout's tests and about ours.
-  const told = broken.every(isBesidePorts) ? broken : broken.filter((row) => !isBesidePorts(row));
+  const told = broken.every(({ ourLab }) => ourLab) ? broken : broken.filter(({ ourLab }) => !ourLab);
   const problems = [...new Set(told.map(({ lab }) => lab))].flatMap(({ problem }) =>
     typeof problem === 'object' ? [problem] : [],
   );
@@ -62,7 +65,7 @@ function statusOf(tester: Tester, rows: readonly Row[], others: readonly Problem
     change,
     isPaused,
     seeksCauses: untraced(grid).length > 0,
-    ...studentCauses(rows, tester.project),
+    ...studentCauses(rows, tester.project, unported),
     start: stub && `Lab ${stub.part} (${stub.lab.entry.name}) is not begun: ${stub.lab.start}.`,
   };
 }

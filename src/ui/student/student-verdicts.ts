@@ -18,14 +18,21 @@ import { isCurrent, plannedRunOf, type Row, type Slot } from './result-grid.ts';
 import type { Tester } from './tester.ts';
 
 /** The notes and the causes of some tests, as `labs test` would report them. They stay after a save, until there are newer ones. */
-export function studentCauses(rows: readonly Row[], project: Project): Pick<Status, 'notes' | 'causes' | 'next'> {
+export function studentCauses(
+  rows: readonly Row[],
+  project: Project,
+  unported: readonly FinishedRun[],
+): Pick<Status, 'notes' | 'causes' | 'next'> {
   const slots = slotsOf(rows).filter((slot) =>
     slot.isSkipped ? isCurrent(slot) : slot.run !== undefined || !slot.isExtra,
   );
   const document = documentOf(
-    slots.map((slot) =>
-      slot.run ? { plannedRun: plannedRunOf(slot), run: slot.run } : skippedResult(plannedRunOf(slot), 'pending'),
-    ),
+    [
+      ...unported,
+      ...slots.map((slot) =>
+        slot.run ? { plannedRun: plannedRunOf(slot), run: slot.run } : skippedResult(plannedRunOf(slot), 'pending'),
+      ),
+    ],
     project,
   );
   const found = causesOf(document);

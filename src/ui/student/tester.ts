@@ -189,11 +189,15 @@ export class Tester extends EventEmitter {
     } catch (error) {
       // The update that has asked for this build ends first.
       await nextTurn();
-      const isAbsent = error instanceof LabsError && error.code === 'no-entry';
-      if (!lab.isStale) lab.problem = isAbsent ? 'absent' : problemOf(error, this.project);
+      if (!lab.isStale) this.#noteError(lab, error);
     }
     this.building = undefined;
     this.update();
+  }
+
+  #noteError(lab: Lab, error: unknown): void {
+    lab.error = error;
+    lab.problem = error instanceof LabsError && error.code === 'no-entry' ? 'absent' : problemOf(error, this.project);
   }
 
   #adopt(lab: Lab, build: LabBuild, change: Change | undefined): void {
@@ -228,7 +232,7 @@ export class Tester extends EventEmitter {
       this.grid.note(slot, build, run, work);
       noteSearched(slot, this.grid, this.project.folder);
     } catch (error) {
-      if (!stop.signal.aborted) lab.problem = problemOf(error, this.project);
+      if (!stop.signal.aborted) this.#noteError(lab, error);
     }
     clearTimeout(patience);
     this.#overdue.delete(slot);

@@ -2,8 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { notBegun } from '../../../src/cli/run-tests/not-begun.ts';
-import { planFor } from '../../../src/cli/run-tests/plan-for.ts';
+import { makePlan } from '../../../src/plan/make-plan.ts';
 import { openWorkspace } from '../../../src/plan/workspace.ts';
 import { partOf } from '../../../src/testkit/lab-test/lab-test.ts';
 import { labs } from '../../cli/in-process.ts';
@@ -19,8 +18,7 @@ const LOG = ELECTIONS.replace('// Log: your code here.', 'this.append(command);'
 
 function skippedParts(submission: string, names: string[] = [], reporter = 'text'): string {
   const options = { submission, course: '2022', reporter };
-  const workspace = openWorkspace(options);
-  const { plannedRuns } = notBegun(planFor(names, options, workspace), names, options, workspace);
+  const { plannedRuns } = makePlan('test', names, options).notBegun;
   return [...new Set(plannedRuns.map((run) => partOf(run.test.id)))].join(' ');
 }
 

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
-import { planFor } from '../../../src/cli/run-tests/plan-for.ts';
 import { runPlan } from '../../../src/execution/run-plan.ts';
 import { addCauses } from '../../../src/failures/explain/add-causes.ts';
 import { Explainer } from '../../../src/failures/explain/explainer.ts';
@@ -9,7 +8,8 @@ import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import { hintFromExplanation } from '../../../src/failures/explain/hint-from-explanation.ts';
 import { describeStep } from '../../../src/failures/record/describe-step.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
-import { openWorkspace } from '../../../src/plan/workspace.ts';
+import { makePlan } from '../../../src/plan/make-plan.ts';
+import { runsOf } from '../../../src/plan/plan.ts';
 import type { SourcePatch } from '../../../src/submission/source-patch.ts';
 import { isSearch } from '../../../src/testkit/lab-test/lab-test.ts';
 import { aimOf } from '../../../src/testkit/search/counterexamples/aim-of.ts';
@@ -111,10 +111,8 @@ test('a follower that always truncates fails the search of 3B, also if entries t
       'of server.others) void appendEntries(server, peer, server.log.entriesFrom(server.nextIndex[peer]!, ENTRIES_MAX));',
     ),
   ];
-  const workspace = openWorkspace({ course: '2026' });
-  const plannedRuns = planFor(['3B'], { reporter: 'json' }, workspace).filter(
-    ({ test }) => isSearch(test) || test.name === 'raft/log/basic-agree',
-  );
+  const { workspace, tests } = makePlan('test', ['3B'], { course: '2026', reporter: 'json' });
+  const plannedRuns = runsOf({ tests }).filter(({ test }) => isSearch(test) || test.name === 'raft/log/basic-agree');
   const submission = await workspace.submission.load([plannedRuns[0].test.entry], { patches });
   const code = { submission, limits: workspace.config.limits, consoleFd: undefined };
   const results = await runPlan({ ...code, plannedRuns, jobs: 1, rules: { stopsAt: 'any' }, judges: true });

@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
-import { planFor } from '../../../src/cli/run-tests/plan-for.ts';
 import { TestRunner } from '../../../src/execution/test-runner.ts';
 import { tokenOf } from '../../../src/execution/token.ts';
-import { openWorkspace } from '../../../src/plan/workspace.ts';
+import { makePlan } from '../../../src/plan/make-plan.ts';
+import { runsOf } from '../../../src/plan/plan.ts';
 import { partOf } from '../../../src/testkit/lab-test/lab-test.ts';
 import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
 import { worded } from '../../../src/testkit/lab-test/worded.ts';
@@ -149,8 +149,15 @@ async function firstFailure(
   src: string,
   { token, options, isRace = false, course = '2026' }: StudentBug,
 ): Promise<RunFailure | undefined> {
-  const workspace = openWorkspace({ submission: src, course });
-  const planned = planFor([partOf(token)], { reporter: 'json', ...options }, workspace);
+  const plan = makePlan('test', [partOf(token)], {
+    submission: src,
+    course,
+    originals: false,
+    reporter: 'json',
+    ...options,
+  });
+  const { workspace } = plan;
+  const planned = runsOf(plan);
   const first = known(
     planned.find((plannedRun) => tokenOf(plannedRun) === token),
     `${token} in the plan`,

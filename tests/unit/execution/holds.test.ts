@@ -57,8 +57,8 @@ describe('the course’s tests with holds', () => {
   const others = ({ made }) => made.filter((each) => !isHeldOriginal(each)).map(nameOf);
 
   test('share the budget of the further seeds', () => {
-    const { made } = playAll(plan, PIPE, ({ isBesidePorts }) => isBesidePorts && runWith('passed', 50_000));
-    const further = made.filter(({ isBesidePorts, seed }) => isBesidePorts && seed > 1);
+    const { made } = playAll(plan, PIPE, ({ test }) => test.original && runWith('passed', 50_000));
+    const further = made.filter(({ test, seed }) => test.original && seed > 1);
     expect(further.map(isHeldOriginal)).toEqual([false, false, false, true, true]);
   });
 

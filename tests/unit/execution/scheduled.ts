@@ -34,7 +34,8 @@ export function originals(names = COURSE_NAMES, machine = 'native') {
   return names.map((name) => {
     const id = `3A/${name}`;
     const test = { id, name: id, title: name, courseName: name, isExtra: false, entry, original: { name, machine } };
-    return { test, seed: 1, isBesidePorts: true };
+    const ports = course.tests.filter(({ courseName }) => courseName === name);
+    return { test: { ...test, ports, lab: OURS[0].test.entry }, seed: 1 };
   });
 }
 

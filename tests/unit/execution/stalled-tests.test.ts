@@ -3,7 +3,9 @@ import { EMPTY_RUN, type RunResult } from '../../../src/execution/run-result.ts'
 import { StalledTests } from '../../../src/execution/schedule/stalled-tests.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 
-const [first, second, third, ofOtherPart] = ['2A/a', '2A/b', '2A/c', '2B/a'].map((id) => ({ id }) as LabTest);
+const [first, second, third, ofOtherPart] = ['2A/a', '2A/b', '2A/c', '2B/a'].map(
+  (id) => ({ id, ports: [] }) as LabTest,
+);
 
 const runWith = (failure) => ({ ...EMPTY_RUN, failure }) as unknown as RunResult;
 
@@ -37,26 +39,28 @@ test('one of the handout’s tests that hangs skips the later ones, but only if 
     stalled.note(plannedRun, 0, { ...EMPTY_RUN, status, events: 100_000, virtualMs: 600_000 });
     return stalled.skips(second, 1);
   };
-  const beside = { test: first, isBesidePorts: true };
-  expect([skipsAfter(beside, 'timeout'), skipsAfter(beside, 'failed'), skipsAfter({ test: first }, 'timeout')]).toEqual(
-    [true, false, false],
-  );
+  const original = { test: first };
+  expect([
+    skipsAfter(original, 'timeout'),
+    skipsAfter(original, 'failed'),
+    skipsAfter({ test: { id: first.id } }, 'timeout'),
+  ]).toEqual([true, false, false]);
 });
 
 test('deadlocks that cost nothing skip nothing, but a timeout on the real clock does', () => {
   const stalled = new StalledTests();
   const timeout = (events) => ({ ...EMPTY_RUN, status: 'timeout', events, virtualMs: 600_000 });
-  stalled.note({ test: first, isBesidePorts: true }, 0, timeout(30));
-  stalled.note({ test: second, isBesidePorts: true }, 1, timeout(0));
+  stalled.note({ test: first }, 0, timeout(30));
+  stalled.note({ test: second }, 1, timeout(0));
   expect([stalled.skips(first, 3), stalled.skips(third, 3)]).toEqual([false, false]);
-  stalled.note({ test: second, isBesidePorts: true }, 2, { ...timeout(0), realClock: 'the test started sh' });
+  stalled.note({ test: second }, 2, { ...timeout(0), realClock: 'the test started sh' });
   expect(stalled.skips(third, 3)).toBe(true);
 });
 
 test('the handout’s tests go on after one reaches the CPU limit, and end after two', () => {
-  const run = { ...runWith(null), status: 'skipped', skipReason: 'cpu-limit' };
+  const run = { ...runWith({ cause: 'cpu-limit' }), status: 'inconclusive', noVerdict: 'too slow' };
   const stalled = new StalledTests();
-  stalled.note({ test: first, isBesidePorts: true }, 0, run);
-  stalled.note({ test: second, isBesidePorts: true }, 1, run);
+  stalled.note({ test: first }, 0, run);
+  stalled.note({ test: second }, 1, run);
   expect([stalled.skips(second, 1), stalled.skips(third, 2)]).toEqual([false, true]);
 });

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { runContext } from '../../../src/cli/run-tests/run-context.ts';
 import { headlineOf } from '../../../src/execution/go-test/headline-of.ts';
-import { judgeBesidePorts } from '../../../src/execution/judge-run.ts';
-import { openWorkspace } from '../../../src/plan/workspace.ts';
+import { judgeOriginalRun } from '../../../src/execution/judge-run.ts';
+import { makePlan } from '../../../src/plan/make-plan.ts';
+import { runContext } from '../../../src/plan/run-context.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import { makeDocument } from '../../../src/report/document.ts';
 import { markdown } from '../../../src/report/formats/markdown.ts';
@@ -18,19 +18,20 @@ import { checkProperty } from '../../property.ts';
 import { COURSE_NAMES, OURS, originals, PIPE, playAll, runWith, TERMINAL } from '../execution/scheduled.ts';
 
 const options = { course: '2026', reporter: 'text', submission: packagePath('reference', 'labs') };
-const workspace = openWorkspace(options);
-const context = runContext(options, workspace);
+const listing = makePlan('list', [], options);
+const { workspace } = listing;
+const context = runContext(listing);
 
 const linesOf = (document) => verdictLines(document.parts, causesOf(document));
 
 /** `stricter` fails only our checks, and `stopped` only repeats itself. */
 function endOf(plannedRun, kind: string, events = 1_000) {
-  const isPort = !plannedRun.isBesidePorts && !plannedRun.test.isExtra;
+  const isPort = !plannedRun.test.original && !plannedRun.test.isExtra;
   const run = {
     stricter: { ...runWith('failed', events), ...(isPort && { courseStatus: 'passed' }) },
     stopped: { ...runWith('inconclusive', events, { cause: 'repeats' }), ...(isPort && { courseStatus: 'skipped' }) },
   }[kind];
-  return judgeBesidePorts(plannedRun, run ?? runWith(kind, events));
+  return judgeOriginalRun(plannedRun.test, run ?? runWith(kind, events));
 }
 
 /** The tally as a reader works it out from the two verdicts. */

@@ -1,8 +1,8 @@
-import type { ScheduleRules } from '../../execution/schedule/rules.ts';
-import { isInCi } from '../../plan/allows-cache.ts';
-import type { TestOptions } from '../../plan/options.ts';
-import type { Workspace } from '../../plan/workspace.ts';
-import { isOnlyForPeople } from './run-context.ts';
+import type { ScheduleRules } from '../execution/schedule/rules.ts';
+import { isInCi } from './allows-cache.ts';
+import type { PlanCommand } from './options.ts';
+import type { Seeds } from './seeds.ts';
+import type { Workspace } from './workspace.ts';
 
 export interface CommandRules extends ScheduleRules {
   /** True to end a run that only repeats itself, without a verdict. */
@@ -11,19 +11,26 @@ export interface CommandRules extends ScheduleRules {
   usesHistory: boolean;
 }
 
+interface Request {
+  command: PlanCommand;
+  seeds: Seeds;
+  bail: boolean | undefined;
+  /** True if somebody waits for a report of several runs, and no program reads their verdicts. */
+  isOnlyForPeople: boolean;
+  /** True if the order of the runs decides what is printed. */
+  keepsOrder: boolean;
+}
+
 /** What a command asks of the scheduler. `labs ci` has the seeds of grading, and so no budget for our tests. */
 export function rulesFor(
-  command: 'test' | 'ui' | 'ci',
-  options: TestOptions,
+  { command, seeds, bail, isOnlyForPeople, keepsOrder }: Request,
   { config, submission }: Workspace,
 ): CommandRules {
-  const { bail, verbose, isReplay } = options;
-  const hasUsualSeeds = (options.seeds ?? config.seeds) === undefined;
+  const hasUsualSeeds = seeds.count === undefined;
   const addsSeeds = hasUsualSeeds && config.grade.seeds === undefined;
-  // With --bail and --verbose, the order decides what is printed.
-  const hasFreeOrder = !isReplay && !verbose && !bail;
+  const hasFreeOrder = !keepsOrder && !bail;
   const usesHistory = command !== 'ci' && hasFreeOrder;
-  const isAwaited = command !== 'ci' && hasUsualSeeds && isOnlyForPeople(options);
+  const isAwaited = command !== 'ci' && hasUsualSeeds && isOnlyForPeople;
   const stopsEarly = command === 'test' && isAwaited && bail === undefined && isInteractive();
   return {
     // A run in TypeScript costs half as much as one in Go, and there are twice as many.

@@ -1,16 +1,16 @@
-import { shownLine } from '../../base/shown-text.ts';
-import { isHeldOriginal } from '../../execution/plan.ts';
-import type { FinishedRun } from '../../execution/run-result.ts';
-import { joinToken, tokenOf } from '../../execution/token.ts';
-import { addCauses } from '../../failures/explain/add-causes.ts';
-import type { Explainer } from '../../failures/explain/explainer.ts';
-import { rootCauseOf } from '../../failures/explain/root-cause-of.ts';
-import { SourceFiles } from '../../failures/own-code/source-files.ts';
-import { addHarm } from '../../failures/race-harm.ts';
-import { shrinkFind } from '../../failures/shrink/shrink-find.ts';
-import { type Cause, causesOf } from '../../report/causes.ts';
-import { makeDocument, type RunContext } from '../../report/document.ts';
-import { NO_DATA_RACE } from '../../testkit/lab-test/data-races.ts';
+import { shownLine } from '../base/shown-text.ts';
+import { isHeldOriginal } from '../execution/plan.ts';
+import type { FinishedRun } from '../execution/run-result.ts';
+import { joinToken, tokenOf } from '../execution/token.ts';
+import { addCauses } from '../failures/explain/add-causes.ts';
+import type { Explainer } from '../failures/explain/explainer.ts';
+import { rootCauseOf } from '../failures/explain/root-cause-of.ts';
+import { SourceFiles } from '../failures/own-code/source-files.ts';
+import { addHarm } from '../failures/race-harm.ts';
+import { shrinkFind } from '../failures/shrink/shrink-find.ts';
+import { type Cause, causesOf } from '../report/causes.ts';
+import { makeDocument, type RunContext } from '../report/document.ts';
+import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
 
 /** A refined run may turn out to have another cause, so that another run leads the report. At most this many are refined. */
 const REFINED_MAX = 3;

@@ -1,11 +1,9 @@
-import { LabsError } from '../../base/errors.ts';
-import { firstNames } from '../../base/first-names.ts';
-import { printNotes } from '../../base/print-notes.ts';
-import type { LoadedConfig } from '../../config/load-config.ts';
-import { namesOneTest, testsCalled } from '../../config/names.ts';
-import type { PlannedRun } from '../../execution/plan.ts';
-import type { ReportDocument } from '../../report/document.ts';
-import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
+import { LabsError } from '../base/errors.ts';
+import { firstNames } from '../base/first-names.ts';
+import type { LoadedConfig } from '../config/load-config.ts';
+import { namesOneTest, testsCalled } from '../config/names.ts';
+import type { PlannedRun } from '../execution/plan.ts';
+import { isSearch, type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 
 const TOLD_MAX = 5;
 
@@ -29,7 +27,7 @@ export class Gate {
   }
 
   /** @throws LabsError if the config leaves out all of these tests. */
-  runsToMake(plannedRuns: readonly PlannedRun[]): PlannedRun[] {
+  runsToMake(plannedRuns: readonly PlannedRun[]): { runs: PlannedRun[]; notes: string[] } {
     const isListed = (test: LabTest) => {
       const part = this.#parts[partOf(test.id)];
       return this.#named.has(test.id) || (isSearch(test) ? part : part?.tests[test.id]) !== undefined;
@@ -44,8 +42,10 @@ export class Gate {
         hint: 'list these tests under "parts" in the config, or run them with `labs test`',
       });
     }
-    if (leftOut.length > 0) printNotes('note', [`not run, because the config leaves them out: ${told}`]);
-    return listed;
+    return {
+      runs: listed,
+      notes: leftOut.length === 0 ? [] : [`not run, because the config leaves them out: ${told}`],
+    };
   }
 
   /** Tells whether a test has to pass. */
@@ -53,11 +53,5 @@ export class Gate {
     const { tests = {}, optional = [], points = 0 } = this.#parts[partOf(id)] ?? {};
     // A part without any points is one that has to pass as a whole.
     return this.#named.has(id) || (!optional.includes(id) && (tests[id] !== 0 || points === 0));
-  }
-
-  /** The document with only the tests that have to pass. */
-  countingPart(document: ReportDocument): ReportDocument {
-    const parts = document.parts.map((part) => ({ ...part, tests: part.tests.filter(({ id }) => this.counts(id)) }));
-    return { ...document, parts };
   }
 }

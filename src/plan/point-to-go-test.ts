@@ -1,25 +1,25 @@
-import { basename } from 'node:path';
-import { LabsError } from '../../base/errors.ts';
-import { shellWord } from '../../base/shell-word.ts';
-import { shownPath } from '../../base/shown-path.ts';
-import { labTreeOf, type Workspace } from '../../plan/workspace.ts';
-import { testedFolders } from '../../submission/go/go-test/go-package.ts';
-import { packageWord } from '../../submission/go/go-test/package-word.ts';
-import { unknownLayout, unknownPackages } from '../../submission/go/unknown-tests.ts';
-
-/** The command that runs the tests of a folder. */
-export function goTestLine(folder: string, flags: readonly string[] = []): string {
-  const word = packageWord(folder);
-  return ['labs go test', ...[...(word === '.' ? [] : [word]), ...flags].map(shellWord)].join(' ');
-}
+import { basename, join } from 'node:path';
+import { LabsError } from '../base/errors.ts';
+import { shellWord } from '../base/shell-word.ts';
+import { shownPath } from '../base/shown-path.ts';
+import { testedFolders } from '../submission/go/go-test/go-package.ts';
+import { unknownLayout, unknownPackages } from '../submission/go/unknown-tests.ts';
+import type { Workspace } from './workspace.ts';
+import { labTreeOf } from './workspace.ts';
 
 /** Notes about the packages with tests in MIT's handout that belong to no lab, and run only when they are asked for. */
-export function unknownPackageNotes({ submission }: Workspace): string[] {
+export function unknownPackageNotes({ config, submission }: Workspace): string[] {
   const labTree = labTreeOf(submission);
-  return (labTree === undefined ? [] : unknownPackages(labTree)).map(
-    (folder) =>
-      `the package ${shownPath(folder)} belongs to no lab that labs knows. Run its tests with \`labs test --course handout ${shellWord(basename(folder))}\``,
+  if (labTree === undefined) return [];
+  const listed = config.course.tests.flatMap(({ original }) =>
+    original ? join(labTree.moduleFolder, original.package) : [],
   );
+  return unknownPackages(labTree)
+    .filter((folder) => !listed.includes(folder))
+    .map(
+      (folder) =>
+        `the package ${shownPath(folder)} belongs to no lab that labs knows. Run its tests with \`labs test --course handout ${shellWord(basename(folder))}\``,
+    );
 }
 
 /**

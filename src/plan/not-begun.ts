@@ -1,14 +1,14 @@
-import { shownPath } from '../../base/shown-path.ts';
-import { namesOneTest } from '../../config/names.ts';
-import type { PlannedRun } from '../../execution/plan.ts';
-import type { TestOptions } from '../../plan/options.ts';
-import { styleOf } from '../../plan/plan-reports.ts';
-import { sameCodeOptions } from '../../plan/replay-context.ts';
-import type { Workspace } from '../../plan/workspace.ts';
-import type { NextStep } from '../../report/closing-lines.ts';
-import type { Stub, Submission } from '../../submission/submission.ts';
-import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
-import { partOf } from '../../testkit/lab-test/lab-test.ts';
+import { shownPath } from '../base/shown-path.ts';
+import { namesOneTest } from '../config/names.ts';
+import type { PlannedRun } from '../execution/plan.ts';
+import type { NextStep } from '../report/closing-lines.ts';
+import type { Stub, Submission } from '../submission/submission.ts';
+import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
+import { partOf } from '../testkit/lab-test/lab-test.ts';
+import type { TestOptions } from './options.ts';
+import { styleOf } from './plan-reports.ts';
+import { sameCodeOptions } from './replay-context.ts';
+import type { Workspace } from './workspace.ts';
 
 /** The place to start, in words, for a lab whose code is still the stub; undefined for any other. */
 export function whereToStart(entry: LabEntry, submission: Submission): string | undefined {
@@ -46,7 +46,7 @@ export function notBegun(
   options: TestOptions,
   { config, submission }: Workspace,
 ): NotBegun {
-  const { run, test, verbose, inspect, html, report, reporter } = options;
+  const { run, test, verbose, inspect, html, report, reporter = 'text' } = options;
   const isNamed = names.some((name) => namesOneTest(config.course, name));
   if (
     isNamed ||

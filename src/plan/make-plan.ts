@@ -1,0 +1,167 @@
+import { LabsError, orError } from '../base/errors.ts';
+import { groupBy } from '../base/group-by.ts';
+import { findAssignment } from '../config/assignments.ts';
+import { describeLeftOut } from '../config/handout/list-tests.ts';
+import type { PlannedRun } from '../execution/plan.ts';
+import { isHeldOriginal, requestedTests } from '../execution/plan.ts';
+import { seekingRaces } from '../execution/seeking-races.ts';
+import { HANDOUT_COURSE } from '../labs/courses/original-course.ts';
+import type { LabTest } from '../testkit/lab-test/lab-test.ts';
+import { isSearch, partOf } from '../testkit/lab-test/lab-test.ts';
+import { chooseTests, isExpected } from './choose-tests.ts';
+import { Gate } from './gate.ts';
+import { ALL_BEGUN, notBegun } from './not-begun.ts';
+import { noteYear } from './note-year.ts';
+import type { PlanCommand, TestOptions } from './options.ts';
+import type { Plan, PlannedTest } from './plan.ts';
+import { pointToGoTest, unknownPackageNotes } from './point-to-go-test.ts';
+import { requiredParts } from './required-parts.ts';
+import { runsFor, runsOfOriginals } from './runs-for.ts';
+import { settingsFor } from './settings.ts';
+import type { Workspace } from './workspace.ts';
+import { labTreeOf, openWorkspace } from './workspace.ts';
+
+/** What the names of a command mean in a workspace. */
+interface Choice {
+  options: TestOptions;
+  workspace: Workspace;
+  /** Those that were typed, or else the command's default. */
+  names: readonly string[];
+  tests: readonly LabTest[];
+}
+
+type Setting = Pick<Plan, 'workspace' | 'settings'>;
+type Selection = Pick<Plan, 'tests'> & Partial<Pick<Plan, 'notBegun' | 'notes'>>;
+
+/**
+ * Turns the names and options of a command, and the config, into its plan. Nothing is built.
+ *
+ * @param told the warnings about the config that the command has printed already.
+ * @throws LabsError for a wrong name, option or config.
+ */
+export function makePlan(
+  command: Exclude<PlanCommand, 'replay'>,
+  typed: readonly string[],
+  given: TestOptions,
+  told: readonly string[] = [],
+): Plan {
+  const choice = choose(command, typed, given, told);
+  const { options, workspace } = choice;
+  const setting = { workspace, settings: settingsFor(command, options, workspace) };
+  const select = { test: forTest, ci: forCi, ui: forPage, list: forList }[command];
+  const { tests, notBegun = ALL_BEGUN, notes = [] } = select(choice, setting);
+  const narrowing = command === 'ci' ? (options.assignment ?? workspace.config.ci.parts) : options.run;
+  const isAll = typed.includes('all') || (typed.length === 0 && narrowing === undefined);
+  const leftOut = isAll
+    ? [...(setting.settings.style ? unknownPackageNotes(workspace) : []), ...describeLeftOut(workspace.config.leftOut)]
+    : [];
+  return { ...setting, tests, notBegun, notes: [...leftOut, ...notes] };
+}
+
+/** The plan of `labs replay`, which makes just the run that it is given. */
+export function replayPlan(run: PlannedRun, options: TestOptions, workspace: Workspace): Plan {
+  const setting = { workspace, settings: settingsFor('replay', options, workspace) };
+  const runs = seekingRaces([run], workspace.config.race, workspace.submission.goVersion);
+  return { ...setting, tests: plannedTests(runs, setting), notBegun: ALL_BEGUN, notes: [] };
+}
+
+/** Names are those of the year's course. If they mean nothing that a handout has, they are that handout's own names. */
+function choose(command: PlanCommand, typed: readonly string[], given: TestOptions, told: readonly string[]): Choice {
+  const lookUp = (options: TestOptions, workspace: Workspace): Choice => {
+    const { course, suite } = workspace.config;
+    const names = command === 'ci' ? requiredNames(typed, options, workspace) : typed;
+    noteYear([...names, ...(options.run === undefined ? [] : [options.run])], workspace.config);
+    const listed = names.length > 0 ? names : ['all'];
+    const parts = command === 'list' ? listed : chooseTests(names, options.run, workspace);
+    return { options, workspace, names, tests: requestedTests({ course, parts, pattern: options.test, suite }) };
+  };
+  const workspace = openWorkspace(given, told);
+  const { config, submission } = workspace;
+  const ofYear = orError(() => lookUp(given, workspace));
+  if (config.originals && given.course === undefined && labTreeOf(submission) !== undefined && !hasCode(ofYear)) {
+    const own = { ...given, course: HANDOUT_COURSE };
+    const ofHandout = orError(() => lookUp(own, openWorkspace(own, config.warnings)));
+    if (!(ofHandout instanceof LabsError)) return ofHandout;
+  }
+  if (ofYear instanceof LabsError)
+    throw pointToGoTest(ofYear, workspace, given.run === undefined ? typed : [given.run]);
+  return ofYear;
+}
+
+function hasCode(choice: Choice | LabsError): boolean {
+  if (choice instanceof LabsError) return false;
+  const present = choice.workspace.submission.partsIn(choice.workspace.config.course);
+  return choice.tests.some(({ id }) => present.includes(partOf(id)));
+}
+
+function requiredNames(typed: readonly string[], { assignment }: TestOptions, workspace: Workspace): string[] {
+  const { config } = workspace;
+  const named = [...typed, ...(assignment === undefined ? [] : findAssignment(config, assignment).parts)];
+  const isNamed = named.length > 0 || config.ci.parts !== undefined;
+  return requiredParts(named, config).filter((part) => isNamed || isExpected(part, workspace));
+}
+
+function forTest({ tests, names, options }: Choice, setting: Setting): Selection {
+  const runs = runsFor(tests, setting);
+  const stubs = notBegun(runs, names, options, setting.workspace);
+  // Whoever watches a stub is about to begin it.
+  const skipsStubs = !options.watch || (stubs.hasStopped && stubs.plannedRuns.length < runs.length);
+  const skipped = new Set(skipsStubs ? stubs.plannedRuns : []);
+  const begun = runs.filter((each) => !skipped.has(each));
+  return {
+    tests: plannedTests([...begun, ...runsOfOriginals(begun, setting)], setting),
+    notBegun: skipsStubs ? stubs : ALL_BEGUN,
+  };
+}
+
+function forCi({ tests, names }: Choice, setting: Setting): Selection {
+  const { config } = setting.workspace;
+  const gate = new Gate(names, config);
+  // The search and the runs with holds cost no points, but their failures would fail the job.
+  const isWanted = (run: PlannedRun) =>
+    config.strict ||
+    (run.variation === undefined && !isSearch(run.test)) ||
+    (gate.isNamed(run.test.id) && !isHeldOriginal(run));
+  const { runs, notes } = gate.runsToMake(runsFor(tests, setting).filter(isWanted));
+  const originals = runsOfOriginals(
+    runs.filter(({ test }) => gate.counts(test.id)),
+    setting,
+  ).filter(isWanted);
+  return { tests: plannedTests([...runs, ...originals], setting, ({ id }) => gate.counts(id)), notes };
+}
+
+/** The page offers all parts. The tests that `labs test` would run come first. */
+function forPage({ tests, names }: Choice, setting: Setting): Selection {
+  const { course, suite } = setting.workspace.config;
+  const named = runsFor(tests, setting);
+  const taken = new Set(named.map(({ test }) => test));
+  const parts = new Set(tests.map(({ id }) => partOf(id)));
+  const all = requestedTests({
+    course,
+    parts: chooseTests(['all'], undefined, setting.workspace),
+    pattern: undefined,
+    suite,
+  });
+  const isNamed = ({ id }: LabTest) => names.length > 0 && parts.has(partOf(id));
+  const runs = [...named, ...runsFor(all, setting).filter(({ test }) => !taken.has(test) && !isNamed(test))];
+  return { tests: plannedTests([...runs, ...runsOfOriginals(runs, setting)], setting, isNamed) };
+}
+
+/** A list has no search, and needs no Go. */
+function forList({ tests }: Choice, setting: Setting): Selection {
+  const runs = tests.map((test) => ({ test, seed: setting.settings.seeds.first }));
+  return { tests: plannedTests([...runs, ...runsOfOriginals(runs, setting)], setting) };
+}
+
+function plannedTests(
+  all: readonly PlannedRun[],
+  { workspace: { config } }: Setting,
+  isRequired: (test: LabTest) => boolean = () => true,
+): PlannedTest[] {
+  return [...groupBy(all, ({ test }) => test)].map(([test, runs]) => ({
+    test,
+    runs,
+    points: config.parts[partOf(test.id)]?.tests[test.id] ?? 0,
+    isRequired: isRequired(test),
+  }));
+}

@@ -1,0 +1,35 @@
+import type { PlannedRun } from '../execution/plan.ts';
+import type { LabTest } from '../testkit/lab-test/lab-test.ts';
+import type { NotBegun } from './not-begun.ts';
+import type { Settings } from './settings.ts';
+import type { Workspace } from './workspace.ts';
+
+/** What a command is going to do. `labs test`, `--watch`, `ci`, `ui` and `list` all work from one. */
+export interface Plan {
+  readonly workspace: Workspace;
+  readonly settings: Settings;
+  /** In the order of the report. */
+  readonly tests: readonly PlannedTest[];
+  readonly notBegun: NotBegun;
+  /** Sentences about the tests that the plan leaves out. */
+  readonly notes: readonly string[];
+}
+
+export interface PlannedTest {
+  /** A test of the handout has its ports. */
+  readonly test: LabTest;
+  /** The scheduler may leave out some of these, and add seeds. */
+  readonly runs: readonly PlannedRun[];
+  readonly points: number;
+  /** False for a test that may fail in `labs ci`, or that `labs ui` only offers. */
+  readonly isRequired: boolean;
+}
+
+export function runsOf({ tests }: Pick<Plan, 'tests'>): PlannedRun[] {
+  return tests.flatMap(({ runs }) => runs);
+}
+
+/** The same plan with only the tests that have these ids. */
+export function withOnlyTests(plan: Plan, ids: readonly string[]): Plan {
+  return { ...plan, tests: plan.tests.filter(({ test }) => ids.includes(test.id)) };
+}

@@ -1,0 +1,90 @@
+import { groupBy } from '../base/group-by.ts';
+import { withCompanions } from '../execution/go-test/companions.ts';
+import { withHoldRuns } from '../execution/holds/hold-runs.ts';
+import type { PlannedRun, PlanRequest } from '../execution/plan.ts';
+import { withSeeds } from '../execution/plan.ts';
+import { searchRun, withSearchRuns } from '../execution/search/search-runs.ts';
+import { seekingRaces } from '../execution/seeking-races.ts';
+import type { Course } from '../labs/courses/course.ts';
+import { testsOf } from '../labs/courses/course.ts';
+import type { LabTest } from '../testkit/lab-test/lab-test.ts';
+import { isSearch, partOf } from '../testkit/lab-test/lab-test.ts';
+import type { Plan } from './plan.ts';
+import { showsOneRun } from './settings.ts';
+
+type Setting = Pick<Plan, 'workspace' | 'settings'>;
+
+/** The runs of the tests that were chosen by name, with the search and the runs with holds if these are wanted. */
+export function runsFor(tests: readonly LabTest[], setting: Setting): PlannedRun[] {
+  const { config, submission } = setting.workspace;
+  const { first, count = usualSeeds(setting), graded } = setting.settings.seeds;
+  const seeded = withSeeds(tests, { course: config.course, seed: first, seeds: count });
+  const runs = withCompanions(graded === undefined ? seeded : withGradedSeeds(seeded, graded));
+  return seekingRaces(
+    wantsFurtherRuns(setting) ? withFurtherRuns(runs, setting) : runs,
+    config.race,
+    submission.goVersion,
+  );
+}
+
+/** The runs of the handout's tests for which some ports stand. Unless seeds are chosen, the scheduler adds the further ones. */
+export function runsOfOriginals(chosen: readonly PlannedRun[], setting: Setting): PlannedRun[] {
+  const { config } = setting.workspace;
+  const { seeds, checksDeterminism } = setting.settings;
+  if (!config.originals || checksDeterminism) return [];
+  const { first, count = 1, graded = Array.from({ length: count }, (_, i) => first + i) } = seeds;
+  const originals = originalsFor(new Set(chosen.map(({ test }) => test)), config.course);
+  const runs = withCompanions(originals.flatMap((test) => graded.map((seed) => ({ test, seed }))));
+  return wantsFurtherRuns(setting) ? withHoldRuns(runs, () => 1) : runs;
+}
+
+/** A name of a port also means its original. An original without a port is meant by all ports of its lab and part. */
+function originalsFor(chosen: ReadonlySet<LabTest>, course: Course): LabTest[] {
+  const isChosen = (test: LabTest) => chosen.has(test);
+  return [...groupBy([...chosen].filter(isPort), ({ id }) => partOf(id)).keys()].flatMap((part) => {
+    const ofPart = testsOf(course, part).filter(isPort);
+    return (course.unlisted ?? []).filter((test) => {
+      const { id, original, entry, lab, ports = [] } = test;
+      if (original === undefined || partOf(id) !== part || isChosen(test)) return false;
+      // Plugins are built only for somebody who has named single tests.
+      if (original.needsPlugins && (ofPart.every(isChosen) || entry.machine !== 'native')) return false;
+      if (ports.length > 0) return ports.some(isChosen);
+      return ofPart.every((port) => isChosen(port) || port.isChallenge || port.entry !== lab);
+    });
+  });
+}
+
+function isPort(test: LabTest): boolean {
+  return !test.isExtra && !isSearch(test) && test.original === undefined;
+}
+
+/** The tests of a plan, each with these seeds. A search that was asked for by name keeps its own. */
+function withGradedSeeds(plannedRuns: readonly PlannedRun[], seeds: readonly number[]): PlannedRun[] {
+  return plannedRuns.flatMap((plannedRun, place) => {
+    const { test } = plannedRun;
+    if (isSearch(test)) return [plannedRun];
+    return plannedRuns[place - 1]?.test === test ? [] : seeds.map((seed) => ({ test, seed }));
+  });
+}
+
+/** The number of seeds when nobody has said it. It depends on no clock, so that a command has the same verdict everywhere. */
+function usualSeeds({ settings, workspace }: Setting): PlanRequest['seeds'] {
+  return showsOneRun(settings) ? 1 : (part) => Math.ceil(part.seeds / workspace.submission.slowness);
+}
+
+function wantsFurtherRuns({ settings, workspace }: Setting): boolean {
+  return workspace.config.suite !== 'course' && settings.seeds.count !== 1 && !showsOneRun(settings);
+}
+
+/** Adds the search, and in Go the runs with holds of goroutines. */
+function withFurtherRuns(planned: readonly PlannedRun[], { workspace: { config, submission } }: Setting): PlannedRun[] {
+  const { course, suite } = config;
+  const isGo = submission.language === 'Go';
+  const named = planned.map((plannedRun) =>
+    isSearch(plannedRun.test) ? searchRun(plannedRun.test, plannedRun.seed, isGo) : plannedRun,
+  );
+  const plannedRuns = withSearchRuns(named, course, suite, isGo);
+  if (!isGo) return plannedRuns;
+  const seeds = new Map(course.parts.map(({ id, seeds }) => [id, Math.ceil(seeds / submission.slowness)]));
+  return withHoldRuns(plannedRuns, ({ id }) => seeds.get(partOf(id)) ?? 1);
+}

@@ -1,0 +1,120 @@
+import { known } from '../base/assert.ts';
+import type { LabsError } from '../base/errors.ts';
+import { judgeOriginalRun } from '../execution/judge-run.ts';
+import type { PlannedRun } from '../execution/plan.ts';
+import type { FinishedRun } from '../execution/run-result.ts';
+import { concernsOneLab, unbuiltRun, unbuiltStatus } from '../execution/submission-fault.ts';
+import type { Plan } from '../plan/plan.ts';
+import { runsOf } from '../plan/plan.ts';
+import { showsOneRun } from '../plan/settings.ts';
+import { codeFolderOf } from '../plan/workspace.ts';
+import type { Sandbox } from '../sandbox/sandbox.ts';
+import type { LoadedSubmission } from '../submission/loaded-submission.ts';
+import type { LoadOptions } from '../submission/submission.ts';
+import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
+import type { LabTest } from '../testkit/lab-test/lab-test.ts';
+import { loadCode } from './load-code.ts';
+import { noPortResult, standsInFor } from './no-port.ts';
+
+interface Tools {
+  sandbox: Sandbox | undefined;
+  compile: LoadOptions['compile'];
+}
+
+/** The builds of one round, each made when a run first needs it. A lab that does not build leaves the others intact. */
+export class Builds {
+  /** The runs whose labs are built together: ours, or all if the plan has only the course's tests. */
+  readonly mainRuns: readonly PlannedRun[];
+  readonly #plan: Plan;
+  readonly #tools: Tools;
+  readonly #mainLabs: ReadonlySet<LabEntry>;
+  readonly #builds = new Map<LabEntry | 'main', Promise<LoadedSubmission | undefined>>();
+  readonly #errors = new Map<LabEntry, LabsError>();
+
+  constructor(plan: Plan, tools: Tools) {
+    const ours = runsOf(plan).filter(({ test }) => test.original === undefined);
+    this.mainRuns = ours.length > 0 ? ours : runsOf(plan);
+    this.#plan = plan;
+    this.#tools = tools;
+    // In `labs ci`, each lab is built by itself, and no error of the code ends the command.
+    this.#mainLabs = new Set(plan.settings.command === 'ci' ? [] : this.mainRuns.map(({ test }) => test.entry));
+  }
+
+  /** Undefined if the test's lab does not build. @throws LabsError for an error that ends the command. */
+  async codeFor({ test }: { test: LabTest }): Promise<LoadedSubmission | undefined> {
+    const key = this.#mainLabs.has(test.entry) ? 'main' : test.entry;
+    const build = this.#builds.get(key) ?? (key === 'main' ? this.#loadMain() : this.#loadLabs([key]));
+    this.#builds.set(key, build);
+    const code = await build;
+    return this.hasError({ test }) ? undefined : code;
+  }
+
+  /** Notes that a lab's code has failed while a worker loaded it. @throws the error if it ends the command. */
+  async noteError({ test }: PlannedRun, error: unknown): Promise<void> {
+    if (!concernsOneLab(error)) throw error;
+    if (!this.hasError({ test })) this.#errors.set(test.entry, error);
+    if (this.#mainLabs.has(test.entry) && !(await this.#hasStandIn(test))) throw error;
+  }
+
+  hasError({ test }: { test: LabTest }): boolean {
+    return this.#errors.has(test.entry);
+  }
+
+  /** The result of a run whose lab has an error. */
+  async unbuiltResult(plannedRun: PlannedRun): Promise<FinishedRun> {
+    const error = known(this.#errors.get(plannedRun.test.entry), 'error of a lab that is not built');
+    if (await this.#hasStandIn(plannedRun.test)) return noPortResult(plannedRun, error);
+    const run = { ...unbuiltRun(error.message, error), status: unbuiltStatus(error) };
+    if (run.failure !== null && error.places.length > 0) {
+      const { buildCauseOf } = await import('../failures/explain/root-cause-of.ts');
+      const { SourceFiles } = await import('../failures/own-code/source-files.ts');
+      const files = new SourceFiles(codeFolderOf(this.#plan.workspace));
+      run.failure = { ...run.failure, rootCause: buildCauseOf(error.places, files) };
+    }
+    return { plannedRun, run: judgeOriginalRun(plannedRun.test, run) };
+  }
+
+  /** Waits for all builds that have begun, and returns the files that went into them. */
+  async inputs(): Promise<string[]> {
+    const builds = await Promise.allSettled(this.#builds.values());
+    return builds.flatMap((build) => (build.status === 'fulfilled' ? (build.value?.inputs ?? []) : []));
+  }
+
+  async #hasStandIn(ours: LabTest): Promise<boolean> {
+    const original = this.#plan.tests.find(({ test }) => standsInFor(test, ours));
+    return original !== undefined && (await this.codeFor(original)) !== undefined;
+  }
+
+  /** @throws LabsError if nothing in the plan builds, so that there is nothing to report but this error. */
+  async #loadMain(): Promise<LoadedSubmission | undefined> {
+    const labs = [...this.#mainLabs];
+    const code = await this.#loadLabs(labs);
+    if (code !== undefined) return code;
+    for (const other of this.#plan.tests.filter(({ test }) => !this.#mainLabs.has(test.entry)))
+      if (await this.codeFor(other)) return undefined;
+    throw labs.map((lab) => this.#errors.get(lab))[0];
+  }
+
+  /** Builds those of the labs that can be built, and notes the errors of the others. */
+  async #loadLabs(labs: readonly LabEntry[]): Promise<LoadedSubmission | undefined> {
+    try {
+      return await this.#load(labs);
+    } catch (error) {
+      if (!concernsOneLab(error)) throw error;
+      for (const lab of labs) {
+        if (labs.length === 1) this.#errors.set(lab, error);
+        else await this.#loadLabs([lab]);
+      }
+      const built = labs.filter((lab) => !this.#errors.has(lab));
+      return built.length === 0 ? undefined : this.#load(built);
+    }
+  }
+
+  async #load(labs: readonly LabEntry[]): Promise<LoadedSubmission> {
+    const { workspace, settings } = this.#plan;
+    const { sandbox, compile } = this.#tools;
+    const runs = runsOf(this.#plan).filter(({ test }) => labs.includes(test.entry));
+    const code = await loadCode(runs, { ...settings.code, compile }, workspace, sandbox);
+    return settings.command !== 'ci' && showsOneRun(settings) ? code.withOwnVariables() : code;
+  }
+}
