@@ -69,7 +69,8 @@ export function noteLastRun(
   for (const { id, verdict, shown } of outcomesOf(document)) {
     const before = tests.get(id);
     // A test is not fixed by leaving out the run that failed.
-    const isRetried = !before || runs.some((run) => run.id === id && run.seed === before.seed);
+    const isRetried =
+      !before || runs.some((run) => run.id === id && run.seed === before.seed && run.status === 'passed');
     if (verdict === 'failed') tests.set(id, { token: joinToken(shown), seed: shown.seed });
     else if (verdict === 'passed' && isRetried) tests.set(id, null);
   }

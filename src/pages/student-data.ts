@@ -48,6 +48,8 @@ export interface TestView {
   points: number;
   earned: number;
   seeds: readonly SeedView[];
+  /** The verdict on the test together with `own`. */
+  state: SeedView['state'];
   /** Names the files from which the test's lab was last built; undefined while it does not build. */
   build: string | undefined;
   /** Is there code from before the last change? */

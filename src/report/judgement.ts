@@ -21,6 +21,8 @@ export interface JudgedTest {
   verdict: Verdict;
   /** True while some of its runs are still to come. */
   isPending: boolean;
+  /** True if some of its runs were never made. */
+  isCutShort: boolean;
 }
 
 export interface CourseVerdict {
@@ -30,6 +32,7 @@ export interface CourseVerdict {
   failures: readonly TestReport[];
   /** True while a run is still to come that may fail the test, or get it more seeds. */
   isPending: boolean;
+  isCutShort: boolean;
   /** The ids of the ports that fail by the course's checks. */
   failingPorts: readonly string[];
 }
@@ -41,8 +44,13 @@ export interface Judgement {
   exitCode: number;
 }
 
-/** A test with one failed run has failed, whatever the other runs say. */
-export const WORST_FIRST: readonly Verdict[] = ['failed', 'undecided', 'skipped', 'passed'];
+/** One failed run fails a test. A run that was not made is neither a pass nor a failure, so any other run outranks it. */
+const PRECEDENCE: readonly Verdict[] = ['failed', 'undecided', 'passed', 'skipped'];
+
+/** The verdict on some runs of one test. */
+export function verdictOn(statuses: readonly TestReport['status'][]): Verdict {
+  return PRECEDENCE.find((verdict) => statuses.some((status) => VERDICTS[status] === verdict)) ?? 'skipped';
+}
 
 /** Gives the verdicts, the counts and the exit code of a report. The terminal, the page and CI all show these. */
 export function judge({ parts }: { parts: readonly { tests: readonly TestReport[] }[] }): Judgement {
@@ -74,18 +82,27 @@ function wasMade({ status }: Pick<TestReport, 'status'>): boolean {
 function judgeTest(runs: readonly [TestReport, ...TestReport[]], deciding: TestReport['suite']): JudgedTest {
   const { id, goName = id } = runs.find(({ suite }) => suite === 'handout') ?? runs[0];
   const course = judgeForCourse(runs, deciding);
-  // Where the course's test has a verdict, a port that was not run takes nothing away.
-  const isDecided = course !== undefined && course.verdict !== 'skipped';
-  const counted = runs.filter(({ status, suite }) => status !== 'skipped' || !(isDecided || suite === 'handout'));
-  const verdict = worstOf(counted.map((run) => (wasStopped(run) ? 'skipped' : VERDICTS[run.status])));
+  const verdict = tallied(runs, ({ status }) => status);
   return {
     id,
     name: goName,
     runs,
     course,
     verdict,
+    isCutShort: runs.some(isMissed),
     isPending: runs.some(({ skipReason }) => skipReason === 'pending'),
   };
+}
+
+/** A run that labs has stopped might have gone either way, so a test that would otherwise pass counts as skipped. */
+function tallied(runs: readonly TestReport[], statusOf: (run: TestReport) => TestReport['status']): Verdict {
+  const verdict = verdictOn(runs.filter((run) => !wasStopped(run)).map(statusOf));
+  return verdict === 'passed' && runs.some(wasStopped) ? 'skipped' : verdict;
+}
+
+/** Tells whether a command has ended, or given up, before it made a run that its verdict needs. */
+function isMissed({ skipReason }: TestReport): boolean {
+  return skipReason === 'interrupted' || skipReason === 'bail' || skipReason === 'stall' || skipReason === 'limit';
 }
 
 function judgeForCourse(all: readonly TestReport[], deciding: TestReport['suite']): CourseVerdict | undefined {
@@ -94,12 +111,12 @@ function judgeForCourse(all: readonly TestReport[], deciding: TestReport['suite'
   const plain = all.filter(({ courseStatus }) => courseStatus !== undefined);
   const runs = plain.filter(({ suite }) => suite === deciding);
   if (runs.length === 0) return undefined;
-  const counted = runs.filter(({ skipReason }) => skipReason !== 'pending' && !isUnjudged(skipReason));
   return {
-    verdict: worstOf(counted.map(verdictOf)),
+    verdict: tallied(runs, ({ courseStatus = 'skipped' }) => courseStatus),
     runs: runs.filter((run) => verdictOf(run) !== 'skipped'),
     failures: runs.filter((run) => verdictOf(run) === 'failed'),
     isPending: plain.some(({ skipReason }) => skipReason === 'pending'),
+    isCutShort: runs.some(isMissed),
     failingPorts: [
       ...new Set(plain.flatMap((run) => (run.suite !== deciding && verdictOf(run) === 'failed' ? run.id : []))),
     ],
@@ -127,12 +144,4 @@ export function excusingUnjudged(results: readonly FinishedRun[]): FinishedRun[]
 /** Tells whether a run is a test of the handout that has failed with paused goroutines. */
 export function failsWithHolds({ suite, strategy, failure }: TestReport): boolean {
   return suite === 'handout' && strategy !== undefined && failure !== null;
-}
-
-function isUnjudged(reason: TestReport['skipReason']): boolean {
-  return reason === 'no-verdict' || reason === 'cpu-limit';
-}
-
-function worstOf(verdicts: readonly Verdict[]): Verdict {
-  return WORST_FIRST.find((verdict) => verdicts.includes(verdict)) ?? 'skipped';
 }

@@ -23,11 +23,11 @@ const MESSAGE_CHARS_MAX = 200;
 type CourseTest = JudgedTest & { course: CourseVerdict };
 
 /** A verdict with the runs on which it rests. */
-type Counted = Pick<JudgedTest, 'verdict' | 'runs' | 'isPending'>;
+type Counted = Pick<JudgedTest, 'verdict' | 'runs' | 'isPending' | 'isCutShort'>;
 
 /**
  * The two verdicts on some parts: that of the course's tests, and then what `labs` has found beyond them. Together they
- * account for the tally. A tick is final: a line has none while runs are pending.
+ * account for the tally. A tick is final: a line has none while runs are pending, or after an interruption.
  *
  * @param causes those of the whole report.
  * @param isBrief true to quote only the first of the failing tests.
@@ -37,6 +37,12 @@ export function verdictLines(
   causes: readonly Cause[],
   isBrief: boolean = false,
 ): VerdictLine[] {
+  const lines = linesOf(parts, causes, isBrief);
+  const isInterrupted = parts.some(({ tests }) => tests.some(({ skipReason }) => skipReason === 'interrupted'));
+  return lines.map((line) => (isInterrupted && line.state === 'passed' ? { ...line, state: 'open' } : line));
+}
+
+function linesOf(parts: readonly PartReport[], causes: readonly Cause[], isBrief: boolean): VerdictLine[] {
   const { tests } = judge({ parts });
   if (tests.every(({ runs }) => runs[0]?.suite === undefined)) return countLine('tests', tests);
   const ofCourse = tests.filter((test): test is CourseTest => test.course !== undefined);
@@ -85,14 +91,16 @@ function countLine(name: string, tests: readonly Counted[]): VerdictLine[] {
   if (waiting === tests.length) return [];
   const isPending = tests.some((test) => test.isPending);
   const skipped = having('skipped').length - waiting;
+  if (skipped === tests.length) return [{ state: 'open', text: `${name}: ${skipped} skipped`, details: [] }];
   const passing = having('passed');
+  const isOpen = isPending || passing.some(({ isCutShort }) => isCutShort);
   const counts = [
-    `${passing.length} of ${tests.length} pass${isPending ? ' so far' : ''}${runsText(passing.length > 0 ? passing : tests.filter(isRed), passing.length > 0)}`,
+    `${passing.length} of ${tests.length} pass${isOpen ? ' so far' : ''}${runsText(passing.length > 0 ? passing : tests.filter(isRed), passing.length > 0)}`,
     having('undecided').length > 0 && `${having('undecided').length} could not be judged`,
     skipped > 0 && `${skipped} skipped`,
     isPending && (waiting > 0 ? `${waiting} still to run` : 'more runs to come'),
   ];
-  const state = tests.some(isRed) ? 'failed' : isPending || skipped > 0 ? 'open' : 'passed';
+  const state = tests.some(isRed) ? 'failed' : isOpen || skipped > 0 ? 'open' : 'passed';
   return [{ state, text: `${name}: ${counts.filter(Boolean).join('; ')}`, details: [] }];
 }
 
@@ -162,6 +170,7 @@ function foundText(parts: readonly PartReport[], ofCourse: readonly CourseTest[]
     ({ course, runs }) =>
       course.verdict === 'passed' &&
       !course.isPending &&
+      !course.isCutShort &&
       course.failingPorts.length === 0 &&
       !runs.some((run) => run.luck || failsWithHolds(run)),
   );

@@ -1,6 +1,7 @@
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import type { Schedule } from '../../execution/schedule/schedule.ts';
 import { makeDocument, type RunContext } from '../../report/document.ts';
+import { excusingUnjudged } from '../../report/judgement.ts';
 import { verdictLines } from '../../report/verdict-lines.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 
@@ -14,7 +15,8 @@ export function earlyVerdicts(context: RunContext, tell: (line: string) => void)
     for (const [id, runs] of groupBy(firstRuns, ([{ test }]) => partOf(test.id))) {
       if (runs.some(([plannedRun]) => unsettled.has(plannedRun))) continue;
       told.add(id);
-      const ended = runs.map(([, result]) => result);
+      const firsts = new Set(runs.map(([plannedRun]) => plannedRun));
+      const ended = excusingUnjudged([...results.values()]).filter(({ plannedRun }) => firsts.has(plannedRun));
       if (ended.every(({ run }) => run.events === 0)) continue;
       for (const part of makeDocument(ended, context).parts) {
         const [verdict] = verdictLines([part], []);

@@ -1,4 +1,6 @@
-import { type Course, testsOf } from '../../labs/courses/course.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
+import { testsOf } from '../../labs/courses/course.ts';
+import { isInSuite } from '../../labs/courses/suite.ts';
 import { type Cause, labelOf } from '../../report/causes.ts';
 import type { NextStep } from '../../report/closing-lines.ts';
 import type { ReportDocument } from '../../report/document.ts';
@@ -9,16 +11,24 @@ import { outcomesOf, type TestOutcome } from '../../report/test-outcome.ts';
  *
  * @param options the options with which a command finds the same code.
  */
-export function nextSteps(document: ReportDocument, course: Course, options: readonly string[]): NextStep[] {
+export function nextSteps(
+  document: ReportDocument,
+  { course, suite }: LoadedConfig,
+  options: readonly string[],
+): NextStep[] {
   const outcomes = outcomesOf(document);
   const failed = outcomes.find(({ verdict }) => verdict === 'failed');
   if (failed !== undefined) return afterFailure(failed);
   const last = outcomes.at(-1);
-  if (last === undefined || course.makeTest !== undefined || outcomes.some(({ verdict }) => verdict !== 'passed'))
+  if (
+    last === undefined ||
+    course.makeTest !== undefined ||
+    outcomes.some(({ verdict, skipped }) => verdict !== 'passed' || skipped)
+  )
     return [];
   const step = (words: string, purpose: string) => ({ command: ['labs', words, ...options].join(' '), purpose });
   const ran = new Set(outcomes.map(({ id }) => id));
-  if (!testsOf(course, last.part).every(({ id }) => ran.has(id))) {
+  if (!testsOf(course, last.part).every((test) => ran.has(test.id) || !isInSuite(test, suite))) {
     return [step(`test ${last.part}`, 'runs all tests of this part')];
   }
   const following = course.parts[course.parts.findIndex(({ id }) => id === last.part) + 1];
@@ -44,10 +54,10 @@ function afterFailure({ shown: { failure, events } }: TestOutcome): NextStep[] {
 export function nextStep(
   first: Cause | undefined,
   document: ReportDocument,
-  course: Course,
+  config: LoadedConfig,
   options: readonly string[],
 ): NextStep[] {
-  if (first === undefined) return nextSteps(document, course, options).slice(-1);
+  if (first === undefined) return nextSteps(document, config, options).slice(-1);
   const command = ['labs explain', ...options].join(' ');
   return first.run.events === 0 ? [] : [{ command, purpose: `shows what led to this ${labelOf(first)}` }];
 }

@@ -1,5 +1,6 @@
 import chalk from 'chalk';
-import { groupsOf } from '../../base/group-by.ts';
+import { groupsOf, uniqueBy } from '../../base/group-by.ts';
+import { printNotes } from '../../base/print-notes.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
 import { type FinishedRun, isFailure, isPending } from '../../execution/run-result.ts';
@@ -13,6 +14,7 @@ import { closingText, partHeading } from '../../report/formats/list.ts';
 import { reportText } from '../../report/formats/text.ts';
 import { excusingUnjudged } from '../../report/judgement.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
+import { surplusNotes } from '../../report/surplus-notes.ts';
 import { type Terminal, testLine } from '../../report/test-line.ts';
 import { outcomesOfPart } from '../../report/test-outcome.ts';
 import { isSearch } from '../../testkit/lab-test/lab-test.ts';
@@ -67,6 +69,13 @@ export async function createProgress({
   let printed = 0;
   let hasFailure = false;
   let part = '';
+  let surplus: readonly FinishedRun[] = [];
+  const firstRuns = new Set(
+    uniqueBy(
+      plannedRuns.filter(({ test }) => !isSearch(test)),
+      ({ test }) => test,
+    ),
+  );
   const terminal = terminalFor(plannedRuns);
   const spinner = hasLog ? undefined : (await terminalSpinner())?.start(`0 of ${plannedRuns.length} runs`);
   const tellVerdicts = earlyVerdicts(context, (line) => console.error(`note: ${line}`));
@@ -122,7 +131,13 @@ export async function createProgress({
   return {
     onSchedule(schedule) {
       const made = [...schedule.results.values()].filter(({ work }) => work !== undefined);
-      const failed = made.find(({ run }) => isFailure(run));
+      surplus = schedule.surplus;
+      // A further run may turn out to be beyond the budget.
+      const [, failed] =
+        [...schedule.results].find(
+          ([planned, { run, work }]) =>
+            work !== undefined && isFailure(run) && (firstRuns.has(planned) || !schedule.unsettled.has(planned)),
+        ) ?? [];
       if (failed !== undefined) tellFailure(failed);
       if (style === 'list') printReady(schedule);
       if (style === 'text' && spinner === undefined) tellVerdicts(schedule);
@@ -138,8 +153,11 @@ export async function createProgress({
           }
         : undefined,
     stop: () => spinner?.stop(),
-    finish(document, next = [], notes = [], changes = []) {
+    finish(document, next = [], given = [], changes = []) {
       spinner?.stop();
+      const ofSurplus = surplusNotes(surplus, document, context);
+      if (style === undefined) printNotes('note', ofSurplus);
+      const notes = [...given, ...ofSurplus];
       const seconds = ((Date.now() - startedAtMs) / 1000).toFixed(1);
       const shown = presentable(document, MAX_TEXT_CHARS);
       if (style === 'text') {

@@ -15,6 +15,7 @@ import { type Changes, noteLastRun } from '../last-run.ts';
 import { AnswersSoFar } from './answers-so-far.ts';
 import { nextStep, nextSteps } from './next-steps.ts';
 import { createProgress } from './progress.ts';
+import { passedNote } from './report-notes.ts';
 
 const NAMES_MAX = 2;
 
@@ -66,11 +67,16 @@ export async function openScreen(
       const changes = isRead ? changeLines(noteLastRun(submission.folder, document, causes, settings.code)) : [];
       const sameCode = sameCodeOptions(settings.code);
       const next =
-        style === 'text'
-          ? nextStep(causes[0], document, config.course, sameCode)
-          : nextSteps(document, config.course, sameCode);
+        style === 'text' ? nextStep(causes[0], document, config, sameCode) : nextSteps(document, config, sameCode);
       const steps = stubs.hasStopped && causes.length === 0 ? stubs.next : next;
-      progress.finish(document, settings.checksDeterminism ? [] : steps, [...stubs.notes, ...notes], changes);
+      const mayHavePassed = style === 'text' && latest?.surplus.length === 0;
+      const passed = mayHavePassed ? passedNote(document, config, settings.seeds.count) : [];
+      progress.finish(
+        document,
+        settings.checksDeterminism ? [] : steps,
+        [...stubs.notes, ...passed, ...notes],
+        changes,
+      );
     },
   };
 }

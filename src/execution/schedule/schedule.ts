@@ -2,7 +2,7 @@ import { compareRanks } from '../../base/compare-ranks.ts';
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { isHeldOriginal, isLuckTrial, type PlannedRun } from '../plan.ts';
-import { type FinishedRun, isPending, LIMITS, type SkipReason, skippedResult } from '../run-result.ts';
+import { type FinishedRun, isFailure, isPending, LIMITS, type SkipReason, skippedResult } from '../run-result.ts';
 import { WORK_OF_DEATH } from '../work.ts';
 import { PartRuns } from './part-runs.ts';
 import type { ScheduleRules } from './rules.ts';
@@ -16,6 +16,8 @@ export interface Schedule {
   results: Map<PlannedRun, FinishedRun>;
   /** The runs whose results may still change, because they are due or depend on one that is. */
   unsettled: Set<PlannedRun>;
+  /** The failures that workers have found in advance, in runs that are beyond the budget. The results lack them. */
+  surplus: FinishedRun[];
 }
 
 /**
@@ -64,7 +66,13 @@ export function schedule(
 
   for (const stage of STAGES) for (const part of parts) decide(stage, part);
   due.sort((a, b) => compareRanks(a.rank, b.rank));
-  return { due: due.map(({ plannedRun }) => plannedRun), results: inPlanOrder(plan, decided), unsettled };
+  const isBeyondBudget = (each: PlannedRun) => !decided.has(each) || decided.get(each)?.run.skipReason === 'budget';
+  const surplus = [...ended].flatMap(([planned, result]) =>
+    isFailure(result.run) && result.work !== undefined && isBeyondBudget(planned) && !isLuckTrial(planned)
+      ? result
+      : [],
+  );
+  return { due: due.map(({ plannedRun }) => plannedRun), results: inPlanOrder(plan, decided), unsettled, surplus };
 }
 
 /** A run that depends on the budget is not missed after a stop, either. */

@@ -5,7 +5,7 @@ import { earnedShare, roundPoints, VERDICTS } from '../../report/points.ts';
 import { searchedRuns } from './idle-search.ts';
 import { hasFailed, isCurrent, type Row, type Slot } from './result-grid.ts';
 import { untraced } from './seek-causes.ts';
-import { studentCauses, studentVerdicts } from './student-verdicts.ts';
+import { rowStates, studentCauses, studentVerdicts } from './student-verdicts.ts';
 import type { Tester } from './tester.ts';
 
 /** Everything that the student's page shows. @param problems besides those of the labs. */
@@ -28,12 +28,15 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
     const tests = listed.toSorted((a, b) => Number(a.test.isExtra) - Number(b.test.isExtra)).map(({ test }) => test.id);
     return [{ id, title, tests, verdicts: verdicts.get(id) ?? [], isWatched: grid.watched.has(id), waits: reason }];
   });
+  const stateOf = rowStates(tester);
   const hasReference = findReference('labs') !== undefined;
   return {
     folder: { name: nameOf(project.folder), course: config.title, language, hasReference },
     parts,
     status: statusOf(tester, active, problems),
-    ...Object.fromEntries(grid.rows.map((row) => [`test ${row.test.id}`, testView(row, tester)])),
+    ...Object.fromEntries(
+      grid.rows.map((row) => [`test ${row.test.id}`, { ...testView(row, tester), state: stateOf(row) }]),
+    ),
   };
 }
 
@@ -70,7 +73,7 @@ function statusOf(tester: Tester, rows: readonly Row[], others: readonly Problem
   };
 }
 
-function testView(row: Row, { project: { config }, running, grid, building }: Tester): TestView {
+function testView(row: Row, { project: { config }, running, grid, building }: Tester): Omit<TestView, 'state'> {
   const { test, part, lab, slots } = row;
   const points = config.parts[part]?.tests[test.id] ?? 0;
   const statuses = slots.flatMap(({ run, isExtra }) => (isExtra ? [] : [run?.status ?? 'skipped']));

@@ -1,12 +1,14 @@
 import { basename, resolve } from 'node:path';
+import { groupBy } from '../../base/group-by.ts';
 import type { FinishedRun } from '../../execution/run-result.ts';
 import { skippedResult } from '../../execution/run-result.ts';
 import { hasExtraTests } from '../../labs/courses/suite.ts';
-import type { CauseView, Status } from '../../pages/student-data.ts';
+import type { CauseView, Status, TestView } from '../../pages/student-data.ts';
 import { asideLines } from '../../report/asides.ts';
 import { causeRows, reachOf } from '../../report/cause-text.ts';
 import { type Cause, causesOf, labelOf, sentenceOf } from '../../report/causes.ts';
 import { makeDocument, type ReportDocument } from '../../report/document.ts';
+import { judge } from '../../report/judgement.ts';
 import { sentenceAt } from '../../report/place-text.ts';
 import { gradedPart } from '../../report/points.ts';
 import { type VerdictLine, verdictLines } from '../../report/verdict-lines.ts';
@@ -26,15 +28,7 @@ export function studentCauses(
   const slots = slotsOf(rows).filter((slot) =>
     slot.isSkipped ? isCurrent(slot) : slot.run !== undefined || !slot.isExtra,
   );
-  const document = documentOf(
-    [
-      ...unported,
-      ...slots.map((slot) =>
-        slot.run ? { plannedRun: plannedRunOf(slot), run: slot.run } : skippedResult(plannedRunOf(slot), 'pending'),
-      ),
-    ],
-    project,
-  );
+  const document = documentOf([...unported, ...slots.map(lastResultOf)], project);
   const found = causesOf(document);
   const hasEnded = slots.length > 0 && slots.every(({ run }) => run !== undefined);
   if (found.length > 0 || hasEnded) project.onReport?.(document, found);
@@ -59,6 +53,30 @@ export function studentVerdicts({ grid, building, project }: Tester): Map<string
   const document = documentOf([...results, ...toCome], project);
   const causes = causesOf(document);
   return new Map(document.parts.map((part) => [part.id, verdictLines([part], causes)]));
+}
+
+/** The verdict of each row, from the last runs of its test and of that test's original. */
+export function rowStates({ grid, project }: Tester): (row: Row) => TestView['state'] {
+  const unported = grid.unported(grid.rows);
+  const isUnported = (row: Row) => unported.some(({ plannedRun }) => plannedRun.test === row.test);
+  const slots = grid.rows.flatMap((row) => (isUnported(row) ? [] : row.slots));
+  const { parts } = documentOf(
+    [...unported, ...slots.filter((slot) => !slot.isSkipped || isCurrent(slot)).map(lastResultOf)],
+    project,
+  );
+  const runs = groupBy(
+    parts.flatMap(({ tests }) => tests),
+    ({ id }) => id,
+  );
+  return (row) => {
+    const tests = [row, row.own ?? []].flat().flatMap(({ test }) => runs.get(test.id) ?? []);
+    const { verdict = 'skipped', isPending = false } = judge({ parts: [{ tests }] }).tests[0] ?? {};
+    return isPending && (verdict === 'passed' || verdict === 'skipped') ? 'open' : verdict;
+  };
+}
+
+function lastResultOf(slot: Slot): FinishedRun {
+  return slot.run ? { plannedRun: plannedRunOf(slot), run: slot.run } : skippedResult(plannedRunOf(slot), 'pending');
 }
 
 function slotsOf(rows: readonly Row[]): Slot[] {

@@ -6,7 +6,7 @@ const FIRST_ROUND = COURSE_NAMES.map((name) => `${name} 1`);
 
 /** The further seeds of tests whose runs all end in the given way. */
 function bought(runs) {
-  const { made } = playAll(originals(Object.keys(runs)), PIPE, ({ test }) => runs[test.title]);
+  const { made } = playAll([OURS[0], ...originals(Object.keys(runs))], PIPE, ({ test }) => runs[test.title]);
   return made.filter(({ isAdded }) => isAdded).map(nameOf);
 }
 
@@ -87,9 +87,18 @@ describe('in a terminal', () => {
   test('an overdue native run whose port hangs is given up only after another test has failed', () => {
     const handout = originals();
     const rules = { ...TERMINAL, overdue: new Set([handout[1]]) };
-    const hangs = { 're-election 1': runWith('failed', 1_000, { kind: 'liveness' }) };
+    const hangs = { 're-election 1': runWith('timeout', 1_000, { kind: 'liveness' }) };
     expect(madeWith(hangs, rules, handout)).toContain(FIRST_ROUND[1]);
     expect(madeWith({ ...hangs, [FIRST_ROUND[0]]: runWith('failed') }, rules, handout)).not.toContain(FIRST_ROUND[1]);
+  });
+
+  test('an overdue native run goes on if its port has only missed a deadline that the tester has, too', () => {
+    const handout = originals();
+    const runs = {
+      [FIRST_ROUND[0]]: runWith('failed'),
+      're-election 1': runWith('failed', 1_000, { kind: 'liveness' }),
+    };
+    expect(madeWith(runs, { ...TERMINAL, overdue: new Set([handout[1]]) }, handout)).toContain(FIRST_ROUND[1]);
   });
 
   test('a stricter failure stops nothing', () => {

@@ -45,6 +45,7 @@ function tallyFrom(lines) {
   for (const line of lines.flatMap(({ text, details }) => [text, ...details])) {
     const [, passed = 0, all = 0] = /: (\d+) of (\d+) pass/.exec(line) ?? [];
     tally.failed += Number(all);
+    tally.skipped += Number(/: (\d+) skipped$/.exec(line)?.[1] ?? 0);
     move(passed, 'failed', 'passed');
     move(/; (\d+) skipped/.exec(line)?.[1] ?? 0, 'failed', 'skipped');
     move(
@@ -68,8 +69,7 @@ describe('a test of the course and its port count as one', () => {
     [['inconclusive'], { passed: 'failed 4', failed: 'failed 1', open: 'failed 4' }],
     [['harness-error'], { passed: 'failed 3', failed: 'failed 3', open: 'failed 3' }],
     [['stopped'], { passed: 'skipped 4', failed: 'failed 1', open: 'skipped 4' }],
-    // A port is skipped only after another failure.
-    [['skipped'], { passed: 'passed 1', failed: 'failed 1', open: 'skipped 1' }],
+    [['skipped'], { passed: 'passed 0', failed: 'failed 1', open: 'skipped 4' }],
   ];
   const pairs = STATUSES.flatMap((own) => [...STATUSES, 'stricter', 'stopped'].map((port) => [own, port]));
 
@@ -80,10 +80,13 @@ describe('a test of the course and its port count as one', () => {
     ].map(([plannedRun, kind]) => ({ plannedRun, run: endOf(plannedRun, kind) }));
     const document = makeDocument(results, context);
     const state = Object.keys(COURSE).find((key) => COURSE[key].includes(own));
-    const [counted, exitCode] = TABLE.find(([ends]) => ends.includes(port))[1][state].split(' ');
+    const isUnjudged = state === 'open' && own !== 'skipped' && port === 'skipped';
+    const [counted, exitCode] = (isUnjudged ? 'failed 4' : TABLE.find(([ends]) => ends.includes(port))[1][state]).split(
+      ' ',
+    );
     const tally = { passed: 0, failed: 0, skipped: 0, [counted]: 1 };
     expect(judge(document)).toMatchObject({ tally, exitCode: Number(exitCode) });
-    expect(linesOf(document)[0].state).toBe(state);
+    expect(linesOf(document)[0].state).toBe(isUnjudged ? 'failed' : state);
     expect(tallyFrom(linesOf(document))).toEqual(tally);
     expect(text.render(document)).not.toContain('costs no points');
     if (state === 'failed' && port === 'passed')
@@ -145,7 +148,8 @@ checkProperty(
       for (const report of [text.render(document), markdown.render(document, { course: '' })])
         for (const line of lines) expect(report).toContain(`${VERDICT_MARKS[line.state]} ${line.text}`);
       const { handout, course } = json.summary.verdicts;
-      expect(lines[0].text).toContain(`: ${(handout ?? course).passed} of ${(handout ?? course).tests} pass`);
+      const { passed, tests } = handout ?? course;
+      expect(lines[0].text.replace(/: (\d+) skipped$/, ': 0 of $1 pass')).toContain(`: ${passed} of ${tests} pass`);
       expect(results.filter(({ run }) => run.status === 'skipped' && run.skipReason === undefined)).toEqual([]);
       const failsFirstSeed = plan.some(
         (each) => !each.test.isExtra && each.seed === 1 && runOf(each).status === 'failed',

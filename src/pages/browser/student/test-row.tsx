@@ -14,7 +14,7 @@ export const STATE_WORDS: Readonly<Record<SeedView['state'], string>> = {
 };
 
 export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
-  const { id, title, goName, isExtra, isFurtherFailure, points } = test;
+  const { id, title, goName, isExtra, isFurtherFailure, points, state } = test;
   const versions = page.versionsOf(test);
   const seeds = versions.flatMap((version) => version.seeds.map((seed) => ({ ...seed, test: version.id })));
   const first = page.failureOf(test) ?? seeds[0] ?? { test: id, seed: 1 };
@@ -26,9 +26,6 @@ export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
   useEffect(() => {
     if (isHere) row.current?.scrollIntoView({ block: 'nearest' });
   }, [isHere]);
-  const state =
-    (['failed', 'undecided', 'open', 'passed'] as const).find((each) => seeds.some((seed) => seed.state === each)) ??
-    'skipped';
   const name = page.courseNameOf(test) ?? id.slice(id.indexOf('/') + 1);
   return (
     <li ref={row} class={`test ${state} ${isHere ? 'here' : ''} ${seeds.length > SQUARES_MAX ? 'many' : ''}`}>

@@ -1,0 +1,147 @@
+import fc from 'fast-check';
+import { expect } from 'vitest';
+import { LabsError } from '../../../src/base/errors.ts';
+import { groupBy } from '../../../src/base/group-by.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { judgeOriginalRun } from '../../../src/execution/judge-run.ts';
+import { isPending, skippedResult } from '../../../src/execution/run-result.ts';
+import { schedule } from '../../../src/execution/schedule/schedule.ts';
+import { makePlan } from '../../../src/plan/make-plan.ts';
+import { runContext } from '../../../src/plan/run-context.ts';
+import { causesOf } from '../../../src/report/causes.ts';
+import { makeDocument } from '../../../src/report/document.ts';
+import { judge } from '../../../src/report/judgement.ts';
+import { surplusNotes } from '../../../src/report/surplus-notes.ts';
+import { outcomesOf } from '../../../src/report/test-outcome.ts';
+import { verdictLines } from '../../../src/report/verdict-lines.ts';
+import { noPortResult } from '../../../src/round/no-port.ts';
+import { checkProperty } from '../../property.ts';
+import { COURSE_NAMES, OURS, originals, PIPE, runWith, TERMINAL } from '../execution/scheduled.ts';
+
+const context = runContext(makePlan('list', [], { course: '2026', submission: packagePath('reference', 'labs') }));
+
+/** How a run can end → its status and cause, and what that says about the code in the course's test and in ours. */
+const ENDS = {
+  pass: { status: 'passed', original: 'good', ours: 'good' },
+  failure: { status: 'failed', original: 'bad', ours: 'bad' },
+  hang: { status: 'timeout', original: 'bad', ours: 'bad' },
+  memory: { status: 'oom', original: 'nothing', ours: 'bad' },
+  cpu: { status: 'timeout', cause: 'cpu-limit', original: 'nothing', ours: 'bad' },
+  doubt: { status: 'inconclusive', original: 'nothing', ours: 'doubt' },
+  repeats: { status: 'inconclusive', cause: 'repeats', ours: 'stopped' },
+  unbuilt: { status: 'build-error', original: 'bad', ours: 'bad' },
+};
+
+const COMMANDS = fc.record({
+  rules: fc.constantFrom(PIPE, TERMINAL, { stopsAt: 'any' }, {}),
+  machine: fc.constantFrom('native', 'wasm'),
+  seeds: fc.constantFrom([1], [1, 2, 3]),
+  builds: fc.constantFrom('all', 'all', 'all', 'originals', 'nothing'),
+  /** The few runs that do not pass. */
+  others: fc.array(
+    fc.record({ test: fc.nat(7), seed: fc.constantFrom(1, 1, 2, 3), end: fc.constantFrom(...Object.keys(ENDS)) }),
+    { maxLength: 5 },
+  ),
+  events: fc.constantFrom(1_000, 15_000, 60_000),
+  picks: fc.array(fc.nat(), { minLength: 7, maxLength: 7 }),
+  interruptedAfter: fc.option(fc.nat(20), { freq: 2 }),
+});
+
+/** Plays a command whose runs end in any order. */
+function play({ rules, machine, seeds, builds, others, events, picks, interruptedAfter }) {
+  const handout = originals([...COURSE_NAMES.slice(0, 2), 'TestWithoutPort3A'], machine);
+  const ours = OURS.filter(({ test }) => !test.isSearch);
+  const plan = [...ours, ...handout.flatMap(({ test }) => seeds.map((seed) => ({ test, seed })))];
+  const tests = [...new Set([...handout, ...ours].map(({ test }) => test))];
+  const resultOf = (plannedRun) => {
+    const { test, seed } = plannedRun;
+    const side = test.original ? 'original' : 'ours';
+    if (builds === 'originals' && side === 'ours')
+      return noPortResult(plannedRun, new LabsError('build-error', 'no GetState'));
+    const drawn = others.find((each) => tests[each.test] === test && each.seed === seed && ENDS[each.end][side]);
+    const { status, cause, [side]: says } = ENDS[builds === 'nothing' ? 'unbuilt' : (drawn?.end ?? 'pass')];
+    return { plannedRun, run: judgeOriginalRun(test, runWith(status, events, { cause })), work: events, says };
+  };
+  const ended = new Map();
+  for (;;) {
+    const { due, results, surplus } = schedule(plan, ended, {
+      ...rules,
+      addsSeeds: rules.addsSeeds && seeds.length === 1,
+    });
+    if (due.length === 0 || ended.size === interruptedAfter) {
+      const last = [...results.values()].map((each) =>
+        isPending(each.run) ? skippedResult(each.plannedRun, 'interrupted') : each,
+      );
+      return { results: last, ended: [...ended.values()], surplus, isInterrupted: due.length > 0 };
+    }
+    const next = due[picks[ended.size % picks.length] % due.length];
+    ended.set(next, resultOf(next));
+  }
+}
+
+/** The right answer for a test with its port, from what their runs say. */
+function modelOf(results) {
+  const said = results.map(({ says }) => says);
+  const reasons = results.map(({ run }) => run.skipReason);
+  if (said.includes('bad')) return { verdict: 'failed', exitCode: 1 };
+  if (said.includes('doubt')) return { verdict: 'undecided', exitCode: 4 };
+  if (said.includes('stopped')) return { verdict: 'skipped', exitCode: 4 };
+  if (said.includes('good')) return { verdict: 'passed', exitCode: 0 };
+  if (said.includes('nothing') && !reasons.includes('interrupted')) return { verdict: 'undecided', exitCode: 4 };
+  return {
+    verdict: 'skipped',
+    exitCode: reasons[0] === 'no-port' && reasons.every((each) => ['no-port', 'budget'].includes(each)) ? 0 : 4,
+  };
+}
+
+checkProperty(
+  'verdicts, ticks and exit codes follow the model, with interruptions, limits, build errors and further seeds',
+  fc.property(COMMANDS, (command) => {
+    const { results, isInterrupted } = play(command);
+    const document = makeDocument(results, context);
+    const byName = groupBy(results, ({ plannedRun: { test } }) => test.courseName ?? test.id);
+    const model = [...byName].map(([name, own]) => ({ name, ...modelOf(own) }));
+    const { tests, exitCode } = judge(document);
+    const verdictsOf = (some) => Object.fromEntries(some.map(({ name, verdict }) => [name, verdict]));
+    expect(verdictsOf(tests)).toEqual(verdictsOf(model));
+    expect(exitCode).toBe([1, 4, 0].find((code) => model.some((each) => each.exitCode === code)));
+
+    const saidBy = (id) => results.flatMap(({ plannedRun, says }) => (plannedRun.test.id === id ? (says ?? []) : []));
+    const passes = (id) =>
+      saidBy(id).includes('good') && saidBy(id).every((says) => ['good', 'nothing'].includes(says));
+    for (const { id, verdict } of outcomesOf(document))
+      expect([verdict === 'passed', verdict === 'failed'], id).toEqual([passes(id), saidBy(id).includes('bad')]);
+
+    const ofHandout = results.filter(({ plannedRun }) => plannedRun.test.original);
+    const passing = [...new Set(ofHandout.map(({ plannedRun }) => plannedRun.test.id))].filter(passes).length;
+    const lines = verdictLines(document.parts, causesOf(document));
+    expect(Number(/: (\d) of 3 pass/.exec(lines[0].text)?.[1] ?? 0)).toBe(passing);
+    expect(lines[0].state === 'passed').toBe(passing === 3 && !isInterrupted && ofHandout.every(({ says }) => says));
+    if (isInterrupted) expect(lines.map(({ state }) => state)).not.toContain('passed');
+  }),
+  400,
+);
+
+checkProperty(
+  '--bail leaves out a run only after a failure',
+  fc.property(COMMANDS, (command) => {
+    const { results } = play({ ...command, rules: { stopsAt: 'any' } });
+    const hasBailed = results.some(({ run }) => run.skipReason === 'bail');
+    expect(!hasBailed || results.some(({ says }) => says === 'bad')).toBe(true);
+  }),
+  100,
+);
+
+checkProperty(
+  'a failure beyond the budget is in the report, or has a note with its replay line',
+  fc.property(COMMANDS, (command) => {
+    const { results, ended, surplus } = play({ ...command, rules: { budgetScale: 1, addsSeeds: true } });
+    const document = makeDocument(results, context);
+    const notes = surplusNotes(surplus, document, context).join();
+    const failing = outcomesOf(document).flatMap(({ id, verdict }) => (verdict === 'failed' ? id : []));
+    const unreported = ended.filter(({ says, plannedRun }) => says === 'bad' && !failing.includes(plannedRun.test.id));
+    for (const { plannedRun } of unreported) expect(notes).toContain(`labs replay ${plannedRun.test.id}@`);
+    expect(notes === '').toBe(unreported.length === 0);
+  }),
+  200,
+);
