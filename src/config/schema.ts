@@ -190,9 +190,9 @@ const grade = z.strictObject({
     .int()
     .min(1)
     .max(86_400)
-    .default(600)
+    .optional()
     .describe(
-      'CPU time that a submission may use per part, in seconds. Each run gets an equal share, but at least 60 s and at most `limits.cpuS`. Not used with `handout`.',
+      'CPU time that a submission may use per part, in seconds. Each run gets an equal share, but at least 60 s and at most `limits.cpuS`. Not used with `handout`. Default: no limit.',
     ),
   latePolicy: latePolicy.optional().describe('Penalties for late submissions. Default: none.'),
 });

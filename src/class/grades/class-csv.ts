@@ -1,6 +1,9 @@
 import { stringify } from 'csv-stringify/sync';
 import { shownText } from '../../base/shown-text.ts';
 import { asidesIn } from '../../report/asides.ts';
+import type { ReportDocument } from '../../report/document.ts';
+import { sumPoints } from '../../report/points.ts';
+import { outcomesOf } from '../../report/test-outcome.ts';
 import type { ClassDocument } from './class-document.ts';
 
 /** The text of `grades.csv`: one row per student. Every cell is quoted, and a missing score is blank, not zero. */
@@ -24,6 +27,7 @@ export function classCsv({ run, submissions }: ClassDocument): string {
     ...(isMixed ? ['graded_by'] : []),
     ...(hasVerdicts ? ['course_passed', 'course_tests', 'extra_passed', 'extra_tests'] : []),
     ...(hasAsides ? ['notes'] : []),
+    ...(hasVerdicts ? ['course_failed_stricter', 'course_earned', 'extra_earned'] : []),
   ];
   const rows = submissions.map((grade) => {
     const { id, student, status, points, parts, earned, late, score, problem, leftOut } = grade;
@@ -45,7 +49,16 @@ export function classCsv({ run, submissions }: ClassDocument): string {
       ...(isMixed ? [grade.gradedBy?.join(' and ') ?? run.labsVersion] : []),
       ...(hasVerdicts ? tallies.flatMap((tally) => [isKnown ? (tally?.passed ?? '') : '', tally?.tests ?? '']) : []),
       ...(hasAsides ? [asidesIn(grade.report).join('; ')] : []),
+      ...(hasVerdicts ? pointsBySuite(grade.report).map((cell) => (isKnown ? cell : '')) : []),
     ].map((cell) => shownText(String(cell)));
   });
   return stringify([header, ...rows], { quoted: true, quoted_empty: true, escape_formulas: true });
+}
+
+/** A port can pass by the course's checks, and still lose its points. These cells lead from the tallies to the score. */
+function pointsBySuite(report: ReportDocument): number[] {
+  const outcomes = outcomesOf(report);
+  const earnedIn = (suite: string) =>
+    sumPoints(outcomes.map(({ shown, earned }) => (shown.suite === suite ? earned : 0)));
+  return [report.summary.verdicts?.furtherFailures ?? 0, earnedIn('course'), earnedIn('extra')];
 }

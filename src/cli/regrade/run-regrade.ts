@@ -14,7 +14,7 @@ import type { GradeSpec } from '../../class/record/grade-spec.ts';
 import { type ClassEntry, migratedEntry, type UnitRecord } from '../../class/record/journal-record.ts';
 import { UnitKeys, unitsOf } from '../../class/record/units.ts';
 import { classIn } from '../../class/run/graded-class.ts';
-import { makeSpec } from '../../class/run/make-spec.ts';
+import { limitNotes, makeSpec } from '../../class/run/make-spec.ts';
 import { makeAnonymous, withNames } from '../../class/run/private-names.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
@@ -66,6 +66,7 @@ async function regrade(
   if (selected.length > 0 && options.redis === undefined) requireMachine(spec);
   if (spec.handout !== undefined && isWholeRegrade(options))
     await tryBeforeClass(spec, config, isolationFor(spec, options).sandbox);
+  if (selected.length > 0) printNotes('note', limitNotes(config, spec));
   const wantedParts = options.only === undefined ? parts : expandParts(config.course, [options.only]);
   noteNoEffect(
     !wantedParts.some((part) => parts.includes(part)),

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { packagePath } from '../../../../src/base/package-path.ts';
 import { findSecret } from '../../../../src/class/record/course-secret.ts';
-import { makeSpec } from '../../../../src/class/run/make-spec.ts';
+import { limitNotes, makeSpec } from '../../../../src/class/run/make-spec.ts';
 import { RunFolder } from '../../../../src/class/run/run-folder.ts';
 import { loadConfig } from '../../../../src/config/load-config.ts';
 import { folderWith } from '../../../cli/labs.ts';
@@ -15,6 +15,28 @@ it('the runs of a part share its CPU time, and each has enough for a correct sub
   // 2A has ten tests; the course allows 120 s for a run.
   expect([1, 2, 100].map((seeds) => cpuS(seeds))).toEqual([120, 90, 60]);
   expect([1, 100].map((seeds) => cpuS(seeds, { cpuS: 20 }))).toEqual([20, 20]);
+});
+
+it.each([undefined, {}, { limits: { cpuS: 300 } }])(
+  'grading has the limits of labs test with the config %j',
+  (keys) => {
+    const config = loadConfig(
+      folderWith(keys ? { 'grading.config.json': JSON.stringify({ version: 1, ...keys }) } : {}),
+    );
+    const spec = makeSpec({ config, parts: ['2B'], host: 'process', secret: undefined });
+    expect([spec.limits, limitNotes(config, spec)]).toEqual([config.limits, []]);
+  },
+);
+
+it.each([
+  [{ limits: { cpuS: 300 }, grade: { partCpuS: 10 } }, 'grade.partCpuS leaves each run 60 s'],
+  [{ grade: { partCpuS: 80_000 } }, 'grade.partCpuS has no effect'],
+  [{ grade: { limits: { cpuS: 20 } } }, 'cpuS is 20 instead of 120'],
+  [{ timeoutS: 5 }, 'timeoutS has no effect'],
+])('the limits %j get a note', (keys, note) => {
+  const config = loadConfig(folderWith({ 'grading.config.json': JSON.stringify({ version: 1, ...keys }) }));
+  const spec = makeSpec({ config, parts: ['2B'], host: 'process', secret: undefined });
+  expect(limitNotes(config, spec)).toEqual([expect.stringContaining(note)]);
 });
 
 it('a spec names the tests whose points come on top', () => {
