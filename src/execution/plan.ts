@@ -6,6 +6,7 @@ import type { Variation } from '../harness/variation.ts';
 import type { Course, Part } from '../labs/courses/course.ts';
 import { isInSuite } from '../labs/courses/suite.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
+import type { Companions } from '../testkit/lab-test/original.ts';
 import type { Suite } from '../testkit/lab-test/policy.ts';
 
 /** The usual number of seeds of a search that is asked for by name. */
@@ -19,8 +20,8 @@ export interface PlannedRun {
   variation?: Variation;
   /** Path of the run's file, as the user wrote it. */
   file?: string;
-  /** Present for a handout's test that runs as plain Go: the functions that run in its process, with its own. */
-  together?: readonly string[];
+  /** Present for a handout's test that runs as plain Go: the tests that run in its process, with its own. */
+  together?: Companions;
   /** True for a run whose printed lines nobody reads. */
   isSilent?: boolean;
   /** Present for a place in a part's search. The search chooses the run, and the seed of its first place is its own. */

@@ -7,6 +7,8 @@ import type { Unit } from '../record/units.ts';
 export interface PendingUnit extends Unit {
   /** Number of this run of the unit, from 1. A failure has to be confirmed by a second run. */
   attempt: number;
+  /** The referee's budget for the test's package; absent: the usual one. */
+  budgetMs?: number | undefined;
 }
 
 /** The result of a unit, without real time. */

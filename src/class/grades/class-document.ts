@@ -16,6 +16,7 @@ const testGrade = z.object({
   status: z
     .enum(['passed', 'partly', 'failed', 'incomplete'])
     .describe('`incomplete`: a run is missing, or ended by a fault of the harness.'),
+  evidence: z.array(text).exactOptional().describe('What further seeds, our version and plain Go say about a failure.'),
 });
 
 const lateDecision = z.object({

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { realPath } from '../../base/real-path.ts';
 import { remembered } from '../../base/remembered.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
+import { ungradedBeside } from '../../execution/go-test/companions.ts';
 import { requirePlugins } from '../../labs/courses/original-course.ts';
 import { findCourse } from '../../labs/courses/registry.ts';
 import type { GradedPart } from '../../report/points.ts';
@@ -24,10 +25,12 @@ export function handoutSpec(
   requirePlugins(originals);
   const ports = portsOf(realPath(handout.folder), originals);
   const hasHidden = handout.originals.some(({ isHidden }) => isHidden);
+  const ungraded = ungradedBeside(originals, handout.originals).filter(({ machine }) => machine === 'native');
   return {
     digest,
     studentFiles: layout.studentFiles,
     originals,
+    ...(ungraded.length > 0 && { ungraded }),
     ...(hasHidden && { hasHidden, hiddenFiles: handout.hiddenFiles }),
     ...(ports && { ports }),
     ...(originals.some(({ machine }) => machine === 'native') && { hasReferee: true }),

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import chalk from 'chalk';
-import type { Ora } from 'ora';
 import { EXIT } from '../../base/exit-code.ts';
 import { labsVersion } from '../../base/labs-version.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
@@ -26,6 +25,7 @@ import { parseJobs } from '../../plan/parse-count.ts';
 import { judge } from '../../report/judgement.ts';
 import { terminalSpinner } from '../spinner.ts';
 import type { Conclusion } from './conclude-run.ts';
+import { GradeProgress } from './grade-progress.ts';
 
 /** Options of the commands that run a class, as commander delivers them. */
 export interface ClassOptions extends ConfigOptions {
@@ -39,15 +39,6 @@ export interface ClassOptions extends ConfigOptions {
 
 /** The exit code with which a shell reports a process that SIGINT has ended. */
 const INTERRUPTED = 130;
-
-const PLAIN_LINE_EVERY_MS = 15_000;
-/** Number of units after which the remaining time can be estimated. */
-const ESTIMATE_AFTER = 10;
-
-interface GradeProgress {
-  onResult(isSettled: boolean): void;
-  finish(): void;
-}
 
 export function hostOf({ strictIsolation }: ClassOptions): GradeSpec['host'] {
   return strictIsolation ? 'process-per-node' : 'process';
@@ -84,13 +75,10 @@ export async function gradeWithProgress({
       executor,
       onStart: (start) => {
         printStart(start, folder);
-        progress = createGradeProgress(start.units, start.settled, spinner);
+        progress = new GradeProgress(start, spinner);
       },
-      onResult: (isSettled) => progress?.onResult(isSettled),
-      onPlain: (tests) => {
-        spinner?.clear();
-        console.error(`checking ${tests} ${tests === 1 ? 'failure' : 'failures'} with plain Go, on the real clock`);
-      },
+      onResult: (settled) => progress?.onResult(settled),
+      onPlain: (left) => progress?.onPlain(left, run.entries),
     });
     progress?.finish();
     if (document === undefined) return isComplete ? printShard(folder) : printInterrupted(undefined, folder);
@@ -188,48 +176,4 @@ function shownFiles({ path }: RunFolder): string {
 
 function shown(place: RunFolder | string): string {
   return shownPath(typeof place === 'string' ? place : place.path);
-}
-
-/**
- * Shows the progress of a class run and its remaining time on standard error. A terminal has a spinner; otherwise a
- * line is printed now and then.
- *
- * @param total number of units.
- * @param settled number of units that were done before this start.
- * @param spinner of the terminal, if there is one.
- */
-function createGradeProgress(total: number, settled: number, spinner: Ora | undefined): GradeProgress {
-  const startMs = performance.now();
-  const before = settled;
-  let done = settled;
-  let lastLineMs = startMs;
-  spinner?.start(describe());
-
-  function describe(): string {
-    const elapsedMs = performance.now() - startMs;
-    const now = done - before;
-    const left = now < ESTIMATE_AFTER ? undefined : (elapsedMs / now) * (total - done);
-    return `${done} of ${total} verdicts${left === undefined ? '' : `, about ${duration(left)} left`}`;
-  }
-
-  return {
-    onResult(isSettled) {
-      if (isSettled) done++;
-      if (spinner !== undefined) {
-        spinner.text = describe();
-        return;
-      }
-      if (performance.now() - lastLineMs < PLAIN_LINE_EVERY_MS) return;
-      lastLineMs = performance.now();
-      console.error(describe());
-    },
-    finish: () => spinner?.stop(),
-  };
-}
-
-function duration(ms: number): string {
-  const seconds = Math.ceil(ms / 1_000);
-  if (seconds < 90) return `${seconds} s`;
-  const minutes = Math.ceil(seconds / 60);
-  return minutes < 90 ? `${minutes} min` : `${(minutes / 60).toFixed(1)} h`;
 }

@@ -22,12 +22,12 @@ export function nameTests(
   partFor: (test: ListedTest) => string,
 ): Map<ListedTest, Original> {
   const named = new Map<ListedTest, Original>();
-  for (const [id, namesakes] of groupBy(tests, (test) => `${partFor(test)}/${test.name}`)) {
+  for (const [id, namesakes] of groupBy(tests, (test) => `${partFor(test)}/${nameInId(test)}`)) {
     const areApart = new Set(namesakes.map((test) => posix.basename(test.package))).size === namesakes.length;
     // A package and its external tests may each have a function of one name. `-run` takes both.
     const byPackage = groupBy(namesakes, (test) => test.package);
     for (const [folder, [test]] of byPackage) {
-      const longId = `${partFor(test)}/${asWord(areApart ? posix.basename(folder) : folder)}.${test.name}`;
+      const longId = `${partFor(test)}/${asWord(areApart ? posix.basename(folder) : folder)}.${nameInId(test)}`;
       named.set(test, {
         id: byPackage.size === 1 ? id : longId,
         package: folder,
@@ -37,6 +37,11 @@ export function nameTests(
     }
   }
   return named;
+}
+
+/** The last slash of an id ends its part, so a subtest has a dot there. Tokens and lists have a use for `@` and `,`. */
+function nameInId({ name }: ListedTest): string {
+  return name.replaceAll(/[@,]/g, encodeURIComponent).replaceAll('/', '.');
 }
 
 function asWord(path: string): string {

@@ -1,11 +1,12 @@
 import { statSync } from 'node:fs';
 import { LabsError } from '../../base/errors.ts';
+import { uniqueBy } from '../../base/group-by.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { Course } from '../../labs/courses/course.ts';
 import { originalCourse } from '../../labs/courses/original-course.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
-import type { Original } from '../../testkit/lab-test/original.ts';
+import { functionOf, type Original } from '../../testkit/lab-test/original.ts';
 import { listProblems, type Problem, type ResolvedConfig, requiredPoints } from '../resolve-config.ts';
 import type { Config } from '../schema.ts';
 import type { TestBuild } from './compiled-files.ts';
@@ -33,6 +34,8 @@ interface Placed {
 type FindTests = (path: Problem['path'], name: string, part?: string) => ListedTest[];
 
 const PART_ID = /^(?!all$)[a-z\d][\w.-]{0,63}$/i;
+/** Go's name of a subtest has no blanks. */
+const SUBTEST = /^((?:[^*]*?\/)??Test[^/*]*)\/([^*\s]+)$/;
 
 /**
  * Makes a course of the tests in a folder, with the config's parts and points. A test that the config does not name is worth
@@ -47,7 +50,7 @@ export function resolveHandout(
   { build, mayLackTests }: { build: TestBuild; mayLackTests: boolean },
 ): ResolvedHandout {
   const all = listTests(folder, build);
-  const listed = all.filter(isBuilt);
+  const listed = withSubtests(all.filter(isBuilt), config.parts);
   if (listed.length === 0) throw noTests(folder);
   const problems: Problem[] = [];
   const report = (path: Problem['path'], message: string) => problems.push({ path, message, changesScores: true });
@@ -59,12 +62,15 @@ export function resolveHandout(
     );
     const found = usual.length > 0 ? usual : matching;
     const names = () => [...new Set(listed.map((test) => (name.endsWith('.go') ? test.file : test.name)))];
-    if (found.length === 0 && !mayLackTests)
-      report(path, `the handout has no test '${name}'; ${suggest(name, names())}`);
+    const advice = () =>
+      /(^|\/)Test.*\/.*[*\s]/.test(name) ? 'name each subtest as `go test -v` prints it' : suggest(name, names());
+    if (found.length === 0 && !mayLackTests) report(path, `the handout has no test '${name}'; ${advice()}`);
     return found;
   };
   const placed = placeTests(config.parts, find, report);
-  const hidden = new Set(config.hidden?.flatMap((name, i) => find(['hidden', i], name)));
+  const namedHidden = config.hidden?.flatMap((name, i) => find(['hidden', i], name)) ?? [];
+  // The subtests of a function share its code and its process, so they are hidden together.
+  const hidden = new Set(listed.filter((test) => namedHidden.some((other) => isSameFunction(test, other))));
   for (const [i, name] of Array.isArray(config.realClock) ? config.realClock.entries() : [])
     if (!listed.some((test) => test.package === name)) find(['realClock', i], name);
   const onRequest = requestable(listed, placed, config);
@@ -109,6 +115,25 @@ export function resolveHandout(
     parts,
     problems: [...problems, ...(isSound ? listProblems(config, course) : [])],
   };
+}
+
+/** Replaces each function by those of its subtests to which the config gives points. Only a run can tell which there are. */
+function withSubtests(functions: readonly ListedTest[], parts: Config['parts']): ListedTest[] {
+  const named = Object.entries(parts).flatMap(([part, { tests }]) =>
+    Object.keys(tests).flatMap((name) => {
+      const [, parent, subtest] = SUBTEST.exec(name) ?? [];
+      if (parent === undefined || testsMatching(functions, name, part).length > 0) return [];
+      return testsMatching(functions, parent, part).map((test) => ({ ...test, name: `${test.name}/${subtest}` }));
+    }),
+  );
+  return functions.flatMap((test) => {
+    const own = named.filter((subtest) => isSameFunction(subtest, test));
+    return own.length === 0 ? test : uniqueBy(own, ({ name }) => name);
+  });
+}
+
+function isSameFunction(a: ListedTest, b: ListedTest): boolean {
+  return a.file === b.file && functionOf(a.name) === functionOf(b.name);
 }
 
 /** The fields of an original that say how it runs. */
@@ -167,7 +192,12 @@ function testsMatching(listed: readonly ListedTest[], pattern: string, part: str
   const escaped = pattern.replace(/^\.\//, '').replaceAll(/[$()+.?[\\\]^{|}]/g, '\\$&');
   const end = new RegExp(`(^|/)${escaped.replaceAll('**/', '').replaceAll(/\*+/g, '.*')}$`);
   const pathsOf = (test: ListedTest) =>
-    pattern.endsWith('.go') ? [test.file] : [test.package, usualPart(test)].map((above) => `${above}/${test.name}`);
+    pattern.endsWith('.go')
+      ? [test.file]
+      : [test.package, usualPart(test)].flatMap((above) => [
+          `${above}/${test.name}`,
+          `${above}/${functionOf(test.name)}`,
+        ]);
   const found = listed.filter((test) => pathsOf(test).some((path) => end.test(path)));
   if (found.length === 0 && pattern.startsWith(`${part}/`))
     return testsMatching(listed, pattern.slice(`${part}/`.length).replace(/\.(?=Test)/, '/'), undefined);

@@ -1,18 +1,26 @@
 import { known } from '../../base/assert.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import { repeatsTest } from '../../testkit/lab-test/lab-test.ts';
+import type { Original } from '../../testkit/lab-test/original.ts';
 import { isHeldOriginal, type PlannedRun } from '../plan.ts';
 import { type FinishedRun, failsCourse, type RunResult } from '../run-result.ts';
-import { failsTest, packageOf, refereed, refereeRuns, type TestRuns } from './referee.ts';
+import { packageOf, ungradedBeside } from './companions.ts';
+import { USUAL_BUDGET_MS } from './package-budget.ts';
+import { failsTest, refereed, refereeRuns, type TestRuns } from './referee.ts';
 
 /**
  * Makes the runs that the referee needs for the results of one command, and returns these results as they count.
  *
  * @param play makes runs that appear in no report.
+ * @param all the handout's tests, with those that the command does not run.
  */
 export async function askReferee(
   results: readonly FinishedRun[],
   play: (plannedRuns: readonly PlannedRun[]) => Promise<ReadonlyMap<PlannedRun, RunResult>>,
+  {
+    all = [],
+    budgetMs = USUAL_BUDGET_MS,
+  }: { all?: readonly Original[] | undefined; budgetMs?: number | undefined } = {},
 ): Promise<FinishedRun[]> {
   const failedPorts = results.filter(
     (each) => !each.plannedRun.test.original && failsCourse(each) && failsTest(each.run),
@@ -34,10 +42,15 @@ export async function askReferee(
     return { ...runs, labTest: test, bySeed };
   });
   const graded = tests.map(({ original }) => original);
+  const ungraded = ungradedBeside(graded, all);
   for (let next = refereeRuns(tests); next.length > 0; next = refereeRuns(tests)) {
     const planned = next.map(({ test, seed, isPlain }) => ({
       test,
-      plannedRun: { test: test.labTest, seed, ...(isPlain && { together: packageOf(test.original, graded) }) },
+      plannedRun: {
+        test: test.labTest,
+        seed,
+        ...(isPlain && { together: { ...packageOf(test.original, graded, ungraded), budgetMs } }),
+      },
     }));
     const ended = await play(planned.map(({ plannedRun }) => plannedRun));
     for (const { test, plannedRun } of planned) {

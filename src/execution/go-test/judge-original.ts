@@ -5,6 +5,7 @@ import { type Complaint, framesOf } from '../../harness/nodes/go/machine/test-re
 import { describeAccess, NO_DATA_RACE } from '../../testkit/lab-test/data-races.ts';
 import { explainDeath } from '../../testkit/lab-test/explain-death.ts';
 import { SIMULATED_CALLS } from '../../testkit/lab-test/lacking-calls.ts';
+import { isSubtest } from '../../testkit/lab-test/original.ts';
 import { blamedFirst, raceAdvice } from '../../testkit/lab-test/race-advice.ts';
 import { PANIC_TITLE, type RunFailure, type RunStatus, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
 import { describeWaiting, waitingGoroutines } from '../../testkit/lab-test/waiting-goroutines.ts';
@@ -138,7 +139,9 @@ function doubtfulSkip({ realClock, report: { lack, skippers } }: BinaryEnd): Fau
 }
 
 function absence(name: string): Fault {
-  const hint = 'look at the build constraints of its file: tests are built for Linux, without tags';
+  const hint = isSubtest(name)
+    ? 'the config has to name a subtest as `go test -v` prints it'
+    : 'look at the build constraints of its file: tests are built for Linux, without tags';
   return { status: 'inconclusive', message: `Go finds no test ${name} in the package`, hint };
 }
 

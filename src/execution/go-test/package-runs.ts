@@ -2,6 +2,7 @@
 
 import { known } from '../../base/assert.ts';
 import type { Originals } from '../../submission/go/go-test/originals.ts';
+import type { Companions } from '../../testkit/lab-test/original.ts';
 import type { OriginalRequest, OriginalRun, OriginalRunner } from './original-runner.ts';
 
 interface PackageRun {
@@ -17,12 +18,12 @@ const latest = new WeakMap<Originals, Map<string, PackageRun>>();
 export async function runInPackage(
   runner: OriginalRunner,
   originals: Originals,
-  request: OriginalRequest & { together: readonly string[] },
+  request: OriginalRequest & { together: Companions },
 ): Promise<OriginalRun> {
   const { name, together, ...common } = request;
   const runs = latest.get(originals) ?? new Map<string, PackageRun>();
   latest.set(originals, runs);
-  const key = `${request.seed} ${together}`;
+  const key = `${request.seed} ${together.names}`;
   for (let run = runs.get(key); run?.taken.has(name) === false; run = runs.get(key)) {
     run.taken.add(name);
     const result = (await run.results)?.get(name);

@@ -51,11 +51,6 @@ export function refereeRuns<Test extends TestRuns>(tests: readonly Test[]): Refe
   return seeded.length > 0 ? seeded : runs;
 }
 
-/** The functions of a plain run for a test. Hidden ones are among them, so no report may show more of that run than a verdict. */
-export function packageOf(test: Original, graded: readonly Original[]): string[] {
-  return [...new Set(graded.filter((other) => other.package === test.package).map(({ name }) => name))];
-}
-
 /** One of a test's graded runs as it counts; undefined while the referee needs more runs. */
 export function refereed<Graded extends Run>(run: Graded, test: TestRuns): Graded | undefined {
   if (run.failure === null || !failsTest(run)) return run;
@@ -63,13 +58,12 @@ export function refereed<Graded extends Run>(run: Graded, test: TestRuns): Grade
   if (ruling.kind === 'stands') return run;
   if (ruling.kind !== 'withheld') return undefined;
   const { runs, plain } = ruling;
-  const there = plain.status === 'passed' ? 'passes' : 'has no verdict';
   const here =
     run.realClock === undefined
       ? `in the simulation with ${runs.filter(failsTest).length} of ${runs.length} seeds`
       : 'alone';
-  const message = `the test ${there} when its package runs as plain Go, but fails ${here}: ${run.failure.message}`;
-  const hint = `this may be no mistake of yours. The staff can let plain Go decide, with ${realClockLine([test.original.package])} in the config`;
+  const message = `the test ${plainResult(plain)} when its package runs as plain Go, but fails ${here}: ${run.failure.message}`;
+  const hint = `this may be no mistake of yours. The staff can grant you the points, or let plain Go decide, with ${realClockLine([test.original.package])} in the config`;
   return { ...run, status: 'inconclusive', failure: { ...run.failure, cause: 'unconfirmed', message, hint } };
 }
 
@@ -85,6 +79,24 @@ export function failsTest({ status, failure }: Run): boolean {
 
 export function passesFurtherSeed({ seeds, withSeed }: TestRuns): boolean {
   return furtherSeeds(seeds).some((seed) => withSeed(seed)?.status === 'passed');
+}
+
+/** What the referee's runs say about a failed test, in sentences. Hidden tests run with the others, so it has only verdicts. */
+export function evidenceOf({ original, seeds, withSeed, failsPort, plain }: TestRuns): string[] {
+  const isLate = plain?.status === 'timeout' && !original.isHidden;
+  const further = furtherSeeds(seeds).flatMap((seed) => withSeed(seed) ?? []);
+  return [
+    further.length > 0 &&
+      `The test fails with ${further.filter(failsTest).length} of ${further.length} further seeds, which earn nothing.`,
+    failsPort && 'Our version of the test fails too.',
+    plain &&
+      `When its package runs as plain Go, without the simulation, the test ${isLate ? 'does not end before the package’s time is up' : plainResult(plain)}.`,
+  ].flatMap((sentence) => sentence || []);
+}
+
+function plainResult(plain: Run): string {
+  if (failsTest(plain)) return 'fails too';
+  return plain.status === 'passed' ? 'passes' : 'has no verdict';
 }
 
 function rulingOn({ original, seeds, withSeed, failsPort, plain }: TestRuns): Ruling {

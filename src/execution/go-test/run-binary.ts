@@ -6,6 +6,7 @@ import type { Command, Executable } from '../../harness/nodes/go/machine/go-proc
 import { Machine, OWN_NAME } from '../../harness/nodes/go/machine/machine.ts';
 import { limitBehindPath, modulePathIn } from '../../harness/nodes/go/machine/machine-limits.ts';
 import { type Print, TestReports } from '../../harness/nodes/go/machine/test-reports.ts';
+import { patternOf } from '../../submission/go/go-test/test-arguments.ts';
 import type { FoundProgram } from '../../submission/go/go-test/test-programs.ts';
 import { MachineRecorder } from '../../testkit/servers/noted-run/machine-recorder.ts';
 import type { BinaryRun, FromGoWorker } from './messages.ts';
@@ -34,9 +35,9 @@ const executables = new Map<string, Executable>();
 
 /** Runs a test binary on a machine of its own. The last message has its end. */
 export async function runBinary(run: BinaryRun, host: BinaryHost): Promise<void> {
-  const { codePath, folder, args, env, limitMs, judged, limits, records, ...options } = run;
+  const { codePath, folder, args, env, limitMs, judged, subtest, limits, records, ...options } = run;
   const programs = new Map<string, FoundProgram>();
-  const reports = new TestReports(judged ?? '');
+  const reports = new TestReports(judged ?? '', subtest);
   const recorder = records && new MachineRecorder(records === 'steps');
   const output = new Output();
   const modulePath = modulePathIn(`/${run.module.name}`, host.readReal);
@@ -81,7 +82,7 @@ export async function runBinary(run: BinaryRun, host: BinaryHost): Promise<void>
     if (words[0] === 'output') print(words[1] ?? '', true);
     if (ENDINGS.includes(words[0] ?? '')) recorder?.finish(machine.moment.atMs);
     if (words[0] === 'stack') toldAtMs = Number.NEGATIVE_INFINITY;
-    if (words[0] === 'start') return judged && [`^${judged}$`, OWN_NAME, ...args].join('\n');
+    if (words[0] === 'start') return judged && [patternOf([subtest ?? judged]), OWN_NAME, ...args].join('\n');
     return reports.hear(machine.moment, words);
   };
   const executable = executableOf(codePath, host);

@@ -8,6 +8,7 @@ export interface Original {
   id: string;
   /** The folder of its package, relative to the top of the handout, with slashes: `src/raft1`, or `.`. */
   package: string;
+  /** As `go test -v` prints it. A subtest is an original of its own if the config gives it points. */
   name: string;
   /** Of the test's file and its tester. A replay line has it, to tell whether the tests are the same. */
   digest: string;
@@ -23,4 +24,23 @@ export interface Original {
   hasKnownDeadlines?: true;
   /** Present for a test of MapReduce. Its plugins need the native machine, and are costly, so it runs only when it is asked for. */
   needsPlugins?: true;
+}
+
+/** The function that a test's name begins with: `TestRecovery` for the subtest `TestRecovery/Basic`. */
+export function functionOf(name: string): string {
+  return name.replace(/\/.*/, '');
+}
+
+export function isSubtest(name: string): boolean {
+  return name.includes('/');
+}
+
+/** Tests of one package that run as plain Go, in one process. */
+export interface Companions {
+  /** The tests that get a verdict. */
+  names: readonly string[];
+  /** Other tests. Those that come before one of `names` run too, because they may set something up. */
+  ungraded?: readonly string[];
+  /** The real time that all tests which do not pass may take together. Absent: each has only its own limit. */
+  budgetMs?: number;
 }

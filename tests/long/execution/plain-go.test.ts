@@ -38,15 +38,58 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('plain Go', ()
       'lets TestMain fail the tests',
       { SetUp: expect.stringContaining('code 1'), Leak: expect.stringContaining('code 1') },
     ],
+    ['keeps the verdict of TestMain after a failure', { Wrong: 'wrong', Leak: expect.stringContaining('code 1') }],
+    ['and after a panic', { Leak: expect.stringContaining('code 1'), 'Table/panic': 'panic: broken' }],
+    [
+      'judges subtests one by one, after their siblings',
+      { 'Table/wrong': 'wrong', 'Table/a+b': 'passed', 'Table/last': 'passed' },
+    ],
+    ['lets a function fail its subtests', { 'Table/dirty': 'dirty', 'Table/last': 'dirty' }],
+    ['passes no subtest that does not exist', { 'Table/lost': 'Go finds no test TestTable/lost in the package' }],
     ['counts no test that the submission has made up', { Pretend: expect.stringContaining('code 1'), Wrong: 'wrong' }],
   ])('%s', async (_, expected) => {
     const names = Object.keys(expected).map((name) => `Test${name}`);
-    const runs = await sandboxed.runTogether(built, names, {
-      seed: 1,
-      ...('Hang' in expected && { timeoutMs: 10_000 }),
-    });
+    const runs = await sandboxed.runTogether(
+      built,
+      { names },
+      {
+        seed: 1,
+        ...('Hang' in expected && { timeoutMs: 10_000 }),
+      },
+    );
     const ends = [...runs].map(([name, { status, failure }]) => [name.slice(4), failure?.message ?? status]);
     expect(Object.fromEntries(ends)).toEqual(expected);
+  });
+
+  test('runs the ungraded tests before a graded one, and none after it', async () => {
+    const ungraded = ['TestLeak', 'TestWrong', 'TestSetUp'];
+    const runs = await sandboxed.runTogether(built, { names: ['TestNeedsSetUp'], ungraded }, { seed: 1 });
+    expect([...runs]).toMatchObject([['TestNeedsSetUp', { status: 'passed' }]]);
+  });
+
+  test('has one budget for all tests that hang, after which a quick test still passes', async () => {
+    const names = ['TestHang', 'TestHangAgain', 'TestNoAllocation'];
+    const runs = await sandboxed.runTogether(built, { names, budgetMs: 7_000 }, { seed: 1 });
+    expect(names.map((name) => runs.get(name)?.failure?.message)).toEqual([
+      'TestHang has not ended after 7 s',
+      'TestHangAgain has not ended after 5 s',
+      undefined,
+    ]);
+  });
+
+  test('goes on after an ungraded test that hangs', async () => {
+    const companions = { names: ['TestNoAllocation'], ungraded: ['TestHang', 'TestHangAgain'], budgetMs: 11_000 };
+    expect([...(await sandboxed.runTogether(built, companions, { seed: 1 })).values()]).toMatchObject([
+      { status: 'passed' },
+    ]);
+  });
+
+  test.each(['native', 'wasm'] as const)('agrees with the %s machine about subtests', async (machine) => {
+    const simulated = await Originals.build({ top, folder: 'plain', machine });
+    const statuses = [];
+    for (const name of ['last', 'wrong', 'dirty', 'lost'])
+      statuses.push((await trusted.run(simulated, { name: `TestTable/${name}`, seed: 1 })).status);
+    expect(statuses).toEqual(['passed', 'failed', 'failed', 'inconclusive']);
   });
 
   test('has the user’s folder and environment only outside the sandbox', async () => {
@@ -61,7 +104,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('plain Go', ()
     const packageRuns = vi.spyOn(trusted, 'runTogether');
     onTestFinished(() => packageRuns.mockRestore());
     const together = ['TestSetUp', 'TestWrong'];
-    const run = (name: string) => runInPackage(trusted, built, { name, seed: 1, together });
+    const run = (name: string) => runInPackage(trusted, built, { name, seed: 1, together: { names: together } });
     expect(await Promise.all(together.map(run))).toMatchObject([{ status: 'passed' }, { status: 'failed' }]);
     expect(packageRuns).toHaveBeenCalledTimes(1);
     expect((await run('TestWrong')).failure?.stack).toContain('(/src/plain/work_test.go:');

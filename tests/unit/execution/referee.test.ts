@@ -58,6 +58,6 @@ test('no hidden test runs in the process that gives a public test its result', (
   const open = { ...ORIGINAL, hasRealClock: true } as const;
   const hidden = { ...open, name: 'TestSecret', isHidden: true } as const;
   const chosen = [hidden, open, { ...open, package: 'raft', name: 'TestVote' }, { ...ORIGINAL, name: 'TestGet' }];
-  expect(companionsOf(open, chosen)).toEqual(['TestPut']);
-  expect(companionsOf(hidden, chosen)).toEqual(['TestSecret', 'TestPut']);
+  expect(companionsOf(open, chosen).names).toEqual(['TestPut']);
+  expect(companionsOf(hidden, chosen).names).toEqual(['TestSecret', 'TestPut']);
 });

@@ -29,6 +29,7 @@ export class RunWatch {
   readonly #heard: HeardRun;
   readonly #folder: RunFolder;
   #checks = 0;
+  #endedTests = 0;
   #checksBeforeTest = 0;
   #checksAsleep = 0;
   #checksSinceFailure = 0;
@@ -44,10 +45,12 @@ export class RunWatch {
     this.#folder = folder;
   }
 
-  onReport({ kind, isSealed }: Report): void {
+  /** Called when the report has been heard. */
+  onReport({ kind }: Report): void {
     this.#checksAsleep = 0;
     if (kind === 'progress') this.#progressAtCpuMs = this.#cpuMs;
-    if (kind === 'test ends' && isSealed && this.#run.together) {
+    if (this.#heard.endedTests > this.#endedTests) {
+      this.#endedTests = this.#heard.endedTests;
       this.#cpuMs = 0;
       this.#checksBeforeTest = this.#checks;
       this.#checksSinceFailure = 0;
@@ -83,8 +86,9 @@ export class RunWatch {
 
   #isLate(): boolean {
     const heard = this.#heard;
-    const lateMs = (this.#checks - this.#checksBeforeTest) * CHECK_MS - (this.#run.limitMs || Number.POSITIVE_INFINITY);
-    const isAbandoned = heard.endsSoon && ++this.#checksSinceFailure * CHECK_MS > GRACE_MS;
+    const lateMs = (this.#checks - this.#checksBeforeTest) * CHECK_MS - (heard.limitMs || Number.POSITIVE_INFINITY);
+    this.#checksSinceFailure = heard.endsSoon ? this.#checksSinceFailure + 1 : 0;
+    const isAbandoned = this.#checksSinceFailure * CHECK_MS > GRACE_MS;
     if (lateMs > 0 || isAbandoned) heard.stopped ??= isAbandoned ? 'abandoned' : 'timeout';
     return lateMs > (this.#run.together ? 0 : GRACE_MS) || isAbandoned;
   }

@@ -16,3 +16,9 @@ export function testArguments(pattern: string, timeoutMs: number, parallel: numb
     `-test.parallel=${parallel}`,
   ];
 }
+
+/** The value of `-test.run` for exactly these tests and subtests. */
+export function patternOf(names: readonly string[]): string {
+  const exactly = (level: string) => `^${level.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')}$`;
+  return names.map((name) => name.split('/').map(exactly).join('/')).join('|');
+}

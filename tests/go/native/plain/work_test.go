@@ -35,6 +35,25 @@ func TestHang(t *testing.T)     { time.Sleep(time.Hour) }
 func TestSkip(t *testing.T)     { t.Skip() }
 func TestLeak(t *testing.T)     { hasLeak = true }
 
+func TestTable(t *testing.T) {
+	isOpen, isDirty := false, false
+	t.Run("open", func(t *testing.T) { isOpen = true })
+	t.Run("wrong", func(t *testing.T) { t.Fatal("wrong") })
+	t.Run("a+b", func(t *testing.T) {
+		if !isOpen {
+			t.Fatal("closed")
+		}
+	})
+	t.Run("panic", func(t *testing.T) { panic("broken") })
+	t.Run("dirty", func(t *testing.T) { isDirty = true })
+	t.Run("last", func(t *testing.T) {})
+	if isDirty {
+		t.Fatal("dirty")
+	}
+}
+
+func TestHangAgain(t *testing.T) { time.Sleep(time.Hour) }
+
 var sum int
 
 func TestNoAllocation(t *testing.T) {

@@ -56,12 +56,16 @@ export class TestReports {
   #printed = { event: -1, text: '' };
   #logged = { event: -1, text: '', place: '' };
   #lastWords = '';
+  /** The line with which package testing announces the subtest that has to run, until it has come. */
+  #awaited: string | undefined;
 
-  constructor(test: string) {
+  constructor(test: string, subtest?: string) {
     this.#test = test;
+    this.#awaited = subtest && `=== RUN   ${subtest}\n`;
   }
 
   onPrint({ text, event, process, isFramework }: Print): void {
+    if (isFramework && text === this.#awaited) this.#awaited = undefined;
     if (isFramework || process !== undefined) return;
     const earlier = this.#printed.event === event ? this.#printed.text : '';
     this.#printed = { event, text: (earlier + text).slice(-MESSAGE_CHARS_MAX) };
@@ -83,7 +87,7 @@ export class TestReports {
     // Package testing fails a test that panics, before the runtime has its say.
     if (kind === 'stack' && logged === undefined && /^panic\(/m.test(text)) delete report.failure;
     if (kind === 'log') this.#logged = { event: moment.event, text: shortened(text), place: `(${file}:${line})` };
-    if (kind === 'pass' && isOwn) report.result ??= kind;
+    if (kind === 'pass' && isOwn && this.#awaited === undefined) report.result ??= kind;
     if (kind === 'skip' && isOwn && report.result !== 'fail') report.result = kind;
     if (kind === 'skipping')
       report.skippers = [...new Set([...(report.skippers ?? []), ...framesOf(text, '').split('\n', 1)])];

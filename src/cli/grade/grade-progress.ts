@@ -1,0 +1,71 @@
+import type { Ora } from 'ora';
+import { firstNames } from '../../base/first-names.ts';
+import { shownLine } from '../../base/shown-text.ts';
+import type { ClassEntry } from '../../class/record/journal-record.ts';
+import type { Unit } from '../../class/record/units.ts';
+import type { ClassRunStart } from '../../class/run/grade-into-folder.ts';
+
+const UPDATE_EVERY_MS = { spinner: 250, lines: 15_000 } as const;
+/** Number of units after which the remaining time can be estimated. */
+const ESTIMATE_AFTER = 10;
+const TOLD_MAX = 3;
+
+/** Shows the progress of a class run on standard error. A terminal has a spinner; otherwise a line is printed now and then. */
+export class GradeProgress {
+  readonly #start: Pick<ClassRunStart, 'units' | 'settled'>;
+  readonly #spinner: Ora | undefined;
+  readonly #timer: NodeJS.Timeout;
+  readonly #startMs = performance.now();
+  #settledSince = 0;
+  #plain: { startMs: number; failures: number; left: number; students: string[] } | undefined;
+
+  constructor(start: Pick<ClassRunStart, 'units' | 'settled'>, spinner: Ora | undefined) {
+    this.#start = start;
+    this.#spinner = spinner?.start(this.#describe());
+    this.#timer = setInterval(() => this.#show(), UPDATE_EVERY_MS[spinner ? 'spinner' : 'lines']).unref();
+  }
+
+  onResult(settled: number): void {
+    this.#settledSince += settled;
+  }
+
+  onPlain(left: readonly Unit[], entries: readonly ClassEntry[]): void {
+    const { length } = left;
+    if (this.#plain === undefined) {
+      this.#spinner?.clear();
+      console.error(`checking ${length} ${length === 1 ? 'failure' : 'failures'} with plain Go, on the real clock`);
+    }
+    const codes = new Set(left.map(({ submissionDigest }) => submissionDigest));
+    const students = entries.filter(({ digest }) => codes.has(digest)).map(({ id }) => id);
+    this.#plain = { startMs: performance.now(), failures: length, ...this.#plain, left: length, students };
+  }
+
+  finish(): void {
+    clearInterval(this.#timer);
+    this.#spinner?.stop();
+  }
+
+  #show(): void {
+    if (this.#spinner === undefined) console.error(this.#describe());
+    else this.#spinner.text = this.#describe();
+  }
+
+  #describe(): string {
+    if (this.#plain !== undefined) {
+      const { startMs, failures, left, students } = this.#plain;
+      const waiting = left === 0 ? '' : `; waiting for ${shownLine(firstNames(students, TOLD_MAX).join(', '))}`;
+      return `${failures - left} of ${failures} checks with plain Go after ${duration(performance.now() - startMs)}${waiting}`;
+    }
+    const { units, settled } = this.#start;
+    const done = settled + this.#settledSince;
+    const leftMs = ((performance.now() - this.#startMs) / this.#settledSince) * (units - done);
+    return `${done} of ${units} verdicts${this.#settledSince < ESTIMATE_AFTER ? '' : `, about ${duration(leftMs)} left`}`;
+  }
+}
+
+function duration(ms: number): string {
+  const seconds = Math.ceil(ms / 1_000);
+  if (seconds < 90) return `${seconds} s`;
+  const minutes = Math.ceil(seconds / 60);
+  return minutes < 90 ? `${minutes} min` : `${(minutes / 60).toFixed(1)} h`;
+}
