@@ -1,4 +1,5 @@
 import { known } from '../base/assert.ts';
+import { shownLine } from '../base/shown-text.ts';
 import type { SimNode } from '../harness/nodes/sim-node.ts';
 import type { World } from '../harness/world.ts';
 import type { Outcome, Request } from '../sdk/baseline.ts';
@@ -6,6 +7,16 @@ import type { GetResult, PutResult } from '../sdk/kvsrv.ts';
 
 /** Ends every record of a list, which a clerk keeps as one text. */
 const END_OF_RECORD = '\n';
+
+/** A submission's clerk has returned a value that its lab does not allow. */
+export class WrongReply extends Error {
+  constructor(clerk: SimNode, method: string, { got, expected }: { got: unknown; expected: string }) {
+    const shown = got === null ? 'nothing' : shownLine(JSON.stringify(got), 100);
+    super(`a ${method} by ${clerk.spec.name} returned ${shown}, not ${expected}`);
+  }
+}
+
+const PUT_RESULTS: readonly unknown[] = ['OK', 'ErrNoKey', 'ErrVersion', 'ErrMaybe'];
 
 /** Lets a submission's clerk make a request for one key. */
 export async function askClerk(
@@ -19,7 +30,10 @@ export async function askClerk(
     case 'read': {
       const answer = await world.call(clerk, 'get', [nameOf(step.key)]);
       if (answer === undefined) return undefined;
-      return { status: 'done', accesses: [{ ...step, value: contentOf(JSON.parse(answer) as string) }] };
+      const text: unknown = JSON.parse(answer);
+      if (typeof text !== 'string')
+        throw new WrongReply(clerk, 'get', { got: text, expected: 'a string, which is empty for a missing key' });
+      return { status: 'done', accesses: [{ ...step, value: contentOf(text) }] };
     }
     case 'write':
     case 'append': {
@@ -50,7 +64,10 @@ export async function askVersionedClerk(
   };
   const get = async () => {
     const found = await call<GetResult | null>('get');
-    return found === undefined ? undefined : found?.err === 'OK' ? found : { value: null, version: 0 };
+    if (found === undefined) return undefined;
+    if (found?.err === 'ErrNoKey') return { value: null, version: 0 };
+    if (found?.err === 'OK' && typeof found.value === 'string' && Number.isInteger(found.version)) return found;
+    throw new WrongReply(clerk, 'get', { got: found, expected: '{ err, value, version }' });
   };
   let found = await get();
   if (step.op === 'read') return found && { status: 'done', accesses: [{ ...step, value: found.value }] };
@@ -58,6 +75,8 @@ export async function askVersionedClerk(
     const { version } = found;
     const result = await call<PutResult>('put', step.value, version);
     if (result === undefined) break;
+    if (!PUT_RESULTS.includes(result))
+      throw new WrongReply(clerk, 'put', { got: result, expected: `one of ${PUT_RESULTS.join(', ')}` });
     // After ErrMaybe, only a new version proves that this put or another one has happened.
     if (result === 'ErrMaybe') found = await get();
     if (result !== 'ErrMaybe' || (found && found.version !== version)) return { status: 'done', accesses: [step] };

@@ -178,8 +178,8 @@ export class StepEffects implements EffectSink {
   }
 
   error(description: string): boolean {
-    const { message, stack } = (parse(description) ?? {}) as { message?: unknown; stack?: unknown };
-    throw new NodeError(this.#node, String(message), String(stack));
+    const { message, stack, isRejection } = (parse(description) ?? {}) as Record<string, unknown>;
+    throw new NodeError(this.#node, String(message), String(stack), { isRejection: isRejection === true });
   }
 
   exit(code: number): boolean {

@@ -3,6 +3,7 @@ import { optimiseRealms } from '../../base/engine-options.ts';
 import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
 import { bundleSystem } from '../../compare/bundle-system.ts';
+import { WrongReply } from '../../compare/clerk-system.ts';
 import { type ComparedSystem, compareSystem } from '../../compare/comparison.ts';
 import { isOutage } from '../../compare/fault-plan.ts';
 import { overSeeds } from '../../compare/over-seeds.ts';
@@ -79,6 +80,8 @@ function explain(error: unknown, system: System, seed: number): never {
   if (error instanceof BudgetExceeded) {
     throw new LabsError('stuck', `${system.id} was stopped at seed ${seed}: ${error.message}`, options);
   }
+  if (error instanceof WrongReply)
+    throw new LabsError('wrong-reply', `${system.id} at seed ${seed}: ${error.message}`, options);
   if (!(error instanceof NodeError)) throw error;
   throw new LabsError(
     'crashed',

@@ -2,6 +2,8 @@ import { placesIn } from '../../submission/places-in.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
 import { type FailureValues, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
 
+export type NotedPlace = SourcePlace & { note?: string | undefined };
+
 /** A place of a stack, the name of its function, and what the stack's title says that the goroutine has done there. */
 type Frame = SourcePlace & { name: string; note: string | undefined };
 

@@ -4,7 +4,6 @@ import { shownPath } from '../../base/shown-path.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { withPause } from '../../execution/holds/pause-cause.ts';
 import { placesIn } from '../../submission/places-in.ts';
-import type { SourcePlace } from '../../submission/stack-map.ts';
 import { type ProvedPlace, type QuotedLine, quoteLine, type RootCause } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { describeWaiting, stuckGoroutines } from '../../testkit/lab-test/waiting-goroutines.ts';
@@ -13,13 +12,12 @@ import type { SourceFiles } from '../own-code/source-files.ts';
 import { isInHelper } from '../slice/frames.ts';
 import type { FullExplanation } from './explain-run.ts';
 import { brokenRule } from './hint-from-explanation.ts';
-import { placesOfStack } from './place-of-stack.ts';
+import { type NotedPlace, placesOfStack } from './place-of-stack.ts';
 
 const LINES_MAX = 3;
 const STACKS_MAX = 4;
 const FACT_CHARS_MAX = 400;
 
-type NotedPlace = SourcePlace & { note?: string | undefined };
 type Stall = NonNullable<RootCause['stall']>;
 
 /**
@@ -37,7 +35,8 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: Full
   const { remarks = [] } = failure;
   const remarked = quote(remarks.flatMap(({ stack = '', isWait }) => (isWait ? [] : placesIn(stack).slice(0, 1))));
   const frames = placesOfStack(failure);
-  const callers = placesOfStack(failure, (frame) => full?.code !== undefined && isInHelper(full.code, frame));
+  const callers =
+    full?.rejectedAt ?? placesOfStack(failure, (frame) => full?.code !== undefined && isInHelper(full.code, frame));
   const own = broken?.name === 'export-fields' ? remarked : quote(callers);
   const [ofStep] = inFolder(full?.stepPlace && broken?.name !== 'export-fields' ? [full.stepPlace] : []);
   const name = ofStep && full?.stepPlace?.function;
@@ -74,7 +73,7 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: Full
     ...(broken && {
       mistake: {
         step: broken.step,
-        rule: broken.rule,
+        rule: [broken.rule, ...(full?.advice ?? [])].join('\n'),
         ...(broken.name === 'export-fields' && { readsUnsentField: true }),
       },
     }),

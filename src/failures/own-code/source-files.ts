@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { isInPackage } from '../../submission/typescript/npm-packages.ts';
 
 /** Longer files are not shown: nobody wrote them by hand. */
 const SOURCE_BYTES_MAX = 400_000;
@@ -29,7 +30,7 @@ export class SourceFiles {
     return join(this.#folder, name);
   }
 
-  /** Undefined for a file that lies elsewhere, as behind a link. */
+  /** Undefined for a file that lies elsewhere, as behind a link or in an npm package. */
   at(path: string): SourceFile | undefined {
     if (!this.#files.has(path)) this.#files.set(path, this.#read(path));
     return this.#files.get(path);
@@ -57,6 +58,7 @@ export class SourceFiles {
     try {
       const path = realpathSync.native(file);
       const name = relative(this.#folder, path);
+      if (isInPackage(name)) return undefined;
       if (name.startsWith('..') || !statSync(path).isFile() || statSync(path).size > SOURCE_BYTES_MAX) return undefined;
       return { name, text: this.#built?.get(file) ?? readFileSync(path, 'utf8') };
     } catch {

@@ -6,9 +6,12 @@ export class NodeError extends Error {
   readonly node: SimNode;
   /** The stack inside the bundle; empty when there is none. */
   readonly nodeStack: string;
+  /** True if a promise was rejected, and nothing handled that. */
+  readonly isRejection: boolean;
 
-  constructor(node: SimNode, message: string, nodeStack: string) {
+  constructor(node: SimNode, message: string, nodeStack: string, { isRejection = false } = {}) {
     super(message);
+    this.isRejection = isRejection;
     this.node = node;
     this.nodeStack = nodeStack;
   }

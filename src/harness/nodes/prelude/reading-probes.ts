@@ -1,13 +1,17 @@
 import type { Outbox } from '../effects/outbox.ts';
 import { READING, READING_CHARS, READING_ITEMS, READING_LEVEL, READINGS_MAX } from '../variables/reading.ts';
 import { quoted, showValue, UNREAD, type Value } from '../variables/value.ts';
+import { JsonProbes } from './json-probes.ts';
 import { Probes } from './probes.ts';
+import { PromiseProbes } from './promise-probes.ts';
 
 const DEPTH_MAX = 5;
 const VALUES_MAX = 2_000;
 
-/** The probes of a bundle, with the function that added prints call (`src/prints/languages.ts`). */
+/** The probes of a bundle, with those for promises and JSON, and the function that added prints call (`src/prints/languages.ts`). */
 export class ReadingProbes extends Probes {
+  readonly promises: PromiseProbes = new PromiseProbes(() => this.latestSite);
+  readonly json: JsonProbes = new JsonProbes(this, this.promises);
   readonly #outbox: Outbox;
   readonly #now = Date.now;
   /** By probe: the readings of the latest millisecond. */

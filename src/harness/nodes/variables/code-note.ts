@@ -2,6 +2,7 @@ import { FieldReader } from '../effects/field-reader.ts';
 import { NOTE } from '../effects/format.ts';
 import type { Change } from './changes.ts';
 import { ENTRIES_MAX, entryOf } from './line-log.ts';
+import type { PromiseNote } from './typescript/promise-note.ts';
 import { READ_MAX, type Value } from './value.ts';
 
 /** A statement of the student. Its number is its position in the list of a bundle's sites. */
@@ -25,13 +26,14 @@ export interface CodeNote {
   changes: readonly Change[];
   /** In Go: a number for the goroutine that begins the entries, and one for that after each switch. */
   goroutines?: readonly number[];
+  promises?: PromiseNote | undefined;
   /** True if the host follows no statements after this step. */
   isLast?: boolean;
 }
 
 export function codeNote(note: CodeNote): string {
   const isEmpty = note.sites === undefined && note.ran === '' && note.firsts === '' && note.changes.length === 0;
-  return isEmpty ? '' : `${NOTE.code}0\t${JSON.stringify(note)}\n`;
+  return isEmpty && note.promises === undefined ? '' : `${NOTE.code}0\t${JSON.stringify(note)}\n`;
 }
 
 const SITES_MAX = 200_000;
@@ -57,7 +59,7 @@ export function readCodeNote(notes: string): (CodeNote & { chars: number }) | un
 }
 
 function isNote(note: unknown): note is CodeNote {
-  const { sites = [], ran, firsts, changes, goroutines = [] } = (note ?? {}) as Record<string, unknown>;
+  const { sites = [], ran, firsts, changes, goroutines = [], promises } = (note ?? {}) as Record<string, unknown>;
   return (
     isListOf(sites, isSite) &&
     sites.length <= SITES_MAX &&
@@ -66,7 +68,25 @@ function isNote(note: unknown): note is CodeNote {
     typeof firsts === 'string' &&
     isListOf(changes, isChange) &&
     isListOf(goroutines, Number.isInteger) &&
-    goroutines.length <= ENTRIES_MAX
+    goroutines.length <= ENTRIES_MAX &&
+    (promises === undefined || isPromiseNote(promises))
+  );
+}
+
+function isPromiseNote(note: unknown): boolean {
+  const fieldsOf = (value: unknown) => (value ?? {}) as Record<string, unknown>;
+  const hasSites = (value: unknown) => isListOf(fieldsOf(value).sites, Number.isInteger);
+  const isAwait = (value: unknown) => {
+    const { id, caller = 0, task = 'call' } = fieldsOf(value);
+    return hasSites(value) && [id, caller].every(Number.isInteger) && (task === 'call' || task === 'handler');
+  };
+  const isMisuse = (value: unknown) => {
+    const { kind, text, site = 0, stack } = fieldsOf(value);
+    return (kind === 'promise' || kind === 'lost-data') && isText(text) && isText(stack) && Number.isInteger(site);
+  };
+  const { begun, ended, misuses, rejection = { sites: [] } } = fieldsOf(note);
+  return (
+    isListOf(begun, isAwait) && isListOf(ended, Number.isInteger) && isListOf(misuses, isMisuse) && hasSites(rejection)
   );
 }
 

@@ -239,7 +239,7 @@ export class RunRecorder implements Observer {
     }
     const places = this.#placesIn(effects, notes);
     if (places.length > 0) step.places = places;
-    this.#steps.push(Object.assign(step, this.#code.add(event, notes)));
+    this.#steps.push(Object.assign(step, this.#code.add(event, notes, step.node)));
   }
 
   #addCause(step: RecordedStep, { kind, id, detail, method, json }: NodeEvent): void {

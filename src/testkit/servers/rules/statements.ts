@@ -21,7 +21,7 @@ export const STEP_RULES = {
   'late-reply':
     'ignore replies to RPCs sent in an earlier term: when a reply arrives, compare the request’s term with currentTerm',
   'count-voters':
-    'a candidate wins as soon as a majority of all servers has voted for it in this term: count each server once, including the candidate, and ignore votes from earlier terms (Raft §5.2)',
+    'a candidate wins as soon as a majority of all servers has voted for it in this term, without waiting for the other replies: count each server once, including the candidate, and ignore votes from earlier terms (Raft §5.2)',
   'up-to-date':
     'vote only for a candidate whose log is at least as up-to-date as your whole log: the higher last term wins, and if those are equal, the longer log (Raft §5.4.1)',
   persist:
