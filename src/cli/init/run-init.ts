@@ -1,21 +1,22 @@
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import { makeEmptyFolder } from '../../base/make-folder.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { shellWord } from '../../base/shell-word.ts';
+import { temporaryFolder } from '../../base/temporary-folder.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
 import type { Course } from '../../labs/courses/course.ts';
 import { findCourse, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
 import { examplesText } from '../help/add-examples.ts';
 import { labsCommand } from '../labs-command.ts';
 import { packTool } from '../pack-tool.ts';
+import { placeWorkspace, requireRoom } from './place-workspace.ts';
 import { GO_LAYOUTS } from './write-go-workspace.ts';
 import { writeInstructions } from './write-instructions.ts';
 
-/** Types of the SDK that are copied into a workspace, so that an editor can check the code without any installation. */
-const SDK_TYPES = [
-  ...['globals', 'node', 'rpc', 'raft', 'mapreduce', 'kvraft', 'shardctrler', 'shardkv'],
+/** Modules of the SDK that are copied into a workspace, so that an editor can check the code without any installation. */
+const SDK_MODULES = [
+  ...['rpc', 'raft', 'mapreduce', 'kvraft', 'shardctrler', 'shardkv'],
   ...['kvappend', 'kvsrv', 'lock', 'rsm', 'kvraft1', 'shardkv1', 'fnv1a'],
 ];
 
@@ -30,7 +31,7 @@ export interface InitOptions {
  * Writes a student's workspace: stubs, a README, and the files with which an editor can check the code.
  *
  * @returns a text that tells the user the next steps.
- * @throws LabsError when the folder is not empty, because nothing is ever overwritten.
+ * @throws LabsError when the folder has code already, because nothing is ever overwritten.
  */
 export function runInit(folder: string, { isGo = false, course: year }: InitOptions = {}): string {
   const course = findCourse(year ?? UNNAMED_COURSE);
@@ -41,23 +42,26 @@ export function runInit(folder: string, { isGo = false, course: year }: InitOpti
   }
   const layout = isGo ? GO_LAYOUTS.get(course.id) : undefined;
   if (isGo && layout === undefined) throw handoutIsThere(course);
-  makeEmptyFolder(folder);
-  copyTemplate(isGo ? 'go' : 'workspace', folder);
-  if (layout !== undefined) layout.complete(folder);
+  requireRoom(folder);
+  const draft = temporaryFolder('labs-init-');
+  copyTemplate(isGo ? 'go' : 'workspace', draft);
+  if (layout !== undefined) layout.complete(draft);
   else {
-    fitCourse(folder, course);
-    writeInstructions(folder, course);
-    addTypes(folder);
-    addTool(folder);
+    fitCourse(draft, course);
+    writeInstructions(draft, course);
+    addSdk(draft);
+    addTool(draft);
   }
+  const kept = placeWorkspace(draft, folder);
   const [contents, stub] = layout
     ? ['a package for every lab', layout.first]
     : ['instructions and a stub for every lab, types, config and a CI workflow', 'raft.ts'];
   const labs = labsCommand(folder);
   return `${[
     `Wrote a workspace to ${folder}: ${contents}.`,
+    ...kept,
     '',
-    `  cd ${shellWord(folder)}`,
+    ...(folder === '.' ? [] : [`  cd ${shellWord(folder)}`]),
     examplesText([
       [`${labs} test ${electionPart(course)}`, `shows where to start in ${stub}, which is a stub`],
       [`${labs} list ${electionPart(course)}`, 'what each test checks'],
@@ -123,13 +127,21 @@ function addTool(folder: string): void {
   writeFileSync(join(folder, '.labs', 'labs.tgz'), packTool());
 }
 
-function addTypes(folder: string): void {
-  const types = join(folder, 'types', 'labs');
-  mkdirSync(types, { recursive: true });
-  for (const name of SDK_TYPES) {
-    const path = [packagePath('dist', 'sdk', `${name}.d.ts`), packagePath('src', 'sdk', `${name}.d.ts`)].find(
-      existsSync,
+/** With its code and a package.json, the folder of the types is also the package `labs`, which the student's own tests import. */
+function addSdk(folder: string): void {
+  const sdk = join(folder, 'types', 'labs');
+  mkdirSync(sdk, { recursive: true });
+  for (const name of ['globals.d.ts', 'node.d.ts']) cpSync(packagePath('src', 'sdk', name), join(sdk, name));
+  for (const name of SDK_MODULES) {
+    cpSync(packagePath('dist', 'sdk', `${name}.d.ts`), join(sdk, `${name}.d.ts`));
+    const code = readFileSync(packagePath('dist', 'sdk', `${name}.js`), 'utf8').replace(
+      /^\/\/# sourceMappingURL=.*/m,
+      '',
     );
-    if (path !== undefined) writeFileSync(join(types, `${name}.d.ts`), readFileSync(path));
+    // A search for the student's code would take a raft.js for it.
+    writeFileSync(join(sdk, `${name}.sdk.js`), code.replaceAll(/(from ['"]\.\/\w+)\.js/g, '$1.sdk.js'));
   }
+  const exports = { './*': { types: './*.d.ts', default: './*.sdk.js' } };
+  const manifest = { name: 'labs', private: true, type: 'module', exports };
+  writeFileSync(join(sdk, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
 }

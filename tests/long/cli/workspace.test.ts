@@ -45,8 +45,12 @@ describe('labs init', () => {
     );
     const { devDependencies } = JSON.parse(readFileSync(join(workspace, 'package.json'), 'utf8'));
     const { name } = JSON.parse(readFileSync(packagePath('package.json'), 'utf8'));
-    expect(devDependencies).toEqual({ [name]: 'file:.labs/labs.tgz' });
-    execFileSync(process.execPath, [packagePath('node_modules', 'typescript', 'bin', 'tsc'), '-p', workspace]);
+    expect(devDependencies).toEqual({
+      [name]: 'file:.labs/labs.tgz',
+      labs: 'file:types/labs',
+      typescript: expect.any(String),
+    });
+    execFileSync(process.execPath, [packagePath('node_modules', 'typescript-7', 'bin', 'tsc'), '-p', workspace]);
 
     const { exitCode, stdout } = await labs(['test', '2A', '--test', 'initial'], { cwd: workspace });
     expect(exitCode).toBe(1);
@@ -82,7 +86,7 @@ describe('labs init', () => {
       'rsm.ts',
       'shardkv1.ts',
     ]);
-    execFileSync(process.execPath, [packagePath('node_modules', 'typescript', 'bin', 'tsc'), '-p', workspace]);
+    execFileSync(process.execPath, [packagePath('node_modules', 'typescript-7', 'bin', 'tsc'), '-p', workspace]);
     const { exitCode, stdout: report } = await labs(['test', '2', '--test', 'reliable-put', '--seeds', '1'], {
       cwd: workspace,
     });
@@ -122,6 +126,21 @@ describe('labs init', () => {
       ),
     );
     for (const name of new Set(imported)) expect(readdirSync(join(source, name as string))).not.toEqual([]);
+  });
+
+  it('keeps the README and the .gitignore of a new repository', async () => {
+    const cwd = folderWith({ 'README.md': 'mine', LICENSE: '', '.gitignore': '*.tgz', '.github/CODEOWNERS': '' });
+    expect((await labs(['init', '.'], { cwd })).stdout).toContain('ours is LABS.md');
+    const read = (name) => readFileSync(join(cwd, name), 'utf8');
+    expect(read('README.md')).toBe('mine');
+    expect(read('LABS.md')).toContain('# My 6.824 labs');
+    expect(read('.gitignore')).toMatch(/^\*\.tgz\n.*node_modules.*!\.labs\/labs\.tgz/s);
+  });
+
+  it('writes nothing if one of its files is there', async () => {
+    const cwd = folderWith({ '.github/workflows/labs.yml': 'mine' });
+    expect((await labs(['init', '.'], { cwd })).stderr).toContain('labs.yml exists already');
+    expect(readdirSync(cwd)).toEqual(['.github']);
   });
 
   it('never overwrites anything', async () => {
