@@ -57,7 +57,7 @@ test.each([
 test.each([
   ['has no field ok', ["const reply = env.peers[0].call('Ask', {});", 'if (reply.ok) raft.kill();']],
   ['is tested like a value', ['if (!isUpToDate()) raft.kill();', 'async function isUpToDate() { return false; }']],
-  ['is tested like a value', ['const ok = sleep(1, false);', 'if (ok && env.me > 9) raft.kill();']],
+  ['is tested like a value', ['const ok = env.peers[0].call(`Ask`, {});', 'if (ok && env.me > 9) raft.kill();']],
   ['is used as a number or a string', ['const votes = sleep(1, 2);', 'if (votes > 1) raft.kill();']],
   ['ends up in getState().term', ['const term = sleep(1, 2);', 'raft.getState = () => ({ term, isLeader: false });']],
 ])('a promise that %s suggests the missing await', async (how, lines) => {
@@ -82,7 +82,7 @@ test('correct uses of promises and JSON get no advice', async () => {
       'const pending = new Map([[1, sleep(5)]]); let running;',
       'const known = pending.get(1); if (known && pending.get(1)) console.log(known, JSON.stringify(pending));',
       'if (!running) running = sleep(1); if (running) running ||= sleep(2);',
-      'const maybe = () => (env.me > 0 ? sleep(1) : undefined);',
+      'const maybe = () => (env.me > 0 ? (async () => {})() : undefined);',
       'void (async () => { const flush = maybe(); if (flush) await flush; })();',
       "void env.peers[0].call('Ask', new (class { #term = 1; toJSON() { return this.#term; } })());",
     ),
@@ -151,10 +151,10 @@ for await (const line of createInterface({ input: process.stdin })) {
 test.each([
   ['2022', 'kvraft', 'undefined', 'returned nothing, not a string'],
   ['2026', 'kvraft1', "'x'", 'returned "x", not { err, value, version }'],
-])('labs compare takes a wrong reply of a clerk of %s for the student’s error', async (course, lab, value, message) => {
+])('labs compare takes a wrong reply of a clerk of %s for the student’s error', async (_, lab, value, message) => {
   const code = `export const makeKVServer = () => ({ rpc: {}, raft: ${IDLE_RAFT}, kill() {} });
     export const makeClerk = () => ({ get: async () => ${value}, put: async () => {}, append: async () => {} });`;
-  const { exitCode, stderr } = await labs(['compare', lab, '--course', course], {
+  const { exitCode, stderr } = await labs(['compare', lab], {
     cwd: folderWith({ [`${lab}.ts`]: code }),
   });
   expect(stderr).toContain(message);

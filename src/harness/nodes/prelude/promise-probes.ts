@@ -36,6 +36,8 @@ export class PromiseProbes {
   readonly #latestSite: () => number;
   readonly #origins = new WeakMap<object, Origin>();
   readonly #told = new Set<string>();
+  /** The id of the latest async call or RPC. */
+  #latestCall = -1;
   /** The remaining fields are about the current step. */
   #firstId = 0;
   #withoutCaller: Frame[] = [];
@@ -55,8 +57,10 @@ export class PromiseProbes {
     Object.setPrototypeOf(Promise.prototype, new Proxy({}, { get }));
   }
 
+  /** An async function or an RPC begins. */
   enter(): Frame {
     const frame = { id: this.nextId++ };
+    this.#latestCall = frame.id;
     this.#withoutCaller.push(frame);
     return frame;
   }
@@ -87,9 +91,10 @@ export class PromiseProbes {
     if (!(value instanceof Promise)) return value;
     const origin = this.#origins.get(value) ?? { id: this.nextId++, sites: [] };
     this.#origins.set(value, origin);
-    // A promise that was stored earlier may well be tested for its presence.
     if (origin.id < firstId) return value;
     if (!origin.sites.includes(site)) origin.sites = [...origin.sites, site].slice(-SITES_MAX);
+    // A promise that was only looked up may well be tested for its presence.
+    if (this.#latestCall < firstId) return value;
     origin.name = typeof use === 'string' ? use : undefined;
     if (use === USE.tested) this.misused(value, 'is tested like a value');
     return value;
