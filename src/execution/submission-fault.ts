@@ -28,8 +28,9 @@ const OF_ONE_LAB = [
   'not-simulated',
   'unguarded-code',
   'unproved-build-error',
+  'unoffered-package',
 ];
-/** Codes of the errors that the staff has to mend: this machine's Go and its modules, or the year of the course. */
+/** Codes of the errors that the staff has to mend: this machine's Go and its modules, or the course's year or packages. */
 const SET_UP = new Set(['no-go', 'old-go', 'no-machine', 'bad-go-setting', ...OF_ONE_LAB]);
 
 /** Codes of the errors of a machine without processes, threads, memory, disk or time. A submission cannot raise them. */

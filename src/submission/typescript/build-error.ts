@@ -1,6 +1,8 @@
 import { resolve } from 'node:path';
 import type { Location, Message } from 'esbuild';
 import { type ErrorPlace, LabsError } from '../../base/errors.ts';
+import { firstNames } from '../../base/first-names.ts';
+import { shownLine } from '../../base/shown-text.ts';
 import { showPlace } from '../stack-map.ts';
 import { absentMember, nodeModuleCalled } from './node-imports.ts';
 
@@ -23,6 +25,20 @@ export function asAbsentMember({ text }: Message): ReturnType<typeof absentMembe
 const ERRORS_MAX = 10;
 /** A longer line is shown only around the error. */
 const EXCERPT_CHARS_MAX = 120;
+
+export const UNOFFERED_PACKAGE = 'unoffered-package';
+
+/** The error for the packages that a student has declared and the course lacks; undefined if there are none. It costs no points. */
+export function unofferedPackages(errors: readonly Message[]): LabsError | undefined {
+  const names = new Set(
+    errors.filter(({ detail }) => detail === UNOFFERED_PACKAGE).map(({ text }) => shownLine(text, 100)),
+  );
+  if (names.size === 0) return undefined;
+  const listed = firstNames([...names].sort(), ERRORS_MAX).join(', ');
+  return new LabsError(UNOFFERED_PACKAGE, `the code needs ${listed} from npm, which the course does not offer`, {
+    hint: 'the staff can list what they trust in the package.json that "packages" in their config names, and grade again',
+  });
+}
 
 interface DescribedError {
   text: string;

@@ -10,12 +10,10 @@ import { unfinishedBuild } from '../unfinished-build.ts';
 import type { BuildRequest } from './build.ts';
 import { BREAKS_BUNDLERS, type BuiltBundle } from './bundle.ts';
 import { foldersAbove } from './folders-above.ts';
+import { OUR_PACKAGES } from './npm-packages.ts';
 
 /** A bundle and its source map, as JSON. */
 const ANSWER_BYTES_MAX = 100_000_000;
-
-/** Packages that no submission may look into: this tool, and the solutions of its labs. */
-const OUR_PACKAGES = ['labs-6824', 'labs-reference'];
 
 const bundleSchema = z.object({
   code: z.string(),
@@ -47,7 +45,7 @@ export async function buildInSandbox(request: BuildRequest, sandbox: Sandbox): P
 }
 
 /** Everything that a build may see: the folders with code, and the packages beside and above them. */
-function mountsOf({ folder, substitutes }: BuildRequest): Mount[] {
+function mountsOf({ folder, substitutes, grading }: BuildRequest): Mount[] {
   const folders = [folder, ...substitutes.map(([, other]) => other)];
   const packages = [...new Set(folders.flatMap(foldersAbove))]
     .map((each) => join(each, 'node_modules'))
@@ -60,6 +58,7 @@ function mountsOf({ folder, substitutes }: BuildRequest): Mount[] {
     // Over what is hidden: a reference is a submission as well.
     ...readable(...folders),
     ...hidden(own),
+    ...(grading?.packages === undefined ? [] : readable(grading.packages)),
   ];
 }
 

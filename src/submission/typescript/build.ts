@@ -3,6 +3,7 @@ import { CONFIG_NAME } from '../../config/config-name.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { ProbedFile } from '../probed-file.ts';
 import type { SourcePatch } from '../source-patch.ts';
+import type { Grading } from '../submission.ts';
 import { type BuiltBundle, bundleSubmission } from './bundle.ts';
 import type { ModuleReplacement } from './bundle-request.ts';
 import { conventionalModule, locateEntry, usualPlaces } from './locate.ts';
@@ -19,6 +20,7 @@ export interface BuildRequest {
   isHandedIn: boolean;
   /** Labs whose modules are taken from another folder. */
   substitutes: readonly (readonly [LabEntry, string])[];
+  grading?: Grading | undefined;
   patches: readonly SourcePatch[];
   probed?: readonly ProbedFile[] | undefined;
 }
@@ -29,7 +31,7 @@ export interface BuildRequest {
  * @throws LabsError when it is missing or does not build.
  */
 export async function buildSubmission(request: BuildRequest): Promise<BuiltBundle> {
-  const { entry, substitutes, patches, probed, isHandedIn } = request;
+  const { entry, substitutes, patches, probed, isHandedIn, grading } = request;
   const places = isHandedIn ? modulePlaces(request.folder, request.entries) : request;
   const { folder, entries } = places;
   const locate = (wanted: LabEntry) => locateEntry(folder, wanted, entries[wanted.name]);
@@ -48,7 +50,7 @@ export async function buildSubmission(request: BuildRequest): Promise<BuiltBundl
   const entryPath = replacements[entry.name]?.to ?? locate(entry);
   const raftPath = companionPaths.raft;
   const bundle = { entry, entryPath, root: folder, replacements, raftPath, companionPaths, patches, probed };
-  const built = await bundleSubmission({ ...bundle, top: isHandedIn ? request.folder : undefined });
+  const built = await bundleSubmission({ ...bundle, grading, top: isHandedIn || grading ? request.folder : undefined });
   const choices = decisive(request, folder);
   // The letter case of a module's name does not count, so any new name in these folders could win.
   const tried = [...built.tried, ...new Set(choices.map((path) => dirname(path)))];

@@ -1,6 +1,7 @@
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { ProbedFile } from '../probed-file.ts';
 import type { SourcePatch } from '../source-patch.ts';
+import type { Grading } from '../submission.ts';
 
 /** A lab's module of a submission to bundle, and the replacements for parts of it. */
 export interface BundleRequest {
@@ -11,6 +12,7 @@ export interface BundleRequest {
   root: string;
   /** The folder of everything that was handed in, which has `root` in it. Absent: the code is at its author's. */
   top?: string | undefined;
+  grading?: Grading | undefined;
   /** A module to take instead of the submission's own of the same lab, by lab name (`--with raft=…`). */
   replacements: Readonly<Record<string, ModuleReplacement>>;
   /** The submission's Raft, for a lab that builds on it; absent: at one of the usual places, if anywhere. */

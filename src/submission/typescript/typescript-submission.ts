@@ -67,6 +67,7 @@ export class TypeScriptSubmission implements Submission {
       substitutes = new Map(),
       patches = [],
       probed,
+      grading,
       showFrom = process.cwd(),
       sandbox,
       isAnew = false,
@@ -83,6 +84,7 @@ export class TypeScriptSubmission implements Submission {
         substitutes: [...substitutes],
         patches,
         probed,
+        grading,
       };
       const settings = [buildId(), packagePath(), request, sandbox !== undefined];
       const bundle = await cachedBuild({ family: 'bundle', extension: '.js', settings }, isAnew, () =>
