@@ -44,6 +44,12 @@ export class RunDriver {
     this.#stop = () => resolve(null);
   });
 
+  #fail = (_error: unknown): void => {};
+  /** Rejects when a request throws. Nobody awaits most requests. */
+  readonly failure: Promise<never> = new Promise((_, reject) => {
+    this.#fail = reject;
+  });
+
   constructor(deployment: Deployment, system: DeployedSystem, plan: RunPlan, timeScale: number) {
     this.world = deployment.world;
     this.#deployment = deployment;
@@ -236,7 +242,12 @@ export class RunDriver {
   async #perform(measured: Measured): Promise<void> {
     measured.callAtMs = this.world.nowMs;
     this.#pending++;
-    const outcome = await this.#system.perform(this.#nodeOf(measured.client), measured.request);
+    let outcome: Measured['outcome'];
+    try {
+      outcome = await this.#system.perform(this.#nodeOf(measured.client), measured.request);
+    } catch (error) {
+      this.#fail(error);
+    }
     this.#pending--;
     if (outcome === undefined) return;
     this.#guard.onAnswer();

@@ -19,7 +19,7 @@ const EVENTS_PER_MS_MAX = 500_000;
  */
 export function runSystem(system: System, plan: RunPlan, host: Host, onProgress?: () => void): Promise<SystemRun> {
   const driver = driverOf(system, plan, host, onProgress);
-  return driver.world.run(() => driver.run());
+  return driver.world.run(() => Promise.race([driver.run(), driver.failure]));
 }
 
 /**
@@ -33,7 +33,7 @@ export function runRecovery(
   onProgress?: () => void,
 ): Promise<number | null> {
   const driver = driverOf(system, plan, host, onProgress);
-  return driver.world.run(() => driver.recover());
+  return driver.world.run(() => Promise.race([driver.recover(), driver.failure]));
 }
 
 function driverOf(system: System, plan: RunPlan, host: Host, onProgress?: () => void): RunDriver {
