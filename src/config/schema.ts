@@ -204,6 +204,13 @@ export const configSchema = z.strictObject({
   course: z.enum(COURSE_IDS).optional().describe('Year of the labs. Default: detected from the Go handout.'),
   title: z.string().optional().describe('Title of reports. Default: the course’s name, or `The handout’s tests`.'),
   submission: z.string().default('.').describe('The folder with the code to grade, relative to this file.'),
+  packages: z
+    .string()
+    .min(1)
+    .optional()
+    .describe(
+      'Folder with the `package.json` and `package-lock.json` of the npm packages that grading offers, relative to this file.',
+    ),
   handout,
   studentFiles,
   hidden: z

@@ -20,6 +20,8 @@ export interface HostOptions {
 
 /** The options that decide which code runs, as commander delivers them. */
 export interface CodeOptions extends ConfigOptions, HostOptions {
+  /** True in an autograder, which finds and builds the code as `labs grade` does. */
+  findCode?: boolean;
   /** The folder in which the config and the code are looked for; absent: the working directory. */
   cwd?: string;
   submission?: string;

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { packagePath } from '../../base/package-path.ts';
+import { PACKAGES_ARCHIVE } from '../../submission/typescript/course-packages.ts';
 
 /** The parts from which an autograder for another system is made. */
 export interface AutograderParts {
@@ -7,6 +8,8 @@ export interface AutograderParts {
   config: string;
   /** The staff's files, by their paths; absent for our own tests. */
   handout?: ReadonlyMap<string, Buffer>;
+  /** The archive of the npm packages that the course offers. */
+  packages?: Buffer;
   /** Ids of the parts that the autograder runs. */
   parts: readonly string[];
   /** The packed tool, a tarball of npm. */
@@ -54,6 +57,7 @@ export function autolabAutograder(parts: AutograderParts): { makefile: Autograde
 function shared({
   config,
   handout,
+  packages,
   parts,
   tool,
   nodeVersion,
@@ -66,6 +70,7 @@ function shared({
     { path: 'grading.config.json', content: Buffer.from(config), isExecutable: false },
     { path: 'labs.env', content: Buffer.from(settings), isExecutable: false },
     { path: 'labs.tgz', content: tool, isExecutable: false },
+    ...(packages ? [{ path: PACKAGES_ARCHIVE, content: packages, isExecutable: false }] : []),
     template('.', 'warm-up.sh', { isExecutable: true }),
     ...[...(handout ?? [])].map(([path, content]) => ({
       path: `${HANDOUT_NAME}/${path}`,

@@ -6,8 +6,10 @@ import type { Redis } from 'ioredis';
 import * as z from 'zod';
 import { writeWhole } from '../../base/write-whole.ts';
 import { CARRIED_MODULES } from '../../submission/go/staff-modules.ts';
+import { unpackPackages } from '../../submission/typescript/course-packages.ts';
 import { staysInside } from '../intake/read-in-sandbox.ts';
 import { BYTES_MAX, digestOf, OF_VENDOR, readWithVendor, storeFiles } from '../intake/submission-files.ts';
+import { sha256 } from '../record/grade-spec.ts';
 
 const KEPT_S = 7 * 24 * 60 * 60;
 /** Limit of a packed submission. Base64 and the names take space beyond the content. */
@@ -22,6 +24,7 @@ const unpack = promisify(gunzip);
 /** The code of submissions in Redis, by digest. Graders put it there, and each worker that needs it fetches it once. */
 export class CodeStore {
   readonly #redis: Redis;
+  readonly #packageFolders = new Map<string, string>();
 
   constructor(redis: Redis) {
     this.#redis = redis;
@@ -51,6 +54,20 @@ export class CodeStore {
     // Another job may have fetched the same code meanwhile.
     if (!existsSync(target)) storeFiles(files, target);
     return target;
+  }
+
+  /** Stores an archive of a course's npm packages, and returns its digest. */
+  async putPackages(archive: Buffer): Promise<string> {
+    const digest = sha256(archive);
+    if (!(await this.#redis.expire(keyOf(digest), KEPT_S))) await this.#redis.set(keyOf(digest), archive, 'EX', KEPT_S);
+    return digest;
+  }
+
+  /** The folder of their node_modules; undefined if Redis has lost them. */
+  async fetchPackages(digest: string): Promise<string | undefined> {
+    const archive = this.#packageFolders.has(digest) ? null : await this.#redis.getBuffer(keyOf(digest));
+    if (archive !== null && sha256(archive) === digest) this.#packageFolders.set(digest, unpackPackages(archive));
+    return this.#packageFolders.get(digest);
   }
 
   /** Stores the modules of a handout, for workers without a network. Go checks them against the handout's `go.sum`. */

@@ -116,15 +116,17 @@ export class QueueWorker {
     if (spec.handout && (await this.#code.fetch(spec.handout.digest, codeFolder)) === undefined) return null;
     const staff = handoutIn(spec, (digest) => join(codeFolder, digest));
     if (spec.handout && staff) await this.#code.fetchModules(spec.handout.digest, staff.folder);
+    const packages = data.packages && (await this.#code.fetchPackages(data.packages));
+    if (data.packages && packages === undefined) return null;
     const { entry } = testOfSpec(spec, unit.testId);
-    const name = `${unit.submissionDigest} ${entry.name} ${JSON.stringify(spec)}`;
+    const name = `${unit.submissionDigest} ${entry.name} ${data.packages} ${JSON.stringify(spec)}`;
     // A second run has to confirm a failure in a process that has not seen the first run.
     const known = unit.attempt === 1 ? this.#idle.get(name) : undefined;
     if (known !== undefined) this.#idle.delete(name);
     const worker =
       known ??
       new UnitWorker(
-        this.#built(name, new LabCode(folder, entry, { ...spec, budget: this.#budget, staff })),
+        this.#built(name, new LabCode(folder, entry, { ...spec, budget: this.#budget, staff, packages })),
         spec.limits,
         this.#options.isolationOf(spec),
       );

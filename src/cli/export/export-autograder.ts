@@ -29,6 +29,7 @@ import { wantedMachine } from '../../submission/go/go-test/machines.ts';
 import { isTested, NEWEST_GO } from '../../submission/go/go-versions.ts';
 import { CARRIED_MODULES, modulesToCarry } from '../../submission/go/staff-modules.ts';
 import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
+import { PACKAGES_ARCHIVE, packCoursePackages } from '../../submission/typescript/course-packages.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { MachineName, Original } from '../../testkit/lab-test/original.ts';
 import { checkHandoutOptions } from '../grade/take-handout.ts';
@@ -143,12 +144,16 @@ function describeParts(ids: readonly string[], config: LoadedConfig): string {
   return [`The autograder grades these parts of ${handout ? 'the handout' : course.name}:`, ...rows].join('\n');
 }
 
-type CourseFiles = Pick<AutograderParts, 'config' | 'handout'>;
+type CourseFiles = Pick<AutograderParts, 'config' | 'handout' | 'packages'>;
 
 /** The config for our own tests, with the year. A file that leaves the year to each student's handout stays as it is. */
 function portsFiles(config: LoadedConfig): CourseFiles {
-  const { path, course, isCourseAssumed } = config;
+  const { path, course, isCourseAssumed, packages } = config;
   const isSettled = path !== undefined && (isCourseAssumed || writtenConfig(config).course === course.id);
+  if (packages !== undefined) {
+    const keys = { ...(!isSettled && { course: course.id }), packages: PACKAGES_ARCHIVE };
+    return { config: configWith(config, keys), packages: packCoursePackages(packages) };
+  }
   return { config: isSettled ? readFileSync(path, 'utf8') : configWith(config, { course: course.id }) };
 }
 
@@ -171,6 +176,7 @@ async function handoutFiles(
   return {
     config: configWith(config, {
       handout: HANDOUT_NAME,
+      packages: undefined,
       studentFiles: layout.studentFiles,
       ...(machine && { machine }),
       realClock: config.realClock,

@@ -8,6 +8,7 @@ import type { GradedClass } from '../../class/grades/mark-changes.ts';
 import { selectGrades } from '../../class/grades/select-grades.ts';
 import { timeWarnings } from '../../class/grades/time-warnings.ts';
 import { withSlowness } from '../../class/intake/class-code.ts';
+import { takePackages } from '../../class/intake/take-packages.ts';
 import { findStudent } from '../../class/people/find-student.ts';
 import { findSecret } from '../../class/record/course-secret.ts';
 import type { GradeSpec } from '../../class/record/grade-spec.ts';
@@ -92,6 +93,7 @@ async function regrade(
   }
   cpSync(old.codeFolder, folder.codeFolder, { recursive: true });
   takeHandout(spec, config, folder.codeFolder);
+  takePackages(config, folder.codeFolder);
   const entries = withSlowness(results.entries.map(migratedEntry), folder.codeFolder);
   const keyInNewRun = carriedKeys(spec, entries, grades);
   const carried = results.units.flatMap(({ labsVersion = old.spec.labsVersion, ...record }) => {

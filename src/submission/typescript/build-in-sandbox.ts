@@ -47,7 +47,7 @@ export async function buildInSandbox(request: BuildRequest, sandbox: Sandbox): P
 /** Everything that a build may see: the folders with code, and the packages beside and above them. */
 function mountsOf({ folder, substitutes, grading }: BuildRequest): Mount[] {
   const folders = [folder, ...substitutes.map(([, other]) => other)];
-  const packages = [...new Set(folders.flatMap(foldersAbove))]
+  const packages = [...new Set([...folders.flatMap(foldersAbove), ...(grading?.packages ? [grading.packages] : [])])]
     .map((each) => join(each, 'node_modules'))
     .filter((path) => existsSync(path))
     .sort((a, b) => a.length - b.length);
@@ -58,7 +58,6 @@ function mountsOf({ folder, substitutes, grading }: BuildRequest): Mount[] {
     // Over what is hidden: a reference is a submission as well.
     ...readable(...folders),
     ...hidden(own),
-    ...(grading?.packages === undefined ? [] : readable(grading.packages)),
   ];
 }
 

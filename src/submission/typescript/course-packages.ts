@@ -3,7 +3,7 @@
  * only the staff's computer runs npm, and only for the staff's own list.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { create, extract } from 'tar';
@@ -14,11 +14,10 @@ import { realPath } from '../../base/real-path.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
-import { digestOf } from '../cache.ts';
 import { OUR_PACKAGES } from './npm-packages.ts';
 import { asSettings, readSettings, type Settings } from './read-settings.ts';
 
-/** The name of the archive in a run folder and in an autograder. */
+/** The name of the archive in an autograder. */
 export const PACKAGES_ARCHIVE = 'packages.tgz';
 
 const LOCK = 'package-lock.json';
@@ -44,51 +43,54 @@ export function packCoursePackages(place: string): Buffer {
   const files = locked
     .filter(isInstalled)
     .flatMap(([path]) => filesBelow(folder, path).filter((file) => PACKED.test(file)));
+  if (files.length === 0) throw refusal(`${shownPath(join(folder, 'package.json'))} has no "dependencies"`, folder);
+  return packPackages(folder, files);
+}
+
+/** An archive of some paths in a folder. The same files give the same bytes. */
+export function packPackages(folder: string, paths: string[] = ['node_modules']): Buffer {
   const file = join(temporaryFolder('labs-packages-'), PACKAGES_ARCHIVE);
-  create({ file, cwd: folder, sync: true, gzip: true, portable: true, noMtime: true }, ['package.json', ...files]);
+  create({ file, cwd: folder, sync: true, gzip: true, portable: true, noMtime: true }, paths);
   return readFileSync(file);
 }
 
-const unpacked = new Map<string, string>();
-
-/** A folder with the archive's package.json and node_modules, which lasts as long as this process. */
-export function unpackCoursePackages(archive: Buffer): string {
-  const digest = digestOf(archive);
-  let folder = unpacked.get(digest);
-  if (folder === undefined) {
-    folder = realPath(temporaryFolder('labs-packages-'));
-    const file = join(folder, PACKAGES_ARCHIVE);
+/**
+ * Replaces the node_modules of a folder by that of an archive, and returns the folder.
+ *
+ * @param folder absent: one that lasts as long as this process.
+ */
+export function unpackPackages(archive: Buffer, folder: string = temporaryFolder('labs-packages-')): string {
+  const draft = mkdtempSync(join(folder, 'packages.tmp-'));
+  try {
+    const file = join(draft, PACKAGES_ARCHIVE);
     writeFileSync(file, archive);
-    try {
-      extract({ file, cwd: folder, sync: true, strict: true, preserveOwner: false });
-    } catch (cause) {
-      throw new LabsError(
-        'bad-packages',
-        `cannot unpack the course’s ${PACKAGES_ARCHIVE}: ${(cause as Error).message}`,
-        {
-          hint: 'name the folder of the course’s package.json as "packages" in the config, and repeat `labs grade` or `labs export`',
-          cause,
-        },
-      );
-    }
-    unpacked.set(digest, folder);
+    extract({ file, cwd: draft, sync: true, strict: true, preserveOwner: false });
+    rmSync(join(folder, 'node_modules'), { recursive: true, force: true });
+    renameSync(join(draft, 'node_modules'), join(folder, 'node_modules'));
+    return realPath(folder);
+  } finally {
+    rmSync(draft, { recursive: true, force: true });
   }
-  return folder;
+}
+
+function refusal(message: string, folder: string): LabsError {
+  return new LabsError('bad-packages', message, {
+    hint: `list the course’s packages with \`npm install --ignore-scripts --prefix ${shellWord(shownPath(folder))} NAME…\`, which writes package.json and ${LOCK}`,
+  });
 }
 
 /** The entries of the lock file by their paths, without development packages and our own. */
 function lockedPackages(folder: string): [string, Settings][] {
   const shown = shownPath(folder);
-  const refusal = (message: string) =>
-    new LabsError('bad-packages', message, {
-      hint: `list the course’s packages with \`npm install --ignore-scripts --prefix ${shellWord(shown)} NAME…\`, which writes package.json and ${LOCK}`,
-    });
   const [manifest, lock] = ['package.json', LOCK].map((name) => readSettings(join(folder, name)));
   if (manifest === undefined || lock === undefined)
-    throw refusal(`"packages" in the config names ${shown}, which has no readable ${manifest ? LOCK : 'package.json'}`);
+    throw refusal(
+      `"packages" in the config names ${shown}, which has no readable ${manifest ? LOCK : 'package.json'}`,
+      folder,
+    );
   const entries = asSettings(lock.packages);
   if (!isDeepStrictEqual(asSettings(asSettings(entries['']).dependencies), asSettings(manifest.dependencies)))
-    throw refusal(`${join(shown, LOCK)} does not have the dependencies of its package.json`);
+    throw refusal(`${join(shown, LOCK)} does not have the dependencies of its package.json`, folder);
   return Object.entries(entries)
     .map(([path, entry]): [string, Settings] => [path, asSettings(entry)])
     .filter(([, { dev, link, resolved }]) => !(link ? asSettings(entries[`${resolved}`]).dev : dev))

@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import satisfies from 'semver/functions/satisfies.js';
 import validRange from 'semver/ranges/valid.js';
@@ -41,7 +42,7 @@ export function packageOf(path: string): string {
 export function offeredAs(name: string, declared: string | undefined, packages: string): string | undefined {
   const [, real = name, range = '*'] = /^(?:npm:(@?[^@]+)@?)?(.*)$/.exec(declared ?? '') ?? [];
   // The student's text is only compared, so that it cannot lead to another folder.
-  return [name, ...dependenciesIn(packages).keys()].find((each) => {
+  return [name, ...readdirSync(join(packages, 'node_modules')).sort()].find((each) => {
     const manifest = readSettings(join(packages, 'node_modules', each, 'package.json'));
     if (manifest === undefined || (each !== real && manifest.name !== real)) return false;
     return satisfies(`${manifest.version}`, validRange(range) ?? '*', { includePrerelease: true });

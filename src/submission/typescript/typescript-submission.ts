@@ -1,4 +1,5 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import { buildId } from '../../base/build-id.ts';
 import { packagePath } from '../../base/package-path.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
@@ -11,6 +12,7 @@ import { buildInSandbox } from './build-in-sandbox.ts';
 import { BundleSourceMap } from './bundle-source-map.ts';
 import { conventionalModule, usualPlaces } from './locate.ts';
 import { partStub } from './part-stub.ts';
+import { readTsconfig } from './tsconfig.ts';
 
 export const TYPESCRIPT: SubmissionKind = {
   signs: LAB_ENTRIES.flatMap(({ name }) => usualPlaces(name).map((place): Sign => [place, name])),
@@ -59,6 +61,12 @@ export class TypeScriptSubmission implements Submission {
   changedAtMs({ name }: LabEntry): number {
     const path = conventionalModule(this.folder, name);
     return path === undefined ? 0 : statSync(path).mtimeMs;
+  }
+
+  notesOn({ name }: LabEntry): string[] {
+    const named = this.#places.entries?.[name];
+    const path = named === undefined ? conventionalModule(this.folder, name) : join(this.folder, named);
+    return path === undefined ? [] : readTsconfig(path, this.folder).notes;
   }
 
   async load(
