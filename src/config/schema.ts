@@ -213,6 +213,13 @@ export const configSchema = z.strictObject({
     ),
   handout,
   studentFiles,
+  solution: z
+    .string()
+    .min(1)
+    .optional()
+    .describe(
+      'The staff’s solution, relative to this file. It has to pass before a class is graded or an autograder is exported.',
+    ),
   hidden: z
     .array(z.string().min(1))
     .optional()

@@ -1,3 +1,4 @@
+import { adjustmentLines } from '../grades/adjusted-points.ts';
 import type { SubmissionGrade } from '../grades/class-document.ts';
 import { type CsvOptions, csvText, rounded } from './csv-text.ts';
 import type { Gradebook } from './gradebook.ts';
@@ -37,7 +38,7 @@ export function plainCsv({ run, submissions }: Gradebook, options: CsvOptions): 
     entry.score === null ? null : rounded(entry.score),
     rounded(entry.points),
     entry.late === null ? null : entry.late.lateDaysUsed,
-    [entry.problem, entry.late?.explanation].filter(Boolean).join('; '),
+    [entry.problem, ...adjustmentLines(entry), entry.late?.explanation].filter(Boolean).join('; '),
     ...run.parts.map((id) => {
       const part = entry.parts.find((candidate) => candidate.id === id);
       return part === undefined || entry.score === null ? null : rounded(part.earned);

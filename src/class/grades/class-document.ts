@@ -27,6 +27,15 @@ const lateDecision = z.object({
   explanation: text.describe('The decision in words, for the student.'),
 });
 
+const adjustment = z.object({
+  target: z
+    .object({ id: text, earned: number, points: number })
+    .exactOptional()
+    .describe('The test, the part or `all` whose points the staff have set; absent for points added to the score.'),
+  change: number.describe('The points that the student gains by it.'),
+  reason: text,
+});
+
 const submission = z.object({
   id: text
     .min(1)
@@ -55,7 +64,9 @@ const submission = z.object({
   tests: z.array(testGrade),
   parts: z.array(z.object({ id: text, points: number, earned: number })),
   points: number,
-  earned: number.describe('Before lateness.'),
+  earned: number.describe('With the adjustments, and before lateness.'),
+  adjustments: z.array(adjustment).exactOptional().describe('The staff’s decisions. `report` is without them.'),
+  untouched: text.exactOptional().describe('Says that the student has handed in starter code.'),
   late: lateDecision.nullable(),
   score: number.nullable().describe('The points for the gradebook; null: a blank, not a zero.'),
   report: reportSchema.describe('Every run, as `labs test --reporter json` prints it, without real time.'),
@@ -70,6 +81,7 @@ const run = z.object({
     'SHA-256 of all that decides a grade besides the code: tests, seeds, points, rule, limits.',
   ),
   assignment: text.exactOptional().describe('Id of the assignment of a term; absent for a run that stands alone.'),
+  passesSolution: z.literal(true).exactOptional().describe('Present if the staff’s solution has passed the tests.'),
   parts: z.array(text),
   seeds: z.array(number).describe('The seeds that students know.'),
   heldOutSeeds: count.describe('Number of held-out seeds of each test, derived from the course’s secret.'),
@@ -121,5 +133,7 @@ export type TestGrade = SubmissionGrade['tests'][number];
 
 /** The decision of the course's late policy on a submission. */
 export type LateDecision = NonNullable<SubmissionGrade['late']>;
+
+export type AppliedAdjustment = z.infer<typeof adjustment>;
 
 export type ClassSummary = ClassDocument['summary'];

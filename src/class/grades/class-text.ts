@@ -3,6 +3,7 @@ import { shownLine } from '../../base/shown-text.ts';
 import { portsName } from '../../report/verdicts.ts';
 import type { ClassDocument, ClassSummary, SubmissionGrade } from './class-document.ts';
 import { countedTests, hasHistogram } from './class-figures.ts';
+import { HOW_TO_ADJUST, openReviews } from './open-reviews.ts';
 import { shownTitle } from './shown-title.ts';
 
 const HARDEST_TOLD = 5;
@@ -41,7 +42,7 @@ function submissionLine(grade: SubmissionGrade, width: number, paint: ChalkInsta
   const reason =
     problem === null ? '' : `  ${cut(problem, grade.question === undefined ? PROBLEM_CHARS : REVIEW_ITEM_CHARS)}`;
   const others = leftOut.length === 0 ? '' : `  not graded: ${cut(leftOut.join(', '), PROBLEM_CHARS)}`;
-  return `  ${name}  ${colour(total.padEnd(14))} ${paint.dim(byPart + talliesOf(grade))}${lateness}${paint.dim(reason + others)}`.trimEnd();
+  return `  ${name}  ${colour(total.padEnd(14))} ${paint.dim(byPart + talliesOf(grade))}${grade.adjustments ? '  adjusted' : ''}${lateness}${paint.dim(reason + others)}`.trimEnd();
 }
 
 /** The numbers of the ports and of the stricter tests that pass. A port can pass by the course's checks, and still lose points. */
@@ -60,7 +61,7 @@ function talliesOf({ status, report }: SubmissionGrade): string {
 
 function summaryLines(document: ClassDocument, points: number, paint: ChalkInstance): string[] {
   const { summary } = document;
-  const { submissions, graded, incomplete, missing, mean, median, histogram, suspects } = summary;
+  const { submissions, graded, incomplete, missing, mean, median, histogram } = summary;
   const counts = [
     `${submissions} ${submissions === 1 ? 'submission' : 'submissions'}`,
     `${graded} graded`,
@@ -82,8 +83,25 @@ function summaryLines(document: ClassDocument, points: number, paint: ChalkInsta
       ({ id, passed, of, title }) =>
         `  ${String(passed).padStart(String(of).length)} of ${of}  ${id}${shownTitle(id, title) && `  ${paint.dim(title)}`}`,
     ),
-    ...(suspects.length === 0 ? [] : ['', 'needs review']),
-    ...suspects.map(({ id, reason }) => `  ${cut(id, NAME_CHARS)}: ${shownLine(reason)}`),
+    ...reviewLines(document, paint),
+  ];
+}
+
+/** The row of a submission has the other kinds of review. */
+function reviewLines(document: ClassDocument, paint: ChalkInstance): string[] {
+  const reviews = openReviews(document).filter(({ what }) => what === 'incomplete' || what === 'suspect');
+  if (reviews.length === 0) return [];
+  const lines = reviews.flatMap(({ id, why, remedy }, place) => [
+    `  ${cut(id, NAME_CHARS)}: ${cut(why, REVIEW_ITEM_CHARS)}`,
+    ...(remedy === '' || remedy === reviews[place + 1]?.remedy
+      ? []
+      : [paint.dim(`    ${cut(remedy, REVIEW_ITEM_CHARS)}`)]),
+  ]);
+  return [
+    '',
+    'needs review',
+    ...lines,
+    ...(reviews.some(({ remedy }) => remedy !== '') ? [paint.dim(HOW_TO_ADJUST)] : []),
   ];
 }
 
@@ -98,6 +116,6 @@ function nameOf({ id, student }: SubmissionGrade): string {
 
 /** The beginning of a text, on one line and fit for a terminal. */
 function cut(text: string, chars: number): string {
-  const line = shownLine(text, 2 * chars);
+  const line = shownLine(text.replaceAll('\n\n', '; '), 2 * chars);
   return line.length <= chars ? line : `${line.slice(0, chars - 1)}…`;
 }

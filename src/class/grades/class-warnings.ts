@@ -3,9 +3,11 @@ import { groupBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { realClockLine } from '../../execution/go-test/referee.ts';
 import { asideLines } from '../../report/asides.ts';
+import type { TestReport } from '../../report/document.ts';
 import { sumPoints, VERDICTS } from '../../report/points.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
+import { openTests, WHOLE } from './adjusted-points.ts';
 import type { ClassDocument, SubmissionGrade } from './class-document.ts';
 
 const TOLD_MAX = 5;
@@ -47,9 +49,12 @@ export function classWarnings(
     ...warnings,
     ...recountWarnings(spec ?? { ...run, parts: graded }),
     ...blocked,
-    ...(spec?.handout === undefined ? [] : unpassedWarnings(submissions)),
+    ...(spec?.handout === undefined || run.passesSolution ? [] : unpassedWarnings(submissions)),
     ...asideWarnings(submissions),
-    ...refereeWarnings(submissions, spec),
+    ...refereeWarnings({ run, submissions }, spec),
+    ...submissions
+      .filter(({ status, adjustments }) => status === 'missing' && adjustments)
+      .map(({ id }) => `${id} has submitted nothing, so only an adjustment for the test “${WHOLE}” gives a score`),
   ];
 }
 
@@ -66,13 +71,14 @@ function unpassedWarnings(submissions: ClassDocument['submissions']): string[] {
 }
 
 /** The failures that plain Go does not confirm, with one example for each test, and the way to settle them. */
-function refereeWarnings(submissions: ClassDocument['submissions'], spec: GradeSpec | undefined): string[] {
-  const all = submissions.flatMap(({ id: student, report }) =>
-    report.parts
-      .flatMap(({ tests }) => tests)
-      .flatMap(({ id, failure }) =>
-        failure?.cause === 'unconfirmed' ? { id, student, message: failure.message } : [],
-      ),
+function refereeWarnings(
+  { run, submissions }: Pick<ClassDocument, 'run' | 'submissions'>,
+  spec: GradeSpec | undefined,
+): string[] {
+  const all = submissions.flatMap((grade) =>
+    openRuns(grade).flatMap(({ id, failure }) =>
+      failure?.cause === 'unconfirmed' ? { id, student: grade.id, message: failure.message } : [],
+    ),
   );
   const byTest = groupBy(all, ({ id }) => id);
   const examples = [...byTest].slice(0, TOLD_MAX).map(([id, own]) => {
@@ -80,6 +86,11 @@ function refereeWarnings(submissions: ClassDocument['submissions'], spec: GradeS
     return `no verdict on ${id} for ${students.join(', ')}: ${shownLine(own[0].message)}`;
   });
   if (examples.length === 0 || spec?.handout === undefined) return examples;
+  if (run.passesSolution)
+    return [
+      ...examples,
+      'your solution passes in the simulation, so read these students’ code, and settle each test with an adjustment',
+    ];
   const { originals } = spec.handout;
   const packages = originals.filter(({ id }) => byTest.has(id)).map((test) => test.package);
   const already = originals.filter((test) => test.hasRealClock && !packages.includes(test.package));
@@ -87,8 +98,14 @@ function refereeWarnings(submissions: ClassDocument['submissions'], spec: GradeS
   const tests = `${byTest.size} ${byTest.size === 1 ? 'test' : 'tests'}`;
   return [
     ...examples,
-    `plain Go does not confirm the failures of ${tests}. To let it decide for the whole class, put this line into the config, and run \`labs regrade RUN\`:\n${line}`,
+    `plain Go does not confirm the failures of ${tests}. If your own solution fails in the same way (--solution DIR tries it), let plain Go decide for the whole class: put this line into the config, and run \`labs regrade RUN\`:\n${line}`,
   ];
+}
+
+/** The runs of the tests that keep a submission from its score. */
+function openRuns(grade: SubmissionGrade): TestReport[] {
+  const open = new Set(grade.status === 'incomplete' ? openTests(grade).map(({ id }) => id) : []);
+  return grade.report.parts.flatMap(({ tests }) => tests.filter(({ id }) => open.has(id)));
 }
 
 /** The skips, the runs on the real clock and their like, each with its students. */
@@ -136,9 +153,9 @@ export function recountWarnings({
 
 /** The whole reasons for which code has no verdict through no fault of its own, such as a full disk or a Go that does not work. */
 function setUpWarnings(submissions: ClassDocument['submissions']): string[] {
-  const blocked = submissions.flatMap(({ id, report }) => {
-    const tests = report.parts.flatMap((part) => part.tests);
-    const failure = tests.find(
+  const blocked = submissions.flatMap((grade) => {
+    const { id } = grade;
+    const failure = openRuns(grade).find(
       ({ status, failure }) => status === 'harness-error' || (status === 'inconclusive' && failure?.kind === 'build'),
     )?.failure;
     if (!failure) return [];

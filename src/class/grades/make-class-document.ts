@@ -27,6 +27,7 @@ export function makeClassDocument(spec: GradeSpec, results: ClassResults): Class
       ...(goVersions.length > 0 && { goVersions }),
       specDigest: specDigest(spec),
       ...(spec.assignment !== undefined && { assignment: spec.assignment }),
+      ...(results.solution && { passesSolution: true }),
       parts: spec.parts.map(({ id }) => id),
       seeds: spec.seeds,
       heldOutSeeds: Object.values(spec.heldOut.seeds)[0]?.length ?? 0,
@@ -40,6 +41,7 @@ export function makeClassDocument(spec: GradeSpec, results: ClassResults): Class
         submissions,
         (grade) => portDifferences(grade, results, { spec, keys }),
         (grade) => results.entries[submissions.indexOf(grade)]?.changedFiles ?? [],
+        results.bundled?.digests,
       ),
     },
   };

@@ -98,6 +98,7 @@ const CAUSES: readonly (readonly [string, (mark: Mark) => unknown])[] = [
     ({ entry }) => Math.max(entry.extension?.lateDaysUsed ?? 0, entry.term?.lateDaysMin ?? 0),
   ],
   ['a change to "excused"', ({ entry }) => entry.student.excused === 'yes'],
+  ['different adjustments', ({ entry }) => entry.adjustments],
   ['a different late policy', ({ spec }) => spec.latePolicy],
   ['other points', ({ spec }) => spec.parts.map(({ tests }) => tests.map(({ id, points }) => [id, points]))],
   ['another rule', ({ spec }) => spec.rule],

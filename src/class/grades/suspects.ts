@@ -24,11 +24,13 @@ const SUSPICIONS: readonly ((
  * Submissions that a person should look at, with the reasons, in the order of their ids.
  *
  * @param changedFiles the handout's files that a submission has changed.
+ * @param bundled test → the digest of a run of the solutions that come with the lectures.
  */
 export function findSuspects(
   submissions: readonly SubmissionGrade[],
   differences: (grade: SubmissionGrade) => PortDifferences = () => ({ failedPorts: [], failedOriginals: [] }),
   changedFiles: (grade: SubmissionGrade) => readonly string[] = () => [],
+  bundled: Readonly<Record<string, string>> = {},
 ): Suspect[] {
   const withCode = submissions.filter(({ digest }) => digest !== '');
   const byDigest = groupBy(withCode, ({ digest }) => digest);
@@ -51,8 +53,13 @@ export function findSuspects(
   const isLeftAloneByMost = (path: string) => 2 * ((changers.get(path)?.length ?? 1) - 1) < changes.length - 1;
   const changesStaffFiles = (grade: SubmissionGrade) =>
     reason('changed files that most other students left alone', changedFiles(grade).filter(isLeftAloneByMost));
+  const runsAsOurs = (grade: SubmissionGrade) =>
+    reason(
+      'runs exactly as the compiled solution in the archive of labs does',
+      testsWhere(grade, ({ id, digest }) => bundled[id] === digest),
+    );
   return submissions.flatMap((grade) =>
-    [failsPorts, failsOriginals, changesStaffFiles, ...SUSPICIONS].flatMap((suspicion) => {
+    [runsAsOurs, failsPorts, failsOriginals, changesStaffFiles, ...SUSPICIONS].flatMap((suspicion) => {
       const found = suspicion(grade, byDigest.get(grade.digest) ?? []);
       return found === undefined ? [] : [{ id: grade.id, reason: found }];
     }),

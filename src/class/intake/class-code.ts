@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import type { Places, Submission } from '../../submission/submission.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 
 /** The class with the slowness of each submission's language, on which its usual number of seeds depends. */
@@ -9,6 +10,16 @@ export function withSlowness(entries: readonly ClassEntry[], codeFolder: string)
   return entries.map((entry) => {
     const slowness = lookAtCode(entry, codeFolder, (code) => code.slowness) ?? 1;
     return slowness === 1 ? entry : { ...entry, slowness };
+  });
+}
+
+/** The class with the labs that each student has not begun. */
+export function withStubs(entries: readonly ClassEntry[], codeFolder: string, labs: readonly LabEntry[]): ClassEntry[] {
+  return entries.map((entry) => {
+    const stubs = labs
+      .filter((lab) => lookAtCode(entry, codeFolder, (code) => code.stubOf?.(lab)))
+      .map(({ name }) => name);
+    return stubs.length === 0 ? entry : { ...entry, stubs };
   });
 }
 

@@ -142,6 +142,7 @@ function entryOf(owner: Owner, files: TakenFiles | undefined, strays: number): C
     isListed,
     hasPath: hasPath(owner),
     extension: earlier?.extension ?? null,
+    ...(earlier?.adjustments && { adjustments: earlier.adjustments }),
     ...(earlier?.term && { term: earlier.term }),
   };
   if (files !== undefined && 'digest' in files) return { ...nothing, ...files, ...facts };

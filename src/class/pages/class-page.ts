@@ -9,7 +9,7 @@ import { countedTests, hasHistogram } from '../grades/class-figures.ts';
 import { classWarnings } from '../grades/class-warnings.ts';
 import { shownTitle } from '../grades/shown-title.ts';
 import { heatMap } from './heat-map.ts';
-import { needsALook } from './needs-a-look.ts';
+import { adjustmentsSection, needsALook } from './needs-a-look.ts';
 import { runFacts } from './run-facts.ts';
 
 const HISTOGRAM_WIDTH = 720;
@@ -31,7 +31,7 @@ ${tiles(summary, document)}
 ${runFacts(run)}${machine === undefined ? undefined : html`<p>${machine}</p>`}${classWarnings(document).map((warning) => html`<p><b>Warning:</b> ${warning}</p>`)}
 </header>
 <main>
-${needsALook(document, hrefs)}
+${needsALook(document, hrefs)}${adjustmentsSection(document, hrefs)}
 ${hasHistogram(summary) ? histogram(summary) : undefined}
 <section aria-labelledby="map">
 <h2 id="map">Tests × submissions</h2>

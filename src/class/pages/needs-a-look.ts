@@ -1,15 +1,19 @@
-import { shownLine } from '../../base/shown-text.ts';
+import { shownLine, shownText } from '../../base/shown-text.ts';
 import { html, type Markup } from '../../pages/markup.ts';
-import type { ClassDocument, SubmissionGrade } from '../grades/class-document.ts';
+import { adjustmentLines, isReviewed } from '../grades/adjusted-points.ts';
+import type { ClassDocument } from '../grades/class-document.ts';
 import { isUnfinished } from '../grades/is-unfinished.ts';
+import { HOW_TO_ADJUST, openReviews, type Review } from '../grades/open-reviews.ts';
+import { shownPerson } from '../people/keys.ts';
 
-/**
- * The submissions that a person has to look at. The most urgent come first: incomplete ones, those that did not run,
- * suspects, missing ones. Submissions that are still being graded are counted, not listed.
- */
+/** The student's page has the whole text. */
+const WHY_CHARS_MAX = 800;
+
+/** The submissions that a person has to look at. Those that are still being graded are counted, not listed. */
 export function needsALook(document: ClassDocument, hrefs: ReadonlyMap<string, string>): Markup {
   const { submissions } = document;
-  const rows = concernsOf(document).map(({ id, what, why }) => row(id, what, why));
+  const link = linkTo(document, hrefs);
+  const rows = openReviews(document).map(row);
   const missing = submissions.filter(({ status }) => status === 'missing');
   const partly = submissions.filter(({ leftOut }) => leftOut.length > 0);
   const unfinished = submissions.filter(isUnfinished).length;
@@ -23,9 +27,10 @@ ${
   rows.length === 0
     ? undefined
     : html`<div class="scroll short"><table class="look">
-<thead><tr><th scope="col">Submission</th><th scope="col">What</th><th scope="col">Why</th></tr></thead>
+<thead><tr><th scope="col">Submission</th><th scope="col">What</th><th scope="col">Why, and how to settle it</th></tr></thead>
 <tbody>${rows}
-</tbody></table></div>`
+</tbody></table></div>
+<p class="note">${HOW_TO_ADJUST}</p>`
 }
 ${
   missing.length === 0
@@ -41,39 +46,36 @@ ${
 }
 </section>`;
 
-  function row(id: string, what: string, why: string): Markup {
+  function row({ id, what, why, remedy }: Review): Markup {
+    const [first = '', ...rest] = shownText(why, WHY_CHARS_MAX).split('\n');
     return html`
-<tr><th scope="row">${link(id)}</th><td><span class="status ${what.replaceAll(' ', '-')}">${what}</span></td><td>${shownLine(why, 300)}</td></tr>`;
-  }
-
-  function link(id: string): Markup {
-    const href = hrefs.get(id);
-    return href === undefined
-      ? html`<bdi>${shownLine(id)}</bdi>`
-      : html`<a href="${href}"><bdi>${shownLine(id)}</bdi></a>`;
+<tr><th scope="row">${link(id)}</th><td><span class="status ${what.replaceAll(' ', '-')}">${what}</span></td>
+<td>${first}${rest.length === 0 ? undefined : html`<pre>${rest.join('\n')}</pre>`}${remedy === '' ? undefined : html`<p class="remedy">${remedy}</p>`}</td></tr>`;
   }
 }
 
-/** The rows of the table, which `labs ui` shows too. */
-export function concernsOf({ submissions, summary }: ClassDocument): { id: string; what: string; why: string }[] {
-  return [
-    ...submissions
-      .filter((one) => one.status === 'incomplete' && !isUnfinished(one))
-      .map((one) => ({ id: one.id, what: 'incomplete', why: openTests(one) })),
-    ...submissions
-      .filter(({ problem, status }) => problem !== null && status === 'graded')
-      .map(({ id, problem }) => ({ id, what: 'did not run', why: problem ?? '' })),
-    ...summary.suspects.map(({ id, reason }) => ({ id, what: 'suspect', why: reason })),
-  ];
+/** The staff's decisions, each with the suspicions that it has answered. */
+export function adjustmentsSection(document: ClassDocument, hrefs: ReadonlyMap<string, string>): Markup | undefined {
+  const link = linkTo(document, hrefs);
+  const rows = document.submissions
+    .filter(({ adjustments }) => adjustments)
+    .map((grade) => {
+      const answered = document.summary.suspects.filter(({ id }) => id === grade.id && isReviewed(grade));
+      return html`
+<tr><th scope="row">${link(grade.id)}</th><td>${adjustmentLines(grade).map((line) => html`<p>${line}</p>`)}${answered.map(({ reason }) => html`<p class="remedy">${reason}</p>`)}</td></tr>`;
+    });
+  if (rows.length === 0) return undefined;
+  return html`<section aria-labelledby="adjustments">
+<h2 id="adjustments">Adjustments</h2>
+<div class="scroll short"><table class="look"><tbody>${rows}
+</tbody></table></div>
+</section>`;
 }
 
-/** Number of tests without a verdict that are named; the others are counted. */
-const OPEN_NAMED_MAX = 5;
-
-function openTests({ tests, problem, question }: SubmissionGrade): string {
-  if (question !== undefined) return question;
-  const open = tests.filter(({ status }) => status === 'incomplete').map(({ id }) => id);
-  const more = open.length > OPEN_NAMED_MAX ? ` and ${open.length - OPEN_NAMED_MAX} more` : '';
-  const words = `no verdict${open.length === 0 ? '' : ` in ${open.slice(0, OPEN_NAMED_MAX).join(', ')}${more}`}`;
-  return problem === null ? words : `${words}; ${problem}`;
+function linkTo({ submissions }: ClassDocument, hrefs: ReadonlyMap<string, string>): (id: string) => Markup {
+  const names = new Map(submissions.map((grade) => [grade.id, shownPerson(grade)]));
+  return (id) => {
+    const name = html`<bdi>${shownLine(names.get(id) ?? id)}</bdi>`;
+    return hrefs.has(id) ? html`<a href="${hrefs.get(id)}">${name}</a>` : name;
+  };
 }

@@ -43,7 +43,16 @@ export function readExtensions(file: string, policy: TimeContext['policy'], term
   const table = Table.read(file);
   if (table.kind === 'export of labs') return readLateDays(table);
   const people = rowsFor(table, peopleIn(table), term);
-  const unused = [undefined, 'status', 'lateness', ...(term === undefined ? ['assignment'] : [])];
+  const unused = [
+    undefined,
+    'status',
+    'lateness',
+    'test',
+    'part',
+    'points',
+    'reason',
+    ...(term === undefined ? ['assignment'] : []),
+  ];
   const unknown = table.header.cells.filter((name, column) => name !== '' && unused.includes(table.meanings[column]));
   const isMeant = (name: string) =>
     /day|late|exten/i.test(name) || COLUMNS.some((known) => leven(lettersOf(name), known) <= TYPING_ERRORS_MAX);

@@ -1,8 +1,18 @@
-import type { ClassEntry, JournalRecord, UnitRecord, UnitRun } from './journal-record.ts';
+import type {
+  BundledRecord,
+  ClassEntry,
+  JournalRecord,
+  SolutionRecord,
+  UnitRecord,
+  UnitRun,
+} from './journal-record.ts';
 import { isAtLimitOfMachine, unitVerdict } from './unit-verdict.ts';
 
 /** The current contents of a run's journal, by unit. */
 export class ClassResults {
+  /** The last of these records counts. */
+  solution: SolutionRecord | undefined;
+  bundled: BundledRecord | undefined;
   #runId = '';
   #entries: readonly ClassEntry[] = [];
   readonly #units = new Map<string, UnitRecord[]>();
@@ -37,6 +47,12 @@ export class ClassResults {
         this.#units.set(record.key, [...comparable, record]);
         break;
       }
+      case 'solution':
+        this.solution = record;
+        break;
+      case 'bundled':
+        this.bundled = record;
+        break;
       case 'resume':
         if (record.version !== undefined) this.forgetOwnFaults();
         break;

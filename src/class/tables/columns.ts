@@ -26,6 +26,10 @@ const HEADERS = {
   deadline: 'Due, Due date, New deadline, Frist, Date limite, Fecha límite, 截止时间',
   days: 'Extra days, Extension days, Tage, Jours, Días, 天数',
   late_days_used: '',
+  test: 'Test name, Test or part, Test/part',
+  part: '',
+  points: 'Punkte, Puntos, 分数',
+  reason: 'Grund, Begründung, Motif, Motivo, 原因',
   grade: 'Bewertung, Note, Calificación, 成绩',
   maximum_grade: 'Bestwertung, Note maximale, Calificación máxima, 最高成绩',
   grade_can_be_changed:

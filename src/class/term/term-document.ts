@@ -1,5 +1,6 @@
 import * as z from 'zod';
 import { sumPoints } from '../../report/points.ts';
+import { adjustmentLines } from '../grades/adjusted-points.ts';
 import type { GradedClass } from '../grades/mark-changes.ts';
 import type { TermStudent } from './match-students.ts';
 import type { Spent } from './spend-late-days.ts';
@@ -12,7 +13,7 @@ const mark = z.object({
   status: z.enum(['graded', 'incomplete', 'missing', 'excused']),
   score: number.nullable(),
   lateDaysUsed: number,
-  note: text.describe('The reason why it needs review, or the decision on late work; else empty.'),
+  note: text.describe('The reason why it needs review, or the adjustments and the decision on late work; else empty.'),
 });
 
 /** The schema of `term.json`. */
@@ -75,5 +76,7 @@ function markOf(graded: GradedClass | undefined, place: number): TermMark | null
   if (graded?.entries[place]?.student.excused === 'yes')
     return { id, status: 'excused', score: null, lateDaysUsed: 0, note: '' };
   const lateDaysUsed = question === undefined ? (late?.lateDaysUsed ?? 0) : 0;
-  return { id, status, score, lateDaysUsed, note: question ?? (late?.lateByMs ? late.explanation : '') };
+  const decisions = [...adjustmentLines(grade), ...(late?.lateByMs ? [late.explanation] : [])];
+  const review = question ?? (status === 'incomplete' ? grade.problem : null);
+  return { id, status, score, lateDaysUsed, note: review ?? decisions.join('; ') };
 }

@@ -9,6 +9,7 @@ export function addGradeOptions(command: Command): Command {
       '--secret-file <file>',
       'file with the course’s secret, from which held-out seeds are derived (default: the value of LABS_COURSE_SECRET)',
     )
+    .option('--solution <dir>', 'your own solution, which has to pass before any student is graded')
     .option('--jobs <j>', 'number of tests to run in parallel (default: one per core)')
     .option('--redis <url>', 'send the tests to `labs worker` processes through this Redis or Valkey server')
     .option('--strict-isolation', 'give each server its own sandbox, instead of one per test')
@@ -33,6 +34,11 @@ export function gradeCommand(): Command {
     .option(
       '--extensions <file>',
       'CSV file of deadline extensions, with the columns id, deadline or days, late_days_used, excused',
+      collect,
+    )
+    .option(
+      '--adjustments <file>',
+      'CSV file of your decisions on points, with the columns id, test, points, reason',
       collect,
     )
     .option('--forget <ids>', 'remove these students from the run folder; separate the ids with commas')

@@ -9,6 +9,7 @@ export interface GradeOptions extends ClassOptions {
   parts?: string;
   roster?: string[];
   extensions?: string[];
+  adjustments?: string[];
   forget?: string;
   keepTime?: string;
   anonymous?: boolean;

@@ -18,6 +18,7 @@ import type { ClassEntry } from '../../class/record/journal-record.ts';
 import { type ClassRun, type ClassRunStart, gradeIntoFolder } from '../../class/run/grade-into-folder.ts';
 import { gradedClass } from '../../class/run/graded-class.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
+import { runBundled } from '../../class/trials/run-bundled.ts';
 import { requireIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import type { ConfigOptions } from '../../plan/options.ts';
@@ -30,6 +31,7 @@ import { GradeProgress } from './grade-progress.ts';
 /** Options of the commands that run a class, as commander delivers them. */
 export interface ClassOptions extends ConfigOptions {
   secretFile?: string;
+  solution?: string;
   jobs?: string;
   strictIsolation?: boolean;
   allowWeakerJail?: boolean;
@@ -54,7 +56,7 @@ export async function gradeWithProgress({
   conclude,
   goVersion,
   ...run
-}: Pick<ClassRun, 'folder' | 'entries' | 'carried' | 'scrub' | 'timings'> & {
+}: Pick<ClassRun, 'folder' | 'entries' | 'carried' | 'scrub' | 'timings' | 'solution'> & {
   options: ClassOptions;
   /** The release of Go that the workers of a queue need; absent for a run that has none yet. */
   goVersion?: string | undefined;
@@ -73,6 +75,8 @@ export async function gradeWithProgress({
       ...run,
       folder,
       executor,
+      runBundled: async () =>
+        run.entries.some((entry) => isInGo(entry) === false) ? runBundled(folder.spec) : undefined,
       onStart: (start) => {
         printStart(start, folder);
         progress = new GradeProgress(start, spinner);
@@ -106,7 +110,11 @@ export function isolationFor({ limits }: Pick<GradeSpec, 'limits'>, options: Cla
 }
 
 /** The executor of a class run: processes of this machine, or the workers of a queue. */
-async function executorFor(folder: RunFolder, options: ClassOptions, goVersion: string | undefined): Promise<Executor> {
+export async function executorFor(
+  folder: Pick<RunFolder, 'spec' | 'codeFolder' | 'path'>,
+  options: ClassOptions,
+  goVersion: string | undefined,
+): Promise<Executor> {
   const folderOf = (digest: string) => join(folder.codeFolder, digest);
   if (options.redis !== undefined) {
     const connection = await Connection.open(options.redis);
@@ -166,7 +174,8 @@ export function printEnd(
  * The exit code is 3 when the harness failed somewhere, and 4 when a submission has no grade yet for another reason.
  */
 function exitCodeOfClass({ submissions, summary }: ClassDocument): number {
-  if (submissions.some(({ report }) => judge(report).exitCode === EXIT.harness)) return EXIT.harness;
+  if (submissions.some(({ status, report }) => status === 'incomplete' && judge(report).exitCode === EXIT.harness))
+    return EXIT.harness;
   return summary.incomplete > 0 ? EXIT.inconclusive : EXIT.passed;
 }
 

@@ -1,9 +1,9 @@
 import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { lookAtCode } from '../../class/intake/class-code.ts';
-import { courseOfSpec, testOfSpec } from '../../class/record/grade-spec.ts';
+import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import type { ClassEntry } from '../../class/record/journal-record.ts';
-import { testsOfSpec } from '../../class/record/units.ts';
+import { labsOfSpec } from '../../class/record/units.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
 import { glanceAtTests } from '../../config/handout/list-tests.ts';
 import { labTreeOf } from '../../plan/workspace.ts';
@@ -18,7 +18,7 @@ const TOLD_MAX = 5;
 export function portsWarnings({ spec, codeFolder }: RunFolder, entries: readonly ClassEntry[]): string[] {
   const course = courseOfSpec(spec);
   if (!/^\d+$/.test(course.id)) return [];
-  const labs = [...new Set(testsOfSpec(spec).map(({ id }) => testOfSpec(spec, id).entry.name))];
+  const labs = labsOfSpec(spec).map(({ name }) => name);
   const withCode = entries.filter(({ digest }) => digest !== '');
   // What only a few students have is their own.
   const ofMost = (look: (labTree: LabTree | undefined, folder: string) => string[]) => {

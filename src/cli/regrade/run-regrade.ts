@@ -8,10 +8,11 @@ import type { GradedClass } from '../../class/grades/mark-changes.ts';
 import { selectGrades } from '../../class/grades/select-grades.ts';
 import { timeWarnings } from '../../class/grades/time-warnings.ts';
 import { withSlowness } from '../../class/intake/class-code.ts';
+import { readHandout } from '../../class/intake/staff-files.ts';
 import { takePackages } from '../../class/intake/take-packages.ts';
 import { findStudent } from '../../class/people/find-student.ts';
 import { findSecret } from '../../class/record/course-secret.ts';
-import type { GradeSpec } from '../../class/record/grade-spec.ts';
+import { type GradeSpec, specDigest } from '../../class/record/grade-spec.ts';
 import { type ClassEntry, migratedEntry, type UnitRecord } from '../../class/record/journal-record.ts';
 import { UnitKeys, unitsOf } from '../../class/record/units.ts';
 import { classIn } from '../../class/run/graded-class.ts';
@@ -22,11 +23,13 @@ import { TermFolder } from '../../class/term/term-folder.ts';
 import { type Assignment, findAssignment } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { expandParts } from '../../config/names.ts';
+import { isDecided, VERDICTS } from '../../report/points.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { type Conclusion, concludeRun, inTerm, type Term } from '../grade/conclude-run.ts';
-import { gradeWithProgress, hostOf, isolationFor } from '../grade/grade-with-progress.ts';
+import { executorFor, gradeWithProgress, hostOf, isolationFor } from '../grade/grade-with-progress.ts';
 import { takeHandout } from '../grade/take-handout.ts';
 import { tryBeforeClass } from '../grade/try-before-class.ts';
+import { solutionPath, trySolution } from '../grade/try-solution.ts';
 import { requireMachine } from '../require-machine.ts';
 import { isWholeRegrade, regradeConfig } from './regrade-config.ts';
 import type { RegradeOptions } from './regrade-options.ts';
@@ -68,6 +71,20 @@ async function regrade(
   if (spec.handout !== undefined && isWholeRegrade(options))
     await tryBeforeClass(spec, config, isolationFor(spec, options).sandbox);
   if (selected.length > 0) printNotes('note', limitNotes(config, spec));
+  const solutionAt =
+    isWholeRegrade(options) || options.solution !== undefined ? solutionPath(options.solution, config) : undefined;
+  const trial =
+    solutionAt === undefined
+      ? undefined
+      : await trySolution(solutionAt, {
+          spec,
+          config,
+          handout: config.handout && readHandout(config.handout, spec.handout?.digest),
+          sandbox: isolationFor(spec, options).sandbox,
+          executorIn: (codeFolder) => executorFor({ spec, codeFolder, path: old.path }, options, undefined),
+        });
+  const holdsStill = !isWholeRegrade(options) || specDigest(spec) === specDigest(old.spec);
+  const solution = trial?.record ?? (holdsStill ? results.solution : undefined);
   const wantedParts = options.only === undefined ? parts : expandParts(config.course, [options.only]);
   noteNoEffect(
     !wantedParts.some((part) => parts.includes(part)),
@@ -144,7 +161,7 @@ async function regrade(
     ];
     return end && { ...end, warnings: [...end.warnings, ...told] };
   };
-  return gradeWithProgress({ ...run, folder, carried, options, conclude, goVersion });
+  return gradeWithProgress({ ...run, folder, carried, options, conclude, goVersion, solution });
 }
 
 /** Puts a complete run in the place of its assignment's, and drops any other. */
@@ -172,8 +189,10 @@ function carriedKeys(
   const keys = new UnitKeys(spec);
   const graded = new Set(unitsOf(spec, entries).map(({ key }) => key));
   const undecided = new Set(
-    grades.flatMap(({ digest, tests }) =>
-      tests.flatMap(({ id, status }) => (status === 'incomplete' ? `${digest} ${id}` : [])),
+    grades.flatMap(({ digest, report }) =>
+      report.parts.flatMap(({ tests }) =>
+        tests.flatMap(({ id, status }) => (isDecided(VERDICTS[status]) ? [] : `${digest} ${id}`)),
+      ),
     ),
   );
   return ({ submissionDigest, testId, seed, isPlain }) => {

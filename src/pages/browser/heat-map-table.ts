@@ -167,7 +167,11 @@ function codeAt({ id, cells }: HeatMapRow, column: number): CellCode {
 
 function drawRow(row: HeatMapRow, tests: readonly HeatMapTest[]): DrawnRow {
   const { id, name, href, status, score } = row;
-  const link = element('a', { href, title: name === '' ? id : `${id}: ${name}` }, element('bdi', {}, id));
+  const link = element(
+    'a',
+    { href, title: name === '' ? id : `${id}: ${name}` },
+    element('bdi', {}, name === '' || name === id ? id : `${name} (${id})`),
+  );
   const head = element('th', { scope: 'row', class: 'submission' }, link);
   const shown = score === null ? status : String(Math.round(score * 100) / 100);
   const line = element('tr', {}, head, element('td', { class: `score ${status}` }, shown));

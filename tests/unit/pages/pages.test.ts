@@ -172,7 +172,7 @@ describe('the page of a submission', () => {
       ---
       team-001
       Edsger A. student0@example.edu 
-      incomplete no score yet: 0 tests have no verdict, through no fault of the submission; this costs no points
+      incomplete no score yet: 0 tests have no verdict, so the staff will decide
 
       ---
       team-001

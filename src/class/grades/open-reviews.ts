@@ -1,0 +1,63 @@
+import { firstNames } from '../../base/first-names.ts';
+import { shellWord } from '../../base/shell-word.ts';
+import { isReviewed, openTests, unadjustedTests, WHOLE } from './adjusted-points.ts';
+import type { ClassDocument, SubmissionGrade } from './class-document.ts';
+import { isUnfinished } from './is-unfinished.ts';
+
+/** Something that the staff should look at. Only an `incomplete` submission has no score until then. */
+export interface Review {
+  id: string;
+  what: 'incomplete' | 'did not run' | 'untouched' | 'suspect';
+  why: string;
+  /** How to settle it; empty if `why` says so. */
+  remedy: string;
+}
+
+export const HOW_TO_ADJUST =
+  'To adjust points, save a table with the columns id, test, points and reason, and run `labs grade --out RUN --adjustments FILE`.';
+
+const ACCEPT = 'an adjustment without a test ends this review, even with 0 points';
+const TESTS_TOLD_MAX = 5;
+
+/** The reviews that no adjustment has ended, the most urgent first. A submission that is still being graded has none. */
+export function openReviews({ submissions, summary }: ClassDocument): Review[] {
+  const reviewed = new Set(submissions.filter(isReviewed).map(({ id }) => id));
+  const graded = submissions.filter(({ status }) => status === 'graded');
+  const advisory = (what: Review['what'], id: string, why: string | null | undefined): Review[] =>
+    why && !reviewed.has(id) ? [{ id, what, why, remedy: ACCEPT }] : [];
+  return [
+    ...submissions.filter((grade) => grade.status === 'incomplete' && !isUnfinished(grade)).map(incomplete),
+    ...graded.filter(hasUnbuiltTest).flatMap(({ id, problem }) => advisory('did not run', id, problem)),
+    ...graded.flatMap(({ id, untouched }) => advisory('untouched', id, untouched)),
+    ...summary.suspects.flatMap(({ id, reason }) => advisory('suspect', id, reason)),
+  ];
+}
+
+function hasUnbuiltTest(grade: SubmissionGrade): boolean {
+  return grade.problem !== null && unadjustedTests(grade).some(({ status }) => status !== 'passed');
+}
+
+function incomplete(grade: SubmissionGrade): Review {
+  const { id, question, problem } = grade;
+  const open = openTests(grade);
+  const [first] = open;
+  if (question !== undefined || first === undefined) {
+    const hasNotRun = grade.report.parts.every(({ tests }) =>
+      tests.every(({ status, failure }) => status === 'skipped' || failure?.kind === 'build'),
+    );
+    const remedy = hasNotRun
+      ? `correct the submission and grade it again, or set its score with an adjustment for the test “${WHOLE}”`
+      : '';
+    return { id, what: 'incomplete', why: question ?? problem ?? '', remedy };
+  }
+  const ids = firstNames(
+    open.map((test) => test.id),
+    TESTS_TOLD_MAX,
+  );
+  return {
+    id,
+    what: 'incomplete',
+    why: [`no verdict in ${ids.join(', ')}`, problem].filter(Boolean).join('; '),
+    remedy: `see \`labs verify RUN --student ${shellWord(id)}\`; then remove the cause, or adjust ${open.length > 1 ? 'each test or its part: for ' : ''}${first.id}${open.length > 1 ? ',' : ':'} ${first.points} grants it, and 0 upholds the failure`,
+  };
+}

@@ -1,0 +1,125 @@
+import { known } from '../../base/assert.ts';
+import { groupBy, uniqueBy } from '../../base/group-by.ts';
+import { budgetFor } from '../../execution/go-test/package-budget.ts';
+import { failsTest, PLAIN_SEED } from '../../execution/go-test/referee.ts';
+import type { Original } from '../../testkit/lab-test/original.ts';
+import { ClassResults } from '../record/class-results.ts';
+import { type GradeSpec, testOfSpec } from '../record/grade-spec.ts';
+import type { SolutionRecord, UnitRecord, UnitRun } from '../record/journal-record.ts';
+import { type Code, testsOfSpec, type Unit, UnitKeys, unitsOf } from '../record/units.ts';
+import { runGraded, runUnits, type SettleOptions } from '../run/settle-units.ts';
+
+/** A test that the staff's solution does not pass. */
+export interface SolutionFailure {
+  testId: string;
+  /** The first run that has not passed. */
+  seed: number;
+  run: UnitRun;
+  failedSeeds: number;
+  seeds: number;
+  /** Undefined if plain Go has no say. */
+  plain: UnitRun | undefined;
+}
+
+export interface SolutionTrial {
+  failures: SolutionFailure[];
+  record: SolutionRecord;
+  /** The time of the runs that each student has too, one after the other. */
+  gradingMs: number;
+}
+
+/** Other code runs differently with the same seeds, so a rare failure of the solution will hit some student. */
+const SEEDS = { further: 2, ofHandoutMin: 10 } as const;
+
+/** The units of a solution: those of a student, and further seeds. Tests without points are left out. */
+export function solutionUnits(spec: GradeSpec, code: Code): { graded: Unit[]; further: Unit[] } {
+  const keys = new UnitKeys(spec);
+  const ids = testsOfSpec(spec).flatMap(({ id, points }) => (points > 0 ? id : []));
+  const graded = unitsOf(spec, [code]).filter(({ testId }) => ids.includes(testId));
+  const further = [...groupBy(graded, ({ testId }) => testId)].flatMap(([testId, own]) => {
+    const { original } = testOfSpec(spec, testId);
+    const length = original?.hasRealClock ? 0 : Math.max(SEEDS.further, original ? SEEDS.ofHandoutMin - own.length : 0);
+    const free = Array.from({ length: own.length + length }, (_, i) => i + 1).filter(
+      (seed) => !own.some((unit) => unit.seed === seed),
+    );
+    return free.slice(0, length).map((seed) => ({ ...own[0], seed, key: keys.keyOf(code.digest, testId, seed) }));
+  });
+  return { graded, further };
+}
+
+/** Runs the staff's solution as a student's code would run. Nothing goes into a journal. */
+export async function runSolution(
+  code: Code,
+  { spec, executor, onResult }: Pick<SettleOptions, 'spec' | 'executor' | 'onResult'>,
+): Promise<SolutionTrial> {
+  const results = new ClassResults([]);
+  const { graded, further } = solutionUnits(spec, code);
+  const units = [...graded, ...further];
+  const options: SettleOptions = {
+    spec,
+    executor,
+    onResult,
+    units,
+    results,
+    record: async (record) => results.record(record),
+    scrub: (run) => run,
+  };
+  const hasFailed = ({ key }: Unit) => (results.verdictOf(key)?.status ?? 'passed') !== 'passed';
+  const first = uniqueBy(graded, ({ testId }) => testId);
+  await runGraded(first, options);
+  // A test that has failed at once needs no more seeds, each of which might run into a limit.
+  const failedAtOnce = first.filter(hasFailed).map(({ testId }) => testId);
+  await runGraded(
+    units.filter(({ testId }) => !failedAtOnce.includes(testId)),
+    options,
+  );
+
+  const failed = uniqueBy(units.filter(hasFailed), ({ testId }) => testId);
+  const keys = new UnitKeys(spec);
+  const asPlain = (unit: Unit): Unit => ({
+    ...unit,
+    seed: PLAIN_SEED,
+    isPlain: true,
+    key: keys.keyOf(code.digest, unit.testId, PLAIN_SEED, true),
+  });
+  const isSimulated = ({ testId, key }: Unit) => {
+    const { original } = testOfSpec(spec, testId);
+    return original?.machine === 'native' && !original.hasRealClock && results.runsOf(key).some(failsTest);
+  };
+  await runUnits(failed.filter(isSimulated).map(asPlain), options, () => {});
+
+  const failures = failed.map((unit): SolutionFailure => {
+    const { testId, seed, key } = unit;
+    const made = units.filter((each) => each.testId === testId && results.verdictOf(each.key));
+    const run = known(results.verdictOf(key), 'verdict of a failed run');
+    return {
+      testId,
+      seed,
+      run,
+      seeds: made.length,
+      failedSeeds: made.filter(hasFailed).length,
+      plain: results.runsOf(asPlain(unit).key)[0],
+    };
+  });
+  const recordsOf = (some: readonly Unit[]) => some.flatMap(({ key }) => results.recordsOf(key).slice(0, 1));
+  return {
+    failures,
+    record: { type: 'solution', digest: code.digest, budgetsMs: budgetsOf(recordsOf(units), spec) },
+    gradingMs: recordsOf(graded).reduce((sum, { durationMs }) => sum + durationMs, 0),
+  };
+}
+
+/** As plain Go, a test needs about its virtual time for waiting, and its real time for computing. */
+function budgetsOf(records: readonly UnitRecord[], spec: GradeSpec): SolutionRecord['budgetsMs'] {
+  const neededMs = ({ id }: Original) => {
+    const own = records.filter(({ testId }) => testId === id);
+    // The first run may include a build.
+    return own.length === 0
+      ? 0
+      : Math.max(...own.map(({ run }) => run.virtualMs)) + Math.min(...own.map(({ durationMs }) => durationMs));
+  };
+  const packages = [...groupBy(spec.handout?.originals ?? [], (test) => test.package)];
+  return Object.fromEntries(
+    packages.map(([name, tests]) => [name, budgetFor(tests.reduce((sum, test) => sum + neededMs(test), 0))]),
+  );
+}

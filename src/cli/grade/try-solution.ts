@@ -1,0 +1,86 @@
+import { existsSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { LabsError } from '../../base/errors.ts';
+import { filesBelow } from '../../base/files-below.ts';
+import { matchesGlobs } from '../../base/globs.ts';
+import { shownPath } from '../../base/shown-path.ts';
+import { temporaryFolder } from '../../base/temporary-folder.ts';
+import type { Executor } from '../../class/executors/executor.ts';
+import { lookInFolder } from '../../class/intake/class-code.ts';
+import { submissionAt } from '../../class/intake/find-submissions.ts';
+import { keepHandout, type StaffFiles } from '../../class/intake/staff-files.ts';
+import { takeFiles } from '../../class/intake/take-files.ts';
+import { takePackages } from '../../class/intake/take-packages.ts';
+import type { GradeSpec } from '../../class/record/grade-spec.ts';
+import { solutionError } from '../../class/trials/solution-error.ts';
+import { runSolution, type SolutionTrial, solutionUnits } from '../../class/trials/solution-trial.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
+import type { Sandbox } from '../../sandbox/sandbox.ts';
+import { terminalSpinner } from '../spinner.ts';
+import { GradeProgress } from './grade-progress.ts';
+
+interface TrialSetting {
+  spec: GradeSpec;
+  config: LoadedConfig;
+  handout: StaffFiles | undefined;
+  /** The sandbox in which submissions are read. */
+  sandbox: Sandbox;
+  /** Makes the executor that will grade, for the code in a folder. */
+  executorIn(codeFolder: string): Promise<Executor> | Executor;
+  /** The digest of a solution that has passed these tests before. */
+  passedDigest?: string | undefined;
+}
+
+/** The path of the staff's solution; undefined if none is named. @throws LabsError if it does not exist. */
+export function solutionPath(option: string | undefined, { solution, path = '' }: LoadedConfig): string | undefined {
+  const named = option ?? (solution && resolve(dirname(path), solution));
+  if (named === undefined || existsSync(named)) return named;
+  throw new LabsError('no-solution', `the solution ${shownPath(resolve(named))} does not exist`, {
+    hint: `${option === undefined ? '"solution" in the config' : '--solution'} expects a folder or an archive, like a submission`,
+  });
+}
+
+/**
+ * Runs the staff's solution under the conditions that will grade. No copy of it is kept.
+ *
+ * @returns undefined if it has passed before. `isHandout`: the handout has the same files.
+ * @throws LabsError unless it passes every test that has points.
+ */
+export async function trySolution(
+  path: string,
+  setting: TrialSetting,
+): Promise<(SolutionTrial & { isHandout: boolean }) | undefined> {
+  const { spec, handout, sandbox } = setting;
+  const codeFolder = temporaryFolder('labs-solution-');
+  const taken = await takeFiles(
+    submissionAt(path),
+    { entries: spec.entries, codeFolder, sandbox, layout: handout?.layout },
+    codeFolder,
+  );
+  if (!('digest' in taken)) {
+    throw new LabsError('bad-solution', `the solution ${shownPath(resolve(path))} cannot be read: ${taken.question}`, {
+      hint: 'expected a folder or an archive, like a submission',
+    });
+  }
+  const { digest } = taken;
+  if (digest === setting.passedDigest) return undefined;
+  if (handout !== undefined) keepHandout(handout, codeFolder);
+  takePackages(setting.config, codeFolder);
+  const folder = resolve(codeFolder, digest);
+  const code = { digest, slowness: lookInFolder(folder, {}, ({ slowness }) => slowness) ?? 1 };
+  const units = Object.values(solutionUnits(spec, code)).flat().length;
+  const executor = await setting.executorIn(codeFolder);
+  console.error(`trying your solution: ${units} ${units === 1 ? 'run' : 'runs'}`);
+  const progress = new GradeProgress({ units, settled: 0 }, await terminalSpinner());
+  try {
+    const trial = await runSolution(code, { spec, executor, onResult: (settled) => progress.onResult(settled) });
+    if (trial.failures.length > 0) throw solutionError(trial.failures, setting);
+    const addsFiles = filesBelow(folder).some(
+      (file) => !handout?.files.has(file) && matchesGlobs(handout?.layout.studentFiles ?? [], file),
+    );
+    return { ...trial, isHandout: taken.changedFiles?.length === 0 && !addsFiles };
+  } finally {
+    progress.finish();
+    await executor.close();
+  }
+}
