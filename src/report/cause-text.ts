@@ -159,7 +159,7 @@ function ownRows(cause: Cause): Row[] {
     result: isKnown ? message : undefined,
     // Nobody needs to be told that code should not crash, hang or race.
     expected: isTold || kind === 'crash' || kind === 'build' || cause.failure.stack.length > 0 ? undefined : expected,
-    actual: isTold || (isOriginal && actual === message) ? undefined : actual,
+    actual: isTold || ((isOriginal || kind === 'build') && actual === message) ? undefined : actual,
     where: isOriginal ? testersPlaces(cause.failure) : undefined,
     when: conditions,
     layer,

@@ -120,7 +120,11 @@ function runsText(tests: readonly Counted[], arePassing: boolean): string {
 
 /** `TestBackup3B fails 3 of 4 runs: one(5) failed to reach agreement`. Only the course's own tester is quoted. */
 function failureDetails(tests: readonly CourseTest[], isBrief: boolean): string[] {
-  const failing = tests.filter(({ course }) => course.verdict === 'failed');
+  // The ports of one long test share its name.
+  const isShared = (test: CourseTest) => tests.some((other) => other !== test && other.name === test.name);
+  const failing = tests
+    .filter(({ course }) => course.verdict === 'failed')
+    .map((test) => (isShared(test) ? { ...test, name: test.id } : test));
   const room = failing.length > DETAILS_MAX ? DETAILS_MAX - 1 : DETAILS_MAX;
   const told = failing.slice(0, isBrief ? 1 : room);
   const others = failing.slice(told.length).map(({ name }) => name);

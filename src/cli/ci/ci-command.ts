@@ -1,4 +1,4 @@
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import { addExecutionOptions } from '../run-tests/test-command.ts';
 import type { CiOptions } from './run-ci.ts';
 
@@ -8,6 +8,12 @@ export function ciCommand(): Command {
     .description('test the required parts and write reports, for CI')
     .argument('[part...]', 'parts to run (default: ci.parts from the config, or all parts)')
     .option('--assignment <id>', 'test the parts that the config lists for this assignment')
+    .addOption(
+      new Option(
+        '--base <ref>',
+        'also require all that this git commit requires, and say which failures are new',
+      ).conflicts('findCode'),
+    )
     .option('--reports <dir>', 'folder for junit.xml, summary.md and report.json', 'labs-report')
     .option('--find-code', 'look for the code in subfolders and archives too, as `labs grade` does')
     .option('--seed <n>', 'seed of the first run')

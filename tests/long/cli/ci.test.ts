@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { reportSchema } from '../../../src/report/schema.ts';
 import { labs } from '../../cli/in-process.ts';
-import { folderWith, IDLE_RAFT, raftModule } from '../../cli/labs.ts';
+import { folderWith, IDLE_RAFT, raftModule, stable } from '../../cli/labs.ts';
 import { buggyReference, votesTwice } from '../../scenario/search/buggy.ts';
 
 /** Fails every test at once. */
@@ -101,7 +101,39 @@ describe('labs ci', () => {
     expect(annotations[0]).toMatch(
       /^::error file=kvraft.ts,line=1,col=18,title=3B\/snapshot-rpc \[TestSnapshotRPC3B\] and \d+ more tests /,
     );
-    expect(stdout).toContain('hint       fix the first error; the others may follow from it');
+    expect(stdout).toContain('hint      fix the first error; the others may follow from it');
+  });
+
+  it('tells a green job, a lab that is not begun and an empty folder in a few lines', async () => {
+    const logOf = async (cwd: string, ...args: string[]) => {
+      const { exitCode, stdout } = await labs(['ci', '--seeds', '1', '--host', 'vm', ...args], { cwd });
+      return `${stable(stdout.replace(/^reports: .*/m, ''), cwd)}\nexit ${exitCode}`;
+    };
+    expect(await logOf(folderWith({}), '2A', '--submission', packagePath('reference', 'labs'))).toMatchInlineSnapshot(`
+      "✓ 2A  Raft: leader election: 10 of 10 tests pass
+      10 passed, 0 failed   13 of 13 points   N s
+      exit 0"
+    `);
+    expect(await logOf(folderWith({}))).toMatchInlineSnapshot(`
+      "error: there is no code for a lab of 6.824 (2022) in DIR
+        hint      go to your copy of the course’s handout, name it with --submission DIR, or start with \`labs init my-labs\`
+        fails     1/wc and 173 more tests; costs 190 points
+
+      0 passed, 174 failed   0 of 190 points   N s
+      exit 1"
+    `);
+    const cwd = folderWith({});
+    await labs(['init', cwd]);
+    expect(await logOf(cwd, '4A')).toMatchInlineSnapshot(`
+      "Lab 4A (shardctrler) is not begun: start in shardctrler.ts, which is still the stub.
+
+      ✗ 4A  Sharding: the controller: 0 of 21 tests pass
+      0 passed, 21 failed   0 of 21 points   N s
+      exit 1"
+    `);
+    expect(readFileSync(join(cwd, 'labs-report', 'summary.md'), 'utf8')).toContain(
+      'also failing: 4A/move, 4A/concurrent-leave-join',
+    );
   });
 
   it('passes with exit 0, and prints nothing but the report for a program', async () => {

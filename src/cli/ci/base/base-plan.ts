@@ -1,0 +1,82 @@
+import { cpSync, existsSync } from 'node:fs';
+import { isAbsolute } from 'node:path';
+import { LabsError, orError } from '../../../base/errors.ts';
+import { isOutside } from '../../../base/is-outside.ts';
+import { realPath } from '../../../base/real-path.ts';
+import { findAssignment } from '../../../config/assignments.ts';
+import { makePlan } from '../../../plan/make-plan.ts';
+import type { TestOptions } from '../../../plan/options.ts';
+import type { Plan } from '../../../plan/plan.ts';
+import { openWorkspace } from '../../../plan/workspace.ts';
+import { begunParts } from '../begun-parts.ts';
+import { inFolder } from '../in-folder.ts';
+import type { Base } from './read-base.ts';
+
+/** A command line of `labs ci`. */
+export interface Request {
+  names: readonly string[];
+  options: TestOptions;
+}
+
+const UNKNOWN_NAME = ['unknown-part', 'unknown-test', 'no-points'];
+
+/**
+ * The plan that the same command has on the base. Undefined if the base requires nothing.
+ *
+ * @throws LabsError if the base's rules cannot be read, because guessing them could let a regression pass.
+ */
+export async function basePlan(base: Base, change: Plan, { names, options }: Request): Promise<Plan | undefined> {
+  lendOutsideRules(base, change);
+  const { metadata: _, ...moved } = options;
+  for (const key of ['config', 'submission', 'handout'] as const) {
+    const path = options[key];
+    if (path !== undefined && isAbsolute(path)) moved[key] = base.tree.pathOf(realPath(path));
+  }
+  const plan = await inFolder(base.tree.pathOf(process.cwd()), () =>
+    orError(() => planHere({ names, options: moved }, change.workspace.config.warnings)),
+  );
+  if (!(plan instanceof LabsError)) return plan;
+  const reason = base.tree.withCheckoutPaths(plan.message);
+  throw new LabsError('bad-base', `cannot read the rules of the base ${base.commit}: ${reason}`, {
+    hint: 'correct this on the base’s branch; `labs ci` without --base tests the correction',
+    cause: plan,
+  });
+}
+
+/** A workflow may bring a config or a handout from elsewhere. They hold for both sides. */
+function lendOutsideRules({ repository, tree }: Base, { settings, workspace }: Plan): void {
+  const { path, handout } = workspace.config;
+  const lent = [
+    path !== undefined && (settings.code.config !== undefined || isOutside(repository, path)) ? path : [],
+    handout !== undefined && isOutside(handout.folder, workspace.submission.folder) ? handout.folder : [],
+  ].flat();
+  for (const each of lent.flatMap((written) => [realPath(written), written]))
+    if (!existsSync(tree.pathOf(each))) cpSync(realPath(each), tree.pathOf(each), { recursive: true });
+}
+
+function planHere({ names, options: { assignment, ...options } }: Request, told: readonly string[]): Plan | undefined {
+  const { config } = openWorkspace(options, told);
+  const planFor = (parts: readonly string[], more = {}) =>
+    makePlan('ci', parts, { ...options, ...more }, config.warnings);
+  const isNamed = names.length > 0 || assignment !== undefined;
+  if (config.path === undefined) {
+    // If such a base required all labs, the change that adds the first config could never pass.
+    const begun = unless(['no-entry'], () => begunParts(options)) ?? [];
+    if (begun.length === 0) return undefined;
+    if (!isNamed) return planFor(begun);
+  }
+  if (!isNamed) return planFor([]);
+  // The command line may name what only the change has.
+  const known = names.filter((name) => unless(UNKNOWN_NAME, () => planFor([name])));
+  if (assignment !== undefined && unless(['unknown-assignment'], () => findAssignment(config, assignment)))
+    return planFor(known, { assignment });
+  return known.length === 0 ? undefined : planFor(known);
+}
+
+/** Undefined after an error with one of these codes. */
+function unless<Result>(codes: readonly string[], work: () => Result): Result | undefined {
+  const result = orError(work);
+  if (!(result instanceof LabsError)) return result;
+  if (codes.includes(result.code)) return undefined;
+  throw result;
+}

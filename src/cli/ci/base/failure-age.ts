@@ -1,0 +1,35 @@
+import type { ComparedTest, RunCounts } from '../../../report/base-schema.ts';
+
+/** If both sides fail equally often, one look at their counts blames the change at most this often. */
+const SIGNIFICANCE = 0.01;
+
+/**
+ * Tells whether a change has caused a test's failures. Any edit changes the runs of all seeds, so a seed that passes on the
+ * base proves nothing by itself: only the rates of failure can be compared.
+ */
+export function failureAge(change: RunCounts, base: RunCounts): ComparedTest['age'] {
+  if (base.runs === 0) return 'unknown';
+  if (chanceOfExcess(change, base) <= SIGNIFICANCE) return 'new';
+  return base.failed > 0 ? 'old' : 'rare';
+}
+
+/** The chance that at least so many of all failures fall on the change's runs: Fisher's exact test, one-sided. */
+function chanceOfExcess(change: RunCounts, base: RunCounts): number {
+  const failed = change.failed + base.failed;
+  const ways = logChoose(change.runs, change.failed) + logChoose(base.runs, base.failed);
+  let logChance = ways - logChoose(change.runs + base.runs, failed);
+  let chance = 0;
+  for (let own = change.failed; own <= Math.min(failed, change.runs); own++) {
+    chance += Math.exp(logChance);
+    // The next term moves one failure from the base to the change.
+    const others = failed - own;
+    logChance += Math.log(((change.runs - own) * others) / ((own + 1) * (base.runs - others + 1)));
+  }
+  return chance;
+}
+
+function logChoose(n: number, k: number): number {
+  let sum = 0;
+  for (let i = 0; i < k; i++) sum += Math.log((n - i) / (i + 1));
+  return sum;
+}

@@ -1,0 +1,132 @@
+import { existsSync } from 'node:fs';
+import { LabsError } from '../../../base/errors.ts';
+import { shownPath } from '../../../base/shown-path.ts';
+import { type Plan, withOnlyTests } from '../../../plan/plan.ts';
+import type { ComparedTest } from '../../../report/base-schema.ts';
+import { joinDocuments, keepTests } from '../../../report/combine-documents.ts';
+import type { ReportDocument } from '../../../report/document.ts';
+import { judge } from '../../../report/judgement.ts';
+import { outcomesOf } from '../../../report/test-outcome.ts';
+import { inFolder } from '../in-folder.ts';
+import { type CiResult, type PlanResult, type Review, requiredIds } from '../run-plan.ts';
+import { basePlan, type Request } from './base-plan.ts';
+import { compareFailures } from './compare-failures.ts';
+import { PlanComparison } from './compare-plans.ts';
+import { lendPackages } from './lend-packages.ts';
+import { failLostPorts } from './lost-ports.ts';
+import type { Base } from './read-base.ts';
+import { replaySetup } from './replay-setup.ts';
+import { contentOf } from './tester-files.ts';
+import { CHECKOUT } from './tree.ts';
+import { type Side, withCode } from './with-code.ts';
+
+interface Job extends Request {
+  base: Base;
+  run(plan: Plan, review?: Review): Promise<PlanResult>;
+}
+
+/** The change's code under one side's plan. */
+interface Pass extends PlanResult {
+  side: Side;
+  /** The files of the checkout in place of which the base's versions were used. */
+  ruleFiles: readonly string[];
+}
+
+/** Runs all that the base or the change requires, and tells for each failure whether the base has it, too. */
+export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
+  const { base } = given;
+  const ofBase = await basePlan(base, plan, given);
+  const before = ofBase && { plan: ofBase, tree: base.tree };
+  const after = { plan, tree: CHECKOUT };
+  const review: Review | undefined = before && ((made) => failLostPorts(before, made));
+  const job = { ...given, run: (each: Plan) => given.run(each, review) };
+  const lost = before && new PlanComparison(before, after);
+  const passes =
+    before && lost && !lost.isAllCovered()
+      ? await runBoth({ before, after, lost }, job)
+      : [await runSide(after, [], job)];
+  const requiredBefore = ofBase ? requiredIds(ofBase) : [];
+  const required = new Set([...requiredBefore, ...requiredIds(plan)]);
+  const tests: ComparedTest[] = [];
+  for (const pass of passes) {
+    const compared = await compareWithBase(pass, required, base);
+    const setup = compared.length === 0 ? [] : replaySetup(base, pass.ruleFiles);
+    tests.push(...compared.map((test) => ({ ...test, isNewlyRequired: !requiredBefore.includes(test.id), setup })));
+  }
+  const document = passes.map((pass) => pass.document).reduce(joinDocuments);
+  const weakened = lost?.weakenedRules() ?? [];
+  return { document: { ...document, base: { commit: base.commit, tests, weakened } }, required };
+}
+
+/** Runs the base's plan, and then what the change's plan adds to it. Each test ends up in one of the documents. */
+async function runBoth(
+  { before, after, lost }: { before: Side; after: Side; lost: PlanComparison },
+  job: Job,
+): Promise<Pass[]> {
+  requireFolderOf(before);
+  const ruleFiles = [...changedConfigs(before, after), ...lost.testerFiles];
+  const first = await runSide(withCode(before, CHECKOUT, job.base.repository), ruleFiles, job);
+  const requiredBefore = requiredIds(before.plan);
+  const settled = redIds(first.document).filter((id) => requiredBefore.includes(id));
+  const added = new PlanComparison(after, before);
+  const tests = after.plan.tests.filter((each) => !added.isCovered(each) && !settled.includes(each.test.id));
+  if (tests.length === 0) return [first];
+  // The ports of a test answer for it where labs cannot judge it.
+  const ids = tests.flatMap(({ test }) => [test, ...(test.ports ?? [])].map(({ id }) => id));
+  const second = await runSide({ ...after, plan: withOnlyTests(after.plan, ids) }, [], job);
+  const red = redIds(second.document);
+  const ofSecond = tests
+    .filter(({ test, isRequired }) => !requiredBefore.includes(test.id) || (isRequired && red.includes(test.id)))
+    .map(({ test }) => test.id);
+  return [
+    { ...first, document: keepTests(first.document, (id) => !ofSecond.includes(id)) },
+    { ...second, document: keepTests(second.document, (id) => ofSecond.includes(id)) },
+  ];
+}
+
+async function runSide(side: Side, ruleFiles: readonly string[], { base, run }: Job): Promise<Pass> {
+  const result = await inFolder(side.tree.pathOf(process.cwd()), () => run(side.plan));
+  const document = JSON.parse(JSON.stringify(result.document), (_, value) =>
+    typeof value === 'string' ? base.tree.withCheckoutPaths(side.tree.withCheckoutPaths(value)) : value,
+  );
+  return { ...result, document, side, ruleFiles };
+}
+
+function requireFolderOf({ plan, tree }: Side): void {
+  const folder = tree.checkoutPathOf(plan.workspace.submission.folder);
+  if (existsSync(folder)) return;
+  throw new LabsError('no-submission', `the base tests the folder ${shownPath(folder)}, which this change lacks`, {
+    hint: 'to move the code, first merge a copy with its new config, and then delete the old folder',
+  });
+}
+
+function changedConfigs(before: Side, after: Side): string[] {
+  const paths = [before, after].flatMap(({ plan, tree }) => {
+    const { path } = plan.workspace.config;
+    return path === undefined ? [] : tree.checkoutPathOf(path);
+  });
+  return [...new Set(paths)].filter((path) => contentOf(path) !== contentOf(before.tree.pathOf(path)));
+}
+
+function redIds(document: ReportDocument): string[] {
+  return outcomesOf(document).flatMap(({ id, verdict }) => (verdict === 'failed' || verdict === 'undecided' ? id : []));
+}
+
+/** A test of the handout and its ports count as one. If it fails itself, it stands for them. */
+async function compareWithBase(
+  pass: Pass,
+  required: ReadonlySet<string>,
+  base: Base,
+): ReturnType<typeof compareFailures> {
+  const failing = outcomesOf(pass.document).flatMap(({ id, verdict }) =>
+    verdict === 'failed' && required.has(id) ? id : [],
+  );
+  const ids = judge(pass.document).tests.flatMap(
+    (test) => [test, ...test.runs].find(({ id }) => failing.includes(id))?.id ?? [],
+  );
+  if (ids.length === 0) return [];
+  const change = { ...pass.side, plan: withOnlyTests(pass.side.plan, ids) };
+  const { language, folder } = change.plan.workspace.submission;
+  if (language !== 'Go') lendPackages(base, folder);
+  return compareFailures({ change, base: withCode(change, base.tree, base.repository) }, pass);
+}

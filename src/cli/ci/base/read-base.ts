@@ -1,0 +1,93 @@
+import { existsSync, mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { LabsError, orError } from '../../../base/errors.ts';
+import { realPath } from '../../../base/real-path.ts';
+import { shellWord } from '../../../base/shell-word.ts';
+import { shownPath } from '../../../base/shown-path.ts';
+import { temporaryFolder } from '../../../base/temporary-folder.ts';
+import { git } from '../../git.ts';
+import { type Tree, temporaryTree } from './tree.ts';
+
+/** The commit into which a change is to be merged. */
+export interface Base {
+  commit: string;
+  /** The top of the checkout. */
+  repository: string;
+  tree: Tree;
+}
+
+const SUBMODULE = /^160000 commit (\w+)\t(.*)$/s;
+
+/**
+ * Copies a commit's files out of the repository of the working directory. The repository is only read.
+ *
+ * @throws LabsError with the command that fetches the commit, if the clone lacks it.
+ */
+export function readBase(ref: string): Base {
+  if (ref === '' || ref.startsWith('-')) {
+    throw new LabsError('bad-option', `--base expects a branch or a commit, but got '${ref}'`, {
+      hint: 'name the target of the pull request, as in --base origin/main',
+    });
+  }
+  const repository = realPath(git('.', ['rev-parse', '--show-toplevel']));
+  const commit = findCommit(repository, ref);
+  if (commit === undefined) {
+    throw new LabsError('no-base', `the base '${ref}' is not a commit of this clone`, {
+      hint: `check the name, or fetch it: \`git fetch ${fetchArguments(ref).map(shellWord).join(' ')}\``,
+    });
+  }
+  const tree = temporaryTree();
+  writeCommit(repository, commit, tree);
+  mkdirSync(tree.pathOf(process.cwd()), { recursive: true });
+  return { commit, repository, tree };
+}
+
+export function findCommit(repository: string, ref: string): string | undefined {
+  const commit = orError(() => git(repository, ['rev-parse', '--verify', `${ref}^{commit}`]));
+  return commit instanceof LabsError ? undefined : commit;
+}
+
+/** The arguments of `git fetch` after which `ref` names a commit, even in a shallow clone of one branch. */
+function fetchArguments(ref: string): string[] {
+  const remotes = git('.', ['remote']).split('\n');
+  const name = ref.replace(/[~^].*/, '').replace(/^refs\/remotes\//, '');
+  const named = remotes.find((each) => name.startsWith(`${each}/`));
+  const remote = named ?? (remotes.includes('origin') ? 'origin' : remotes[0] || 'origin');
+  const deepen = git('.', ['rev-parse', '--is-shallow-repository']) === 'true' ? ['--unshallow'] : [];
+  const descendant = findCommit('.', name);
+  if (descendant !== undefined) return [...deepen, remote, descendant];
+  if (named !== undefined) return [remote, `${name.slice(named.length + 1)}:refs/remotes/${name}`];
+  if (/^[\da-f]{40,}$/.test(name)) return [remote, name];
+  // A server does not look up an abbreviated hash.
+  if (/^[\da-f]{7,}$/.test(name)) return [...deepen, remote, `refs/heads/*:refs/remotes/${remote}/*`];
+  return [remote, `${name}:${name}`];
+}
+
+/** `git archive` would not do, because it leaves out the files with the attribute `export-ignore`, which are often tests. */
+function writeCommit(repository: string, commit: string, tree: Tree): void {
+  const folder = tree.pathOf(repository);
+  mkdirSync(folder, { recursive: true });
+  const variables = {
+    GIT_DIR: git(repository, ['rev-parse', '--absolute-git-dir']),
+    GIT_WORK_TREE: folder,
+    GIT_INDEX_FILE: join(temporaryFolder('labs-index-'), 'index'),
+    GIT_LFS_SKIP_SMUDGE: '1',
+  };
+  git(folder, ['read-tree', '--no-sparse-checkout', '--no-recurse-submodules', commit], variables);
+  git(folder, ['checkout-index', '--all'], variables);
+  if (!existsSync(join(folder, '.gitmodules'))) return;
+  for (const entry of git(repository, ['ls-tree', '-r', '-z', commit]).split('\0')) {
+    const [, pinned, path] = SUBMODULE.exec(entry) ?? [];
+    if (pinned !== undefined && path !== undefined) writeSubmodule(join(repository, path), pinned, tree);
+  }
+}
+
+function writeSubmodule(folder: string, commit: string, tree: Tree): void {
+  if (!existsSync(join(folder, '.git'))) return;
+  if (findCommit(folder, commit) === undefined) {
+    throw new LabsError('no-base', `the submodule ${shownPath(folder)} lacks the commit that the base has`, {
+      hint: `fetch it: \`git -C ${shellWord(shownPath(folder))} fetch origin ${commit}\``,
+    });
+  }
+  writeCommit(folder, commit, tree);
+}

@@ -1,0 +1,64 @@
+import { cpSync, existsSync, lstatSync, mkdirSync } from 'node:fs';
+import { basename } from 'node:path';
+import { isOutside } from '../../../base/is-outside.ts';
+import type { Plan } from '../../../plan/plan.ts';
+import { labTreeOf, type Workspace } from '../../../plan/workspace.ts';
+import { findSubmission } from '../../../submission/find-submission.ts';
+import { GoSubmission } from '../../../submission/go/go-submission.ts';
+import { changedTesterFiles, hasSeparateHandout } from './tester-files.ts';
+import { type Tree, temporaryTree } from './tree.ts';
+
+/** A plan, and the tree that has its files. */
+export interface Side {
+  plan: Plan;
+  tree: Tree;
+}
+
+/**
+ * A side's plan for the code of another tree. Tests, tester, seeds, limits and the code's folder stay those of the side.
+ *
+ * @param repository the top of the checkout.
+ */
+export function withCode({ plan, tree: rules }: Side, code: Tree, repository: string): Side {
+  const kept = hasSeparateHandout(plan.workspace) ? [] : changedTesterFiles(plan, rules, code);
+  const tree = kept.length === 0 ? code : mixedTree(repository, { code, rules, kept });
+  const workspace = movedWorkspace(plan.workspace, (path) => tree.pathOf(rules.checkoutPathOf(path)));
+  return { plan: { ...plan, workspace }, tree };
+}
+
+/** A copy of `code` in which the `kept` files are as in `rules`. */
+function mixedTree(repository: string, { code, rules, kept }: { code: Tree; rules: Tree; kept: string[] }): Tree {
+  const tree = temporaryTree();
+  mkdirSync(tree.pathOf(process.cwd()), { recursive: true });
+  // These come first, so that nothing is written through a link of the other tree.
+  for (const path of kept.filter((each) => existsSync(rules.pathOf(each))))
+    cpSync(rules.pathOf(path), tree.pathOf(path), { dereference: true, recursive: true });
+  cpSync(code.pathOf(repository), tree.pathOf(repository), {
+    recursive: true,
+    verbatimSymlinks: true,
+    filter(source, target) {
+      const path = code.checkoutPathOf(source);
+      if (['.git', 'node_modules'].includes(basename(path)) || kept.includes(path)) return false;
+      const entry = lstatSync(source);
+      if (entry.isSymbolicLink()) return kept.every((each) => isOutside(path, each));
+      return entry.isDirectory() || (entry.isFile() && !existsSync(target));
+    },
+  });
+  return tree;
+}
+
+function movedWorkspace(workspace: Workspace, moved: (path: string) => string): Workspace {
+  const { config, submission } = workspace;
+  const folder = moved(submission.folder);
+  const handout = hasSeparateHandout(workspace) ? config.handout : config.handout && { ...config.handout, folder };
+  const labTree = labTreeOf(submission);
+  // A new search could be led to other code, for example by a `raft.ts` beside the Go handout.
+  const sameTree = labTree && { ...labTree, root: moved(labTree.root), moduleFolder: moved(labTree.moduleFolder) };
+  return {
+    ...workspace,
+    config: { ...config, handout, submissionFolder: moved(config.submissionFolder) },
+    submission: sameTree
+      ? new GoSubmission(folder, sameTree, false)
+      : findSubmission(folder, { entries: config.entries, ...(handout && { handout }) }),
+  };
+}

@@ -1,0 +1,84 @@
+import { firstNames } from '../base/first-names.ts';
+import { groupsOf } from '../base/group-by.ts';
+import { ERROR_MAX, shownLine, shownText, TEXT_MAX } from '../base/shown-text.ts';
+import type { ComparedTest } from './base-schema.ts';
+import { type Cause, causesOf } from './causes.ts';
+import type { ReportDocument } from './document.ts';
+import { placeText } from './place-text.ts';
+import { outcomesOf } from './test-outcome.ts';
+
+/** A heading and its lines, as plain text. */
+export interface Section {
+  title: string;
+  lines: string[];
+}
+
+/** In the order of a report. */
+export const AGE_TITLES: Readonly<Record<ComparedTest['age'], string>> = {
+  new: 'Newly failing',
+  rare: 'Perhaps newly failing (too few failures to tell)',
+  unknown: 'Failing, and could not be run on the base',
+  old: 'Already failing on the base',
+};
+
+const RULES_MAX = 100;
+
+/** What `labs ci --base` has found: the failures, the new ones first, and then the weakened rules. */
+export function baseSections(document: ReportDocument): Section[] {
+  if (document.base === undefined) return [];
+  const { tests, weakened } = document.base;
+  const setups = groupsOf(tests, ({ setup }) => setup.join('\n'));
+  return [
+    ...Object.entries(AGE_TITLES).map(([age, title]) => ({
+      title,
+      lines: failureLines(
+        tests.filter((test) => test.age === age),
+        document,
+      ),
+    })),
+    ...setups.map((own) => ({
+      title: `Before you replay ${setups.length === 1 ? 'a failure' : own.map(({ id }) => id).join(', ')}, run this at the top of your clone`,
+      lines: own[0].setup.map((command) => shownText(command, ERROR_MAX)),
+    })),
+    {
+      title: 'Rules that this change would weaken once it is merged',
+      lines: firstNames(weakened, RULES_MAX).map((rule) => shownLine(rule, TEXT_MAX)),
+    },
+  ].filter(({ lines }) => lines.length > 0);
+}
+
+/** `fails 3 of 5 runs, and 0 of 15 on the base` */
+export function countsText({ change, base, isNewlyRequired }: ComparedTest): string {
+  const ofBase = base.runs === 0 ? '' : `, and ${base.failed} of ${base.runs} on the base`;
+  const runs = change.runs === 1 ? 'run' : 'runs';
+  return `fails ${change.failed} of ${change.runs} ${runs}${ofBase}${isNewlyRequired ? '; newly required' : ''}`;
+}
+
+/** The compared tests that fail through a cause, the newly failing ones first. */
+export function comparedIn(cause: Cause, { base }: ReportDocument): ComparedTest[] {
+  const ids = cause.severity === 'error' ? cause.outcomes.flatMap(({ id, shown }) => [id, shown.portOf]) : [];
+  const tests = base?.tests.filter(({ id }) => ids.includes(id)) ?? [];
+  return Object.keys(AGE_TITLES).flatMap((age) => tests.filter((test) => test.age === age));
+}
+
+/** The counts, the place and the replay line of each test. The tests with the same build error share one entry. */
+function failureLines(tests: readonly ComparedTest[], document: ReportDocument): string[] {
+  if (tests.length === 0) return [];
+  const causes = causesOf(document);
+  const failing = outcomesOf(document).flatMap(({ id, shown: { failure } }) => {
+    const test = tests.find((each) => each.id === id);
+    return test && failure ? { test, failure } : [];
+  });
+  const groups = groupsOf(failing, ({ test, failure }) => (failure.kind === 'build' ? failure.actual : test.id));
+  return groups.flatMap((own) => {
+    const [{ test, failure }] = own;
+    const cause = causes.find((each) => comparedIn(each, document).includes(test));
+    const place = failure.rootCause?.place ?? cause?.failure.rootCause?.place;
+    const ids = own.map((each) => each.test.id);
+    return [
+      `${firstNames(ids, 1).join(' ')} ${failure.kind === 'build' ? 'cannot be built' : countsText(test)}`,
+      `  ${shownLine(`${placeText(place)}${failure.message}`, 400)}`,
+      ...(failure.replay === '' ? [] : [`  ${failure.replay}`]),
+    ];
+  });
+}
