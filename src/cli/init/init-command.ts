@@ -6,6 +6,7 @@ interface Options {
   go?: boolean;
   course?: string;
   vscode?: boolean;
+  ci?: boolean;
   exampleClass?: boolean;
 }
 
@@ -18,13 +19,21 @@ export function initCommand(): Command {
     .option('--go', 'write Go instead of TypeScript, in the layout of the course’s handout')
     .option('--vscode', 'only add settings for VS Code to the folder that already has your code')
     .addOption(
+      new Option('--ci', 'only add the workflow for GitHub to the repository that already has your code').conflicts([
+        'vscode',
+        'exampleClass',
+      ]),
+    )
+    .addOption(
       new Option(
         '--example-class',
         'for staff: create a small handout and three submissions, to try out grading',
       ).conflicts(['course', 'go', 'vscode']),
     );
-  noteIdleOptions<Options>(command, ({ vscode = false }) =>
-    allIdle(['go', 'course'], vscode && '--vscode writes only settings, and no workspace'),
+  noteIdleOptions<Options>(command, ({ vscode = false, ci }) =>
+    ci
+      ? { go: '--ci writes the same workflow for every language' }
+      : allIdle(['go', 'course'], vscode && '--vscode writes only settings, and no workspace'),
   );
   return command.action(async (folder: string, options: Options) => {
     writeText(await write(folder, options));
@@ -32,7 +41,8 @@ export function initCommand(): Command {
 }
 
 /** Returns the text for the user. */
-async function write(folder: string, { go, course, vscode, exampleClass }: Options): Promise<string> {
+async function write(folder: string, { go, course, vscode, ci, exampleClass }: Options): Promise<string> {
+  if (ci) return (await import('./write-workflow.ts')).writeWorkflow(folder, course);
   if (vscode) return (await import('./write-vscode-settings.ts')).writeVscodeSettings(folder);
   if (exampleClass) return (await import('./write-example-class.ts')).writeExampleClass(folder);
   return (await import('./run-init.ts')).runInit(folder, { isGo: go === true, course });

@@ -1,18 +1,35 @@
 # Tests the parts that grading.config.json lists under `ci`. Add parts there as you finish them.
+# A pull request also has to pass all that its target branch requires.
 name: labs
-on: [push, pull_request]
+on:
+  push:
+    branches: [main, master] # other branches are tested in their pull requests
+  pull_request:
+  merge_group:
+concurrency:
+  group: ${{ github.workflow }}-${{ github.event.pull_request.number || github.run_id }}
+  cancel-in-progress: true
 permissions:
   contents: read
 jobs:
   labs:
     runs-on: ubuntu-latest
     timeout-minutes: 20
+    env:
+      # A pull request is tested as a merge commit. Its first parent is the target, which may be newer than the event's base.sha.
+      BASE: ${{ github.event_name == 'pull_request' && 'HEAD^1' || github.event.merge_group.base_sha }}
     steps:
       - uses: actions/checkout@v6
+        with:
+          # A merge queue may put any number of commits on its base.
+          fetch-depth: ${{ github.event_name == 'merge_group' && '0' || '2' }}
+          persist-credentials: false
       - name: Install your packages, and the copy of labs in .labs
-        run: npm install --no-audit --no-fund
+        run: npm install --no-save --ignore-scripts --no-audit --no-fund --prefix . ./.labs/labs.tgz
       - if: ${{ vars.LABS_REPOSITORY == '' }}
         uses: ./node_modules/labs-6824
+        with:
+          base: ${{ env.BASE }}
       # A course may name a repository of labs instead. A private one also needs the secret LABS_TOKEN.
       - if: ${{ vars.LABS_REPOSITORY != '' }}
         uses: actions/checkout@v6
@@ -24,3 +41,5 @@ jobs:
           path: .labs/course
       - if: ${{ vars.LABS_REPOSITORY != '' }}
         uses: ./.labs/course
+        with:
+          base: ${{ env.BASE }}

@@ -1,0 +1,61 @@
+import { lstatSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { LabsError, orError } from '../../base/errors.ts';
+import { makeFolder } from '../../base/make-folder.ts';
+import { packagePath } from '../../base/package-path.ts';
+import { realPath } from '../../base/real-path.ts';
+import { shellWord } from '../../base/shell-word.ts';
+import { shownPath } from '../../base/shown-path.ts';
+import { CONFIG_NAME } from '../../config/config-name.ts';
+import { begunParts } from '../ci/begun-parts.ts';
+import { git } from '../git.ts';
+import { packTool } from '../pack-tool.ts';
+
+const WORKFLOW = '.github/workflows/labs.yml';
+
+/**
+ * Adds a workspace's workflow to a repository that already has code, with the copy of `labs` and the config that it needs. A file
+ * that exists stays as it is.
+ *
+ * @returns a text that tells the user the next steps.
+ */
+export function writeWorkflow(folder: string, course: string | undefined): string {
+  requireTop(folder);
+  const parts = begunParts({ cwd: realPath(folder), ...(course && { course }) });
+  // A required test can only be dropped while it passes, so the gate starts small if nothing is begun.
+  const config = { version: 1, course, ci: { parts: parts.length > 0 ? parts : ['raft/election'] } };
+  const files = Object.entries({
+    [WORKFLOW]: () => readFileSync(packagePath('templates', 'workspace', WORKFLOW)),
+    '.labs/labs.tgz': packTool,
+    [CONFIG_NAME]: () => `${JSON.stringify(config, null, 2)}\n`,
+  }).map(([name, content]) => ({ path: join(folder, name), name, content }));
+  for (const { path } of files) makeFolder(dirname(path), 'the workflow needs this folder');
+  const added = files.filter(({ path }) => lstatSync(path, { throwIfNoEntry: false }) === undefined);
+  for (const { path, content } of added) writeFileSync(path, content(), { flag: 'wx' });
+  const names = added.map(({ name }) => name);
+  const lines = files.map((file) => (added.includes(file) ? `Wrote ${file.path}` : `Kept the existing ${file.path}`));
+  if (names.includes(CONFIG_NAME))
+    lines.push('', `The config requires ${config.ci.parts.join(', ')}. Keep only finished parts under "ci".`);
+  // A handout's .gitignore may hide folders with a dot in their name.
+  const add = `git ${folder === '.' ? '' : `-C ${shellWord(folder)} `}add --force ${names.join(' ')}`;
+  if (names.length > 0) lines.push('', 'Commit the new files:', '', `  ${add}`);
+  return `${lines.join('\n')}\n`;
+}
+
+/** A folder that is in no repository may still become the top of one. */
+function requireTop(folder: string): void {
+  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) {
+    throw new LabsError('no-submission', `there is no folder ${folder}`, {
+      hint: '--ci expects the top of the repository with your code, as in `labs init . --ci`',
+    });
+  }
+  const top = orError(() => realPath(git(folder, ['rev-parse', '--show-toplevel'])));
+  if (top instanceof LabsError || top === realPath(folder)) return;
+  throw new LabsError(
+    'bad-option',
+    `GitHub reads workflows only at the top of a repository, but ${folder} is below it`,
+    {
+      hint: `run \`labs init ${shellWord(shownPath(top))} --ci\``,
+    },
+  );
+}
