@@ -74,6 +74,9 @@ test.skipIf(!HAS_SANDBOX || !hasRedis())(
 
     succeed('labs export gradescope 2A --out autograder.zip && rm -r packages class/ann/node_modules');
     const { results, log } = await runAutograder(join(home, 'autograder.zip'), ann, { env: { PATH: env.PATH } });
-    expect(results.score, log).toBe(13);
+    expect(
+      results.tests.reduce((sum, { score = 0 }) => sum + score, 0),
+      log,
+    ).toBe(13);
   },
 );
