@@ -16,7 +16,7 @@ const MISUSES_MAX = 2;
 
 const ADVICE: Record<Misuse['kind'], string> = {
   promise: 'is an await missing?',
-  'lost-data': 'use plain objects and arrays, or add a toJSON()',
+  'lost-data': 'if that data matters, use plain objects and arrays',
 };
 
 /** The lines at which a promise was used as a value, or JSON lost data. `advice` is a line for the failure's hint. */

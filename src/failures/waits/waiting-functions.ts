@@ -44,12 +44,13 @@ export function waitingFunctions(
       ? []
       : { task, since: innermost.since, stack: stackOfSites(run, sites.slice(0, FRAMES_MAX)) };
   });
+  const owesAnswer = [...open.values()].some(({ task }) => task !== undefined);
   const rankOf = ({ task, since }: (typeof stacks)[number]) => [TASKS.indexOf(task), since];
   return groupsOf(stacks, ({ task, stack }) => task + stack)
     .sort(([a], [b]) => compareRanks(rankOf(a), rankOf(b)))
     .map((equal) => ({
       ...equal[0],
-      waits: `since ${timeOf(run, equal[0].since)}`,
+      waits: `${owesAnswer && equal[0].task === 'background' ? 'in the background, ' : ''}since ${timeOf(run, equal[0].since)}`,
       endsByItself: msAt(run, event) - msAt(run, equal[0].since) < PATIENCE_MS,
       isOfRaft: false,
       count: equal.length,

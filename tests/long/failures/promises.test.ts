@@ -58,6 +58,7 @@ test.each([
   ['has no field ok', ["const reply = env.peers[0].call('Ask', {});", 'if (reply.ok) raft.kill();']],
   ['is tested like a value', ['if (!isUpToDate()) raft.kill();', 'async function isUpToDate() { return false; }']],
   ['is tested like a value', ['const ok = env.peers[0].call(`Ask`, {});', 'if (ok && env.me > 9) raft.kill();']],
+  ['is tested like a value', ["const reply = env.peers[0].call('Ask', {});", 'if (reply === undefined) raft.kill();']],
   ['is used as a number or a string', ['const votes = sleep(1, 2);', 'if (votes > 1) raft.kill();']],
   ['ends up in getState().term', ['const term = sleep(1, 2);', 'raft.getState = () => ({ term, isLeader: false });']],
 ])('a promise that %s suggests the missing await', async (how, lines) => {
@@ -98,6 +99,7 @@ test('--at shows where each async function waits, and since when', async () => {
     '  await inner(); }',
     "async function apply() { for await (const _ of on(new EventEmitter(), 'commit')); }",
     'async function* idle() { try { await Promise.reject(1); } catch {} yield 1; }',
+    'void (async () => sleep(5))();',
     'if (env.me === 0) { void outer(); void outer(); void idle().next(); }',
   );
   const screen = await screenOf(files, 'explain 2A/initial-election@1v8 --at end');
@@ -128,6 +130,11 @@ test.each([
       'Get() { const { promise } = Promise.withResolvers(); return promise; }',
       "async () => await env.server.call('Get', {})",
     ),
+  ],
+  [
+    'the promise that an async function returns',
+    5,
+    SERVICE('', 'async () => { await 1;\n return new Promise(() => {}); }'),
   ],
   ['a clerk’s promise', 4, SERVICE('', '() => new Promise(() => {})')],
 ])('a hang shows %s', async (_, line, files) => {

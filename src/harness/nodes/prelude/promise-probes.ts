@@ -6,6 +6,8 @@ interface Frame {
   id: number;
   caller?: number;
   wait?: Await | undefined;
+  /** The wait for the promise that the function has returned. */
+  returned?: Await | undefined;
 }
 
 /** The way of a promise through the student's code. */
@@ -17,6 +19,7 @@ interface Origin {
 }
 
 const { stringify } = JSON;
+const { then } = Promise.prototype;
 
 const SITES_MAX = 4;
 const MISUSES_MAX = 20;
@@ -28,7 +31,7 @@ const ABORT_ERRORS = ['AbortError', 'TimeoutError'];
 
 /**
  * Follows the promises of an instrumented bundle. Between steps, an async function that has not ended is at its latest `await`.
- * So no promise gets a `then`, which would hide an unhandled rejection.
+ * So these promises need no `then`, which would hide an unhandled rejection.
  */
 export class PromiseProbes {
   /** A probe gets this number from before its expression was evaluated, and so knows what the expression has begun. */
@@ -72,7 +75,22 @@ export class PromiseProbes {
     return value;
   }
 
-  /** The function goes on, or ends. */
+  /** An async function that returns a promise waits for it. It also handles that promise, so this `then` hides nothing. */
+  returns(frame: Frame, site: number, firstId: number, value: unknown): unknown {
+    if (!(value instanceof Promise) || value.constructor !== Promise) return value;
+    this.waits(frame, site, firstId, value);
+    const { wait } = frame;
+    frame.returned = wait;
+    const end = () => frame.wait === wait && this.runs(frame);
+    then.call(value, end, end);
+    return value;
+  }
+
+  leave(frame: Frame): void {
+    if (frame.wait !== frame.returned) this.runs(frame);
+  }
+
+  /** The function goes on. */
   runs(frame: Frame, value?: unknown): unknown {
     if (frame.wait !== undefined && !this.#begun.delete(frame.wait)) this.#ended.push(frame.wait.id);
     frame.wait = undefined;
@@ -93,8 +111,8 @@ export class PromiseProbes {
     this.#origins.set(value, origin);
     if (origin.id < firstId) return value;
     if (!origin.sites.includes(site)) origin.sites = [...origin.sites, site].slice(-SITES_MAX);
-    // A promise that was only looked up may well be tested for its presence.
-    if (this.#latestCall < firstId) return value;
+    // A promise that was looked up or passed on may well be tested for its presence.
+    if (this.#latestCall < firstId || origin.sites.length > 1) return value;
     origin.name = typeof use === 'string' ? use : undefined;
     if (use === USE.tested) this.misused(value, 'is tested like a value');
     return value;

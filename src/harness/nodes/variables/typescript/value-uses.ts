@@ -26,8 +26,8 @@ export function usesOfParts(node: AnyNode, own: Use | undefined): [AnyNode, Use]
         node.argument,
       );
     case 'BinaryExpression': {
-      const isComparison =
-        /^[=!]==?$/.test(node.operator) && node.right.type === 'Literal' && node.right.value !== null;
+      // The bundler writes `undefined` as `void 0`.
+      const isComparison = /^[=!]==?$/.test(node.operator) && /^(Literal|UnaryExpression)$/.test(node.right.type);
       return all(isComparison ? USE.tested : undefined, node.left);
     }
     case 'LogicalExpression':
