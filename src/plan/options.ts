@@ -37,6 +37,8 @@ export interface CodeOptions extends ConfigOptions, HostOptions {
   /** False with `--no-cache`. */
   cache?: boolean;
   compile?: LoadOptions['compile'];
+  snapshot?: LoadOptions['snapshot'];
+  signal?: LoadOptions['signal'];
   probed?: LoadOptions['probed'];
 }
 

@@ -10,7 +10,7 @@ import { withLocals } from './with-locals.ts';
 export async function localsOfPage(full: FullExplanation | undefined, replay: Replay): Promise<readonly Suspect[]> {
   if (!full?.failure) return [];
   const { failure, suspects, explanation } = full;
-  const files = new SourceFiles(replay.submission.folder);
+  const files = new SourceFiles(replay.submission.folder, replay.submission.texts);
   const { place } = rootCauseOf(failure, files, full);
   const file = place && !place.function ? files.at(resolve(place.file))?.name : undefined;
   const lines = suspects.slice(0, GUESSES_MAX);

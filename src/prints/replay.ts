@@ -1,5 +1,6 @@
 import type { RunResult } from '../execution/run-result.ts';
 import type { Observed } from '../execution/test-runner.ts';
+import type { SourceVersion } from '../failures/own-code/source-files.ts';
 import { SourceFiles } from '../failures/own-code/source-files.ts';
 import type { LoadedSubmission } from '../submission/loaded-submission.ts';
 import type { ProbedFile } from '../submission/probed-file.ts';
@@ -10,7 +11,7 @@ import { endOf } from '../testkit/lab-test/test-run.ts';
 export interface Replay {
   run: RunResult;
   record: RunRecord;
-  submission: Pick<LoadedSubmission, 'folder' | 'inputs'>;
+  submission: SourceVersion & Pick<LoadedSubmission, 'inputs'>;
   /** Name → text, for the files of the run's statements; absent if it has none. */
   sources?: Readonly<Record<string, string>> | undefined;
   /**
@@ -23,9 +24,9 @@ export interface Replay {
 }
 
 /** Name → text, for the student's source files. A test may be hidden, so its file is not among them. */
-export function sourcesOf({ sources, submission: { folder, inputs } }: Replay): Map<string, string> {
+export function sourcesOf({ sources, submission: { folder, texts, inputs } }: Replay): Map<string, string> {
   if (sources !== undefined) return new Map(Object.entries(sources));
-  const files = new SourceFiles(folder);
+  const files = new SourceFiles(folder, texts);
   const own = inputs.flatMap((path) => (/\.(go|[cm]?[jt]s)$(?<!_test\.go)/.test(path) && files.at(path)) || []);
   return new Map(own.map(({ name, text }) => [name, text]));
 }

@@ -1,41 +1,50 @@
 import { known } from '../base/assert.ts';
 import type { LabsError } from '../base/errors.ts';
+import { shownPath } from '../base/shown-path.ts';
+import { shownLine } from '../base/shown-text.ts';
 import { judgeOriginalRun } from '../execution/judge-run.ts';
 import type { PlannedRun } from '../execution/plan.ts';
 import type { FinishedRun } from '../execution/run-result.ts';
 import { concernsOneLab, unbuiltRun, unbuiltStatus } from '../execution/submission-fault.ts';
+import type { CodeOptions } from '../plan/options.ts';
 import type { Plan } from '../plan/plan.ts';
 import { runsOf } from '../plan/plan.ts';
 import { showsOneRun } from '../plan/settings.ts';
 import { codeFolderOf } from '../plan/workspace.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';
+import { snapshotOf } from '../submission/load-version.ts';
 import type { LoadedSubmission } from '../submission/loaded-submission.ts';
+import type { Snapshot } from '../submission/snapshot.ts';
 import type { LoadOptions } from '../submission/submission.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import { loadCode } from './load-code.ts';
 import { noPortResult, standsInFor } from './no-port.ts';
 
-interface Tools {
-  sandbox: Sandbox | undefined;
-  compile: LoadOptions['compile'];
-}
+type Tools = Pick<LoadOptions, 'sandbox' | 'compile' | 'signal'>;
 
-/** The builds of one round, each made when a run first needs it. A lab that does not build leaves the others intact. */
+const CODE = /\.(go|[cm]?[jt]sx?)$/;
+
+/** The builds of one round. Each is made when a run first needs it, and all are of one version of the sources. */
 export class Builds {
   /** The runs whose labs are built together: ours, or all if the plan has only the course's tests. */
   readonly mainRuns: readonly PlannedRun[];
+  readonly snapshot: Snapshot;
+  /** The options with which any further build gets the same code. */
+  readonly options: CodeOptions;
   readonly #plan: Plan;
-  readonly #tools: Tools;
+  readonly #sandbox: Sandbox | undefined;
   readonly #mainLabs: ReadonlySet<LabEntry>;
   readonly #builds = new Map<LabEntry | 'main', Promise<LoadedSubmission | undefined>>();
   readonly #errors = new Map<LabEntry, LabsError>();
 
-  constructor(plan: Plan, tools: Tools) {
+  constructor(plan: Plan, { sandbox, ...tools }: Tools) {
     const ours = runsOf(plan).filter(({ test }) => test.original === undefined);
     this.mainRuns = ours.length > 0 ? ours : runsOf(plan);
     this.#plan = plan;
-    this.#tools = tools;
+    this.#sandbox = sandbox;
+    this.snapshot = snapshotOf(plan.workspace.submission);
+    this.options = { ...plan.settings.code, ...tools, snapshot: this.snapshot };
     // In `labs ci`, each lab is built by itself, and no error of the code ends the command.
     this.#mainLabs = new Set(plan.settings.command === 'ci' ? [] : this.mainRuns.map(({ test }) => test.entry));
   }
@@ -68,7 +77,7 @@ export class Builds {
     if (run.failure !== null && error.places.length > 0) {
       const { buildCauseOf } = await import('../failures/explain/root-cause-of.ts');
       const { SourceFiles } = await import('../failures/own-code/source-files.ts');
-      const files = new SourceFiles(codeFolderOf(this.#plan.workspace));
+      const files = new SourceFiles(codeFolderOf(this.#plan.workspace), this.snapshot.texts);
       run.failure = { ...run.failure, rootCause: buildCauseOf(error.places, files) };
     }
     return { plannedRun, run: judgeOriginalRun(plannedRun.test, run) };
@@ -78,6 +87,17 @@ export class Builds {
   async inputs(): Promise<string[]> {
     const builds = await Promise.allSettled(this.#builds.values());
     return builds.flatMap((build) => (build.status === 'fulfilled' ? (build.value?.inputs ?? []) : []));
+  }
+
+  /** A line that says so if the code has changed since the round began. */
+  async changeNote(): Promise<string[]> {
+    const changes = this.snapshot.changes();
+    const inputs = changes.length === 0 ? [] : await this.inputs();
+    // A report or a log may be written into the folder meanwhile.
+    const [first] = changes.filter((path) => CODE.test(path) || inputs.includes(path));
+    return first === undefined
+      ? []
+      : [`${shownLine(shownPath(first))} has changed meanwhile. These results are for the code before that change.`];
   }
 
   async #hasStandIn(ours: LabTest): Promise<boolean> {
@@ -112,9 +132,8 @@ export class Builds {
 
   async #load(labs: readonly LabEntry[]): Promise<LoadedSubmission> {
     const { workspace, settings } = this.#plan;
-    const { sandbox, compile } = this.#tools;
     const runs = runsOf(this.#plan).filter(({ test }) => labs.includes(test.entry));
-    const code = await loadCode(runs, { ...settings.code, compile }, workspace, sandbox);
+    const code = await loadCode(runs, this.options, workspace, this.#sandbox);
     return settings.command !== 'ci' && showsOneRun(settings) ? code.withOwnVariables() : code;
   }
 }

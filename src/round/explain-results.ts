@@ -10,6 +10,7 @@ import { addHarm } from '../failures/race-harm.ts';
 import { shrinkFind } from '../failures/shrink/shrink-find.ts';
 import { type Cause, causesOf } from '../report/causes.ts';
 import { makeDocument, type RunContext } from '../report/document.ts';
+import type { Snapshot } from '../submission/snapshot.ts';
 import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
 
 /** A refined run may turn out to have another cause, so that another run leads the report. At most this many are refined. */
@@ -58,10 +59,10 @@ export async function explainFirst(
 }
 
 /** A panic, a deadlock and a test that hangs have their lines in their stacks, so these need no further run. */
-export function withOwnPlace(result: FinishedRun, folder: string): FinishedRun {
+export function withOwnPlace(result: FinishedRun, folder: string, { texts }: Snapshot): FinishedRun {
   const { failure } = result.run;
   if (failure === null || failure.rootCause !== undefined || failure.kind === 'build') return result;
-  const rootCause = rootCauseOf(failure, new SourceFiles(folder));
+  const rootCause = rootCauseOf(failure, new SourceFiles(folder, texts));
   return { ...result, run: { ...result.run, failure: { ...failure, rootCause } } };
 }
 

@@ -9,6 +9,7 @@ import type { RunFailure } from '../testkit/lab-test/test-run.ts';
 import { codeDigest } from './cached-build.ts';
 import type { Originals } from './go/go-test/originals.ts';
 import { variablesFor } from './own-variables.ts';
+import type { Snapshot } from './snapshot.ts';
 import type { StackMap } from './stack-map.ts';
 
 /** A bundle, as worker processes need it. */
@@ -63,6 +64,8 @@ export class LoadedSubmission {
   readonly wording: Wording;
   /** Present if no run of the code may leave this sandbox. */
   sandbox: Sandbox | undefined;
+  /** The version of the sources that was built. Absent for a folder that nobody edits. */
+  snapshot: Snapshot | undefined;
   readonly #bundles: ReadonlyMap<string, LabBundle>;
   readonly #maps = new Map<string, StackMap>();
 
@@ -108,7 +111,19 @@ export class LoadedSubmission {
     const bundles = [...this.#bundles].map(
       ([entry, bundle]) => [entry, { ...bundle, env: variablesFor(bundle.inputs) }] as const,
     );
-    return new LoadedSubmission(this.folder, this.entries, new Map(bundles), this.wording).confinedTo(this.sandbox);
+    return new LoadedSubmission(this.folder, this.entries, new Map(bundles), this.wording)
+      .confinedTo(this.sandbox)
+      .builtFrom(this.snapshot);
+  }
+
+  builtFrom(snapshot: Snapshot | undefined): this {
+    this.snapshot = snapshot;
+    return this;
+  }
+
+  /** Path → the text that was built. */
+  get texts(): ReadonlyMap<string, string> | undefined {
+    return this.snapshot?.texts;
   }
 
   confinedTo(sandbox: Sandbox | undefined): this {

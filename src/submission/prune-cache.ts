@@ -1,6 +1,7 @@
 import { lstatSync, readdirSync, readFileSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { orNothing } from './or-nothing.ts';
+import { pinnedByOthers } from './pins.ts';
 
 /** A compiled submission in Go has about 5 MB. A grader may need a dozen forms of Go's library, of 40 to 120 MB each. */
 export const CACHE_BYTES_MAX = 1_500_000_000;
@@ -44,7 +45,7 @@ export function pruneCache(folder: string, nowMs: number, bytesMax: number = CAC
     // The time in which the whole cache has rested does not count. An autograder's image may be months old.
     const isOutdated = ({ usedMs }: Entry) => Math.min(lastLookMs, nowMs) - usedMs > UNUSED_MS;
     const kept: Entry[] = [];
-    for (const entry of entriesOf(folder)) if (!(isOutdated(entry) && remove(entry, nowMs))) kept.push(entry);
+    for (const entry of unpinnedEntries(folder)) if (!(isOutdated(entry) && remove(entry, nowMs))) kept.push(entry);
     removeExcess(kept, nowMs, bytesMax);
   });
 }
@@ -72,6 +73,11 @@ function remove({ path }: Entry, nowMs: number): boolean {
     return true;
   });
   return isRemoved === true;
+}
+
+function unpinnedEntries(folder: string): Entry[] {
+  const pinned = pinnedByOthers(folder);
+  return entriesOf(folder).filter(({ path }) => !pinned.has(path));
 }
 
 /** What lies behind a link belongs to another cache. */
@@ -106,17 +112,19 @@ export function releaseFiles(
   bytesMax: number = CACHE_BYTES_MAX,
 ): void {
   for (const path of paths) setUsedAt([path], new Date(nowMs - IN_USE_MS - 1_000));
-  removeExcess(entriesOf(folder), nowMs, bytesMax);
+  removeExcess(unpinnedEntries(folder), nowMs, bytesMax);
 }
 
-/** Of the files whose names begin alike, keeps at most `kept`: those that were used last. */
+/** Of the files whose names begin alike, keeps the `kept` that were used last, and those that other commands use. */
 export function removeOlder(folder: string, prefix: string, kept: number): void {
   const files = readdirSync(folder)
     .filter((name) => name.startsWith(prefix))
     .map((name) => join(folder, name))
     .map((path) => ({ path, usedMs: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 }))
     .sort((a, b) => b.usedMs - a.usedMs);
-  for (const { path } of files.slice(kept)) rmSync(path, { force: true });
+  if (files.length <= kept) return;
+  const pinned = pinnedByOthers(folder);
+  for (const { path } of files.slice(kept)) if (!pinned.has(path)) rmSync(path, { force: true });
 }
 
 /** Tells {@link pruneCache} that files or folders are still needed. */

@@ -21,8 +21,8 @@ export async function borrowLines(
   const subject = { ...shown, failure };
   if (!wantsTwin(subject)) return undefined;
   const code = await round.builds.codeFor(shown.plannedRun);
-  const { settings, workspace } = round.plan;
-  const options = { ...settings.code, compile: round.tools.reuse?.compile };
+  const { workspace } = round.plan;
+  const { options } = round.builds;
   const borrow = (explainer: Explainer) =>
     withTwin(
       { subject, setting: { explainer, options, workspace, lastEvent: undefined } },

@@ -51,7 +51,7 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
     onReport: lastRunKeeper(workspace.submission.folder, code),
     explainerOf: (submission) =>
       explainerFor({ submission, limits: workspace.config.limits, consoleFd: undefined }, code),
-    load: async (test, probed) =>
-      (await loadCode([{ test, seed: 0 }], { ...code, probed }, workspace)).withOwnVariables(),
+    load: async (test, probed, signal) =>
+      (await loadCode([{ test, seed: 0 }], { ...code, probed, signal }, workspace)).withOwnVariables(),
   };
 }

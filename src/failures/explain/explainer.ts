@@ -47,7 +47,7 @@ export class Explainer {
     const map = submission.sourceMap(plannedRun.test.entry.name);
     const full = explainRun(record, failure, depth === 'steps' ? { submission, map } : undefined);
     if (full === undefined || failure === null) return full;
-    const rootCause = rootCauseOf(failure, new SourceFiles(submission.folder), full);
+    const rootCause = rootCauseOf(failure, new SourceFiles(submission.folder, submission.texts), full);
     this.kept.set(subject, depth, { rootCause, hint: full.hint } satisfies ExplainedCause);
     if (depth === 'steps') await onExplained?.(subject, full, this.kept);
     return full;

@@ -47,7 +47,7 @@ export class KeptExplanations {
     if (!isNew || !this.#stores(subject)) return;
     const entry = subject.plannedRun.test.entry.name;
     const { name, table } = this.#fileOf(entry);
-    // If a file has been saved meanwhile, the answer may quote either text.
+    // If a file outside the snapshot has been saved meanwhile, the answer may quote either text.
     if (table.chars > FILE_CHARS_MAX || name !== this.#nameFor(entry)) return;
     if (table.chars === 0) keepLatest(PREFIX, FILES_MAX);
     table.set(key, serialize(answer).toString('base64'));
@@ -61,7 +61,7 @@ export class KeptExplanations {
   #nameFor(entry: string): string {
     const { env, map = '', inputs } = this.#submission.bundleOf(entry);
     const setting = JSON.stringify([env, process.cwd(), this.#submission.folder]);
-    const sources = inputs.map((path) => stateOf(path));
+    const sources = inputs.flatMap((path) => [path, this.#submission.texts?.get(path) ?? stateOf(path)]);
     return PREFIX + digestOf(buildId(), this.#submission.digestOf(entry), map, setting, ...sources);
   }
 }

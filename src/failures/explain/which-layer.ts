@@ -5,6 +5,8 @@ import type { PlannedRun } from '../../execution/plan.ts';
 import { runPlan } from '../../execution/run-plan.ts';
 import type { FinishedRun, RunResult } from '../../execution/run-result.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
+import { loadVersion } from '../../submission/load-version.ts';
+import type { Snapshot } from '../../submission/snapshot.ts';
 import type { Submission } from '../../submission/submission.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 
@@ -14,6 +16,8 @@ const SEEDS = 2;
 export interface LayerSearch {
   results: readonly FinishedRun[];
   submission: Submission;
+  /** The version that has failed. */
+  snapshot?: Snapshot;
   limits: LoadedConfig['limits'];
   jobs: number;
   /** The isolation of the nodes in the failing runs. */
@@ -55,7 +59,7 @@ export async function whichLayer({ results, ...search }: LayerSearch): Promise<M
 async function layerOf(
   plannedRun: PlannedRun,
   original: RunResult,
-  { submission, limits, jobs, isolation }: Omit<LayerSearch, 'results'>,
+  { submission, snapshot, limits, jobs, isolation }: Omit<LayerSearch, 'results'>,
 ): Promise<string | undefined> {
   const { test, seed } = plannedRun;
   const reference = findReference('labs');
@@ -65,7 +69,7 @@ async function layerOf(
     const substitutes = new Map([[replaced, reference]]);
     const plannedRuns = Array.from({ length: SEEDS }, (_, i) => ({ ...plannedRun, seed: seed + i }));
     const results = await runPlan({
-      submission: await submission.load([test.entry], { substitutes, sandbox: isolation?.sandbox }),
+      submission: await loadVersion(submission, [test.entry], { snapshot, substitutes, sandbox: isolation?.sandbox }),
       plannedRuns,
       jobs,
       limits,

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { isInPackage } from '../../submission/typescript/npm-packages.ts';
 
 /** Longer files are not shown: nobody wrote them by hand. */
@@ -11,6 +11,12 @@ export interface SourceFile {
   /** Its path in the submission. */
   name: string;
   text: string;
+}
+
+/** The folder of a submission, with the texts that were built. Other files are read when they are needed. */
+export interface SourceVersion {
+  folder: string;
+  texts?: ReadonlyMap<string, string> | undefined;
 }
 
 /** Reads the files that places name, as long as they belong to the submission. */
@@ -45,7 +51,7 @@ export class SourceFiles {
   goFilesBeside(names: readonly string[]): SourceFile[] {
     const folders = new Set(names.filter((name) => name.endsWith('.go')).map((name) => dirname(this.pathOf(name))));
     return [...folders].flatMap((folder) =>
-      readdirSync(folder)
+      this.#namesIn(folder)
         .filter((name) => /(?<!_test)\.go$/.test(name))
         .sort()
         .slice(0, PACKAGE_FILES_MAX)
@@ -54,13 +60,20 @@ export class SourceFiles {
     );
   }
 
+  #namesIn(folder: string): string[] {
+    const built = [...(this.#built?.keys() ?? [])].filter((path) => dirname(path) === folder);
+    return built.length > 0 ? built.map((path) => basename(path)) : readdirSync(folder);
+  }
+
   #read(file: string): SourceFile | undefined {
     try {
-      const path = realpathSync.native(file);
+      const built = this.#built?.get(resolve(file));
+      const path = built === undefined ? realpathSync.native(file) : resolve(file);
       const name = relative(this.#folder, path);
-      if (isInPackage(name)) return undefined;
-      if (name.startsWith('..') || !statSync(path).isFile() || statSync(path).size > SOURCE_BYTES_MAX) return undefined;
-      return { name, text: this.#built?.get(file) ?? readFileSync(path, 'utf8') };
+      if (name.startsWith('..') || isInPackage(name)) return undefined;
+      if (built !== undefined) return built.length > SOURCE_BYTES_MAX ? undefined : { name, text: built };
+      if (!statSync(path).isFile() || statSync(path).size > SOURCE_BYTES_MAX) return undefined;
+      return { name, text: readFileSync(path, 'utf8') };
     } catch {
       // A file that is gone since the code was built is not shown.
       return undefined;

@@ -15,11 +15,19 @@ export interface BuildPaths {
   isVetted?: boolean;
 }
 
+/** Every kind of file that Go compiles (`go help list`). */
 export const FILE_FIELDS = [
   'GoFiles',
   'CgoFiles',
   'IgnoredGoFiles',
+  'IgnoredOtherFiles',
   'CFiles',
+  'CXXFiles',
+  'MFiles',
+  'FFiles',
+  'SwigFiles',
+  'SwigCXXFiles',
+  'SysoFiles',
   'HFiles',
   'SFiles',
   'EmbedFiles',

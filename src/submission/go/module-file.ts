@@ -3,6 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { digestOf } from '../cache.ts';
+import { stampOf } from '../folder-tree.ts';
 import { readSource } from '../glomers/find-programs.ts';
 import { directivesIn } from '../glomers/go-module.ts';
 import { LastAnswer } from '../last-answer.ts';
@@ -134,14 +135,14 @@ export function readModuleFile(target: GoTarget, toolchain: Toolchain, workFolde
 }
 
 function parsed(path: string, { identity, environment, answersFolder }: Toolchain): GoModJson {
-  const inputs = () => digestOf(identity, readFileSync(path));
-  const before = inputs();
+  const stamp = stampOf(path);
+  const before = digestOf(identity, readFileSync(path));
   const last = answersFolder === undefined ? undefined : new LastAnswer(answersFolder, 'go-mod', before);
   const found = last?.find(before);
   const answer =
     found ?? execFileSync('go', ['mod', 'edit', '-json', path], { env: environment, cwd: '/', stdio: 'pipe' });
   // The file may have been saved meanwhile.
-  if (found === undefined && inputs() === before) last?.keep(before, answer);
+  if (found === undefined && stampOf(path) === stamp) last?.keep(before, answer);
   return JSON.parse(String(answer)) as GoModJson;
 }
 

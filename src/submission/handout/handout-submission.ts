@@ -48,6 +48,10 @@ class HandoutSubmission implements Submission {
     return ['all'];
   }
 
+  movedTo(there: (path: string) => string): Submission {
+    return new HandoutSubmission(there(this.folder), this.#handout);
+  }
+
   async load(labs: readonly LabEntry[], options: LoadOptions = {}): Promise<LoadedSubmission> {
     const from = this.#handout === undefined ? this.folder : layOver(this.folder, this.#handout);
     const bundles = new Map<string, LabBundle>();

@@ -69,6 +69,10 @@ export class TypeScriptSubmission implements Submission {
     return path === undefined ? [] : readTsconfig(path, this.folder).notes;
   }
 
+  movedTo(there: (path: string) => string): Submission {
+    return new TypeScriptSubmission(there(this.folder), this.#places);
+  }
+
   async load(
     labs: readonly LabEntry[],
     {

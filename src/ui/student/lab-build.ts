@@ -19,7 +19,7 @@ export function labBuild(submission: LoadedSubmission, cache?: ResultCache): Lab
   const texts = new Map<string, string>();
   for (const path of submission.inputs) {
     try {
-      texts.set(path, readFileSync(path, 'utf8'));
+      texts.set(path, submission.texts?.get(path) ?? readFileSync(path, 'utf8'));
     } catch {
       // The file has been deleted since the build, so the next build is on its way.
     }

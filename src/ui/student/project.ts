@@ -39,5 +39,5 @@ export interface Project {
   /** Makes an explainer that shares its work with the other commands. */
   explainerOf(submission: LoadedSubmission): Explainer;
   /** Builds the lab of a test. @throws LabsError when it does not build. */
-  load(test: LabTest, probed?: readonly ProbedFile[]): Promise<LoadedSubmission>;
+  load(test: LabTest, probed?: readonly ProbedFile[], signal?: AbortSignal): Promise<LoadedSubmission>;
 }

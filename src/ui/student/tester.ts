@@ -41,6 +41,7 @@ export class Tester extends EventEmitter {
   /** The last change of which a run has begun. */
   #begun: Change | undefined;
   readonly #overdue = new Set<Slot>();
+  #untilSave = new AbortController();
   #hasHeadStart = false;
   #seeksCauses = false;
   #isClosed = false;
@@ -63,6 +64,8 @@ export class Tester extends EventEmitter {
     grid.labs = [...grid.labs.filter(isEdited), ...grid.labs.filter((lab) => !isEdited(lab))];
     for (const lab of grid.labs) lab.isStale = true;
     this.#noteStubs();
+    this.#untilSave.abort();
+    this.#untilSave = new AbortController();
     // The compiler gets the processor.
     for (const run of this.running.values()) run.abort();
     this.update();
@@ -182,7 +185,7 @@ export class Tester extends EventEmitter {
     lab.isStale = false;
     try {
       if (lab.start !== undefined) throw new LabsError('no-entry', lab.start);
-      const submission = await this.project.load(test);
+      const submission = await this.project.load(test, undefined, this.#untilSave.signal);
       const build = labBuild(submission, this.project.cacheFor(submission));
       // Code that is out of date already must not become the code "before the change".
       if (!lab.isStale) this.#adopt(lab, build, change);

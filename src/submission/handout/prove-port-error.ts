@@ -1,0 +1,46 @@
+import { join, relative } from 'node:path';
+import { LabsError } from '../../base/errors.ts';
+import type { LabTree } from '../go/go-target.ts';
+import type { OriginalsRequest } from '../go/go-test/originals.ts';
+import { Originals } from '../go/go-test/originals.ts';
+import { folderOf } from '../go/lab-tree.ts';
+import { doesNotCompile } from '../go/probe.ts';
+import { goFiles } from '../go/source-files.ts';
+
+interface PortBuild extends Pick<OriginalsRequest, 'sandbox' | 'onWait'> {
+  labTree: LabTree;
+  lab: string;
+}
+
+/** Codes of the errors that may come from our tester, which replaces the handout's. */
+const OF_COMPILER = ['build-error', 'missing-function'];
+
+/**
+ * The error with which the build of our tests is graded. If the lab's own tests compile, the handout may be newer than `labs`.
+ * The student may also have changed those tests, so they earn no points, and a person has to look.
+ */
+export async function provePortError(error: unknown, build: PortBuild): Promise<unknown> {
+  if (!(error instanceof LabsError && OF_COMPILER.includes(error.code) && (await ownTestsCompile(build)))) return error;
+  return new LabsError(
+    'unproved-build-error',
+    `the code compiles with its own tests, but not with ours\n${error.message}`,
+    {
+      hint: 'grade it with the tests in your handout (--handout DIR), or by hand',
+      places: error.places,
+    },
+  );
+}
+
+async function ownTestsCompile({ labTree, lab, ...tools }: PortBuild): Promise<boolean> {
+  const path = join(labTree.root, folderOf(labTree, lab) ?? '');
+  if (!goFiles(path).some((name) => name.endsWith('_test.go'))) return false;
+  const top = labTree.moduleFolder;
+  try {
+    await Originals.build({ ...tools, top, folder: relative(top, path) });
+    return true;
+  } catch (error) {
+    // Any other end, such as a call that only Linux has, proves nothing against the code.
+    if (!(error instanceof LabsError)) throw error;
+    return error.code !== 'vet-error' && !doesNotCompile(error);
+  }
+}
