@@ -27,6 +27,7 @@ tests.add(KVRAFT, {
 tests.add(KVRAFT, {
   name: 'kvraft/service/speed',
   goName: 'TestSpeed<part>',
+  since: 2021,
   ...speedTest(),
 });
 
