@@ -13,6 +13,7 @@ import { Gate } from './gate.ts';
 import { ALL_BEGUN, notBegun } from './not-begun.ts';
 import { noteYear } from './note-year.ts';
 import type { PlanCommand, TestOptions } from './options.ts';
+import { otherHandoutNotes } from './other-handouts.ts';
 import type { Plan, PlannedTest } from './plan.ts';
 import { pointToGoTest, unknownPackageNotes } from './point-to-go-test.ts';
 import { requiredParts } from './required-parts.ts';
@@ -45,7 +46,9 @@ export function makePlan(
   given: TestOptions,
   told: readonly string[] = [],
 ): Plan {
-  const choice = choose(command, typed, given, told);
+  const opened = openWorkspace(given, told);
+  const ofHandouts = otherHandoutNotes(command, opened);
+  const choice = choose(command, typed, given, opened);
   const { options, workspace } = choice;
   const setting = { workspace, settings: settingsFor(command, options, workspace) };
   const select = { test: forTest, ci: forCi, ui: forPage, list: forList }[command];
@@ -55,7 +58,7 @@ export function makePlan(
   const leftOut = isAll
     ? [...(setting.settings.style ? unknownPackageNotes(workspace) : []), ...describeLeftOut(workspace.config.leftOut)]
     : [];
-  return { ...setting, tests, notBegun, notes: [...leftOut, ...notes] };
+  return { ...setting, tests, notBegun, notes: [...ofHandouts, ...leftOut, ...notes] };
 }
 
 /** The plan of `labs replay`, which makes just the run that it is given. */
@@ -66,7 +69,7 @@ export function replayPlan(run: PlannedRun, options: TestOptions, workspace: Wor
 }
 
 /** Names are those of the year's course. If they mean nothing that a handout has, they are that handout's own names. */
-function choose(command: PlanCommand, typed: readonly string[], given: TestOptions, told: readonly string[]): Choice {
+function choose(command: PlanCommand, typed: readonly string[], given: TestOptions, workspace: Workspace): Choice {
   const lookUp = (options: TestOptions, workspace: Workspace): Choice => {
     const { course, suite } = workspace.config;
     const names = command === 'ci' ? requiredNames(typed, options, workspace) : typed;
@@ -75,12 +78,13 @@ function choose(command: PlanCommand, typed: readonly string[], given: TestOptio
     const parts = command === 'list' ? listed : chooseTests(names, options.run, workspace);
     return { options, workspace, names, tests: requestedTests({ course, parts, pattern: options.test, suite }) };
   };
-  const workspace = openWorkspace(given, told);
   const { config, submission } = workspace;
   const ofYear = orError(() => lookUp(given, workspace));
   if (config.originals && given.course === undefined && labTreeOf(submission) !== undefined && !hasCode(ofYear)) {
     const own = { ...given, course: HANDOUT_COURSE };
-    const ofHandout = orError(() => lookUp(own, openWorkspace(own, config.warnings)));
+    const ofHandout = orError(() =>
+      lookUp(own, openWorkspace({ ...own, submission: submission.folder }, config.warnings)),
+    );
     if (!(ofHandout instanceof LabsError)) return ofHandout;
   }
   if (ofYear instanceof LabsError)

@@ -3,7 +3,7 @@ import { LabsError } from '../base/errors.ts';
 import { shellWord } from '../base/shell-word.ts';
 import { shownPath } from '../base/shown-path.ts';
 import { testedFolders } from '../submission/go/go-test/go-package.ts';
-import { unknownLayout, unknownPackages } from '../submission/go/unknown-tests.ts';
+import { unknownLayout, unknownPackages } from '../submission/go/unknown-packages.ts';
 import type { Workspace } from './workspace.ts';
 import { labTreeOf } from './workspace.ts';
 

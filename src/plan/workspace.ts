@@ -7,6 +7,7 @@ import { shownPath } from '../base/shown-path.ts';
 import type { LoadedConfig } from '../config/load-config.ts';
 import type { HintLevel } from '../failures/explain/hint-for.ts';
 import { HANDOUT_COURSE } from '../labs/courses/original-course.ts';
+import { handoutsBelow } from '../submission/code-folders.ts';
 import { findSubmission } from '../submission/find-submission.ts';
 import type { LabTree } from '../submission/go/go-target.ts';
 import { findLabTree } from '../submission/go/lab-tree.ts';
@@ -53,6 +54,15 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
       (ownTop = ownTestsOf(find(found), options, found.originals !== false && Object.keys(found.entries).length === 0)),
     courseOf: (found) => find(found).courseId,
   });
+  const [only, other] =
+    !options.findCode && lacksCode({ config: loaded, submission: find(loaded) })
+      ? handoutsBelow(find(loaded).folder)
+      : [];
+  if (only !== undefined && other === undefined && only !== find(loaded).folder) {
+    printNotes('note', [`using the handout in ${shownPath(only)}`]);
+    // The handout may have a config of its own.
+    return openWorkspace({ ...options, submission: only, ...(loaded.path === undefined && { cwd: only }) }, told);
+  }
   const { handout, submissionFolder } = loaded;
   if (handout !== undefined)
     submission = findSubmission(ownTop ?? resolve(options.cwd ?? '', options.submission ?? submissionFolder), {
@@ -78,6 +88,11 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
     config: options.hints === undefined ? config : { ...config, hints: options.hints },
     submission: find(config),
   };
+}
+
+/** Tells whether a workspace's folder has no code at any of the usual places. */
+export function lacksCode({ config, submission: { folder, courseId } }: Workspace): boolean {
+  return config.handout === undefined && courseId === undefined && TYPESCRIPT.find(folder, config) === undefined;
 }
 
 /** The workspace of a command that works only with our ports. It has them wherever they can run. */

@@ -1,4 +1,5 @@
 import type { FinishedRun } from '../../execution/run-result.ts';
+import { isFailure } from '../../execution/run-result.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 
 /**
@@ -6,10 +7,17 @@ import type { ClassEntry } from '../record/journal-record.ts';
  * autograder alike. Whether an error of a handout's build is the student's is decided earlier, by `proveBuildError`.
  */
 export function reviewItemOf(
-  { question, isMissing, isArranged }: Partial<Pick<ClassEntry, 'question' | 'isMissing' | 'isArranged'>>,
+  {
+    question,
+    isMissing,
+    isArranged,
+    handouts,
+  }: Partial<Pick<ClassEntry, 'question' | 'isMissing' | 'isArranged' | 'handouts'>>,
   results: readonly FinishedRun[],
 ): string | undefined {
   if (question !== undefined || isMissing) return question;
+  if (handouts !== undefined && results.some(({ run }) => isFailure(run)))
+    return `several folders have a handout (${handouts.join(', ')}), and tests fail in the outermost one: keep only the one that counts`;
   return isArranged && results.some(({ run }) => run.failure?.kind === 'build' && run.status !== 'harness-error')
     ? 'the Go files came without the handout, and do not build by themselves: copy them into a handout'
     : undefined;

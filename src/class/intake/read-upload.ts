@@ -2,6 +2,7 @@ import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
+import { codeFolderIn, handoutsAmong } from '../../submission/code-folders.ts';
 import type { Sign } from '../../submission/submission.ts';
 import { OverLimit, TooLarge } from './archive/archive-entry.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
@@ -103,16 +104,19 @@ async function findCode(
       'the submission looks like a learning platform’s class download; if so, pass it to `labs grade`',
     );
   }
+  const handouts = handoutsAmong(all.files.keys());
+  const several = handouts.length > 1 && { handouts: told(handouts) };
   const own = layout && findStudentFiles(all.files, layout);
   if (own !== undefined) {
     const unopened = [...all.files.keys()].filter((name) => archiveEnding(name) !== undefined);
     return {
       ...own,
+      ...several,
       leftOut: told([...leftOut, ...unopened.map((name) => `${name} (an archive beside the code)`), ...own.leftOut]),
     };
   }
   const { part, arranged } = layout === undefined ? labsIn(all, signs, leftOut) : {};
-  if (part !== undefined && arranged === undefined) return part;
+  if (part !== undefined && arranged === undefined) return { ...part, ...several };
 
   const archives = [...all.files].filter(([name]) => archiveEnding(name) !== undefined);
   const opened = new Map<string, SubmissionFiles>();
@@ -272,37 +276,6 @@ function withoutCanvasNumbers(files: ReadonlyMap<string, Buffer>): Map<string, B
     renamed.set(isTaken ? name : plain, content);
   }
   return renamed;
-}
-
-/**
- * The folder among the files of a submission that has the modules of the labs: relative, `''` for the whole, undefined
- * when there is none. Of several, the one nearest to the top counts, and beside others the one that has all their labs.
- *
- * @throws LabsError when none of several folders has the labs of the others.
- */
-function codeFolderIn(paths: Iterable<string>, signs: readonly Sign[]): string | undefined {
-  const labs = new Map<string, Set<string>>();
-  for (const path of paths) {
-    const place = `/${path.toLowerCase()}`;
-    for (const [file, lab] of signs) {
-      if (!place.endsWith(`/${file}`)) continue;
-      const folder = path.slice(0, Math.max(0, path.length - file.length - 1));
-      labs.set(folder, (labs.get(folder) ?? new Set()).add(lab));
-    }
-  }
-  const depth = Math.min(...[...labs.keys()].map(depthOf));
-  const nearest = [...labs].filter(([folder]) => depthOf(folder) === depth);
-  const complete = nearest.filter(([, own]) => nearest.every(([, other]) => [...other].every((lab) => own.has(lab))));
-  if (complete.length === 1 || nearest.length === 0) return complete[0]?.[0];
-  const names = nearest.map(([folder]) => folder).sort();
-  throw new LabsError(
-    'several-folders',
-    `several folders have code, and it is unclear which one to grade: ${names.join(', ')}`,
-  );
-}
-
-function depthOf(folder: string): number {
-  return folder === '' ? 0 : folder.split('/').length;
 }
 
 /**

@@ -26,6 +26,8 @@ export interface SubmissionFiles {
   leftOut: string[];
   /** True if Go files came without their folders, and have been put into them. */
   isArranged?: boolean;
+  /** Present if the upload has several copies of the handout: their folders. */
+  handouts?: string[] | undefined;
 }
 
 /**

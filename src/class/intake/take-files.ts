@@ -28,7 +28,7 @@ export interface TakeOptions {
 
 /** The files of a submission, or the reason for which there are none. */
 export type TakenFiles =
-  | Pick<ClassEntry, 'digest' | 'leftOut' | 'changedFiles' | 'isArranged' | 'isFromPossibleDownload'>
+  | Pick<ClassEntry, 'digest' | 'leftOut' | 'changedFiles' | 'isArranged' | 'handouts' | 'isFromPossibleDownload'>
   | { question: string };
 
 /** Reads a submission in the sandbox, and keeps a copy of its code. */
@@ -49,7 +49,7 @@ export async function takeFiles(
       signs: [...SIGNS, ...configured],
       hasCanvasNumbers: platform === 'Canvas' && path === joined,
     };
-    const { leftOut, isArranged: isArrangedNow, ...read } = await readInSandbox(upload, sandbox);
+    const { leftOut, handouts, isArranged: isArrangedNow, ...read } = await readInSandbox(upload, sandbox);
     // Up to 0.5.0 a run kept only the files that are graded. The same upload must not become a new one.
     const graded = layout && inOrder(gradedFiles(read.files, layout));
     const older = before.find((entry) => entry.digest === graded?.digest && entry.changedFiles === undefined);
@@ -59,7 +59,8 @@ export async function takeFiles(
     if (!existsSync(folder)) storeFiles(files, folder);
     return {
       digest,
-      leftOut,
+      leftOut: handouts ? [...leftOut, `all but the outermost of the handouts ${handouts.join(', ')}`] : leftOut,
+      ...(handouts && { handouts }),
       ...(layout && !older && { changedFiles: changedFiles(files, layout) }),
       ...(isArranged && { isArranged }),
       ...(isFromPossibleDownload && { isFromPossibleDownload }),

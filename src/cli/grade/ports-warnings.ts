@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { lookAtCode } from '../../class/intake/class-code.ts';
@@ -5,12 +6,13 @@ import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import type { ClassEntry } from '../../class/record/journal-record.ts';
 import { labsOfSpec } from '../../class/record/units.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
-import { glanceAtTests } from '../../config/handout/list-tests.ts';
+import { glanceAtTests, listTests } from '../../config/handout/list-tests.ts';
+import type { Course } from '../../labs/courses/course.ts';
 import { labTreeOf } from '../../plan/workspace.ts';
 import type { LabTree } from '../../submission/go/go-target.ts';
-import { containsLab } from '../../submission/go/lab-tree.ts';
+import { containsLab, folderOf } from '../../submission/go/lab-tree.ts';
 import { misfitOf } from '../../submission/go/signatures/misfit.ts';
-import { unknownTests } from '../../submission/go/unknown-tests.ts';
+import { isPortOf } from '../../testkit/lab-test/lab-test.ts';
 
 const TOLD_MAX = 5;
 
@@ -32,7 +34,7 @@ export function portsWarnings({ spec, codeFolder }: RunFolder, entries: readonly
   const unknown = ofMost((labTree, folder) =>
     labTree === undefined
       ? glanceAtTests(folder).map(({ name }) => name)
-      : unknownTests(labTree, course).flatMap(({ lab, names }) => (labs.includes(lab) ? names : [])),
+      : labs.flatMap((lab) => testsWithoutPorts(labTree, lab, course)),
   );
   // The tester of MapReduce differs by the year, and ours adapts to it.
   const misfits = ofMost((labTree) =>
@@ -46,4 +48,11 @@ export function portsWarnings({ spec, codeFolder }: RunFolder, entries: readonly
     ...(names === '' ? [] : [`most submissions have tests that labs does not know, and does not grade: ${names}`]),
     ...misfits.map((text) => `in most submissions, ${text}, so correct code may fail`),
   ].map((text) => `${text}; --handout DIR grades with the tests in your handout`);
+}
+
+function testsWithoutPorts(labTree: LabTree, lab: string, { tests }: Course): string[] {
+  const folder = folderOf(labTree, lab);
+  const ports = tests.filter(({ entry }) => entry.name === lab);
+  const listed = folder === undefined ? [] : listTests(join(labTree.root, folder), { machine: 'wasm' }, 0);
+  return listed.flatMap(({ name }) => (ports.some((port) => isPortOf(port, name)) ? [] : name));
 }

@@ -170,8 +170,7 @@ describe('while nothing is due', () => {
 
   test('the verdict gets its tick only when the search has ended', () => {
     const verdicts = () => studentState(tester, []).parts.find(({ id }) => id === '2A').verdicts;
-    // As in a terminal, there is no verdict while the only test is pending.
-    expect(verdicts()).toEqual([]);
+    expect(verdicts()).toMatchObject([{ state: 'open', text: expect.stringContaining('more runs to come') }]);
     Object.assign(tester.grid.rows[0].search, { begun: 1_000, noted: 1_000 });
     expect(verdicts()).toMatchObject([{ state: 'passed' }]);
   });
