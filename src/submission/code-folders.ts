@@ -1,6 +1,7 @@
 import { basename, join, relative, sep } from 'node:path';
 import { LabsError } from '../base/errors.ts';
 import { folderTree } from './folder-tree.ts';
+import type { Sign } from './submission.ts';
 
 /** The search for the code among the files of a folder or an upload. `labs test` and `labs grade` share it. */
 

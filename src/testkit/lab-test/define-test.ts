@@ -23,7 +23,7 @@ export type TestDefinition<LabScenario> = Omit<TestFacts, 'name'> & Scenario & L
 type Named<LabScenario> = Pick<TestFacts, 'name'> & TestDefinition<NoInfer<LabScenario>>;
 
 export function defineTest<LabScenario>(lab: Lab<LabScenario>, definition: Named<LabScenario>): LabTest {
-  const { name, title, property, hint, goName, sectionOf, goNameIn, holdRuns, withHolds } = definition;
+  const { name, title, property, hint, goName, sectionOf, goNameIn, since, holdRuns, withHolds } = definition;
   const { points = 1, isExtra = false, isChallenge = false, isUnreliable = false, faults = [] } = definition;
   const limits = (lab.limits ?? definition.limits) && { ...lab.limits, ...definition.limits };
   return {
@@ -39,6 +39,7 @@ export function defineTest<LabScenario>(lab: Lab<LabScenario>, definition: Named
     ...(goName !== undefined && { goName }),
     ...(sectionOf !== undefined && { sectionOf }),
     ...(goNameIn && { goNameIn }),
+    ...(since !== undefined && { since }),
     ...(holdRuns !== undefined && { holdRuns }),
     ...(withHolds && { withHolds }),
     ...(limits && { limits }),

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { changeFiles } from '../../../bench/change-files.mjs';
+import { writeWhole } from '../../../src/base/write-whole.ts';
 import {
   addToCachedFolder,
   CachedTable,
@@ -64,14 +65,18 @@ test('a build stays in a full cache for as long as its command runs', async ({ o
   expect(existsHoursLater()).toBe(false);
 });
 
-test('a build is repeated if a source is saved while it runs', async () => {
+test('a build is not kept if a source is saved while it runs, even if that is undone', async () => {
   const path = join(folderWith({ a: 'old' }), 'a');
   const build = async () => {
+    writeFileSync(path, 'newer');
     const code = readFileSync(path, 'utf8');
-    writeFileSync(path, 'new');
+    writeWhole(path, 'old');
     return { code, inputs: [], tried: [] };
   };
-  expect(readBundle(await cachedBuild({ ...KEY, sources: () => [path] }, false, build)).code).toBe('new');
+  const key = { ...KEY, sources: () => [path] };
+  await cachedBuild(key, false, build);
+  const next = await cachedBuild(key, false, async () => ({ code: 'old', inputs: [], tried: [] }));
+  expect(readBundle(next).code).toBe('old');
 });
 
 test('a build that is damaged while a command uses it is not blamed on the code', async () => {
