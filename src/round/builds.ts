@@ -36,6 +36,7 @@ export class Builds {
   readonly #sandbox: Sandbox | undefined;
   readonly #mainLabs: ReadonlySet<LabEntry>;
   readonly #builds = new Map<LabEntry | 'main', Promise<LoadedSubmission | undefined>>();
+  readonly #inputs = new Set<string>();
   readonly #errors = new Map<LabEntry, LabsError>();
 
   constructor(plan: Plan, { sandbox, ...tools }: Tools) {
@@ -85,16 +86,14 @@ export class Builds {
 
   /** Waits for all builds that have begun, and returns the files that went into them. */
   async inputs(): Promise<string[]> {
-    const builds = await Promise.allSettled(this.#builds.values());
-    return builds.flatMap((build) => (build.status === 'fulfilled' ? (build.value?.inputs ?? []) : []));
+    await Promise.allSettled(this.#builds.values());
+    return [...this.#inputs];
   }
 
   /** A line that says so if the code has changed since the round began. */
-  async changeNote(): Promise<string[]> {
-    const changes = this.snapshot.changes();
-    const inputs = changes.length === 0 ? [] : await this.inputs();
+  changeNote(): string[] {
     // A report or a log may be written into the folder meanwhile.
-    const [first] = changes.filter((path) => CODE.test(path) || inputs.includes(path));
+    const [first] = this.snapshot.changes().filter((path) => CODE.test(path) || this.#inputs.has(path));
     return first === undefined
       ? []
       : [`${shownLine(shownPath(first))} has changed meanwhile. These results are for the code before that change.`];
@@ -134,6 +133,7 @@ export class Builds {
     const { workspace, settings } = this.#plan;
     const runs = runsOf(this.#plan).filter(({ test }) => labs.includes(test.entry));
     const code = await loadCode(runs, this.options, workspace, this.#sandbox);
+    for (const path of code.inputs) this.#inputs.add(path);
     return settings.command !== 'ci' && showsOneRun(settings) ? code.withOwnVariables() : code;
   }
 }

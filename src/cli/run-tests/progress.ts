@@ -1,6 +1,5 @@
 import chalk from 'chalk';
 import { groupsOf, uniqueBy } from '../../base/group-by.ts';
-import { printNotes } from '../../base/print-notes.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
 import { type FinishedRun, isFailure, isPending } from '../../execution/run-result.ts';
@@ -14,7 +13,6 @@ import { closingText, partHeading } from '../../report/formats/list.ts';
 import { reportText } from '../../report/formats/text.ts';
 import { excusingUnjudged } from '../../report/judgement.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
-import { surplusNotes } from '../../report/surplus-notes.ts';
 import { type Terminal, testLine } from '../../report/test-line.ts';
 import { outcomesOfPart } from '../../report/test-outcome.ts';
 import { isSearch } from '../../testkit/lab-test/lab-test.ts';
@@ -69,7 +67,6 @@ export async function createProgress({
   let printed = 0;
   let hasFailure = false;
   let part = '';
-  let surplus: readonly FinishedRun[] = [];
   const firstRuns = new Set(
     uniqueBy(
       plannedRuns.filter(({ test }) => !isSearch(test)),
@@ -131,7 +128,6 @@ export async function createProgress({
   return {
     onSchedule(schedule) {
       const made = [...schedule.results.values()].filter(({ work }) => work !== undefined);
-      surplus = schedule.surplus;
       // A further run may turn out to be beyond the budget.
       const [, failed] =
         [...schedule.results].find(
@@ -153,11 +149,8 @@ export async function createProgress({
           }
         : undefined,
     stop: () => spinner?.stop(),
-    finish(document, next = [], given = [], changes = []) {
+    finish(document, next = [], notes = [], changes = []) {
       spinner?.stop();
-      const ofSurplus = surplusNotes(surplus, document, context);
-      if (style === undefined) printNotes('note', ofSurplus);
-      const notes = [...given, ...ofSurplus];
       const seconds = ((Date.now() - startedAtMs) / 1000).toFixed(1);
       const shown = presentable(document, MAX_TEXT_CHARS);
       if (style === 'text') {

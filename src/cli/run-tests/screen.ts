@@ -1,6 +1,7 @@
 import { sep } from 'node:path';
 import chalk from 'chalk';
 import { packagePath } from '../../base/package-path.ts';
+import { printNotes } from '../../base/print-notes.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import type { FinishedRun } from '../../execution/run-result.ts';
 import { isPending, skippedResult } from '../../execution/run-result.ts';
@@ -69,12 +70,13 @@ export async function openScreen(
       const next =
         style === 'text' ? nextStep(causes[0], document, config, sameCode) : nextSteps(document, config, sameCode);
       const steps = stubs.hasStopped && causes.length === 0 ? stubs.next : next;
-      const mayHavePassed = style === 'text' && latest?.surplus.length === 0;
-      const passed = mayHavePassed ? passedNote(document, config, settings.seeds.count) : [];
+      const ofRound = round.notesOn(document, context);
+      if (style === undefined) printNotes('note', ofRound);
+      const passed = style === 'text' && ofRound.length === 0 ? passedNote(document, config, settings.seeds.count) : [];
       progress.finish(
         document,
         settings.checksDeterminism ? [] : steps,
-        [...stubs.notes, ...passed, ...notes],
+        [...stubs.notes, ...passed, ...notes, ...ofRound],
         changes,
       );
     },

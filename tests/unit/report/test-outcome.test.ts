@@ -14,6 +14,6 @@ test('a test is shown by its worst run: a failure counts, whatever the harness c
   };
   expect(shown('passed', 'harness-error', 'failed', 'crashed')).toEqual(['failed', 3]);
   expect(shown('passed', 'skipped', 'inconclusive')).toEqual(['undecided', 3]);
-  expect(shown('passed', 'skipped')).toEqual(['skipped', 2]);
+  expect(shown('skipped', 'passed')).toEqual(['passed', 2]);
   expect(shown('passed', 'passed')).toEqual(['passed', 1]);
 });

@@ -58,14 +58,14 @@ describe.each(Object.entries(LANGUAGES))('in %s', (language, { make, file, place
       else rmSync(path);
       const results = await explainRound(round, await round.run({ onSchedule() {} }), runContext(plan));
       for (const { run } of results) {
-        expect(versionsIn(run.failure.message)).toEqual(['version 1']);
+        expect(versionsIn(run.failure.message + run.failure.actual)).toEqual(['version 1']);
         expect(run.failure.rootCause.lines[0]).toMatchObject({
           file: path,
           text: expect.stringContaining('version 1'),
         });
       }
       expect(results).toHaveLength(language === 'Go' ? 2 : 1);
-      expect(await round.builds.changeNote()).toEqual([expect.stringContaining(`${file} has changed`)]);
+      expect(round.builds.changeNote()).toEqual([expect.stringContaining(`${file} has changed`)]);
     },
   );
 
