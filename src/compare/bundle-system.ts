@@ -25,7 +25,8 @@ const homework: Plugin = {
     build.onResolve({ filter: /^[.][.][/].*\blabs[/]/ }, ({ path, resolveDir }) => {
       if (existsSync(join(resolveDir, path))) return undefined;
       const solution = path.replace(/^[./]*labs[/]/, '').replace(/[.]ts$/, '.js');
-      return { path: packagePath('dist', 'homework', solution) };
+      const compiled = packagePath('dist', 'homework', solution);
+      return existsSync(compiled) ? { path: compiled } : { errors: [{ text: `${solution} is not installed` }] };
     });
   },
 };
@@ -34,7 +35,7 @@ const homework: Plugin = {
  * Bundles the programs of a reference system as one script. The paths of patches are relative to `reference/systems`.
  * With `showsState`, the nodes print their state whenever it changes.
  *
- * @throws LabsError when an optional package is not installed.
+ * @throws LabsError when an optional package or a compiled solution is not installed.
  */
 export async function bundleSystem(
   module: string,
@@ -53,7 +54,7 @@ export async function bundleSystem(
     write: false,
     plugins: [sdk, homework, patchedSources(referencePath('systems'), patches)],
   }).catch((failure: BuildFailure) => {
-    throw missingPackage(module, failure) ?? failure;
+    throw missingHomework(module, failure) ?? missingPackage(module, failure) ?? failure;
   });
   return { code: outputFiles[0]?.text ?? '', fileName: `${module}.js` };
 }
@@ -66,6 +67,17 @@ function entryThatShowsState(entry: string): string {
 
 const MISSING_PACKAGE = 'missing-package';
 
+function missingHomework(module: string, { errors = [] }: BuildFailure): LabsError | undefined {
+  if (!errors.some(({ pluginName }) => pluginName === homework.name)) return undefined;
+  return new LabsError(
+    MISSING_PACKAGE,
+    `${module} runs on our solution of a lab, which the archive for graded courses lacks`,
+    {
+      hint: 'your lecturer can run it with the full archive',
+    },
+  );
+}
+
 function missingPackage(module: string, { errors = [] }: BuildFailure): LabsError | undefined {
   const name = errors.map(({ text }) => /^Could not resolve "([^."][^"]*)"/.exec(text)?.[1]).find(Boolean);
   if (name === undefined) return undefined;
@@ -75,7 +87,7 @@ function missingPackage(module: string, { errors = [] }: BuildFailure): LabsErro
 }
 
 /**
- * Says that a system is left out because its packages are not installed. For systems that nobody has asked for by name.
+ * Says that a system is left out because what it runs on is not installed. For systems that nobody has asked for by name.
  *
  * @throws any other error.
  */

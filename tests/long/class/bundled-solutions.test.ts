@@ -1,0 +1,93 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { buildSync } from 'esbuild';
+import { extract } from 'tar';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { filesBelow } from '../../../src/base/files-below.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { LAB_ENTRIES } from '../../../src/submission/lab-entries.ts';
+import { folderWith } from '../../cli/labs.ts';
+import { Desk, HAS_SANDBOX } from '../../desk.ts';
+import { gradesIn } from '../../example-class.ts';
+
+/** One file with a module and all that it imports, except the SDK. */
+function bundled(path: string) {
+  const options = {
+    bundle: true,
+    format: 'esm',
+    packages: 'external',
+    write: false,
+    metafile: true,
+    logLevel: 'silent',
+  } as const;
+  const { outputFiles, metafile } = buildSync({ ...options, entryPoints: [path], tsconfigRaw: '{}' });
+  return { text: outputFiles[0].text, exports: Object.values(metafile.outputs)[0].exports };
+}
+
+test.skipIf(!HAS_SANDBOX)('copies of the compiled solutions are listed for review, and keep their points', async () => {
+  const [raft, kvraft] = ['raft', 'kvraft'].map((lab) => bundled(packagePath('dist', 'homework', `${lab}.js`)).text);
+  const parts = {
+    '2A': { points: 1, tests: { TestInitialElection2A: 1 } },
+    '3A': { points: 1, tests: { TestBasic3A: 1 } },
+  };
+  const desk = new Desk({
+    'grading.config.json': JSON.stringify({ version: 1, seeds: 1, parts }),
+    'class/copy/raft.ts': `console.log('my own');\n${raft}`,
+    'class/copy/kvraft.ts': kvraft,
+  });
+  cpSync(packagePath('reference', 'second-raft'), join(desk.folder, 'class', 'own'), { recursive: true });
+  expect((await desk.labs('grade class --parts 2A,3A --out run')).exitCode).toBe(0);
+  expect(desk.scores()).toEqual({ copy: 2, own: 1 });
+  expect(gradesIn(desk.folder, 'run').summary.suspects).toEqual([
+    { id: 'copy', reason: expect.stringMatching(/^runs exactly as .*: 2A\/initial-election, 3A\/basic$/) },
+  ]);
+});
+
+describe('the archive for graded courses', () => {
+  const home = folderWith({});
+  const labs = (line: string, cwd = home) =>
+    spawnSync(process.execPath, [join(home, 'package/bin/labs.js'), ...line.split(' ')], { cwd, encoding: 'utf8' });
+
+  /** The modules below a folder that build, and export a function that a lab asks for. */
+  function labModulesIn(folder: string): string[] {
+    const wanted = LAB_ENTRIES.flatMap(({ exports }) => exports);
+    const candidates = filesBelow(folder).filter(
+      (path) =>
+        /(?<!\.d)\.[jt]s$/.test(path) && wanted.some((name) => readFileSync(join(folder, path), 'utf8').includes(name)),
+    );
+    return candidates.filter((path) => {
+      try {
+        return bundled(join(folder, path)).exports.some((name) => wanted.includes(name));
+      } catch {
+        return false;
+      }
+    });
+  }
+
+  beforeAll(() => {
+    const file = execFileSync(process.execPath, [packagePath('scripts', 'pack-graded.mjs'), home], {
+      encoding: 'utf8',
+    }).trim();
+    extract({ file, cwd: home, sync: true });
+    symlinkSync(packagePath('node_modules'), join(home, 'node_modules'));
+  });
+
+  test('has only stubs of the labs, and so has a workspace that is made from it', () => {
+    expect(labModulesIn(packagePath('dist', 'homework'))).toContain('raft.js');
+    expect(labModulesIn(join(home, 'package')).filter((path) => !path.startsWith('templates/workspace/'))).toEqual([]);
+    expect(labs('init mine').status).toBe(0);
+    const inner = folderWith({});
+    extract({ file: join(home, 'mine', '.labs', 'labs.tgz'), cwd: inner, sync: true });
+    expect(filesBelow(join(inner, 'package'))).toEqual(filesBelow(join(home, 'package')));
+    expect(labs('ci raft/election --seeds 1', join(home, 'mine')).stdout).toContain(' 0 of 13 points');
+  });
+
+  test('says which lectures need the solutions, and runs the others', () => {
+    expect(labs('lecture 7/figure-8')).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('the archive for graded courses lacks'),
+    });
+    expect(labs('lecture 2 --all')).toMatchObject({ status: 0, stderr: expect.not.stringContaining('left out') });
+  });
+});
