@@ -19,7 +19,8 @@ export function runsFor(tests: readonly LabTest[], setting: Setting): PlannedRun
   const { config, submission } = setting.workspace;
   const { first, count = usualSeeds(setting), graded } = setting.settings.seeds;
   const seeded = withSeeds(tests, { course: config.course, seed: first, seeds: count });
-  const runs = withCompanions(graded === undefined ? seeded : withGradedSeeds(seeded, graded));
+  const all = setting.settings.command === 'ci' ? config.handout?.originals : [];
+  const runs = withCompanions(graded === undefined ? seeded : withGradedSeeds(seeded, graded), all);
   return seekingRaces(
     wantsFurtherRuns(setting) ? withFurtherRuns(runs, setting) : runs,
     config.race,

@@ -141,7 +141,7 @@ function sumOf(pid: number, figure: (pid: number) => number): number {
 }
 
 /** A process, followed by all that its threads have started. */
-function treeOf(pid: number): number[] {
+export function treeOf(pid: number): number[] {
   const childrenOf = existsSync(`/proc/self/task/${process.pid}/children`) ? listedChildren : childrenByParent();
   const below = (parent: number): number[] => [parent, ...childrenOf(parent).flatMap(below)];
   return below(pid);

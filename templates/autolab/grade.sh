@@ -36,6 +36,7 @@ fi
 cd "$work/submission" || no_verdict 'the autograder cannot read the submission: ask the staff'
 # shellcheck disable=SC2086
 "$labs" ci $LABS_PARTS --config "$here/grading.config.json" --submission . --host process --reports "$work/reports" \
+  --stop-after $((TIMEOUT_S > SECONDS ? TIMEOUT_S - SECONDS : 1)) ${REFEREE_S:+--referee-budget "$REFEREE_S"} \
   --find-code --reporter json --report "autolab=$work/report" > /dev/null
 status=$?
 if [ "$status" -le 1 ] || [ "$status" -ge 3 ]; then

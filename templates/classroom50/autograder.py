@@ -1,23 +1,25 @@
 #!/usr/bin/env python3
 """Grades one submission for Classroom 50 with the labs beside this file.
 
-Exits with 0 when there is a verdict, whatever it is: it is in result.json. Any other exit code, without a result.json,
-means that the infrastructure failed, and costs nobody a point.
+Exits with 0 when there is a verdict, whatever it is: it is in result.json, which is kept current. Tests for which the time
+did not suffice earn nothing. Any other exit code, without a result.json, means that the infrastructure failed, and
+costs nobody a point.
 """
 
+import json
 import os
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
+import time
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 # What a student has committed under these names is no result.
 RESULTS = {"classroom50": Path("result.json"), "classroom50-release": Path("release-body.md")}
-# Exit codes of labs: all passed, a test failed. Others: bad configuration, harness at fault, undecided.
-VERDICTS = (0, 1)
+# Exit codes of labs for a bad configuration, and for a fault of its own.
+FAULTS = (2, 3)
 
 
 def settings():
@@ -41,21 +43,35 @@ def environment():
     return {**os.environ, "GOTOOLCHAIN": f"go{version}"} if can_fetch else None
 
 
-def main():
+def has_verdict(status, report):
+    """A result has no blank score, so a test that labs could not judge would count as a failure."""
+    if status in FAULTS or not all(path.is_file() for path in [report, *RESULTS.values()]):
+        return False
+    statuses = {run["status"] for part in json.loads(report.read_bytes())["parts"] for run in part["tests"]}
+    return status in (0, 1) or (statuses != {"skipped"} and not statuses & {"inconclusive", "harness-error"})
+
+
+def remove_results():
     for path in RESULTS.values():
         path.unlink(missing_ok=True)
+
+
+def main():
+    deadline = time.monotonic() + int(settings()["TIMEOUT_S"])
+    remove_results()
     with tempfile.TemporaryDirectory() as folder:
-        reports = {name: Path(folder) / path for name, path in RESULTS.items()}
         command = [install(folder), "ci", *settings()["LABS_PARTS"].split(), "--find-code"]
         command += ["--config", str(HERE / "grading.config.json"), "--submission", ".", "--reports", folder]
-        command += [word for name, path in reports.items() for word in ("--report", f"{name}={path}")]
+        command += [word for name, path in RESULTS.items() for word in ("--report", f"{name}={path}")]
+        command += ["--stop-after", str(max(1, int(deadline - time.monotonic())))]
+        if settings()["REFEREE_S"]:
+            command += ["--referee-budget", settings()["REFEREE_S"]]
         status = subprocess.run(command, check=False, env=environment()).returncode
-        if status not in VERDICTS or not all(path.is_file() for path in reports.values()):
-            print(f"labs ended with exit code {status}: no verdict on this submission", file=sys.stderr)
-            return status if status > 1 else 3
-        for name, path in reports.items():
-            shutil.copyfile(path, RESULTS[name])
-    return 0
+        if has_verdict(status, Path(folder) / "report.json"):
+            return 0
+    remove_results()
+    print(f"labs ended with exit code {status}: no verdict on this submission", file=sys.stderr)
+    return status if status > 1 else 3
 
 
 if __name__ == "__main__":

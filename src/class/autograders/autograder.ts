@@ -20,6 +20,10 @@ export interface AutograderParts {
   goVersion?: string | undefined;
   /** True if native tests may run without bubblewrap. */
   allowsWeakerSandbox?: boolean;
+  /** The time after which a job ends by itself. */
+  timeoutS: number;
+  /** The referee's budget for a package, if the staff's solution has shown what the tests need. */
+  refereeS?: number;
 }
 
 /** The folder of the staff's files, beside the config. */
@@ -63,9 +67,11 @@ function shared({
   nodeVersion,
   goVersion = '',
   allowsWeakerSandbox,
+  timeoutS,
+  refereeS,
 }: AutograderParts): AutograderFile[] {
   const sandbox = allowsWeakerSandbox ? 'ALLOW_WEAKER_SANDBOX=1\n' : '';
-  const settings = `LABS_PARTS="${parts.join(' ')}"\nNODE_VERSION=${nodeVersion}\nGO_VERSION=${goVersion}\n${sandbox}`;
+  const settings = `LABS_PARTS="${parts.join(' ')}"\nNODE_VERSION=${nodeVersion}\nGO_VERSION=${goVersion}\nTIMEOUT_S=${timeoutS}\nREFEREE_S=${refereeS ?? ''}\n${sandbox}`;
   return [
     { path: 'grading.config.json', content: Buffer.from(config), isExecutable: false },
     { path: 'labs.env', content: Buffer.from(settings), isExecutable: false },

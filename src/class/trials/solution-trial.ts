@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { budgetFor } from '../../execution/go-test/package-budget.ts';
-import { failsTest, PLAIN_SEED } from '../../execution/go-test/referee.ts';
+import { failsTest, isSimulated, PLAIN_SEED } from '../../execution/go-test/referee.ts';
 import type { Original } from '../../testkit/lab-test/original.ts';
 import { ClassResults } from '../record/class-results.ts';
 import { type GradeSpec, testOfSpec } from '../record/grade-spec.ts';
@@ -82,11 +82,11 @@ export async function runSolution(
     isPlain: true,
     key: keys.keyOf(code.digest, unit.testId, PLAIN_SEED, true),
   });
-  const isSimulated = ({ testId, key }: Unit) => {
+  const needsPlain = ({ testId, key }: Unit) => {
     const { original } = testOfSpec(spec, testId);
-    return original?.machine === 'native' && !original.hasRealClock && results.runsOf(key).some(failsTest);
+    return original !== undefined && isSimulated(original) && results.runsOf(key).some(failsTest);
   };
-  await runUnits(failed.filter(isSimulated).map(asPlain), options, () => {});
+  await runUnits(failed.filter(needsPlain).map(asPlain), options, () => {});
 
   const failures = failed.map((unit): SolutionFailure => {
     const { testId, seed, key } = unit;

@@ -16,6 +16,14 @@ export function ciCommand(): Command {
     )
     .option('--reports <dir>', 'folder for junit.xml, summary.md and report.json', 'labs-report')
     .option('--find-code', 'look for the code in subfolders and archives too, as `labs grade` does')
+    .addOption(
+      new Option(
+        '--stop-after <seconds>',
+        'keep the report files current, and end after this time with the rest marked as not run',
+      ).conflicts('base'),
+    )
+    // `labs export` passes on what the staff's solution has needed.
+    .addOption(new Option('--referee-budget <seconds>').hideHelp())
     .option('--seed <n>', 'seed of the first run')
     .option('--seeds <k>', 'run each test with k different seeds')
     .option('--jobs <j>', 'number of tests to run in parallel (default: one per core)');

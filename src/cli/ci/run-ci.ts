@@ -1,4 +1,4 @@
-import { isAbsolute, join } from 'node:path';
+import { isAbsolute, join, resolve } from 'node:path';
 import chalk from 'chalk';
 import { makeFolder } from '../../base/make-folder.ts';
 import { printNotes } from '../../base/print-notes.ts';
@@ -6,12 +6,14 @@ import { shownPath } from '../../base/shown-path.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { makePlan } from '../../plan/make-plan.ts';
 import type { TestOptions } from '../../plan/options.ts';
+import { parseCount } from '../../plan/parse-count.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { openWorkspace } from '../../plan/workspace.ts';
 import { keepTests } from '../../report/combine-documents.ts';
 import { judge } from '../../report/judgement.ts';
 import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
 import { checkFiles, printReport, reportFacts, writeReports } from '../reports.ts';
+import { CurrentReports, gradingPlan } from './autograder-job.ts';
 import { judgeChange } from './base/judge-change.ts';
 import { readBase } from './base/read-base.ts';
 import { reportToGithub, withoutCommands } from './github-actions.ts';
@@ -24,6 +26,8 @@ export interface CiOptions extends Omit<TestOptions, 'inspect' | 'watch' | 'chec
   /** Folder for the reports. */
   reports: string;
   findCode?: boolean;
+  stopAfter?: string;
+  refereeBudget?: string;
   /** The commit whose rules judge the change. */
   base?: string;
 }
@@ -41,7 +45,15 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
   const found = given && (await (await import('./find-code.ts')).findCode(given));
   const copy = found?.copy;
   const report = [...standardReports(options), ...(options.report ?? [])];
-  const plan = makePlan('ci', parts, { ...options, report, ...(copy && { submission: copy }) }, given?.config.warnings);
+  const stopAfterS = secondsIn('--stop-after', options.stopAfter);
+  const refereeS = secondsIn('--referee-budget', options.refereeBudget);
+  const planned = makePlan(
+    'ci',
+    parts,
+    { ...options, report, ...(copy && { submission: copy }) },
+    given?.config.warnings,
+  );
+  const plan = options.findCode ? gradingPlan(planned, stopAfterS) : planned;
   const { config } = plan.workspace;
   const { reports, style } = plan.settings;
   printNotes('note', plan.notes);
@@ -53,7 +65,13 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
   const folder = folderBelow(
     options.submission === undefined ? (found?.folder ?? home) : (given ?? plan.workspace).submission.folder,
   );
-  const run = (each: Plan, review?: Review) => runPlan(each, { folder, found, review });
+  const factsNow = () => ({ ...reportFacts(startedAtMs, config.title, reports), visibility: visibilityOf(config) });
+  const files = reports.files.map((file) => ({ ...file, path: resolve(file.path) }));
+  const current =
+    stopAfterS === undefined
+      ? undefined
+      : new CurrentReports(stopAfterS, (soFar) => writeReports(soFar, { ...reports, files }, factsNow()));
+  const run = (each: Plan, review?: Review) => runPlan(each, { folder, found, review, current, refereeS });
   const test = async (): Promise<CiResult> => {
     if (base !== undefined) return judgeChange(plan, { base, names: parts, options: { ...options, report }, run });
     // Paths are then relative to the copy, whose place means nothing to the readers of the reports.
@@ -61,18 +79,22 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
     return { document, required: new Set(requiredIds(plan)) };
   };
   const { document, required } = await withoutCommands(isText, async () => {
-    const result = await withHeartbeat(test);
+    const result = await withHeartbeat(test).finally(() => current?.close());
     const seconds = ((Date.now() - startedAtMs) / 1000).toFixed(1);
     if (isText) console.log(`${jobLog(result, plan)}   ${chalk.dim(`${seconds} s`)}`);
     return result;
   });
-  const facts = { ...reportFacts(startedAtMs, config.title, reports), visibility: visibilityOf(config) };
+  const facts = factsNow();
   printReport(document, reports, facts);
   writeReports(document, reports, facts);
   if (isText) console.log(`reports: ${reports.files.map(({ path }) => path).join(', ')}`);
   const gated = keepTests(document, (id) => required.has(id));
   reportToGithub({ document, gated }, facts, { isLog: isText, reportsFolder: options.reports });
   return judge(gated).exitCode;
+}
+
+function secondsIn(option: string, text: string | undefined): number | undefined {
+  return text === undefined ? undefined : parseCount(option, text, 1_000_000);
 }
 
 /** The path of a folder from the working directory; undefined for that directory itself, and for a folder outside of it. */

@@ -4,19 +4,22 @@ import { matchesGlobs } from '../../base/globs.ts';
 import { askReferee } from '../../execution/go-test/ask-referee.ts';
 import { describeMissing, findIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
+import type { PlannedRun } from '../../execution/plan.ts';
 import type { FinishedRun } from '../../execution/run-result.ts';
+import type { Schedule } from '../../execution/schedule/schedule.ts';
 import { unbuiltRun } from '../../execution/submission-fault.ts';
 import { chooseTests } from '../../plan/choose-tests.ts';
 import { type Plan, runsOf } from '../../plan/plan.ts';
 import { replayContext } from '../../plan/replay-context.ts';
 import { runContext } from '../../plan/run-context.ts';
 import type { Workspace } from '../../plan/workspace.ts';
-import { makeDocument, type ReportDocument } from '../../report/document.ts';
+import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import type { IsOwnFile } from '../../report/hide-tests.ts';
 import { explainRound, layersOf } from '../../round/explain-round.ts';
 import { isolationOf } from '../run-tests/isolation-of.ts';
 import { openRound } from '../run-tests/open-round.ts';
 import { createProgress } from '../run-tests/progress.ts';
+import { type CurrentReports, decidedSoFar, gradedResults } from './autograder-job.ts';
 import type { FoundCode } from './find-code.ts';
 
 /** The outcome of a whole job. */
@@ -39,15 +42,18 @@ export function requiredIds({ tests }: Plan): string[] {
   return tests.flatMap(({ test, isRequired }) => (isRequired ? test.id : []));
 }
 
-/**
- * Runs, referees and explains a plan of `labs ci`.
- *
- * @param folder the submission that replay lines name.
- */
-export async function runPlan(
-  plan: Plan,
-  { folder, found, review }: { folder: string | undefined; found: FoundCode | undefined; review: Review | undefined },
-): Promise<PlanResult> {
+interface Job {
+  /** The submission that replay lines name. */
+  folder: string | undefined;
+  found: FoundCode | undefined;
+  review: Review | undefined;
+  current: CurrentReports | undefined;
+  /** The referee's budget for a package. */
+  refereeS: number | undefined;
+}
+
+/** Runs, referees and explains a plan of `labs ci`. */
+export async function runPlan(plan: Plan, { folder, found, review, current, refereeS }: Job): Promise<PlanResult> {
   const { settings, workspace } = plan;
   // The readers of the reports have the submission, but not this machine's folders and files.
   const replay = replayContext(
@@ -64,18 +70,37 @@ export async function runPlan(
     hasLog: settings.log !== undefined,
   });
   const round = openRound(plan, { isolation });
-  const refereed = await askReferee(await round.run(progress).finally(progress.stop), (further) => {
-    if (further.some(({ together }) => together))
-      console.error('checking the failures with plain Go, on the real clock');
+  const documentOf = (results: readonly FinishedRun[], layers?: RunContext['layers']) => {
+    const made = makeDocument(found?.withReview(results) ?? withOneErrorIfEmpty(results, workspace), {
+      ...context,
+      ...(layers && { layers }),
+    });
+    return found?.withOriginalPaths(made) ?? made;
+  };
+  const counted = (results: FinishedRun[]) => (settings.code.findCode ? gradedResults(results, plan) : results);
+  const onSchedule = (schedule: Schedule) => {
+    progress.onSchedule(schedule);
+    current?.update(() => documentOf(decidedSoFar(counted([...schedule.results.values()]))));
+  };
+  const playAside = (further: readonly PlannedRun[]) => {
+    const budgetMs = further.find(({ together }) => together)?.together?.budgetMs;
+    if (budgetMs !== undefined)
+      console.error(
+        `checking the failures with plain Go, on the real clock; a package’s hanging tests get ${budgetMs / 1_000} s`,
+      );
     return round.playAside(further);
-  });
+  };
+  const ran = counted(await round.run({ onSchedule }).finally(progress.stop));
+  const refereed = counted(
+    await askReferee(ran, playAside, {
+      all: workspace.config.handout?.originals,
+      budgetMs: refereeS && 1_000 * refereeS,
+    }),
+  );
+  current?.update(() => documentOf(refereed));
   const explained = await explainRound(round, refereed, context);
   const results = (await review?.({ results: explained, isolation })) ?? explained;
-  const made = makeDocument(found?.withReview(results) ?? withOneErrorIfEmpty(results, workspace), {
-    ...context,
-    layers: await layersOf(round, results),
-  });
-  return { document: found?.withOriginalPaths(made) ?? made, results, isolation };
+  return { document: documentOf(results, await layersOf(round, results)), results, isolation };
 }
 
 /** A folder without any code has one thing wrong with it, and not one for each lab. */

@@ -13,6 +13,11 @@ export interface MachineChoice {
 
 const CONTAINER = 'a container without namespaces (Docker’s default)';
 
+/** The machine that grades on a platform with its default settings. */
+export function likelyMachine({ system, machine }: MachineChoice): MachineName {
+  return machine ?? (system === 'classroom50' ? 'native' : 'wasm');
+}
+
 /**
  * Says which machine an autograder is going to use for a handout's tests.
  *

@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { matchesGlobs } from '../../base/globs.ts';
 import { makeFolder } from '../../base/make-folder.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { readJsonText } from '../../base/read-input.ts';
@@ -16,12 +17,14 @@ import {
 import { writeFiles } from '../../class/autograders/write-files.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
 import { type HandoutPlace, readHandout } from '../../class/intake/staff-files.ts';
+import { gradingLimits } from '../../class/run/make-spec.ts';
 import { describeLeftOut } from '../../config/handout/list-tests.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { expandParts } from '../../config/names.ts';
 import { parseJson } from '../../config/parse-json.ts';
 import { noteYear } from '../../plan/note-year.ts';
 import { machineWithClock, openConfig } from '../../plan/open-config.ts';
+import { parseCount } from '../../plan/parse-count.ts';
 import { requiredParts } from '../../plan/required-parts.ts';
 import { gradedPart } from '../../report/points.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
@@ -34,10 +37,14 @@ import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { MachineName, Original } from '../../testkit/lab-test/original.ts';
 import { checkHandoutOptions } from '../grade/take-handout.ts';
 import { describeHandout } from '../grade/try-before-class.ts';
+import { solutionPath } from '../grade/try-solution.ts';
 import { packTool } from '../pack-tool.ts';
-import { describeMachine, type GradingSystem } from './describe-machine.ts';
+import { describeMachine, type GradingSystem, likelyMachine } from './describe-machine.ts';
+import { describeTimeout, limitWarnings, PLATFORMS, sizeWarnings, timeoutSOf } from './platform-limits.ts';
+import { tryInAutograder } from './try-in-autograder.ts';
 
 const ANOTHER_PLACE = 'name another place with --out';
+const MINUTES_MAX = 1_440;
 
 /** The options as commander delivers them. */
 export interface AutograderOptions {
@@ -48,6 +55,8 @@ export interface AutograderOptions {
   machine?: MachineName;
   realClock?: boolean;
   allowWeakerSandbox?: boolean;
+  solution?: string;
+  timeout?: string;
   out: string;
 }
 
@@ -64,7 +73,9 @@ export async function exportGradescope(parts: readonly string[], options: Autogr
 export async function exportClassroom50(parts: readonly string[], options: AutograderOptions): Promise<void> {
   makeEmptyFolder(options.out);
   const contents = await autograderParts('classroom50', parts, options);
-  write(options.out, classroom50Autograder(contents));
+  const files = classroom50Autograder(contents);
+  write(options.out, files);
+  printNotes('warning', sizeWarnings('classroom50', files));
   if (contents.handout !== undefined)
     printNotes('warning', [
       'the job runs in the student’s repository, so students can get at every file of the handout: export one without hidden tests and without your solution',
@@ -91,7 +102,7 @@ async function autograderParts(
   const { course, handout, studentFiles, realClock } = options;
   const machine = machineWithClock(options.machine, realClock);
   const courseOf = () => findSubmission(process.cwd(), { labs: LAB_ENTRIES }).courseId;
-  const config = openConfig({
+  const request = {
     path: options.config,
     skipsOurs: true,
     course,
@@ -100,8 +111,12 @@ async function autograderParts(
     studentFiles,
     machine,
     realClock,
-  });
-  checkHandoutOptions([], options, config);
+  };
+  const config = openConfig(request);
+  const minutes =
+    options.timeout === undefined ? PLATFORMS[system].minutes : parseCount('--timeout', options.timeout, MINUTES_MAX);
+  const solution = solutionPath(options.solution, config);
+  checkHandoutOptions(solution === undefined ? [] : [solution], options, config);
   printNotes('warning', config.warnings);
   const parts = expandParts(config.course, requiredParts(names, config));
   noteYear(parts, config);
@@ -115,18 +130,37 @@ async function autograderParts(
   const allowsWeakerSandbox = options.allowWeakerSandbox === true && planned !== undefined;
   const choice = { system, machine: named ?? writtenConfig(config).machine, allowsWeakerSandbox };
   const aboutMachine = planned && describeMachine(choice, planned);
+  const trial =
+    solution === undefined
+      ? undefined
+      : await tryInAutograder(
+          solution,
+          parts,
+          planned ? openConfig({ ...request, machine: likelyMachine(choice) }) : config,
+        );
   const files =
-    config.handout && planned ? await handoutFiles(config, config.handout, planned, named) : portsFiles(config);
+    config.handout && planned
+      ? await handoutFiles(config, config.handout, planned, { machine: named, isSolution: trial?.isHandout })
+      : portsFiles(config);
   console.log(describeParts(parts, config));
   if (aboutMachine !== undefined) {
     console.log(aboutMachine.text);
     printNotes('warning', aboutMachine.warnings);
   }
+  console.log(describeTimeout(system, minutes));
+  noteNoEffect(config.grade.partCpuS, 'grade.partCpuS', 'in an autograder');
+  printNotes(
+    'warning',
+    limitWarnings(system, { minutes, limits: gradingLimits(config), solutionMs: trial?.gradingMs }),
+  );
+  const budgetsMs = Object.values(trial?.record.budgetsMs ?? {});
   return {
+    timeoutS: timeoutSOf(system, minutes),
+    ...(budgetsMs.length > 0 && { refereeS: Math.max(...budgetsMs) / 1_000 }),
     ...files,
     parts,
     allowsWeakerSandbox,
-    tool: packTool(),
+    tool: packTool({ isForGradedCourse: true }),
     nodeVersion: process.versions.node,
     goVersion: pinnedGo(),
   };
@@ -146,15 +180,12 @@ function describeParts(ids: readonly string[], config: LoadedConfig): string {
 
 type CourseFiles = Pick<AutograderParts, 'config' | 'handout' | 'packages'>;
 
-/** The config for our own tests, with the year. A file that leaves the year to each student's handout stays as it is. */
+/** The config for our own tests, with the year. A file may also leave the year to each student's handout. */
 function portsFiles(config: LoadedConfig): CourseFiles {
   const { path, course, isCourseAssumed, packages } = config;
   const isSettled = path !== undefined && (isCourseAssumed || writtenConfig(config).course === course.id);
-  if (packages !== undefined) {
-    const keys = { ...(!isSettled && { course: course.id }), packages: PACKAGES_ARCHIVE };
-    return { config: configWith(config, keys), packages: packCoursePackages(packages) };
-  }
-  return { config: isSettled ? readFileSync(path, 'utf8') : configWith(config, { course: course.id }) };
+  const keys = { ...(!isSettled && { course: course.id }), ...(packages && { packages: PACKAGES_ARCHIVE }) };
+  return { config: configWith(config, keys), ...(packages && { packages: packCoursePackages(packages) }) };
 }
 
 /** The staff's files with their modules, and a config that names their place in the autograder. */
@@ -162,7 +193,7 @@ async function handoutFiles(
   config: LoadedConfig,
   handout: HandoutPlace,
   tests: readonly Original[],
-  machine: MachineName | undefined,
+  { machine, isSolution }: { machine: MachineName | undefined; isSolution: boolean | undefined },
 ): Promise<CourseFiles> {
   const { files, layout } = readHandout(handout);
   describeHandout(handout);
@@ -172,6 +203,14 @@ async function handoutFiles(
     'warning',
     modules.complaints.map((complaint) => `the autograder lacks a module that go.mod requires: ${complaint}`),
   );
+  // The handout's copies of the students' files only tell where a submission's files belong.
+  const emptied = layout.sources.flatMap(([path, name]) =>
+    isSolution && matchesGlobs(layout.studentFiles, path) ? [[path, Buffer.from(`package ${name}\n`)] as const] : [],
+  );
+  if (isSolution)
+    printNotes('note', [
+      'the handout is your solution, so the students’ files in it are exported without their code; with starter code, jobs would start sooner',
+    ]);
   const carried = [...modules.files].map(([path, content]) => [`${CARRIED_MODULES}/${path}`, content] as const);
   return {
     config: configWith(config, {
@@ -181,7 +220,7 @@ async function handoutFiles(
       ...(machine && { machine }),
       realClock: config.realClock,
     }),
-    handout: new Map([...files, ...carried]),
+    handout: new Map([...files, ...emptied, ...carried]),
   };
 }
 
@@ -189,8 +228,10 @@ function writtenConfig({ path }: LoadedConfig): { version: number; course?: stri
   return path === undefined ? { version: 1 } : (parseJson(readJsonText('config', path)) as { version: number });
 }
 
+/** `labs ci` knows only `limits`, so these become the limits of grading. */
 function configWith(config: LoadedConfig, keys: object): string {
-  return `${JSON.stringify({ ...writtenConfig(config), ...keys }, null, 2)}\n`;
+  const limits = Object.keys(config.grade.limits).length > 0 && { limits: gradingLimits(config) };
+  return `${JSON.stringify({ ...writtenConfig(config), solution: undefined, ...limits, ...keys }, null, 2)}\n`;
 }
 
 /** The installed release, so that the staff sees the same runs. The newest tested one replaces a later Go. */

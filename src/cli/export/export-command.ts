@@ -1,7 +1,9 @@
 import { Command, Option } from 'commander';
 import { addHandoutOptions } from '../config-options.ts';
+import type { GradingSystem } from './describe-machine.ts';
 import type { AutograderOptions } from './export-autograder.ts';
 import type { CanvasOptions, CsvExportOptions, MoodleOptions } from './export-gradebook.ts';
+import { PLATFORMS } from './platform-limits.ts';
 
 /** `labs export WHAT` */
 export function exportCommand(): Command {
@@ -106,10 +108,15 @@ function autolab(): Command {
     });
 }
 
-function autograder(name: string, description: string): Command {
+function autograder(name: GradingSystem, description: string): Command {
   return addHandoutOptions(new Command(name))
     .description(description)
     .argument('[part...]', 'parts to run (default: ci.parts from the config, or all parts)')
+    .option('--solution <dir>', 'your own solution, which has to pass first; it is not exported')
+    .option(
+      '--timeout <minutes>',
+      `the platform’s time limit, before which the autograder ends (default: ${PLATFORMS[name].minutes})`,
+    )
     .option('--config <file>', 'config file to include (default: grading.config.json in this folder or above)')
     .option(
       '--course <year>',

@@ -72,6 +72,11 @@ export function realClockLine(names: readonly string[]): string {
   return `"realClock": ${JSON.stringify([...new Set(names)])}`;
 }
 
+/** Tells whether a test runs in the native simulation, whose failures the referee checks. */
+export function isSimulated({ machine, hasRealClock }: Original): boolean {
+  return machine === 'native' && !hasRealClock;
+}
+
 /** Tells whether a test has run, and failed. */
 export function failsTest({ status, failure }: Run): boolean {
   return failure !== null && failure.kind !== 'build' && status !== 'inconclusive' && status !== 'harness-error';
@@ -102,8 +107,8 @@ function plainResult(plain: Run): string {
 function rulingOn({ original, seeds, withSeed, failsPort, plain }: TestRuns): Ruling {
   const graded = seeds.flatMap((seed) => withSeed(seed) ?? []);
   const failed = graded.filter(failsTest);
-  const isSimulated = original.machine === 'native' && !original.hasRealClock;
-  if (!isSimulated || failed.length === 0 || failsPort || (plain && failsTest(plain))) return { kind: 'stands' };
+  if (!isSimulated(original) || failed.length === 0 || failsPort || (plain && failsTest(plain)))
+    return { kind: 'stands' };
   // A test that has left the simulation has no seeds to try, but it has run without the tests before it.
   const hasSeeds = failed.some(({ realClock }) => realClock === undefined);
   const further = hasSeeds ? furtherSeeds(seeds) : [];

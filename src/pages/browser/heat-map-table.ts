@@ -6,7 +6,7 @@ import { moveByArrows } from './grid-keys.ts';
 /** Code → class and meaning. The letter of the code makes a cell readable without colour. */
 export const CELLS: Readonly<Record<CellCode, readonly [name: string, words: string]>> = {
   '·': ['passed', 'passed'],
-  '~': ['partly', 'passed with some seeds'],
+  '~': ['partly', 'some of the points'],
   F: ['failed', 'failed'],
   T: ['failed', 'ran out of time'],
   L: ['failed', 'livelock'],
@@ -50,7 +50,7 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
     body,
   );
   // A fixed layout needs a width, which is the sum of the columns' widths in the style sheet.
-  table.style.width = `${12 + 5.5 + 1.45 * data.tests.length}rem`;
+  table.style.width = `${15 + 5.5 + 1.45 * data.tests.length}rem`;
   const status = element('output', { class: 'told', 'aria-live': 'polite' });
   const frame = element('div', { class: 'frame', tabindex: '-1' }, table);
 
@@ -170,7 +170,7 @@ function drawRow(row: HeatMapRow, tests: readonly HeatMapTest[]): DrawnRow {
   const link = element(
     'a',
     { href, title: name === '' ? id : `${id}: ${name}` },
-    element('bdi', {}, name === '' || name === id ? id : `${name} (${id})`),
+    element('bdi', {}, name === '' || name === id ? id : `${id} (${name})`),
   );
   const head = element('th', { scope: 'row', class: 'submission' }, link);
   const shown = score === null ? status : String(Math.round(score * 100) / 100);

@@ -11,6 +11,7 @@ import {
   gradescopeAutograder,
 } from '../../../src/class/autograders/autograder.ts';
 import { writeFiles } from '../../../src/class/autograders/write-files.ts';
+import { limitWarnings, sizeWarnings } from '../../../src/cli/export/platform-limits.ts';
 import { folderWith, labs, raftModule } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { lockHandout } from '../../go/lock-handout.ts';
@@ -23,6 +24,7 @@ const PARTS: AutograderParts = {
   parts: ['2A'],
   tool: Buffer.from('the packed tool'),
   nodeVersion: '20.20.2',
+  timeoutS: 570,
 };
 
 /**
@@ -306,6 +308,26 @@ describe('labs export', () => {
     });
     const { exitCode, stdout, stderr } = await labs(['export', ...line.split(' ')], { cwd });
     expect([exitCode, stdout + stderr]).toEqual([expectedCode, expect.stringMatching(words)]);
+  });
+
+  it('says what to set where the platform’s defaults are too small', () => {
+    const fitting = { minutes: 10, limits: { memoryMb: 256 }, solutionMs: 100_000 };
+    expect(limitWarnings('gradescope', fitting)).toEqual([]);
+    expect(limitWarnings('gradescope', { ...fitting, limits: { memoryMb: 512 }, solutionMs: 200_000 })).toEqual([
+      expect.stringContaining('at least 1280 MB, or set limits.memoryMb to 256'),
+      expect.stringContaining('--timeout 14'),
+    ]);
+    const handout = new Map([['big.txt', Buffer.alloc(11_000_000)]]);
+    expect(sizeWarnings('classroom50', classroom50Autograder({ ...PARTS, handout }))).toEqual([
+      expect.stringContaining('handout/big.txt'),
+    ]);
+  });
+
+  it('passes on the limits of grading, and the platform’s time', async () => {
+    const cwd = folderWith({ 'grading.config.json': '{ "version": 1, "grade": { "limits": { "cpuS": 200 } } }' });
+    await labs(['export', 'classroom50', '2A', '--out', 'out', '--timeout', '30'], { cwd });
+    expect(JSON.parse(readFileSync(join(cwd, 'out', 'grading.config.json'), 'utf8')).limits.cpuS).toBe(200);
+    expect(readFileSync(join(cwd, 'out', 'labs.env'), 'utf8')).toContain('TIMEOUT_S=1680');
   });
 
   it('refuses unknown parts, a folder that is not empty, and grades that are none', async () => {

@@ -1,0 +1,102 @@
+import { EXIT } from '../../base/exit-code.ts';
+import { groupsOf } from '../../base/group-by.ts';
+import { printNotes } from '../../base/print-notes.ts';
+import { USUAL_TIMEOUT_MS } from '../../execution/go-test/original-runner.ts';
+import { failsTest, isSimulated } from '../../execution/go-test/referee.ts';
+import { type FinishedRun, isPending, skippedResult } from '../../execution/run-result.ts';
+import type { Plan } from '../../plan/plan.ts';
+import type { ReportDocument } from '../../report/document.ts';
+import { killEach, treeOf } from '../../sandbox/process-tree.ts';
+
+/** A pause between two writings is this many times as long as the first of them took. */
+const PAUSE_PER_WRITING = 10;
+
+/**
+ * The plan of an autograder, which counts as `labs grade` does: a test runs once on the real clock.
+ *
+ * @param stopAfterS a package's results come at its end, so tests that hang on the real clock get only half of this time.
+ */
+export function gradingPlan(plan: Plan, stopAfterS: number | undefined): Plan {
+  const tests = plan.tests.map((planned) => {
+    const [first] = planned.runs;
+    if (first?.together === undefined) return planned;
+    const together = { ...first.together, ...(stopAfterS && { budgetMs: (1_000 * stopAfterS) / 2 }) };
+    return { ...planned, runs: [{ ...first, together }] };
+  });
+  return { ...plan, tests };
+}
+
+/** The results as an autograder counts them. */
+export function gradedResults(results: readonly FinishedRun[], { tests }: Plan): FinishedRun[] {
+  return groupsOf(results, ({ plannedRun }) => plannedRun.test).flatMap((own) => {
+    const [first] = own;
+    const { plannedRun, run } = first;
+    const { timeoutS } = plannedRun.test.original ?? {};
+    const isCutShort =
+      run.status === 'timeout' &&
+      run.failure?.cause !== 'cpu-limit' &&
+      run.virtualMs < (timeoutS ? 1_000 * timeoutS : USUAL_TIMEOUT_MS);
+    if (plannedRun.together?.budgetMs && isCutShort) return skippedResult(plannedRun, 'interrupted');
+    const needsNoVerdict = tests.some(
+      ({ test, points, isRequired }) => test === plannedRun.test && points === 0 && !isRequired,
+    );
+    return (run.realClock === undefined ? own : [first]).map((each) =>
+      needsNoVerdict && each.run.status === 'inconclusive' ? skippedResult(each.plannedRun, 'no-verdict') : each,
+    );
+  });
+}
+
+/** The results before the referee has spoken. A test counts as not run while its points may still change. */
+export function decidedSoFar(results: readonly FinishedRun[]): FinishedRun[] {
+  const isOpen = ({ plannedRun: { test }, run }: FinishedRun) =>
+    isPending(run) || (test.original !== undefined && isSimulated(test.original) && failsTest(run));
+  return groupsOf(results, ({ plannedRun }) => plannedRun.test).flatMap((own) =>
+    own.some(isOpen) ? own.map(({ plannedRun }) => skippedResult(plannedRun, 'interrupted')) : own,
+  );
+}
+
+/** Keeps the report files of a job current, and ends the process when its time is up. */
+export class CurrentReports {
+  readonly #write: (document: ReportDocument) => void;
+  readonly #deadline: NodeJS.Timeout;
+  /** Makes the document that has not been written yet. */
+  #news: (() => ReportDocument) | undefined;
+  #pause: NodeJS.Timeout | undefined;
+
+  /** @param stopAfterS counts from the start of the process. */
+  constructor(stopAfterS: number, write: (document: ReportDocument) => void) {
+    this.#write = write;
+    this.#deadline = setTimeout(() => this.#stop(stopAfterS), Math.max(0, 1_000 * (stopAfterS - process.uptime())));
+  }
+
+  update(makeDocument: () => ReportDocument): void {
+    this.#news = makeDocument;
+    if (this.#pause === undefined) this.#flush();
+  }
+
+  close(): void {
+    clearTimeout(this.#deadline);
+    clearTimeout(this.#pause);
+  }
+
+  #flush(): void {
+    this.#pause = undefined;
+    if (this.#news === undefined) return;
+    const startMs = performance.now();
+    const document = this.#news();
+    const { passed, failed } = document.summary;
+    // A platform could take a report without any result for a score of 0.
+    if (passed + failed === 0) return;
+    this.#write(document);
+    this.#news = undefined;
+    this.#pause = setTimeout(() => this.#flush(), PAUSE_PER_WRITING * (performance.now() - startMs));
+  }
+
+  /** A build or a hostile test cannot be relied on to end when it is asked to. */
+  #stop(afterS: number): never {
+    if (this.#news !== undefined) this.#write(this.#news());
+    printNotes('warning', [`stopped after ${afterS} s: the reports show the remaining tests as not run`]);
+    killEach(treeOf(process.pid).slice(1));
+    process.exit(EXIT.inconclusive);
+  }
+}

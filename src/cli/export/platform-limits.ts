@@ -1,0 +1,76 @@
+import type { AutograderFile } from '../../class/autograders/autograder.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
+import type { GradingSystem } from './describe-machine.ts';
+
+interface Platform {
+  name: string;
+  /** The default limit of a job. */
+  minutes: number;
+  /** The part of that limit which the platform needs before and after our script. */
+  marginS: number;
+  /** That of the default container, where it is small. */
+  memoryMb?: number;
+  /** The largest autograder. */
+  bytesMax?: number;
+}
+
+export const PLATFORMS: Readonly<Record<GradingSystem, Platform>> = {
+  gradescope: { name: 'Gradescope', minutes: 10, marginS: 30, memoryMb: 768 },
+  classroom50: { name: 'Classroom 50', minutes: 15, marginS: 120, bytesMax: 10_000_000 },
+  autolab: { name: 'Autolab', minutes: 3, marginS: 15 },
+};
+
+/** What `labs` needs beside a test. */
+const OWN_MEMORY_MB = 256;
+/** A platform's core may be slower than the staff's, and a student's code slower than the solution. */
+const SLOWDOWN = 4;
+
+/** The time after which an autograder ends by itself. */
+export function timeoutSOf(system: GradingSystem, minutes: number): number {
+  return Math.max(30 * minutes, 60 * minutes - PLATFORMS[system].marginS);
+}
+
+/** Says when the autograder ends. */
+export function describeTimeout(system: GradingSystem, minutes: number): string {
+  const { name, minutes: usual } = PLATFORMS[system];
+  const limit = `${minutes} ${minutes === 1 ? 'minute' : 'minutes'}`;
+  return minutes === usual
+    ? `It ends within ${name}’s default limit of ${limit}. If you allow more there, export with --timeout MINUTES.`
+    : `It ends within ${limit}: allow at least that much in ${name}.`;
+}
+
+/**
+ * Says what to set where the platform's defaults are too small.
+ *
+ * @param solutionMs the time that grading the staff's solution has taken here.
+ */
+export function limitWarnings(
+  system: GradingSystem,
+  {
+    minutes,
+    limits,
+    solutionMs = 0,
+  }: { minutes: number; limits: LoadedConfig['limits']; solutionMs?: number | undefined },
+): string[] {
+  const { name, marginS, memoryMb = Number.POSITIVE_INFINITY } = PLATFORMS[system];
+  const neededMb = 2 * limits.memoryMb + OWN_MEMORY_MB;
+  const solutionS = Math.ceil(solutionMs / 1_000);
+  const neededMinutes = Math.ceil((SLOWDOWN * solutionS + marginS) / 60);
+  return [
+    neededMb > memoryMb &&
+      `code that leaks memory can exhaust the ${memoryMb} MB of ${name}’s default container: choose one with at least ${neededMb} MB, or set limits.memoryMb to ${(memoryMb - OWN_MEMORY_MB) / 2}`,
+    SLOWDOWN * solutionS > timeoutSOf(system, minutes) &&
+      `your solution takes ${solutionS} s here, so correct code may run out of time: allow ${neededMinutes} minutes in ${name} and export with --timeout ${neededMinutes}, or use fewer seeds`,
+  ].filter((warning) => typeof warning === 'string');
+}
+
+export function sizeWarnings(system: GradingSystem, files: readonly AutograderFile[]): string[] {
+  const { name, bytesMax = Number.POSITIVE_INFINITY } = PLATFORMS[system];
+  const bytes = files.reduce((sum, { content }) => sum + content.length, 0);
+  if (bytes <= bytesMax) return [];
+  const inMb = (size: number) => `${(size / 1e6).toFixed(1)} MB`;
+  const [largest] = files.filter(({ path }) => path !== 'labs.tgz').sort((a, b) => b.content.length - a.content.length);
+  return [
+    `the autograder has ${inMb(bytes)}, and ${name} accepts ${inMb(bytesMax)}: remove large files, such as ${largest?.path}`,
+  ];
+}
