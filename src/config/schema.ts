@@ -311,3 +311,8 @@ export type Config = z.infer<typeof configSchema>;
 export function configJsonSchema(): object {
   return z.toJSONSchema(configSchema, { io: 'input' });
 }
+
+/** The limits that `grade.limits` lowers. */
+export function loweredLimits({ grade, limits }: Pick<Config, 'grade' | 'limits'>): (keyof Config['limits'])[] {
+  return (['memoryMb', 'stepCpuMs', 'cpuS'] as const).filter((key) => (grade.limits[key] ?? limits[key]) < limits[key]);
+}

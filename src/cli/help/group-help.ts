@@ -18,7 +18,9 @@ const CACHING: Groups = { 'Caching:': ['no-cache', 'no-cached-results', 'no-back
 const CODE: Groups = {
   'Code and course:': ['config', 'course', 'submission', 'with', 'handout', 'student-files', 'machine', 'real-clock'],
 };
-const REPORTS: Groups = { 'Reports for other programs:': ['reporter', 'output', 'report', 'reports', 'metadata'] };
+const REPORTS: Groups = {
+  'Reports for other programs:': ['reporter', 'output', 'report', 'reports', 'metadata', 'stop-after'],
+};
 const MACHINES: Groups = {
   'Machines:': ['jobs', 'shard', 'timings', 'redis', 'strict-isolation', 'allow-weaker-jail'],
 };

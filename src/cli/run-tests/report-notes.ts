@@ -1,5 +1,6 @@
 import { firstNames } from '../../base/first-names.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
+import { loweredLimits } from '../../config/schema.ts';
 import type { FinishedRun } from '../../execution/run-result.ts';
 import { testsOf } from '../../labs/courses/course.ts';
 import { isInSuite } from '../../labs/courses/suite.ts';
@@ -40,4 +41,16 @@ export function budgetNote(results: readonly FinishedRun[]): string[] {
   const isGraded = leftOut.some(({ plannedRun }) => plannedRun.variation === undefined && !isSearch(plannedRun.test));
   const share = `${leftOut.length} of ${ours.length} runs left out to save time${isGraded ? ', some of them graded' : ''}`;
   return leftOut.length === 0 ? [] : [`(${share}; --seeds N runs each test N times)`];
+}
+
+/** A warning if `labs grade` may allow less CPU time or memory than this command has. */
+export function lowerLimitsNote({ grade, limits, handout }: LoadedConfig): string[] {
+  const lower = loweredLimits({ grade, limits });
+  const keys = [
+    ...lower.map((key) => `grade.limits.${key}`),
+    ...(grade.partCpuS && !handout ? ['grade.partCpuS'] : []),
+  ];
+  return keys.length === 0
+    ? []
+    : [`The class is graded with other limits (${keys.join(' and ')} in the config), which may give other points.`];
 }

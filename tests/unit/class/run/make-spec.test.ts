@@ -3,6 +3,7 @@ import { packagePath } from '../../../../src/base/package-path.ts';
 import { findSecret } from '../../../../src/class/record/course-secret.ts';
 import { limitNotes, makeSpec } from '../../../../src/class/run/make-spec.ts';
 import { RunFolder } from '../../../../src/class/run/run-folder.ts';
+import { lowerLimitsNote } from '../../../../src/cli/run-tests/report-notes.ts';
 import { loadConfig } from '../../../../src/config/load-config.ts';
 import { folderWith } from '../../../cli/labs.ts';
 
@@ -37,6 +38,7 @@ it.each([
   const config = loadConfig(folderWith({ 'grading.config.json': JSON.stringify({ version: 1, ...keys }) }));
   const spec = makeSpec({ config, parts: ['2B'], host: 'process', secret: undefined });
   expect(limitNotes(config, spec)).toEqual([expect.stringContaining(note)]);
+  expect(lowerLimitsNote(config), 'for students').toHaveLength('grade' in keys ? 1 : 0);
 });
 
 it('a spec names the tests whose points come on top', () => {
