@@ -13,7 +13,7 @@ export function asidesOf({ skip, realClock, lack, unlistedTests, noVerdict, whyN
   return [
     skip && SKIPS[skip],
     noVerdict && `labs could not judge a run, so use \`go test\`: ${noVerdict}`,
-    whyNoPort && `our tests cannot run with this code, so the course’s tests decide: ${whyNoPort}`,
+    whyNoPort && `our tests cannot run, so the course’s tests decide: ${whyNoPort}`,
     realClock && `the real clock decided the run, so it cannot be replayed: ${realClock}`,
     lack &&
       `the test used ${lack}, which the ${realClock ? 'sandbox' : 'WebAssembly machine'} lacks, so \`go test\` may give another result`,

@@ -90,7 +90,9 @@ export class Snapshot {
   #sourcesIn({ files }: FolderTree): string[] {
     const names = this.#isGo ? OF_GO : OF_SCRIPTS;
     const isEmbedded = (path: string) => this.#embedding.some((folder) => path.startsWith(folder));
-    return files.filter((path) => (names.test(basename(path)) || isEmbedded(path)) && isSmall(path));
+    // Caches and editors write into folders with a dot, and Go takes no notice of these.
+    const isHidden = (path: string) => path.includes(`${sep}.`, this.#top.length);
+    return files.filter((path) => !isHidden(path) && (names.test(basename(path)) || isEmbedded(path)) && isSmall(path));
   }
 
   #readSources(): void {

@@ -1,7 +1,9 @@
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { realPath } from '../../../src/base/real-path.ts';
+import { buildPaths } from '../../../src/submission/go/build-paths.ts';
+import { watchModule } from '../../../src/submission/go/module-outline.ts';
 import { removeOlder } from '../../../src/submission/prune-cache.ts';
 import { Snapshot } from '../../../src/submission/snapshot.ts';
 import { folderWith } from '../../cli/labs.ts';
@@ -11,6 +13,7 @@ const FILES = {
   'src/b/b.go': '//go:embed text',
   'src/b/text': 'embedded',
   'src/log': '',
+  'src/.cache/c.go': '',
   'lib/lib.go': 'beside',
 };
 
@@ -31,10 +34,11 @@ function opened() {
   return { top, snapshot, seen, write: (file, text) => writeFileSync(join(top, file), text) };
 }
 
-test('a growing log, and a save that changes nothing, cost no copy', async () => {
+test('a growing log or cache, and a save that changes nothing, cost no copy', async () => {
   const { snapshot, seen, write } = opened();
   expect(snapshot.isUntouched()).toBe(true);
   write('a/a.go', 'one');
+  write('.cache/c.go', 'more');
   expect(await seen('a/a.go', () => write('log', 'more'))).toBe('one in the folder');
   expect([snapshot.changes(), snapshot.isUntouched()]).toEqual([[], false]);
 });
@@ -66,4 +70,19 @@ test('pruning spares the builds of another command only while it runs', () => {
   });
   removeOlder(cache, 'go-', 0);
   expect(readdirSync(cache).filter((name) => name.startsWith('go-'))).toEqual(['go-1']);
+});
+
+test('a module does not count as left alone if a test file was away while Go listed it', () => {
+  const root = folderWith({ 'a_test.go': 'package a' });
+  const isUntouched = watchModule(root);
+  expect(isUntouched()).toBe(true);
+  renameSync(join(root, 'a_test.go'), join(root, 'a_test.go~'));
+  writeFileSync(join(root, 'a_test.go'), 'package a');
+  expect(isUntouched()).toBe(false);
+});
+
+test('files in C++, Fortran and object code are inputs of a build', () => {
+  const Dir = folderWith({ 'a.cc': '', 'b.f90': '', 'c.syso': '' });
+  const { inputs } = buildPaths([{ Dir, CXXFiles: ['a.cc'], FFiles: ['b.f90'], SysoFiles: ['c.syso'] }], {});
+  expect(new Set(inputs.map((path) => basename(path)))).toEqual(new Set(readdirSync(Dir)));
 });
