@@ -1,6 +1,7 @@
 import { relative, sep } from 'node:path';
 import { LabsError, orError } from '../../base/errors.ts';
 import { matchesGlobs } from '../../base/globs.ts';
+import { printNotes } from '../../base/print-notes.ts';
 import { askReferee } from '../../execution/go-test/ask-referee.ts';
 import { describeMissing, findIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
@@ -100,7 +101,9 @@ export async function runPlan(plan: Plan, { folder, found, review, current, refe
   current?.update(() => documentOf(refereed));
   const explained = await explainRound(round, refereed, context);
   const results = (await review?.({ results: explained, isolation })) ?? explained;
-  return { document: documentOf(results, await layersOf(round, results)), results, isolation };
+  const document = documentOf(results, await layersOf(round, results));
+  printNotes('note', round.notesOn(document, context));
+  return { document, results, isolation };
 }
 
 /** A folder without any code has one thing wrong with it, and not one for each lab. */
