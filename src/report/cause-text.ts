@@ -133,7 +133,7 @@ function evidenceLines(cause: Cause, paint: ChalkInstance, columns: number | und
   const moments = stall.length > 0 ? faults.slice(-1) : lastMoments;
   const seen = [...momentLines(severity === 'error' ? moments : [], paint, columns), ...waits];
   const room = Math.max(0, EVIDENCE_ROWS_MAX - seen.join('\n').split('\n').length);
-  // Beside a stall, a cause has no guesses but defects that were seen.
+  // Beside a stall, a cause has only the guesses that the stall does not replace.
   return [...seen, ...sourceLines({ lines: stall.length > 0 ? lines : lines.slice(0, room) }, paint, columns)];
 }
 

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { RAFT_ENTRY } from '../../src/labs/raft/entry.ts';
 import { readTsconfig } from '../../src/submission/typescript/tsconfig.ts';
 import { TypeScriptSubmission } from '../../src/submission/typescript/typescript-submission.ts';
+import { labs } from '../cli/in-process.ts';
 import { folderWith } from '../cli/labs.ts';
 import { MAKE_RAFT, printedBy } from './answers.ts';
 
@@ -90,5 +91,13 @@ test.each([
   const folder = folderWith({ 'tsconfig.json': text });
   expect(readTsconfig(join(folder, 'raft.ts'), folder).notes).toEqual(
     parts.map((part) => expect.stringContaining(part)),
+  );
+});
+
+test('labs test prints the note', async () => {
+  const cwd = folderWith({ 'raft.ts': MAKE_RAFT, 'tsconfig.json': options({ experimentalDecorators: true }) });
+  const { stderr } = await labs(['test', '2A/initial-election', '--seeds', '1'], { cwd });
+  expect(stderr).toContain(
+    'note: labs ignores "experimentalDecorators" in tsconfig.json: decorators are the standard ones',
   );
 });

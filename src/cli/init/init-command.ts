@@ -14,7 +14,7 @@ interface Options {
 export function initCommand(): Command {
   const command = new Command('init')
     .description('create a workspace with a stub for every lab')
-    .argument('<dir>', 'folder to create; it must be empty or not exist')
+    .argument('<dir>', 'folder to create; it may also be a repository without code')
     .option('--course <year>', 'year of the labs, such as 2026 (default: 2022)')
     .option('--go', 'write Go instead of TypeScript, in the layout of the course’s handout')
     .option('--vscode', 'only add settings for VS Code to the folder that already has your code')

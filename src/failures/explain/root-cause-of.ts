@@ -13,6 +13,7 @@ import { isInHelper } from '../slice/frames.ts';
 import type { FullExplanation } from './explain-run.ts';
 import { brokenRule } from './hint-from-explanation.ts';
 import { type NotedPlace, placesOfStack } from './place-of-stack.ts';
+import { keepsGuesses } from './stall-of.ts';
 
 const LINES_MAX = 3;
 const STACKS_MAX = 4;
@@ -45,7 +46,8 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: Full
   // A format without a place for a stall gets its lines, which prove no more than guesses do.
   const seen = stall.flatMap(({ lines }) => lines.map(({ role: _, ...line }) => line));
   const suspects = (full?.suspects ?? []).slice(0, stall.length > 0 ? LINES_MAX : undefined);
-  const unproved = [...inFolder(suspects.filter(({ isProved }) => isProved || stall.length === 0)), ...seen];
+  const hasGuesses = stall.length === 0 || keepsGuesses(full?.stall);
+  const unproved = [...inFolder(suspects.filter(({ isProved }) => isProved || hasGuesses)), ...seen];
   const lastMoments = (full?.lastMoments ?? []).map((each) => ({
     ...each,
     text: shownLine(each.text, FACT_CHARS_MAX),

@@ -83,6 +83,7 @@ test('correct uses of promises and JSON get no advice', async () => {
       'const pending = new Map([[1, sleep(5)]]); let running;',
       'const known = pending.get(1); if (known && pending.get(1)) console.log(known, JSON.stringify(pending));',
       'if (!running) running = sleep(1); if (running) running ||= sleep(2);',
+      "const asked = env.me > 0 ? env.peers[0].call('Ask', {}) : undefined; if (asked) raft.kill();",
       'const maybe = () => (env.me > 0 ? (async () => {})() : undefined);',
       'void (async () => { const flush = maybe(); if (flush) await flush; })();',
       "void env.peers[0].call('Ask', new (class { #term = 1; toJSON() { return this.#term; } })());",
@@ -110,6 +111,15 @@ test('--at shows where each async function waits, and since when', async () => {
       from   raft.ts:4: await inner(); }
     "
   `);
+});
+
+test('the awaits of CommonJS and of ES modules are each seen once', async () => {
+  const files = {
+    ...raftWith("void (async () => { await require('./old.cjs')(); })();"),
+    'old.cjs': 'module.exports = async () => { await new Promise(() => {}); };',
+  };
+  const screen = await screenOf(files, 'explain 2A/initial-election@1v8 --at end');
+  expect(screen).toMatch(/of server 2\n {2}waits +old.cjs:1: .* since 0 ms\n {2}from +raft.ts:2: .*\n$/);
 });
 
 const SERVICE = (handler, get) => ({

@@ -55,7 +55,7 @@ export class JsonProbes {
       this.#promises.note({ kind: 'lost-data', text, stack, site: stack === '' ? this.#probes.latestSite : undefined });
   }
 
-  /** It calls no getter. */
+  /** It calls no getter, and makes no Set, which the tests of memory would count as the server's. */
   #lossIn(whole: unknown): Loss | undefined {
     const queue: Loss[] = [{ path: '', value: whole }];
     for (const { path, value } of queue) {
@@ -65,8 +65,10 @@ export class JsonProbes {
       const [fields] = this.#probes.privates.find(([, read]) => read(value) !== undefined) ?? [];
       if (fields !== undefined) return { path: `${path}.${fields.join(', ')}` };
       if (queue.length > VALUES_MAX) continue;
-      const keys = Array.isArray(value) ? [0, 1, value.length - 1] : Object.keys(value).slice(0, VALUES_MAX);
-      for (const key of new Set<string | number>(keys)) {
+      const keys = Array.isArray(value)
+        ? [0, 1, Math.max(2, value.length - 1)]
+        : Object.keys(value).slice(0, VALUES_MAX);
+      for (const key of keys) {
         const step = typeof key === 'number' ? `[${key}]` : `.${key}`;
         queue.push({ path: path + step, value: Object.getOwnPropertyDescriptor(value, key)?.value });
       }

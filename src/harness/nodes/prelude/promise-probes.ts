@@ -46,7 +46,7 @@ export class PromiseProbes {
   #withoutCaller: Frame[] = [];
   #begun = new Map<Await, Frame>();
   #ended: number[] = [];
-  #misuses: (Misuse & { unlessAwaited?: unknown })[] = [];
+  #misuses: Misuse[] = [];
   #passed = new Map<unknown, { sites: number[]; isThrown: boolean }>();
   #rejection: PromiseNote['rejection'];
 
@@ -70,8 +70,6 @@ export class PromiseProbes {
 
   waits(frame: Frame, site: number, firstId: number, value: unknown): unknown {
     this.#begin(frame, { id: this.nextId++, sites: [site] }, firstId);
-    if (this.#misuses.length > 0)
-      this.#misuses = this.#misuses.filter((each) => !value || each.unlessAwaited !== value);
     return value;
   }
 
@@ -144,17 +142,17 @@ export class PromiseProbes {
   /** @param how the words after "a promise". */
   misused(promise: object, how: string, stack = ''): void {
     const site = this.#origins.get(promise)?.sites.at(-1);
-    this.note({ kind: 'promise', text: `a promise ${how}`, site, stack, unlessAwaited: promise });
+    this.note({ kind: 'promise', text: `a promise ${how}`, site, stack });
   }
 
-  note(misuse: Misuse & { unlessAwaited?: unknown }): void {
+  note(misuse: Misuse): void {
     if (this.#misuses.length < MISUSES_MAX) this.#misuses.push(misuse);
   }
 
   /** Returns the step's {@link PromiseNote} as JSON; empty if there is nothing to tell. */
   endStep(): string {
     const begun = [...this.#begun].map(([wait, { caller }]) => ({ ...wait, caller }));
-    const misuses = this.#misuses.flatMap(({ unlessAwaited: _, ...misuse }) => {
+    const misuses = this.#misuses.flatMap((misuse) => {
       const key = `${misuse.site} ${misuse.text}`;
       return this.#told.size < MISUSES_MAX && !this.#told.has(key) && this.#told.add(key) ? misuse : [];
     });

@@ -37,7 +37,9 @@ export function usesOfParts(node: AnyNode, own: Use | undefined): [AnyNode, Use]
     case 'ConditionalExpression':
       return [...all(USE.tested, node.test), ...all(own, node.consequent, node.alternate)];
     case 'VariableDeclarator':
-      return all(node.id.type === 'Identifier' ? node.id.name : undefined, node.init);
+      if (node.id.type !== 'Identifier') return [];
+      // After `const saved = isDirty ? save() : undefined`, a test of `saved` makes sense.
+      return all(node.init?.type === 'CallExpression' ? node.id.name : USE.other, node.init);
     case 'AssignmentExpression':
       return all(node.left.type.endsWith('Pattern') ? undefined : USE.other, node.right);
     case 'Property':
