@@ -5,17 +5,17 @@ import type { Surroundings } from './surroundings.ts';
 declare const require: <Exports = object>(path: string) => Exports;
 
 const MAKERS: Record<NodeModuleName, (around: Surroundings) => object> = {
-  assert: (around) => require<typeof import('./assert.ts')>('./assert.ts').createAssert(around),
+  assert: (around) => require<typeof import('./create-assert.ts')>('./create-assert.ts').createAssert(around),
   'assert/strict': (around) => Reflect.get(loadModule('assert', around), 'strict'),
   buffer: () => ({ ...require('./buffer.ts'), atob, btoa }),
   crypto: () => ({ ...require('./crypto.ts') }),
   events: () => require<typeof import('./events.ts')>('./events.ts').EventEmitter,
   path: () => require('path-browserify'),
   perf_hooks: () => ({ performance }),
-  process: (around) => require<typeof import('./process.ts')>('./process.ts').createProcess(around),
+  process: (around) => require<typeof import('./create-process.ts')>('./create-process.ts').createProcess(around),
   timers: () => ({ setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate }),
   'timers/promises': () => require<typeof import('./timers-promises.ts')>('./timers-promises.ts').timersPromises,
-  util: (around) => require<typeof import('./util.ts')>('./util.ts').createUtil(around),
+  util: (around) => require<typeof import('./create-util.ts')>('./create-util.ts').createUtil(around),
 };
 
 const loaded: Partial<Record<NodeModuleName, object>> = Object.create(null);
