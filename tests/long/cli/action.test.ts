@@ -154,6 +154,20 @@ describe('the workflow of a workspace', () => {
   });
 });
 
+it.each([
+  ['a push', {}, 'ci'],
+  ['a merge request', { IID: '1', DIFF_BASE_SHA: 'old', TARGET_BRANCH_SHA: '' }, 'ci --base=old'],
+  ['a merge train', { IID: '1', DIFF_BASE_SHA: 'old', TARGET_BRANCH_SHA: 'tip' }, 'ci --base=tip'],
+  ['a merge request without a base, which labs refuses', { IID: '1' }, 'ci --base='],
+])('the recipe for GitLab passes the base of %s', (_, variables, command) => {
+  const page = readFileSync(packagePath('docs', 'guide', 'pull-requests.md'), 'utf8');
+  const { script } = parse(`${/```yaml(.*?)```/s.exec(page)?.[1]}`).labs;
+  const settings = Object.entries(variables).map(([name, value]) => `CI_MERGE_REQUEST_${name}=${value}`);
+  const lines = ['npm() { :; }', 'node_modules/.bin/labs() { echo "$@"; }', ...settings, ...script];
+  const options = { encoding: 'utf8', env: { PATH: process.env.PATH } } as const;
+  expect(execFileSync('bash', ['--norc', '-ec', lines.join('\n')], options)).toBe(`${command}\n`);
+});
+
 it('the scripts for other systems are sound shell', () => {
   for (const path of ['gradescope/setup.sh', 'gradescope/run_autograder', 'autolab/grade.sh', 'warm-up.sh']) {
     execFileSync('bash', ['-n', packagePath('templates', ...path.split('/'))]);

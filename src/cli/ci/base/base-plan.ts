@@ -54,8 +54,10 @@ function lendOutsideRules({ repository, tree }: Base, { settings, workspace }: P
     if (!existsSync(tree.pathOf(each))) cpSync(realPath(each), tree.pathOf(each), { recursive: true });
 }
 
-function planHere({ names, options: { assignment, ...options } }: Request, told: readonly string[]): Plan | undefined {
-  const { config } = openWorkspace(options, told);
+function planHere({ names, options: { assignment, ...given } }: Request, told: readonly string[]): Plan | undefined {
+  const { config } = openWorkspace(given, told);
+  // Naming the assumed year spares a second note about it.
+  const options = config.isCourseAssumed ? { ...given, course: config.course.id } : given;
   const planFor = (parts: readonly string[], more = {}) =>
     makePlan('ci', parts, { ...options, ...more }, config.warnings);
   const isNamed = names.length > 0 || assignment !== undefined;

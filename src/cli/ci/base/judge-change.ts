@@ -13,7 +13,7 @@ import { basePlan, type Request } from './base-plan.ts';
 import { compareFailures } from './compare-failures.ts';
 import { PlanComparison } from './compare-plans.ts';
 import { lendPackages } from './lend-packages.ts';
-import { failLostPorts } from './lost-ports.ts';
+import { withLostPorts } from './lost-ports.ts';
 import type { Base } from './read-base.ts';
 import { replaySetup } from './replay-setup.ts';
 import { contentOf } from './tester-files.ts';
@@ -38,7 +38,7 @@ export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
   const ofBase = await basePlan(base, plan, given);
   const before = ofBase && { plan: ofBase, tree: base.tree };
   const after = { plan, tree: CHECKOUT };
-  const review: Review | undefined = before && ((made) => failLostPorts(before, made));
+  const review: Review | undefined = before && ((made) => withLostPorts(before, made));
   const job = { ...given, run: (each: Plan) => given.run(each, review) };
   const lost = before && new PlanComparison(before, after);
   const passes =

@@ -5,13 +5,13 @@ import type { PlanResult } from '../run-plan.ts';
 import { playQuietly } from './play-quietly.ts';
 import type { Side } from './with-code.ts';
 
-const HINT = 'the base requires our tests of this lab, too, so keep the names and signatures that they use';
+const HINT = 'the base requires our tests of this lab, too, so undo the edit that keeps them from building';
 
 /**
- * Our tests are normally skipped if only the course's tests build. If they do build on the base, they fail instead: otherwise a
- * change could get rid of them by renaming a method.
+ * Our tests are normally skipped if only the course's tests build. If they do build on the base, they are undecided instead:
+ * otherwise a change could get rid of them by renaming a method.
  */
-export async function failLostPorts(
+export async function withLostPorts(
   base: Side,
   { results, isolation }: Omit<PlanResult, 'document'>,
 ): Promise<FinishedRun[]> {
@@ -26,6 +26,7 @@ export async function failLostPorts(
   const lost = wanted.flatMap(({ test }) => (labs.includes(test.entry) ? test.id : []));
   return results.map((result) => {
     if (!lost.includes(result.plannedRun.test.id)) return result;
-    return { ...result, run: unbuiltRun(`our tests no longer build\n${result.run.whyNoPort}`, { hint: HINT }) };
+    const run = unbuiltRun(`our tests no longer build\n${result.run.whyNoPort}`, { hint: HINT });
+    return { ...result, run: { ...run, status: 'inconclusive' } };
   });
 }

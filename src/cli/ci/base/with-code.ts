@@ -8,6 +8,9 @@ import { GoSubmission } from '../../../submission/go/go-submission.ts';
 import { changedTesterFiles, hasSeparateHandout } from './tester-files.ts';
 import { type Tree, temporaryTree } from './tree.ts';
 
+/** Go needs none of these large folders. */
+const NOT_COPIED = ['.git', '.labs', '.cache', 'node_modules'];
+
 /** A plan, and the tree that has its files. */
 export interface Side {
   plan: Plan;
@@ -38,7 +41,7 @@ function mixedTree(repository: string, { code, rules, kept }: { code: Tree; rule
     verbatimSymlinks: true,
     filter(source, target) {
       const path = code.checkoutPathOf(source);
-      if (['.git', 'node_modules'].includes(basename(path)) || kept.includes(path)) return false;
+      if (NOT_COPIED.includes(basename(path)) || kept.includes(path)) return false;
       const entry = lstatSync(source);
       if (entry.isSymbolicLink()) return kept.every((each) => isOutside(path, each));
       return entry.isDirectory() || (entry.isFile() && !existsSync(target));
