@@ -1,3 +1,4 @@
+import { exp, log } from '../../../base/portable-math.ts';
 import type { ComparedTest, RunCounts } from '../../../report/base-schema.ts';
 
 /** If both sides fail equally often, one look at their counts blames the change at most this often. */
@@ -20,16 +21,16 @@ function chanceOfExcess(change: RunCounts, base: RunCounts): number {
   let logChance = ways - logChoose(change.runs + base.runs, failed);
   let chance = 0;
   for (let own = change.failed; own <= Math.min(failed, change.runs); own++) {
-    chance += Math.exp(logChance);
+    chance += exp(logChance);
     // The next term moves one failure from the base to the change.
     const others = failed - own;
-    logChance += Math.log(((change.runs - own) * others) / ((own + 1) * (base.runs - others + 1)));
+    logChance += log(((change.runs - own) * others) / ((own + 1) * (base.runs - others + 1)));
   }
   return chance;
 }
 
 function logChoose(n: number, k: number): number {
   let sum = 0;
-  for (let i = 0; i < k; i++) sum += Math.log((n - i) / (i + 1));
+  for (let i = 0; i < k; i++) sum += log((n - i) / (i + 1));
   return sum;
 }

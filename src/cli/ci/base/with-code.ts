@@ -4,7 +4,6 @@ import { isOutside } from '../../../base/is-outside.ts';
 import type { Plan } from '../../../plan/plan.ts';
 import { labTreeOf, type Workspace } from '../../../plan/workspace.ts';
 import { findSubmission } from '../../../submission/find-submission.ts';
-import { GoSubmission } from '../../../submission/go/go-submission.ts';
 import { changedTesterFiles, hasSeparateHandout } from './tester-files.ts';
 import { type Tree, temporaryTree } from './tree.ts';
 
@@ -54,14 +53,11 @@ function movedWorkspace(workspace: Workspace, moved: (path: string) => string): 
   const { config, submission } = workspace;
   const folder = moved(submission.folder);
   const handout = hasSeparateHandout(workspace) ? config.handout : config.handout && { ...config.handout, folder };
-  const labTree = labTreeOf(submission);
-  // A new search could be led to other code, for example by a `raft.ts` beside the Go handout.
-  const sameTree = labTree && { ...labTree, root: moved(labTree.root), moduleFolder: moved(labTree.moduleFolder) };
+  // A new search could be led away from a Go handout, for example by a `raft.ts` beside it.
+  const isHandout = (handout ?? labTreeOf(submission)) !== undefined;
   return {
     ...workspace,
     config: { ...config, handout, submissionFolder: moved(config.submissionFolder) },
-    submission: sameTree
-      ? new GoSubmission(folder, sameTree, false)
-      : findSubmission(folder, { entries: config.entries, ...(handout && { handout }) }),
+    submission: isHandout ? submission.movedTo(moved) : findSubmission(folder, { entries: config.entries }),
   };
 }
