@@ -1,3 +1,7 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { packagePath } from '../../../../src/base/package-path.ts';
 import { labs } from '../../../cli/in-process.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { journey } from '../../../pull-requests/journey.ts';
@@ -15,4 +19,14 @@ journey({
   place: 'raft/request-vote.ts',
   disguise: {},
   brokenLab: { 'kvraft.ts': 'export const x = ;' },
+});
+
+it('a push to a pull request starts one job, which may only read, and cancels the outdated one', () => {
+  const workflow = parse(readFileSync(packagePath('templates', 'workspace', '.github/workflows/labs.yml'), 'utf8'));
+  expect(workflow.on).toEqual({ push: { branches: ['main', 'master'] }, pull_request: null, merge_group: null });
+  expect(workflow.permissions).toEqual({ contents: 'read' });
+  expect(workflow.concurrency).toEqual({
+    group: expect.stringContaining('github.event.pull_request.number'),
+    'cancel-in-progress': true,
+  });
 });
