@@ -1,24 +1,11 @@
 import { roundPoints, sumPoints } from '../../report/points.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
+import { targetsOf, WHOLE } from '../record/adjustment-targets.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import type { Adjustment, ClassEntry } from '../record/journal-record.ts';
 import type { AppliedAdjustment, SubmissionGrade, TestGrade } from './class-document.ts';
 
-/** The name of all parts together. No part can have it. */
-export const WHOLE = 'all';
-
 type Points = Pick<SubmissionGrade, 'tests' | 'parts' | 'earned' | 'adjustments'>;
-
-/** Everything whose points the staff can set, by id. `most` includes the optional tests. */
-export function targetsOf({ parts }: GradeSpec): Map<string, { points: number; most: number }> {
-  const sum = (all: readonly { points: number }[]) => sumPoints(all.map(({ points }) => points));
-  const tests = parts.flatMap((part) => part.tests);
-  return new Map([
-    ...tests.map(({ id, points }) => [id, { points, most: points }] as const),
-    ...parts.map((part) => [part.id, { points: part.points, most: Math.max(part.points, sum(part.tests)) }] as const),
-    [WHOLE, { points: sum(parts), most: Math.max(sum(parts), sum(tests)) }],
-  ]);
-}
 
 /** The reason why the staff have to look at a student's adjustments again. */
 export function adjustmentReviewItem({ adjustments = [], digest }: ClassEntry, spec: GradeSpec): string | undefined {

@@ -6,8 +6,9 @@ import { asideLines } from '../../report/asides.ts';
 import type { TestReport } from '../../report/document.ts';
 import { sumPoints, VERDICTS } from '../../report/points.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
+import { WHOLE } from '../record/adjustment-targets.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
-import { openTests, WHOLE } from './adjusted-points.ts';
+import { openTests } from './adjusted-points.ts';
 import type { ClassDocument, SubmissionGrade } from './class-document.ts';
 
 const TOLD_MAX = 5;

@@ -1,6 +1,7 @@
 import { firstNames } from '../../base/first-names.ts';
 import { shellWord } from '../../base/shell-word.ts';
-import { isReviewed, openTests, unadjustedTests, WHOLE } from './adjusted-points.ts';
+import { WHOLE } from '../record/adjustment-targets.ts';
+import { isReviewed, openTests, unadjustedTests } from './adjusted-points.ts';
 import type { ClassDocument, SubmissionGrade } from './class-document.ts';
 import { isUnfinished } from './is-unfinished.ts';
 

@@ -3,7 +3,7 @@ import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { suggest } from '../../base/suggest.ts';
 import { expandParts, findTest } from '../../config/names.ts';
-import { targetsOf, WHOLE } from '../grades/adjusted-points.ts';
+import { targetsOf, WHOLE } from '../record/adjustment-targets.ts';
 import { courseOfSpec, type GradeSpec } from '../record/grade-spec.ts';
 import type { Adjustment, ClassEntry } from '../record/journal-record.ts';
 import { numberIn, type Row, Table } from '../tables/table.ts';

@@ -57,6 +57,8 @@ function remedies(failures: readonly SolutionFailure[], setting: Setting): strin
     atLimit.length > 0 && `raise the limit in the config: ${limitsLine(atLimit, setting)}`,
     packages.length > 0 &&
       `unless your solution has a rare bug, let plain Go grade, with this line in the config: ${realClockLine([...already, ...packages])}`,
+    others.some(({ run }) => run.realClock !== undefined && run.status !== 'inconclusive') &&
+      'on the real clock, a busy machine can fail a test: use an idle one',
     isLate &&
       spec.handout &&
       config.timeoutS &&

@@ -54,7 +54,7 @@ export class GradeProgress {
     if (this.#plain !== undefined) {
       const { startMs, failures, left, students } = this.#plain;
       const waiting = left === 0 ? '' : `; waiting for ${shownLine(firstNames(students, TOLD_MAX).join(', '))}`;
-      return `${failures - left} of ${failures} checks with plain Go after ${duration(performance.now() - startMs)}${waiting}`;
+      return `${failures - left} of ${failures} checks with plain Go after ${Math.round((performance.now() - startMs) / 1_000)} s${waiting}`;
     }
     const { units, settled } = this.#start;
     const done = settled + this.#settledSince;
