@@ -107,7 +107,7 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
 
   function showRows(): void {
     const words = search.value.trim().toLowerCase();
-    wanted = sorted.filter(({ id, name, status }) => `${id} ${name} ${status}`.toLowerCase().includes(words));
+    wanted = sorted.filter(({ id, name, status }) => `${id} (${name}) ${status}`.toLowerCase().includes(words));
     found.textContent = words === '' ? '' : `${wanted.length} of ${sorted.length}`;
     rows = [];
     body.replaceChildren();

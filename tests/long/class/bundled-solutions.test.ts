@@ -49,7 +49,7 @@ describe('the archive for graded courses', () => {
   const labs = (line: string, cwd = home) =>
     spawnSync(process.execPath, [join(home, 'package/bin/labs.js'), ...line.split(' ')], { cwd, encoding: 'utf8' });
 
-  /** The modules below a folder that build, and export a function that a lab asks for. */
+  /** The modules below a folder that build, and export the functions that a lab asks for. */
   function labModulesIn(folder: string): string[] {
     const wanted = LAB_ENTRIES.flatMap(({ exports }) => exports);
     const candidates = filesBelow(folder).filter(
@@ -58,7 +58,8 @@ describe('the archive for graded courses', () => {
     );
     return candidates.filter((path) => {
       try {
-        return bundled(join(folder, path)).exports.some((name) => wanted.includes(name));
+        const { exports } = bundled(join(folder, path));
+        return LAB_ENTRIES.some((lab) => lab.exports.length > 0 && lab.exports.every((name) => exports.includes(name)));
       } catch {
         return false;
       }

@@ -113,7 +113,7 @@ describe.skipIf(!IS_THERE)('a report in a browser, opened from its files', () =>
   test('a search leaves the rows that match', async () => {
     await open('kind', 'index.html');
     await page.locator('#search').fill('TEAM-01');
-    expect((await rowIds()).sort()).toEqual(['team-010', 'team-011', 'team-012']);
+    expect((await rowIds()).sort()).toEqual(['team-010 (Ken J.)', 'team-011 (Frances K.)', 'team-012 (Ada L.)']);
     expect(await page.locator('.found').textContent()).toBe('3 of 12');
   });
 
