@@ -133,8 +133,9 @@ test('Ctrl-C prints what has been found, and ends the command by its signal', as
   const [, signal] = await once(child, 'close');
   expect(signal).toBe('SIGINT');
   expect(stdout).toMatch(
-    /Interrupted: .*error: server \d voted for two candidates.*\n0 passed, 1 failed, \d+ skipped/s,
+    /Interrupted: .*error: server \d voted for two candidates.*\n\d+ passed, 1 failed, \d+ skipped/s,
   );
+  expect(stdout).not.toContain('✓');
 });
 
 test('the task for VS Code finds each cause at its line, and overwrites nothing', async () => {

@@ -74,14 +74,14 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
     },
   );
 
-  test('the course’s verdict stays on the screen if only our tests cannot be built', async () => {
+  test('the course’s tests decide if only our tests cannot be built', async () => {
     const cwd = lockHandout();
     appendFileSync(join(cwd, 'lock.go'), '\nvar _ = onlyInTests\n');
     appendFileSync(join(cwd, 'lock_test.go'), '\nconst onlyInTests = 1\n');
-    const { stdout, stderr, exitCode } = await labs(['test', '--jobs', '1'], { cwd });
+    const { stdout, exitCode } = await labs(['test', '--jobs', '1'], { cwd });
     expect(stdout).toContain(`✓ ${PASSES}`);
-    expect(stdout).toContain('Our tests count as skipped');
-    expect([exitCode, stderr]).toEqual([2, expect.stringContaining('undefined: onlyInTests')]);
+    expect(stdout).toMatch(/our tests cannot run.*undefined: onlyInTests/);
+    expect(exitCode).toBe(0);
   });
 
   test.each([

@@ -292,8 +292,8 @@ describe('the first hour', () => {
       "Lab 3B (raft) is not begun: start in raft.ts, which is still the stub.
 
       3B  Raft: log   0 of 23 points
-        – our versions of the course’s tests: 0 of 10 pass; 10 skipped
-        – our stricter tests: 0 of 11 pass; 11 skipped
+        – our versions of the course’s tests: 10 skipped
+        – our stricter tests: 11 skipped
 
       next: labs test 3B/basic-agree   # runs the first test anyway
       0 passed, 0 failed, 21 skipped   0 of 23 points   N s"

@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { OriginalRunner } from '../../../src/execution/go-test/original-runner.ts';
 import { IdleWorkers, type WorkerSource } from '../../../src/execution/idle-workers.ts';
+import { codeDigest } from '../../../src/submission/cached-build.ts';
 import { Originals } from '../../../src/submission/go/go-test/originals.ts';
+import { Snapshot } from '../../../src/submission/snapshot.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 
@@ -21,7 +23,8 @@ describe.skipIf(!hasGo())('a handout’s own test', () => {
   const idle = new IdleWorkers(1);
   let top = '';
   let originals: Originals;
-  const build = () => Originals.build({ top, folder: '.', looks: true, defersHooks: true });
+  const build = () =>
+    Originals.build({ top, folder: '.', looks: true, defersHooks: true, snapshot: new Snapshot(top, { isGo: true }) });
   beforeAll(async () => {
     top = folderWith({ 'go.mod': 'module it\n', 'it_test.go': TESTS });
     originals = await build();
@@ -49,12 +52,12 @@ describe.skipIf(!hasGo())('a handout’s own test', () => {
     expect((await run('TestLongArgument')).status).toBe('inconclusive');
   });
 
-  test('gets its hooks on request, unless the code has changed since the build', async () => {
+  test('gets its hooks on request, for the code that was built', async () => {
     const [withHooks, outdated] = [await originals.withHooks(), await build()];
     expect(withHooks.codePath).not.toBe(originals.codePath);
     expect(await run('TestSleeps', idle, withHooks)).toEqual(await run('TestSleeps'));
-    appendFileSync(join(top, 'it_test.go'), '\nvar edited int\n');
-    expect(await outdated.withHooks()).toBe(outdated);
+    appendFileSync(join(top, 'it_test.go'), '\nfunc init() { time.Sleep(time.Second) }\n');
+    expect(codeDigest((await outdated.withHooks()).codePath)).toBe(codeDigest(withHooks.codePath));
   });
 
   test('leaves a CPU profile with LABS_PROFILE', async () => {

@@ -16,7 +16,7 @@ import { outcomesOf } from '../../../src/report/test-outcome.ts';
 import { verdictLines } from '../../../src/report/verdict-lines.ts';
 import { noPortResult } from '../../../src/round/no-port.ts';
 import { checkProperty } from '../../property.ts';
-import { COURSE_NAMES, OURS, originals, PIPE, runWith, TERMINAL } from '../execution/scheduled.ts';
+import { COURSE_NAMES, OURS, originals, PIPE, runWith, TERMINAL } from '../../unit/execution/scheduled.ts';
 
 const context = runContext(makePlan('list', [], { course: '2026', submission: packagePath('reference', 'labs') }));
 
