@@ -262,7 +262,9 @@ describe('a class', () => {
     });
     expect(stdout, stderr).toMatch(/ada +2 of 2 +3C 2\/2 {2}ours 1\/1\n/);
     const table = readFileSync(join(folder, 'labs-grades', 'lab3', 'grades.csv'), 'utf8');
-    expect(table).toMatch(/"course_passed","course_tests","extra_passed","extra_tests",.*\n.*"1","1","0","0","0","2","0"\n/);
+    expect(table).toMatch(
+      /"course_passed","course_tests","extra_passed","extra_tests",.*\n.*"1","1","0","0","0","2","0"\n/,
+    );
   });
 });
 
