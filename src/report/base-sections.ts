@@ -78,6 +78,7 @@ function failureLines(tests: readonly ComparedTest[], document: ReportDocument):
     return [
       `${firstNames(ids, 1).join(' ')} ${failure.kind === 'build' ? 'cannot be built' : countsText(test)}`,
       `  ${shownLine(`${placeText(place)}${failure.message}`, 400)}`,
+      ...(place === undefined ? failure.stack.slice(0, 1).map((frame) => `  ${shownLine(frame, 400)}`) : []),
       ...(failure.replay === '' ? [] : [`  ${failure.replay}`]),
     ];
   });

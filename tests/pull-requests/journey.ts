@@ -11,6 +11,8 @@ interface Project {
   /** Tests of two parts. `bug` fails only the first. */
   required: string;
   later: string;
+  /** The config's name for the first test. */
+  name: string;
   bug: Changes;
   /** The file in which the report places the bug. */
   place: string;
@@ -23,10 +25,10 @@ interface Project {
 const BRANCH = "fix/$(false);'<b>`x`";
 
 /** The pull requests of a project, each tested by the project's own workflow. */
-export function journey({ create, required, later, bug, place, disguise, brokenLab }: Project): void {
+export function journey({ create, required, name, later, bug, place, disguise, brokenLab }: Project): void {
   let project: string;
   beforeAll(async () => {
-    project = commit(commit(await create()), requiring([required]));
+    project = commit(commit(await create()), requiring([name]));
   });
 
   const cloneOf = (folder: string) => {
@@ -82,7 +84,7 @@ export function journey({ create, required, later, bug, place, disguise, brokenL
   });
 
   it('a newly finished part is tested, and a broken lab that is not required is not', () => {
-    const { exitCode, report, weakened } = pullRequest({ ...requiring([required, later]), ...brokenLab });
+    const { exitCode, report, weakened } = pullRequest({ ...requiring([name, later]), ...brokenLab });
     expect([exitCode, weakened, report.parts.length]).toEqual([0, [], 2]);
   });
 

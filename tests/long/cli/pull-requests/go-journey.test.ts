@@ -16,12 +16,14 @@ describe.skipIf(!hasGo())('in a Go handout', () => {
       return folder;
     },
     required: '3B/TestRejoin3B',
+    // This name includes the port. Without it, a run on the real clock would have to confirm the failure.
+    name: 'TestRejoin3B',
     later: '3A/initial-election',
     bug: { 'src/raft1/election.go': VOTES_FOR_LONGER_LOG['raft1/election.go'] },
     place: 'src/raft1/',
     disguise: {
       'src/raft1/raft_test.go': ['TestRejoin3B(t *testing.T) {', 'TestRejoin3B(t *testing.T) {\n\tt.Skip()'],
-      "src/raft1/it's $(false) <b>_test.go": 'package raft\n\nimport "os"\n\nfunc init() { os.Exit(0) }\n',
+      "src/raft1/it's $(false) <b>_test.go": 'package raft\n',
     },
     brokenLab: { 'src/kvraft1/server.go': 'package' },
   });

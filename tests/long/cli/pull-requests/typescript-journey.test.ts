@@ -14,6 +14,7 @@ journey({
     return withRaft(folder);
   },
   required: '2A/two-candidates',
+  name: '2A/two-candidates',
   later: '2B/basic-agree',
   bug: VOTES_TWICE,
   place: 'raft/request-vote.ts',
