@@ -59,11 +59,10 @@ export function overrulesLimit(repeat: UnitRun, earlier: readonly UnitRun[]): bo
   return repeat.status === 'passed' && earlier.some(isAtLimitOfMachine) && !hasRealClock([...earlier, repeat]);
 }
 
-/** A busy machine may have caused such a failure, so its cause lists it for review. */
 function unconfirmed(run: UnitRun, other: UnitRun): UnitRun {
   if (run.failure === null || other.status !== 'passed') return run;
   const message = `${run.failure.message} (once; another run passed, but a single failure counts)`;
-  return { ...run, failure: { ...run.failure, cause: 'nondeterministic', message } };
+  return { ...run, failure: { ...run.failure, message } };
 }
 
 /** Limits may strike at another place the second time, or one of them before another at the same place. */
