@@ -108,10 +108,10 @@ describe('a submission that cannot be loaded is bad input: exit 2', () => {
         "exitCode": 2,
         "stderr": "error: the submission does not build
 
-      DIR/raft.ts:1:30: 'fs' is part of Node, which a simulated server does not have
+      DIR/raft.ts:1:30: 'fs' is a part of Node that a simulated server does not have
         1 │ import { readFileSync } from 'fs';
           ╵                              ^
-        timers, Math.random, crypto, console, URL and TextEncoder are global; disk and network are provided by the lab
+        real files would escape the simulated crashes: use env.persister, or env.files in MapReduce
       hint:  fix the first error; the others may follow from it",
         "stdout": "",
       }
@@ -195,7 +195,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
       `setTimeout(async () => {\n    throw new Error('lost');\n  }, 5);\n  return ${IDLE_RAFT};`,
     );
     const { stdout, status, failure } = await failingRaft(source);
-    expect([status, failure.message]).toEqual(['crashed', 'server 0 crashed: Error: lost']);
+    expect([status, failure.message]).toEqual(['crashed', 'server 0 crashed: unhandled rejection: Error: lost']);
     expect(failure.stack[0]).toContain('raft.ts:4:11');
     expect(stdout).toContain('raft.ts:4:11: error: ');
   });
