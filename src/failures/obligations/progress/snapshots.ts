@@ -30,7 +30,7 @@ export const laggardsGetSnapshot: Obligation = ({ run }) =>
           call.to === node &&
           ((call.sent > since && !isUnwritten) || (call.isAccepted && call.lastIndex >= index)),
       );
-    const laggard = present.find((node) => !has(node));
+    const laggard = present.find((node) => node !== leader && !has(node));
     if (laggard === undefined) return undefined;
     const what = `has discarded its log up to index ${index}, and sends no snapshot to ${run.name(laggard)}, which lacks that entry`;
     const { effect, missing } = notSending(run, { node: leader, since }, 'snapshot');
