@@ -56,7 +56,10 @@ describe('an error has its place in every format', () => {
 
   test.each([['--submission', 'lab'], ['--find-code']])('a syntax error under labs ci %s', async (...options) => {
     const cwd = folderWith(MALFORMED);
-    const { exitCode, stdout } = await labs(['ci', ...ONE, '--host', 'vm', ...options, ...REPORTS], { cwd });
+    const { exitCode, stdout } = await labs(
+      ['ci', ...ONE, '--reporter', 'list', '--host', 'vm', ...options, ...REPORTS],
+      { cwd },
+    );
     expect(exitCode).toBe(1);
     expect(stdout).toContain('labs replay 2A/initial-election@1v8 --submission lab ');
     await expectPlace(cwd, 'lab/存储 größe.ts', [2, 25]);
