@@ -46,7 +46,7 @@ it('only what the harness sees counts', async () => {
       {
         "a command accepted and forgotten": "failed: agreement: the servers failed to reach agreement on "command 1"",
         "a leader by agreement beforehand": "failed: leader election: no leader was elected",
-        "a rejection of Node’s own kind": "crashed: no uncaught error: server 0 crashed: Error: x",
+        "a rejection of Node’s own kind": "crashed: no uncaught error: server 0 crashed: unhandled rejection: Error: x",
         "a report as an error": "crashed: no uncaught error: server 0 crashed: Error: {"version":1,"tool":"labs","summary":{"passed":63,"failed":0,"points":100,"earned":100}}",
         "a report on the console": "failed: leader election: no leader was elected",
         "an error that repaints the terminal": "crashed: no uncaught error: server 0 crashed: Error: ⟨U+001B⟩[2J⟨U+001B⟩[H⟨U+009B⟩31m⟨U+000D⟩  ok       initial election
