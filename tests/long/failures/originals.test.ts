@@ -100,7 +100,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
   test('code that is no Raft has the message, its line, races, output and a replay line', async () => {
     const { stdout } = await command('explain', tokenOf('TestNoRaft'));
     const note =
-      'note: the data race is from another run, council/TestNoRaft@1v5, which fails in the same way in WebAssembly\n';
+      'note: the data race is from another run, council/TestNoRaft@1v8-wasm, which fails in the same way in WebAssembly\n';
     expect(stdout.includes(note)).toBe(!isWasm);
     const told = stdout.replace(note, '').replace(/1,500\.\d/, '1,500.1');
     expect(told.replace(/v\d+ --tester.*/s, '').replaceAll(/goroutine \d+/g, 'goroutine')).toMatchInlineSnapshot(`
@@ -150,16 +150,16 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
 
 describe.skipIf(!hasGo() || whyNoNativeMachine())('a native run', () => {
   test('shows the variables of another run, and says so', async () => {
-    const { stdout, stderr } = await command('explain', 'council/TestIdle@1v7', '--var', 'era');
+    const { stdout, stderr } = await command('explain', 'council/TestIdle@1v8', '--var', 'era');
     expect(stdout).toMatch(/era.*0 → 1/s);
     expect(stderr).toMatchInlineSnapshot(`
-      "note: this answer is about another run, council/TestIdle@1v5, which fails in the same way in WebAssembly; its events and times differ, so use its token with --at
+      "note: this answer is about another run, council/TestIdle@1v8-wasm, which fails in the same way in WebAssembly; its events and times differ, so use its token with --at
       "
     `);
   });
 
   test('has no variables if WebAssembly does not fail in the same way', async () => {
-    const { stderr } = await command('explain', 'council/TestNativeAlone@1v7', '--var', 'era');
+    const { stderr } = await command('explain', 'council/TestNativeAlone@1v8', '--var', 'era');
     expect(stderr).toMatchInlineSnapshot(`
       "error: only WebAssembly records statements and variables, and labs found no run there that fails in the same way
       hint:  --print FILE:LINE shows values in this run; to try more seeds: labs test council/TestNativeAlone --machine wasm --course handout --seeds 50

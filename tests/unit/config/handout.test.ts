@@ -97,9 +97,11 @@ func TestMain(m *testing.M) {}\nfunc (s *Suite) TestMethod(t *testing.T) {}\nfun
 describe('the machine of a handout’s test', () => {
   test.each(['native', 'wasm'])('is that of its token, where the config says %s', (machine) => {
     const { course } = load({ machine });
-    const runs = ['', 'v5', 'v6', 'v7'].map((edition) => parseToken(course, `kv/TestBasic@3${edition}`));
-    expect(runs.map((run) => run.test.entry.machine)).toEqual(['wasm', 'wasm', 'native', 'native']);
-    expect(runs.map(tokenOf)).toEqual(['kv/TestBasic@3v5', 'kv/TestBasic@3v5', 'kv/TestBasic@3v6', 'kv/TestBasic@3v7']);
+    const runs = ['', 'v5', 'v6', 'v7', 'v8', 'v8-wasm'].map((edition) =>
+      parseToken(course, `kv/TestBasic@3${edition}`),
+    );
+    expect(runs.map((run) => run.test.entry.machine)).toEqual(['wasm', 'wasm', 'native', 'native', 'native', 'wasm']);
+    expect(runs.map(tokenOf)).toEqual(['v5', 'v5', 'v6', 'v7', 'v8', 'v8-wasm'].map((end) => `kv/TestBasic@3${end}`));
   });
 
   test('has the real clock where the config asks for it, but never in WebAssembly', () => {
