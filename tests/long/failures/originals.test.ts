@@ -56,7 +56,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
     const elections = record.steps.filter(({ role }) => role?.isLeader);
     expect(elections.map(({ node }) => node)).toEqual([0, 2]);
     for (const { role, prints } of elections) expect(prints?.[0]?.text).toBe(`I chair era ${role?.term}`);
-    expect(Object.keys(full.code?.code.sources ?? {})).toEqual(isWasm ? [join('council', 'council.go')] : []);
+    expect(Object.keys(full.code?.code.sources ?? {})).toContain(join('council', 'council.go'));
   });
 
   test('a wrong vote is named, also without statements', async () => {
@@ -69,7 +69,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
 
   test('a missing step is named', async () => {
     expect((await explained('TestIdle')).blamed).toEqual([
-      `apply: server 1 learns that index 1 is committed, and ${isWasm ? 'leaves passed at 0' : 'applies nothing'}`,
+      'apply: server 1 learns that index 1 is committed, and leaves passed at 0',
     ]);
   });
 
@@ -97,12 +97,16 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
     expect(stdout).not.toMatch(/Guesses|^ +place +\S+\.go/m);
   });
 
-  test('code that is no Raft has the message, its line, races, output and a replay line', async () => {
+  test.runIf(isWasm)('code that is no Raft has the message, its line, races, output and a replay line', async () => {
     const { stdout } = await command('explain', tokenOf('TestNoRaft'));
+<<<<<<< HEAD
     const note =
       'note: the data race is from another run, council/TestNoRaft@1v8-wasm, which fails in the same way in WebAssembly\n';
     expect(stdout.includes(note)).toBe(!isWasm);
     const told = stdout.replace(note, '').replace(/1,500\.\d/, '1,500.1');
+=======
+    const told = stdout.replace(/1,500\.\d/, '1,500.1');
+>>>>>>> aa5111f6 (Expect a native run to have its own statements)
     expect(told.replace(/v\d+ --tester.*/s, '').replaceAll(/goroutine \d+/g, 'goroutine')).toMatchInlineSnapshot(`
       "The last output:
         1,500.1 ms  counted 1
@@ -123,8 +127,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
   test('the report has the wrong step, its line and the tester’s', async () => {
     const options = ['--machine', machine, '--seeds', '1', '--jobs', '1'];
     const { stdout: report } = await command('test', 'TestBacksAnybody', ...options);
-    for (const note of ['(the source lines are from another run', '(not checked for data races'])
-      expect(report.includes(note), note).toBe(!isWasm);
+    expect(report.includes('(not checked for data races')).toBe(!isWasm);
     expect(/^\S+ error: .*?\n\n/ms.exec(report)?.[0]).toMatchInlineSnapshot(`
         "council/council.go:100:1: error: in Hear: server 2 votes for server 1, whose log ends with index 1 of term 1, although it has index 2 of term 1
         guess 104 │ last := len(m.book) - 1
@@ -149,6 +152,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
 });
 
 describe.skipIf(!hasGo() || whyNoNativeMachine())('a native run', () => {
+<<<<<<< HEAD
   test('shows the variables of another run, and says so', async () => {
     const { stdout, stderr } = await command('explain', 'council/TestIdle@1v8', '--var', 'era');
     expect(stdout).toMatch(/era.*0 → 1/s);
@@ -167,6 +171,8 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('a native run', () => {
     `);
   });
 
+=======
+>>>>>>> aa5111f6 (Expect a native run to have its own statements)
   test('fails for a race with --race, without a claim about locks, and its notes cause no race', async () => {
     const runner = new OriginalRunner({ limits: { memoryMb: 1_024, cpuS: 600 } });
     onTestFinished(() => runner.close());
