@@ -53,6 +53,26 @@ export function layOut(text: string, columns: number | undefined): string {
   return text.split('\n').map(fitted).join('\n');
 }
 
+/** The rows that a text takes in a window, which breaks any line that is too long. */
+export function rowsOf(text: string, columns: number = Number.POSITIVE_INFINITY): number {
+  return text.split('\n').reduce((sum, line) => sum + Math.max(1, Math.ceil(stringWidth(line) / columns)), 0);
+}
+
+/** The beginning of a text that takes at most so many rows. */
+export function firstRows(text: string, rows: number, columns: number = Number.POSITIVE_INFINITY): string {
+  const [line = '', ...rest] = text.split('\n');
+  const left = rows - rowsOf(line, columns);
+  if (left < 0) return cutTo(line.replace(COLOURS, ''), rows * columns);
+  return left === 0 || rest.length === 0 ? line : `${line}\n${firstRows(rest.join('\n'), left, columns)}`;
+}
+
+/** The longest beginning of a line without colours that has at most this width. */
+export function cutTo(line: string, width: number): string {
+  const characters = [...line].slice(0, width);
+  while (stringWidth(characters.join('')) > width) characters.pop();
+  return characters.join('');
+}
+
 /** The comment of a long command goes below it. */
 function commandLines(line: string, indent: number, columns: number): string {
   const words: string[] = line.match(ARGUMENT) ?? [];

@@ -15,8 +15,8 @@ import { type RunFailure, shownFailure } from '../../testkit/lab-test/test-run.t
 import { formatLog } from '../log/format-log.ts';
 import { stepAt } from './answer-questions.ts';
 import type { Questions } from './explain-options.ts';
-import { screenAbove } from './fit-screen.ts';
 import { hanging } from './format-code.ts';
+import { screenAbove } from './screen-above.ts';
 
 /** The lines of the log that are shown unless somebody asks for more: added prints, and others between them. */
 const SHOWN = { added: 10, others: 4 } as const;

@@ -1,4 +1,5 @@
 import chalk from 'chalk';
+import { higherRank, type Paragraph, type Rank } from '../../base/fit-screen.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import type { FullExplanation } from '../../failures/explain/explain-run.ts';
@@ -13,7 +14,6 @@ import { markedSteps } from '../../report/log/run-log.ts';
 import { timeColumns } from '../../report/seen-lines.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { LastMoment } from '../../testkit/lab-test/root-cause.ts';
-import { higherRank, type Paragraph, type Rank } from './fit-screen.ts';
 import { hanging } from './format-code.ts';
 import { isSameLine, type Line, type NameLine } from './quoted-lines.ts';
 
@@ -60,7 +60,7 @@ interface EventOptions {
 export function eventsOf(
   full: FullExplanation,
   options: EventOptions,
-): { title: string; rows: Paragraph[] } & Pick<Paragraph, 'announces'> {
+): { title: string; rows: Paragraph[] } & Pick<Paragraph, 'refersTo'> {
   const steps = stepsOf(full, options.name).filter(({ rank }) => options.isWhole || rank !== 'rest');
   const isTold = ({ event, place, text }: HistoryRow) => {
     const marked = steps.find(({ moment, mark }) => mark && moment === event);
@@ -91,7 +91,7 @@ export function eventsOf(
   const otherwise = titled(full.failure && !all.some(({ mark }) => mark) ? 'The last moments' : 'In the order of time');
   if (full.history === undefined || !options.hasSteps) return { title: otherwise, rows };
   const title = titled(`The history of ${shownLine(full.history.subject, 60)}${options.isWhole ? '' : ', in short'}`);
-  return { title, rows, announces: { rows: ofHistory, otherwise } };
+  return { title, rows, refersTo: { rows: ofHistory, otherwise } };
 }
 
 /** Adds the last moments to some rows, and sorts them. A row that tells the same gets the moment's rank and lines instead. */

@@ -1,10 +1,10 @@
 import { normalize, resolve, sep } from 'node:path';
+import type { Paragraph, Rank } from '../../base/fit-screen.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import type { FullExplanation } from '../../failures/explain/explain-run.ts';
 import { keepsGuesses } from '../../failures/explain/stall-of.ts';
 import { GUESSES_MAX, type Suspect } from '../../failures/slice/suspect.ts';
 import type { ProvedPlace } from '../../testkit/lab-test/root-cause.ts';
-import type { Paragraph, Rank } from './fit-screen.ts';
 
 export type Line = Pick<Suspect, 'file' | 'line'>;
 

@@ -1,8 +1,9 @@
 import { stripVTControlCharacters } from 'node:util';
 import { known } from '../../../src/base/assert.ts';
+import type { Screen } from '../../../src/base/fit-screen.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { type Screen, screenAbove } from '../../../src/cli/explain/fit-screen.ts';
 import { formatExplanation } from '../../../src/cli/explain/format-explanation.ts';
+import { screenAbove } from '../../../src/cli/explain/screen-above.ts';
 import { storyOf } from '../../../src/cli/explain/story-of.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { explainRun, type FullExplanation } from '../../../src/failures/explain/explain-run.ts';

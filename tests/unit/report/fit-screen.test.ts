@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fitScreen } from '../../../src/cli/explain/fit-screen.ts';
+import { fitScreen } from '../../../src/base/fit-screen.ts';
 
 const heading = { head: '', text: 'heading', rank: 'rest' };
 const PARAGRAPHS = [

@@ -1,6 +1,5 @@
 import chalk from 'chalk';
-import { layOut, wrapText } from '../../base/wrap-text.ts';
-import { windowColumns } from '../window-columns.ts';
+import { firstRows, rowsOf, wrapText } from './wrap-text.ts';
 
 const PAINTS = { bold: chalk.bold, cyan: chalk.cyan, yellow: chalk.yellow, red: chalk.red, boldRed: chalk.red.bold };
 
@@ -11,12 +10,14 @@ export interface Paragraph {
   text: string;
   paint?: keyof typeof PAINTS | undefined;
   rank: Rank;
+  /** Within a rank, a lower number is preferred. Absent: 0. */
+  order?: number;
   /** It is cut to this many rows, unless rows are left over. */
   rowsMax?: number;
   /** The paragraph without which it makes no sense, such as its heading. */
   under?: Paragraph | undefined;
-  /** The paragraphs that a heading announces, and its text if none of them fits. */
-  announces?: { rows: readonly Paragraph[]; otherwise: string } | undefined;
+  /** The paragraphs that its text refers to, such as those that a heading announces, and its text if none of them fits. */
+  refersTo?: { rows: readonly Paragraph[]; otherwise: string } | undefined;
 }
 
 /** Paragraphs get their rows in this order. One of the rank `rest` is shown only for another one, or with `--all`. */
@@ -34,31 +35,19 @@ export interface Screen {
   columns: number | undefined;
 }
 
-const SMALLEST_WINDOW = { rows: 24, columns: 80 } as const;
-/** The rows of `next:` and `or:`, or of the address of a page. */
-const FOOT_ROWS = 2;
-/** Longer first lines scroll away, so that the explanation keeps room for its proof. */
-const HEAD_ROWS_MAX = 8;
+export const SMALLEST_WINDOW = { rows: 24, columns: 80 } as const;
 
-/** The part of the window that some first and last lines and the shell's prompt leave free. */
-export function screenAbove(foot: readonly string[], isWhole: boolean, head: readonly string[] = []): Screen {
-  const columns = windowColumns();
-  const height = Math.max(SMALLEST_WINDOW.rows, (columns && process.stdout.rows) || 0);
-  const taken = Math.max(FOOT_ROWS, layOut(foot.join('\n'), columns).split('\n').length) + 1;
-  const headRows = Math.min(HEAD_ROWS_MAX, head.flatMap((line) => layOut(line, columns).split('\n')).length);
-  return { rows: isWhole ? Number.POSITIVE_INFINITY : height - taken - headRows, columns };
-}
-
-/** The lines of the paragraphs that fit, in their given order. Within a rank, later paragraphs are preferred. */
+/** The lines of the paragraphs that fit, in their given order. Among equals, later paragraphs are preferred. */
 export function fitScreen(paragraphs: readonly Paragraph[], { rows, columns }: Screen): string[] {
   const width = columns ?? SMALLEST_WINDOW.columns;
-  const heightOf = ({ head, text }: Paragraph) => wrapText(head, text, width).split('\n').length;
+  const heightOf = ({ head, text }: Paragraph) => rowsOf(wrapText(head, text, width), width);
   const leastOf = (each: Paragraph) => Math.min(heightOf(each), each.rowsMax ?? 2);
   const given = new Map<Paragraph, number>();
   const missing = (each?: Paragraph): Paragraph[] => (each && !given.has(each) ? [each, ...missing(each.under)] : []);
   let left = rows;
   for (const rank of RANKS.filter((each) => each !== 'rest' || !Number.isFinite(rows))) {
-    for (const paragraph of paragraphs.filter((each) => each.rank === rank).reverse()) {
+    const own = paragraphs.filter((each) => each.rank === rank).reverse();
+    for (const paragraph of own.sort((a, b) => (a.order ?? 0) - (b.order ?? 0))) {
       const needed = missing(paragraph);
       const cost = needed.reduce((sum, each) => sum + leastOf(each), 0);
       if (cost > left && rank !== 'verdict') continue;
@@ -73,13 +62,13 @@ export function fitScreen(paragraphs: readonly Paragraph[], { rows, columns }: S
     }
   }
   return paragraphs.flatMap((paragraph) => {
-    const { head, announces, paint } = paragraph;
-    const text = announces?.rows.every((each) => !given.has(each)) ? announces.otherwise : paragraph.text;
+    const { head, refersTo, paint } = paragraph;
+    const text = refersTo?.rows.every((each) => !given.has(each)) ? refersTo.otherwise : paragraph.text;
     const most = given.get(paragraph);
     if (most === undefined) return [];
-    const linesIn = (room: number | undefined) => wrapText(head, text, room).slice(head.length).split('\n');
-    const isCut = linesIn(columns).length > most;
-    const lines = isCut ? linesIn(columns && columns - 2).slice(0, most) : linesIn(columns);
-    return `${head}${(paint ? PAINTS[paint] : String)(lines.join('\n'))}${isCut ? ' …' : ''}`.split('\n');
+    const whole = wrapText(head, text, columns);
+    const isCut = rowsOf(whole, columns) > most;
+    const shown = isCut ? firstRows(wrapText(head, text, columns && columns - 2), most, columns && columns - 2) : whole;
+    return `${head}${(paint ? PAINTS[paint] : String)(shown.slice(head.length))}${isCut ? ' …' : ''}`.split('\n');
   });
 }
