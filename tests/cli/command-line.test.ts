@@ -124,6 +124,8 @@ test('the examples of --help are valid command lines', () => {
 
 test.each([
   ['ini', ['init']],
+  ['help debug', ['debugging']],
+  ['help regr', ['regrade', 'regrading']],
   ['export can', ['canvas']],
   ['test --see', ['--seeds', '--seed']],
   ['test --host ', ['vm', 'process']],

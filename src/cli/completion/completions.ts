@@ -25,6 +25,10 @@ async function candidates(command: Command, words: readonly string[]): Promise<r
   }
   if (command.commands.length > 0) return help.visibleCommands(command).map((inner) => inner.name());
   const [argument] = command.registeredArguments;
+  if (argument?.name() === 'topic' && command.parent !== null) {
+    const topics = (await import('../help/run-help.ts')).topicsFor(command.parent, await courseOf(words));
+    return [...(await candidates(command.parent, words)), ...topics.map(({ name }) => name)];
+  }
   return argument?.argChoices ?? valuesOf(argument?.name(), words);
 }
 

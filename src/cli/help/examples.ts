@@ -6,7 +6,7 @@ export const FIRST_STEPS: readonly Example[] = [
   ['labs test raft/election', 'test the Go code in your handout'],
   ['labs init my-labs --course 2026', 'start the labs in TypeScript'],
   ['labs demo', 'watch labs find a bug'],
-  ['labs lecture', 'list the lectures'],
+  ['labs help manual', 'read the tutorials and the manual'],
   ['labs grade submissions --parts raft', 'grade a class'],
 ];
 
@@ -70,6 +70,10 @@ export const EXAMPLES: readonly Example[] = [
   ['labs go test ./raft1 -run Figure8 -count 100', 'how often does a test fail?'],
   ['labs go test -seed random', 'use a new seed every time'],
   ['labs maelstrom test -w echo --bin ~/go/bin/maelstrom-echo', 'the first challenge of Gossip Glomers'],
+  ['labs help manual', 'list all pages'],
+  ['labs help typescript', 'print a page'],
+  ['labs help raft', 'print the instructions for a lab'],
+  ['labs help late days', 'list the pages that mention these words'],
   ['labs doctor', 'run this first when something does not start'],
   ['labs cache --clear', 'free the disk space that labs has taken'],
   ['labs demo --html run.html', 'write the web page to run.html'],

@@ -5,7 +5,7 @@ type Groups = Readonly<Record<string, readonly string[]>>;
 /** Headings for the list of commands. Commander orders both headings and commands as `main.ts` adds them. */
 const COMMAND_GROUPS: Groups = {
   'Start here:': ['test', 'explain', 'ui', 'init', 'demo', 'doctor'],
-  'More testing and debugging:': ['list', 'replay', 'shrink', 'fuzz', 'go', 'maelstrom', 'ci', 'completion'],
+  'More testing and debugging:': ['list', 'replay', 'shrink', 'fuzz', 'go', 'maelstrom', 'ci', 'completion', 'help'],
   'Grading a class:': ['grade', 'regrade', 'verify', 'diff', 'report', 'export', 'term', 'merge-reports', 'worker'],
   'Lectures and tools:': ['lecture', 'compare', 'check', 'selfcheck', 'cache'],
 };
@@ -88,7 +88,6 @@ export function firstHeading({ commands: [first] }: Command): string {
 
 /** Divides the long lists of `--help`, so that the few commands and options that everybody needs come first. */
 export function groupHelp(program: Command): void {
-  program.commandsGroup('More testing and debugging:').helpCommand('help [command]', 'show a command’s options');
   group(program.commands, COMMAND_GROUPS);
   for (const command of program.commands.flatMap((each) => [each, ...each.commands])) {
     const groups =

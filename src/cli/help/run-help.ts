@@ -1,0 +1,85 @@
+import type { Command } from 'commander';
+import { LabsError } from '../../base/errors.ts';
+import { printNotes } from '../../base/print-notes.ts';
+import { suggest } from '../../base/suggest.ts';
+import { partsCalled } from '../../config/names.ts';
+import { type Course, testsOf } from '../../labs/courses/course.ts';
+import { findCourse, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
+import { openWorkspace } from '../../plan/workspace.ts';
+import { windowColumns } from '../window-columns.ts';
+import { pageText } from './page-text.ts';
+import { type Topic, topicsCalled, topicsMentioning, topicsOf } from './topics.ts';
+
+/** Longer lines are hard to read, however wide the window is. */
+const COLUMNS_MAX = 100;
+
+/** Runs `labs help`. A command comes before a page of the same name. @throws LabsError if no page has the words. */
+export function runHelp(words: readonly string[], options: { course?: string }, program: Command): void {
+  const command = commandCalled(program, words);
+  if (words.length === 0 || command !== program) {
+    command.outputHelp();
+    if (command.parent === program) printOthers(topicsCalled(topicsFor(program), command.name()));
+    return;
+  }
+  const course = options.course === undefined ? courseHere() : findCourse(options.course);
+  const topics = topicsFor(program, course);
+  const phrase = words.join(' ');
+  const [page, ...others] = new Set([
+    ...topicsCalled(topics, words.join('-')),
+    ...labsOf(course, phrase).flatMap((lab) => topicsCalled(topics, `instructions/${lab}`)),
+  ]);
+  if (page === undefined) {
+    printMentions(topics, phrase);
+    return;
+  }
+  if (page.path.startsWith('instructions/'))
+    printNotes('note', [`these instructions are for ${course.name} in TypeScript. For Go, follow your course’s pages`]);
+  console.log(pageText(page, topics, Math.min(windowColumns() ?? COLUMNS_MAX, COLUMNS_MAX)));
+  printOthers(others);
+}
+
+export function topicsFor(program: Command, course: Course = findCourse(UNNAMED_COURSE)): Topic[] {
+  const commands = program.commands.map((command) => command.name());
+  return topicsOf(course, commands);
+}
+
+function commandCalled(command: Command, [word, ...rest]: readonly string[]): Command {
+  const inner = command.commands.find((each) => each.name() === word);
+  return inner === undefined ? command : commandCalled(inner, rest);
+}
+
+/** The course that `labs test` would take. Whoever has a broken config needs the manual all the more. */
+function courseHere(): Course {
+  try {
+    const { course } = openWorkspace({ originals: false }).config;
+    if (/^\d+$/.test(course.id)) return course;
+  } catch (error) {
+    if (!(error instanceof LabsError)) throw error;
+  }
+  return findCourse(UNNAMED_COURSE);
+}
+
+/** The labs that a name such as `2B`, `raft/log` or `lab 3` belongs to. */
+function labsOf(course: Course, name: string): string[] {
+  return partsCalled(course, name).flatMap(({ id }) => testsOf(course, id).map(({ entry }) => entry.name));
+}
+
+function printMentions(topics: readonly Topic[], phrase: string): void {
+  const found = phrase.trim() === '' ? [] : topicsMentioning(topics, phrase);
+  if (found.length === 0) {
+    const names = topics.map(({ name }) => name);
+    throw new LabsError('unknown-name', `no page is called '${phrase}', and none mentions it`, {
+      hint: suggest(phrase, names),
+    });
+  }
+  console.log(`These pages mention '${phrase}':\n${listText(found)}`);
+}
+
+function printOthers(topics: readonly Topic[]): void {
+  if (topics.length > 0) console.log(`\nSee also:\n${listText(topics)}`);
+}
+
+function listText(topics: readonly Topic[]): string {
+  const width = Math.max(...topics.map(({ name }) => name.length));
+  return topics.map(({ name, title }) => `  labs help ${name.padEnd(width)}  # ${title}`).join('\n');
+}

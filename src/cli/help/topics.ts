@@ -1,0 +1,72 @@
+import { readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import { filesBelow } from '../../base/files-below.ts';
+import { packagePath } from '../../base/package-path.ts';
+import type { Course } from '../../labs/courses/course.ts';
+import { instructionsOf } from './instructions.ts';
+
+/** A page that `labs help` can show. */
+export interface Topic {
+  /** The shortest word that leads to this page: `debugging`, or `guide/go` because `go` is a command. */
+  name: string;
+  /** `docs/guide/go.md` in the package, or `instructions/raft.md` in a workspace. */
+  path: string;
+  title: string;
+  /** The page as a reader sees it, without the comments that generate its output. */
+  markdown: string;
+}
+
+const INDEXES: Readonly<Record<string, string>> = {
+  'docs/README.md': 'manual',
+  'instructions/README.md': 'instructions',
+};
+
+/** Of two pages with one name, that for more readers keeps the short name. */
+const FOLDERS = ['docs', 'instructions', 'docs/guide', 'docs/teaching', 'docs/reference', 'docs/internals'];
+
+/**
+ * The pages of the manual, and the instructions for a course's labs.
+ *
+ * @param commands the names of the commands, which no page can have.
+ */
+export function topicsOf(course: Course, commands: readonly string[]): Topic[] {
+  const manual = filesBelow(packagePath(), 'docs').filter((path) => path.endsWith('.md'));
+  const rank = ({ path }: { path: string }): number => FOLDERS.indexOf(posix.dirname(path));
+  const pages = [
+    ...manual.map((path) => ({ path, text: readFileSync(packagePath(path), 'utf8') })),
+    ...[...instructionsOf(course)].map(([lab, text]) => ({ path: `instructions/${lab}.md`, text })),
+  ].sort((a, b) => rank(a) - rank(b));
+  const taken = new Set(commands);
+  return pages.map(({ path, text }) => {
+    const short = INDEXES[path] ?? posix.basename(path, '.md');
+    const name = taken.has(short) ? longName(path) : short;
+    taken.add(name);
+    const markdown = text.replaceAll('\r', '').replaceAll(/^<!--.*?-->\n/gms, '');
+    return { name, path, title: /^# (.*)/m.exec(markdown)?.[1]?.replaceAll('`', '') ?? name, markdown };
+  });
+}
+
+/** The pages that a word may mean, the best first. A path from an error message, such as `docs/guide/go.md`, works too. */
+export function topicsCalled(topics: readonly Topic[], word: string): Topic[] {
+  const wanted = longName(word.toLowerCase());
+  return topics.filter(({ name, path }) => [name, longName(path), posix.basename(path, '.md')].includes(wanted));
+}
+
+/** The pages in which a phrase occurs: first those with the phrase in a heading, then by how often it occurs. */
+export function topicsMentioning(topics: readonly Topic[], phrase: string): Topic[] {
+  const plain = (text: string): string => text.toLowerCase().replaceAll('’', "'").replaceAll(/\s+/g, ' ');
+  const countIn = (text: string): number => plain(text.replaceAll(/\]\([^)]*\)/g, ']')).split(plain(phrase)).length - 1;
+  return topics
+    .map((topic) => ({
+      topic,
+      inHeadings: countIn(topic.markdown.match(/^#+ .*/gm)?.join('\n') ?? ''),
+      inText: countIn(topic.markdown),
+    }))
+    .filter(({ inText }) => inText > 0)
+    .sort((a, b) => b.inHeadings - a.inHeadings || b.inText - a.inText)
+    .map(({ topic }) => topic);
+}
+
+function longName(path: string): string {
+  return path.replace(/^docs\//, '').replace(/\.md$/, '');
+}
