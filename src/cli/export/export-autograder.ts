@@ -43,6 +43,9 @@ import { describeMachine, type GradingSystem, likelyMachine } from './describe-m
 import { describeTimeout, limitWarnings, PLATFORMS, sizeWarnings, timeoutSOf } from './platform-limits.ts';
 import { tryInAutograder } from './try-in-autograder.ts';
 
+/** The staff's own Node may no longer get security fixes. Ours is that of `tests/node-24`, and gives the same runs. */
+const MAINTAINED_NODE = '24.21.0';
+
 const ANOTHER_PLACE = 'name another place with --out';
 const MINUTES_MAX = 1_440;
 
@@ -161,7 +164,7 @@ async function autograderParts(
     parts,
     allowsWeakerSandbox,
     tool: packTool({ isForGradedCourse: true }),
-    nodeVersion: process.versions.node,
+    nodeVersion: MAINTAINED_NODE,
     goVersion: pinnedGo(),
   };
 }

@@ -330,6 +330,14 @@ describe('labs export', () => {
     expect(readFileSync(join(cwd, 'out', 'labs.env'), 'utf8')).toContain('TIMEOUT_S=1680');
   });
 
+  it('names the maintained Node with which the digests are tested, whichever Node exports', async () => {
+    const cwd = folderWith({});
+    await labs(['export', 'classroom50', '2A', '--out', 'out'], { cwd });
+    const { packages } = JSON.parse(readFileSync(packagePath('tests', 'node-24', 'package-lock.json'), 'utf8'));
+    const { version } = packages['node_modules/node'];
+    expect(readFileSync(join(cwd, 'out', 'labs.env'), 'utf8')).toContain(`\nNODE_VERSION=${version}\n`);
+  });
+
   it('refuses unknown parts, a folder that is not empty, and grades that are none', async () => {
     const folder = folderWith({ 'raft.ts': '', 'grades.json': '{}' });
     const refusal = async (...args: string[]) => {
