@@ -1,4 +1,5 @@
 import { constants } from 'node:os';
+import { dirname } from 'node:path';
 import { known } from '../base/assert.ts';
 import { FIXED_LOCALE } from '../base/child-environment.ts';
 import { SHORT_LIVED_CODE } from '../base/engine-options.ts';
@@ -109,7 +110,7 @@ export function childCommand(sandbox: Sandbox, limits: ChildLimits): ChildComman
   const script = sandbox.hasBubblewrap ? `${HOME}/main.cjs` : main;
   return programCommand(sandbox, {
     command: [node, ...nodeArguments(script, limits)],
-    environment: ENVIRONMENT,
+    environment: { ...ENVIRONMENT, ...libraryPathOf(sandbox) },
     folder: HOME,
     mounts: [
       { path: process.execPath, at: node, as: 'readable' },
@@ -122,6 +123,12 @@ export function childCommand(sandbox: Sandbox, limits: ChildLimits): ChildComman
       openFiles: OPEN_FILES_MAX,
     },
   });
+}
+
+/** Some builds of Node, such as conda's, find their libraries relative to the executable, which the sandbox moves. */
+function libraryPathOf({ libraries }: Sandbox): { LD_LIBRARY_PATH?: string } {
+  const relative = libraries.filter((path) => path.startsWith(`${dirname(process.execPath)}/`));
+  return relative.length === 0 ? {} : { LD_LIBRARY_PATH: [...new Set(relative.map(dirname))].join(':') };
 }
 
 /** The command that starts a program in this sandbox. */
