@@ -56,6 +56,8 @@ export interface LectureSystem {
 
 /** A system that takes part in comparisons. */
 export interface System extends LectureSystem {
+  /** The kind of system, where its title does not say so. Users may look for it under that word. */
+  family?: string;
   /** The replacement for a system from the submission, if the user has not solved that lab. */
   builtIn?: Pick<LectureSystem, 'title' | 'programs'>;
   /**

@@ -31,6 +31,25 @@ describe('bad input gets a clear error and exit 2', () => {
     expect(await refusal('tset', '2A')).toContain("unknown command 'tset'\n(Did you mean test?)");
   });
 
+  it('labs init without a folder', async () => {
+    expect(await refusal('init')).toContain('as in `labs init my-labs`');
+  });
+
+  it('parts for labs grade with a space between them', async () => {
+    expect(await refusal('grade', 'reference', '--parts', '2A', '2B', '2C')).toMatchInlineSnapshot(`
+      "error: 2B is a part, but labs grade expects submissions there
+      hint:  name the parts with commas between them: --parts 2A,2B,2C"
+    `);
+  });
+
+  it('a kind of system instead of a system', async () => {
+    expect(await refusal('compare', 'blockchain')).toMatchInlineSnapshot(`
+      "error: there is no system 'blockchain'
+      hint:  systems of that kind: bitcoin, blockstack, ethereum"
+    `);
+    expect(await refusal('compare', 'Raft')).toMatch(/^hint: {2}systems of that kind: kvraft, /m);
+  });
+
   it('a folder that does not exist, is a file, is empty, or has no module for the lab', async () => {
     expect(await refusal('test', '2A', '--submission', 'nowhere')).toMatchInlineSnapshot(`
       "error: there is no folder nowhere

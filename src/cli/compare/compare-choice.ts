@@ -40,6 +40,7 @@ export function findConditions(names: {
  */
 export function findSystem(name: string): System {
   const [id = '', changes] = name.split(':');
+  refuseFamily(id);
   const system = find('system', id, SYSTEMS);
   if (changes === undefined) return system;
   const known = Object.keys(system.settings ?? {});
@@ -57,6 +58,24 @@ export function findSystem(name: string): System {
     return [setting, Number(value)];
   });
   return { ...(system.with?.(Object.fromEntries(settings)) ?? system), id: name };
+}
+
+/** @throws LabsError that names the systems of a kind, for a word such as `blockchain` or `raft`. */
+function refuseFamily(name: string): void {
+  const word = name.toLowerCase();
+  if (SYSTEMS.some(({ id }) => id === word)) return;
+  const members = SYSTEMS.filter(
+    ({ title, family }) =>
+      family === word ||
+      title
+        .toLowerCase()
+        .split(/[ ,:]+/)
+        .includes(word),
+  );
+  if (members.length === 0) return;
+  throw new LabsError('unknown-name', `there is no system '${name}'`, {
+    hint: `systems of that kind: ${members.map(({ id }) => id).join(', ')}`,
+  });
 }
 
 /**

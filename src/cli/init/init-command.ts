@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander';
+import { LabsError } from '../../base/errors.ts';
 import { allIdle, noteIdleOptions } from '../idle-options.ts';
 import { writeText } from '../lay-out-console.ts';
 
@@ -14,7 +15,8 @@ interface Options {
 export function initCommand(): Command {
   const command = new Command('init')
     .description('create a workspace with a stub for every lab')
-    .argument('<dir>', 'folder to create; it may also be a repository without code')
+    .argument('[dir]', 'folder to create; it may also be a repository without code')
+    .usage('[options] <dir>')
     .option('--course <year>', 'year of the labs, such as 2026 (default: 2022)')
     .option('--go', 'write Go instead of TypeScript, in the layout of the course’s handout')
     .option('--vscode', 'only add settings for VS Code to the folder that already has your code')
@@ -35,7 +37,12 @@ export function initCommand(): Command {
       ? { go: '--ci writes the same workflow for every language' }
       : allIdle(['go', 'course'], vscode && '--vscode writes only settings, and no workspace'),
   );
-  return command.action(async (folder: string, options: Options) => {
+  return command.action(async (folder: string | undefined, options: Options) => {
+    if (folder === undefined) {
+      throw new LabsError('bad-option', 'labs init needs a folder', {
+        hint: 'name a new folder, as in `labs init my-labs`, or this one with `labs init .`',
+      });
+    }
     writeText(await write(folder, options));
   });
 }

@@ -46,10 +46,17 @@ function spanOf(
 ): string | undefined {
   const timed = results.flatMap((result) => {
     const ms = msOf(result);
-    return ms === null || ms === undefined ? [] : { id: result.id, ms };
+    return ms === null || ms === undefined ? [] : { ...result, ms };
   });
   timed.sort((a, b) => a.ms - b.ms);
   const ends = timed.filter((_, place) => place === 0 || place === timed.length - 1);
   if (ends.length === 0) return undefined;
-  return `${beginning} ${ends.map(({ id, ms }) => `${timeText(ms)} in ${id}`).join(', and ')}.`;
+  const sitesOf = ({ setting }: ComparedSystem): number => setting.serverSites.length;
+  // Distance decides most times, so the headline must not compare one site with several in silence.
+  const isFair = new Set(ends.map(sitesOf)).size === 1;
+  const clauses = ends.map((end) => {
+    const sites = isFair ? '' : ` (at ${sitesOf(end) === 1 ? 'one site' : `${sitesOf(end)} sites`})`;
+    return `${timeText(end.ms)} in ${end.id}${sites}`;
+  });
+  return `${beginning} ${clauses.join(', and ')}.`;
 }

@@ -63,6 +63,7 @@ export function bitcoinWith(changes: Partial<BitcoinSettings>): System {
   }
   return {
     id: 'bitcoin',
+    family: 'blockchain',
     title: `Bitcoin, ${confirmations === USUAL.confirmations ? 'six' : confirmations} confirmation${confirmations === 1 ? '' : 's'}`,
     // Holds for confirmed blocks. Peers hear of a block at different times, so a read may miss the latest block.
     claims: ['sequential-consistency'],

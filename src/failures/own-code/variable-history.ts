@@ -94,8 +94,10 @@ export class VariableHistory {
     const roots = this.#steps.map((_, node) => this.at(node, Number.POSITIVE_INFINITY));
     let level = roots.map((variable) => ({ path: [] as string[], variable }));
     while (level.length > 0) {
-      const found = level.filter(({ variable }) => variable.parts?.has(wanted[0] ?? ''));
-      const paths = new Map(found.map(({ path }) => [showPath(path), [...path, ...wanted]]));
+      const found = level.filter(({ variable }) => variable.parts?.has(spelledIn(variable, wanted)[0] ?? ''));
+      const paths = new Map(
+        found.map(({ path, variable }) => [showPath(path), [...path, ...spelledIn(variable, wanted)]]),
+      );
       if (paths.size > 0) return [...paths.values()];
       level = level.flatMap(({ path, variable }) =>
         [...(variable.parts ?? [])].flatMap(([segment, part]) =>
@@ -105,6 +107,13 @@ export class VariableHistory {
     }
     return [];
   }
+}
+
+/** A path below a variable, with a `#` for each field that is private there: users may leave it out. */
+function spelledIn(variable: Variable | undefined, [first, ...rest]: readonly string[]): string[] {
+  if (first === undefined) return [];
+  const segment = [first, `.#${first.slice(1)}`].find((each) => variable?.parts?.has(each)) ?? first;
+  return [segment, ...spelledIn(variable?.parts?.get(segment), rest)];
 }
 
 /** A value for a narrow column: a long list or map has only its length. */

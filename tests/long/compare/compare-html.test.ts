@@ -41,7 +41,9 @@ describe.skipIf(!IS_THERE)('labs compare --html, opened from its file', () => {
       const own = ['kvraft', 'shardkv', 'kvraft1', 'shardkv1'];
       const ids = await page.locator('tbody th').evaluateAll((all) => all.map((cell) => cell.firstChild?.textContent));
       expect(ids).toEqual([...own, 'farm', 'spanner', 'cops', 'bitcoin']);
-      expect(await page.title()).toMatch(/^A write takes .* µs in farm, and .* in bitcoin[.]/);
+      expect(await page.title()).toMatch(
+        /^A write takes .* µs in farm \(at one site\), and .* in bitcoin \(at 3 sites\)[.]/,
+      );
       expect(rows.filter((row) => !row.trimEnd().endsWith('kept'))).toEqual([]);
 
       const drawn = await page.locator('canvas').evaluateAll((all) =>

@@ -19,3 +19,12 @@ test.each([
   for (const changes of [variables.of(['.v']), holdingsOf(new RecordedRun(record), { variables }, [['.v']])])
     expect(describeDifference(changes[1])).toMatch(expected);
 });
+
+test('a private field is found with or without its #, and a public field of the same name comes first', () => {
+  const value = struct({ '#log': struct({ '#last': '1' }), '#term': '2', term: '3' });
+  const steps = [{ event: 1, node: 0, changes: [[['.raft'], value, 0]] }];
+  const variables = new VariableHistory({ nodes: [{ name: 'server 0' }], steps, texts: [], messages: [] });
+  for (const name of ['log.last', '#log.#last', 'last'])
+    expect(variables.find(name)).toEqual([['.raft', '.#log', '.#last']]);
+  expect(variables.find('term')).toEqual([['.raft', '.term']]);
+});
