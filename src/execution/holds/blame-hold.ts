@@ -23,6 +23,8 @@ export interface Replays<Taken extends Pause> {
   withOnly(taken: Taken, isFinal: boolean): Fails;
   /** Tells whether the mere length of a pause fails the test. Absent if the test's deadlines are known to be long enough. */
   missesDeadline?(taken: Taken): Promise<boolean>;
+  /** Tells whether the test passes if it sleeps longer by the pause. Absent in the same case. */
+  outlastsSleep?(taken: Taken): Promise<boolean>;
 }
 
 /**
@@ -30,13 +32,14 @@ export interface Replays<Taken extends Pause> {
  * - `needless`: the run also fails without holds.
  * - `last needed`: the run passes without this pause and the later ones. The pause may only have shifted the run.
  * - `deadline`: this pause alone fails the test, which does not wait so long.
+ * - `sleep`: this pause alone fails the test, which counts on something to happen while it sleeps.
  * - `confirmed`: this pause alone fails the test, and the test passes without holds.
  *
  * A pause that fails alone does so in a replay. `inRun` is its counterpart in the run itself.
  */
 export type Blame<Taken extends Pause = Pause> =
   | { kind: 'unknown' | 'needless'; pause?: undefined }
-  | { kind: 'last needed' | 'deadline' | 'confirmed'; pause: Taken; inRun: Taken };
+  | { kind: 'last needed' | 'deadline' | 'sleep' | 'confirmed'; pause: Taken; inRun: Taken };
 
 /** Shrinks the holds of a failed run to the one that decides it, on either machine. */
 export async function blameHold<Taken extends Pause>(replays: Replays<Taken>): Promise<Blame<Taken>> {
@@ -47,7 +50,8 @@ export async function blameHold<Taken extends Pause>(replays: Replays<Taken>): P
   const alone = await failingAlone(last, replays);
   if (alone === undefined || !(await isNoCoincidence(alone, replays)))
     return { kind: 'last needed', pause: last, inRun: last };
-  return { kind: (await replays.missesDeadline?.(alone)) ? 'deadline' : 'confirmed', pause: alone, inRun: last };
+  if (await replays.missesDeadline?.(alone)) return { kind: 'deadline', pause: alone, inRun: last };
+  return { kind: (await replays.outlastsSleep?.(alone)) ? 'sleep' : 'confirmed', pause: alone, inRun: last };
 }
 
 /** A binary search works, because a run with only the first holds is the same run up to the next one. */

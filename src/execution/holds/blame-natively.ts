@@ -48,13 +48,17 @@ export function blameNatively(
     return !fails(await play({ kind: 'one pause', target: lasting(target, Math.floor(waitedMs - AT_ONCE_MS)) }));
   }
 
+  async function outlastsSleep(target: NativeHold): Promise<boolean> {
+    return target.hold.ms > 0 && fails(await play({ kind: 'longer sleeps', target })) === false;
+  }
+
   return blameHold<NativeHold>({
     withoutHolds: (seedOffset) => play({ holdsMax: 0 }, { seedOffset }).then(fails),
     holds: async () => (await play({}, { listsHolds: true }))?.holds ?? [],
     withFirst: (holdsMax) => play({ holdsMax }).then(fails),
     passings: async (target) => (await play({ kind: 'passings', target }, { listsHolds: true }))?.holds ?? [],
     withOnly: (target, isFinal) => play({ kind: 'one pause', target }, { isFinal }).then(fails),
-    ...(!hasKnownDeadlines && { missesDeadline }),
+    ...(!hasKnownDeadlines && { missesDeadline, outlastsSleep }),
   });
 }
 

@@ -6,6 +6,7 @@ import type { Blame } from './blame-hold.ts';
 const GAP_HINT =
   'Go can pause a goroutine before any statement. Look at what other goroutines do during this pause: check and act in one critical section, and register a waiter before the event that wakes it can happen';
 const DEADLINE_HINT = 'your code may be correct: a busy computer can miss such a short deadline, too';
+const SLEEP_HINT = 'your code may be correct, if the test counts on a goroutine to get somewhere during that sleep';
 
 /** @param nodes the names of the run's nodes, if it has any. */
 export function describeBlame({ kind, pause }: Blame, nodes: readonly string[] = []): Remark {
@@ -18,6 +19,11 @@ export function describeBlame({ kind, pause }: Blame, nodes: readonly string[] =
     return {
       text: `${failsIf} before ${pause.hold.at}, which seems to be merely longer than a deadline of the test`,
       hint: DEADLINE_HINT,
+    };
+  if (kind === 'sleep')
+    return {
+      text: `${failsIf} before ${pause.hold.at}, which outlasts a sleep of the test; with a longer sleep, the test passes`,
+      hint: SLEEP_HINT,
     };
   if (kind === 'confirmed')
     return {

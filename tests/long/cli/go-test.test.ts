@@ -51,7 +51,8 @@ describe.skipIf(!hasGo())('labs go test', () => {
       const { stdout } = await goTest('.', line);
       expect((await goTest('.', `${line} -jobs 3`)).stdout).toBe(stdout);
       expect(stdout).toMatch(/^labs: TestFlaky failed in ([2-9]|10) of 12 runs$/m);
-      expect(stdout).toContain(`labs: Test${steady} failed in 0 of 12 runs`);
+      expect(stdout).toContain('labs: 1 other test failed in 0 of 12 runs');
+      expect(stdout).not.toContain(`Test${steady}`);
       // Server 0 was restarted.
       expect(stdout.match(/(?<=^labs: rf, at its end:\n +)\S.*/gm)).toEqual(['me: 0, term: 2', 'me: 1, term: 1']);
       const [failure] = /drew \d+\n/.exec(stdout) ?? [];

@@ -17,15 +17,23 @@ const firstFailure = (name: string) => type(`labs go test -holds -count 60 -fail
 
 describe.skipIf(lacksMachine)('labs go test -holds', () => {
   test('is suggested by a green -count, which has no holds', async () => {
-    const { stdout, exitCode } = await type('labs go test -count 10 -skip Chance');
+    const { stdout, exitCode } = await type('labs go test -count 3 -skip Chance');
     expect(exitCode).toBe(0);
     expect(stdout).toContain('add -holds');
+    expect(stdout.match(/.*failed in.*/g)).toEqual(['labs: 15 tests failed in 0 of 45 runs']);
   });
 
   test.each([
     ['LostUpdate', 'the gap'],
     ['LockOrder', 'the second lock'],
     ['LostWakeUp', 'too late'],
+    ['TypedAtomic', 'the booking'],
+    ['AfterSend', 'after the send'],
+    ['AfterSelect', 'after the select'],
+    ['AfterHelper', 'after the reply'],
+    ['AfterClose', 'after the close'],
+    ['AfterDone', 'after the Done'],
+    ['OrderOfDefers', 'the last deferred call'],
   ])('marks the line of %s, and so does its replay line', async (name, comment) => {
     const { stdout } = await firstFailure(name);
     const marked = new RegExp(`^ +> +\\d+ │ .*// ${comment}$`, 'm');
@@ -36,6 +44,8 @@ describe.skipIf(lacksMachine)('labs go test -holds', () => {
   test.each([
     ['ShortTimeout', 'longer than a deadline of the test'],
     ['Stopwatch', 'longer than a deadline of the test'],
+    ['HeadStart$', 'outlasts a sleep of the test'],
+    ['HeadStartByTimer', 'outlasts a sleep of the test'],
     ['Chance', 'also fails if labs pauses no goroutine'],
   ])('marks no line for %s', async (name, reason) => {
     const { stdout } = await firstFailure(name);
@@ -53,6 +63,20 @@ describe.skipIf(lacksMachine)('labs go test -holds', () => {
     const { exitCode, stderr } = await type(`labs go test -holds ${flag}`);
     expect(exitCode).toBe(2);
     expect(stderr).toContain(flag);
+  });
+});
+
+describe.skipIf(lacksMachine)('without holds', () => {
+  test('a stress test with short goroutines loses an update in every run, unless the code is correct', async () => {
+    const cwd = folderWith({});
+    cpSync(packagePath('tests', 'go', 'stress'), cwd, { recursive: true });
+    const { stdout } = await type('labs go test -count 5', cwd);
+    expect(stdout.match(/(?<=^labs: ).*failed in.*/gm)).toEqual([
+      'TestLostUnderLocks failed in 5 of 5 runs',
+      'TestLostInAtomics failed in 5 of 5 runs',
+      'TestLostWhileComputing failed in 5 of 5 runs',
+      '1 other test failed in 0 of 5 runs',
+    ]);
   });
 });
 

@@ -25,6 +25,7 @@ describe('the search for the deciding pause', () => {
     ['last needed', 'a longer one passes', { withOnly: async ({ hold }) => hold.ms === 5 }],
     ['last needed', 'another seed fails without holds', { withoutHolds: async (offset) => offset === 4 }],
     ['deadline', 'the test does not wait so long', { missesDeadline: async () => true }],
+    ['sleep', 'the test passes if it sleeps longer', { outlastsSleep: async () => true }],
   ])('answers "%s" if %s', async (kind, _, changes) => {
     expect(await blameHold({ ...replays, ...changes })).toMatchObject({ kind, pause: HOLDS[37] });
   });

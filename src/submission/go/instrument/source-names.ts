@@ -14,7 +14,7 @@ const WRITTEN = [
   String.raw`&(${NAME})\)`,
 ].map((source) => new RegExp(source));
 /** `src/sdk/go/prepare/holds.go` */
-const SITE = /labsnode\.At\("([^"]*)"\)/;
+const SITE = /(?<!defer )labsnode\.At\("([^"]*)"\)/;
 const LOCKED = new RegExp(String.raw`(?<![\w.\]])(${NAME})\.(?:Try)?R?Lock\(\)`);
 
 /**

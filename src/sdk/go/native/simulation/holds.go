@@ -7,10 +7,16 @@ type LabsWalker struct {
 	Goroutine uint64
 	LastSite  string
 	Locks     int
+	// When its last sleep in a test began.
+	SleptAtMs int64
 }
 
 // LabsHoldCounts counts for all processes together, so one number names a hold or a passing of a site.
-type LabsHoldCounts struct{ Holds, Passings uint32 }
+type LabsHoldCounts struct {
+	Holds, Passings uint32
+	// The end of the last hold.
+	UntilMs int64
+}
 
 func LabsPlannedHolds() *LabsHoldPlan   { return &labsRun.holds }
 func LabsCountedHolds() *LabsHoldCounts { return &labsWorld().holdCounts }
@@ -30,18 +36,13 @@ func LabsMayHold() (mayYield, maySleep bool) {
 	return labsMaySwitch(gp), labsMayInterrupt(gp)
 }
 
-// LabsHold lets the other goroutines run. The goroutine keeps its costs, so a loop that polls still has to rest.
+// LabsHold lets the other goroutines run.
 func LabsHold(ns int64) {
-	gp := getg()
-	spentNs := labsSpentNs
-	gp.labs.isInterrupted = true
 	if ns == 0 {
-		Gosched()
+		labsInterrupt(getg(), Gosched)
 	} else {
-		timeSleep(ns)
+		labsInterrupt(getg(), func() { timeSleep(ns) })
 	}
-	gp.labs.isInterrupted = false
-	labsSpentNs = spentNs
 }
 
 // LabsSkipTime advances the clock, and lets no other goroutine run.

@@ -23,12 +23,12 @@ func LabsGoroutine() (id uint64, label *uintptr, isPanicking bool) {
 
 // LabsAside calls a function while the clock and the random numbers stand still.
 func LabsAside(f func()) {
-	random, spentNs := labsRandom, labsSpentNs
+	random, spentNs, sliceNs := labsRandom, labsSpentNs, labsSliceNs
 	labsIsAside++
 	f()
 	labsIsAside--
 	labsRandom = random
-	labsSpentNs = spentNs
+	labsSpentNs, labsSliceNs = spentNs, sliceNs
 }
 
 // LabsMayWalkMaps is false if Go could take that for a race.

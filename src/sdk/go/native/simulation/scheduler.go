@@ -108,6 +108,7 @@ func labsIdle(timer int64) {
 	const meanLateNs = 100e3
 	labsObserve("pause")
 	labsSwitchesSinceIdle = 0
+	labsBeginSlice(labsFullSliceNs)
 	if timer == 0 || timer > labsNever/2 {
 		labsEndTurn(labsNever)
 	} else {
@@ -135,6 +136,7 @@ func labsSwitch(gp *g) {
 		gp.labs.rests = 0
 		gp.labs.hasPolled = false
 	}
+	labsSliceNs -= labsSpentNs
 	labsSpentNs = 0
 }
 
@@ -154,11 +156,7 @@ func labsWriteMap() {
 	if !labsMayInterrupt(gp) || labsDraw(&labsRandom.writes)%labsMeanMapWrites != 0 || runqempty(gp.m.p.ptr()) {
 		return
 	}
-	spentNs := labsSpentNs
-	gp.labs.isInterrupted = true
 	labsOpenMapWrites++
-	goyield()
+	labsInterrupt(gp, goyield)
 	labsOpenMapWrites--
-	gp.labs.isInterrupted = false
-	labsSpentNs = spentNs
 }
