@@ -31,7 +31,7 @@ export class AnswersSoFar {
     this.#show = show;
   }
 
-  note({ results, due }: Schedule): void {
+  note({ results, due, unsettled, isStopping }: Schedule): void {
     const all = [...results.values()];
     const endedCount = all.filter(({ work }) => work !== undefined).length;
     if (due.length === 0 || endedCount < GROWTH_MIN * this.#endedCount) return;
@@ -41,7 +41,8 @@ export class AnswersSoFar {
     this.#results = uniqueBy(built, (result) => (isPending(result.run) ? result.plannedRun.test : result));
     const document = this.#draw();
     const first = this.explaining === undefined ? this.#firstError(document) : undefined;
-    if (first === undefined) return;
+    // In a moment, it is known whether an earlier test fails, too.
+    if (first === undefined || (isStopping && unsettled.has(first.plannedRun))) return;
     // The report explains the failure again, and tells of an error.
     this.explaining = explainOne(this.#round, first)
       .catch(() => first)
@@ -51,10 +52,10 @@ export class AnswersSoFar {
       });
   }
 
-  /** A failure of the handout's test waits for its port. A command that is about to stop needs no early explanation. */
+  /** A failure of the handout's test waits for its port, if that is going to run. */
   #firstError(document: ReportDocument): FinishedRun | undefined {
     const [cause] = causesOf(document);
-    if (cause?.severity !== 'error' || (cause.failsCourse && this.#round.plan.settings.rules.stopsAt)) return undefined;
+    if (cause?.severity !== 'error') return undefined;
     const { id, seed, suite } = cause.run;
     if (suite === 'handout' && judge(document).tests.some((test) => test.id === id && test.isPending)) return undefined;
     return this.#results.find(

@@ -6,7 +6,7 @@ import { type FinishedRun, isFailure, isPending, LIMITS, type SkipReason, skippe
 import { WORK_OF_DEATH } from '../work.ts';
 import { PartRuns } from './part-runs.ts';
 import type { ScheduleRules } from './rules.ts';
-import { STAGES, type Stage } from './stages.ts';
+import { type Stage, stagesFor } from './stages.ts';
 import { StopRule } from './stop-rule.ts';
 
 export interface Schedule {
@@ -18,12 +18,15 @@ export interface Schedule {
   unsettled: Set<PlannedRun>;
   /** The failures that workers have found in advance, in runs that are beyond the budget. The results lack them. */
   surplus: FinishedRun[];
+  /** True if the command has something to fix, so that the runs which are due are no longer worth a long wait. */
+  isStopping: boolean;
 }
 
 /**
  * Decides the next runs of `labs test`, `labs ci` and `labs ui`. It goes through the stages as a single worker would, and decides
  * each run from the results before it. So the final schedule depends neither on the number of workers nor on the order in which
- * runs end. A run that a second worker has begun in advance may turn out not to be needed.
+ * runs end. A run that a second worker has begun in advance may turn out not to be needed. Real time enters only through the rules
+ * `overdue` and `isOutOfTime`.
  *
  * @param ended the results so far.
  */
@@ -33,9 +36,10 @@ export function schedule(
   rules: ScheduleRules,
 ): Schedule {
   const parts = groupsOf(plan, ({ test }) => partOf(test.id)).map((runs) => new PartRuns(runs));
+  const stages = stagesFor(rules);
   const stop = new StopRule(plan, rules);
   const decided = new Map<PlannedRun, FinishedRun>();
-  const due: { plannedRun: PlannedRun; rank: number[] }[] = [];
+  const due: { plannedRun: PlannedRun; stage: Stage; rank: number[] }[] = [];
   const unsettled = new Set<PlannedRun>();
   const waiting = new Set<LabTest | PartRuns>();
 
@@ -47,7 +51,8 @@ export function schedule(
       // A further seed costs about as much as the first one, which the budget can know in advance.
       const isOptional = plannedRun.isAdded || isHeldOriginal(plannedRun);
       const estimate = isOptional ? part.workOf(plannedRun) : undefined;
-      const reason = whySkipped(stop.reasonFor(plannedRun, { stage, part, spent }), spent + (estimate || 1), budget);
+      const stopped = stop.reasonFor(plannedRun, { stage, part, spent, hasEnded: ended.has(plannedRun) });
+      const reason = whySkipped(stopped, spent + (estimate || 1), budget);
       if (reason !== undefined && isOptional) continue;
       const result = (reason ? undefined : ended.get(plannedRun)) ?? skippedResult(plannedRun, reason ?? 'pending');
       const work = LIMITS.includes(result.run.status) && !plannedRun.test.original ? WORK_OF_DEATH : (result.work ?? 0);
@@ -56,7 +61,7 @@ export function schedule(
       part.add(plannedRun.test, { ...result, work });
       if (!isLuckTrial(plannedRun)) stop.note(plannedRun, result, { stage, part });
       if (isPending(result.run)) {
-        due.push({ plannedRun, rank: rankOf(plannedRun, stage, part, rules) });
+        due.push({ plannedRun, stage, rank: rankOf(plannedRun, { stages, stage, part }, rules) });
         waiting.add(part).add(plannedRun.test);
       }
       const scope = rules.skipsStalls || budget !== undefined ? part : plannedRun.test;
@@ -64,7 +69,7 @@ export function schedule(
     }
   }
 
-  for (const stage of STAGES) for (const part of parts) decide(stage, part);
+  for (const stage of stages) for (const part of parts) decide(stage, part);
   due.sort((a, b) => compareRanks(a.rank, b.rank));
   const isBeyondBudget = (each: PlannedRun) => !decided.has(each) || decided.get(each)?.run.skipReason === 'budget';
   const surplus = [...ended].flatMap(([planned, result]) =>
@@ -72,7 +77,13 @@ export function schedule(
       ? result
       : [],
   );
-  return { due: due.map(({ plannedRun }) => plannedRun), results: inPlanOrder(plan, decided), unsettled, surplus };
+  return {
+    due: due.map(({ plannedRun }) => plannedRun),
+    results: inPlanOrder(plan, decided),
+    unsettled,
+    surplus,
+    isStopping: stop.isStopping(due.map(({ stage }) => stage)),
+  };
 }
 
 /** A run that depends on the budget is not missed after a stop, either. */
@@ -84,8 +95,7 @@ function whySkipped(stopped: SkipReason | undefined, work: number, budget: numbe
 /** The handout's tests come first, then the runs that failed last time, and then the other stages. */
 function rankOf(
   plannedRun: PlannedRun,
-  stage: Stage,
-  part: PartRuns,
+  { stages, stage, part }: { stages: readonly Stage[]; stage: Stage; part: PartRuns },
   { history, remembered }: ScheduleRules,
 ): number[] {
   const isOfHandout =
@@ -95,7 +105,7 @@ function rankOf(
   return [
     Number(!isOfHandout),
     Number(!hasFailed),
-    STAGES.indexOf(stage),
+    stages.indexOf(stage),
     isFree ? history.workPerFailure(plannedRun) : 0,
   ];
 }

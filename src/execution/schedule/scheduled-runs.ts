@@ -24,6 +24,12 @@ const SCHEDULES_MAX = 500;
 const BATCH_SHARE_MAX = 0.05;
 /** Few correct native runs take this long. */
 const OVERDUE_MS = 5_000;
+/**
+ * The time for the last runs of a command that is stopping. A budget of work would not do, because one run may take a minute, and
+ * its work is known only afterwards.
+ */
+const LAST_RUNS_MS = 1_000;
+const TICK_MS = 100;
 
 /** Makes the runs that the scheduler asks for, several at a time. */
 export class ScheduledRuns {
@@ -36,6 +42,10 @@ export class ScheduledRuns {
   readonly #errors: unknown[] = [];
   readonly #changes = new Conditions();
   #changeCount = 0;
+  /** The number of runs that have a runner. The others wait for a build or an explanation. */
+  #playing = 0;
+  /** The time for which runs have played since the command began to stop; undefined before that. */
+  #stoppingMs: number | undefined;
 
   constructor(plan: readonly PlannedRun[], options: Options) {
     this.#plan = plan;
@@ -50,14 +60,20 @@ export class ScheduledRuns {
    */
   async run(rules: ScheduleRules): Promise<FinishedRun[]> {
     const searches = new PlannedSearches(this.#plan, this.#ended, rules.remembered);
+    const clock = setInterval(() => this.#tick(), TICK_MS);
     try {
       for (;;) {
-        const current = schedule(this.#plan, this.#ended, { ...rules, overdue: this.#overdue });
+        const isOutOfTime = this.#isOutOfTime;
+        const current = schedule(this.#plan, this.#ended, { ...rules, overdue: this.#overdue, isOutOfTime });
+        // A failure that a worker has found in advance may turn out to be beyond the budget.
+        this.#stoppingMs = current.isStopping ? (this.#stoppingMs ?? 0) : undefined;
+        if (isOutOfTime && !current.isStopping) continue;
         this.#options.onSchedule?.(current);
         if (current.due.length === 0) return [...current.results.values()];
         await this.#follow(current, searches, rules);
       }
     } finally {
+      clearInterval(clock);
       for (const run of this.#running.values()) run.abort();
       await this.#changes.until(() => this.#running.size === 0);
       for (const { runner } of this.#idle.splice(0)) runner.close();
@@ -87,7 +103,7 @@ export class ScheduledRuns {
       const seen = this.#changeCount;
       await this.#changes.until(() => this.#changeCount > seen);
       if (this.#errors.length > 0) throw this.#errors[0];
-    } while (this.#changeCount < lastChange);
+    } while (this.#changeCount < lastChange && !this.#isOutOfTime);
   }
 
   /** @param plannedRun the run that a search has chosen for its planned place, or else the planned run itself. */
@@ -102,7 +118,9 @@ export class ScheduledRuns {
         stopsAt === 'course' && planned.test.ports?.length && !planned.variation && code.consoleFd === undefined;
       const timer = mayBeOverdue ? setTimeout(() => this.#noteOverdue(planned), OVERDUE_MS) : undefined;
       stop.signal.addEventListener('abort', () => runner.close());
+      this.#playing++;
       release = () => {
+        this.#playing--;
         clearTimeout(timer);
         if (!stop.signal.aborted) this.#idle.push({ code, runner });
       };
@@ -128,6 +146,16 @@ export class ScheduledRuns {
     const [kept] = at < 0 ? [] : this.#idle.splice(at, 1);
     if (this.#idle.length > this.#options.jobs) this.#idle.shift()?.runner.close();
     return kept?.runner ?? new TestRunner(code);
+  }
+
+  get #isOutOfTime(): boolean {
+    return (this.#stoppingMs ?? 0) >= LAST_RUNS_MS;
+  }
+
+  #tick(): void {
+    if (this.#stoppingMs === undefined || this.#playing === 0 || this.#isOutOfTime) return;
+    this.#stoppingMs += TICK_MS;
+    if (this.#isOutOfTime) this.#noteChange();
   }
 
   #noteOverdue(planned: PlannedRun): void {

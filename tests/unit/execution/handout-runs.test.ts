@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { schedule } from '../../../src/execution/schedule/schedule.ts';
 import { untestedGoNote } from '../../../src/execution/seeking-races.ts';
 import { COURSE_NAMES, nameOf, OURS, originals, PIPE, playAll, runWith, TERMINAL } from './scheduled.ts';
 
@@ -53,27 +54,46 @@ test('in WebAssembly, each test of the handout follows its port, before any stri
 describe('in a terminal', () => {
   const failing = { 'TestReElection3A 1': runWith('failed') };
 
-  test('a failure of the course’s test leaves the first round, and the port that may explain it', () => {
-    expect(madeWith(failing, TERMINAL)).toEqual([...FIRST_ROUND, 're-election 1']);
+  const plan = [...OURS, ...originals()];
+  const named = (name: string) => plan.find((each) => nameOf(each) === name);
+  /** The schedule after only these runs have ended. */
+  const after = (runs, rules = TERMINAL) => {
+    const ended = Object.entries(runs).map(([name, run]) => [named(name), { plannedRun: named(name), run, work: 1 }]);
+    return schedule(plan, new Map(ended), rules);
+  };
+
+  test('a failure of the course’s test leaves only the first round', () => {
+    expect(madeWith(failing, TERMINAL)).toEqual(FIRST_ROUND);
   });
 
-  test('an error without a place gets a small budget of stricter tests', () => {
+  test('an error without a place gets the port of the first failing test, and then a few stricter tests', () => {
+    const both = { ...failing, 'TestManyElections3A 1': runWith('failed') };
+    expect(madeWith(both, { ...TERMINAL, seeksPlace: 'port' })).toEqual([...FIRST_ROUND, 're-election 1']);
     const runOf = (each) => failing[nameOf(each)] ?? runWith('passed', 10_000);
-    const { made } = playAll([...OURS, ...originals()], { ...TERMINAL, seeksPlace: true }, runOf);
+    const { made } = playAll(plan, { ...TERMINAL, seeksPlace: 'others' }, runOf);
     expect(made.filter(({ test, seed }) => test.isExtra && seed === 1)).toHaveLength(3);
   });
 
-  test('a panic needs no port, unless its stack gives no place', () => {
-    const panics = { 'TestReElection3A 1': runWith('crashed', 1_000, { thrown: 'panic' }) };
-    expect(madeWith(panics, TERMINAL)).toEqual(FIRST_ROUND);
-    expect(madeWith(panics, { ...TERMINAL, seeksPlace: true })).toContain('re-election 1');
+  test('a hang ends the round', () => {
+    expect(madeWith({ [FIRST_ROUND[0]]: runWith('timeout') }, TERMINAL)).toEqual([FIRST_ROUND[0]]);
   });
 
-  test('a hang ends the round', () => {
-    expect(madeWith({ [FIRST_ROUND[0]]: runWith('timeout') }, TERMINAL)).toEqual([
-      FIRST_ROUND[0],
-      'initial-election 1',
-    ]);
+  test('when the time is up, the runs that have ended count, and even an earlier test is given up', () => {
+    expect(after(failing)).toMatchObject({ isStopping: true, due: [named(FIRST_ROUND[0]), named(FIRST_ROUND[2])] });
+    const { due, results } = after({ ...failing, [FIRST_ROUND[2]]: runWith() }, { ...TERMINAL, isOutOfTime: true });
+    expect(due).toEqual([]);
+    expect(FIRST_ROUND.map((name) => results.get(named(name)).run.status)).toEqual(['skipped', 'failed', 'passed']);
+  });
+
+  test('the port that looks for a place runs although the time is up', () => {
+    const { due } = after(failing, { ...TERMINAL, isOutOfTime: true, seeksPlace: 'port' });
+    expect(due.map(nameOf)).toEqual(['re-election 1']);
+  });
+
+  test('no time runs out in a pipe, with --bail, or before the course’s verdict is in', () => {
+    expect(after(failing, PIPE).isStopping).toBe(false);
+    expect(after(failing, { stopsAt: 'any' }).isStopping).toBe(false);
+    expect(after({ 'two-candidates 1': runWith('failed') }).isStopping).toBe(false);
   });
 
   test('an overdue native run is given up if its port only repeats itself, and otherwise goes on', () => {
@@ -84,26 +104,30 @@ describe('in a terminal', () => {
     expect(madeWith({}, rules, handout).sort()).toEqual(madeWith({}).sort());
   });
 
-  test('an overdue native run whose port hangs is given up only after another test has failed', () => {
-    const handout = originals();
-    const rules = { ...TERMINAL, overdue: new Set([handout[1]]) };
-    const hangs = { 're-election 1': runWith('timeout', 1_000, { kind: 'liveness' }) };
-    expect(madeWith(hangs, rules, handout)).toContain(FIRST_ROUND[1]);
-    expect(madeWith({ ...hangs, [FIRST_ROUND[0]]: runWith('failed') }, rules, handout)).not.toContain(FIRST_ROUND[1]);
+  test('a stricter failure ends the command, after all seeds of the course’s tests', () => {
+    const made = madeWith({ 'two-candidates 1': runWith('failed') }, TERMINAL);
+    expect(made.filter((name) => name.startsWith('Test'))).toHaveLength(12);
+    expect(made.at(-1)).toBe('two-candidates 1');
+    expect(made).not.toContain('initial-election 1');
   });
 
-  test('an overdue native run goes on if its port has only missed a deadline that the tester has, too', () => {
-    const handout = originals();
-    const runs = {
-      [FIRST_ROUND[0]]: runWith('failed'),
-      're-election 1': runWith('failed', 1_000, { kind: 'liveness' }),
-    };
-    expect(madeWith(runs, { ...TERMINAL, overdue: new Set([handout[1]]) }, handout)).toContain(FIRST_ROUND[1]);
+  test('without the handout’s tests, a stricter check that fails leaves the first round', () => {
+    const runs = { 'initial-election 1': { ...runWith('failed'), courseStatus: 'passed' } };
+    expect(madeWith(runs, TERMINAL, [])).toEqual(['initial-election 1', 're-election 1', 'many-elections 1']);
   });
 
-  test('a stricter failure stops nothing', () => {
-    const runs = { 'two-candidates 1': runWith('failed') };
-    expect(madeWith(runs, TERMINAL)).toEqual(madeWith(runs, PIPE));
+  test('a passing test still gets more seeds if its port fails the course’s checks', () => {
+    const made = madeWith({ 're-election 1': runWith('failed') }, TERMINAL);
+    expect(made.slice(made.indexOf('re-election 1') + 1)).toEqual(
+      Array.from({ length: 16 }, (_, at) => `TestReElection3A ${at + 5}`),
+    );
+  });
+
+  test('a passing part gets the runs of a pipe, with the ports after the stricter tests', () => {
+    const made = madeWith({}, TERMINAL);
+    expect(made.toSorted()).toEqual(madeWith({}).toSorted());
+    const lastStricter = OURS.findLast(({ test, seed }) => test.isExtra && !test.isSearch && seed === 1);
+    expect(made.indexOf('initial-election 1')).toBeGreaterThan(made.indexOf(nameOf(lastStricter)));
   });
 });
 

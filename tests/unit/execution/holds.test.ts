@@ -6,7 +6,7 @@ import { blameNatively } from '../../../src/execution/holds/blame-natively.ts';
 import { withHoldRuns } from '../../../src/execution/holds/hold-runs.ts';
 import { judgeRun } from '../../../src/execution/judge-run.ts';
 import { isHeldOriginal } from '../../../src/execution/plan.ts';
-import { nameOf, OURS, originals, PIPE, playAll, runWith, TERMINAL } from './scheduled.ts';
+import { nameOf, OURS, originals, PIPE, playAll, runWith } from './scheduled.ts';
 
 const HOLDS = Array.from({ length: 100 }, (_, at) => ({ hold: { at: `a.go:${at}`, ms: 5 }, atMs: at, after: '' }));
 
@@ -64,9 +64,9 @@ describe('the course’s tests with holds', () => {
   });
 
   test('end at a test’s first failure, which changes no other run', () => {
-    const failing = playAll(plan, TERMINAL, (each) => (isHeldOriginal(each) ? runWith('failed') : undefined));
+    const failing = playAll(plan, PIPE, (each) => (isHeldOriginal(each) ? runWith('failed') : undefined));
     expect(failing.made.filter(isHeldOriginal)).toHaveLength(originals().length);
-    expect(others(failing)).toEqual(others(playAll(plan, TERMINAL, () => undefined)));
+    expect(others(failing)).toEqual(others(playAll(plan, PIPE, () => undefined)));
   });
 
   test('do not run while one of them fails without holds', () => {
