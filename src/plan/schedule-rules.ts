@@ -48,6 +48,6 @@ export function rulesFor(
 }
 
 /** Some systems for CI give their jobs a terminal. */
-function isInteractive(): boolean {
+export function isInteractive(): boolean {
   return process.stdout.isTTY && !isInCi();
 }

@@ -11,7 +11,7 @@ export interface NextStep {
   purpose: string;
 }
 
-/** The last line of a report for people. Scripts read it, so its form never changes. */
+/** The last line of a report for people. Scripts read it from a pipe, so its form never changes. */
 export function tallyLine(document: ReportDocument, paint: ChalkInstance): string {
   const { passed, failed, skipped } = judge(document).tally;
   const { earned, points } = document.summary;

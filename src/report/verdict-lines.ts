@@ -20,6 +20,13 @@ export const VERDICT_MARKS = { passed: '✓', failed: '✗', open: '–' } as co
 const DETAILS_MAX = 3;
 const MESSAGE_CHARS_MAX = 200;
 
+interface Quoting {
+  /** True to quote only the first of the failing tests. */
+  isBrief?: boolean | undefined;
+  /** The error that stands above the verdict. Its message is not repeated. */
+  shown?: Cause | undefined;
+}
+
 type CourseTest = JudgedTest & { course: CourseVerdict };
 
 /** A verdict with the runs on which it rests. */
@@ -30,19 +37,18 @@ type Counted = Pick<JudgedTest, 'verdict' | 'runs' | 'isPending' | 'isCutShort'>
  * account for the tally. A tick is final: a line has none while runs are pending, or after an interruption.
  *
  * @param causes those of the whole report.
- * @param isBrief true to quote only the first of the failing tests.
  */
 export function verdictLines(
   parts: readonly PartReport[],
   causes: readonly Cause[],
-  isBrief: boolean = false,
+  quoting: Quoting = {},
 ): VerdictLine[] {
-  const lines = linesOf(parts, causes, isBrief);
+  const lines = linesOf(parts, causes, quoting);
   const isInterrupted = parts.some(({ tests }) => tests.some(({ skipReason }) => skipReason === 'interrupted'));
   return lines.map((line) => (isInterrupted && line.state === 'passed' ? { ...line, state: 'open' } : line));
 }
 
-function linesOf(parts: readonly PartReport[], causes: readonly Cause[], isBrief: boolean): VerdictLine[] {
+function linesOf(parts: readonly PartReport[], causes: readonly Cause[], quoting: Quoting): VerdictLine[] {
   const { tests } = judge({ parts });
   if (tests.every(({ runs }) => runs[0]?.suite === undefined)) return countLine('tests', tests);
   const ofCourse = tests.filter((test): test is CourseTest => test.course !== undefined);
@@ -60,19 +66,16 @@ function linesOf(parts: readonly PartReport[], causes: readonly Cause[], isBrief
   const hasFailure = found.length > 0 || ours[0]?.state === 'failed' || differing.some(isRed);
   const isOpen = ours[0]?.state !== 'passed' || differing.length > 0 || tests.some(({ isPending }) => isPending);
   const state = hasFailure ? 'failed' : isOpen ? 'open' : 'passed';
-  return [...courseLine(ofCourse, isBrief), ...(text === undefined ? [] : [{ state, text, details } as const])];
+  return [...courseLine(ofCourse, quoting), ...(text === undefined ? [] : [{ state, text, details } as const])];
 }
 
 function isRed({ verdict }: Counted): boolean {
   return verdict === 'failed' || verdict === 'undecided';
 }
 
-function courseLine(tests: readonly CourseTest[], isBrief: boolean): VerdictLine[] {
+function courseLine(tests: readonly CourseTest[], quoting: Quoting): VerdictLine[] {
   const ports = tests.filter(({ runs }) => runs.every(({ suite }) => suite === 'course'));
-  const name =
-    ports.length === tests.length
-      ? 'our versions of the course’s tests'
-      : `the course’s tests${ports.length > 0 ? ' and our versions' : ''}`;
+  const name = `the course’s tests${ports.length > 0 && ports.length < tests.length ? ' and our versions' : ''}`;
   const lucky = ports.filter(({ runs }) => runs.some(({ luck }) => luck !== undefined)).length;
   return countLine(
     name,
@@ -80,7 +83,7 @@ function courseLine(tests: readonly CourseTest[], isBrief: boolean): VerdictLine
   ).map(({ state, text }) => ({
     state: state === 'passed' && lucky > 0 ? 'open' : state,
     text: lucky > 0 ? `${text}; ${lucky} passed only by luck` : text,
-    details: failureDetails(tests, isBrief),
+    details: failureDetails(tests, quoting),
   }));
 }
 
@@ -119,7 +122,7 @@ function runsText(tests: readonly Counted[], arePassing: boolean): string {
 }
 
 /** `TestBackup3B fails 3 of 4 runs: one(5) failed to reach agreement`. Only the course's own tester is quoted. */
-function failureDetails(tests: readonly CourseTest[], isBrief: boolean): string[] {
+function failureDetails(tests: readonly CourseTest[], { isBrief, shown }: Quoting): string[] {
   // The ports of one long test share its name.
   const isShared = (test: CourseTest) => tests.some((other) => other !== test && other.name === test.name);
   const failing = tests
@@ -128,10 +131,11 @@ function failureDetails(tests: readonly CourseTest[], isBrief: boolean): string[
   const room = failing.length > DETAILS_MAX ? DETAILS_MAX - 1 : DETAILS_MAX;
   const told = failing.slice(0, isBrief ? 1 : room);
   const others = failing.slice(told.length).map(({ name }) => name);
+  const shownFailure = (shown?.severity === 'error' && shown.course?.failure) || shown?.failure;
   const lines = told.map(({ name, course: { runs, failures } }) => {
     const count = runs.length === 1 ? 'fails its one run' : `fails ${failures.length} of ${runs.length} runs`;
     const message = failures[0]?.suite === 'handout' ? failures[0].failure?.message : '';
-    return `${name} ${count}${message ? `: ${shownLine(message, MESSAGE_CHARS_MAX)}` : ''}`;
+    return `${name} ${count}${message && message !== shownFailure?.message ? `: ${shownLine(message, MESSAGE_CHARS_MAX)}` : ''}`;
   });
   return others.length === 0 ? lines : [...lines, `also failing: ${firstNames(others, 2).join(', ')}`];
 }
@@ -157,6 +161,7 @@ function differenceText({ course, verdict, runs }: CourseTest, count: number): s
     return `${count} ${kind} ${tests} ${fail} our stricter checks`;
   const stopped = `${word('was', 'were')} stopped, which counts as skipped`;
   const result = { passed: pass, failed: fail, undecided: 'could not be judged', skipped: stopped }[verdict];
+  if (runs.every(({ portOf }) => portOf === undefined)) return `${count} ${kind} ${tests} ${result} in a further run`;
   return `our ${word('version', 'versions')} of ${count} ${kind} ${tests} ${result}`;
 }
 

@@ -35,16 +35,22 @@ export function portsName(year: number | undefined): string {
   return `versions of the ${year ?? 'course’s'} tests`;
 }
 
-/** `The course’s tests: 10 of 10. Our versions of the 2026 tests: 10 of 10. Our stricter tests: 9 of 11.` */
-export function verdictsText({ course, year, handout, extra, furtherFailures }: Verdicts, between = ' '): string {
+/**
+ * `The course’s tests: 10 of 10. Our versions of the 2026 tests: 10 of 10. Our stricter tests: 9 of 11.`
+ *
+ * @param namesPorts false for a reader who knows the course's tests only through their ports.
+ */
+export function verdictsText({ course, year, handout, extra, furtherFailures }: Verdicts, namesPorts = true): string {
+  const ports = namesPorts ? `Our ${portsName(year)}` : 'The course’s tests';
   return [
     handout && `The course’s tests: ${handout.passed} of ${handout.tests}.`,
-    course.tests > 0 && `Our ${portsName(year)}: ${course.passed} of ${course.tests}.`,
+    course.tests > 0 && `${ports}: ${course.passed} of ${course.tests}.`,
     extra.tests > 0 && `Our stricter tests: ${extra.passed} of ${extra.tests}.`,
-    furtherFailures > 0 && `Our stricter checks fail in ${furtherFailures} of our versions.`,
+    furtherFailures > 0 &&
+      `Our stricter checks fail in ${furtherFailures} of ${namesPorts ? 'our versions' : 'the course’s tests'}.`,
   ]
     .filter(Boolean)
-    .join(between);
+    .join(' ');
 }
 
 /** A default run has fewer seeds, and needs no count of them. */
@@ -59,8 +65,5 @@ export function seedsText(runs: readonly TestReport[]): string | undefined {
   const seeds = new Set(own.map(({ seed }) => seed));
   if (seeds.size < COUNTED_SEEDS_MIN || own.some(({ status }) => status === 'skipped')) return undefined;
   const passed = seeds.size - new Set(own.filter((run) => !passesCourse(run)).map(({ seed }) => seed)).size;
-  const which = own.some(({ suite }) => suite === 'handout')
-    ? 'the course’s tests'
-    : 'our versions of the course’s tests';
-  return `In the simulation, ${passed} of ${seeds.size} seeds pass all of ${which} that ran.`;
+  return `In the simulation, ${passed} of ${seeds.size} seeds pass all of the course’s tests that ran.`;
 }

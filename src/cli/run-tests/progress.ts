@@ -7,10 +7,9 @@ import type { Schedule } from '../../execution/schedule/schedule.ts';
 import { tokenOf } from '../../execution/token.ts';
 import type { Style } from '../../plan/plan-reports.ts';
 import { asideLines } from '../../report/asides.ts';
-import type { NextStep } from '../../report/closing-lines.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import { closingText, partHeading } from '../../report/formats/list.ts';
-import { reportText } from '../../report/formats/text.ts';
+import { reportText, type Surroundings } from '../../report/formats/text.ts';
 import { excusingUnjudged } from '../../report/judgement.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
 import { type Terminal, testLine } from '../../report/test-line.ts';
@@ -28,12 +27,7 @@ export interface Progress {
   onSchedule(this: void, schedule: Schedule): void;
   /** Shows a text above the spinner until the report replaces it. Absent unless the default report has a spinner. */
   showSoFar?: ((text: string) => void) | undefined;
-  finish(
-    document: ReportDocument,
-    next?: readonly NextStep[],
-    notes?: readonly string[],
-    changes?: readonly string[],
-  ): void;
+  finish(document: ReportDocument, surroundings?: Omit<Surroundings, 'terminal'>): void;
   /** Removes the spinner, which would keep the process alive after an error. */
   stop(): void;
 }
@@ -149,19 +143,22 @@ export async function createProgress({
           }
         : undefined,
     stop: () => spinner?.stop(),
-    finish(document, next = [], notes = [], changes = []) {
+    finish(document, surroundings = {}) {
+      const { notes = [], next = [], hasStopped = false } = surroundings;
       spinner?.stop();
       const seconds = ((Date.now() - startedAtMs) / 1000).toFixed(1);
+      // The time belongs to the tally, which an early stop leaves out.
+      const time = hasStopped ? '' : `   ${chalk.dim(`${seconds} s`)}`;
       const shown = presentable(document, MAX_TEXT_CHARS);
       if (style === 'text') {
         if (title !== undefined) write(`${chalk.dim(wrapText('', title, terminal?.columns))}\n`);
-        return write(`${reportText(shown, chalk, { terminal, notes, changes, next })}   ${chalk.dim(`${seconds} s`)}`);
+        return write(`${reportText(shown, chalk, { ...surroundings, terminal })}${time}`);
       }
-      const closing = closingText(shown, chalk, { terminal, next });
+      const closing = closingText(shown, chalk, { terminal, next, hasStopped });
       const unported = shown.parts.flatMap(({ tests }) => tests.filter(({ whyNoPort }) => whyNoPort));
       for (const note of [...asideLines(unported), ...notes])
         write(`\n${chalk.yellow(wrapText('', note, terminal?.columns))}`);
-      write(`\n${closing.trimEnd()}   ${chalk.dim(`${seconds} s`)}`);
+      write(`\n${closing.trimEnd()}${time}`);
     },
   };
 }

@@ -8,11 +8,13 @@ import { isPending, skippedResult } from '../../execution/run-result.ts';
 import type { Schedule } from '../../execution/schedule/schedule.ts';
 import { runsOf } from '../../plan/plan.ts';
 import { sameCodeOptions } from '../../plan/replay-context.ts';
+import { isInteractive } from '../../plan/schedule-rules.ts';
 import type { Workspace } from '../../plan/workspace.ts';
 import { causesOf } from '../../report/causes.ts';
 import type { ReportDocument, RunContext } from '../../report/document.ts';
 import type { RoundListener, TestRound } from '../../round/test-round.ts';
 import { type Changes, noteLastRun } from '../last-run.ts';
+import { windowColumns } from '../window-columns.ts';
 import { AnswersSoFar } from './answers-so-far.ts';
 import { nextStep, nextSteps } from './next-steps.ts';
 import { createProgress } from './progress.ts';
@@ -73,22 +75,34 @@ export async function openScreen(
       const ofRound = round.notesOn(document, context);
       if (style === undefined) printNotes('note', ofRound);
       const passed = style === 'text' && ofRound.length === 0 ? passedNote(document, config, settings.seeds.count) : [];
-      progress.finish(
-        document,
-        settings.checksDeterminism ? [] : steps,
-        [...stubs.notes, ...passed, ...notes, ...ofRound],
+      progress.finish(document, {
+        next: settings.checksDeterminism ? [] : steps,
+        notes: [...stubs.notes, ...passed, ...notes, ...ofRound],
         changes,
-      );
+        hasStopped: isInteractive() && (latest?.isStopping === true || isCutShort(document)),
+      });
     },
   };
 }
 
-/** `fixed: TestBackup3B`, and `new: …` for the tests that have passed before. */
+function isCutShort({ parts }: ReportDocument): boolean {
+  return parts.some(({ tests }) =>
+    tests.some(({ skipReason }) => skipReason === 'bail' || skipReason === 'interrupted'),
+  );
+}
+
+/** `fixed: TestBackup3B; new: …`, with as many names as fit into a row. A new failure is that of a test which has passed before. */
 function changeLines({ fixed, broken }: Changes): string[] {
-  return Object.entries({ fixed, new: broken }).flatMap(([label, names]) => {
-    const more = names.length > NAMES_MAX ? ` and ${names.length - NAMES_MAX} more` : '';
-    return names.length === 0 ? [] : `${label}: ${names.slice(0, NAMES_MAX).join(', ')}${more}`;
-  });
+  const changed = Object.entries({ fixed, new: broken }).filter(([, names]) => names.length > 0);
+  const lineWith = (namesMax: number) =>
+    changed.map(([label, names]) => `${label}: ${namesText(names, namesMax)}`).join('; ');
+  const fits = (line: string) => line.length <= (windowColumns() ?? Number.POSITIVE_INFINITY);
+  return changed.length === 0 ? [] : [[lineWith(NAMES_MAX), lineWith(1)].find(fits) ?? lineWith(0)];
+}
+
+function namesText(names: readonly string[], max: number): string {
+  if (max === 0) return names.length === 1 ? '1 test' : `${names.length} tests`;
+  return `${names.slice(0, max).join(', ')}${names.length > max ? ` and ${names.length - max} more` : ''}`;
 }
 
 /** The line that names the code and the course of a report. A pipe gets one only if the code is not the user's. */

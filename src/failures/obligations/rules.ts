@@ -97,6 +97,7 @@ export const RULES = {
   'only-maybe':
     'a clerk retries a put until it gets a reply, and returns ErrMaybe only if that is ErrVersion and the request was sent more than once',
   'lock-maybe': 'after ErrMaybe, read the key again: you hold the lock if and only if the value is your own unique id',
+  'lock-refused': 'a put that is refused has not taken the lock: check its result, and try again',
   'lock-release':
     'after ErrMaybe, read the key again: you have released the lock if and only if the value is no longer your own id',
   'lock-mark': 'each client identifies itself in the lock’s value by its own random id',

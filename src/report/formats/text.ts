@@ -11,6 +11,7 @@ import type { ReportFormat } from '../format.ts';
 import { judge } from '../judgement.ts';
 import { sumPoints } from '../points.ts';
 import { pollingNote } from '../polling-note.ts';
+import { stopLines } from '../stop-lines.ts';
 import type { Terminal } from '../test-line.ts';
 import { outcomesOf } from '../test-outcome.ts';
 import { VERDICT_MARKS, type VerdictLine, verdictLines } from '../verdict-lines.ts';
@@ -30,6 +31,8 @@ export interface Surroundings {
   /** Lines about the changes since the last command. */
   changes?: readonly string[];
   next?: readonly NextStep[];
+  /** True if the command has stopped early, in a terminal. */
+  hasStopped?: boolean;
 }
 
 /** At most this many warnings fit a screen, beside the one in full. */
@@ -37,7 +40,7 @@ const WARNINGS_MAX = 4;
 
 /** A terminal scrolls, so the most important things come last. They are shortened if the first error would leave the window. */
 export function reportText(document: ReportDocument, paint: ChalkInstance, surroundings: Surroundings = {}): string {
-  const { terminal, notes = [], changes = [], next = [] } = surroundings;
+  const { terminal, notes = [], changes = [], next = [], hasStopped } = surroundings;
   const wrapped = (words: string) => wrapText('', words, terminal?.columns);
   const { parts } = document;
   const runs = parts.flatMap(({ tests }) => tests);
@@ -52,14 +55,15 @@ export function reportText(document: ReportDocument, paint: ChalkInstance, surro
   ];
   const lastScreen = (isBrief: boolean) => [
     causes.slice(0, 1).map((cause) => causeText(cause, paint, terminal?.columns, { isBrief })),
-    [summaryOf(parts, causes, paint, terminal?.columns, isBrief)],
-    closing,
+    ...(hasStopped
+      ? [stopLines(document, causes, paint, surroundings)]
+      : [[summaryOf(parts, causes, paint, terminal?.columns, isBrief)], closing]),
   ];
   const whole = paragraphsText(lastScreen(false));
   // The prompt takes a row, too.
   const fits = terminal?.rows === undefined || whole.split('\n').length < terminal.rows;
   return paragraphsText([
-    parts.length > 1 ? parts.map((part) => summaryOf([part], causes, paint, terminal?.columns)) : [],
+    parts.length > 1 && !hasStopped ? parts.map((part) => summaryOf([part], causes, paint, terminal?.columns)) : [],
     figuresOf(document).map((line) => paint.dim(wrapped(line))),
     asideLines(runs).map((line) => paint.yellow(wrapped(line))),
     notes.map(wrapped),
@@ -108,7 +112,7 @@ function summaryOf(
   const heading = first && parts.length === 1 ? partHeading(first, paint) : paint.bold('All parts together');
   return [
     `${heading}   ${paint.dim(`${sum('earned')} of ${sum('points')} points`)}`,
-    ...verdictLines(parts, causes, isBrief).map((line) => verdictText(line, paint, columns)),
+    ...verdictLines(parts, causes, { isBrief, shown: causes[0] }).map((line) => verdictText(line, paint, columns)),
   ].join('\n');
 }
 
@@ -139,7 +143,7 @@ export function textSoFar(
   const errors = causesOf(document).filter((cause) => cause.severity === 'error');
   const first = errors.filter(({ outcomes }) => outcomes.some(({ id }) => id === explainedId)).slice(0, 1);
   const parts = document.parts.flatMap((part) => {
-    const lines = verdictLines([part], first).map((line) => verdictText(line, paint, columns));
+    const lines = verdictLines([part], first, { shown: first[0] }).map((line) => verdictText(line, paint, columns));
     return lines.length === 0 ? [] : [partHeading(part, paint), ...lines];
   });
   // Nobody knows yet which tests it fails, and what that costs.

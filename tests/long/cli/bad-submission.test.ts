@@ -182,7 +182,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
         fails     TestInitialElection2A; costs 2 points
 
       2A  Raft: leader election   0 of 2 points
-        ✗ our versions of the course’s tests: 0 of 1 pass, after 6 runs
+        ✗ the course’s tests: 0 of 1 pass, after 6 runs
           TestInitialElection2A fails 6 of 6 runs
 
       next: labs explain --submission DIR   # shows what led to this error
@@ -221,7 +221,7 @@ describe('a submission that misbehaves while it runs fails its test, with the re
         fails     TestInitialElection2A; costs 2 points
 
       2A  Raft: leader election   0 of 2 points
-        ✗ our versions of the course’s tests: 0 of 1 pass, after one run
+        ✗ the course’s tests: 0 of 1 pass, after one run
           TestInitialElection2A fails its one run
 
       0 passed, 1 failed   0 of 2 points   N s"

@@ -28,10 +28,10 @@ test('two mistakes are two entries, and the one to fix first comes last', async 
   expect(withoutNotes(stderr)).toMatch(/^first failure: [^\s@]+: /);
   expect(text).toMatchInlineSnapshot(`
     "1  MapReduce   0 of 1 points
-      ✗ our versions of the course’s tests: 0 of 1 pass, after one run
+      ✗ the course’s tests: 0 of 1 pass, after one run
         1/wc fails its one run
     2A  Raft: leader election   2 of 2 points
-      ✓ our versions of the course’s tests: 1 of 1 pass, in one run
+      ✓ the course’s tests: 1 of 1 pass, in one run
     2C  Raft: persistence   0 of 2 points
       ✗ our stricter tests: 0 of 1 pass, after one run
 
@@ -45,7 +45,7 @@ test('two mistakes are two entries, and the one to fix first comes last', async 
       fails     1/wc; costs 1 point
 
     All parts together   2 of 5 points
-      ✗ our versions of the course’s tests: 1 of 2 pass, in one run
+      ✗ the course’s tests: 1 of 2 pass, in one run
         1/wc fails its one run
       ✗ our stricter tests: 0 of 1 pass, after one run
 
@@ -86,7 +86,7 @@ test('the report says what an edit has fixed and broken, and a passing part is s
     "Part 2A has passed. To look for rarer bugs, add --seeds 20.
 
     2A  Raft: leader election   13 of 13 points
-      ✓ our versions of the course’s tests: 3 of 3 pass, each in one run
+      ✓ the course’s tests: 3 of 3 pass, each in one run
       ✓ our stricter tests: 7 of 7 pass, each in one run
 
     next: labs test 2B   # tests the next part (Raft: log)

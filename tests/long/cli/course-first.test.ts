@@ -38,7 +38,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
     const cwd = lockHandout(LOCK_BUGS.takesMaybeForSuccess);
     const { stdout, exitCode } = await labs(['test', '--jobs', '1'], { cwd });
     expect(stdout).toMatch(
-      /✗ the course’s tests: 1 of 2 pass, in one run\n {4}TestManyClientsUnreliable fails [1-4] of 4 runs: two clients hold the lock\n/,
+      /✗ the course’s tests: 1 of 2 pass, in one run\n {4}TestManyClientsUnreliable fails [1-4] of 4 runs\n/,
     );
     expect(stdout).not.toMatch(/tests miss|\bports?\b/);
     expect(exitCode).toBe(1);

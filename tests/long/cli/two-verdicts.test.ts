@@ -49,7 +49,7 @@ describe('the course’s verdict', () => {
     );
     expect(stdout).toContain('ours       TestUnreliableAgree3C passes: this is a stricter check');
     expect(stable(stdout).split('\n').slice(-2)).toEqual([
-      'Our versions of the 2026 tests: 1 of 1. Our stricter tests: 1 of 1. Our stricter checks fail in 1 of our versions.',
+      'The course’s tests: 1 of 1. Our stricter tests: 1 of 1. Our stricter checks fail in 1 of the course’s tests.',
       '1 passed, 1 failed   1 of 2 points   N s',
     ]);
   });
@@ -83,7 +83,7 @@ describe('the course’s verdict', () => {
 
   it('counts the seeds that pass, and predicts nothing about the course’s grader', async () => {
     const { stdout } = await labs(['test', '2A/initial-election', '--seeds', '20', '--jobs', '1']);
-    expect(stdout).toContain('✓ our versions of the course’s tests: 1 of 1 pass, in 20 of 20 runs\n');
+    expect(stdout).toContain('✓ the course’s tests: 1 of 1 pass, in 20 of 20 runs\n');
     expect(stdout).not.toMatch(/chance|grader/);
   });
 
@@ -97,7 +97,7 @@ describe('the course’s verdict', () => {
     const { stdout } = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent]);
     expect(stdout).toMatch(/– our versions .*: 1 of 1 pass, .*; 1 passed only by luck\n/);
     const [, replay] = /TestInitialElection2A passed by luck: .* of \d+ more seeds\n +replay +labs (.*)/.exec(stdout);
-    expect((await labs(replay.split(' '))).stdout).toContain('Our versions of the 2022 tests: 0 of 1.');
+    expect((await labs(replay.split(' '))).stdout).toContain('The course’s tests: 0 of 1.');
     const strict = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent, '--strict']);
     expect(strict.stdout).toMatch(/passed by luck: .*\n +replay .* --submission \S+ --suite course --no-strict\n/);
   });
@@ -105,7 +105,7 @@ describe('the course’s verdict', () => {
   it('is complete with --bail, although a stricter check has failed', async () => {
     const tests = ['3C/unreliable-agree', '3C/figure-8-commit', '3B/basic-agree'];
     const { stdout } = await test(buggyReference(followerDoesNotPersist), ...tests, '--bail');
-    expect(stdout.match(/✓ our versions of the course’s tests: 1 of 1 pass/g)).toHaveLength(2);
+    expect(stdout.match(/✓ the course’s tests: 1 of 1 pass/g)).toHaveLength(2);
     expect(stdout).toContain('✗ labs found 1 more bug, which the course’s tests miss\n');
     expect(stdout).toMatch(/fails +our version of TestUnreliableAgree3C.*1 passed, 1 failed, 1 skipped/s);
   });
@@ -294,7 +294,7 @@ describe('the first hour', () => {
       "Lab 3B (raft) is not begun: start in raft.ts, which is still the stub.
 
       3B  Raft: log   0 of 23 points
-        – our versions of the course’s tests: 10 skipped
+        – the course’s tests: 10 skipped
         – our stricter tests: 11 skipped
 
       next: labs test 3B/basic-agree   # runs the first test anyway

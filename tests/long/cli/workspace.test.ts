@@ -65,7 +65,7 @@ describe('labs init', () => {
         fails     TestInitialElection2A; costs 2 points
 
       2A  Raft: leader election   0 of 2 points
-        ✗ our versions of the course’s tests: 0 of 1 pass, after 6 runs
+        ✗ the course’s tests: 0 of 1 pass, after 6 runs
           TestInitialElection2A fails 6 of 6 runs
 
       next: labs explain   # shows what led to this error

@@ -46,7 +46,7 @@ describe.skipIf(!hasGo())('in a handout with a stricter, a renamed and an added 
   test('its tests fail the command although the ports pass, and cost no points', async () => {
     const { stdout, exitCode } = await labs(['test', '2A', ...ONCE], { cwd });
     expect(stdout).toContain(
-      '✗ the course’s tests: 1 of 3 pass, in one run\n    TestInitialElection2A fails its one run: too slow\n',
+      '✗ the course’s tests: 1 of 3 pass, in one run\n    TestInitialElection2A fails its one run\n',
     );
     expect(stdout).toContain('\n3 passed, 2 failed   6 of 6 points');
     expect(exitCode).toBe(1);
@@ -54,7 +54,7 @@ describe.skipIf(!hasGo())('in a handout with a stricter, a renamed and an added 
 
   test('with the switch, only the ports run, and the report says so', async () => {
     const { stdout, exitCode } = await labs(['test', 'TestInitialElection2A', '--no-originals', ...ONCE], { cwd });
-    expect(stdout).toContain('\n  ✓ our versions of the course’s tests: 1 of 1 pass, in one run\n');
+    expect(stdout).toContain('\n  ✓ the course’s tests: 1 of 1 pass, in one run\n');
     expect(exitCode).toBe(0);
   });
 

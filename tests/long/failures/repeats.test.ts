@@ -64,6 +64,6 @@ test.skipIf(!hasGo())('a task that is given out again and again stops two tests,
   expect(exitCode).toBe(4);
   expect(stdout).toMatch(/worker \d has repeated itself.* loop +worker.go \d+ │ for /s);
   expect(stdout).toMatch(/^ +tests +\S+ and 1 more test; no verdict/m);
-  expect(stdout).toMatch(/– our versions of the course’s tests: \d+ skipped/);
+  expect(stdout).toMatch(/– the course’s tests: \d+ skipped/);
   expect(stdout).toMatch(/^0 passed, 0 failed, \d+ skipped /m);
 });

@@ -42,7 +42,7 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
         - button "2A leader election" [expanded]
       - switch "Run 2A after each save" [checked]
       - text: 0/2 points
-      - paragraph: "✗ Our versions of the course’s tests: 0 of 1 pass, after one run TestInitialElection2A fails its one run"
+      - paragraph: "✗ The course’s tests: 0 of 1 pass, after one run TestInitialElection2A fails its one run"
       - list:
         - listitem:
           - 'button "TestInitialElection2A: failed"': TestInitialElection2A

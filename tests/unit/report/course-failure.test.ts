@@ -111,8 +111,8 @@ test('a low window loses usual causes and repeated messages before it loses the 
   expect(whole.filter((line) => !brief.includes(line))).toEqual([
     '  hint      Usual causes: a lost reply',
     '',
-    '    TestB fails its one run: no agreement',
-    '    TestC fails its one run: no agreement',
+    '    TestB fails its one run',
+    '    TestC fails its one run',
     '',
   ]);
   expect(brief).toContain('    also failing: TestB, TestC');

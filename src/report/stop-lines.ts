@@ -1,0 +1,123 @@
+import type { ChalkInstance } from 'chalk';
+import { wrapText } from '../base/wrap-text.ts';
+import { type Cause, labelOf } from './causes.ts';
+import { type NextStep, nextLines } from './closing-lines.ts';
+import type { ReportDocument } from './document.ts';
+import { failsWithHolds, type JudgedTest, judge } from './judgement.ts';
+import type { Terminal } from './test-line.ts';
+import { VERDICT_MARKS, type VerdictLine } from './verdict-lines.ts';
+
+const VERDICT_ROWS_MAX = 2;
+
+/** The things that only the command knows, for the last rows of its report. */
+export interface Closing {
+  terminal?: Terminal | undefined;
+  /** Lines about the changes since the last command. */
+  changes?: readonly string[];
+  next?: readonly NextStep[];
+  /** True if the command has stopped early, in a terminal. */
+  hasStopped?: boolean;
+}
+
+interface StopVerdict {
+  state: VerdictLine['state'];
+  /** Wordings of the verdict, the fullest first. */
+  wordings: string[];
+}
+
+/** The tests that the verdict counts: the course's, if the report has any. */
+interface Counted {
+  /** `the course’s 8 tests` */
+  all: string;
+  tests: Pick<JudgedTest, 'name' | 'verdict' | 'runs' | 'isCutShort'>[];
+}
+
+/**
+ * The last rows of a terminal after an early stop: one verdict and one command. They have no points and no tally, because both would
+ * count tests that have not run.
+ */
+export function stopLines(
+  document: ReportDocument,
+  causes: readonly Cause[],
+  paint: ChalkInstance,
+  { terminal, changes = [], next = [] }: Closing,
+): string[] {
+  const { state, wordings } = stopVerdict(judge(document).tests, causes[0]);
+  const [part, otherPart] = document.parts;
+  const label = part !== undefined && otherPart === undefined ? `${part.id}: ` : '';
+  const mark = state === 'failed' ? paint.red(VERDICT_MARKS.failed) : paint.dim(VERDICT_MARKS.open);
+  const texts = wordings.map((words) => wrapText(`${mark} `, `${label}${words}`, terminal?.columns).split('\n'));
+  const verdict = texts.find((rows) => rows.length <= VERDICT_ROWS_MAX) ?? texts.at(-1) ?? [];
+  const command = nextLines(next.slice(0, 1), paint, terminal);
+  const between = changes.map((line) => wrapText('', line, terminal?.columns));
+  return [...verdict, ...(between.length === 0 && command.length > 0 ? [''] : between), ...command];
+}
+
+function stopVerdict(tests: readonly JudgedTest[], first: Cause | undefined): StopVerdict {
+  const counted = countedOf(tests);
+  if (counted.tests.some(({ verdict }) => verdict === 'failed'))
+    return { state: 'failed', wordings: failingWordings(counted, tests) };
+  const passing = passingText(counted);
+  const shown = first?.severity === 'error' ? tests.find(({ runs }) => runs.includes(first.run)) : undefined;
+  if (first === undefined || shown === undefined)
+    return { state: 'open', wordings: [`${passing ?? 'no test has ended'}.`] };
+  const error = errorText(first, shown);
+  return {
+    state: labelOf(first) === 'error' ? 'failed' : 'open',
+    wordings: passing === undefined ? [`${error}.`] : [`${passing}, but ${error}.`, `${error}.`],
+  };
+}
+
+function countedOf(tests: readonly JudgedTest[]): Counted {
+  // The ports of one long test share its name.
+  const nameOf = ({ id, name }: JudgedTest) => (tests.filter((each) => each.name === name).length > 1 ? id : name);
+  const ofCourse = tests.flatMap((test) => (test.course ? { ...test.course, name: nameOf(test) } : []));
+  return ofCourse.length > 0
+    ? { all: `the course’s ${ofCourse.length} tests`, tests: ofCourse }
+    : { all: `the ${tests.length} tests`, tests: tests.map((test) => ({ ...test, name: nameOf(test) })) };
+}
+
+/** `2 of the course’s 8 tests fail: TestA and TestB.`, and when the other tests will run. */
+function failingWordings({ all, tests }: Counted, everyTest: readonly JudgedTest[]): string[] {
+  const failing = tests.filter(({ verdict }) => verdict === 'failed');
+  const names = failing.map(({ name }) => name);
+  const isSingle = failing.length === 1;
+  const hasUnmade = tests.some(({ verdict, isCutShort }) => verdict === 'skipped' && isCutShort);
+  const count = `${hasUnmade ? 'at least ' : ''}${failing.length} of ${all} ${isSingle ? 'fails' : 'fail'}`;
+  const lists = [names.join(', '), ...(names.length > 2 ? [`${names[0]} and ${names.length - 1} more`] : [])];
+  const facts = tests.length === 1 ? [`${names[0]} fails`] : lists.map((list) => `${count}: ${list}`);
+  const hasUnmadeStricter = everyTest.some(
+    ({ verdict, runs, isCutShort }) => verdict === 'skipped' && isCutShort && runs[0]?.suite === 'extra',
+  );
+  const waiting = hasUnmade ? 'The others' : hasUnmadeStricter && 'Our stricter tests';
+  const outlook = waiting ? ` ${waiting} run once ${isSingle ? 'it passes' : 'these pass'}.` : '';
+  const sentences = facts.map((fact) => `${fact}${isSingle ? shareOf(failing[0]?.runs ?? []) : ''}.`);
+  return [...sentences.flatMap((sentence) => [`${sentence}${outlook}`, sentence]), `${count}.${outlook}`];
+}
+
+/** How often a test fails, if it has passed with other seeds. */
+function shareOf(runs: JudgedTest['runs']): string {
+  const statuses = runs.map(({ courseStatus, status }) => courseStatus ?? status).filter((each) => each !== 'skipped');
+  const failures = statuses.filter((status) => status !== 'passed').length;
+  return failures < statuses.length ? `, in ${failures} of ${statuses.length} runs` : '';
+}
+
+/** Undefined if no test has passed. */
+function passingText({ all, tests }: Counted): string | undefined {
+  const passing = tests.filter(({ verdict }) => verdict === 'passed');
+  if (passing.length === 0) return undefined;
+  const isOpen = passing.length < tests.length || tests.some(({ isCutShort }) => isCutShort);
+  const which =
+    tests.length === 1 ? tests[0]?.name : passing.length < tests.length ? `${passing.length} of ${all}` : all;
+  return `${which} ${passing.length === 1 ? 'passes' : 'pass'}${isOpen ? ' so far' : ''}`;
+}
+
+/** What has become of the run that an error shows, although none of the course's tests fails. */
+function errorText(cause: Cause, { name }: JudgedTest): string {
+  const { run } = cause;
+  if (labelOf(cause) === 'note') return `labs could not judge ${name}`;
+  if (run.suite === 'extra') return `our stricter test ${run.id} fails`;
+  if (failsWithHolds(run)) return `${name} fails if a goroutine pauses at a bad moment`;
+  if (run.portOf !== undefined) return `our version of ${name} fails`;
+  return `${name} fails ${run.strategy === undefined ? 'one of our stricter checks' : 'with another order of events'}`;
+}

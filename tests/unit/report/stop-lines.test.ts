@@ -1,0 +1,114 @@
+import { Chalk } from 'chalk';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { noteLastRun } from '../../../src/cli/last-run.ts';
+import { judgeOriginalRun } from '../../../src/execution/judge-run.ts';
+import { isPending, skippedResult } from '../../../src/execution/run-result.ts';
+import { schedule } from '../../../src/execution/schedule/schedule.ts';
+import { makePlan } from '../../../src/plan/make-plan.ts';
+import { runContext } from '../../../src/plan/run-context.ts';
+import { causesOf } from '../../../src/report/causes.ts';
+import { makeDocument } from '../../../src/report/document.ts';
+import { text } from '../../../src/report/formats/text.ts';
+import { stopLines } from '../../../src/report/stop-lines.ts';
+import { folderWith } from '../../cli/labs.ts';
+import { checkProperty } from '../../property.ts';
+import { nameOf, OURS, originals, PIPE, playAll, runWith, TERMINAL } from '../execution/scheduled.ts';
+
+const context = runContext(makePlan('list', [], { course: '2026', submission: packagePath('reference', 'labs') }));
+const PLAIN = new Chalk({ level: 0 });
+const CLOSING = {
+  terminal: { columns: 80, labs: 'labs' },
+  next: [{ command: 'labs explain', purpose: 'shows what led to this error' }],
+};
+const FAILS = runWith('failed');
+
+/** The report on 3A if the runs with these names do not simply pass. */
+function reportOn(runs, { handout = originals(), rules = TERMINAL } = {}) {
+  const runOf = (each) => judgeOriginalRun(each.test, runs[nameOf(each)] ?? runWith());
+  return makeDocument(playAll([...OURS, ...handout], rules, runOf).results, context);
+}
+
+const linesOf = (document, closing = CLOSING) => stopLines(document, causesOf(document), PLAIN, closing);
+const verdictOf = (document) => linesOf(document).slice(0, -2).join('').replace(/ {2}/g, ' ');
+
+test('failures of the course’s tests give one verdict and one command, without points or skipped tests', () => {
+  expect(linesOf(reportOn({ 'TestReElection3A 1': FAILS, 'TestManyElections3A 1': FAILS }))).toEqual([
+    '✗ 3A: 2 of the course’s 3 tests fail: TestReElection3A, TestManyElections3A. Our',
+    '  stricter tests run once these pass.',
+    '',
+    'next: labs explain   # shows what led to this error',
+  ]);
+});
+
+test.each([
+  [
+    { 'TestInitialElection3A 1': runWith('timeout') },
+    '✗ 3A: at least 1 of the course’s 3 tests fails: TestInitialElection3A. The others run once it passes.',
+  ],
+  [
+    { 'TestReElection3A 3': FAILS },
+    '✗ 3A: 1 of the course’s 3 tests fails: TestReElection3A, in 1 of 3 runs. Our stricter tests run once it passes.',
+  ],
+  [{ 'two-candidates 1': FAILS }, '✗ 3A: the course’s 3 tests pass, but our stricter test 3A/two-candidates fails.'],
+  [{ 're-election 1': FAILS }, '✗ 3A: the course’s 3 tests pass, but our version of TestReElection3A fails.'],
+])('verdict %# says what has failed', (runs, verdict) => {
+  expect(verdictOf(reportOn(runs))).toBe(verdict);
+});
+
+test('an interruption gives no tick, although every test has passed once', () => {
+  const handout = originals();
+  const ended = handout.map((plannedRun) => [
+    plannedRun,
+    { plannedRun, run: judgeOriginalRun(plannedRun.test, runWith()), work: 1 },
+  ]);
+  const results = [...schedule([...OURS, ...handout], new Map(ended), TERMINAL).results.values()].map((each) =>
+    isPending(each.run) ? skippedResult(each.plannedRun, 'interrupted') : each,
+  );
+  expect(verdictOf(makeDocument(results, context))).toBe('– 3A: the course’s 3 tests pass so far.');
+});
+
+test('without the handout’s tests, no verdict speaks of our versions', () => {
+  const runs = { 're-election 1': { ...FAILS, courseStatus: 'passed' } };
+  expect(verdictOf(reportOn(runs, { handout: [] }))).toBe(
+    '✗ 3A: the course’s 3 tests pass, but TestReElection3A fails one of our stricter checks.',
+  );
+  const stopped = { 're-election 2': runWith('inconclusive', 1_000, { cause: 'repeats' }) };
+  for (const each of [{}, { 're-election 1': FAILS }, stopped])
+    expect(text.render(reportOn(each, { handout: [], rules: PIPE }))).not.toMatch(/our version/i);
+});
+
+test('the verdict of a pipe quotes the tester, unless the error above it has done so', () => {
+  const runs = {
+    'TestReElection3A 1': runWith('failed', 1_000, { message: 'no leader' }),
+    'TestManyElections3A 1': runWith('failed', 1_000, { message: 'two leaders' }),
+  };
+  expect(text.render(reportOn(runs, { rules: PIPE }))).toContain(
+    '    TestReElection3A fails 1 of 4 runs\n    TestManyElections3A fails 1 of 4 runs: two leaders\n',
+  );
+});
+
+checkProperty(
+  'the last rows are at most four, of 80 columns',
+  fc.property(fc.array(fc.tuple(fc.integer({ min: 5, max: 70 }), fc.boolean()), { maxLength: 12 }), (drawn) => {
+    const tests = [[70, true], ...drawn].map(([length, fails], at) => ({
+      name: `Test${at}`.padEnd(length, 'x'),
+      fails,
+    }));
+    const runs = Object.fromEntries(tests.flatMap(({ name, fails }) => (fails ? [[`${name} 1`, FAILS]] : [])));
+    const document = reportOn(runs, { handout: originals(tests.map(({ name }) => name)) });
+    const lines = linesOf(document, { ...CLOSING, changes: ['fixed: TestBackup3B'] });
+    expect(lines.length).toBeLessThanOrEqual(4);
+    expect(lines.filter(({ length }) => length > 80)).toEqual([]);
+  }),
+  30,
+);
+
+test('a test is called fixed once, although its port has not run again', () => {
+  const folder = folderWith({});
+  const fixedIn = (document) => noteLastRun(folder, document, causesOf(document), {}).fixed;
+  fixedIn(reportOn({ 'TestReElection3A 1': FAILS, 're-election 1': FAILS }, { rules: PIPE }));
+  expect(fixedIn(reportOn({ 'TestManyElections3A 1': FAILS }))).toEqual(['TestReElection3A']);
+  expect(fixedIn(reportOn({}))).toEqual(['TestManyElections3A']);
+});
