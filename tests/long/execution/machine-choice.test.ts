@@ -67,7 +67,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('a handout’s o
     expect([line, `./kv ${line} -v`, ...others].map(editionOf)).toEqual([6, 6, 7, 6, 8, 5]);
     expect(readFlags(line.split(' '), {}).notes).toEqual([expect.stringContaining('add -edition 8')]);
     expect(() => editionOf('-edition 99')).toThrow('needs edition 99');
-    expect(() => editionOf('-edition 5')).toThrow("-edition expects 6 or 7 or 8 with -machine native, but got '5'");
+    expect(() => editionOf('-edition 5')).toThrow("-edition expects 6, 7 or 8 with -machine native, but got '5'");
     const { stdout } = await labs(['go', 'test', '-run', 'Wrong'], { cwd: join(cwd, 'handout', 'kv') });
     expect(stdout).toContain('-seed 1 -machine native -edition 8\n');
   });

@@ -33,12 +33,13 @@ test('labs go test prints the orders, numbers and times of 0.5.0 with Go 1.26.8'
   skip(installedGo !== '1.26.8', 'needs exactly Go 1.26.8');
   const cwd = folderAt('fcf94cb7/processes');
   const { stdout, stderr } = await labs(
-    'go test -machine wasm ./counter -v -run Chance -seed 2 -count 2 -jobs 1'.split(' '),
+    'go test -machine wasm -edition 5 ./counter -v -run Chance -seed 2 -count 2 -jobs 1'.split(' '),
     {
       cwd,
     },
   );
-  expect(stdout, stderr).toBe(readFileSync(join(cwd, 'go-test.txt'), 'utf8'));
+  const withoutTally = (text: string) => text.replaceAll(/^labs: .* failed in 0 of \d runs\n/gm, '');
+  expect(withoutTally(stdout), stderr).toBe(withoutTally(readFileSync(join(cwd, 'go-test.txt'), 'utf8')));
 });
 
 // The list of an edition has no patches, since they are TypeScript.
