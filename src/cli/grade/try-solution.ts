@@ -65,7 +65,7 @@ export async function trySolution(
   const { digest } = taken;
   if (digest === setting.passedDigest) return undefined;
   if (handout !== undefined) keepHandout(handout, codeFolder);
-  takePackages(setting.config, codeFolder);
+  takePackages(setting.config, codeFolder, { keepsResults: false });
   const folder = resolve(codeFolder, digest);
   const code = { digest, slowness: lookInFolder(folder, {}, ({ slowness }) => slowness) ?? 1 };
   const units = Object.values(solutionUnits(spec, code)).flat().length;

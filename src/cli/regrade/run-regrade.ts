@@ -110,7 +110,7 @@ async function regrade(
   }
   cpSync(old.codeFolder, folder.codeFolder, { recursive: true });
   takeHandout(spec, config, folder.codeFolder);
-  takePackages(config, folder.codeFolder);
+  printNotes('warning', takePackages(config, folder.codeFolder, { keepsResults: !isWholeRegrade(options) }));
   const entries = withSlowness(results.entries.map(migratedEntry), folder.codeFolder);
   const keyInNewRun = carriedKeys(spec, entries, grades);
   const carried = results.units.flatMap(({ labsVersion = old.spec.labsVersion, ...record }) => {
