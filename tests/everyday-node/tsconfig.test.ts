@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { RAFT_ENTRY } from '../../src/labs/raft/entry.ts';
+import { bundleSubmission } from '../../src/submission/typescript/bundle.ts';
 import { readTsconfig } from '../../src/submission/typescript/tsconfig.ts';
 import { TypeScriptSubmission } from '../../src/submission/typescript/typescript-submission.ts';
 import { labs } from '../cli/in-process.ts';
@@ -46,6 +47,35 @@ test.each([
   ],
 ])('an import is found through %s', async (_, name, files) => {
   expect(await printedBy({ ...importing(name), ...files })).toEqual(['found']);
+});
+
+/** Builds as grading does, for a course that offers version 1 of a package with a base. */
+function gradeWithBase(base, range) {
+  const paths = options({ paths: { '@/*': [`\${configDir}/lib/*`] } });
+  const packages = folderWith({
+    'node_modules/@course/base/package.json': JSON.stringify({ name: '@course/base', version: '1.0.0' }),
+    'node_modules/@course/base/tsconfig.json': paths,
+    'secret.json': paths,
+  });
+  const root = folderWith({
+    ...importing('@/words'),
+    'package.json': JSON.stringify({ devDependencies: { '@course/base': range } }),
+    'tsconfig.json': options({}, { extends: base }),
+  });
+  const entryPath = join(root, 'src/raft.ts');
+  return bundleSubmission({ entry: RAFT_ENTRY, entryPath, root, top: root, grading: { packages }, replacements: {} });
+}
+
+test('in grading, a base comes from the course’s packages, and from nowhere beside them', async () => {
+  expect((await gradeWithBase('@course/base/tsconfig.json', '^1')).code).toContain('found');
+  await expect(gradeWithBase('@course/base/../../../secret.json', '^1')).rejects.toThrow('Could not resolve "@/words"');
+});
+
+test('an alias that may come from a base that the course lacks is no build error', async () => {
+  await expect(gradeWithBase('@course/base', '^2')).rejects.toMatchObject({
+    code: 'unoffered-package',
+    message: 'the code needs @course/base@^2 from npm, which the course does not offer',
+  });
 });
 
 test('an alias to nothing is not called a missing package', async () => {

@@ -3,7 +3,7 @@ import { join, sep } from 'node:path';
 import satisfies from 'semver/functions/satisfies.js';
 import validRange from 'semver/ranges/valid.js';
 import { foldersAbove } from './folders-above.ts';
-import { asSettings, readSettings } from './read-settings.ts';
+import { asSettings, readSettings, type Settings } from './read-settings.ts';
 
 /** Packages that no submission may look into: this tool, and the solutions of its labs. */
 export const OUR_PACKAGES = ['labs-6824', 'labs-reference'];
@@ -22,29 +22,65 @@ function dependenciesIn(folder: string): Map<string, string> {
   return new Map(all.filter((entry): entry is [string, string] => typeof entry[1] === 'string'));
 }
 
-/** The versions of a package that a file's project asks for; undefined if no package.json above the file, up to `top`, names it. */
-export function declaredRange(name: string, file: string, top: string): string | undefined {
-  const folders = foldersAbove(file).filter((folder) => (folder + sep).startsWith(top + sep) || isInPackage(folder));
-  return folders.map((folder) => dependenciesIn(folder).get(name)).find((range) => range !== undefined);
-}
-
 /** `@scope/name/inner.js` → `@scope/name`. */
 export function packageOf(path: string): string {
   return path.split('/', path.startsWith('@') ? 2 : 1).join('/');
 }
 
-/**
- * The name under which a course has a package in a version that the student accepts; undefined if it has none. Another version
- * could fail correct code. A course offers a second version under an alias of npm.
- *
- * @param declared the student's entry in package.json.
- */
-export function offeredAs(name: string, declared: string | undefined, packages: string): string | undefined {
-  const [, real = name, range = '*'] = /^(?:npm:(@?[^@]+)@?)?(.*)$/.exec(declared ?? '') ?? [];
-  // The student's text is only compared, so that it cannot lead to another folder.
-  return [name, ...readdirSync(join(packages, 'node_modules')).sort()].find((each) => {
-    const manifest = readSettings(join(packages, 'node_modules', each, 'package.json'));
-    if (manifest === undefined || (each !== real && manifest.name !== real)) return false;
-    return satisfies(`${manifest.version}`, validRange(range) ?? '*', { includePrerelease: true });
-  });
+/** Answers the questions of one build about packages, and reads each package.json only once. */
+export class PackageLookup {
+  readonly #top: string;
+  readonly #packages: string | undefined;
+  readonly #dependencies = new Map<string, Map<string, string>>();
+  #offered: Map<string, Settings | undefined> | undefined;
+
+  /**
+   * @param top the folder of everything that was handed in.
+   * @param packages the folder whose node_modules has the packages that a course offers.
+   */
+  constructor(top: string, packages: string | undefined) {
+    this.#top = top;
+    this.#packages = packages;
+  }
+
+  /** The versions of a package that a file's project asks for; undefined if no package.json above the file names it. */
+  declaredRange(name: string, file: string): string | undefined {
+    return foldersAbove(file)
+      .filter((folder) => (folder + sep).startsWith(this.#top + sep) || isInPackage(folder))
+      .map((folder) => this.#dependenciesIn(folder).get(name))
+      .find((range) => range !== undefined);
+  }
+
+  /**
+   * The name under which the course has a package in a version that the student accepts; undefined if it has none. Another version
+   * could fail correct code. A course offers a second version under an alias of npm.
+   *
+   * @param declared the student's entry in package.json.
+   */
+  offeredAs(name: string, declared: string | undefined): string | undefined {
+    if (this.#packages === undefined) return undefined;
+    this.#offered ??= manifestsIn(join(this.#packages, 'node_modules'));
+    const offered = this.#offered;
+    const [, real = name, range = '*'] = /^(?:npm:(@?[^@]+)@?)?(.*)$/.exec(declared ?? '') ?? [];
+    // The student's text is only compared, so that it cannot lead to another folder.
+    return [name, ...offered.keys()].find((each) => {
+      const manifest = offered.get(each);
+      if (manifest === undefined || (each !== real && manifest.name !== real)) return false;
+      return satisfies(`${manifest.version}`, validRange(range) ?? '*', { includePrerelease: true });
+    });
+  }
+
+  #dependenciesIn(folder: string): Map<string, string> {
+    const dependencies = this.#dependencies.get(folder) ?? dependenciesIn(folder);
+    this.#dependencies.set(folder, dependencies);
+    return dependencies;
+  }
+}
+
+/** The package.json of each package in a node_modules, in the order of their names. */
+function manifestsIn(folder: string): Map<string, Settings | undefined> {
+  const names = readdirSync(folder).flatMap((name) =>
+    name.startsWith('@') ? readdirSync(join(folder, name)).map((inner) => `${name}/${inner}`) : name,
+  );
+  return new Map(names.sort().map((name) => [name, readSettings(join(folder, name, 'package.json'))]));
 }

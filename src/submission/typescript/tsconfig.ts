@@ -3,7 +3,9 @@ import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { isOutside } from '../../base/is-outside.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { shownText } from '../../base/shown-text.ts';
+import type { Grading } from '../submission.ts';
 import { foldersAbove } from './folders-above.ts';
+import { isInPackage, type PackageLookup, packageOf } from './npm-packages.ts';
 import { asSettings, readSettings, type Settings } from './read-settings.ts';
 
 /**
@@ -17,6 +19,14 @@ export interface Tsconfig {
   inputs: string[];
   /** A sentence for each setting with which `tsc` would make a different program. */
   notes: string[];
+  /** In grading, the packages with a base that the student has declared and the course lacks, as `name@range`. */
+  unoffered: string[];
+}
+
+interface Surroundings {
+  /** The folder of everything that was handed in; absent: the files may be anywhere. */
+  top?: string | undefined;
+  grading?: (Grading & { lookup: PackageLookup }) | undefined;
 }
 
 /** No project has a longer chain of `extends`, unless the chain is a cycle. */
@@ -48,10 +58,12 @@ const IGNORED: readonly (readonly [
  * Reads the nearest tsconfig.json or jsconfig.json above a module.
  *
  * @param root the folder that imports must not leave.
- * @param top the folder of everything that was handed in; absent: the files may be anywhere.
  */
-export function readTsconfig(module: string, root: string, top?: string): Tsconfig {
-  const isVisible = (path: string) => top === undefined || !isOutside(top, path);
+export function readTsconfig(module: string, root: string, { top, grading }: Surroundings = {}): Tsconfig {
+  const ofCourse = grading?.packages && join(grading.packages, 'node_modules');
+  const isVisible = (path: string) =>
+    top === undefined || [top, ofCourse].some((each) => each && !isOutside(each, path));
+  const unoffered: string[] = [];
   const inputs: string[] = [];
   const notes: string[] = [];
   /** Option → its value, and the file that has set it. */
@@ -66,6 +78,18 @@ export function readTsconfig(module: string, root: string, top?: string): Tsconf
     return undefined;
   }
 
+  /** In grading, the student's packages are those of the course. */
+  function findBase(name: string, file: string): string | undefined {
+    if (grading === undefined || isPath(name) || isInPackage(file)) return firstOf(placesOfBase(name, file));
+    const inPackage = packageOf(name);
+    const declared = grading.lookup.declaredRange(inPackage, file);
+    const offered = grading.lookup.offeredAs(inPackage, declared);
+    if (ofCourse && offered) return firstOf(filesAt(join(ofCourse, offered + name.slice(inPackage.length))));
+    const base = firstOf(placesOfBase(name, file));
+    if (base === undefined && declared !== undefined) unoffered.push(`${inPackage}@${declared}`);
+    return base;
+  }
+
   function read(file: string): void {
     const settings = readSettings(file);
     if (settings === undefined) notes.push(`labs ignores ${shownPath(file)}, which is not valid JSON`);
@@ -75,7 +99,7 @@ export function readTsconfig(module: string, root: string, top?: string): Tsconf
       );
     for (const name of stringsIn(settings?.extends)) {
       if (filesLeft-- <= 0) break;
-      const base = firstOf(placesOfBase(name, file));
+      const base = findBase(name, file);
       if (base === undefined) notes.push(`${shownPath(file)} extends '${shownText(name)}', which labs cannot find`);
       else read(base);
     }
@@ -86,7 +110,7 @@ export function readTsconfig(module: string, root: string, top?: string): Tsconf
   const nearest = firstOf(
     foldersAbove(module).flatMap((folder) => ['ts', 'js'].map((kind) => join(folder, `${kind}config.json`))),
   );
-  if (nearest === undefined) return { resolving: { paths: {} }, inputs, notes };
+  if (nearest === undefined) return { resolving: { paths: {} }, inputs, notes, unoffered };
   read(nearest);
 
   const values: Settings = Object.fromEntries([...options].map(([name, { value }]) => [name, value]));
@@ -107,7 +131,7 @@ export function readTsconfig(module: string, root: string, top?: string): Tsconf
       .filter((target) => !isOutside(root, target)),
   ]);
   const inside = baseUrl !== undefined && !isOutside(root, baseUrl) && { baseUrl };
-  return { resolving: { ...inside, paths: Object.fromEntries(paths) }, inputs, notes };
+  return { resolving: { ...inside, paths: Object.fromEntries(paths) }, inputs, notes, unoffered };
 }
 
 /** The places at which an import is looked for because of these settings. */
@@ -122,11 +146,18 @@ export function aliasedPlaces({ baseUrl, paths }: Tsconfig['resolving'], path: s
 }
 
 function placesOfBase(name: string, file: string): string[] {
-  const isPath = name.startsWith('.') || isAbsolute(name);
-  const stems = isPath
+  const stems = isPath(name)
     ? [resolve(dirname(file), name)]
     : foldersAbove(file).map((each) => join(each, 'node_modules', name));
-  return stems.flatMap((stem) => [stem, `${stem}.json`, join(stem, 'tsconfig.json')]);
+  return stems.flatMap(filesAt);
+}
+
+function filesAt(stem: string): string[] {
+  return [stem, `${stem}.json`, join(stem, 'tsconfig.json')];
+}
+
+function isPath(name: string): boolean {
+  return name.startsWith('.') || isAbsolute(name);
 }
 
 function stringsIn(value: unknown): string[] {

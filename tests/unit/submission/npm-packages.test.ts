@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { loadBundle } from '../../../src/harness/nodes/vm-host.ts';
 import { RAFT_ENTRY } from '../../../src/labs/raft/entry.ts';
 import { bundleSubmission } from '../../../src/submission/typescript/bundle.ts';
+import { PackageLookup } from '../../../src/submission/typescript/npm-packages.ts';
 
 let root: string;
 
@@ -83,3 +84,18 @@ test.each([
     expect(await errorWith(files)).toBe(error);
   },
 );
+
+test('a build reads each package.json only once', () => {
+  mkdirSync(join(root, 'node_modules', 'word'), { recursive: true });
+  const write = (version) => {
+    writeFileSync(join(root, 'package.json'), JSON.stringify({ dependencies: { word: version } }));
+    writeFileSync(join(root, 'node_modules', 'word', 'package.json'), JSON.stringify({ version }));
+  };
+  const ask = (lookup) => [lookup.declaredRange('word', join(root, 'raft.ts')), lookup.offeredAs('word', '^1')];
+  const lookup = new PackageLookup(root, root);
+  write('1.0.0');
+  expect(ask(lookup)).toEqual(['1.0.0', 'word']);
+  write('2.0.0');
+  expect(ask(lookup)).toEqual(['1.0.0', 'word']);
+  expect(ask(new PackageLookup(root, root))).toEqual(['2.0.0', undefined]);
+});
