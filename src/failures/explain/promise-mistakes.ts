@@ -19,7 +19,7 @@ const ADVICE: Record<Misuse['kind'], string> = {
   'lost-data': 'if that data matters, use plain objects and arrays',
 };
 
-/** The lines at which a promise was used as a value, or JSON lost data. `advice` is a line for the failure's hint. */
+/** The lines at which a promise was used as a value, or a copy lost data. `advice` is a line for the failure's hint. */
 export function misusesIn(run: RecordedRun, code: ParsedCode, linesIn: LinesIn): (Suspect & { advice: string })[] {
   const all = (run.record.code?.promises?.misuses ?? []).flatMap(({ kind, text, site, stack, event }) => {
     const [seen] = linesIn(stack);
@@ -28,7 +28,7 @@ export function misusesIn(run: RecordedRun, code: ParsedCode, linesIn: LinesIn):
     const [line = seen] = linesIn(stackOfSites(run, site === undefined ? [] : [site]));
     if (line === undefined) return [];
     const advice = shownLine(`${line.file}:${line.line}: ${text}; ${ADVICE[kind]}`, 300);
-    const note = kind === 'promise' ? 'a promise, not awaited' : 'JSON loses data';
+    const note = kind === 'promise' ? 'a promise, used like a value' : 'loses data';
     return { ...line, text: code.textOf(line), event, values: [], isProved: true as const, note, advice };
   });
   return uniqueBy(all, ({ file, line }) => `${file}:${line}`).slice(0, MISUSES_MAX);

@@ -167,8 +167,11 @@ export class AppliedLog implements Observer {
     if (chosen === undefined) {
       this.#chosen[index] = { command, node, atMs: this.#clock.nowMs, event: this.#clock.event };
     } else if (chosen.command !== command) {
+      // It may well be the same entry, whose command was lost in a message or on a disk.
+      const lacking = [chosen, { node, command }].find((each) => each.command === 'null')?.node;
+      const reason = lacking ? `${lacking.spec.name} applied no command there` : 'a committed entry was replaced';
       throw new PropertyViolated(stateMachineSafety, {
-        message: `servers disagree about index ${index}: a committed entry was replaced`,
+        message: `servers disagree about index ${index}: ${reason}`,
         expected: `${node.spec.name} applies ${chosen.command} at index ${index}, as ${chosen.node.spec.name} did at ${chosen.atMs.toFixed(1)} ms`,
         actual: `${node.spec.name} applied ${command} at index ${index}`,
         evidence: [

@@ -77,6 +77,18 @@ test.each([
   );
 });
 
+test('it is named that structuredClone loses a private field, even of an object with toJSON', async () => {
+  const screen = await screenOf(
+    raftWith(
+      'class Entry { #command = 2; toJSON() { return this.#command; } }',
+      'structuredClone({ seen: new Map() });',
+      "void env.peers[0].call('Ask', { entries: structuredClone([new Entry()]) });",
+    ),
+  );
+  expect(screen).toContain('raft.ts:4: structuredClone loses value[0].#command;');
+  expect(screen).not.toContain('raft.ts:3');
+});
+
 test('correct uses of promises and JSON get no advice', async () => {
   const screen = await screenOf(
     raftWith(

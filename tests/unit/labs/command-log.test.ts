@@ -85,6 +85,18 @@ test('servers must not disagree about an index, not even across a restart', () =
   expect(verdict(() => events.apply(0, 1, 'A'))).toMatchObject({ property: 'state machine safety' });
 });
 
+test.each([
+  ['a', null, 'server 1'],
+  [null, 'a', 'server 0'],
+])('an entry that is applied as %j and as %j is not said to be replaced', (first, second, lacking) => {
+  const { events } = group();
+  events.apply(0, 1, first);
+  expect(verdict(() => events.apply(1, 1, second))).toMatchObject({
+    message: `servers disagree about index 1: ${lacking} applied no command there`,
+    property: 'state machine safety',
+  });
+});
+
 test('a snapshot takes a server forward, or leaves it where it is', () => {
   const { events, log } = groupOfThree();
   const snapshot = log.snapshotContent(events.server(0), 3);

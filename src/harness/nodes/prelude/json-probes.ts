@@ -15,7 +15,10 @@ const WRITTEN_MAX = 8;
 const PATH_CHARS_MAX = 80;
 const EMPTIED = [Map, Set, WeakMap, WeakSet, Promise, Error, RegExp, ArrayBuffer];
 
-/** Finds the data that JSON loses on its way to the network, the disk or the test. That may be intended, so it fails nothing. */
+/**
+ * Finds the data that JSON loses on its way to the network, the disk or the test, and the private fields that `structuredClone`
+ * drops. That may be intended, so it fails nothing.
+ */
 export class JsonProbes {
   readonly #probes: Probes;
   readonly #promises: PromiseProbes;
@@ -31,6 +34,20 @@ export class JsonProbes {
       const loss = replacer || this.#written.length >= WRITTEN_MAX ? undefined : this.#lossIn(value);
       if (loss !== undefined) this.#written.push({ text, loss, stack: ownStack() });
       return text;
+    });
+  }
+
+  /** Call this once the node has its globals. */
+  watchClones(): void {
+    const { structuredClone } = globalThis;
+    define(globalThis, 'structuredClone', (value: unknown) => {
+      const copy = structuredClone(value);
+      const loss = this.#probes.privates.length === 0 ? undefined : this.#lossIn(value, 'structuredClone');
+      if (loss !== undefined) {
+        const text = `structuredClone loses ${`value${loss.path}`.slice(0, PATH_CHARS_MAX)}`;
+        this.#promises.note({ kind: 'lost-data', text, stack: ownStack() });
+      }
+      return copy;
     });
   }
 
@@ -56,11 +73,12 @@ export class JsonProbes {
   }
 
   /** It calls no getter, and makes no Set, which the tests of memory would count as the server's. */
-  #lossIn(whole: unknown): Loss | undefined {
+  #lossIn(whole: unknown, copier: 'JSON' | 'structuredClone' = 'JSON'): Loss | undefined {
     const queue: Loss[] = [{ path: '', value: whole }];
     for (const { path, value } of queue) {
-      if (typeof value !== 'object' || value === null || 'toJSON' in value || ArrayBuffer.isView(value)) continue;
-      const kind = EMPTIED.find((each) => value instanceof each)?.name;
+      if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) continue;
+      if (copier === 'JSON' && 'toJSON' in value) continue;
+      const kind = copier === 'JSON' ? EMPTIED.find((each) => value instanceof each)?.name : undefined;
       if (kind !== undefined) return { path, value, kind };
       const [fields] = this.#probes.privates.find(([, read]) => read(value) !== undefined) ?? [];
       if (fields !== undefined) return { path: `${path}.${fields.join(', ')}` };

@@ -14,7 +14,7 @@ export interface Await {
   task?: 'call' | 'handler' | undefined;
 }
 
-/** A promise that was used as a value, or data that JSON has lost. Either may be harmless. */
+/** A promise that was used as a value, or data that JSON or `structuredClone` has lost. Either may be harmless. */
 export interface Misuse {
   kind: 'promise' | 'lost-data';
   /** A clause, such as `entries[0].#term is lost in JSON`. */
