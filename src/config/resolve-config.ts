@@ -25,9 +25,11 @@ export interface ResolvedConfig {
 /**
  * Resolves every name in a config as the command line does. A config that is right for another course may be used with
  * this one. Then the points that do not fit this course are left out, with a warning.
+ *
+ * @param ofCi the course in which `labs ci` looks up its parts, if that has further tests.
  */
-export function resolveConfig(config: Config, course: Course): ResolvedConfig {
-  const here = resolveIn(config, course);
+export function resolveConfig(config: Config, course: Course, ofCi?: Course): ResolvedConfig {
+  const here = resolveIn(config, course, ofCi);
   if (errorCount(here) === 0) return here;
   const own = config.course === undefined ? [course, ...COURSES.toReversed()] : [findCourse(config.course)];
   const tries = own.map((home) => ({ home, ...resolveIn(config, home) }));
@@ -70,7 +72,7 @@ export function requiredPoints({ tests, optional }: Pick<Parts[string], 'tests' 
   return Object.entries(tests).reduce((sum, [test, points]) => (optional.includes(test) ? sum : sum + points), 0);
 }
 
-function resolveIn(config: Config, course: Course): ResolvedConfig {
+function resolveIn(config: Config, course: Course, ofCi?: Course): ResolvedConfig {
   const names = new Names(course);
   const parts: Parts = {};
   for (const [key, part] of Object.entries(config.parts)) {
@@ -78,13 +80,13 @@ function resolveIn(config: Config, course: Course): ResolvedConfig {
     parts[id ?? key] = id === undefined ? part : resolvePart(names, { key, id }, part);
   }
   for (const lab of Object.keys(config.entries)) names.lab(lab, config.entries);
-  return { parts, problems: [...names.problems, ...listProblems(config, course)] };
+  return { parts, problems: [...names.problems, ...listProblems(config, course, ofCi)] };
 }
 
 /** Checks the lists of parts. A command that needs one of them refuses it, and the others do not read it. */
-export function listProblems(config: Config, course: Course): Problem[] {
+export function listProblems(config: Config, course: Course, ofCi: Course = course): Problem[] {
   const names = new Names(course);
-  names.list(['ci', 'parts'], config.ci.parts, testsCalled);
+  names.list(['ci', 'parts'], config.ci.parts, (_, listed) => testsCalled(ofCi, listed));
   names.list(['grade', 'parts'], config.grade.parts, expandParts);
   for (const [id, { parts }] of Object.entries(config.assignments ?? {}))
     names.list(['assignments', id, 'parts'], parts, expandParts);

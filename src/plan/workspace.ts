@@ -17,7 +17,7 @@ import { LAB_ENTRIES } from '../submission/lab-entries.ts';
 import type { Submission } from '../submission/submission.ts';
 import { TYPESCRIPT } from '../submission/typescript/typescript-submission.ts';
 import { machineFor } from './machine-for.ts';
-import { machineWithClock, openConfig } from './open-config.ts';
+import { machineWithClock, type OpenRequest, openConfig } from './open-config.ts';
 import type { CodeOptions } from './options.ts';
 import { wantsSandbox } from './options.ts';
 
@@ -39,7 +39,7 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
   let ownTop: string | undefined;
   const find = ({ entries, submissionFolder }: FoundConfig) =>
     (submission ??= submissionOf(options, { entries, submissionFolder }));
-  const loaded = openConfig({
+  const request: OpenRequest = {
     cwd: options.cwd,
     path: options.config,
     course: options.course,
@@ -53,7 +53,8 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
     ownTests: (found) =>
       (ownTop = ownTestsOf(find(found), options, found.originals !== false && Object.keys(found.entries).length === 0)),
     courseOf: (found) => find(found).courseId,
-  });
+  };
+  const loaded = openConfig(request);
   const [only, other] =
     !options.findCode && lacksCode({ config: loaded, submission: find(loaded) })
       ? handoutsBelow(find(loaded).folder)
@@ -72,7 +73,7 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
   noteNoEffect(handout && (options.course ?? HANDOUT_COURSE) !== HANDOUT_COURSE, '--course', 'with the course’s tests');
   const chosen = { ...loaded, originals: options.originals !== false && loaded.originals !== false };
   const labTree = labTreeOf(find(loaded));
-  const config =
+  const whole =
     labTree === undefined
       ? chosen
       : withOwnTests(
@@ -80,6 +81,11 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
           labTree,
           machineFor(machineWithClock(options.machine, options.realClock), loaded, isSandboxed),
         );
+  // The handout's own tests were unknown when the config's names were checked.
+  const mayWarnWrongly = labTree !== undefined && loaded.ci.parts !== undefined && loaded.warnings.length > 0;
+  const config = mayWarnWrongly
+    ? { ...whole, warnings: openConfig({ ...request, wholeCourse: whole.course }).warnings }
+    : whole;
   printNotes(
     'warning',
     config.warnings.filter((warning) => !told.includes(warning)),

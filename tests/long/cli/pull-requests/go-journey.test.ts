@@ -28,6 +28,15 @@ describe.skipIf(!hasGo())('in a Go handout', () => {
     brokenLab: { 'src/kvraft1/server.go': 'package' },
   });
 
+  it('checks the names in ci.parts against the handout’s own tests, too', async () => {
+    const cwd = handout2026({
+      'raft1/mine_test.go': 'package raft\nimport "testing"\nfunc TestMine3A(t *testing.T) {}\n',
+      '../grading.config.json': requiring(['3B/TestRejoin3B', 'TestMine3A', '3B/TestTypo'])['grading.config.json'],
+    });
+    const { stderr } = await labs(['list', '3A'], { cwd });
+    expect(stderr.match(/there is no test '.*?'/g)).toEqual(["there is no test '3B/TestTypo'"]);
+  });
+
   it('labs init --ci adds what is missing, and changes no file', async () => {
     const cwd = commit(handout2026(), requiring(['3A']));
     expect((await labs(['init', '.', '--ci'], { cwd })).stdout).toContain('Kept the existing grading.config.json');
