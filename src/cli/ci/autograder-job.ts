@@ -1,7 +1,7 @@
 import { EXIT } from '../../base/exit-code.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import { printNotes } from '../../base/print-notes.ts';
-import { USUAL_TIMEOUT_MS } from '../../execution/go-test/original-runner.ts';
+import { isCutShort } from '../../execution/go-test/package-budget.ts';
 import { failsTest, isSimulated } from '../../execution/go-test/referee.ts';
 import { type FinishedRun, isPending, skippedResult } from '../../execution/run-result.ts';
 import type { Plan } from '../../plan/plan.ts';
@@ -31,12 +31,8 @@ export function gradedResults(results: readonly FinishedRun[], { tests }: Plan):
   return groupsOf(results, ({ plannedRun }) => plannedRun.test).flatMap((own) => {
     const [first] = own;
     const { plannedRun, run } = first;
-    const { timeoutS } = plannedRun.test.original ?? {};
-    const isCutShort =
-      run.status === 'timeout' &&
-      run.failure?.cause !== 'cpu-limit' &&
-      run.virtualMs < (timeoutS ? 1_000 * timeoutS : USUAL_TIMEOUT_MS);
-    if (plannedRun.together?.budgetMs && isCutShort) return skippedResult(plannedRun, 'interrupted');
+    if (plannedRun.together?.budgetMs && isCutShort(run, plannedRun.test.original))
+      return skippedResult(plannedRun, 'interrupted');
     const needsNoVerdict = tests.some(
       ({ test, points, isRequired }) => test === plannedRun.test && points === 0 && !isRequired,
     );

@@ -1,4 +1,5 @@
-import type { Companions } from '../../testkit/lab-test/original.ts';
+import { type Companions, type Original, USUAL_TIMEOUT_MS } from '../../testkit/lab-test/original.ts';
+import type { RunResult } from '../run-result.ts';
 
 /** The referee's budget for a package, unless the staff's solution has shown what the tests need. */
 export const USUAL_BUDGET_MS = 120_000;
@@ -12,6 +13,15 @@ const GRACE_MS = { all: 20_000, eachMin: 1_000, eachMax: 5_000 } as const;
 /** The referee's budget for a package whose tests take the staff's solution this long, in whole seconds. */
 export function budgetFor(solutionMs: number): number {
   return Math.max(BUDGET_MS_MIN, 1_000 * Math.ceil((TIMES_THE_SOLUTION * solutionMs) / 1_000));
+}
+
+/** Tells whether a run on the real clock was stopped before the test's own time limit, which only a package's budget does. */
+export function isCutShort(
+  { status, failure, virtualMs }: Pick<RunResult, 'status' | 'failure' | 'virtualMs'>,
+  { timeoutS }: Pick<Original, 'timeoutS'> = {},
+): boolean {
+  const limitMs = timeoutS ? 1_000 * timeoutS : USUAL_TIMEOUT_MS;
+  return status === 'timeout' && failure?.cause !== 'cpu-limit' && virtualMs < limitMs;
 }
 
 /** The real time that is left for a package's tests. A test that passes costs nothing, and ungraded tests get at most half. */

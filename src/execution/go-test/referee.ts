@@ -6,8 +6,9 @@
 
 import type { Original } from '../../testkit/lab-test/original.ts';
 import type { RunResult } from '../run-result.ts';
+import { isCutShort } from './package-budget.ts';
 
-type Run = Pick<RunResult, 'status' | 'failure' | 'realClock'>;
+type Run = Pick<RunResult, 'status' | 'failure' | 'realClock' | 'virtualMs'>;
 
 /** What is known about one of the handout's tests, for one submission. A run that has not been made is undefined. */
 export interface TestRuns {
@@ -62,7 +63,7 @@ export function refereed<Graded extends Run>(run: Graded, test: TestRuns): Grade
     run.realClock === undefined
       ? `in the simulation with ${runs.filter(failsTest).length} of ${runs.length} seeds`
       : 'alone';
-  const message = `the test ${plainResult(plain)} when its package runs as plain Go, but fails ${here}: ${run.failure.message}`;
+  const message = `the test ${plainResult(plain, test)} when its package runs as plain Go, but fails ${here}: ${run.failure.message}`;
   const hint = `this may be no mistake of yours. The staff can grant you the points, or let plain Go decide, with ${realClockLine([test.original.package])} in the config`;
   return { ...run, status: 'inconclusive', failure: { ...run.failure, cause: 'unconfirmed', message, hint } };
 }
@@ -87,7 +88,8 @@ export function passesFurtherSeed({ seeds, withSeed }: TestRuns): boolean {
 }
 
 /** What the referee's runs say about a failed test, in sentences. Hidden tests run with the others, so it has only verdicts. */
-export function evidenceOf({ original, seeds, withSeed, failsPort, plain }: TestRuns): string[] {
+export function evidenceOf(test: TestRuns): string[] {
+  const { original, seeds, withSeed, failsPort, plain } = test;
   const isLate = plain?.status === 'timeout' && !original.isHidden;
   const further = furtherSeeds(seeds).flatMap((seed) => withSeed(seed) ?? []);
   return [
@@ -95,19 +97,31 @@ export function evidenceOf({ original, seeds, withSeed, failsPort, plain }: Test
       `The test fails with ${further.filter(failsTest).length} of ${further.length} further seeds, which earn nothing.`,
     failsPort && 'Our version of the test fails too.',
     plain &&
-      `When its package runs as plain Go, without the simulation, the test ${isLate ? 'does not end before the package’s time is up' : plainResult(plain)}.`,
+      `When its package runs as plain Go, without the simulation, the test ${isLate ? 'does not end before the package’s time is up' : plainResult(plain, test)}.`,
   ].flatMap((sentence) => sentence || []);
 }
 
-function plainResult(plain: Run): string {
-  if (failsTest(plain)) return 'fails too';
+/**
+ * A plain run that the package's budget has cut short shows only that the test lasts so long. That agrees with a simulated run
+ * that hangs, or fails later. If the simulation fails earlier, plain Go has got past that failure, and might still have passed.
+ */
+function confirms(plain: Run, { original, seeds, withSeed }: TestRuns): boolean {
+  if (!isCutShort(plain, original)) return failsTest(plain);
+  const lastsAsLong = ({ status, failure }: Run) =>
+    status === 'timeout' || status === 'livelock' || (failure !== null && failure.atMs >= plain.virtualMs);
+  return seeds.flatMap((seed) => withSeed(seed) ?? []).some(lastsAsLong);
+}
+
+function plainResult(plain: Run, test: TestRuns): string {
+  if (confirms(plain, test)) return 'fails too';
   return plain.status === 'passed' ? 'passes' : 'has no verdict';
 }
 
-function rulingOn({ original, seeds, withSeed, failsPort, plain }: TestRuns): Ruling {
+function rulingOn(test: TestRuns): Ruling {
+  const { original, seeds, withSeed, failsPort, plain } = test;
   const graded = seeds.flatMap((seed) => withSeed(seed) ?? []);
   const failed = graded.filter(failsTest);
-  if (!isSimulated(original) || failed.length === 0 || failsPort || (plain && failsTest(plain)))
+  if (!isSimulated(original) || failed.length === 0 || failsPort || (plain && confirms(plain, test)))
     return { kind: 'stands' };
   // A test that has left the simulation has no seeds to try, but it has run without the tests before it.
   const hasSeeds = failed.some(({ realClock }) => realClock === undefined);

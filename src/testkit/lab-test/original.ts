@@ -2,6 +2,9 @@
 export const MACHINES = ['native', 'wasm'] as const;
 export type MachineName = (typeof MACHINES)[number];
 
+/** The time limit of `go test`. */
+export const USUAL_TIMEOUT_MS = 600_000;
+
 /** A test function in a handout's own `_test.go` files. It is plain data, so that a run folder can keep it. */
 export interface Original {
   /** Part and function: `3B/TestBackup3B`. */

@@ -22,6 +22,8 @@ function settle({ passing = [], plain = PASSED, failed = FAILED, seeds = [1], ..
   return { asked: asked.join(' '), ...refereed(withSeed(1), runs) };
 }
 
+const CUT_SHORT = { status: 'timeout', failure: { kind: 'liveness', atMs: 5_000 }, virtualMs: 5_000 };
+const failingAt = (atMs: number, status = 'failed') => ({ status, failure: { ...FAILED.failure, atMs } });
 const TWENTY = Array.from({ length: 20 }, (_, i) => i + 1);
 
 test.each([
@@ -37,6 +39,30 @@ test.each([
     { plain: { ...FAILED, status: 'inconclusive' } },
     '2 3 plain 4 5 6 7 8',
     'inconclusive',
+  ],
+  [
+    'a failure that plain Go has got past when its budget ends',
+    { plain: CUT_SHORT, failed: failingAt(100) },
+    '2 3 plain 4 5 6 7 8',
+    'inconclusive',
+  ],
+  [
+    'a failure later than the end of the budget',
+    { plain: CUT_SHORT, failed: failingAt(10_000) },
+    '2 3 plain',
+    'failed',
+  ],
+  [
+    'a deadlock that outlasts the budget',
+    { plain: CUT_SHORT, failed: failingAt(0, 'timeout') },
+    '2 3 plain',
+    'timeout',
+  ],
+  [
+    'a failure of a test that reaches its own time limit as plain Go',
+    { plain: CUT_SHORT, failed: failingAt(100), original: { ...ORIGINAL, timeoutS: 5 } },
+    '2 3 plain',
+    'failed',
   ],
   ['a failure alone on the real clock', { failed: { ...FAILED, realClock: 'a signal' } }, 'plain', 'inconclusive'],
   ['a failure on the real clock of the config', { original: { ...ORIGINAL, hasRealClock: true } }, '', 'failed'],

@@ -4,11 +4,11 @@ import { isDeepStrictEqual } from 'node:util';
 import { firstNames } from '../../../base/first-names.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { shownPath } from '../../../base/shown-path.ts';
-import { USUAL_TIMEOUT_MS } from '../../../execution/go-test/original-runner.ts';
 import type { PlannedRun } from '../../../execution/plan.ts';
 import type { PlannedTest } from '../../../plan/plan.ts';
 import { labTreeOf } from '../../../plan/workspace.ts';
 import { partOf } from '../../../testkit/lab-test/lab-test.ts';
+import { USUAL_TIMEOUT_MS } from '../../../testkit/lab-test/original.ts';
 import { changedTesterFiles, isTestFile } from './tester-files.ts';
 import type { Side } from './with-code.ts';
 
