@@ -41,13 +41,18 @@ export function inTerminal(command: string, { columns = 80, rows = 50, cwd = pac
     /** The lines that are left at the end, without what a spinner has erased. */
     async screen(): Promise<string[]> {
       await ended;
-      const lines: string[] = [];
-      for (const line of output.split('\r\n')) {
-        // A spinner of several lines moves up to erase them.
-        lines.length -= line.split('\u001B[1A').length - 1;
-        lines.push(stripVTControlCharacters(line.split(/\[[02]K/).at(-1) ?? ''));
-      }
-      return lines;
+      return linesLeft(output).map((line) => stripVTControlCharacters(line));
     },
   };
+}
+
+/** The lines that a terminal shows after some output, with their colours. */
+export function linesLeft(output: string): string[] {
+  const lines: string[] = [];
+  for (const line of output.split('\r\n')) {
+    // A spinner of several lines moves up to erase them.
+    lines.length -= line.split('\u001B[1A').length - 1;
+    lines.push(line.split(/\[[02]K/).at(-1) ?? '');
+  }
+  return lines;
 }

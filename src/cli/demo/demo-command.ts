@@ -10,7 +10,7 @@ export function demoCommand(): Command {
       '[bug]',
       'a bug from docs/reference/planted-bugs.md (default: a stale read in a small primary/backup store)',
     )
-    .option('--go', 'use a program in Go instead of JavaScript')
+    .option('--go', 'use a program in Go instead of TypeScript')
     .option('--exercise <dir>', 'only write the broken program into a new folder, for you to debug')
     .option('--html <file>', 'file for the web page that shows the run', 'labs-demo.html')
     .option('--no-open', 'do not start a browser');

@@ -40,7 +40,7 @@ const STALE_READ: Demo = {
   bug: {
     bug: 'We plant a bug in a primary/backup store: backups answer reads themselves.',
     patches: [
-      { file: 'lin-kv.js', find: 'if (self === primary)', replace: "if (self === primary || request.type === 'read')" },
+      { file: 'lin-kv.ts', find: 'if (self === primary)', replace: "if (self === primary || request.type === 'read')" },
     ],
     scenario: 'maelstrom/lin-kv',
   },

@@ -13,9 +13,9 @@ test('labs demo plants a bug in a program that passes, and the explanation names
   expect(exitCode, stderr).toBe(0);
   expect(stdout).toMatch(/the test maelstrom\/lin-kv, .*\n(.*\n)*.*are not linearizable/);
   expect(stdout).toMatch(
-    /✓ .* write .*\n(.*\n)*✗ .* answers read .*\n(.*\n)*Guesses.*\n {2}lin-kv\.js:\d+: if .*request\.type === 'read'/,
+    /✓ .* write .*\n(.*\n)*✗ .* answers read .*\n(.*\n)*Guesses.*\n {2}lin-kv\.ts:\d+: if .*request\.type === 'read'/,
   );
-  const [, guessed] = /Guesses.*\n {2}(lin-kv\.js:\d+)/.exec(stdout);
+  const [, guessed] = /Guesses.*\n {2}(lin-kv\.ts:\d+)/.exec(stdout);
   expect(stdout.trimEnd().split('\n').at(-1)).toBe(
     `planted at ${guessed}: if (self === primary || request.type === 'read')`,
   );
@@ -35,10 +35,10 @@ test('labs demo plants a bug in the reference, finds it, explains it, and writes
 });
 
 test('the README’s first command says that it tests the bundled solution', async () => {
-  const { exitCode, stdout } = await labs(['test', '3B/basic-agree', '--course', '2026', '--seeds', '1']);
+  const { exitCode, stdout } = await labs(['test', '2B/basic-agree', '--seeds', '1']);
   expect([exitCode, stdout.split('\n')[0]]).toEqual([
     0,
-    'Testing the bundled solution in reference/labs (TypeScript), for 6.5840 (2026)',
+    'Testing the bundled solution in reference/labs (TypeScript), for 6.824 (2022)',
   ]);
 });
 

@@ -41,11 +41,16 @@ export class Terminal {
   }
 
   /** Returns the output of lines that have to end with one of these exit codes. */
-  async type(lines: string, exitCodes = [0, 1]): Promise<string> {
+  async raw(lines: string, exitCodes = [0, 1]): Promise<string> {
     const child = this.start(lines);
     const [output, [exitCode]] = await Promise.all([text(child.stdout), once(child, 'close')]);
     expect(exitCodes, `${lines}\n${output}`).toContain(exitCode);
-    return this.stable(output).replaceAll(/^\n+|\s+$/g, '');
+    return output;
+  }
+
+  /** The same, as the manual shows it. */
+  async type(lines: string, exitCodes?: number[]): Promise<string> {
+    return this.stable(await this.raw(lines, exitCodes)).replaceAll(/^\n+|\s+$/g, '');
   }
 
   stable(output: string): string {

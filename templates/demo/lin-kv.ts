@@ -2,10 +2,20 @@
 // writes to the backups. It is linearizable, but tolerates no fault: no backup ever takes over.
 import { createInterface } from 'node:readline';
 
-const store = new Map();
+/** A client's read, write or compare-and-set (`cas`). */
+interface Operation {
+  type: string;
+  msg_id: number;
+  key: number;
+  value?: number;
+  from?: number;
+  to?: number;
+}
+
+const store = new Map<number, number | undefined>();
 let self = '';
 let primary = '';
-let backups = [];
+let backups: string[] = [];
 
 createInterface({ input: process.stdin }).on('line', (line) => {
   const { src, body } = JSON.parse(line);
@@ -25,12 +35,15 @@ createInterface({ input: process.stdin }).on('line', (line) => {
   }
 });
 
-function serve(client, request) {
-  if (self === primary) return reply(client, request, execute(request));
-  send(primary, { type: 'forward', client, request });
+function serve(client: string, request: Operation): void {
+  if (self === primary) {
+    reply(client, request, execute(request));
+  } else {
+    send(primary, { type: 'forward', client, request });
+  }
 }
 
-function execute({ type, key, value, from, to }) {
+function execute({ type, key, value, from, to }: Operation): object {
   if (type !== 'write' && !store.has(key)) return { type: 'error', code: 20, text: 'no such key' };
   if (type === 'read') return { type: 'read_ok', value: store.get(key) };
   if (type === 'cas' && store.get(key) !== from) return { type: 'error', code: 22, text: 'another value' };
@@ -39,10 +52,10 @@ function execute({ type, key, value, from, to }) {
   return { type: `${type}_ok` };
 }
 
-function reply(client, request, body) {
+function reply(client: string, request: Operation, body: object): void {
   send(client, { ...body, in_reply_to: request.msg_id });
 }
 
-function send(dest, body) {
+function send(dest: string, body: object): void {
   console.log(JSON.stringify({ src: self, dest, body }));
 }

@@ -1,0 +1,12 @@
+# Puts a reader into a TypeScript workspace whose Raft has one bug: `bug=NAME; year=2026; . workspace.sh`.
+cd "${start:=$PWD}"
+export start
+rm -rf my-labs
+mkdir my-labs
+cd my-labs
+cp -r "$CLONE"/reference/labs/raft "$CLONE"/reference/labs/raft.ts .
+echo "{ \"version\": 1, \"course\": \"${year:-2022}\" }" > grading.config.json
+case $bug in
+  vote) sed -i 's/if (lastLogTerm !== server.log.lastTerm) return .*/if (lastLogTerm > server.log.lastTerm) return true;/' raft/request-vote.ts ;;
+  *) echo "there is no bug '$bug' in workspace.sh"; exit 2 ;;
+esac
