@@ -37,7 +37,7 @@ export function cliPage(): string {
     [
       'This page lists every command and option; `labs COMMAND --help` shows the same descriptions. The',
       '[shared options](#shared-options) and [environment variables](#environment-variables) are at the end.',
-      'Troubleshooting explains the [exit codes](../troubleshooting.md#exit-codes).',
+      'Troubleshooting explains the [exit codes](../troubleshooting.md#exit-codes). Part numbers are those of [2026](courses.md).',
     ].join('\n'),
     [...groups].map(([heading, own]) => `- **${heading}** ${own.map(link).join(', ')}`).join('\n'),
     ...commands.flatMap((command) => section(command, shared)),

@@ -27,7 +27,7 @@ export function configPage(): string {
       'Go handout needs no config. The file may contain comments and trailing commas, and',
       '[grading.schema.json](../../grading.schema.json) describes it to editors. For examples, see',
       '[Grading a lab](../teaching/grading.md) and [Grading a term](../teaching/term.md).',
-      'In the table, `ID` stands for a part, such as `3B`, or for an assignment, such as `lab3`.',
+      'In the table, `ID` stands for a part, such as `raft/log`, or for an assignment, such as `lab3`.',
     ].join('\n'),
     table(['key', 'type', 'default', 'meaning'], rowsOf(configJsonSchema(), '')),
   );
