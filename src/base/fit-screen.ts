@@ -8,6 +8,8 @@ export interface Paragraph {
   /** The beginning of its first row. The other rows are indented as far. */
   head: string;
   text: string;
+  /** The indentation of the other rows, if it is not that of the head. */
+  indent?: number;
   paint?: keyof typeof PAINTS | undefined;
   rank: Rank;
   /** Within a rank, a lower number is preferred. Absent: 0. */
@@ -40,7 +42,8 @@ export const SMALLEST_WINDOW = { rows: 24, columns: 80 } as const;
 /** The lines of the paragraphs that fit, in their given order. Among equals, later paragraphs are preferred. */
 export function fitScreen(paragraphs: readonly Paragraph[], { rows, columns }: Screen): string[] {
   const width = columns ?? SMALLEST_WINDOW.columns;
-  const heightOf = ({ head, text }: Paragraph) => rowsOf(wrapText(head, text, width), width);
+  const heightOf = ({ head, text, indent, refersTo }: Paragraph) =>
+    Math.max(...[text, refersTo?.otherwise ?? ''].map((each) => rowsOf(wrapText(head, each, width, indent), width)));
   const leastOf = (each: Paragraph) => Math.min(heightOf(each), each.rowsMax ?? 2);
   const given = new Map<Paragraph, number>();
   const missing = (each?: Paragraph): Paragraph[] => (each && !given.has(each) ? [each, ...missing(each.under)] : []);
@@ -62,13 +65,15 @@ export function fitScreen(paragraphs: readonly Paragraph[], { rows, columns }: S
     }
   }
   return paragraphs.flatMap((paragraph) => {
-    const { head, refersTo, paint } = paragraph;
+    const { head, indent, refersTo, paint } = paragraph;
     const text = refersTo?.rows.every((each) => !given.has(each)) ? refersTo.otherwise : paragraph.text;
     const most = given.get(paragraph);
     if (most === undefined) return [];
-    const whole = wrapText(head, text, columns);
+    const whole = wrapText(head, text, columns, indent);
     const isCut = rowsOf(whole, columns) > most;
-    const shown = isCut ? firstRows(wrapText(head, text, columns && columns - 2), most, columns && columns - 2) : whole;
+    const shown = isCut
+      ? firstRows(wrapText(head, text, columns && columns - 2, indent), most, columns && columns - 2)
+      : whole;
     return `${head}${(paint ? PAINTS[paint] : String)(shown.slice(head.length))}${isCut ? ' …' : ''}`.split('\n');
   });
 }

@@ -1,7 +1,9 @@
 import { compareRanks } from '../base/compare-ranks.ts';
+import { uniqueBy } from '../base/group-by.ts';
 import type { Expr } from '../failures/source/syntax.ts';
 import { READING, READING_LEVEL, READINGS_MAX } from '../harness/nodes/variables/reading.ts';
 import { UNREAD } from '../harness/nodes/variables/value.ts';
+import type { ExpressionValue } from '../testkit/lab-test/excerpt.ts';
 import type { RecordedStep } from '../testkit/lab-test/observed-run/run-record.ts';
 import type { AddedPrint } from './added-print.ts';
 import { decidingOperands, leavesOf } from './deciding-operands.ts';
@@ -46,7 +48,8 @@ export function passesIn({ prints = [] }: RecordedStep, probes: readonly Probe[]
 }
 
 /** The outcome of a pass's condition, and its values in words. Those that have decided come first. */
-export function describePass({ print, condition, readings, isTooMany }: Pass): { holds?: boolean; values: string[] } {
+export function describePass(pass: Pass): { holds?: boolean; values: string[] } {
+  const { print, readings, isTooMany } = pass;
   if (isTooMany)
     return { values: [`runs more than ${READINGS_MAX.perMs} times in this millisecond; the rest is left out`] };
   if (print.expressions.length > 0) {
@@ -59,6 +62,20 @@ export function describePass({ print, condition, readings, isTooMany }: Pass): {
     });
     return { values };
   }
+  const { holds, operands, values } = readPass(pass);
+  const texts = [
+    ...operands.map(({ expression, value }) => `${expression} is ${value}`),
+    ...values.map(({ expression, value }) => `${expression} = ${value}`),
+  ];
+  return { ...(holds !== undefined && { holds }), values: texts };
+}
+
+/** The outcome of a pass's condition, the operands that have decided it, and the variables that it has read. */
+export function readPass({ condition, readings }: Pass): {
+  holds: boolean | undefined;
+  operands: ExpressionValue[];
+  values: ExpressionValue[];
+} {
   const known = new Map<Expr, boolean>();
   for (const [probe, { text }] of readings) if (probe.kind === 'operand') known.set(probe.operand, text === 'true');
   const decision = condition && decidingOperands(condition, known);
@@ -78,11 +95,17 @@ export function describePass({ print, condition, readings, isTooMany }: Pass): {
     // A length tells nothing about an element that is there.
     return probe.bounds && (exists(probe.bounds) || !exists(probe.text))
       ? []
-      : { text: `${probe.text} = ${text}`, ranks };
+      : { expression: probe.text, value: text, ranks };
   });
-  const texts = [
-    ...deciding.map((operand) => `${operand.text.replaceAll(/\s+/g, ' ')} is ${known.get(operand)}`),
-    ...values.sort((a, b) => compareRanks(a.ranks, b.ranks)).map(({ text }) => text),
-  ];
-  return { ...(decision && { holds: decision.holds }), values: [...new Set(texts)] };
+  const once = (all: readonly ExpressionValue[]) => uniqueBy(all, ({ expression, value }) => `${expression} ${value}`);
+  return {
+    holds: decision?.holds,
+    operands: once(
+      deciding.map((operand) => ({
+        expression: operand.text.replaceAll(/\s+/g, ' '),
+        value: String(known.get(operand)),
+      })),
+    ),
+    values: once(values.sort((a, b) => compareRanks(a.ranks, b.ranks)).map(({ ranks: _, ...each }) => each)),
+  };
 }

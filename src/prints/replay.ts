@@ -1,3 +1,4 @@
+import { LabsError } from '../base/errors.ts';
 import type { RunResult } from '../execution/run-result.ts';
 import type { Observed } from '../execution/test-runner.ts';
 import type { SourceVersion } from '../failures/own-code/source-files.ts';
@@ -6,6 +7,8 @@ import type { LoadedSubmission } from '../submission/loaded-submission.ts';
 import type { ProbedFile } from '../submission/probed-file.ts';
 import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 import { endOf } from '../testkit/lab-test/test-run.ts';
+import type { AddedPrint } from './added-print.ts';
+import { type Probe, ProbePlan } from './probe-plan.ts';
 
 /** A recorded run, and the way to make it again with probes. */
 export interface Replay {
@@ -29,6 +32,26 @@ export function sourcesOf({ sources, submission: { folder, texts, inputs } }: Re
   const files = new SourceFiles(folder, texts);
   const own = inputs.flatMap((path) => (/\.(go|[cm]?[jt]s)$(?<!_test\.go)/.test(path) && files.at(path)) || []);
   return new Map(own.map(({ name, text }) => [name, text]));
+}
+
+/** Replays a run with prints that labs has chosen. Undefined if they read nothing, do not compile, or change the run. */
+export async function playProbes(
+  prints: readonly AddedPrint[],
+  replay: Replay,
+): Promise<{ probes: readonly Probe[]; record: RunRecord } | undefined> {
+  const sources = sourcesOf(replay);
+  const { probes, files } = new ProbePlan(
+    prints.filter(({ file }) => sources.has(file)),
+    sources,
+  );
+  // Code that was ended for its CPU time would use it up again.
+  if (probes.every(({ kind }) => kind === 'begin') || replay.run.status === 'livelock') return undefined;
+  const again = await replay.play(files).catch((error: unknown) => {
+    // Probes are chosen without types, so one may not compile.
+    if (!(error instanceof LabsError)) throw error;
+  });
+  const record = again?.observations.record;
+  return again && record && isSameRun(replay.run, again.run) ? { probes, record } : undefined;
 }
 
 /** A digest has the event of a crash, but not its reason. */

@@ -1,8 +1,6 @@
-import { LabsError } from '../base/errors.ts';
 import type { Suspect } from '../failures/slice/suspect.ts';
 import { describePass, type Pass, passesIn } from './passes.ts';
-import { ProbePlan } from './probe-plan.ts';
-import { hasSameSteps, isSameRun, type Replay, sourcesOf } from './replay.ts';
+import { hasSameSteps, playProbes, type Replay } from './replay.ts';
 
 type Quoted = Pick<Suspect, 'file' | 'line' | 'event' | 'note' | 'values'>;
 
@@ -16,23 +14,12 @@ export async function withLocals<Line extends Quoted>(
   lines: readonly Line[],
   replay: Replay,
 ): Promise<readonly Line[]> {
-  const sources = sourcesOf(replay);
   const prints = lines.map(({ file, line }) => ({ file, line, expressions: [] }));
-  const plan = new ProbePlan(
-    prints.filter(({ file }) => sources.has(file)),
-    sources,
-  );
-  // Code that was ended for its CPU time would use it up again.
-  if (plan.probes.every(({ kind }) => kind === 'begin') || replay.run.status === 'livelock') return lines;
-  const again = await replay.play(plan.files).catch((error: unknown) => {
-    // Probes are chosen without types, so one may not compile.
-    if (!(error instanceof LabsError)) throw error;
-  });
-  const record = again?.observations.record;
-  if (!again || !record || !isSameRun(replay.run, again.run) || !hasSameSteps(replay.record, record)) return lines;
+  const { probes = [], record } = (await playProbes(prints, replay)) ?? {};
+  if (record === undefined || !hasSameSteps(replay.record, record)) return lines;
   return lines.map((line, place) => {
     const step = record.steps.find(({ event }) => event === line.event);
-    const passes = (step ? passesIn(step, plan.probes) : []).filter(({ print }) => print === prints[place]);
+    const passes = (step ? passesIn(step, probes) : []).filter(({ print }) => print === prints[place]);
     return { ...line, values: valuesOf(line, passes) };
   });
 }

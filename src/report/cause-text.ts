@@ -1,18 +1,22 @@
 import type { ChalkInstance } from 'chalk';
+import { fitScreen, type Paragraph } from '../base/fit-screen.ts';
 import { shownLine } from '../base/shown-text.ts';
 import { wrapText } from '../base/wrap-text.ts';
+import { belowHeadline, headlineOf } from '../execution/go-test/headline-of.ts';
 import { joinToken } from '../execution/token.ts';
+import { placesIn } from '../submission/places-in.ts';
+import type { Excerpt } from '../testkit/lab-test/excerpt.ts';
 import { splitAdvice } from '../testkit/lab-test/failure.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
-import { linesBesideStall, type QuotedLine, type RootCause, type StallFact } from '../testkit/lab-test/root-cause.ts';
+import type { QuotedLine } from '../testkit/lab-test/root-cause.ts';
 import { PANIC_TITLE, TEST_PASSES } from '../testkit/lab-test/test-run.ts';
 import { type Cause, labelOf, sentenceOf } from './causes.ts';
 import { costText } from './costs.ts';
 import type { FailureReport } from './document.ts';
+import { excerptParagraphs } from './excerpt-paragraphs.ts';
 import { FINDING_WORDS } from './findings.ts';
 import { failsWithHolds } from './judgement.ts';
-import { NO_PLACE, placeText, sentenceAt } from './place-text.ts';
-import { momentLines, quotedRow, stallLines } from './seen-lines.ts';
+import { placeText, sentenceAt } from './place-text.ts';
 
 /** Width of a row's name with the spaces around it. */
 const ROW_INDENT = 12;
@@ -20,8 +24,28 @@ const ROW_INDENT = 12;
 const ROW_LINES_MAX = 4;
 /** A run that has used up its CPU time has no source lines, so its traffic and its busiest lines get their room. */
 const BUSY_LINES_MAX = 14;
-/** Without a proved place, guesses are added only while there are fewer rows than this. */
-const EVIDENCE_ROWS_MAX = 9;
+const BUILD_LINES_MAX = 40;
+const HEADING_ROWS_MAX = 4;
+/** If this much of a tester's words is equal, they are those of the heading. */
+const HEADLINE_CHARS = 100;
+const WAITS_MAX = 2;
+/** The orders in which rows get room, on the scale of `excerpt-paragraphs.ts`. */
+const ROW_ORDERS: Readonly<Record<string, number>> = {
+  result: 1,
+  actual: 1,
+  fails: 1,
+  tests: 1,
+  points: 1,
+  hint: 3,
+  step: 3,
+  expected: 4,
+  when: 6,
+  layer: 4,
+  where: 7,
+};
+const BLANK_ORDER = 4;
+/** A pipe gets about the lines that a large window has room for. */
+const UNFITTED_ORDER_MAX = 13;
 const COURSE_LABEL = 'the course’s test fails:';
 
 /** `raft.go:41:2: error: …`, as a compiler writes it. Editors need it on one line, so only a window breaks it. */
@@ -37,104 +61,116 @@ export function causeHeading(cause: Cause, paint: ChalkInstance, columns?: numbe
   return aside === '' ? text : text.replace(whole, paint.dim(aside));
 }
 
-/**
- * A cause with its source lines, the rule, and what it costs.
- *
- * @param isBrief true to leave out the usual causes, which say nothing about this run.
- */
-export function causeText(
-  cause: Cause,
-  paint: ChalkInstance,
-  columns?: number,
-  { linesMax = ROW_LINES_MAX, isBrief = false }: { linesMax?: number; isBrief?: boolean } = {},
-): string {
-  const { kind } = cause.failure;
-  const linesOf = (name: string, text = '') => rowLines([name, text], paint, columns);
+/** The way in which a cause is shown in full. */
+export interface CauseStyle {
+  paint: ChalkInstance;
+  /** Undefined for a pipe or a file. */
+  columns?: number | undefined;
+  /** False if the lines below the cause name the failing tests. */
+  namesTests?: boolean;
+  /** The most lines of a long value. */
+  linesMax?: number;
+}
+
+/** A cause with its source lines, the rule, and what it costs. @param rows the room that a window has for it. */
+export function causeText(cause: Cause, style: CauseStyle, rows: number = Number.POSITIVE_INFINITY): string {
+  return fitScreen(causeParagraphs(cause, style, Number.isFinite(rows)), { rows, columns: style.columns }).join('\n');
+}
+
+/** The same as paragraphs that compete for rows. @param isFitted false to leave out the lines that only a tall window shows. */
+export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boolean = true): Paragraph[] {
+  const { paint, columns, namesTests = true, linesMax = ROW_LINES_MAX } = style;
+  const { kind, rootCause } = cause.failure;
+  // The output of a compiler names all its lines.
+  const excerpts = kind === 'build' ? [] : (rootCause?.excerpts ?? excerptsOfLines(rootCause?.lines ?? []));
+  const isMistakeKnown = rootCause?.mistake !== undefined && rootCause.place !== undefined;
+  const code = excerptParagraphs(excerpts, { paint, columns, place: rootCause?.place, isMistakeKnown });
   const facts = new Map(ownRows(cause));
   const [general, specific] = splitAdvice(facts.get('hint') ?? '');
-  // General advice gives its lines to what was seen, before any of that is cut.
-  const isFull = kind !== 'build' && linesOf('actual', facts.get('actual')).length > linesMax;
-  if ((isFull || isBrief) && facts.has('hint')) facts.set('hint', specific);
-  const most = Math.max(
-    linesMax + linesOf('hint', general).length,
-    cause.failure.cause === 'cpu-limit' ? BUSY_LINES_MAX : 0,
-  );
+  // General advice says nothing about this run, so it stands in only where nothing was seen.
+  if (facts.has('hint')) facts.set('hint', specific || (excerpts.length === 0 ? general : ''));
+  if (!namesTests) facts.delete('fails');
+  const said = [sentenceOf(cause), ...excerpts.map(({ lead }) => lead)];
+  const waits = (rootCause?.stall ?? []).filter(({ text }) => !said.includes(text));
+  const most = kind === 'build' ? BUILD_LINES_MAX : cause.failure.cause === 'cpu-limit' ? BUSY_LINES_MAX : 0;
   const rows = [...facts].flatMap(([name, text]) => {
-    const lines = linesOf(name, text);
-    const isCut = name === 'actual' && isFull && lines.length > most;
-    return isCut ? [...lines.slice(0, most - 1), `${' '.repeat(ROW_INDENT)}…`] : lines;
+    const lines = text.split('\n').filter((line) => line !== '' && !said.some((each) => each && line.endsWith(each)));
+    return rowParagraphs(name, lines, { paint, linesMax: Math.max(linesMax, most) });
   });
-  const heading = causeHeading(cause, paint, columns);
-  return [...courseLines(cause, paint, columns), heading, ...evidenceLines(cause, paint, columns), ...rows].join('\n');
+  return [
+    ...courseParagraphs(cause, paint),
+    { head: '', text: causeHeading(cause, paint), indent: 2, rank: 'verdict', rowsMax: HEADING_ROWS_MAX },
+    ...waits
+      .slice(0, excerpts.length === 0 ? WAITS_MAX : 1)
+      .map(({ text }): Paragraph => ({ head: '  ', text, rank: 'proof', order: 1, rowsMax: 3 })),
+    ...code.filter((each) => isFitted || isNear(each, code)),
+    ...(code[0] && rows[0] ? [{ head: '', text: '', rank: 'proof', order: BLANK_ORDER, under: rows[0] } as const] : []),
+    ...rows,
+  ];
+}
+
+/** A title has no order of its own, and stays with its main line. */
+function isNear(paragraph: Paragraph, all: readonly Paragraph[]): boolean {
+  const { order } = paragraph;
+  return order === undefined
+    ? all.some((each) => each.under === paragraph && isNear(each, all))
+    : order <= UNFITTED_ORDER_MAX;
+}
+
+/** A report of an earlier release has only single lines. */
+function excerptsOfLines(lines: readonly QuotedLine[]): Excerpt[] {
+  return lines.flatMap(({ file, line, text, note, isGuess }) =>
+    isGuess ? [] : { file, line, lines: [{ line, text, isSubject: true, ...(note && { note }) }] },
+  );
 }
 
 type Row = [name: string, text: string];
 
-function rowLines([name, text]: Row, paint: ChalkInstance, columns: number | undefined): string[] {
-  return text === ''
-    ? []
-    : wrapText(`  ${paint.dim(name.padEnd(ROW_INDENT - 2))}`, text, columns, ROW_INDENT).split('\n');
+/** A row with a paragraph for each of its lines. The last line that is shown gets a mark if more follow. */
+function rowParagraphs(
+  name: string,
+  lines: readonly string[],
+  { paint, linesMax }: { paint: ChalkInstance; linesMax: number },
+): Paragraph[] {
+  const paragraphs: Paragraph[] = [];
+  for (const [at, line] of lines.slice(0, name === 'actual' ? linesMax : undefined).entries()) {
+    const under = paragraphs.at(-1);
+    const own: Paragraph = {
+      head: `  ${paint.dim((at === 0 ? name : '').padEnd(ROW_INDENT - 2))}`,
+      text: at === linesMax - 1 && name === 'actual' && lines.length > linesMax ? `${line} …` : line,
+      rank: 'proof',
+      order: (ROW_ORDERS[name] ?? BLANK_ORDER) + at,
+      rowsMax: 3,
+      under,
+    };
+    if (under) under.refersTo = { rows: [own], otherwise: `${under.text} …` };
+    paragraphs.push(own);
+  }
+  return paragraphs;
 }
 
 /** The failure of the course's own test, above the lines that another run adds to it. */
-function courseLines(cause: Cause, paint: ChalkInstance, columns: number | undefined): string[] {
+function courseParagraphs(cause: Cause, paint: ChalkInstance): Paragraph[] {
   if (cause.severity !== 'error' || cause.course === undefined) return [];
   const { failure } = cause.course;
-  const { stall = [], lastMoments = [], mistake = '', rule } = failure.rootCause ?? {};
-  const last = cause.failure.rootCause?.place || stall.length > 0 ? [] : lastMoments.slice(-1);
+  const { mistake, rule } = failure.rootCause ?? {};
+  const row = (name: string, text = '') =>
+    rowParagraphs(name, text.split('\n').filter(Boolean), { paint, linesMax: ROW_LINES_MAX });
   return [
-    wrapText('', `${COURSE_LABEL} ${shownLine(failure.message, 240)}`, columns, 2).replace(COURSE_LABEL, (label) =>
-      paint.red.bold(label),
-    ),
-    ...stallLines(waitOfCourse(cause), paint, columns),
-    // Event numbers are for `labs explain`, which takes the other run.
-    ...momentLines(
-      last.map(({ event: _, ...moment }) => moment),
-      paint,
-      columns,
-    ),
-    ...rowLines(['step', rule === cause.failure.rootCause?.rule ? '' : mistake], paint, columns),
-    ...rowLines(['where', testersPlaces(failure)], paint, columns),
-    paint.dim(wrapText('', `The rest is from ${otherRunText(cause)}:`, columns)),
+    {
+      head: '',
+      text: `${paint.red.bold(COURSE_LABEL)} ${shownLine(failure.message, 240)}`,
+      indent: 2,
+      rank: 'verdict',
+    },
+    ...row('step', rule === cause.failure.rootCause?.rule ? '' : mistake),
+    ...row('where', testersPlaces(failure)),
+    { head: '', text: paint.dim(`The rest is from ${otherRunText(cause)}:`), rank: 'verdict' },
   ];
-}
-
-/** The first wait of the course's test. Beside a proved place it is shown only if `go test` would show it, too. */
-function waitOfCourse(cause: Cause): StallFact[] {
-  const failure = cause.severity === 'error' ? cause.course?.failure : undefined;
-  const isWanted = failure?.kind === 'liveness' || cause.failure.rootCause?.place === undefined;
-  return (isWanted && failure?.rootCause?.stall?.slice(0, 1)) || [];
 }
 
 function otherRunText({ run }: Cause): string {
   return `another run, ${run.portOf === undefined ? joinToken(run) : 'our version of this test'}`;
-}
-
-/** The proved lines, then what was seen, and then the guesses that still have room. */
-function evidenceLines(cause: Cause, paint: ChalkInstance, columns: number | undefined): string[] {
-  const { failure, severity } = cause;
-  // The output of a compiler names all its lines.
-  if (failure.rootCause === undefined || failure.kind === 'build') return [];
-  const { place, stall = [], lastMoments = [] } = failure.rootCause;
-  const lines = linesBesideStall(failure.rootCause);
-  const above = waitOfCourse(cause).flatMap((fact) => fact.lines);
-  const isAbove = ({ file, line }: QuotedLine) => above.some((each) => each.file === file && each.line === line);
-  const others = stall.map((fact) =>
-    fact.lines.slice(0, 1).some(isAbove) ? { ...fact, lines: fact.lines.filter((each) => !isAbove(each)) } : fact,
-  );
-  const waits = stallLines(others, paint, columns);
-  const faults = lastMoments.filter(({ who }) => who === '');
-  if (place !== undefined) {
-    // A stack does not tell that its server has just restarted, and a native run has no guesses that would.
-    const before = failure.rootCause.isExamined || failure.rootCause.mistake ? [] : faults.slice(-2);
-    return [...sourceLines({ lines, place }, paint, columns), ...momentLines(before, paint, columns), ...waits];
-  }
-  // The waits of a stall tell its last exchange.
-  const moments = stall.length > 0 ? faults.slice(-1) : lastMoments;
-  const seen = [...momentLines(severity === 'error' ? moments : [], paint, columns), ...waits];
-  const room = Math.max(0, EVIDENCE_ROWS_MAX - seen.join('\n').split('\n').length);
-  // Beside a stall, a cause has only the guesses that the stall does not replace.
-  return [...seen, ...sourceLines({ lines: stall.length > 0 ? lines : lines.slice(0, room) }, paint, columns)];
 }
 
 /** The facts below a cause's source lines on a page. */
@@ -152,14 +188,17 @@ function ownRows(cause: Cause): Row[] {
   const { rootCause, kind, message, expected, actual, conditions, layer, hint } = cause.failure;
   const isOriginal = cause.failure.property === TEST_PASSES;
   const isKnown = rootCause?.mistake !== undefined;
-  const isUnproved = labelOf(cause) !== 'note' && rootCause?.isExamined && !rootCause.place && !rootCause.stall;
+  const isRepeated = isOriginal && shownLine(headlineOf(actual)).startsWith(message.slice(0, HEADLINE_CHARS));
   const isTold = isKnown || (wasStopped(cause) && rootCause?.stall !== undefined);
   return Object.entries({
-    place: isUnproved ? NO_PLACE : undefined,
     result: isKnown ? message : undefined,
     // Nobody needs to be told that code should not crash, hang or race.
-    expected: isTold || kind === 'crash' || kind === 'build' || cause.failure.stack.length > 0 ? undefined : expected,
-    actual: isTold || ((isOriginal || kind === 'build') && actual === message) ? undefined : actual,
+    expected:
+      isTold || isOriginal || kind === 'crash' || kind === 'build' || cause.failure.stack.length > 0
+        ? undefined
+        : expected,
+    actual:
+      isTold || (kind === 'build' && actual === message) ? undefined : isRepeated ? belowHeadline(actual) : actual,
     where: isOriginal ? testersPlaces(cause.failure) : undefined,
     when: conditions,
     layer,
@@ -170,14 +209,22 @@ function ownRows(cause: Cause): Row[] {
   }).filter((row): row is [string, string] => Boolean(row[1]));
 }
 
-/** The line at which a handout's own test has failed, the line of the test's function that has led there, and that of a panic. */
-function testersPlaces({ stack }: FailureReport): string {
+/**
+ * The line at which a handout's own test has failed, the line of the test's function that has led there, and that of a panic.
+ * A line that the heading or an excerpt has is left out.
+ */
+function testersPlaces({ stack, rootCause }: FailureReport): string {
   const end = stack.findIndex((frame) => !frame.startsWith('at '));
   const frames = end < 0 ? stack : stack.slice(0, end);
+  const isQuoted = (frame = '') =>
+    placesIn(frame).some(({ file, line }) =>
+      rootCause?.excerpts?.some((each) => each.file === file && each.line === line),
+    );
   const panic = stack.indexOf(PANIC_TITLE);
-  return [...new Set([frames[0], frames.at(-1)]), ...(panic < 0 ? [] : stack.slice(panic, panic + 2))]
-    .join('\n')
-    .trim();
+  const ofPanic = panic < 0 || isQuoted(stack[panic + 1]) ? [] : stack.slice(panic, panic + 2);
+  // The goroutine that has panicked may be the student's own. Its frames then say no more than the excerpts do.
+  const ofTest = isQuoted(frames[0]) ? [] : new Set([frames[0], frames.at(-1)]);
+  return [...ofTest, ...ofPanic].join('\n').trim();
 }
 
 /** `fails 2 tests`; nothing for a warning. */
@@ -185,33 +232,6 @@ export function reachOf(cause: Cause): string | undefined {
   if (cause.severity === 'warning') return undefined;
   const tests = testsText(cause.outcomes.length);
   return labelOf(cause) === 'note' ? `${tests} could not be judged` : `fails ${tests}${doubtOf(cause)}`;
-}
-
-/** The lines in the order of their files, with a mark at that of the heading, and at each guess. */
-function sourceLines(
-  { lines, place }: Pick<RootCause, 'lines' | 'place'>,
-  paint: ChalkInstance,
-  columns = Number.POSITIVE_INFINITY,
-): string[] {
-  const [first] = lines;
-  const files = lines.map(({ file }) => file);
-  const placeOf = ({ file, line }: QuotedLine) =>
-    file === place?.file ? `${line}` : `${file.replace(/.*[/\\]/, '')} ${line}`;
-  const width = Math.max(
-    ROW_INDENT - 5,
-    ...lines.map((each) => placeOf(each).length + (each.isGuess ? 'guess'.length - 1 : 0)),
-  );
-  return lines
-    .toSorted((a, b) => files.indexOf(a.file) - files.indexOf(b.file) || a.line - b.line)
-    .map((each) => {
-      const mark = each.isGuess
-        ? 'guess'
-        : each === first && lines.length > 1 && place?.function === undefined
-          ? '>'
-          : '';
-      const head = `${mark} ${placeOf(each).padStart(width + 1 - mark.length)} │ `;
-      return quotedRow(head, each, paint, columns);
-    });
 }
 
 /** `TestBackup3B and 4 more tests; costs 8 points`. A test has the course's name only if it fails by the course's verdict. */

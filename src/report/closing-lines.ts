@@ -1,4 +1,5 @@
 import type { ChalkInstance } from 'chalk';
+import type { Paragraph } from '../base/fit-screen.ts';
 import { showNumber } from '../base/show-number.ts';
 import { layOut, wrapText } from '../base/wrap-text.ts';
 import type { ReportDocument, TestReport } from './document.ts';
@@ -24,6 +25,11 @@ export function nextLines(steps: readonly NextStep[], paint: ChalkInstance, term
     const typed = `${at === 0 ? 'next:' : 'or:  '} ${asTyped(command, terminal)}`;
     return layOut(`${paint.bold(typed)}   ${paint.dim(`# ${purpose}`)}`, terminal?.columns);
   });
+}
+
+/** A line that comes right after the verdict in importance, and is shown whole or not at all. */
+export function whole(text: string): Paragraph {
+  return { head: '', text, rank: 'seen', rowsMax: Number.POSITIVE_INFINITY };
 }
 
 /** The warning that the course's tester passes a test only by luck. */

@@ -1,7 +1,8 @@
 import type { ChalkInstance } from 'chalk';
-import { wrapText } from '../base/wrap-text.ts';
+import type { Paragraph } from '../base/fit-screen.ts';
+import { rowsOf, wrapText } from '../base/wrap-text.ts';
 import { type Cause, labelOf } from './causes.ts';
-import { type NextStep, nextLines } from './closing-lines.ts';
+import { type NextStep, nextLines, whole } from './closing-lines.ts';
 import type { ReportDocument } from './document.ts';
 import { failsWithHolds, type JudgedTest, judge } from './judgement.ts';
 import type { Terminal } from './test-line.ts';
@@ -41,16 +42,20 @@ export function stopLines(
   causes: readonly Cause[],
   paint: ChalkInstance,
   { terminal, changes = [], next = [] }: Closing,
-): string[] {
+): Paragraph[] {
   const { state, wordings } = stopVerdict(judge(document).tests, causes[0]);
   const [part, otherPart] = document.parts;
   const label = part !== undefined && otherPart === undefined ? `${part.id}: ` : '';
   const mark = state === 'failed' ? paint.red(VERDICT_MARKS.failed) : paint.dim(VERDICT_MARKS.open);
-  const texts = wordings.map((words) => wrapText(`${mark} `, `${label}${words}`, terminal?.columns).split('\n'));
-  const verdict = texts.find((rows) => rows.length <= VERDICT_ROWS_MAX) ?? texts.at(-1) ?? [];
+  const texts = wordings.map((words) => `${label}${words}`);
+  const fits = (text: string) => rowsOf(wrapText(`${mark} `, text, terminal?.columns)) <= VERDICT_ROWS_MAX;
   const command = nextLines(next.slice(0, 1), paint, terminal);
-  const between = changes.map((line) => wrapText('', line, terminal?.columns));
-  return [...verdict, ...(between.length === 0 && command.length > 0 ? [''] : between), ...command];
+  const between = changes.length === 0 && command.length > 0 ? [''] : changes;
+  return [
+    { head: `${mark} `, text: texts.find(fits) ?? texts.at(-1) ?? '', rank: 'verdict' },
+    ...between.map((text): Paragraph => ({ head: '', text, rank: 'proof', order: text === '' ? 9 : 3 })),
+    ...command.map(whole),
+  ];
 }
 
 function stopVerdict(tests: readonly JudgedTest[], first: Cause | undefined): StopVerdict {

@@ -21,8 +21,6 @@ const DETAILS_MAX = 3;
 const MESSAGE_CHARS_MAX = 200;
 
 interface Quoting {
-  /** True to quote only the first of the failing tests. */
-  isBrief?: boolean | undefined;
   /** The error that stands above the verdict. Its message is not repeated. */
   shown?: Cause | undefined;
 }
@@ -122,14 +120,14 @@ function runsText(tests: readonly Counted[], arePassing: boolean): string {
 }
 
 /** `TestBackup3B fails 3 of 4 runs: one(5) failed to reach agreement`. Only the course's own tester is quoted. */
-function failureDetails(tests: readonly CourseTest[], { isBrief, shown }: Quoting): string[] {
+function failureDetails(tests: readonly CourseTest[], { shown }: Quoting): string[] {
   // The ports of one long test share its name.
   const isShared = (test: CourseTest) => tests.some((other) => other !== test && other.name === test.name);
   const failing = tests
     .filter(({ course }) => course.verdict === 'failed')
     .map((test) => (isShared(test) ? { ...test, name: test.id } : test));
   const room = failing.length > DETAILS_MAX ? DETAILS_MAX - 1 : DETAILS_MAX;
-  const told = failing.slice(0, isBrief ? 1 : room);
+  const told = failing.slice(0, room);
   const others = failing.slice(told.length).map(({ name }) => name);
   const shownFailure = (shown?.severity === 'error' && shown.course?.failure) || shown?.failure;
   const lines = told.map(({ name, course: { runs, failures } }) => {

@@ -70,7 +70,7 @@ function causeInLog(cause: Cause, { document, required }: CiResult): string {
   const { replay, kind } = cause.failure;
   const isListed = document.base?.tests.some(({ id }) => id === cause.run.id);
   const rows = replay === '' || kind === 'build' || isListed ? [] : [`  replay    ${replay}`];
-  return [causeText(cause, chalk), ...rows].join('\n');
+  return [causeText(cause, { paint: chalk }), ...rows].join('\n');
 }
 
 function partLine(part: PartReport, required: CiResult['required']): string {

@@ -11,11 +11,11 @@ import { GUESSES_MAX } from '../../failures/slice/suspect.ts';
 import type { HistoryRow } from '../../failures/trail/history.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import { markedSteps } from '../../report/log/run-log.ts';
-import { timeColumns } from '../../report/seen-lines.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { LastMoment } from '../../testkit/lab-test/root-cause.ts';
 import { hanging } from './format-code.ts';
 import { isSameLine, type Line, type NameLine } from './quoted-lines.ts';
+import { timeColumns } from './time-columns.ts';
 
 const MARKS: Readonly<Record<string, { sign: string; rank: Rank; legend?: string }>> = {
   before: { sign: chalk.green('✓'), rank: 'change' },

@@ -10,6 +10,7 @@ import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
 import { explainOne } from '../../round/explain-round.ts';
 import type { TestRound } from '../../round/test-round.ts';
 import { windowColumns } from '../window-columns.ts';
+import { rowsSoFar } from './progress.ts';
 
 /** With thousands of seeds, the screen is drawn again only when the number of results has grown by this factor. */
 const GROWTH_MIN = 1.02;
@@ -72,6 +73,7 @@ export class AnswersSoFar {
     this.#show(
       textSoFar(document, chalk, {
         columns: windowColumns(process.stderr),
+        rows: rowsSoFar(),
         explainedId: explained?.plannedRun.test.id,
       }),
     );

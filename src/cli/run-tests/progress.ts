@@ -136,8 +136,7 @@ export async function createProgress({
     showSoFar:
       style === 'text' && spinner !== undefined
         ? (text) => {
-            // Lines that have scrolled out of the window could not be erased.
-            const lines = text.split('\n').slice(-Math.max(1, (process.stderr.rows || ROWS) - 3));
+            const lines = text.split('\n').slice(-rowsSoFar());
             spinner.prefixText = text === '' ? '' : `${lines.join('\n')}\n\n`;
             spinner.render();
           }
@@ -161,6 +160,11 @@ export async function createProgress({
       write(`\n${closing.trimEnd()}${time}`);
     },
   };
+}
+
+/** The rows above the spinner. Lines that have scrolled out of the window could not be erased. */
+export function rowsSoFar(): number {
+  return Math.max(1, (process.stderr.rows || ROWS) - 3);
 }
 
 function terminalFor(plannedRuns: readonly PlannedRun[]): Terminal | undefined {

@@ -1,19 +1,21 @@
 import { showNumber } from '../../base/show-number.ts';
 import type { Pause } from '../../harness/nodes/hold.ts';
-import type { Remark } from '../../testkit/lab-test/failure.ts';
+import { type Remark, usualCauses } from '../../testkit/lab-test/failure.ts';
 import type { Blame } from './blame-hold.ts';
 
-const GAP_HINT =
-  'Go can pause a goroutine before any statement. Look at what other goroutines do during this pause: check and act in one critical section, and register a waiter before the event that wakes it can happen';
+const GAP_HINT = usualCauses(
+  'a check and its action are not in one critical section; a waiter is registered after the event that wakes it can happen',
+);
 const DEADLINE_HINT = 'your code may be correct: a busy computer can miss such a short deadline, too';
 const SLEEP_HINT = 'your code may be correct, if the test counts on a goroutine to get somewhere during that sleep';
 
 /** @param nodes the names of the run's nodes, if it has any. */
-export function describeBlame({ kind, pause }: Blame, nodes: readonly string[] = []): Remark {
+export function describeBlame(blame: Blame, nodes: readonly string[] = []): Remark {
+  const { kind, pause } = blame;
   if (kind === 'needless') return { text: 'the run also fails if labs pauses no goroutine' };
   if (pause === undefined)
     return { text: 'goroutines were paused in this run, but no single pause was found to decide it' };
-  const { text, stack } = describePauses([pause], nodes);
+  const { stack } = describePauses([pause], nodes);
   const failsIf = `the test fails if a goroutine pauses ${durationOf(pause)}`;
   if (kind === 'deadline')
     return {
@@ -31,9 +33,10 @@ export function describeBlame({ kind, pause }: Blame, nodes: readonly string[] =
       heading: `${failsIf} before this line`,
       hint: GAP_HINT,
       stack,
+      pause: blame.inRun,
     };
-  const outcome = 'the run passes without this injected pause and the later ones, but the bug may be elsewhere';
-  return { text: `${text}; ${outcome}`, hint: GAP_HINT, stack };
+  const held = `labs has paused a goroutine${pause.hold.node === undefined ? '' : ` of ${nodes[pause.hold.node]}`} ${durationOf(pause)} before ${pause.hold.at}`;
+  return { text: `${held}; without this pause and the later ones, the run passes`, hint: GAP_HINT, stack, pause };
 }
 
 /** Tells which goroutines were held where. */

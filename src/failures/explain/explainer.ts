@@ -2,7 +2,7 @@ import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.
 import type { RootCause } from '../../testkit/lab-test/root-cause.ts';
 import { SourceFiles } from '../own-code/source-files.ts';
 import type { FullExplanation } from './explain-run.ts';
-import { KeptExplanations } from './kept-explanations.ts';
+import { type Examined, KeptExplanations } from './kept-explanations.ts';
 import { type Depth, type RunToExplain, recordFor } from './record-for.ts';
 
 /** The part of an explanation that a report shows. */
@@ -40,8 +40,9 @@ export class Explainer {
   async explain(subject: RunToExplain, depth: Depth): Promise<FullExplanation | undefined> {
     const { submission, onExplained } = this.options;
     const { plannedRun, failure } = subject;
-    const record = (await recordFor(subject, this.runner, { depth }))?.observations.record;
-    if (record === undefined) return undefined;
+    const recorded = await recordFor(subject, this.runner, { depth });
+    const record = recorded?.observations.record;
+    if (recorded === undefined || record === undefined) return undefined;
     // A command that finds all its explanations in the cache does without the parser.
     const [{ explainRun }, { rootCauseOf }] = [await import('./explain-run.ts'), await import('./root-cause-of.ts')];
     const map = submission.sourceMap(plannedRun.test.entry.name);
@@ -49,8 +50,16 @@ export class Explainer {
     if (full === undefined || failure === null) return full;
     const rootCause = rootCauseOf(failure, new SourceFiles(submission.folder, submission.texts), full);
     this.kept.set(subject, depth, { rootCause, hint: full.hint } satisfies ExplainedCause);
-    if (depth === 'steps') await onExplained?.(subject, full, this.kept);
+    if (depth !== 'steps') return full;
+    this.kept.hold(subject, { full, run: recorded.run });
+    await onExplained?.(subject, full, this.kept);
     return full;
+  }
+
+  /** The explanation of a failure with its statements. It is made anew unless it is among the latest ones. */
+  async examined(subject: RunToExplain): Promise<Examined | undefined> {
+    if (this.kept.held(subject) === undefined) await this.explain(subject, 'steps');
+    return this.kept.held(subject);
   }
 
   close(): void {

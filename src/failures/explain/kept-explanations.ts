@@ -2,15 +2,26 @@ import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { buildId } from '../../base/build-id.ts';
 import { remembered } from '../../base/remembered.ts';
+import type { RunResult } from '../../execution/run-result.ts';
 import { CachedTable, digestOf, keepLatest, writableFolder } from '../../submission/cache.ts';
 import { stateOf } from '../../submission/cached-build.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
+import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
+import type { FullExplanation } from './explain-run.ts';
 import type { RunToExplain } from './record-for.ts';
 
 const PREFIX = 'explanations-';
 /** Each change of the code begins another file, and so many are kept. */
 const FILES_MAX = 20;
 const FILE_CHARS_MAX = 5_000_000;
+/** A whole explanation has the run's record, which may take tens of megabytes. */
+const HELD_MAX = 3;
+
+/** An explanation with statements, and the run that was recorded for it. That run may have ended early. */
+export interface Examined {
+  full: FullExplanation;
+  run: RunResult;
+}
 
 /**
  * The things that this command and earlier ones have found out about failures. Unlike a result, an explanation quotes the
@@ -21,6 +32,7 @@ export class KeptExplanations {
   readonly isStored: boolean;
   readonly #submission: LoadedSubmission;
   readonly #own = new Map<string, unknown>();
+  readonly #held = new Map<string, Examined>();
   readonly #fileOf = remembered((entry: string) => {
     const name = this.#nameFor(entry);
     return { name, table: new CachedTable(join(writableFolder(), name)) };
@@ -53,6 +65,16 @@ export class KeptExplanations {
     table.set(key, serialize(answer).toString('base64'));
   }
 
+  /** Keeps one of the latest whole explanations in memory. */
+  hold(subject: RunToExplain, examined: Examined): void {
+    this.#held.set(heldKeyOf(subject), examined);
+    for (const key of [...this.#held.keys()].slice(0, -HELD_MAX)) this.#held.delete(key);
+  }
+
+  held(subject: RunToExplain): Examined | undefined {
+    return this.#held.get(heldKeyOf(subject));
+  }
+
   /** A run that had to be stopped has no digest, and a hidden test must leave no trace. */
   #stores({ run, plannedRun }: RunToExplain): boolean {
     return this.isStored && run.digest !== '' && !plannedRun.test.original?.isHidden;
@@ -64,6 +86,12 @@ export class KeptExplanations {
     const sources = inputs.flatMap((path) => [path, this.#submission.texts?.get(path) ?? stateOf(path)]);
     return PREFIX + digestOf(buildId(), this.#submission.digestOf(entry), map, setting, ...sources);
   }
+}
+
+/** An explanation gives its failure a cause and another hint, but it stays the same failure. */
+function heldKeyOf({ failure, ...rest }: RunToExplain): string {
+  const withoutCause = ({ rootCause: _, ...plain }: RunFailure) => ({ ...plain, hint: '' });
+  return keyOf({ ...rest, failure: failure && withoutCause(failure) }, 'held');
 }
 
 /** The digest stands for the run, under whichever options it was made. */

@@ -7,6 +7,8 @@ import { placesIn } from '../../submission/places-in.ts';
 import { type ProvedPlace, type QuotedLine, quoteLine, type RootCause } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { describeWaiting, stuckGoroutines } from '../../testkit/lab-test/waiting-goroutines.ts';
+import { excerptsOf } from '../excerpts/excerpts-of.ts';
+import type { ValuesAt } from '../excerpts/passage.ts';
 import type { RuleName } from '../obligations/rules.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
 import { isInHelper } from '../slice/frames.ts';
@@ -25,8 +27,14 @@ type Stall = NonNullable<RootCause['stall']>;
  * The cause of a failure. It has a place only with a proof: that of its wrong step, or else one that it names itself.
  *
  * @param full absent for a run that has not been repeated.
+ * @param valuesAt the values that a replay with probes has read.
  */
-export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: FullExplanation): RootCause {
+export function rootCauseOf(
+  failure: RunFailure,
+  files: SourceFiles,
+  full?: FullExplanation,
+  valuesAt: ValuesAt = () => [],
+): RootCause {
   const quote = (places: readonly NotedPlace[]) => places.flatMap((place) => quoted(place, files) ?? []);
   const inFolder = (places: readonly NotedPlace[]) =>
     quote(places.map((place) => ({ ...place, file: files.pathOf(place.file) })));
@@ -34,7 +42,8 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: Full
   const isCrash = failure.thrown !== undefined && full?.stepPlace === undefined;
   const broken = full && !isCrash ? brokenRule(full.explanation, full.failure ?? failure) : undefined;
   const { remarks = [] } = failure;
-  const remarked = quote(remarks.flatMap(({ stack = '', isWait }) => (isWait ? [] : placesIn(stack).slice(0, 1))));
+  const remarkedAt = remarks.flatMap(({ stack = '', isWait }) => (isWait ? [] : placesIn(stack).slice(0, 1)));
+  const remarked = quote(remarkedAt);
   const frames = placesOfStack(failure);
   const callers =
     full?.rejectedAt ?? placesOfStack(failure, (frame) => full?.code !== undefined && isInHelper(full.code, frame));
@@ -87,7 +96,10 @@ export function rootCauseOf(failure: RunFailure, files: SourceFiles, full?: Full
     ...((breaks === 'safety' || breaks === 'liveness') && { breaks }),
     ...(hasOutput && { hasOutput }),
   };
-  return withPause(cause, remarks, (line) => quoted(line, files));
+  const found = withPause(cause, remarks, (line) => quoted(line, files));
+  const stack = broken?.name === 'export-fields' ? remarkedAt : callers;
+  const excerpts = excerptsOf({ failure, cause: found, stack, files, full, valuesAt });
+  return excerpts.length > 0 ? { ...found, excerpts } : found;
 }
 
 /** The call in which a test of the handout hangs, and the recorded waits. Without these, all stacks that are known. */

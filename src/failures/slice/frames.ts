@@ -139,6 +139,14 @@ function stmtAt({ program }: Pick<Trace, 'program'>, { file, line, column }: Sou
   return found === undefined || isSafe(found) ? (deferred ?? found) : found;
 }
 
+/** The execution at which a frame of a stack stands; undefined if the record lacks it. */
+export function executionAt(trace: Trace, frame: SourcePlace, event: number, node?: number): Execution | undefined {
+  const stmt = stmtAt(trace, frame);
+  const execution =
+    stmt?.line === frame.line || stmt?.kind !== 'defer' ? stmt && lastExecution(trace, stmt, event, node) : undefined;
+  return execution && execution.position >= 0 ? execution : undefined;
+}
+
 /** On the node of an event, or else on any: the test may notice later that a process is stuck or gone. */
 function lastExecution(trace: Trace, stmt: Stmt, event: number, on?: number): Execution | undefined {
   const { run } = trace;

@@ -93,7 +93,19 @@ export class State {
   }
 
   /** A variable as it was at a moment, or else the nearest one around it. */
-  at({ step, position }: Moment, path: Path): Variable | undefined {
+  at(moment: Moment, path: Path): Variable | undefined {
+    const root = this.#rootAt(moment, path);
+    const length = path.findLastIndex((_, last) => variableAt(root, path.slice(0, last + 1))) + 1;
+    return length > 1 ? variableAt(root, path.slice(0, length)) : undefined;
+  }
+
+  /** Does the record have this very variable at a moment? */
+  has(moment: Moment, path: Path): boolean {
+    return variableAt(this.#rootAt(moment, path), path) !== undefined;
+  }
+
+  /** A node's variables, as far as they overlap a path. */
+  #rootAt({ step, position }: Moment, path: Path): Variable {
     const trace = this.#trace;
     const [root, boot] = [noVariables(), trace.bootOf(step)?.event ?? 0];
     const end = path.findIndex((segment) => segment.startsWith('['));
@@ -103,8 +115,7 @@ export class State {
       const isLater = stmt !== undefined && trace.stmtsIn(step).lastIndexOf(stmt) >= position;
       if (!isLater) applyChange(root, trace.code.variables.shown(change), event);
     }
-    const length = path.findLastIndex((_, last) => variableAt(root, path.slice(0, last + 1))) + 1;
-    return length > 1 ? variableAt(root, path.slice(0, length)) : undefined;
+    return root;
   }
 
   /** The execution that has last changed a variable, or a part of it. */

@@ -200,7 +200,9 @@ function isOnlyGuard({ func, children }: Stmt): boolean {
   return isAlone && returnsNothing && children.every(({ kind }) => kind === 'plain');
 }
 
-function lineOf(role: LineRole, { stmt, outcome }: Pick<Execution, 'stmt' | 'outcome'>): SeenLine {
+function lineOf(role: LineRole, seen: Execution | Pick<Execution, 'stmt' | 'outcome'>): SeenLine {
+  const { stmt, outcome } = seen;
   const hasOutcome = outcome !== undefined && (stmt.kind !== 'loop' || role === 'checks');
-  return { role, file: stmt.func.file, line: stmt.line, ...(hasOutcome && { note: outcome ? 'yes' : 'no' }) };
+  const line = { role, file: stmt.func.file, line: stmt.line, ...(hasOutcome && { note: outcome ? 'yes' : 'no' }) };
+  return 'step' in seen ? { ...line, event: seen.step.event } : line;
 }

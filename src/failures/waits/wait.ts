@@ -29,8 +29,9 @@ export type Line = { file: string; line: number };
 /** Finds the student's lines in a recorded stack. */
 export type LinesIn = (stack?: string) => Line[];
 
-/** A line at which a goroutine was seen. The note is the outcome of a condition, or what the line waits for. */
-export type SeenLine = Line & { role: LineRole; note?: string };
+/** A line at which a goroutine was seen. The note is the outcome of a condition, or what the line waits for.
+ * `event` is the step in which the line ran. */
+export type SeenLine = Line & { role: LineRole; note?: string; event?: number };
 
 /** A correct server acts on what it knows within this time. */
 export const PATIENCE_MS = 1_000;

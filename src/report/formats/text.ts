@@ -1,20 +1,17 @@
 import { Chalk, type ChalkInstance } from 'chalk';
-import { showNumber } from '../../base/show-number.ts';
-import { wrapText } from '../../base/wrap-text.ts';
+import { fitScreen } from '../../base/fit-screen.ts';
+import { rowsOf, wrapText } from '../../base/wrap-text.ts';
 import { asideLines } from '../asides.ts';
 import { causeHeading, causeText, reachOf } from '../cause-text.ts';
 import { type Cause, causesOf, lookAlikeOf } from '../causes.ts';
-import { luckText, type NextStep, nextLines, tallyLine } from '../closing-lines.ts';
-import { otherPointsText, skippedPointsText } from '../costs.ts';
+import { luckText } from '../closing-lines.ts';
 import type { PartReport, ReportDocument } from '../document.ts';
 import type { ReportFormat } from '../format.ts';
-import { judge } from '../judgement.ts';
-import { sumPoints } from '../points.ts';
+import { lastScreen, summaryHeading, verdictParagraphs } from '../last-screen.ts';
 import { pollingNote } from '../polling-note.ts';
-import { stopLines } from '../stop-lines.ts';
-import type { Terminal } from '../test-line.ts';
+import type { Closing } from '../stop-lines.ts';
 import { outcomesOf } from '../test-outcome.ts';
-import { VERDICT_MARKS, type VerdictLine, verdictLines } from '../verdict-lines.ts';
+import { verdictLines } from '../verdict-lines.ts';
 import { partHeading } from './list.ts';
 
 /** The report for people: a line for each cause, the one to fix first in full, and the verdicts. */
@@ -24,53 +21,32 @@ export const text: ReportFormat = {
 };
 
 /** The things that only the command knows which has made a report. */
-export interface Surroundings {
-  terminal?: Terminal | undefined;
+export interface Surroundings extends Closing {
   /** Sentences about the command. */
   notes?: readonly string[];
-  /** Lines about the changes since the last command. */
-  changes?: readonly string[];
-  next?: readonly NextStep[];
-  /** True if the command has stopped early, in a terminal. */
-  hasStopped?: boolean;
 }
 
 /** At most this many warnings fit a screen, beside the one in full. */
 const WARNINGS_MAX = 4;
 
-/** A terminal scrolls, so the most important things come last. They are shortened if the first error would leave the window. */
+/** A terminal scrolls, so the most important things come last. */
 export function reportText(document: ReportDocument, paint: ChalkInstance, surroundings: Surroundings = {}): string {
-  const { terminal, notes = [], changes = [], next = [], hasStopped } = surroundings;
+  const { terminal, notes = [], hasStopped } = surroundings;
   const wrapped = (words: string) => wrapText('', words, terminal?.columns);
   const { parts } = document;
   const runs = parts.flatMap(({ tests }) => tests);
   const causes = causesOf(document);
-  const hasOutput = causes[0]?.failure.rootCause?.hasOutput;
-  const closing = [
-    ...changes.map(wrapped),
-    ...(hasOutput ? [wrapped('That run has printed something; labs replay -v shows it.')] : []),
-    ...[...skippedPointsText(outcomesOf(document)), ...otherPointsText(judge(document).tests)].map(wrapped),
-    ...nextLines(next, paint, terminal),
-    tallyLine(document, paint),
-  ];
-  const lastScreen = (isBrief: boolean) => [
-    causes.slice(0, 1).map((cause) => causeText(cause, paint, terminal?.columns, { isBrief })),
-    ...(hasStopped
-      ? [stopLines(document, causes, paint, surroundings)]
-      : [[summaryOf(parts, causes, paint, terminal?.columns, isBrief)], closing]),
-  ];
-  const whole = paragraphsText(lastScreen(false));
-  // The prompt takes a row, too.
-  const fits = terminal?.rows === undefined || whole.split('\n').length < terminal.rows;
   return paragraphsText([
-    parts.length > 1 && !hasStopped ? parts.map((part) => summaryOf([part], causes, paint, terminal?.columns)) : [],
+    parts.length > 1 && !hasStopped
+      ? parts.flatMap((part) => [summaryHeading([part], paint), ...verdictsOf(part, causes, paint, terminal?.columns)])
+      : [],
     figuresOf(document).map((line) => paint.dim(wrapped(line))),
     asideLines(runs).map((line) => paint.yellow(wrapped(line))),
     notes.map(wrapped),
     pollingNote(document).map((line) => line.trimEnd()),
     runs.flatMap((run) => luckText(run, paint, terminal)),
     laterCauses(causes, paint, terminal?.columns),
-    fits ? [whole] : lastScreen(true).flat(),
+    lastScreen(document, causes, paint, surroundings),
   ]);
 }
 
@@ -99,35 +75,17 @@ function laterCauses(causes: readonly Cause[], paint: ChalkInstance, columns: nu
   return [...lines, ...(left === 0 ? [] : [paint.dim(more)])].reverse();
 }
 
-/** The title and the points of one part or of all, and their two verdicts. */
-function summaryOf(
-  parts: readonly PartReport[],
-  causes: readonly Cause[],
-  paint: ChalkInstance,
-  columns?: number,
-  isBrief?: boolean,
-): string {
-  const sum = (key: 'earned' | 'points') => showNumber(sumPoints(parts.map((part) => part[key])));
-  const [first] = parts;
-  const heading = first && parts.length === 1 ? partHeading(first, paint) : paint.bold('All parts together');
-  return [
-    `${heading}   ${paint.dim(`${sum('earned')} of ${sum('points')} points`)}`,
-    ...verdictLines(parts, causes, { isBrief, shown: causes[0] }).map((line) => verdictText(line, paint, columns)),
-  ].join('\n');
-}
-
 function figuresOf(document: ReportDocument): string[] {
   return outcomesOf(document).flatMap(({ id, shown }) =>
     shown.figures === undefined || shown.skip ? [] : `${id}: ${shown.figures}`,
   );
 }
 
-function verdictText({ state, text, details }: VerdictLine, paint: ChalkInstance, columns?: number): string {
-  const colour = { passed: paint.green, failed: paint.red, open: paint.dim }[state];
-  return [
-    wrapText(`  ${colour(VERDICT_MARKS[state])} `, text, columns, 4),
-    ...details.map((detail) => wrapText('    ', detail, columns, 6)),
-  ].join('\n');
+function verdictsOf(part: PartReport, causes: readonly Cause[], paint: ChalkInstance, columns?: number): string[] {
+  const paragraphs = verdictLines([part], causes, { shown: causes[0] }).flatMap((line) =>
+    verdictParagraphs(line, paint),
+  );
+  return fitScreen(paragraphs, { rows: Number.POSITIVE_INFINITY, columns });
 }
 
 /**
@@ -138,15 +96,16 @@ function verdictText({ state, text, details }: VerdictLine, paint: ChalkInstance
 export function textSoFar(
   document: ReportDocument,
   paint: ChalkInstance,
-  { columns, explainedId }: { columns: number | undefined; explainedId: string | undefined },
+  { columns, rows, explainedId }: { columns: number | undefined; rows: number; explainedId: string | undefined },
 ): string {
   const errors = causesOf(document).filter((cause) => cause.severity === 'error');
   const first = errors.filter(({ outcomes }) => outcomes.some(({ id }) => id === explainedId)).slice(0, 1);
   const parts = document.parts.flatMap((part) => {
-    const lines = verdictLines([part], first, { shown: first[0] }).map((line) => verdictText(line, paint, columns));
+    const lines = verdictsOf(part, first, paint, columns);
     return lines.length === 0 ? [] : [partHeading(part, paint), ...lines];
   });
+  const room = rows - rowsOf(parts.join('\n'), columns) - 1;
   // Nobody knows yet which tests it fails, and what that costs.
-  const error = first.map((cause) => causeText({ ...cause, outcomes: [] }, paint, columns));
+  const error = first.map((cause) => causeText({ ...cause, outcomes: [] }, { paint, columns }, room));
   return [...error, parts.join('\n')].filter(Boolean).join('\n\n');
 }

@@ -1,4 +1,5 @@
 import { shownText } from '../../base/shown-text.ts';
+import type { Excerpt } from './excerpt.ts';
 
 const LINE_CHARS_MAX = 200;
 
@@ -55,6 +56,8 @@ export interface RootCause {
   isExamined?: true;
   /** The lines that have led to it: the proved ones, and then guesses. */
   lines: QuotedLine[];
+  /** The source that a report quotes, the most important first. */
+  excerpts?: Excerpt[];
   /** Where the code is in a run that hangs. It takes the place of the guesses. */
   stall?: StallFact[];
   /** In the order of time. */

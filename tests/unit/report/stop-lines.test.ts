@@ -1,6 +1,7 @@
 import { Chalk } from 'chalk';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { fitScreen } from '../../../src/base/fit-screen.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { noteLastRun } from '../../../src/cli/last-run.ts';
 import { judgeOriginalRun } from '../../../src/execution/judge-run.ts';
@@ -30,7 +31,8 @@ function reportOn(runs, { handout = originals(), rules = TERMINAL } = {}) {
   return makeDocument(playAll([...OURS, ...handout], rules, runOf).results, context);
 }
 
-const linesOf = (document, closing = CLOSING) => stopLines(document, causesOf(document), PLAIN, closing);
+const linesOf = (document, closing = CLOSING) =>
+  fitScreen(stopLines(document, causesOf(document), PLAIN, closing), { rows: 24, columns: closing.terminal?.columns });
 const verdictOf = (document) => linesOf(document).slice(0, -2).join('').replace(/ {2}/g, ' ');
 
 test('failures of the course’s tests give one verdict and one command, without points or skipped tests', () => {

@@ -1,3 +1,4 @@
+import { aroundDifference } from '../../../../base/around-difference.ts';
 import { describePanic, studentStack } from '../describe-panic.ts';
 
 /** A step of a machine. */
@@ -127,5 +128,7 @@ export function framesOf(goroutine: string, place?: string): string {
 }
 
 function shortened(text: string): string {
-  return text.slice(0, MESSAGE_CHARS_MAX).trim();
+  if (text.length <= MESSAGE_CHARS_MAX) return text.trim();
+  const whole = aroundDifference(text.trim().split('\n'), MESSAGE_CHARS_MAX / 4).join('\n');
+  return whole.length > MESSAGE_CHARS_MAX ? `${whole.slice(0, MESSAGE_CHARS_MAX - 1)}…` : whole;
 }

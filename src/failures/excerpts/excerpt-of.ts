@@ -1,0 +1,154 @@
+import { cutMiddle } from '../../base/cut-middle.ts';
+import { uniqueBy } from '../../base/group-by.ts';
+import { shownPath } from '../../base/shown-path.ts';
+import { shownLine, shownText } from '../../base/shown-text.ts';
+import type { Excerpt, ExcerptLine, ExpressionValue } from '../../testkit/lab-test/excerpt.ts';
+import type { SourceFiles } from '../own-code/source-files.ts';
+import type { Execution, Trace } from '../slice/trace.ts';
+import { accessOf, type Func, lastName, parentsOf, type Stmt } from '../source/syntax.ts';
+import type { Passage, ValuesAt } from './passage.ts';
+
+/** The lines around a subject that an excerpt has. A screen shows as many of them as fit. */
+const REACH = { above: 12, below: 6 } as const;
+const LINE_CHARS_MAX = 200;
+const SENTENCE_CHARS_MAX = 400;
+const VALUE_CHARS_MAX = 80;
+const SHORT_CHARS = 44;
+const VALUES_MAX = 5;
+const LEVELS_MAX = 5;
+
+const NO_CODE = /^\s*(\/\/|$)/;
+/** A comment that begins its line and ends one. */
+const BLOCK_COMMENT = /^[ \t]*\/\*(?:[^*]|\*(?!\/)){0,5000}\*\/[ \t]*\r?$/gm;
+/** `fmt.Println`, `console.log`, the handout's `DPrintf`, and functions that are called like them. */
+const PRINTS = /^(.*print(f|ln)?|log|debugf?)$/i;
+
+/** Quotes a passage. Undefined if its file is not the student's. */
+export function excerptOf(
+  { lead, subjects, context }: Passage,
+  { files, trace, valuesAt }: { files: SourceFiles; trace: Trace | undefined; valuesAt: ValuesAt },
+): Excerpt | undefined {
+  const [{ file, line }] = subjects;
+  const source = files.at(files.pathOf(file))?.text;
+  const texts = source?.replace(BLOCK_COMMENT, (comment) => comment.replaceAll(/./g, '')).split(/\r?\n/) ?? [];
+  if (texts[line - 1] === undefined) return undefined;
+  const func = trace?.program.funcAt({ file, line });
+  const { firstLine, lastLine } = func ?? boundsAround(texts, line);
+  const prints = trace?.program.funcsIn(file).flatMap(({ stmts }) => stmts.filter(isPrint)) ?? [];
+  const isCode = (number: number) =>
+    !NO_CODE.test(texts[number - 1] ?? '') && !prints.some((each) => each.line <= number && number <= each.lastLine);
+  const isSubject = (number: number) => subjects.some((each) => each.line === number);
+  const all = Array.from({ length: lastLine - firstLine + 1 }, (_, offset) => firstLine + offset).filter(
+    (number) => isSubject(number) || isCode(number),
+  );
+  const numbers = all.slice(
+    Math.max(0, all.findIndex(isSubject) - REACH.above),
+    all.findLastIndex(isSubject) + REACH.below + 1,
+  );
+  const ran = subjects.flatMap(({ execution }) => (execution && trace ? sameCallAs(trace, execution) : []));
+  const shown = dedented(numbers.map((number) => texts[number - 1] ?? ''));
+  const lines = numbers.map((number, at): ExcerptLine => {
+    const subject = subjects.find((each) => each.line === number);
+    const execution = subject?.execution ?? ran.find(({ stmt }) => stmt.line === number);
+    const note = [outcomeOf(execution), subject?.note].findLast(Boolean);
+    const values =
+      execution && trace
+        ? telling([...assignedBy(trace, execution), ...valuesAt(execution)], subject !== undefined)
+        : [];
+    return {
+      line: number,
+      text: shownText(shown[at] ?? '', LINE_CHARS_MAX),
+      ...(subject && { isSubject: true }),
+      ...(execution && { hasRun: true }),
+      ...(note && { note: shownLine(note) }),
+      ...(values.length > 0 && { values }),
+    };
+  });
+  return {
+    ...(lead && { lead: shownLine(lead, SENTENCE_CHARS_MAX) }),
+    file: shownLine(shownPath(files.pathOf(file)), 4_096),
+    line,
+    ...(func && { function: shownLine(func.name, 60) }),
+    lines,
+    ...(context && { context: shownLine(context, SENTENCE_CHARS_MAX) }),
+  };
+}
+
+/** Without a syntax tree, a function reaches from the last line above that is not indented to the next one below. */
+export function boundsAround(texts: readonly string[], line: number): Pick<Func, 'firstLine' | 'lastLine'> {
+  const isOuter = (text: string) => /^[^\s/]/.test(text);
+  const below = texts.findIndex((text, at) => at >= line - 1 && /^[})]/.test(text));
+  const above = texts.findLastIndex((text, at) => at < line && isOuter(text) && (at < line - 1 || at !== below));
+  return { firstLine: above + 1 || 1, lastLine: below < 0 ? line : below + 1 };
+}
+
+function isPrint({ kind, assignments, values: [call] }: Stmt): boolean {
+  return kind === 'plain' && assignments.length === 0 && call?.kind === 'call' && PRINTS.test(lastName(call.callee));
+}
+
+/** The executions on the way to one and after it, within its step, its call and its round of a loop. */
+function sameCallAs(trace: Trace, execution: Execution): Execution[] {
+  const around = [execution.stmt, ...parentsOf(execution.stmt)];
+  // One round says little about another loop, and reading its values would slow the replay down.
+  const isInOtherLoop = (stmt: Stmt) =>
+    [stmt, ...parentsOf(stmt)].some((each) => each.kind === 'loop' && !around.includes(each));
+  const own = trace
+    .executionsIn(execution.step)
+    .filter((each) => each.stmt.func === execution.stmt.func && trace.turnAt(each) === trace.turnAt(execution))
+    .filter(({ stmt }) => !isInOtherLoop(stmt));
+  const whileMoving = (list: readonly Execution[], direction: 1 | -1) => {
+    const end = list.findIndex((each, at) => direction * (each.stmt.at - (list[at - 1] ?? execution).stmt.at) <= 0);
+    return end < 0 ? list : list.slice(0, end);
+  };
+  const before = own.filter(({ position }) => position < execution.position).reverse();
+  const after = own.filter(({ position }) => position > execution.position);
+  return [...whileMoving(before, -1), ...whileMoving(after, 1)];
+}
+
+function outcomeOf(execution: Execution | undefined): string | undefined {
+  if (execution?.outcome === undefined || execution.stmt.kind === 'loop') return undefined;
+  return execution.outcome ? 'yes' : 'no';
+}
+
+/** The record has only the state at the end of a step, so it tells the result of a statement that ran once and wrote last. */
+function assignedBy(trace: Trace, { step, stmt }: Execution): ExpressionValue[] {
+  const [{ target } = {}] = stmt.assignments.length === 1 ? stmt.assignments : [];
+  if (target === undefined || !trace.writersIn(step).has(stmt)) return [];
+  if (trace.executionsIn(step).filter((each) => each.stmt === stmt).length > 1) return [];
+  const { code } = trace;
+  const [change, other] = code.variables
+    .differencesIn(step)
+    .filter(({ site }) => code.stmtOf(code.statementAt(site)) === stmt);
+  // The change of one element is not the value of its list.
+  const isTarget = change?.path.at(-1)?.replace(/^\[.*/s, '[]') === accessOf(target).path.at(-1);
+  if (change?.after === undefined || other !== undefined || !isTarget) return [];
+  const { before = '', after } = change;
+  const isOwn = trace
+    .stmtsIn(step)
+    .every((each) => each === stmt || !each?.assignments.some((one) => one.target.text === target.text));
+  const was =
+    isOwn && before !== '' && before !== after && before.length + after.length <= SHORT_CHARS ? ` (was ${before})` : '';
+  return [{ expression: target.text, value: after + was, isAssigned: true }];
+}
+
+/** Leaves out long values, such as a whole server, unless a subject has no others. */
+function telling(all: readonly ExpressionValue[], isSubject: boolean): ExpressionValue[] {
+  const distinct = uniqueBy(all, ({ expression }) => expression);
+  const short = distinct.filter(({ value, isAssigned }) => value.length <= SHORT_CHARS || (isAssigned && isSubject));
+  const kept = short.length > 0 || !isSubject ? short : distinct;
+  // `next[peer]` says more than `peer`.
+  const outer = kept.filter(({ expression }) => expression.includes(`[${kept[0]?.expression}]`)).slice(0, 1);
+  return [...new Set([...outer, ...kept])].slice(0, VALUES_MAX).map((each) => ({
+    ...each,
+    expression: shownLine(each.expression),
+    value: shownLine(cutMiddle(each.value, VALUE_CHARS_MAX)),
+  }));
+}
+
+/** A screen is narrow, so a level of indentation has two spaces, or only one in deeply nested code. */
+function dedented(texts: readonly string[]): string[] {
+  const depthOf = (text: string) => (/^\s*/.exec(text)?.[0] ?? '').replaceAll('\t', '    ').length;
+  const depths = [...new Set(texts.map(depthOf))].sort((a, b) => a - b);
+  const step = depths.length > LEVELS_MAX ? 1 : 2;
+  return texts.map((text) => ' '.repeat(step * depths.indexOf(depthOf(text))) + text.trim().replaceAll('\t', ' '));
+}

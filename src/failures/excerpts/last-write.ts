@@ -1,0 +1,100 @@
+import { showNumber } from '../../base/show-number.ts';
+import { showPath } from '../../harness/nodes/variables/value.ts';
+import { whyValue } from '../slice/data-dependences.ts';
+import { whyMessage } from '../slice/messages.ts';
+import { type Asked, examine, type Question } from '../slice/question.ts';
+import type { Sources } from '../slice/sources.ts';
+import type { Path } from '../slice/state.ts';
+import type { Suspect } from '../slice/suspect.ts';
+import type { Execution } from '../slice/trace.ts';
+import { packageOf } from '../source/program.ts';
+import { ANY_INDEX, accessOf, type Expr } from '../source/syntax.ts';
+import { messageBefore } from './message-before.ts';
+import { type Passage, subjectOf, type ValuesAt } from './passage.ts';
+
+/** A field of a node from which a statement has one of its values. */
+interface Read {
+  /** The execution that has read the field. It is an earlier one if the value went through local variables or a message. */
+  reader: Execution;
+  path: Path;
+  writer: Execution;
+}
+
+const QUESTIONS_MAX = 60;
+const READS_MAX = 6;
+
+/**
+ * The last write of a field behind some statements, after the line that has read the field.
+ *
+ * @param suspects decide between several fields. Without one that wrote a field, the nearest field is taken.
+ */
+export function lastWriteBehind(
+  sources: Sources,
+  executions: readonly Execution[],
+  { suspects, valuesAt }: { suspects: readonly Suspect[]; valuesAt: ValuesAt },
+): Passage[] {
+  const { run } = sources.trace;
+  // An earlier statement of the same call is in the first excerpt already.
+  const isBeside = ({ step, stmt }: Execution) =>
+    executions.some((each) => each.step === step && each.stmt.func === stmt.func);
+  const isSetting = ({ path, writer: { step, stmt } }: Read) =>
+    step.told === 'boot' &&
+    sources.state.writesTo(packageOf(stmt.func), path.slice(1)).every((each) => each.stmt === stmt);
+  const reads = readsBehind(sources, executions, valuesAt).filter((each) => !isBeside(each.writer) && !isSetting(each));
+  const wrote = ({ file, line }: Suspect) =>
+    reads.find(({ writer: { stmt } }) => stmt.func.file === file && stmt.line <= line && line <= stmt.lastLine) ?? [];
+  const [read = reads[0]] = suspects.flatMap(wrote);
+  if (read === undefined) return [];
+  const { reader, path, writer } = read;
+  const isRemote = executions.every(({ step }) => step.node !== reader.step.node);
+  const name = `${showPath(path)}${isRemote ? ` of ${run.name(reader.step.node)}` : ''}`;
+  const agoMs = Math.round(reader.step.atMs - writer.step.atMs);
+  const when = agoMs < 1 ? 'just before' : `${showNumber(agoMs)} ms earlier`;
+  const lead = isRemote ? `The message was filled in on ${run.name(reader.step.node)}` : undefined;
+  return [
+    ...(isRemote || isBeside(reader) ? [{ lead, subjects: [subjectOf(reader)] } satisfies Passage] : []),
+    { lead: `${name} last changed ${when}`, subjects: [subjectOf(writer)], context: messageBefore(run, writer) },
+  ];
+}
+
+/** Follows values back through local variables, calls and messages, the nearest fields first. */
+function readsBehind(sources: Sources, executions: readonly Execution[], valuesAt: ValuesAt): Read[] {
+  const questions: Question[] = executions.flatMap((each) => [
+    ...examine(1, each).map(([, question]) => question),
+    ...each.stmt.assignments.flatMap(({ target }) => accessOf(target).indices.map((expr) => valueOf(each, expr))),
+  ]);
+  const reads: Read[] = [];
+  for (let at = 0; at < Math.min(questions.length, QUESTIONS_MAX) && reads.length < READS_MAX; at++) {
+    const asked = questions[at]!;
+    if (asked.kind === 'message') questions.push(...whyMessage(sources, asked).map(([, question]) => question));
+    if (asked.kind !== 'value') continue;
+    for (const [, next] of whyValue(sources, asked)) {
+      if (next.kind !== 'variable') questions.push(next);
+      else reads.push(...readOf(sources, asked, next.path, valuesAt));
+    }
+  }
+  return reads;
+}
+
+function valueOf(execution: Execution, expr: Expr): Question {
+  return { kind: 'value', execution, expr, path: [] };
+}
+
+/** The source has `next[peer]`, so only the value of `peer` tells which element was read. */
+function readOf({ state }: Sources, { execution, expr }: Asked<'value'>, written: Path, valuesAt: ValuesAt): Read[] {
+  const first = written.indexOf(ANY_INDEX);
+  const whole = first < 0 ? written : written.slice(0, first);
+  const [index] = first < 0 ? [] : accessOf(expr).indices;
+  const key = index?.kind === 'literal' ? index.text : index && valueIn(valuesAt(execution), index);
+  const element = [...whole, `[${key}]`];
+  const isThere = key !== undefined && state.has(execution, element);
+  // A computed position in a list, as in a log, depends on the list's last change. Another element of a map says nothing.
+  const isComputed = state.at(execution, whole)?.text === 'list' && (key !== undefined || index?.kind !== 'name');
+  const path = isThere ? element : first < 0 || isComputed ? whole : undefined;
+  const writer = path && state.has(execution, path) ? state.writerOf(execution, path) : undefined;
+  return path && writer ? [{ reader: execution, path, writer }] : [];
+}
+
+function valueIn(values: ReturnType<ValuesAt>, { text }: Expr): string | undefined {
+  return values.find(({ expression }) => expression === text)?.value;
+}

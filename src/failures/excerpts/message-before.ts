@@ -1,0 +1,43 @@
+import { showNumber } from '../../base/show-number.ts';
+import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import { field, nameOf, shorten, showCall, showCommand } from '../record/describe-step.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import type { Execution } from '../slice/trace.ts';
+import { isOfRaft } from '../source/is-of-raft.ts';
+
+const MESSAGE_CHARS_MAX = 100;
+
+/** The server and the time of an execution, and the message, entry or call with which its step began. */
+export function messageBefore(run: RecordedRun, { step, stmt }: Execution): string {
+  const cause = (isOfRaft(stmt.func) ? undefined : entryOf(run, step)) ?? arrivalOf(run, step);
+  return `on ${run.name(step.node)} at ${showNumber(Math.round(step.atMs))} ms${cause === undefined ? '' : `, after ${cause}`}`;
+}
+
+/** Of several entries, the step does not tell the one that a statement was about. */
+function entryOf(run: RecordedRun, { applies = [], installs = [] }: RecordedStep): string | undefined {
+  const [first, last] = [applies[0], applies.at(-1)];
+  if (first === undefined || last === undefined) return installs[0] && `a snapshot of index ${installs[0].index}`;
+  return first === last
+    ? `the entry at index ${first.index}, ${showCommand(run.value(first.command), MESSAGE_CHARS_MAX / 2)}`
+    : `the entries at indices ${first.index} to ${last.index}`;
+}
+
+function arrivalOf(run: RecordedRun, step: RecordedStep): string | undefined {
+  if (step.told === 'boot') return step.isRestart ? 'a restart' : undefined;
+  if (step.call) return `a call of ${showCall(run.method(step.call.method), run.value(step.call.args))}`;
+  // With holds, the step may be that of another goroutine.
+  const message = step.mayBeLate ? undefined : run.messageOf(step);
+  if (message === undefined) return undefined;
+  const [name, receiver] = [nameOf(message), run.name(message.to)];
+  const show = (text: number | undefined) => shorten(run.spelled(text), MESSAGE_CHARS_MAX);
+  if (step.told === 'rpc') return `${name} ${show(message.args)} from ${run.name(message.from)}`;
+  if (message.returned !== step.event) return `its ${name} to ${receiver} got no reply`;
+  return `${receiver}’s reply ${show(message.value)} to ${staleRequest(run, message, step) ?? name}`;
+}
+
+/** The words for a request whose sender has reached a later term before the reply arrives. */
+function staleRequest(run: RecordedRun, message: RecordedMessage, { node, event }: RecordedStep): string | undefined {
+  const [sent, now] = [field(run.value(message.args), 'term'), run.statusAt(node, event - 1).role?.term];
+  if (typeof sent !== 'number' || now === undefined || now <= sent) return undefined;
+  return `its ${nameOf(message)} of term ${sent}; ${run.name(node)} was in term ${now} by then`;
+}

@@ -1,0 +1,75 @@
+import type { Pause } from '../../harness/nodes/hold.ts';
+import { showChange, showPath } from '../../harness/nodes/variables/value.ts';
+import { asValue, fieldsOf } from '../own-code/variable.ts';
+import type { Sources } from '../slice/sources.ts';
+import type { Execution, Moment, Trace } from '../slice/trace.ts';
+import { exprsOf, lastName, type Stmt } from '../source/syntax.ts';
+import { messageBefore } from './message-before.ts';
+import { type Passage, type Subject, subjectOf } from './passage.ts';
+
+/** A node's clock may drift, and a timer is a little late. */
+const SLACK = { factor: 1.2, ms: 2 } as const;
+const CHANGES_MAX = 3;
+const VALUE_CHARS_MAX = 24;
+
+/** The paused line. If the run has its statements, then also the fields of that function which changed during the pause. */
+export function passagesOfPause(pause: Pause, site: Subject, lead: string | undefined, sources?: Sources): Passage[] {
+  const paused = { ...site, note: 'is paused before this line' };
+  const found = sources && bothEnds(sources.trace, pause, site);
+  if (sources === undefined || found === undefined) return [{ lead, subjects: [paused] }];
+  const { trace, state } = sources;
+  const { before, resumed } = found;
+  const distances = distancesOfFields(resumed.stmt);
+  const changes = fieldsOf(trace.code.variables.at(resumed.step.node, resumed.step.event))
+    .flatMap(([path]) => {
+      const distance = distances.get(path.at(-1) ?? '');
+      const [old, now] = distance === undefined ? [] : [before, resumed].map((each) => state.at(each, path));
+      const [from, to] = showChange(old && asValue(old), now && asValue(now), VALUE_CHARS_MAX);
+      return distance === undefined || from === undefined || to === undefined || from === to
+        ? []
+        : { path, distance, text: `${showPath(path)} from ${from} to ${to}` };
+    })
+    .sort((a, b) => a.distance - b.distance)
+    .slice(0, CHANGES_MAX);
+  const own: Passage = {
+    lead,
+    subjects: [{ ...paused, execution: resumed }, ...(found.last ? [subjectOf(found.last)] : [])],
+  };
+  if (changes[0] === undefined) return [own];
+  const meanwhile = `Meanwhile, ${trace.run.name(resumed.step.node)} changes ${changes.map(({ text }) => text).join(', and ')}`;
+  const writer = state.writerOf(resumed, changes[0].path);
+  return writer === undefined
+    ? [{ ...own, context: meanwhile }]
+    : [own, { lead: meanwhile, subjects: [subjectOf(writer)], context: messageBefore(trace.run, writer) }];
+}
+
+/** The fields that a statement's function names, each with the number of lines from its nearest use to the statement. */
+function distancesOfFields({ func, line }: Stmt): Map<string, number> {
+  const uses = func.stmts.flatMap((stmt) =>
+    exprsOf(stmt).map((expr) => [`.${lastName(expr)}`, Math.abs(stmt.line - line)] as const),
+  );
+  return new Map(uses.sort((a, b) => b[1] - a[1]));
+}
+
+/** A paused goroutine goes on with a turn that begins at the paused line. `last` is its last statement above that line. */
+function bothEnds(
+  trace: Trace,
+  { hold, atMs }: Pause,
+  { file, line }: Subject,
+): { before: Moment; last: Execution | undefined; resumed: Execution } | undefined {
+  const untilMs = atMs + hold.ms * SLACK.factor + SLACK.ms;
+  const steps = trace.run.record.steps.filter(
+    (step) => (hold.node ?? step.node) === step.node && step.atMs >= atMs - SLACK.ms && step.atMs <= untilMs,
+  );
+  const beginsTurn = (each: Execution) => trace.turnAt({ ...each, position: each.position - 1 }) !== trace.turnAt(each);
+  for (const resumed of steps.flatMap((step) => trace.executionsIn(step))) {
+    const { func } = resumed.stmt;
+    if (func.file !== file || resumed.stmt.line !== line || !beginsTurn(resumed)) continue;
+    const previous = trace.lastBefore(resumed, func.stmts, { isOwn: true });
+    if (previous === undefined || Math.abs(previous.step.atMs - atMs) > SLACK.ms) continue;
+    const above = func.stmts.filter((stmt) => stmt.line < line);
+    const last = trace.lastBefore(trace.endOfTurn(previous), above, { isOwn: true });
+    return { before: trace.endOfTurn(previous), last: last?.step === previous.step ? last : undefined, resumed };
+  }
+  return undefined;
+}

@@ -1,0 +1,125 @@
+import type { ChalkInstance } from 'chalk';
+import type { Paragraph } from '../base/fit-screen.ts';
+import type { Excerpt, ExcerptLine } from '../testkit/lab-test/excerpt.ts';
+import type { ProvedPlace } from '../testkit/lab-test/root-cause.ts';
+import { codeRows } from './code-rows.ts';
+
+export interface ExcerptSetting {
+  paint: ChalkInstance;
+  columns: number | undefined;
+  /** The place in the heading. */
+  place: ProvedPlace | undefined;
+  /** True if a rule shows that the mistake is in the first excerpt. Its lines then come before the other excerpts. */
+  isMistakeKnown: boolean;
+}
+
+/** A pipe has no width, but a note should stay near its line. */
+const PIPE_COLUMNS = 140;
+
+/**
+ * The orders in which the parts of an excerpt get rows, counted from that of its main line. A line around a subject adds its
+ * distance. What led to a subject is above it, so those lines come first.
+ */
+const ORDER = {
+  values: 0.5,
+  subject: 1,
+  context: 3,
+  blank: 2,
+  around: 1,
+  above: 1,
+  below: 1.75,
+  valuesAround: 2.5,
+} as const;
+
+/** The paragraphs of some excerpts. A line is shown only with all lines between it and a subject. */
+export function excerptParagraphs(excerpts: readonly Excerpt[], setting: ExcerptSetting): Paragraph[] {
+  const width = String(Math.max(...excerpts.flatMap(({ lines }) => lines.map(({ line }) => line)))).length;
+  return excerpts.flatMap((excerpt, at) => {
+    const earlier = excerpts.slice(0, at);
+    // An excerpt without a sentence goes on with the same step.
+    const start = at === 0 ? 0 : (setting.isMistakeKnown && excerpt.lead ? 7 : 1) + at;
+    const context = earlier.some((each) => each.context === excerpt.context) ? undefined : excerpt.context;
+    return paragraphsOf({ ...excerpt, context, lines: newLines(excerpt, earlier) }, { ...setting, width, start });
+  });
+}
+
+/** Two excerpts of one function may overlap. The later one then ends where the earlier one's subjects begin. */
+function newLines({ file, line: main, lines }: Excerpt, earlier: readonly Excerpt[]): ExcerptLine[] {
+  const taken = earlier.flatMap((each) => (each.file === file ? each.lines.filter(({ isSubject }) => isSubject) : []));
+  const isBeyond = (line: number) =>
+    taken.some((each) => (line - each.line) * (main - each.line) < 0 || line === each.line);
+  return lines.filter(({ line, isSubject }) => isSubject || !isBeyond(line));
+}
+
+function paragraphsOf(
+  excerpt: Omit<Excerpt, 'context'> & { context: string | undefined },
+  {
+    paint,
+    columns = PIPE_COLUMNS,
+    place,
+    isMistakeKnown,
+    width,
+    start,
+  }: ExcerptSetting & { width: number; start: number },
+): Paragraph[] {
+  const { lead, file, line: main, lines, context } = excerpt;
+  const paragraph = (text: string, order: number, under?: Paragraph, head = ''): Paragraph => ({
+    head,
+    text,
+    rank: 'proof',
+    order: start + order,
+    rowsMax: head === '' ? text.split('\n').length : 3,
+    under,
+  });
+  const isOfHeading =
+    start === 0 && file === place?.file && (main === place.line || excerpt.function === place.function);
+  // These come with the main line, or not at all.
+  const above = (text: string, under?: Paragraph, head = ''): Paragraph => ({
+    head,
+    text,
+    rank: 'rest',
+    rowsMax: 3,
+    under,
+  });
+  const blank = start === 0 ? paragraph('', ORDER.blank) : above('');
+  const sentence = lead === undefined ? undefined : above(`${lead}:`, blank);
+  const where = `${file}:${main}${excerpt.function === undefined ? '' : `, in ${excerpt.function}`}`;
+  const title = isOfHeading ? sentence : above(paint.dim(where), sentence ?? blank, '  ');
+  const gutter = (mark: string, number: number | '', bar = '│') =>
+    paint.dim(`${mark} ${String(number).padStart(width)} ${bar} `);
+  const rows = lines.map((line) => {
+    const isPlace = isOfHeading && line.line === place.line && place.function === undefined;
+    const { code, values } = codeRows(line, { paint, room: columns - width - 5, isPlace, isMain: line.line === main });
+    const textWith = (bar?: string) =>
+      code
+        .map((row, at) => (at === 0 ? gutter(isPlace ? '>' : ' ', line.line, bar) : gutter(' ', '')) + row)
+        .join('\n');
+    const own = paragraph(textWith(), 0, title);
+    return { line, own, afterGap: textWith('┆'), values: values.map((row) => gutter(' ', '') + row).join('\n') };
+  });
+  const subjects = [...rows.keys()].filter((at) => rows[at]?.line.isSubject);
+  const mainRow = rows.find(({ line }) => line.line === main)?.own;
+  const code = rows.flatMap(({ line, own, afterGap, values }, at) => {
+    const [nearest = at] = subjects.toSorted((a, b) => Math.abs(a - at) - Math.abs(b - at));
+    const way = at < nearest ? lines.slice(at, nearest) : lines.slice(nearest + 1, at + 1);
+    // Above a brace is a block that has ended, and is rarely worth its rows.
+    const braces = at < nearest ? way.filter(({ text }) => text.trim() === '}').length : 0;
+    const distance = (way.length + braces / 2) * (at < nearest ? ORDER.above : ORDER.below);
+    const ofSubject = rows[nearest]?.own === mainRow ? 0 : ORDER.subject;
+    const order = ofSubject + (at === nearest ? 0 : ORDER.around + distance);
+    own.order = start + order;
+    if (own !== mainRow) own.under = at === nearest ? mainRow : rows[at + Math.sign(nearest - at)]?.own;
+    const above = rows[at - 1];
+    // Only above a subject, or above a line that leads to a later one, can rows be missing while earlier ones are shown.
+    if (above && subjects.some((each) => each < at)) own.refersTo = { rows: [above.own], otherwise: afterGap };
+    const valuesOrder = order + (line.isSubject ? ORDER.values : ORDER.valuesAround);
+    return values === '' ? [own] : [own, paragraph(values, valuesOrder, own)];
+  });
+  const contextOrder = start === 0 && isMistakeKnown ? 3 * ORDER.context : start === 0 ? ORDER.context : ORDER.subject;
+  return [
+    blank,
+    ...new Set([sentence ?? [], title ?? []].flat()),
+    ...code,
+    ...(context === undefined ? [] : [paragraph(context, contextOrder, mainRow, '  ')]),
+  ];
+}

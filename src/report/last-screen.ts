@@ -1,0 +1,86 @@
+import type { ChalkInstance } from 'chalk';
+import { fitScreen, type Paragraph } from '../base/fit-screen.ts';
+import { showNumber } from '../base/show-number.ts';
+import { rowsOf, wrapText } from '../base/wrap-text.ts';
+import { causeParagraphs } from './cause-text.ts';
+import type { Cause } from './causes.ts';
+import { nextLines, tallyLine, whole } from './closing-lines.ts';
+import { otherPointsText, skippedPointsText } from './costs.ts';
+import type { PartReport, ReportDocument } from './document.ts';
+import { partHeading } from './formats/list.ts';
+import { judge } from './judgement.ts';
+import { sumPoints } from './points.ts';
+import { type Closing, stopLines } from './stop-lines.ts';
+import { outcomesOf } from './test-outcome.ts';
+import { VERDICT_MARKS, type VerdictLine, verdictLines } from './verdict-lines.ts';
+
+/** The room for `   123.4 s`. */
+const TIME_CHARS = 11;
+
+/** The first cause and the verdicts. In a terminal they fit the window, together with the prompt. */
+export function lastScreen(
+  document: ReportDocument,
+  causes: readonly Cause[],
+  paint: ChalkInstance,
+  surroundings: Closing,
+): string[] {
+  const { columns, rows } = surroundings.terminal ?? {};
+  const [first] = causes;
+  const closing = (surroundings.hasStopped ? stopLines : closingParagraphs)(document, causes, paint, surroundings);
+  if (first === undefined) return fitScreen(closing, { rows: Number.POSITIVE_INFINITY, columns });
+  const all = [
+    ...causeParagraphs(first, { paint, columns, namesTests: !surroundings.hasStopped }, rows !== undefined),
+    blank(1),
+    ...closing,
+  ];
+  if (rows === undefined) return fitScreen(all, { rows: Number.POSITIVE_INFINITY, columns });
+  // The command's time follows the last line, and may need a row of its own.
+  const last = wrapText('', closing.at(-1)?.text ?? '', columns).replace(/.*\n/s, '');
+  const room = rows - 1 - (rowsOf(last + ' '.repeat(TIME_CHARS), columns) - rowsOf(last, columns));
+  const essential = all.filter(({ rank }) => rank === 'verdict');
+  const share = Math.max(1, Math.floor(room / essential.length));
+  for (const each of essential) each.rowsMax = Math.min(each.rowsMax ?? share, share);
+  return fitScreen(all, { rows: room, columns });
+}
+
+/** Everything below the first cause. Only the verdicts are essential. */
+function closingParagraphs(
+  document: ReportDocument,
+  causes: readonly Cause[],
+  paint: ChalkInstance,
+  { terminal, changes = [], next = [] }: Closing,
+): Paragraph[] {
+  const { parts } = document;
+  const optional = (text: string, order: number): Paragraph => ({ head: '', text, rank: 'proof', order, rowsMax: 4 });
+  const points = [...skippedPointsText(outcomesOf(document)), ...otherPointsText(judge(document).tests)];
+  return [
+    optional(summaryHeading(parts, paint), 6),
+    ...verdictLines(parts, causes, { shown: causes[0] }).flatMap((line) => verdictParagraphs(line, paint)),
+    blank(7),
+    ...changes.map((line) => optional(line, 3)),
+    ...points.map((line) => optional(line, 9)),
+    ...[...nextLines(next, paint, terminal), tallyLine(document, paint)].map(whole),
+  ];
+}
+
+function blank(order: number): Paragraph {
+  return { head: '', text: '', rank: 'proof', order };
+}
+
+/** The title and the points of one part or of all. */
+export function summaryHeading(parts: readonly PartReport[], paint: ChalkInstance): string {
+  const sum = (key: 'earned' | 'points') => showNumber(sumPoints(parts.map((part) => part[key])));
+  const [first] = parts;
+  const heading = first && parts.length === 1 ? partHeading(first, paint) : paint.bold('All parts together');
+  return `${heading}   ${paint.dim(`${sum('earned')} of ${sum('points')} points`)}`;
+}
+
+export function verdictParagraphs({ state, text, details }: VerdictLine, paint: ChalkInstance): Paragraph[] {
+  const colour = { passed: paint.green, failed: paint.red, open: paint.dim }[state];
+  return [
+    { head: `  ${colour(VERDICT_MARKS[state])} `, text, rank: 'verdict' },
+    ...details.map(
+      (detail, at): Paragraph => ({ head: '    ', text: detail, indent: 6, rank: 'proof', order: 6 + at }),
+    ),
+  ];
+}

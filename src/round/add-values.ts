@@ -1,0 +1,72 @@
+import type { FinishedRun } from '../execution/run-result.ts';
+import { TestRunner } from '../execution/test-runner.ts';
+import type { Explainer } from '../failures/explain/explainer.ts';
+import { isOfSpeed, lastEventFor, type RunToExplain, replayOf } from '../failures/explain/record-for.ts';
+import type { Cause } from '../report/causes.ts';
+import type { Excerpt } from '../testkit/lab-test/excerpt.ts';
+import type { RunFailure } from '../testkit/lab-test/test-run.ts';
+import { onError, resultOf } from './explain-results.ts';
+import { loadProbed } from './load-probed.ts';
+import type { TestRound } from './test-round.ts';
+
+const TOPIC = 'values';
+
+/** Gives the excerpts of one cause the values of their operands. That takes another build, so only the first cause gets them. */
+export async function addValues(round: TestRound, results: FinishedRun[], cause: Cause): Promise<FinishedRun[]> {
+  const shown = resultOf(cause, results);
+  const { failure: own, findings = [] } = shown?.run ?? {};
+  const failure = [own, ...findings].find(
+    (each) => each?.event === cause.failure.event && each.property === cause.failure.property,
+  );
+  // Slow code computes the right values, so they are not worth a build.
+  if (!shown || !failure?.rootCause?.isExamined || isOfSpeed(failure)) return results;
+  const { rootCause } = failure;
+  if (!rootCause.excerpts?.some(({ lines }) => lines.some(({ hasRun }) => hasRun))) return results;
+  const code = await round.builds.codeFor(shown.plannedRun);
+  const subject = { ...shown, failure };
+  const read = async (explainer: Explainer) => {
+    const excerpts = explainer.kept.get<Excerpt[]>(subject, TOPIC) ?? (await withValues(subject, explainer, round));
+    if (excerpts !== undefined) explainer.kept.set(subject, TOPIC, excerpts);
+    return excerpts;
+  };
+  const excerpts = code && (await round.withExplainer(code, read).catch(onError));
+  if (excerpts === undefined) return results;
+  const change = <Each extends RunFailure>(each: Each) =>
+    each === failure ? { ...each, rootCause: { ...rootCause, excerpts } } : each;
+  const run = {
+    ...shown.run,
+    failure: own ? change(own) : null,
+    ...(shown.run.findings && { findings: findings.map(change) }),
+  };
+  return results.map((result) => (result === shown ? { ...shown, run } : result));
+}
+
+async function withValues(
+  subject: RunToExplain & { failure: RunFailure },
+  explainer: Explainer,
+  round: TestRound,
+): Promise<Excerpt[] | undefined> {
+  const { excerptsWithValues } = await import('../prints/excerpts-with-values.ts');
+  const { plannedRun, failure } = subject;
+  const { full, run } = (await explainer.examined(subject)) ?? {};
+  if (full === undefined || run === undefined) return undefined;
+  const { submission: code } = explainer.options;
+  const build = {
+    code,
+    options: round.builds.options,
+    workspace: round.plan.workspace,
+    sandbox: round.tools.isolation?.sandbox,
+  };
+  return excerptsWithValues(failure, full, {
+    run,
+    record: full.explanation.run.record,
+    submission: code,
+    sources: full.code?.code.sources,
+    async play(probed) {
+      const submission = await loadProbed(plannedRun, probed, build);
+      const runner = new TestRunner({ ...explainer.options, submission, cache: undefined });
+      const depth = plannedRun.test.original ? 'steps' : 'log';
+      return runner.run(replayOf(subject), depth, { events: lastEventFor(subject) }).finally(() => runner.close());
+    },
+  });
+}

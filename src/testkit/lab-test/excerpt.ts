@@ -1,0 +1,35 @@
+/** The value of an expression at the moment at which its line ran. */
+export interface ExpressionValue {
+  expression: string;
+  value: string;
+  /** Present if the line has given the expression this value. */
+  isAssigned?: true;
+}
+
+export interface ExcerptLine {
+  line: number;
+  /** Without the indentation that all lines of the excerpt share. */
+  text: string;
+  /** Present if the excerpt is about this line. The others surround it. */
+  isSubject?: true;
+  /** Present if the line ran in the same call as the subject. */
+  hasRun?: true;
+  /** The outcome of a condition, or what happened at the line. */
+  note?: string;
+  /** The most telling one comes first. */
+  values?: ExpressionValue[];
+}
+
+/** A piece of a function, with what a run has shown there. It leaves out only blank lines, comments and prints. */
+export interface Excerpt {
+  /** A sentence that introduces the lines. */
+  lead?: string;
+  /** Relative to the working directory, or absolute if it lies outside. */
+  file: string;
+  /** The main one of its subjects. */
+  line: number;
+  function?: string;
+  lines: ExcerptLine[];
+  /** The circumstances, such as the message after which the lines ran. */
+  context?: string;
+}
