@@ -241,3 +241,28 @@ describe('a history that makes no sense is the user’s error, with its line', (
     await expect(check(text)).rejects.toMatchObject({ exitCode: 2, message: expect.stringContaining(message) });
   });
 });
+
+describe('a history in which no operation has succeeded', () => {
+  const oldLog = (...events: string[]) => events.map((event) => `INFO  jepsen.util - 0\t${event}\n`).join('');
+  const access = (end: string) => `{"client": 1, "call": 1, "op": "write", "key": "x", "value": 1${end}}\n`;
+  const FAILED_CAS = [':invoke\t:cas\t[1 2]', ':fail\t:cas\t[1 2]'];
+
+  test.each([
+    ['of Jepsen', historyEdn(failed(0, 'write', '1'), timedOut(1, 'read')), `\n${historyEdn(done(2, 'write', '2'))}`],
+    ['of transactions', historyEdn(txn(0, '[:append 9 1]', failed)), `\n${historyEdn(txn(1, '[:append 8 1]'))}`],
+    [
+      'in JSON lines',
+      access(', "return": 2, "aborted": true'),
+      access(', "return": 3').replace('"client": 1', '"client": 2'),
+    ],
+    [
+      'in an old log',
+      oldLog(':invoke\t:read\tnil', ':fail\t:read\t:timed-out', ...FAILED_CAS),
+      oldLog(':invoke\t:write\t1', ':ok\t:write\t1'),
+    ],
+  ])('is legal, with a remark that one success removes: %s', async (_, history, success) => {
+    const remark = expect.stringContaining('no operation has succeeded');
+    expect((await judge(history)).checked).toMatchObject({ outcome: 'ok', reason: remark });
+    expect((await judge(history + success)).checked).toMatchObject({ outcome: 'ok', reason: undefined });
+  });
+});

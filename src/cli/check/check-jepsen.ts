@@ -10,7 +10,7 @@ import { checkWorkload } from '../../checker/files/workloads/workload.ts';
 import type { Value } from '../../checker/history.ts';
 import { linearizability } from '../../checker/levels/linearizability.ts';
 import type { CheckOptions } from '../../checker/verdict.ts';
-import { type CheckedFile, checkLevel, checkObject, toldVerdict } from './check-subject.ts';
+import { type CheckedFile, checkLevel, checkObject, notingNoSuccess, toldVerdict } from './check-subject.ts';
 import { type OpenedFile, readJepsen } from './read-history.ts';
 import { findSubject, isLevel, isSharedObject, type Subject } from './subjects.ts';
 
@@ -34,7 +34,7 @@ export async function checkJepsen(file: OpenedFile, request: CheckRequest): Prom
     });
   }
   const history = initial === undefined ? recorded : withInitial(recorded, asInHistory(initial, recorded));
-  const checked = judge(file, history, subject, request);
+  const checked = notingNoSuccess(judge(file, history, subject, request), recorded);
   const remarks = subject.id.endsWith('register') && checked.anomaly === 'stale-read' ? aboutNil(checked) : [];
   if (checked.anomaly === 'phantom' && initial === undefined && subject.id.endsWith('register')) {
     remarks.push('registers begin with nil here; --initial VALUE names another value');

@@ -43,7 +43,20 @@ export async function checkSubject(file: OpenedFile, subject: Subject, budgets: 
   const others = new OtherMembers();
   const checked = await checkLines(file, subject, budgets, others);
   if (others.names.size === 0) return checked;
-  const remark = `labs has ignored the members that it does not know: ${quoted(others.names)}`;
+  return withRemark(checked, `labs has ignored the members that it does not know: ${quoted(others.names)}`);
+}
+
+/** A history in which nothing has succeeded is legal for any system, even one that was never reached. */
+export function notingNoSuccess(
+  checked: CheckedFile,
+  history: readonly Pick<Accesses, 'returnAt' | 'aborted'>[],
+): CheckedFile {
+  if (checked.outcome === 'illegal' || history.some(({ returnAt, aborted }) => returnAt !== undefined && !aborted))
+    return checked;
+  return withRemark(checked, 'no operation has succeeded, so this verdict says little about the system');
+}
+
+function withRemark(checked: CheckedFile, remark: string): CheckedFile {
   return { ...checked, reason: checked.reason === undefined ? remark : `${checked.reason}\n${remark}` };
 }
 
@@ -81,20 +94,30 @@ async function checkLines(
       file.format === 'jsonl'
         ? await readMembers(file, objectLineParser(subject, others), others, ['return', 'output'])
         : (await readOperations(file)).map((operation) => ({ line: operation.callAt, operation }));
-    return checkObject(file, subject.model, lined, budgets);
+    const ends = lined.map(({ operation }) => ({
+      returnAt: operation.returnAt,
+      aborted: file.format === 'jepsen' && isFailedInLog(operation),
+    }));
+    return notingNoSuccess(checkObject(file, subject.model, lined, budgets), ends);
   }
   if (isLevel(subject) && file.format === 'jsonl') {
-    return checkLevel(
-      file,
-      subject,
-      await readMembers(file, (line) => parseAccessLine(line, others), others, ['return']),
-      budgets,
+    const lined = await readMembers(file, (line) => parseAccessLine(line, others), others, ['return']);
+    return notingNoSuccess(
+      checkLevel(file, subject, lined, budgets),
+      lined.map(({ operation }) => operation),
     );
   }
   const needed = isLevel(subject) ? 'reads, writes and appends in JSON lines' : 'Jepsen or Maelstrom';
   throw new LabsError('wrong-format', `${subject.id} needs a history of ${needed}`, {
     hint: `${file.name} is in the format '${file.format}': leave --model out to check it for linearizability`,
   });
+}
+
+/** In Jepsen's old logs, a read that has failed returns nothing, and a `:cas` that has failed returns false. */
+function isFailedInLog({ input, output }: Operation<unknown, unknown>): boolean {
+  return output === undefined
+    ? (input as { op: string }).op === 'read'
+    : (output as { swapped?: boolean }).swapped === false;
 }
 
 export function checkLevel(
