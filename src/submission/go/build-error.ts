@@ -1,11 +1,13 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type ErrorPlace, LabsError } from '../../base/errors.ts';
 import { troubleIn } from '../../base/machine-trouble.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { BREAKS_COMPILERS, unfinishedBuild } from '../unfinished-build.ts';
 import { howToGetGo, minorVersion, unsupportedGo } from './go-versions.ts';
+import { isIn } from './module-file.ts';
 import { ownName } from './overlay.ts';
+import { ownColumn } from './own-column.ts';
 import { otherSignature } from './signatures/other-signature.ts';
 import type { CalledPackage } from './signatures/tester-calls.ts';
 import type { Toolchain } from './toolchain.ts';
@@ -24,6 +26,10 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
 /** Errors that the same code may not have on Linux: in system calls, in our `net`, or in another module. */
 const OF_PLATFORM =
   /\b(syscall|sys|unix)\.|\/labsnet\b|build constraints exclude|@v\d\S*\.go:\d|\bvendor[\\/]\S*\.go:\d/;
+
+/** The place with which an error begins, and one that it refers to, as in `already declared at`. */
+const FIRST_PLACE = /^\s*((?:[A-Za-z]:)?[^:]+\.go):(\d+)(?::(\d+))?/;
+const LATER_PLACE = /(?<= at )((?:[A-Za-z]:)?[^:\s]+\.go):(\d+)(?::(\d+))?/g;
 
 /** After a place that a `//line` comment gives, the compiler may add the place in our temporary copy. */
 const PLACE_IN_COPY = /(?<=\.go:\d+(?::\d+)?)\[[^[\]]+\.go:[\d:]+\]/g;
@@ -61,6 +67,9 @@ export interface FailedBuild {
   /** The folder of the packages, and what their import paths begin with. */
   root: string;
   module: string;
+  /** The folder that has `go.mod`, if there is one, and the modules that it requires. */
+  moduleFolder: string;
+  requires: readonly string[];
   packages: readonly CalledPackage[];
   toolchain: Pick<Toolchain, 'root' | 'version'>;
   /** The version of Go that `go.mod` asks for. */
@@ -106,7 +115,7 @@ export function explainBuildError(build: FailedBuild): LabsError {
       });
     }
     return new LabsError('missing-module', `the package ${missing} is not on this machine`, {
-      hint: `run \`go mod download\` in the folder '${shownPath(root)}'; before you submit, run \`go mod vendor -e\`, which copies the package into your code`,
+      hint: `${howToFetch(missing, build)}; before you submit, run \`go mod vendor -e\`, which copies the package into your code`,
       places,
     });
   }
@@ -146,6 +155,16 @@ export function explainBuildError(build: FailedBuild): LabsError {
   });
 }
 
+/** `go mod download` fetches only what a `go.mod` requires. */
+function howToFetch(missing: string, { root, moduleFolder, requires, outside }: FailedBuild): string {
+  const inFolder = (commands: string, folder: string) => `run ${commands} in the folder '${shownPath(folder)}'`;
+  if (!existsSync(join(moduleFolder, 'go.mod')))
+    return `there is no go.mod: ${inFolder(`\`go mod init 6.824\` and \`go get ${missing}\``, root)}`;
+  // A module that the code does not import is needed by another one.
+  const isRequired = !outside.includes(missing) || requires.some((path) => isIn(path, missing));
+  return inFolder(isRequired ? '`go mod download`' : `\`go get ${missing}\``, moduleFolder);
+}
+
 /** The error of a build that may work with another Go. It costs no points. */
 function toolchainMismatch(
   { toolchain, wantedGo, module, output }: FailedBuild,
@@ -179,12 +198,21 @@ function placesOf(lines: readonly string[]): ErrorPlace[] {
   });
 }
 
-/** A line with the path of the student's file, as seen from the working directory. */
-function withPath(line: string, { root, replace }: FailedBuild): string {
-  const [, file, rest] = /^\s*((?:[A-Za-z]:)?[^:]+\.go)(:\d.*)$/.exec(line) ?? [];
-  if (file === undefined) return line;
+/** A line with the places in the student's files, as seen from the working directory. */
+function withPath(line: string, build: FailedBuild): string {
+  const place = (_: string, file: string, number: string, column?: string) => ownPlace(build, file, number, column);
+  return line.replace(FIRST_PLACE, place).replace(LATER_PLACE, place);
+}
+
+function ownPlace({ root, replace }: FailedBuild, file: string, number: string, column: string | undefined): string {
   // Go shortens paths where it can.
   const path = resolve(root, file);
   const copied = Object.entries(replace).find(([, copy]) => copy !== '' && path.endsWith(copy));
-  return `${shownPath(ownName(copied?.[0] ?? path))}${rest}`;
+  const own = ownName(copied?.[0] ?? path);
+  // A `//line` comment has already named the student's file, but not its columns.
+  const [, copy] = copied ?? Object.entries(replace).find(([each, copy]) => copy !== '' && ownName(each) === own) ?? [];
+  const lineOf = (each: string) => readFileSync(each, 'latin1').split('\n')[Number(number) - 1] ?? '';
+  const isChanged = column !== undefined && copy !== undefined && existsSync(own);
+  const shown = isChanged ? ownColumn(lineOf(own), lineOf(copy), Number(column)) : column;
+  return `${shownPath(own)}:${number}${shown === undefined ? '' : `:${shown}`}`;
 }

@@ -1,10 +1,14 @@
+import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { labs } from '../../cli/in-process.ts';
+import { type Changes, changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { MACHINES } from '../../go/machines.ts';
 import { testOnlyPorts } from '../../go/only-ports.ts';
 
 testOnlyPorts();
@@ -55,7 +59,7 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
       hint:  fix the first error; the others may follow from it
       ",
         "a module that is not here": "raft/log.go:3:8: error: the package example.org/log is not on this machine
-      hint:  run \`go mod download\` in the folder '.'; before you submit, run \`go mod vendor -e\`, which copies the package into your code
+      hint:  run \`go get example.org/log\` in the folder '.'; before you submit, run \`go mod vendor -e\`, which copies the package into your code
       ",
         "another module name": "raft/log.go:8:2: error: '6.824/labgob' is imported, but go.mod calls the module 'my-labs'
       hint:  write \`module 6.824\` into go.mod, or 'my-labs/labgob' into the imports
@@ -68,5 +72,35 @@ describe.skipIf(!hasGo())('a submission in Go that cannot be built', () => {
       ",
       }
     `);
+  });
+
+  test('is told to download only a module that go.mod requires', async () => {
+    const importing = { 'raft/further.go': 'package raft\n\nimport _ "example.org/log"\n' };
+    const hintFor = async (changes: Changes) =>
+      (await labs(['test', '2A'], { cwd: changedReference({ ...importing, ...changes }) })).stderr;
+    const required = await hintFor({ 'go.mod': 'module 6.824\n\ngo 1.19\n\nrequire example.org/log v1.0.0\n' });
+    expect(required).toContain('run `go mod download` in');
+    expect(await hintFor({ 'go.mod': null })).toContain('run `go mod init 6.824` and `go get example.org/log` in');
+  });
+
+  test.each([
+    ['our tests', ['test', '2A']],
+    ...MACHINES.map((machine) => [machine, ['go', 'test', '-vet=off', '-machine', machine, './raft']] as const),
+  ])('has the columns of go build, whatever labs has inserted for %s', async (_, command) => {
+    const cwd = changedReference({
+      'raft/tell.go': `package raft
+
+func (rf *Raft) tell() {
+	rf.applyCh <- ApplyMsg{true, 1, 2}
+	for _, é := range "é" { rf.mu.Lock(); defer rf.mu.Unlock(); rf.me = é }
+	go func() { rf.mu.Unlock(); rf.mu.Lock(rf.me) }()
+	for { switch rf.me { case 1, 1: } }
+}
+`,
+    });
+    const placesIn = (text: string) => text.match(/(?<=raft.)tell\.go:\d+:\d+/g);
+    const real = spawnSync('go', ['build', './raft'], { cwd, env: findToolchain().environment, encoding: 'utf8' });
+    expect(placesIn(real.stderr)?.length).toBeGreaterThan(3);
+    expect(placesIn((await labs(command, { cwd })).stderr)).toEqual(placesIn(real.stderr));
   });
 });

@@ -14,6 +14,8 @@ import { SPEC } from '../grades/small-class.ts';
 function errorOf(output: string, module = '6.824'): LabsError {
   return explainBuildError({
     root: '.',
+    moduleFolder: '.',
+    requires: [],
     module,
     packages: ['raft'],
     toolchain: { root: folderWith({ 'src/runtime/rand.go': '', 'src/database/sql/sql.go': '' }), version: '1.26.8' },
