@@ -52,19 +52,24 @@ export function directivesIn(path: string, verb: 'use' | 'replace' | 'require'):
  * Name → folder of the modules that `go.work` uses, and of those that it or `go.mod` replaces by a folder.
  *
  * @param top the folder outside of which no module is taken, wherever links lead; undefined: there is no such limit.
+ * @param workFile the path of `go.work`; empty: there is none.
  */
-export function localModules(root: string, top: string | undefined): Record<string, string> {
-  const workspace = folderWith('go.work', root, top) ?? root;
-  const replacedIn = (folder: string, file: string) =>
-    directivesIn(join(folder, file), 'replace').flatMap((words) =>
+export function localModules(
+  root: string,
+  top: string | undefined,
+  workFile: string = join(folderWith('go.work', root, top) ?? root, 'go.work'),
+): Record<string, string> {
+  const workspace = dirname(workFile);
+  const replacedIn = (file: string) =>
+    directivesIn(file, 'replace').flatMap((words) =>
       // Only a folder has no version after it.
-      words.at(-2) === '=>' ? { name: words[0], path: resolve(folder, words.at(-1) ?? '') } : [],
+      words.at(-2) === '=>' ? { name: words[0], path: resolve(dirname(file), words.at(-1) ?? '') } : [],
     );
-  const used = directivesIn(join(workspace, 'go.work'), 'use');
+  const used = directivesIn(workFile, 'use');
   const named = [
     ...used.map(([way = '']) => ({ name: undefined, path: resolve(workspace, way) })),
-    ...replacedIn(root, 'go.mod'),
-    ...replacedIn(workspace, 'go.work'),
+    ...replacedIn(join(root, 'go.mod')),
+    ...replacedIn(workFile),
   ];
   return Object.fromEntries(
     named.flatMap(({ name, path }) => {

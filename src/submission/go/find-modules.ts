@@ -37,7 +37,12 @@ export function findModules(
   // `go mod vendor` copies the folders of replace lines, but not those of a workspace. It also leaves out the packages that
   // nothing imports yet, which a student may still use.
   const needed = ['modules.txt', ...(trusted ? outside : local)];
-  if (outside.length > 0 && needed.every((path) => existsSync(join(target.moduleFolder, 'vendor', path))))
+  const ignoresVendor = target.kind === 'go-test' && target.ignoresVendor;
+  if (
+    !ignoresVendor &&
+    outside.length > 0 &&
+    needed.every((path) => existsSync(join(target.moduleFolder, 'vendor', path)))
+  )
     return { flags: ['-mod=vendor'], env: {} };
   // A sandbox has no other modules, and Go may want to read the go.mod even of those that nothing imports.
   const requires = module.requires.filter(({ path }) => !isSandboxed || isAvailable(target, path));

@@ -1,10 +1,12 @@
 import { accessSync, constants, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
+import { remembered } from '../../../base/remembered.ts';
 import { folderWith, localModules, moduleName } from '../../glomers/go-module.ts';
 import { NATIVE_TAGS } from '../native/native-build.ts';
 import { goFiles } from '../source-files.ts';
 import { findToolchain, remembering } from '../toolchain.ts';
+import { type ChosenModules, chosenModules, workFileOf } from './chosen-modules.ts';
 import { goList, type ListedPackage, type ModuleLister, moduleLister } from './go-list.ts';
 import type { MachineName } from './machines.ts';
 import { packageWord } from './package-word.ts';
@@ -23,6 +25,7 @@ export interface GoPackage {
   error?: string;
   /** Shared by the packages of one command. */
   listModule: ModuleLister;
+  modulesOf(root: string): ChosenModules;
 }
 
 /** The flags that decide which files a build has. */
@@ -68,14 +71,15 @@ export function findPackages(
     throw new LabsError('no-go-files', `there are no Go files in ${where}`, { hint: suggestPackages(top) });
   });
   const listModule = moduleLister();
-  return [...new Map(found.map((each) => [each.folder, { ...each, listModule }])).values()];
+  const modulesOf = remembered((root: string) => chosenModules(root, tagsFlag(constraints)));
+  return [...new Map(found.map((each) => [each.folder, { ...each, listModule, modulesOf }])).values()];
 }
 
 export function tagsFlag({ tags, isRace, machine }: Constraints): string {
   return `-tags=${[...tags, ...(isRace ? ['race'] : []), ...(machine === 'native' ? NATIVE_TAGS : [])]}`;
 }
 
-export function packageOf(root: string, listed: ListedPackage): Omit<GoPackage, 'listModule'> {
+export function packageOf(root: string, listed: ListedPackage): Omit<GoPackage, 'listModule' | 'modulesOf'> {
   const { Dir: folder = root, TestGoFiles = [], XTestGoFiles = [], Error: failure } = listed;
   const importPath = posix.join(moduleName(root) ?? '', relative(root, folder).replaceAll(sep, '/'));
   const error = failure && { error: [failure.Pos, failure.Err].filter(Boolean).join(': ') };
@@ -85,9 +89,10 @@ export function packageOf(root: string, listed: ListedPackage): Omit<GoPackage, 
 /** The modules in which a wildcard looks. From within one it reaches only the others of a workspace, and from outside all. */
 function rootsBelow(top: string): string[] {
   const own = folderWith('go.mod', top, undefined);
-  if (own !== undefined && folderWith('go.work', top, undefined) === undefined) return [own];
+  const workFile = workFileOf(top);
+  if (own !== undefined && workFile === undefined) return [own];
   const roots = new Set([...foldersBelow(top)].filter((folder) => goFiles(folder).length > 0).map(rootOf));
-  const used = own === undefined ? roots : new Set([own, ...Object.values(localModules(own, undefined))]);
+  const used = own === undefined ? roots : new Set([own, ...Object.values(localModules(own, undefined, workFile))]);
   return [...roots].filter((root) => used.has(root));
 }
 

@@ -1,7 +1,5 @@
-import { existsSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import type { LabsError } from '../../../base/errors.ts';
-import { localModules } from '../../glomers/go-module.ts';
 import type { GoTestTarget } from '../go-target.ts';
 import { goList, type ModuleListing, SYSTEMS, type System } from './go-list.ts';
 import { type Constraints, type GoPackage, packageOf, tagsFlag } from './go-package.ts';
@@ -29,7 +27,7 @@ export class ModuleFiles {
     this.#constraints = constraints;
     this.tests = testFiles.map((name) => join(folder, name));
     this.#listed = this.#list(constraints.machine === 'native' ? 'native' : 'own');
-    this.#modules = existsSync(join(root, 'go.mod')) ? localModules(root, undefined) : {};
+    this.#modules = goPackage.modulesOf(root).local;
     // The compiler chooses the files of other modules itself.
     this.#ofOtherModules = Object.values(this.#modules).flatMap((top) => {
       const { sources, others } = goPackage.listModule(top, `-tags=${constraints.tags}`, 'wasm');
@@ -50,6 +48,7 @@ export class ModuleFiles {
       root,
       moduleFolder: root,
       localModules: this.#modules,
+      ...(this.#package.modulesOf(root).ignoresVendor && { ignoresVendor: true }),
       main: relative(root, program?.path ?? folder) || '.',
       binary: program?.binary ?? 'tests',
       machine: this.#constraints.machine ?? 'wasm',
