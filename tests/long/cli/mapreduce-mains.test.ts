@@ -1,0 +1,47 @@
+import { describe, expect, test } from 'vitest';
+import { labs } from '../../cli/in-process.ts';
+import { type Changes, changedReference } from '../../go/changed-reference.ts';
+import { hasGo } from '../../go/has-go.ts';
+import { MACHINES } from '../../go/machines.ts';
+
+const OWN_MAIN = {
+  'mr/journal.go': 'package mr\n\nimport "log"\n\nvar Journal *log.Logger\n',
+  'main/mrcoordinator.go': `package main
+
+import ("log"; "os"; "6.824/mr")
+
+func main() {
+	mr.Journal = log.Default()
+	for job := mr.MakeCoordinator(os.Args[1:], 10); !job.Done(); {}
+}
+`,
+};
+const DONE = 'func (c *Coordinator) Done() bool {';
+
+describe.skipIf(!hasGo())('a student’s own main program of MapReduce', () => {
+  const screenFor = async (changes: Changes) =>
+    (await labs(['test', '1/job-count', '--seeds', '1', '--jobs', '1'], { cwd: changedReference(changes) })).stdout;
+
+  test('is named if our test fails', async () => {
+    const screen = await screenFor({ ...OWN_MAIN, 'mr/coordinator.go': [DONE, `${DONE}\nJournal.Print("asked")`] });
+    expect(screen).toMatch(/own main programs instead of your changed main.mrcoordinator\.go/);
+  });
+
+  test('is not named if our test passes', async () => {
+    const screen = await screenFor(OWN_MAIN);
+    expect(screen).toContain('1 passed');
+    expect(screen).not.toContain('main programs');
+  });
+});
+
+test.skipIf(!hasGo() || !MACHINES.includes('native'))(
+  'the course’s tests decide a whole Lab 1 for which our tests do not build',
+  async () => {
+    const cwd = changedReference({
+      'mr/embedded.go': 'package mr\n\nimport _ "embed"\n\n//go:embed embedded.go\nvar source string\n',
+    });
+    const { exitCode, stdout } = await labs(['test', '1', '--seeds', '1', '--jobs', '1'], { cwd });
+    expect(stdout).toContain('the course’s tests decide');
+    expect(exitCode).toBe(0);
+  },
+);
