@@ -13,6 +13,8 @@ const FRAME_CHARS_MAX = 300;
 export class Sampler {
   readonly #counts = new Map<string, number>();
   #run: StartedRun | undefined;
+  /** The samples inside a call, less the others. */
+  #surplusInCalls = 0;
 
   follow(run: StartedRun): void {
     this.#run = run;
@@ -20,13 +22,15 @@ export class Sampler {
 
   /** Notes the place in the submission's code at which the thread is. Returns false if it is elsewhere. */
   sample(): boolean {
-    const stack = this.#run?.host.runningLine?.() ?? bundleFrames();
+    const { stack, isInCall } = this.#run?.host.runningLine?.() ?? { stack: bundleFrames(), isInCall: false };
+    this.#surplusInCalls += isInCall ? 1 : -1;
     if (stack !== '') this.#counts.set(stack, (this.#counts.get(stack) ?? 0) + 1);
     return stack !== '';
   }
 
   profile(): Profile {
-    return { samples: [...this.#counts].sort(([, a], [, b]) => b - a), activity: this.#run?.activity.read() };
+    const samples = [...this.#counts].sort(([, a], [, b]) => b - a);
+    return { samples, activity: this.#run?.activity.read(), isInCall: this.#surplusInCalls > 0 };
   }
 }
 

@@ -122,11 +122,14 @@ async function end(death: WatchdogReport['death']): Promise<void> {
     return result.value;
   };
   try {
+    const events = progress[PROGRESS.events];
     const untilMs = performance.now() + SAMPLING_MS_MAX;
     for (let [all, own] = [0, 0]; all < SAMPLES_MAX && own < OWN_SAMPLES && performance.now() < untilMs; all++) {
       const isOwn = await ask('sample');
       if (isOwn === undefined) return;
       own += Number(isOwn);
+      // A long step may end meanwhile, and the later ones are innocent.
+      if (death.kind === 'stuck' && progress[PROGRESS.events] !== events) break;
     }
     report(((await ask('profile')) as Profile | undefined) ?? { samples: [] });
   } finally {

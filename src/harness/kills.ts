@@ -24,8 +24,8 @@ export class PanicAfterKill extends NodeError {
   readonly atMs: number;
   readonly event: number;
 
-  constructor(node: SimNode, { message, stack }: Record<string, unknown>, { nowMs, event }: Moment) {
-    super(node, String(message), String(stack));
+  constructor(node: SimNode, { message, stack, isOurs }: Record<string, unknown>, { nowMs, event }: Moment) {
+    super(node, String(message), String(stack), { isOurs: isOurs === true });
     this.atMs = nowMs;
     this.event = event;
   }

@@ -178,8 +178,11 @@ export class StepEffects implements EffectSink {
   }
 
   error(description: string): boolean {
-    const { message, stack, isRejection } = (parse(description) ?? {}) as Record<string, unknown>;
-    throw new NodeError(this.#node, String(message), String(stack), { isRejection: isRejection === true });
+    const { message, stack, isRejection, isOurs } = (parse(description) ?? {}) as Record<string, unknown>;
+    throw new NodeError(this.#node, String(message), String(stack), {
+      isRejection: isRejection === true,
+      isOurs: isOurs === true,
+    });
   }
 
   exit(code: number): boolean {

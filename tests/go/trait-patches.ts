@@ -87,6 +87,74 @@ export const TRAIT_PATCHES: readonly TraitPatch[] = [
     runs: [[2022, 'TestInitialElection2A', 'fails', /passes a reply of type/]],
   },
   {
+    name: 'a reply has a lower-case number',
+    changes: { 'raft/election.go': ['type RequestVoteReply struct {', 'type RequestVoteReply struct {\nreason int'] },
+    runs: [
+      [
+        2022,
+        'TestInitialElection2A',
+        'fails',
+        /lower-case field reason of raft.RequestVoteReply.*capitalize.*election.go/,
+      ],
+      [2026, 'TestInitialElection3A', 'fails', /lower-case field reason/],
+    ],
+  },
+  {
+    name: 'lower-case fields are where labgob does not look',
+    changes: {
+      'raft/election.go': [
+        ...['type RequestVoteArgs struct {', 'type RequestVoteArgs struct {\nreason int'],
+        ...[
+          'type RequestVoteReply struct {',
+          'type RequestVoteReply struct {\nreasons []int\nInner struct { N, n int }',
+        ],
+      ] as [string, string, string, string],
+    },
+    runs: [[2022, 'TestInitialElection2A', 'passes']],
+  },
+  {
+    name: 'a handler takes a struct with a lower-case string by value',
+    changes: {
+      'raft/election.go': [
+        ...before('\treply := &', 'rf.peers[peer].Call("Raft.Greet", Greeting{}, new(int))'),
+        ...before(
+          '// requestVote asks',
+          'type Greeting struct {\nN int\ntext string\n}\nfunc (rf *Raft) Greet(_ Greeting, _ *int) {}',
+        ),
+      ],
+    },
+    runs: [[2022, 'TestInitialElection2A', 'fails', /lower-case field text of raft.Greeting.*election.go/]],
+  },
+  {
+    name: 'saved state is decoded into a struct with a lower-case number',
+    changes: {
+      'raft/raft.go': before(TICKER, 'labgob.NewDecoder(new(bytes.Buffer)).Decode(&struct{ Term, base int }{})'),
+    },
+    runs: [[2022, 'TestInitialElection2A', 'fails', /lower-case field base .*raft.go/]],
+  },
+  {
+    name: 'a debugging port and its connection wait at Kill',
+    changes: {
+      'raft/debug.go': `package raft
+import ("log"; "net")
+func init() {
+	port, _ := net.Listen("tcp", "127.0.0.1:0")
+	go func() {
+		own, _ := net.Dial("tcp", port.Addr().String())
+		log.Fatal(own.Read(make([]byte, 1)))
+	}()
+	go func() {
+		for {
+			connection, err := port.Accept()
+			if err != nil { log.Fatal(err) }
+			defer connection.Close()
+		}
+	}()
+}`,
+    },
+    runs: [[2022, 'TestInitialElection2A', 'passes']],
+  },
+  {
     name: 'Make sends on applyCh',
     changes: { 'raft/raft.go': before(TICKER, 'applyCh <- ApplyMsg{}') },
     runs: [

@@ -6,6 +6,7 @@ import { describeAccess, NO_DATA_RACE } from '../../testkit/lab-test/data-races.
 import { explainDeath } from '../../testkit/lab-test/explain-death.ts';
 import { SIMULATED_CALLS } from '../../testkit/lab-test/lacking-calls.ts';
 import { isSubtest } from '../../testkit/lab-test/original.ts';
+import { ourFault } from '../../testkit/lab-test/our-fault.ts';
 import { blamedFirst, raceAdvice } from '../../testkit/lab-test/race-advice.ts';
 import { PANIC_TITLE, type RunFailure, type RunStatus, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
 import { describeWaiting, waitingGoroutines } from '../../testkit/lab-test/waiting-goroutines.ts';
@@ -170,7 +171,9 @@ function withCause({ report: { panic }, diagnostics }: BinaryEnd, fault: Fault |
   return { ...fault, actual, cause: 'deadlock', hint: shownText(stall.hint), stack: stacks(title, stall.stack) };
 }
 
-function excused({ report: { lack } }: BinaryEnd, fault: Fault | undefined): Fault | undefined {
+function excused({ report: { lack, panic } }: BinaryEnd, fault: Fault | undefined): Fault | undefined {
+  if (fault !== undefined && panic?.isOurs)
+    return { status: 'inconclusive', kind: 'harness', ...ourFault(panic.message) };
   if (fault === undefined || lack === undefined) return fault;
   return {
     ...fault,

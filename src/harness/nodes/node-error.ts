@@ -1,6 +1,6 @@
 import type { SimNode } from './sim-node.ts';
 
-/** A node's code failed: it threw, rejected, or broke the node protocol. The submission is at fault. */
+/** A node's code failed: it threw, rejected, or broke the node protocol. The submission is at fault, unless `isOurs`. */
 export class NodeError extends Error {
   override name = 'NodeError';
   readonly node: SimNode;
@@ -8,10 +8,13 @@ export class NodeError extends Error {
   readonly nodeStack: string;
   /** True if a promise was rejected, and nothing handled that. */
   readonly isRejection: boolean;
+  /** True if our own Go code has broken, without the student's doing. */
+  readonly isOurs: boolean;
 
-  constructor(node: SimNode, message: string, nodeStack: string, { isRejection = false } = {}) {
+  constructor(node: SimNode, message: string, nodeStack: string, { isRejection = false, isOurs = false } = {}) {
     super(message);
     this.isRejection = isRejection;
+    this.isOurs = isOurs;
     this.node = node;
     this.nodeStack = nodeStack;
   }

@@ -29,6 +29,10 @@ const PANICS: readonly (readonly [RegExp, string])[] = [
     /not registered for interface/,
     'call labgob.Register(T{}) for every type T that you put into an interface, such as a command',
   ],
+  [
+    /labgob: cannot decode into the lower-case field/,
+    'capitalize the field: only exported fields are sent and persisted, and the course’s labgob panics here, too',
+  ],
   [/decode into a non-pointer/, 'Call and Decode fill in a variable, so they need its address: pass &reply'],
   [
     /(send on|close of) closed channel/,
@@ -44,6 +48,7 @@ export const GO_WORDING: Wording = { hasGoNames: true, advise };
 
 /** Says in the words of Go what failures of all languages say in those of JavaScript. */
 export function advise({ status, failure }: FailedRun): { statement?: string; hint?: string } {
+  if (failure?.cause === 'long-call') return {};
   if (failure?.property === STEPS_END) {
     return { hint: `look for a loop that neither sleeps nor blocks: ${PAUSE} lets other goroutines run` };
   }

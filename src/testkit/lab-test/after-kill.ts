@@ -19,7 +19,7 @@ export function failureAfterKill({ node, message, nodeStack, atMs, event }: Pani
 }
 
 export function findingsAfterKill({ panicAfterKill: panic }: World): Finding[] {
-  if (panic === undefined) return [];
+  if (panic === undefined || panic.isOurs) return [];
   const [place = ''] = panic.nodeStack.split('\n', 1);
   return [{ ...failureAfterKill(panic), reason: 'after Kill', key: `after Kill ${panic.message} ${place}` }];
 }

@@ -16,6 +16,8 @@ export interface BusyLine {
 export interface Busy {
   activity?: Activity | undefined;
   lines?: readonly BusyLine[];
+  /** True if it was inside one call of our code or of a library. The first line, if any, has made that call. */
+  isInCall?: boolean | undefined;
 }
 
 const LINES_MAX = 5;

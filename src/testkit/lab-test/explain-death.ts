@@ -25,6 +25,7 @@ export function explainDeath(
           actual: 'the code kept running until it was killed; virtual time stood still meanwhile',
           hint: 'look for a loop that never awaits, or awaits something already settled: wait with setTimeout or a promise that an event resolves',
           remarks: describeBusy(busy, true),
+          ...(busy.isInCall && longCall(death.stepCpuMs, where.stack !== '')),
           ...where,
         },
       ];
@@ -70,4 +71,13 @@ export function explainDeath(
         },
       ];
   }
+}
+
+function longCall(stepCpuMs: number, hasPlace: boolean): Pick<RunFailure, 'cause' | 'message' | 'hint'> {
+  const step = `a step used over ${stepCpuMs / 1000} s of CPU time`;
+  return {
+    cause: 'long-call',
+    message: hasPlace ? `${step}, and was stopped inside this call` : `${step}, and was stopped outside your code`,
+    hint: `check the size of ${hasPlace ? 'what you pass to this call or ask it for' : 'your messages and of the state that you save'}: our tests run Go more slowly than go test does`,
+  };
 }

@@ -229,7 +229,7 @@ describe.skipIf(!hasGo())('in Go', () => {
     const cwd = changedReference({ 'raft/election.go': ['VoteGranted', 'voteGranted'] });
     const { stdout } = await labs(['test', '2A/initial-election', '2A/re-election', '--seeds', '1'], { cwd });
     expect(stdout.match(/^.*error: .*/gm)).toEqual([
-      expect.stringMatching(/^raft.election\.go:23:.*unexported field voteGranted/),
+      expect.stringMatching(/^raft.election\.go:23:.*lower-case field voteGranted/),
     ]);
     expect(stdout).not.toContain('possible cause');
   });

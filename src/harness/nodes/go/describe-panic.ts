@@ -1,4 +1,5 @@
 import type { BundleError } from '../bundle-error.ts';
+import { isOurFault } from './is-our-fault.ts';
 
 /** Of a crash that fills pages, so many lines are looked at. */
 const LINES_MAX = 2_000;
@@ -23,14 +24,16 @@ export function isPanic(output: string): boolean {
  *
  * @param reason the message if the output has none.
  */
-export function describePanic(output: string, reason: string): BundleError {
+export function describePanic(output: string, reason: string): BundleError & { isOurs?: true } {
   const lines = output.split('\n', LINES_MAX);
   const first = lines.find((line) => PANIC.test(line));
   // The server that does not know a method is not the one that has called it.
   const [, method] = /^panic: labrpc: Call\("([\w.]+)"/.exec(first ?? '') ?? [];
+  const field = /(?<=^panic: labgob: .*)field \w+ of \w+\.\w+/.exec(first ?? '') ?? [];
   return {
     message: first ?? reason,
-    stack: method === undefined ? panicFrames(lines, first).join('\n') : `call of ${method}`,
+    stack: method === undefined ? [...field, ...panicFrames(lines, first)].join('\n') : `call of ${method}`,
+    ...(first !== undefined && isOurFault(lines.slice(lines.indexOf(first))) && { isOurs: true }),
   };
 }
 

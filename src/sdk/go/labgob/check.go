@@ -116,6 +116,26 @@ func marshals(t reflect.Type) bool { return t.Implements(gobEncoder) || t.Implem
 // Parts of parts are looked at so deep, as the course does.
 const depthMax = 3
 
+// RequireExported panics where the course's labgob does: it looks at the booleans, numbers and strings in the target of a Decode,
+// and cannot read one that is not exported. The harness reads the message (describe-panic.ts).
+func RequireExported(target reflect.Value) { requireExported(target, 1) }
+
+func requireExported(v reflect.Value, depth int) {
+	if depth >= depthMax {
+		return
+	}
+	if v.Kind() == reflect.Ptr {
+		requireExported(v.Elem(), depth+1)
+	}
+	for i := 0; v.Kind() == reflect.Struct && i < v.NumField(); i++ {
+		field := v.Field(i)
+		if kind := field.Kind(); !field.CanInterface() && (kind >= reflect.Bool && kind <= reflect.Float64 || kind == reflect.String) {
+			panic(fmt.Sprintf("labgob: cannot decode into the lower-case field %s of %s", v.Type().Field(i).Name, v.Type()))
+		}
+		requireExported(field, depth+1)
+	}
+}
+
 var hasWarned = false
 
 // CheckDefault warns once, in the course's words, when something is decoded into what has values already: those stay where zeros

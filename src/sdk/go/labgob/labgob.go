@@ -52,6 +52,7 @@ func NewDecoder(r io.Reader) *LabDecoder { return &LabDecoder{gob.NewDecoder(r)}
 
 func (dec *LabDecoder) Decode(e interface{}) error {
 	checkValue(reflect.ValueOf(e), "Decode")
+	RequireExported(reflect.ValueOf(e))
 	CheckDefault(reflect.ValueOf(e))
 	return warnOfUnregistered(dec.gob.Decode(e))
 }

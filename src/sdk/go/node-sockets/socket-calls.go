@@ -21,7 +21,7 @@ var BeforeSending = func() {}
 
 // Ask makes a system call, and returns the channel on which its result arrives.
 func Ask(operation string, handle int, data string) <-chan Result {
-	id, results := ask()
+	id, results := askDevice()
 	socketCall(id, operation, handle, []byte(data))
 	return results
 }

@@ -11,7 +11,7 @@ func NowMs() int64 { return box.now }
 // Request asks a device of the machine for something, and waits for the answer. Both are JSON; false: it has failed.
 func Request(operation, args string) (string, bool) {
 	signal(toTester)
-	id, answers := ask()
+	id, answers := askDevice()
 	requestWith(id, operation, args)
 	answer := <-answers
 	signal(fromTester)

@@ -26,8 +26,11 @@ func KillsAtEnd(victim interface{}) {
 func afterKill() bool {
 	if IsKilled {
 		ids := make([]int, 0, len(waiting))
-		for id := range waiting {
-			ids = append(ids, id)
+		for id, each := range waiting {
+			// Kill ends no call on a socket. If Accept failed, log.Fatal(http.ListenAndServe(…)) would end the program.
+			if !each.isForDevice {
+				ids = append(ids, id)
+			}
 		}
 		sort.Ints(ids)
 		for _, id := range ids {

@@ -32,8 +32,8 @@ export interface TestReport {
   failure?: Complaint;
   /** Present if package testing itself has made that failure, because Go's detector has found a race. */
   failsForRace?: true;
-  /** The first panic of any process. */
-  panic?: Complaint;
+  /** The first panic of any process. `isOurs`: our own code has broken, before the test has failed. */
+  panic?: Complaint & { isOurs?: true };
   /** The call of `os.Exit` in the first process. */
   exit?: Complaint & { isOfMain: boolean };
   /** The frames that have skipped the test or a subtest. */
@@ -102,9 +102,10 @@ export class TestReports {
       report.exit = { ...moment, message: this.#lastWords, stack: framesOf(text, ''), isOfMain };
     }
     if (kind === 'panic') {
-      const { message, stack } = describePanic(text, text);
+      const { message, stack, isOurs } = describePanic(text, text);
       const words = shortened(message.replace(/ \[recovered.*\]$/, ''));
-      report.panic ??= { ...moment, message: words, stack: stack.replace(OF_TESTING, '').trimEnd() };
+      const blame = isOurs && report.failure === undefined && { isOurs };
+      report.panic ??= { ...moment, message: words, stack: stack.replace(OF_TESTING, '').trimEnd(), ...blame };
     }
     return false;
   }
