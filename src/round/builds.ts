@@ -70,6 +70,11 @@ export class Builds {
     return this.#errors.has(test.entry);
   }
 
+  /** True if a lab has another error than one of the compiler in the student's files, which the course's tests would meet, too. */
+  mayFailOnlyHere({ test }: { test: LabTest }): boolean {
+    return this.hasError({ test }) && this.#errors.get(test.entry)?.code !== 'build-error';
+  }
+
   /** The result of a run whose lab has an error. */
   async unbuiltResult(plannedRun: PlannedRun): Promise<FinishedRun> {
     const error = known(this.#errors.get(plannedRun.test.entry), 'error of a lab that is not built');
