@@ -1,7 +1,7 @@
 import type { FinishedRun } from '../execution/run-result.ts';
 import { TestRunner } from '../execution/test-runner.ts';
 import type { Explainer } from '../failures/explain/explainer.ts';
-import { isOfSpeed, lastEventFor, type RunToExplain, replayOf } from '../failures/explain/record-for.ts';
+import { boundsFor, isOfSpeed, type RunToExplain, replayOf } from '../failures/explain/record-for.ts';
 import type { Cause } from '../report/causes.ts';
 import type { Excerpt } from '../testkit/lab-test/excerpt.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
@@ -66,7 +66,7 @@ async function withValues(
       const submission = await loadProbed(plannedRun, probed, build);
       const runner = new TestRunner({ ...explainer.options, submission, cache: undefined });
       const depth = plannedRun.test.original ? 'steps' : 'log';
-      return runner.run(replayOf(subject), depth, { events: lastEventFor(subject) }).finally(() => runner.close());
+      return runner.run(replayOf(subject), depth, boundsFor(subject)).finally(() => runner.close());
     },
   });
 }

@@ -13,7 +13,7 @@ import { ADDED_LEVEL, type LogEntry } from '../../testkit/lab-test/observed-run/
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { type RunFailure, shownFailure } from '../../testkit/lab-test/test-run.ts';
 import { formatLog } from '../log/format-log.ts';
-import { stepAt } from './answer-questions.ts';
+import { describeWindow, stepAt } from './answer-questions.ts';
 import type { Questions } from './explain-options.ts';
 import { hanging } from './format-code.ts';
 import { screenAbove } from './screen-above.ts';
@@ -52,9 +52,11 @@ export async function answerPrints(
   );
   const subject = isSame ? 'The run' : 'With the prints, the run';
   const verdict = failure && `${subject} ${run.failure ? 'fails' : 'has a warning'}: ${failure.message}`;
+  const { runEndMs } = record.original ?? {};
   const foot = [
     '',
     ...(step !== undefined && log.length === 0 ? [`Nothing is printed in event ${step.event}.`] : []),
+    ...(runEndMs ? [chalk.yellow(hanging('note: ', describeWindow(record.endMs, runEndMs)))] : []),
     ...remarks.map((remark) => (isSame ? chalk.dim : chalk.yellow)(hanging('', remark))),
     verdict ? chalk.red.bold(hanging('', verdict)) : `${subject} passes.`,
   ];

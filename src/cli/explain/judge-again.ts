@@ -2,6 +2,7 @@ import type { PlannedRun } from '../../execution/plan.ts';
 import { seekingRaces } from '../../execution/seeking-races.ts';
 import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
 import type { RunToExplain } from '../../failures/explain/record-for.ts';
+import type { Aspect } from '../../testkit/lab-test/observed-run/observed-run.ts';
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { endOf, shownFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ChosenRun } from '../choose-run.ts';
@@ -24,8 +25,7 @@ export async function judgeAgain(
   try {
     // A run that `labs test` has made with the race detector fails in the same way without it.
     if (showsRaces || runner.isCached(watched)) {
-      // A handout's own test has the race detector only while its statements are recorded.
-      const { run, observations } = await runner.judge(watched, plain.test.original && 'steps');
+      const { run, observations } = await runner.judge(watched, aspectOf(watched, runner));
       const failure = run.findings?.find(({ key }) => key === finding) ?? shownFailure(run);
       if (showsRaces || endOf(run) !== undefined)
         return { plannedRun: showsRaces ? watched : plain, run, failure, record: observations.record };
@@ -35,4 +35,12 @@ export async function judgeAgain(
   } finally {
     runner.close();
   }
+}
+
+function aspectOf(plannedRun: PlannedRun, runner: TestRunner): Aspect | undefined {
+  const machine = plannedRun.test.original && (plannedRun.test.original.machine ?? 'wasm');
+  // In WebAssembly, a handout's own test has the race detector only while its statements are recorded.
+  if (machine !== 'native') return machine && 'steps';
+  // A native run is traced later, if it can be repeated. Otherwise its output is all that there is.
+  return runner.isCached(plannedRun) ? undefined : 'log';
 }

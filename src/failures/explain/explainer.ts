@@ -1,4 +1,5 @@
 import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
+import type { Bounds } from '../../execution/work.ts';
 import type { RootCause } from '../../testkit/lab-test/root-cause.ts';
 import { SourceFiles } from '../own-code/source-files.ts';
 import type { FullExplanation } from './explain-run.ts';
@@ -37,10 +38,10 @@ export class Explainer {
   }
 
   /** Explains a run anew, and keeps its cause. */
-  async explain(subject: RunToExplain, depth: Depth): Promise<FullExplanation | undefined> {
+  async explain(subject: RunToExplain, depth: Depth, bounds?: Bounds): Promise<FullExplanation | undefined> {
     const { submission, onExplained } = this.options;
     const { plannedRun, failure } = subject;
-    const recorded = await recordFor(subject, this.runner, { depth });
+    const recorded = await recordFor(subject, this.runner, { depth, bounds });
     const record = recorded?.observations.record;
     if (recorded === undefined || record === undefined) return undefined;
     // A command that finds all its explanations in the cache does without the parser.

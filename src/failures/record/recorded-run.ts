@@ -1,4 +1,5 @@
 import { known } from '../../base/assert.ts';
+import { lastPosition } from '../../base/last-position.ts';
 import { goMethod } from '../../testkit/lab-test/go-names.ts';
 import type {
   RecordedMessage,
@@ -197,17 +198,6 @@ export class RecordedRun {
     for (const { apply } of [...roles, ...ends, ...cuts].sort((a, b) => a.at - b.at)) apply();
     return changes;
   }
-}
-
-/** The last position for which the test holds, where it holds for a beginning of the list; −1 where it never does. */
-function lastPosition<Item>(items: readonly Item[], test: (item: Item) => boolean): number {
-  let [holds, fails] = [-1, items.length];
-  while (fails - holds > 1) {
-    const middle = (holds + fails) >> 1;
-    if (test(items[middle]!)) holds = middle;
-    else fails = middle;
-  }
-  return holds;
 }
 
 export function isFirstBoot({ told, isRestart }: RecordedStep): boolean {

@@ -56,7 +56,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
     const elections = record.steps.filter(({ role }) => role?.isLeader);
     expect(elections.map(({ node }) => node)).toEqual([0, 2]);
     for (const { role, prints } of elections) expect(prints?.[0]?.text).toBe(`I chair era ${role?.term}`);
-    expect(Object.keys(full.code?.code.sources ?? {})).toContain(join('council', 'council.go'));
+    expect(Object.keys(full.code?.code.sources ?? {})).toEqual([join('council', 'council.go')]);
   });
 
   test('a wrong vote is named, also without statements', async () => {
@@ -99,14 +99,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
 
   test.runIf(isWasm)('code that is no Raft has the message, its line, races, output and a replay line', async () => {
     const { stdout } = await command('explain', tokenOf('TestNoRaft'));
-<<<<<<< HEAD
-    const note =
-      'note: the data race is from another run, council/TestNoRaft@1v8-wasm, which fails in the same way in WebAssembly\n';
-    expect(stdout.includes(note)).toBe(!isWasm);
-    const told = stdout.replace(note, '').replace(/1,500\.\d/, '1,500.1');
-=======
     const told = stdout.replace(/1,500\.\d/, '1,500.1');
->>>>>>> aa5111f6 (Expect a native run to have its own statements)
     expect(told.replace(/v\d+ --tester.*/s, '').replaceAll(/goroutine \d+/g, 'goroutine')).toMatchInlineSnapshot(`
       "The last output:
         1,500.1 ms  counted 1
@@ -152,27 +145,6 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
 });
 
 describe.skipIf(!hasGo() || whyNoNativeMachine())('a native run', () => {
-<<<<<<< HEAD
-  test('shows the variables of another run, and says so', async () => {
-    const { stdout, stderr } = await command('explain', 'council/TestIdle@1v8', '--var', 'era');
-    expect(stdout).toMatch(/era.*0 → 1/s);
-    expect(stderr).toMatchInlineSnapshot(`
-      "note: this answer is about another run, council/TestIdle@1v8-wasm, which fails in the same way in WebAssembly; its events and times differ, so use its token with --at
-      "
-    `);
-  });
-
-  test('has no variables if WebAssembly does not fail in the same way', async () => {
-    const { stderr } = await command('explain', 'council/TestNativeAlone@1v8', '--var', 'era');
-    expect(stderr).toMatchInlineSnapshot(`
-      "error: only WebAssembly records statements and variables, and labs found no run there that fails in the same way
-      hint:  --print FILE:LINE shows values in this run; to try more seeds: labs test council/TestNativeAlone --machine wasm --course handout --seeds 50
-      "
-    `);
-  });
-
-=======
->>>>>>> aa5111f6 (Expect a native run to have its own statements)
   test('fails for a race with --race, without a claim about locks, and its notes cause no race', async () => {
     const runner = new OriginalRunner({ limits: { memoryMb: 1_024, cpuS: 600 } });
     onTestFinished(() => runner.close());

@@ -2,6 +2,8 @@ import { packedBytes } from '../../../base/packed-text.ts';
 import type { NotedValue } from '../../../harness/nodes/go/process-notes.ts';
 import { KIND } from '../../../harness/nodes/go/variables/go-types.ts';
 
+export type Values = readonly (NotedValue | undefined)[];
+
 /** A message with more values, or more characters in its texts, is not read. */
 const SIZE_MAX = 5_000_000;
 const FIELD_DEPTH_MAX = 3;
@@ -30,6 +32,11 @@ export function jsonOf(whole: NotedValue | undefined): string {
     return given?.type.kind === KIND.interface ? `{${JSON.stringify(name)}:${json}}` : json;
   };
   return write(whole);
+}
+
+/** The name that the tester has given to an end of its network, in JSON. */
+export function nameOfEnd(end: NotedValue | undefined): string {
+  return jsonOf(end?.target?.fields.find(([, { type }]) => type.kind === KIND.interface)?.[1].target);
 }
 
 /** A server's numbers, flags and words by their paths. Its term and its role are among them. */

@@ -1,0 +1,59 @@
+package kv
+
+import (
+	"fmt"
+	"reflect"
+	"testing"
+	"time"
+
+	"traced/labrpc"
+)
+
+func twoClerks() (*Clerk, *Clerk) {
+	network := &labrpc.Network{Server: StartServer()}
+	clerk := func(name string) *Clerk {
+		network.Connect(name, "server")
+		network.Enable(name, true)
+		return MakeClerk(network.MakeEnd(name))
+	}
+	return clerk("first"), clerk("second")
+}
+
+func TestMixedWrites(t *testing.T) {
+	ck, _ := twoClerks()
+	ck.Put("mixed", "1")
+	t.Error("too mixed")
+}
+
+func TestLateComplaint(t *testing.T) {
+	ck, _ := twoClerks()
+	ck.Put("lost", "1")
+	got := ck.Get("lost")
+	for i := 0; i < 3000; i++ {
+		ck.Put("kept", fmt.Sprint(i))
+	}
+	t.Errorf("got %q", got)
+}
+
+func TestCleared(t *testing.T) {
+	ck, _ := twoClerks()
+	ck.Put("kept", "1")
+	ck.Clear("kept")
+	t.Errorf("got %q", ck.Get("kept"))
+}
+
+func TestSlowThenStuck(t *testing.T) {
+	ck, other := twoClerks()
+	time.AfterFunc(40*time.Second, func() { other.Put("slow", "1") })
+	ck.Get("slow")
+	ck.Get("never")
+}
+
+// The addresses of functions differ between two builds.
+func TestDependsOnBuild(t *testing.T) {
+	ck, _ := twoClerks()
+	time.Sleep(time.Duration(reflect.ValueOf(TestCleared).Pointer()))
+	ck.Put("kept", "1")
+	fmt.Println("done")
+	t.Error("too real")
+}
