@@ -214,6 +214,11 @@ async function handoutFiles(
     printNotes('note', [
       'the handout is your solution, so the students’ files in it are exported without their code; with starter code, jobs would start sooner',
     ]);
+  const unchecked = [...files.keys()].filter((path) => matchesGlobs(layout.studentFiles, path));
+  if (isSolution === false && unchecked.length > 0)
+    printNotes('note', [
+      'the handout is not the solution that you named, so the students’ files in it are exported with their code: make sure that this is starter code',
+    ]);
   const carried = [...modules.files].map(([path, content]) => [`${CARRIED_MODULES}/${path}`, content] as const);
   return {
     config: configWith(config, {

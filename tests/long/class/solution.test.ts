@@ -130,4 +130,11 @@ func TestSum(t *testing.T) {
     const { stdout } = await desk.labs('ci --config exported/grading.config.json --submission class/wrong --find-code');
     expect(stdout).toContain('2 of 3 points');
   });
+
+  test('that is not the handout’s gets a note that the export has the handout’s code', async () => {
+    const desk = courseWith({ ...DEADLOCK, tests: 'import "testing"\nfunc TestEmpty(t *testing.T) {}' });
+    const { stderr } = await desk.labs('export classroom50 --solution solution --out exported');
+    expect(stderr).toContain('the students’ files in it are exported with their code');
+    expect(filesWith(DEADLOCK.right, desk, 'exported')).toContain('box.go');
+  });
 });
