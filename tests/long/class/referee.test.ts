@@ -9,6 +9,7 @@ import { folderWith } from '../../cli/labs.ts';
 import { gradesIn } from '../../example-class.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
+import { commit, judged } from '../../pull-requests/repository.ts';
 import { freePort, hasRedis } from '../../redis.ts';
 
 const CONFIG = { version: 1, handout: 'handout', studentFiles: ['kv/kv.go'], hidden: ['TestWork'] };
@@ -117,3 +118,22 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())(
     });
   },
 );
+
+test.skipIf(!hasGo() || whyNoNativeMachine())('a withheld failure is compared with the base', async () => {
+  const cwd = commit(
+    folderWith({
+      'go.mod': 'module school\n',
+      'kv/kv.go': 'package kv\nconst IsLazy = false\n',
+      'kv/kv_test.go': `package kv
+import "testing"
+var isReady bool
+func TestStart(t *testing.T) { isReady = true }
+func TestOld(t *testing.T) { if !isReady { t.Fatal("not ready") } }
+func TestNew(t *testing.T) { if IsLazy && !isReady { t.Fatal("not ready") } }
+`,
+    }),
+  );
+  const { exitCode, ages, stdout } = await judged(cwd, { 'kv/kv.go': ['false', 'true'] });
+  expect([exitCode, ages]).toEqual([4, { 'kv/TestOld': 'old', 'kv/TestNew': 'new' }]);
+  expect(stdout).toMatch(/Newly failing:\n +kv\/TestNew fails .*\n.*passes when its package runs as plain Go/);
+});

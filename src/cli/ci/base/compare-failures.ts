@@ -1,7 +1,8 @@
 import type { PlannedRun } from '../../../execution/plan.ts';
-import type { FinishedRun } from '../../../execution/run-result.ts';
+import type { FinishedRun, RunResult } from '../../../execution/run-result.ts';
 import type { PlannedTest } from '../../../plan/plan.ts';
 import type { ComparedTest, RunCounts } from '../../../report/base-schema.ts';
+import type { TestReport } from '../../../report/document.ts';
 import { VERDICTS } from '../../../report/points.ts';
 import { isSearch } from '../../../testkit/lab-test/lab-test.ts';
 import type { PlanResult } from '../run-plan.ts';
@@ -74,12 +75,13 @@ function ageOf({ change, base }: Sample): ComparedTest['age'] {
 }
 
 function countsOf(results: readonly FinishedRun[]): RunCounts {
-  const failed = results.filter(hasFailed).length;
+  const failed = results.filter(({ run }) => hasFailed(run)).length;
   return { failed, runs: failed + results.filter(({ run }) => run.status === 'passed').length };
 }
 
-function hasFailed({ run }: FinishedRun): boolean {
-  return VERDICTS[run.status] === 'failed';
+/** A failure that plain Go does not confirm has no verdict, but the base still shows whether the change has brought it. */
+export function hasFailed({ status, failure }: Pick<TestReport, 'status' | 'failure'> | RunResult): boolean {
+  return VERDICTS[status] === 'failed' || failure?.cause === 'unconfirmed';
 }
 
 function resultsOf({ test }: PlannedTest, results: readonly FinishedRun[]): FinishedRun[] {
@@ -93,7 +95,7 @@ function sameRuns({ planned, change }: Sample): PlannedRun[] {
 
 /** Runs like the first failing one, with the next seeds, that give a side `count` runs in all. */
 function furtherRuns(sample: Sample, side: 'change' | 'base', count: number): PlannedRun[] {
-  const failing = sample.change.find(hasFailed);
+  const failing = sample.change.find(({ run }) => hasFailed(run));
   if (failing === undefined) return [];
   const { isAdded: _, ...run } = failing.plannedRun;
   const used = new Set(sample[side].map(({ plannedRun }) => plannedRun.seed));

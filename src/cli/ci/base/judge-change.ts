@@ -10,7 +10,7 @@ import { outcomesOf } from '../../../report/test-outcome.ts';
 import { inFolder } from '../in-folder.ts';
 import { type CiResult, type PlanResult, type Review, requiredIds } from '../run-plan.ts';
 import { basePlan, type Request } from './base-plan.ts';
-import { compareFailures } from './compare-failures.ts';
+import { compareFailures, hasFailed } from './compare-failures.ts';
 import { PlanComparison } from './compare-plans.ts';
 import { lendPackages } from './lend-packages.ts';
 import { withLostPorts } from './lost-ports.ts';
@@ -118,8 +118,8 @@ async function compareWithBase(
   required: ReadonlySet<string>,
   base: Base,
 ): ReturnType<typeof compareFailures> {
-  const failing = outcomesOf(pass.document).flatMap(({ id, verdict }) =>
-    verdict === 'failed' && required.has(id) ? id : [],
+  const failing = outcomesOf(pass.document).flatMap(({ id, shown }) =>
+    hasFailed(shown) && required.has(id) ? id : [],
   );
   const ids = judge(pass.document).tests.flatMap(
     (test) => [test, ...test.runs].find(({ id }) => failing.includes(id))?.id ?? [],
