@@ -73,7 +73,7 @@ test('a page is laid out for the window', () => {
     '| a | b |\n| --- | --- |\n| `x\\|y` | short |\n',
     '| to | set |\n| --- | --- |\n| fail on all data races | a key with a very long name |',
   ].join('\n');
-  const page = { name: 'example', path: 'docs/guide/example.md', title: 'Title', markdown };
+  const page = { name: 'example', path: 'docs/guide/ui.md', title: 'Title', markdown };
   expect(pageText(page, topicsFor(makeProgram()), 40)).toMatchInlineSnapshot(`
     "# Title
 
