@@ -108,3 +108,18 @@ func TestHeadStart(t *testing.T) {
 func TestHeadStartByTimer(t *testing.T) {
 	expectHeadStart(t, func() { <-time.After(10 * time.Millisecond) })
 }
+
+// The tester of 2025 has a type of this name.
+type rfsrv struct{}
+
+func (*rfsrv) Kill() {}
+
+func TestAppliedAfterCrash(t *testing.T) {
+	applied := make(chan int, 1)
+	go func() { applied <- 1 }()
+	time.Sleep(time.Millisecond)
+	new(rfsrv).Kill()
+	if len(applied) == 0 {
+		t.Fatal("the entry is still on its way")
+	}
+}

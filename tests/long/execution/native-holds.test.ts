@@ -20,7 +20,7 @@ describe.skipIf(lacksMachine)('labs go test -holds', () => {
     const { stdout, exitCode } = await type('labs go test -count 3 -skip Chance');
     expect(exitCode).toBe(0);
     expect(stdout).toContain('add -holds');
-    expect(stdout.match(/.*failed in.*/g)).toEqual(['labs: 15 tests failed in 0 of 45 runs']);
+    expect(stdout.match(/.*failed in.*/g)).toEqual(['labs: 16 tests failed in 0 of 48 runs']);
   });
 
   test.each([
@@ -57,6 +57,11 @@ describe.skipIf(lacksMachine)('labs go test -holds', () => {
     const { stdout } = await firstFailure('Polling');
     expect(stdout).toContain('failed in 0 of 60 runs');
     expect(stdout).not.toMatch(/real clock|add -holds/);
+  });
+
+  test('lets no pause outlast a crash by Raft’s tester of 2025', async () => {
+    const { stdout } = await firstFailure('AppliedAfterCrash');
+    expect(stdout).toContain('failed in 0 of 60 runs');
   });
 
   test.each(['-machine wasm', '-edition 6', '-real-clock'])('is refused with %s', async (flag) => {
