@@ -12,6 +12,6 @@ export function mainsNote({ tests, workspace }: Plan, { parts }: ReportDocument)
   const changed = labTree === undefined ? [] : changedMains(labTree.root).map((path) => shownPath(path));
   if (changed.length === 0) return [];
   return [
-    `Our tests ran their own main programs instead of your changed ${changed.join(' and ')}. Move any setup into the package mr.`,
+    `labs ran its own main programs instead of your changed ${changed.join(' and ')}. Move any setup into the package mr.`,
   ];
 }

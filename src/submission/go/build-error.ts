@@ -159,7 +159,7 @@ export function explainBuildError(build: FailedBuild): LabsError {
 function howToFetch(missing: string, { root, moduleFolder, requires, outside }: FailedBuild): string {
   const inFolder = (commands: string, folder: string) => `run ${commands} in the folder '${shownPath(folder)}'`;
   if (!existsSync(join(moduleFolder, 'go.mod')))
-    return `there is no go.mod: ${inFolder(`\`go mod init 6.824\` and \`go get ${missing}\``, root)}`;
+    return `there is no go.mod: ${inFolder(`\`go mod init 6.824\` and \`go get ${missing}\``, root)}, and import your own packages as in "6.824/labrpc"`;
   // A module that the code does not import is needed by another one.
   const isRequired = !outside.includes(missing) || requires.some((path) => isIn(path, missing));
   return inFolder(isRequired ? '`go mod download`' : `\`go get ${missing}\``, moduleFolder);

@@ -6,6 +6,7 @@ import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { type Changes, changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { MACHINES } from '../../go/machines.ts';
 import { testOnlyPorts } from '../../go/only-ports.ts';
 
 testOnlyPorts();
@@ -74,6 +75,16 @@ describe.skipIf(!hasGo())('a panic inside our Go code', () => {
     const cwd = raftThat(...BREAKS_OURS, 'rf.dead.Store(true)');
     expect(JSON.stringify(await electionIn(cwd))).not.toContain('after Kill');
     expect((await electionIn(cwd, '--strict')).status).toBe('inconclusive');
+  });
+
+  test.skipIf(!MACHINES.includes('native'))('is called ours on the native machine', async () => {
+    // The loop makes labs import its package. A note of this kind needs values.
+    const cwd = folderWith({
+      'go.mod': 'module m\n\ngo 1.19\n',
+      'a_test.go': 'package m\nimport "testing"\nfunc TestA(t *testing.T) { for { labsnode.Note("stop") } }\n',
+    });
+    const { stdout } = await labs(['go', 'test', '-vet=off', '-machine', 'native'], { cwd });
+    expect(stdout).toMatch(/^labs: TestA: .*labs is at fault.*index out of range/m);
   });
 
   test('is the student’s if the student has passed nil', async () => {
