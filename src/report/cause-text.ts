@@ -1,4 +1,5 @@
 import type { ChalkInstance } from 'chalk';
+import { aroundDifference } from '../base/around-difference.ts';
 import { fitScreen, type Paragraph } from '../base/fit-screen.ts';
 import { shownLine } from '../base/shown-text.ts';
 import { wrapText } from '../base/wrap-text.ts';
@@ -28,6 +29,8 @@ const BUILD_LINES_MAX = 40;
 const HEADING_ROWS_MAX = 4;
 /** If this much of a tester's words is equal, they are those of the heading. */
 const HEADLINE_CHARS = 100;
+/** A longer value would take more than three rows. */
+const COMPARED_CHARS = 180;
 const WAITS_MAX = 2;
 /** The orders in which rows get room, on the scale of `excerpt-paragraphs.ts`. */
 const ROW_ORDERS: Readonly<Record<string, number>> = {
@@ -89,6 +92,11 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
   const [general, specific] = splitAdvice(facts.get('hint') ?? '');
   // General advice says nothing about this run, so it stands in only where nothing was seen.
   if (facts.has('hint')) facts.set('hint', specific || (excerpts.length === 0 ? general : ''));
+  const [expected, actual] = [facts.get('expected'), facts.get('actual')?.split('\n')];
+  if (expected !== undefined && actual?.[0] !== undefined && columns !== undefined) {
+    const [wanted = '', got = ''] = aroundDifference([expected, actual[0]], COMPARED_CHARS);
+    facts.set('expected', wanted).set('actual', [got, ...actual.slice(1)].join('\n'));
+  }
   if (!namesTests) facts.delete('fails');
   const said = [sentenceOf(cause), ...excerpts.map(({ lead }) => lead)];
   const waits = (rootCause?.stall ?? []).filter(({ text }) => !said.includes(text));

@@ -5,7 +5,7 @@ import { shownLine, shownText } from '../../base/shown-text.ts';
 import type { Excerpt, ExcerptLine, ExpressionValue } from '../../testkit/lab-test/excerpt.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
 import type { Execution, Trace } from '../slice/trace.ts';
-import { accessOf, type Func, lastName, parentsOf, type Stmt } from '../source/syntax.ts';
+import { accessOf, blockOf, exprsOf, type Func, lastName, parentsOf, type Stmt } from '../source/syntax.ts';
 import type { Passage, ValuesAt } from './passage.ts';
 
 /** The lines around a subject that an excerpt has. A screen shows as many of them as fit. */
@@ -45,16 +45,21 @@ export function excerptOf(
     Math.max(0, all.findIndex(isSubject) - REACH.above),
     all.findLastIndex(isSubject) + REACH.below + 1,
   );
-  const ran = subjects.flatMap(({ execution }) => (execution && trace ? sameCallAs(trace, execution) : []));
+  const ran = subjects.flatMap(({ execution }) =>
+    execution && trace ? [execution, ...sameCallAs(trace, execution)] : [],
+  );
   const shown = dedented(numbers.map((number) => texts[number - 1] ?? ''));
   const lines = numbers.map((number, at): ExcerptLine => {
     const subject = subjects.find((each) => each.line === number);
-    const execution = subject?.execution ?? ran.find(({ stmt }) => stmt.line === number);
-    const note = [outcomeOf(execution), subject?.note].findLast(Boolean);
-    const values =
-      execution && trace
-        ? telling([...assignedBy(trace, execution), ...valuesAt(execution)], subject !== undefined)
-        : [];
+    const execution = subject?.execution ?? ran.find(({ stmt }) => spans(stmt, number));
+    const isFirst = execution?.stmt.line === number;
+    const note = subject?.note ?? (isFirst ? outcomeOf(execution) : undefined);
+    const all = execution && trace ? [...assignedBy(trace, execution), ...valuesAt(execution)] : [];
+    // Of a statement with several lines, each one gets the values that it names.
+    const named = all.filter(
+      ({ expression }) => execution?.stmt.lastLine === execution?.stmt.line || texts[number - 1]?.includes(expression),
+    );
+    const values = telling(named, subject !== undefined);
     return {
       line: number,
       text: shownText(shown[at] ?? '', LINE_CHARS_MAX),
@@ -82,12 +87,18 @@ export function boundsAround(texts: readonly string[], line: number): Pick<Func,
   return { firstLine: above + 1 || 1, lastLine: below < 0 ? line : below + 1 };
 }
 
+/** The lines of a function literal belong to its own statements. */
+function spans(stmt: Stmt, line: number): boolean {
+  if (line === stmt.line) return true;
+  return stmt.line < line && line <= stmt.lastLine && exprsOf(stmt).every(({ kind }) => kind !== 'function');
+}
+
 function isPrint({ kind, assignments, values: [call] }: Stmt): boolean {
   return kind === 'plain' && assignments.length === 0 && call?.kind === 'call' && PRINTS.test(lastName(call.callee));
 }
 
-/** The executions on the way to one and after it, within its step, its call and its round of a loop. */
-function sameCallAs(trace: Trace, execution: Execution): Execution[] {
+/** The executions on the way to one and after it, within its call and its round of a loop. */
+export function sameCallAs(trace: Trace, execution: Execution): Execution[] {
   const around = [execution.stmt, ...parentsOf(execution.stmt)];
   // One round says little about another loop, and reading its values would slow the replay down.
   const isInOtherLoop = (stmt: Stmt) =>
@@ -102,7 +113,15 @@ function sameCallAs(trace: Trace, execution: Execution): Execution[] {
   };
   const before = own.filter(({ position }) => position < execution.position).reverse();
   const after = own.filter(({ position }) => position > execution.position);
-  return [...whileMoving(before, -1), ...whileMoving(after, 1)];
+  // The way to a statement may have begun before an RPC. Only a goroutine's number tells which call that was.
+  const onTheWay = around.flatMap((stmt) =>
+    blockOf(stmt).filter(({ at }) => at <= stmt.at && at !== execution.stmt.at),
+  );
+  const earlier = (trace.goroutineAt(execution) === undefined ? [] : onTheWay)
+    .filter((stmt) => !isInOtherLoop(stmt) && stmt.kind !== 'case')
+    .flatMap((stmt) => trace.lastBefore(execution, [stmt], { isOwn: true }) ?? [])
+    .filter((each) => trace.goroutineAt(each) === trace.goroutineAt(execution));
+  return [...whileMoving(before, -1), ...whileMoving(after, 1), ...earlier];
 }
 
 function outcomeOf(execution: Execution | undefined): string | undefined {

@@ -10,7 +10,7 @@ import type { Execution } from '../slice/trace.ts';
 import { packageOf } from '../source/program.ts';
 import { ANY_INDEX, accessOf, type Expr } from '../source/syntax.ts';
 import { messageBefore } from './message-before.ts';
-import { type Passage, subjectOf, type ValuesAt } from './passage.ts';
+import { type Passage, subjectOf, type Traced, type ValuesAt } from './passage.ts';
 
 /** A field of a node from which a statement has one of its values. */
 interface Read {
@@ -24,26 +24,24 @@ const QUESTIONS_MAX = 60;
 const READS_MAX = 6;
 
 /**
- * The last write of a field behind some statements, after the line that has read the field.
- *
- * @param suspects decide between several fields. Without one that wrote a field, the nearest field is taken.
+ * The last write of a field behind some statements, after the line that has read the field. Of several fields, it is the first
+ * one that a suspect has written, or else the nearest one.
  */
-export function lastWriteBehind(
-  sources: Sources,
-  executions: readonly Execution[],
-  { suspects, valuesAt }: { suspects: readonly Suspect[]; valuesAt: ValuesAt },
-): Passage[] {
+export function lastWriteBehind({ sources, full, valuesAt }: Traced, executions: readonly Execution[]): Passage[] {
   const { run } = sources.trace;
   // An earlier statement of the same call is in the first excerpt already.
   const isBeside = ({ step, stmt }: Execution) =>
     executions.some((each) => each.step === step && each.stmt.func === stmt.func);
+  const isQuoted = ({ stmt }: Execution) => executions.some((each) => each.stmt === stmt);
   const isSetting = ({ path, writer: { step, stmt } }: Read) =>
     step.told === 'boot' &&
     sources.state.writesTo(packageOf(stmt.func), path.slice(1)).every((each) => each.stmt === stmt);
-  const reads = readsBehind(sources, executions, valuesAt).filter((each) => !isBeside(each.writer) && !isSetting(each));
+  const reads = readsBehind(sources, executions, valuesAt).filter(
+    (each) => !isBeside(each.writer) && !isQuoted(each.writer) && !isSetting(each),
+  );
   const wrote = ({ file, line }: Suspect) =>
     reads.find(({ writer: { stmt } }) => stmt.func.file === file && stmt.line <= line && line <= stmt.lastLine) ?? [];
-  const [read = reads[0]] = suspects.flatMap(wrote);
+  const [read = reads[0]] = full.suspects.flatMap(wrote);
   if (read === undefined) return [];
   const { reader, path, writer } = read;
   const isRemote = executions.every(({ step }) => step.node !== reader.step.node);
@@ -61,7 +59,7 @@ export function lastWriteBehind(
 function readsBehind(sources: Sources, executions: readonly Execution[], valuesAt: ValuesAt): Read[] {
   const questions: Question[] = executions.flatMap((each) => [
     ...examine(1, each).map(([, question]) => question),
-    ...each.stmt.assignments.flatMap(({ target }) => accessOf(target).indices.map((expr) => valueOf(each, expr))),
+    ...each.stmt.assignments.flatMap(({ target }) => accessOf(target).indices.map((expr) => originOf(each, expr))),
   ]);
   const reads: Read[] = [];
   for (let at = 0; at < Math.min(questions.length, QUESTIONS_MAX) && reads.length < READS_MAX; at++) {
@@ -76,7 +74,7 @@ function readsBehind(sources: Sources, executions: readonly Execution[], valuesA
   return reads;
 }
 
-function valueOf(execution: Execution, expr: Expr): Question {
+function originOf(execution: Execution, expr: Expr): Question {
   return { kind: 'value', execution, expr, path: [] };
 }
 

@@ -1,5 +1,12 @@
 import type { ExpressionValue } from '../../testkit/lab-test/excerpt.ts';
-import type { Execution } from '../slice/trace.ts';
+import type { RootCause } from '../../testkit/lab-test/root-cause.ts';
+import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
+import type { FullExplanation } from '../explain/explain-run.ts';
+import type { NotedPlace } from '../explain/place-of-stack.ts';
+import type { SourceFiles } from '../own-code/source-files.ts';
+import type { Sources } from '../slice/sources.ts';
+import type { Execution, Trace } from '../slice/trace.ts';
+import type { SeenLine } from '../waits/wait.ts';
 
 /** A line at which something was seen. `file` is its path in the submission. */
 export interface Subject {
@@ -19,6 +26,35 @@ export interface Passage {
 /** The values that a replay has read at an execution; empty if there was no replay, or it did not show them. */
 export type ValuesAt = (execution: Execution) => readonly ExpressionValue[];
 
+/** Everything that is known about a failure. */
+export interface Known {
+  failure: RunFailure;
+  cause: RootCause;
+  /** The lines that the failure proves by itself, with that of its heading first. */
+  stack: readonly NotedPlace[];
+  files: SourceFiles;
+  full: FullExplanation | undefined;
+  valuesAt: ValuesAt;
+}
+
+/** The same for a run with statements. */
+export type Traced = Known & { full: FullExplanation; sources: Sources };
+
 export function subjectOf(execution: Execution, note?: string): Subject {
   return { file: execution.stmt.func.file, line: execution.stmt.line, note, execution };
+}
+
+/** The last time in a step that a line has run, with the outcome that its note tells. */
+export function executionOf(
+  trace: Trace,
+  seen: Pick<SeenLine, 'file' | 'line' | 'note' | 'event'> | undefined,
+): Execution | undefined {
+  const step = trace.run.step(seen?.event);
+  if (seen === undefined || step === undefined) return undefined;
+  const { file, line, note } = seen;
+  const isCondition = note === 'yes' || note === 'no';
+  return trace
+    .executionsIn(step)
+    .filter(({ stmt }) => stmt.func.file === file && stmt.line <= line && line <= stmt.lastLine)
+    .findLast(({ outcome }) => !isCondition || outcome === (note === 'yes'));
 }

@@ -90,7 +90,8 @@ export function ofAnswer(trace: Trace, message: RecordedMessage): SeenLine[] {
   const exits = all.filter((each) => isExit(each) && trace.turnAt(each) === trace.turnAt(last));
   const candidates = [around, lastConditions(own).slice(-1), exits.slice(-1)];
   const branch = candidates.find(({ length }) => length > 0) ?? [last];
-  return [...branch.map((each) => lineOf('answers', each)), ...predicateOf(trace, branch.at(-1) ?? last)];
+  const returned = returnOfPredicate(trace, branch.at(-1) ?? last);
+  return [...branch.map((each) => lineOf('answers', each)), ...(returned ? [lineOf('returns', returned)] : [])];
 }
 
 function isExit({ stmt, outcome }: Execution): boolean {
@@ -98,7 +99,7 @@ function isExit({ stmt, outcome }: Execution): boolean {
 }
 
 /** The `return` of the function that a condition has asked. */
-function predicateOf(trace: Trace, condition: Execution): SeenLine[] {
+export function returnOfPredicate(trace: Trace, condition: Execution): Execution | undefined {
   const { stmt, step, position } = condition;
   const asked =
     stmt.kind === 'if' ? trace.program.callsIn(stmt).flatMap((call) => trace.program.calleesOf(stmt, call)) : [];
@@ -106,9 +107,7 @@ function predicateOf(trace: Trace, condition: Execution): SeenLine[] {
   return trace
     .executionsIn(step)
     .filter((each) => each.position > position && each.position < end)
-    .filter((each) => each.stmt.kind === 'return' && asked.includes(each.stmt.func))
-    .slice(0, 1)
-    .map((each) => lineOf('returns', each));
+    .find((each) => each.stmt.kind === 'return' && asked.includes(each.stmt.func));
 }
 
 /** The conditions at which the nearest function on the way to some statements has turned back, since an event. */

@@ -1,0 +1,112 @@
+import { mistakeIn } from '../explain/hint-from-explanation.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
+import { GUESSES_MAX, type Suspect } from '../slice/suspect.ts';
+import { byTime, type Execution, endOf, type Trace } from '../slice/trace.ts';
+import { isHandouts } from '../source/is-handouts.ts';
+import { returnOfPredicate } from '../waits/executed-lines.ts';
+import { sameCallAs } from './excerpt-of.ts';
+import { lastWriteBehind } from './last-write.ts';
+import { messageBefore } from './message-before.ts';
+import { executionOf, type Passage, type Subject, subjectOf, type Traced } from './passage.ts';
+
+/** The statement that is proved wrong, or else the way that the wrong step has taken through its function. */
+export function ofWrongStep(traced: Traced): Passage[] {
+  const { full, sources } = traced;
+  const { trace } = sources;
+  const { stepPlace: place, explanation, failure } = full;
+  const wrong = failure ? mistakeIn(explanation, failure) : undefined;
+  if (place === undefined || wrong === undefined) return [];
+  const { firstLine, lastLine } = (place.function && trace.program.funcAt(place)) || {
+    firstLine: place.line,
+    lastLine: place.line,
+  };
+  const isThere = ({ stmt }: Execution) =>
+    stmt.func.file === place.file && stmt.line <= lastLine && stmt.lastLine >= firstLine;
+  const [subject] = [wrong.handledIn ?? wrong.event, wrong.event, ...full.suspects.map(({ event }) => event)].flatMap(
+    (event) => subjectIn(traced, event, isThere) ?? [],
+  );
+  if (subject?.execution === undefined) return [{ subjects: [place] }];
+  const own: Passage = { subjects: [subject], context: messageBefore(trace.run, subject.execution) };
+  return [own, ...otherSide(traced, wrong), ...behind(traced, subject.execution)];
+}
+
+/** Without a place: the statement that has given what the failure is about. */
+export function ofKeyEvent(traced: Traced): Passage[] {
+  const { full, sources, cause } = traced;
+  const { keyEvents, decisiveEvents, run } = full.explanation;
+  const event = decisiveEvents[0] ?? keyEvents.findLast(({ role }) => role !== 'before')?.event;
+  const keyEvent = keyEvents.find((each) => each.event === event);
+  const delivery = keyEvent && deliveryIn(sources.trace, keyEvent);
+  const sides = keyEvent ? otherSide(traced, keyEvent) : [];
+  const subject =
+    delivery && sides.length > 0 ? subjectOf(delivery) : subjectIn(traced, event, ({ stmt }) => !isHandouts(stmt.func));
+  if (subject?.execution === undefined) return [];
+  const lead = keyEvent?.text === cause.mistake?.step ? 'That step runs these lines' : keyEvent?.text;
+  const own: Passage = { lead, subjects: [subject], context: messageBefore(run, subject.execution) };
+  return [own, ...sides, ...behind(traced, subject.execution)];
+}
+
+/**
+ * The statement of a step from which to read: the first one on which the failure depends, or else the step's last change or
+ * statement.
+ */
+function subjectIn(
+  traced: Traced,
+  event: number | undefined,
+  isWanted: (execution: Execution) => boolean,
+): Subject | undefined {
+  const { full, sources } = traced;
+  const { trace } = sources;
+  const step = trace.run.step(event);
+  const ran = step ? trace.executionsIn(step).filter(isWanted) : [];
+  const [suspected] = suspectsThatRan(traced, full.suspects).filter(
+    ({ execution }) => execution.step === step && isWanted(execution),
+  );
+  const last = ran.findLast((each) => trace.writersIn(each.step).has(each.stmt)) ?? ran.at(-1);
+  return suspected ?? (last && subjectOf(last));
+}
+
+/** A suspect may be one line of a longer statement, such as a field of a message. */
+function suspectsThatRan({ sources }: Traced, suspects: readonly Suspect[]): (Subject & { execution: Execution })[] {
+  return suspects.flatMap((each) => {
+    const execution = executionOf(sources.trace, each);
+    return execution ? { file: each.file, line: each.line, execution } : [];
+  });
+}
+
+/** The other functions that have a part in a statement's decision, and then the last write behind all of them. */
+function behind(traced: Traced, execution: Execution): Passage[] {
+  const { full, sources } = traced;
+  const { trace } = sources;
+  const isInTurn = (other: Execution) =>
+    other.step === execution.step && trace.turnAt(other) === trace.turnAt(execution);
+  const near = suspectsThatRan(traced, full.suspects.slice(0, GUESSES_MAX)).filter((each) => isInTurn(each.execution));
+  // A mistake has no place if its check has asked a predicate, because either of the two may be wrong.
+  const checks = [execution, ...sameCallAs(trace, execution)].filter((each) => byTime(each, execution) <= 0);
+  const predicates = (full.stepPlace ? [] : checks).flatMap((each) => returnOfPredicate(trace, each) ?? []).slice(0, 1);
+  const helpers = [...predicates.map((each) => ({ ...subjectOf(each), execution: each })), ...near];
+  return [
+    ...helpers.map((each): Passage => ({ subjects: [each] })),
+    ...lastWriteBehind(traced, [execution, ...helpers.map((each) => each.execution)]),
+  ];
+}
+
+/** If two statements deliver to one service, the delivery before the wrong one is the other side of the conflict. */
+function otherSide({ full, sources: { trace } }: Traced, wrong: KeyEvent): Passage[] {
+  const own = deliveryIn(trace, wrong);
+  const earlier = full.explanation.keyEvents.filter(({ event, node }) => event < wrong.event && node === wrong.node);
+  return (own === undefined ? [] : earlier).slice(-1).flatMap((each) => {
+    const execution = deliveryIn(trace, each);
+    if (execution === undefined || execution.stmt === own?.stmt) return [];
+    const context = messageBefore(trace.run, execution);
+    return { lead: `Before that, ${each.text}`, subjects: [subjectOf(execution)], context } satisfies Passage;
+  });
+}
+
+/** A send that had to wait for its receiver has begun in an earlier step. */
+function deliveryIn(trace: Trace, { event }: KeyEvent): Execution | undefined {
+  const step = trace.run.step(event);
+  if (step === undefined || !(step.applies ?? step.installs)) return undefined;
+  const sends = trace.program.stmts.filter((stmt) => trace.program.effectsOf(stmt).includes('apply'));
+  return trace.lastBefore(endOf(step), sends);
+}
