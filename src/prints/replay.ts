@@ -1,12 +1,14 @@
 import { LabsError } from '../base/errors.ts';
 import type { RunResult } from '../execution/run-result.ts';
 import type { Observed } from '../execution/test-runner.ts';
+import type { Bounds } from '../execution/work.ts';
 import type { SourceVersion } from '../failures/own-code/source-files.ts';
 import { SourceFiles } from '../failures/own-code/source-files.ts';
 import type { LoadedSubmission } from '../submission/loaded-submission.ts';
 import type { ProbedFile } from '../submission/probed-file.ts';
 import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 import { endOf } from '../testkit/lab-test/test-run.ts';
+import { withReadings } from '../testkit/servers/noted-run/turns.ts';
 import type { AddedPrint } from './added-print.ts';
 import { type Probe, ProbePlan } from './probe-plan.ts';
 
@@ -23,7 +25,7 @@ export interface Replay {
    *
    * @throws LabsError if the code does not build.
    */
-  play(probed: readonly ProbedFile[]): Promise<Observed>;
+  play(probed: readonly ProbedFile[], bounds?: Pick<Bounds, 'onlyReadings'>): Promise<Observed>;
 }
 
 /** Name → text, for the student's source files. A test may be hidden, so its file is not among them. */
@@ -46,12 +48,16 @@ export async function playProbes(
   );
   // Code that was ended for its CPU time would use it up again.
   if (probes.every(({ kind }) => kind === 'begin') || replay.run.status === 'livelock') return undefined;
-  const again = await replay.play(files).catch((error: unknown) => {
-    // Probes are chosen without types, so one may not compile.
-    if (!(error instanceof LabsError)) throw error;
-  });
+  const again = await replay
+    .play(files, replay.record.code?.turns && { onlyReadings: true })
+    .catch((error: unknown) => {
+      // Probes are chosen without types, so one may not compile.
+      if (!(error instanceof LabsError)) throw error;
+    });
   const record = again?.observations.record;
-  return again && record && isSameRun(replay.run, again.run) ? { probes, record } : undefined;
+  if (!again || !record || !isSameRun(replay.run, again.run)) return undefined;
+  const { readings } = record.original ?? {};
+  return { probes, record: readings ? withReadings(replay.record, readings) : record };
 }
 
 /** A digest has the event of a crash, but not its reason. */

@@ -62,11 +62,11 @@ async function withValues(
     record: full.explanation.run.record,
     submission: code,
     sources: full.code?.code.sources,
-    async play(probed) {
+    async play(probed, more) {
       const submission = await loadProbed(plannedRun, probed, build);
       const runner = new TestRunner({ ...explainer.options, submission, cache: undefined });
       const depth = plannedRun.test.original ? 'steps' : 'log';
-      return runner.run(replayOf(subject), depth, boundsFor(subject)).finally(() => runner.close());
+      return runner.run(replayOf(subject), depth, { ...boundsFor(subject), ...more }).finally(() => runner.close());
     },
   });
 }

@@ -7,9 +7,12 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { drawnHolds } from '../../../src/execution/go-test/native/hold-plan.ts';
 import { type OriginalRequest, OriginalRunner } from '../../../src/execution/go-test/original-runner.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
+import { ProbePlan } from '../../../src/prints/probe-plan.ts';
 import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { Originals } from '../../../src/submission/go/go-test/originals.ts';
 import { heldFiles } from '../../../src/submission/handout/held-files.ts';
+import type { RunRecord } from '../../../src/testkit/lab-test/observed-run/run-record.ts';
+import { withReadings } from '../../../src/testkit/servers/noted-run/turns.ts';
 import { labs } from '../../cli/in-process.ts';
 import { handout2026 } from '../../go/handout-2026.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -151,5 +154,29 @@ describe.skipIf(lacksMachine)('the trace of the processes of 2026', () => {
       new Set([join('src', 'kvsrv1', 'store.go')]),
     );
     expect(full.failure?.kind).toBe('safety');
+  });
+
+  test('takes the readings of a replay that is only surveyed, in the steps in which a second trace has them', async () => {
+    const request = { name: 'TestUnreliable4B', seed: 2 };
+    const holds = drawnHolds({ folder: built.folder, ...request }, heldFiles(built.root, undefined));
+    const { record, full } = await traced(built, top, { ...request, holds });
+    const { statements = [], sources = {} } = full.code?.code ?? {};
+    const prints = statements
+      .filter(({ file }) => /(rsm|group|election)\.go$/.test(file))
+      .map(({ file, line }) => ({ file, line, expressions: [] }));
+    const { files } = new ProbePlan(prints, new Map(Object.entries(sources)));
+    const probed = await Originals.build({ top, folder: 'src/kvraft1', machine: 'native', looks: true, probed: files });
+    const replay = async (onlyReadings: boolean) => {
+      const run = await runner.run(probed, { ...request, holds, records: 'steps', bounds: { onlyReadings } });
+      return known(run.end.record, 'record');
+    };
+    // A constructor has no step before it has made its node.
+    const readingsIn = ({ steps }: RunRecord) =>
+      steps.flatMap(({ event, told, prints = [] }) =>
+        told === 'boot' || told === 'output' ? [] : prints.map(({ text }) => `${event} ${text}`),
+      );
+    const expected = readingsIn(await replay(false));
+    expect(expected.length).toBeGreaterThan(1_000);
+    expect(readingsIn(withReadings(record, (await replay(true)).original?.readings ?? []))).toEqual(expected);
   });
 });
