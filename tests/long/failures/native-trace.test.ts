@@ -54,11 +54,11 @@ describe.skipIf(lacksMachine)('the trace of a native service', () => {
     expect(rows).toMatchInlineSnapshot(`
       [
         ".kv: nobody",
-        ".kv.data: kv := &KVServer{data: map[string]string{}}",
+        ".kv.data: kv := KVServer{data: map[string]string{}}",
         ".kv.slots: kv.slots = make([]int, 5)",
         ".kv.tasks: kv.tasks = []*task{{}, {}}",
-        ".kv.rounds: kv := &KVServer{data: map[string]string{}}",
-        ".kv.hits: kv := &KVServer{data: map[string]string{}}",
+        ".kv.rounds: kv := KVServer{data: map[string]string{}}",
+        ".kv.hits: kv := KVServer{data: map[string]string{}}",
         ".kv.data["mixed"]: kv.data[args.Key] = args.Value",
         ".kv.slots[0]: kv.slots[0] = 7",
         ".kv.slots[1]: kv.slots[1] = 8",
@@ -170,10 +170,12 @@ describe.skipIf(lacksMachine)('the trace of the processes of 2026', () => {
       const run = await runner.run(probed, { ...request, holds, records: 'steps', bounds: { onlyReadings } });
       return known(run.end.record, 'record');
     };
-    // A constructor has no step before it has made its node.
-    const readingsIn = ({ steps }: RunRecord) =>
-      steps.flatMap(({ event, told, prints = [] }) =>
-        told === 'boot' || told === 'output' ? [] : prints.map(({ text }) => `${event} ${text}`),
+    // A constructor has no step before it has made its node, and its readings then get steps of their own.
+    const readingsIn = ({ nodes, steps }: RunRecord) =>
+      steps.flatMap(({ node, atMs, told, prints = [] }) =>
+        told === 'boot' || told === 'output'
+          ? []
+          : prints.map(({ text }) => `${nodes[node]?.name} ${told} ${Math.round(atMs)} ${text}`),
       );
     const expected = readingsIn(await replay(false));
     expect(expected.length).toBeGreaterThan(1_000);

@@ -30,7 +30,9 @@ function eventOf({ code, steps }: RunRecord, { process, goroutine, marks, atMs }
   const turns = code?.turns?.[process] ?? [];
   for (const mark of [marks, marks - 1]) {
     const [, owner, event = 0] = turns[lastPosition(turns, ([first]) => first <= mark)] ?? [];
-    if (owner === goroutine && (steps[event - 1]?.atMs ?? 0) <= atMs) return event;
+    const step = steps[event - 1];
+    // A step that no message begins has the time of its first note, which may be a little later.
+    if (owner === goroutine && step && (step.atMs <= atMs || step.told === 'timer')) return event;
   }
   return undefined;
 }

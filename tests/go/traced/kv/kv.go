@@ -29,10 +29,10 @@ type KVServer struct {
 }
 
 func StartServer() *KVServer {
-	kv := &KVServer{data: map[string]string{}}
+	kv := KVServer{data: map[string]string{}}
 	kv.slots = make([]int, 5)
 	kv.tasks = []*task{{}, {}}
-	return kv
+	return &kv
 }
 
 func (kv *KVServer) Get(args *Args, reply *Reply) {
