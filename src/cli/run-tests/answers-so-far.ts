@@ -35,7 +35,8 @@ export class AnswersSoFar {
   note({ results, due, unsettled, isStopping }: Schedule): void {
     const all = [...results.values()];
     const endedCount = all.filter(({ work }) => work !== undefined).length;
-    if (due.length === 0 || endedCount < GROWTH_MIN * this.#endedCount) return;
+    // The count falls when the port of an overdue run is no longer needed.
+    if (due.length === 0 || (endedCount >= this.#endedCount && endedCount < GROWTH_MIN * this.#endedCount)) return;
     this.#endedCount = endedCount;
     // The error of a build ends the command, or is in its report. One pending run of a test says as much as all of them.
     const built = all.filter(({ run }) => run.status !== 'build-error');
