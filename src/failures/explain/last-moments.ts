@@ -1,7 +1,9 @@
 import { groupsOf } from '../../base/group-by.ts';
+import { showNumber } from '../../base/show-number.ts';
 import type { ClientCall, RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { LastMoment } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
+import { msBetween } from '../obligations/obligation.ts';
 import { raftVariables } from '../obligations/raft/raft-variables.ts';
 import { describeStep, nameOf, shorten } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
@@ -20,6 +22,8 @@ type Found = { waits: readonly Wait[]; history: History | undefined; linesIn: Li
 /** Enough for a server's crash, its restart and its return to the network. */
 const OWN_FAULTS_MAX = 3;
 const VALUE_CHARS_MAX = 60;
+/** The course's network takes less than this, unless it delays a reply on purpose. */
+const DELAYED_MS = 100;
 
 /** What has last happened to the server that a failure concerns, in the order of time. None of it is blamed. */
 export function lastMomentsOf(explanation: Explanation, failure: RunFailure, found: Found): Moment[] {
@@ -35,7 +39,8 @@ export function lastMomentsOf(explanation: Explanation, failure: RunFailure, fou
   const write = writes?.findLast(({ event }) => run.step(event)?.told !== 'boot');
   const moments = lastFaults(run, server, until);
   if (original?.lastCall && !step) moments.push(ofCall(run, original.lastCall, linesIn));
-  else if (message) moments.push(ofReply(run, message, step));
+  else if (message)
+    moments.push(isDelayed(run, message, node) ? ofLateReply(run, message) : ofReply(run, message, step));
   if (step && write?.place)
     moments.push(at(run, write.event, `writes ${write.text}${savingOf(run, write, until)}`, [write.place]));
   if (step && original) moments.push(at(run, step.event, describeStep(run, step).text, linesIn(step.stack)));
@@ -43,7 +48,8 @@ export function lastMomentsOf(explanation: Explanation, failure: RunFailure, fou
 }
 
 /** A test of the handout names no step. But it checks each entry at once, unless it has clients. */
-function failingStep({ run, keyEvents }: Explanation, failure: RunFailure): RecordedStep | undefined {
+function failingStep({ run, keyEvents: all }: Explanation, failure: RunFailure): RecordedStep | undefined {
+  const keyEvents = all.filter(({ isUnlinked }) => !isUnlinked);
   const { steps, original, endMs } = run.record;
   const shown = keyEvents.find(({ role }) => role === 'mistake') ?? keyEvents.findLast(({ role }) => role !== 'before');
   if (shown || !original || failure.thrown) return run.step((shown ?? failure).event);
@@ -51,13 +57,33 @@ function failingStep({ run, keyEvents }: Explanation, failure: RunFailure): Reco
   return last && !original.lastCall && endMs - last.atMs < PATIENCE_MS ? last : undefined;
 }
 
-/** The step's own RPC, or else the node's last one before it. In a service, only those of clients count. */
+/**
+ * The step's own RPC, or else the last one before it to which the node has replied, or whose reply it has got. In a service, only those
+ * of clients count.
+ */
 function lastAnswered(run: RecordedRun, node: number | undefined, step?: RecordedStep): RecordedMessage | undefined {
   const until = step?.event ?? Number.POSITIVE_INFINITY;
-  const all = [...run.record.messages, (step && run.messageOf(step)) ?? []]
-    .flat()
-    .filter(({ from, to, replied }) => (from === node || to === node) && replied !== undefined && replied <= until);
+  const endOf = ({ from, replied = Number.NaN, returned = replied }: RecordedMessage) =>
+    from === node ? returned : replied;
+  const hasEnded = (message: RecordedMessage) =>
+    (message.from === node || message.to === node) && endOf(message) <= until;
+  const own = [(step && run.messageOf(step)) ?? []].flat().filter(hasEnded);
+  const all = [...run.record.messages.filter(hasEnded).sort((a, b) => endOf(a) - endOf(b)), ...own];
   return all.findLast(({ from }) => run.isClient(from)) ?? all.at(-1);
+}
+
+/** Tells whether a reply to a node has been under way for so long that its arrival is the moment to show. */
+function isDelayed(run: RecordedRun, { from, replied, returned }: RecordedMessage, node: number | undefined): boolean {
+  return (
+    from === node && replied !== undefined && returned !== undefined && msBetween(run, replied, returned) > DELAYED_MS
+  );
+}
+
+function ofLateReply(run: RecordedRun, message: RecordedMessage): Moment {
+  const { to, value, replied = 0, returned = 0 } = message;
+  const reply = `${shorten(run.spelled(value), VALUE_CHARS_MAX)} to ${nameOf(message)}`;
+  const delay = showNumber(Math.round(msBetween(run, replied, returned)));
+  return at(run, returned, `gets the reply ${reply}, which ${run.name(to)} sent ${delay} ms earlier`);
 }
 
 function at(run: RecordedRun, event: number, text: string, lines: Line[] = []): Moment {

@@ -18,6 +18,8 @@ export interface KeyEvent extends Evidence, Focus {
   isOfHandler?: true;
   /** May the mistake be in the statements of this step, too? */
   isCause?: true;
+  /** True if the step belongs to a broken rule that nothing links to the failure, except that it came first. */
+  isUnlinked?: true;
   /** True for the likeliest of several causes. */
   isMain?: true;
   /** Has the step only shown that something is missing? Then the waits tell which statement is in the way. */

@@ -63,7 +63,7 @@ function stepOf(run: RecordedRun, step: RecordedStep, messages: readonly Message
     applies: step.applies?.map(({ index }) => index) ?? [],
     installs: step.installs?.map(({ index }) => index) ?? [],
     commands: step.applies?.map(({ command }) => texts[command] ?? '') ?? [],
-    role: step.role,
+    role: step.role?.isInferred ? undefined : step.role,
     saved: saved && {
       // The record has only the beginning of a very long text.
       size: saved.rest.endsWith('…') ? Number.NaN : sizeOf(saved),

@@ -200,6 +200,11 @@ export class RecordedRun {
   }
 }
 
+/** Tells whether a server may be accused of what it does as a leader, or of being one. */
+export function isSeenLeader(role: Role | undefined): role is Role & { isLeader: true } {
+  return role?.isLeader === true && !role.isInferred;
+}
+
 export function isFirstBoot({ told, isRestart }: RecordedStep): boolean {
   return told === 'boot' && !isRestart;
 }

@@ -18,7 +18,7 @@ import {
   serverWaits,
 } from './call-waits.ts';
 import { needlessElections } from './election-waits.ts';
-import { liveGroups } from './group.ts';
+import { type Group, liveGroups, reachedAt } from './group.ts';
 import { raftWaits } from './raft-waits.ts';
 import { eventBeforeEnd, lastEventOf, lastFault, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
 
@@ -85,20 +85,18 @@ function waitsOf(run: RecordedRun, code: ParsedCode | undefined, evidence: RunFa
  */
 function groupWaits(run: RecordedRun, code: ParsedCode): Wait[] {
   const callers = groupBy(requestsOf(run), ({ from }) => groupName(run, from));
-  const leaders = liveGroups(run).flatMap(({ leader }) => {
+  const leaders = liveGroups(run).flatMap((group) => {
+    const { leader } = group;
     if (leader === undefined || !callers.has(groupName(run, leader))) return [];
     const numbers = fieldsOf(code.variables.at(leader, END))
       .filter(([path]) => CONFIGURATION_NUMBER.test(showPath(path)))
       .map(([, variable]) => variable);
     const [number] = numbers.sort((a, b) => Number(b.text) - Number(a.text));
-    const last = stateAt(run, leader, END).log.at(-1);
-    const isLeftOver =
-      last !== undefined && last.term < run.knownRoleAt(leader, END).term && last.index > run.appliedAt(leader, END);
     return {
       leader,
       num: Number(number?.text ?? 0),
       since: number?.writer.event,
-      leftOver: isLeftOver ? last : undefined,
+      leftOver: leftOverOf(group, leader),
     };
   });
   leaders.sort((a, b) => Number(!a.leftOver) - Number(!b.leftOver) || a.num - b.num);
@@ -112,4 +110,17 @@ function groupWaits(run: RecordedRun, code: ParsedCode): Wait[] {
     const criteria = (['propose', 'send'] as const).map((effect) => ({ event, effect, missing }));
     return { node: leader, text: sits ?? `leads its group${stays}`, criteria };
   });
+}
+
+/**
+ * A leader's last entry, if it is of an earlier term and not committed. Its index is taken from the leader's requests, because the saved
+ * state need not tell where the log begins after a snapshot.
+ */
+function leftOverOf({ run, calls }: Group, leader: number): { index: number; term: number } | undefined {
+  const { term } = run.knownRoleAt(leader, END);
+  const last = stateAt(run, leader, END).log.at(-1);
+  const sent = calls.filter((call) => call.from === leader && call.kind === 'append' && call.term === term);
+  const index = sent.reduce((most, { lastIndex }) => Math.max(most, lastIndex || 0), 0);
+  const committed = Math.max(reachedAt(run, leader, END), sent.at(-1)?.leaderCommit || 0);
+  return last !== undefined && last.term < term && index > committed ? { index, term: last.term } : undefined;
 }

@@ -1,3 +1,5 @@
+import { stepsOf } from '../obligations/obligation.ts';
+import { snapshotTakenIn } from '../obligations/raft/raft-variables.ts';
 import { type RaftCall, raftCalls, raftGroups } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Criterion } from '../slice/focus.ts';
@@ -40,6 +42,16 @@ export function liveGroups(run: RecordedRun, forMs: number = PATIENCE_MS): Group
     const leader = present.find((node) => throughout(node).every(({ role }) => role?.isLeader && role.term >= term));
     return { run, servers, present, leader, calls, since };
   });
+}
+
+/** The last index that a server's service has at an event. After a restart, that of its snapshot counts, which it does not apply again. */
+export function reachedAt(run: RecordedRun, node: number, event: number): number {
+  const applied = run.appliedAt(node, event);
+  if (applied > 0) return applied;
+  return stepsOf(run, node, 0, event).reduce(
+    (last, step) => Math.max(last, snapshotTakenIn(run, step)?.index || 0, step.installs?.at(-1)?.index ?? 0),
+    0,
+  );
 }
 
 /** A server has sent no RPC of some kind since an event. */

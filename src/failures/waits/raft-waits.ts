@@ -6,7 +6,7 @@ import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Criterion } from '../slice/focus.ts';
 import { electionWaits } from './election-waits.ts';
 import { describeSeries, lastEnded, reactionTo, receiverOf, seriesOf, showRequest } from './exchange.ts';
-import { type Group, liveGroups, notSending, TIMEOUT_MS_MAX } from './group.ts';
+import { type Group, liveGroups, notSending, reachedAt, TIMEOUT_MS_MAX } from './group.ts';
 import { eventBeforeEnd, lastEventOf, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
 
 const END = Number.POSITIVE_INFINITY;
@@ -25,15 +25,15 @@ function logWaits(group: Group, leader: number): Wait[] {
   const recent = eventBeforeEnd(run, PATIENCE_MS);
   const told = calls.findLast(({ from, sent, kind }) => from === leader && kind === 'append' && sent <= recent);
   const known = isHeldUp(run, leader) ? told?.leaderCommit || 0 : 0;
-  const committed = Math.max(known, ...present.map((node) => run.appliedAt(node, recent)));
+  const committed = Math.max(known, ...present.map((node) => reachedAt(run, node, recent)));
   const isBehind = (node: number) =>
     !isHeldUp(run, node) &&
-    run.appliedAt(node, END) < committed &&
-    run.appliedAt(node, END) === run.appliedAt(node, recent);
+    reachedAt(run, node, END) < committed &&
+    reachedAt(run, node, END) === reachedAt(run, node, recent);
   const behind = isBehind(leader) ? undefined : present.find(isBehind);
   if (behind !== undefined) return followerWaits(group, { leader, follower: behind, committed });
   const last = Math.max(committed, lastOwnIndex(group, leader, recent));
-  if (last <= run.appliedAt(leader, END)) return [];
+  if (last <= reachedAt(run, leader, END)) return [];
   const has = (node: number) =>
     node === leader ||
     calls.some((call) => call.from === leader && call.to === node && call.isAccepted && call.lastIndex >= last);
@@ -75,7 +75,7 @@ function lastOwnIndex({ run, calls, since }: Group, leader: number, until: numbe
 
 function notApplying({ run, since }: Group, node: number, although: string): Wait {
   const last = run.record.steps.findLast((step) => step.node === node && (step.applies ?? step.installs) !== undefined);
-  const index = run.appliedAt(node, END);
+  const index = reachedAt(run, node, END);
   const quiet = Math.max(since, last?.event ?? 0, run.changesOf(node).at(-1)?.at ?? 0);
   return {
     node,
@@ -122,7 +122,7 @@ function followerWaits(
   }
   const text = `last sent ${name} ${showRequest(run, last)}`;
   const waits = committed === undefined ? [] : [notApplying(group, follower, `index ${committed} is committed`)];
-  if (Math.min(last.lastIndex, last.leaderCommit) > run.appliedAt(follower, END))
+  if (Math.min(last.lastIndex, last.leaderCommit) > reachedAt(run, follower, END))
     return [...waits, { node: leader, text, criteria: [] }];
   const empty: Criterion = { event: last.sent, effect: 'send', field: entriesField(last) };
   return [{ node: leader, text, criteria: [empty], sends: last }, ...waits.map((wait) => ({ ...wait, criteria: [] }))];

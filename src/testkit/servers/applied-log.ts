@@ -83,12 +83,17 @@ export class AppliedLog implements Observer {
     );
   }
 
-  /** The last index that a server has applied, and since when; undefined when that is unknown. */
+  /** The last index that a server has applied, and since when; undefined when that is unknown. If {@link isInDoubt}, one of several. */
   progressOf(server: SimNode): { index: number; atMs: number; event: number } | undefined {
     const { last, atMs, events } = this.#applied.get(server) ?? {};
     const [index] = last ?? [];
     if (index === undefined || atMs === undefined) return undefined;
     return { index, atMs, event: events?.[index] ?? 0 };
+  }
+
+  /** True if a server has restarted from a snapshot that may end at several indices, and has applied nothing since. */
+  isInDoubt(server: SimNode): boolean {
+    return (this.#applied.get(server)?.last?.length ?? 0) > 1;
   }
 
   /** False if it is certain that a server has not got as far as an index. */

@@ -32,12 +32,18 @@ export function lagOf(group: ServerGroup): Lag | undefined {
       : [{ server, ...progress, refusals: (refusals?.count ?? 0) < REFUSALS_MIN ? undefined : refusals }];
   });
   if (servers.length === 0) return undefined;
-  const furthest = Math.max(...servers.map(({ index }) => index));
-  const ahead = servers.filter(({ index }) => index === furthest);
-  const behind = servers.filter(({ index }) => index < furthest);
+  const restored = servers.filter(({ server }) => group.log.isInDoubt(server));
+  const placed = servers.filter((each) => !restored.includes(each));
+  const furthest = Math.max(0, ...placed.map(({ index }) => index));
+  const ahead = placed.filter(({ index }) => index === furthest);
+  const behind = placed.filter(({ index }) => index < furthest);
   const parts = [
     ...(furthest === 0 ? [] : [describeFurthest(ahead, behind.length === 0)]),
     ...behind.map((one) => `${one.server.spec.name} ${describeBehind(group, one)}`),
+    ...restored.map(
+      ({ server, atMs }) =>
+        `${server.spec.name} has applied nothing since it restarted from a snapshot at ${seconds(atMs)}`,
+    ),
     ...describeRefusals(servers),
   ];
   if (parts.length === 0) return undefined;
@@ -47,7 +53,8 @@ export function lagOf(group: ServerGroup): Lag | undefined {
 /** The same for several groups, of which only those are told that refuse something or have fallen apart. */
 export function lagOfGroups(groups: readonly ServerGroup[]): Lag | undefined {
   const lags = groups.flatMap((group) => {
-    const isApart = new Set(group.servers.map((server) => group.log.progressOf(server)?.index)).size > 1;
+    const placed = group.servers.filter((server) => !group.log.isInDoubt(server));
+    const isApart = new Set(placed.map((server) => group.log.progressOf(server)?.index)).size > 1;
     const isRefusing = group.servers.some((server) => (group.watch.refusals.of(server)?.count ?? 0) >= REFUSALS_MIN);
     const lag = isApart || isRefusing ? lagOf(group) : undefined;
     return lag === undefined ? [] : [lag];

@@ -88,7 +88,7 @@ export class LeaderChanges {
       group.fail(serversKeepUp, {
         message: `${server.spec.name} has stopped applying entries`,
         expected: `${server.spec.name} applies up to index ${index}, as ${leader.spec.name} has`,
-        actual: `${server.spec.name} has applied nothing after index ${before} for ${PROGRESS_MS / 1000} s`,
+        actual: `${server.spec.name} has applied nothing${group.log.isInDoubt(server) ? '' : ` after index ${before}`} for ${PROGRESS_MS / 1000} s`,
       });
     }
   }

@@ -4,6 +4,7 @@ import { formatExplanation } from '../../../src/cli/explain/format-explanation.t
 import { storyOf } from '../../../src/cli/explain/story-of.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
+import { mistakeWith } from '../../scenario/search/broken-rules.ts';
 import { buggyReference, inFile } from '../../scenario/search/buggy.ts';
 import { explained, screenOf } from '../../scenario/search/explained.ts';
 import { explanationIn, planted } from './explain-bug.ts';
@@ -96,4 +97,9 @@ test('after a build error, labs explain does not claim that labs test has never 
   await labs(['test', '2A', '--course', '2022'], { cwd });
   const { stderr } = await labs(['explain'], { cwd });
   expect(stderr).toMatch(/^error: no test has run for this folder yet\nhint: .*mend any build errors/m);
+});
+
+test('a lock that ignores a refusal on a reliable network hears nothing of ErrMaybe', async () => {
+  const patch = { file: 'lock/lock.ts', find: "version)) === 'OK'", replace: 'version))' };
+  expect(await mistakeWith('kvsrv/many-clients-reliable', [patch])).toMatchObject({ rule: 'lock-refused' });
 });

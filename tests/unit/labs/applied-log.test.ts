@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { AppliedLog } from '../../../src/testkit/servers/applied-log.ts';
+import { lagOf } from '../../../src/testkit/servers/lag.ts';
 import { RaftEvents, verdict } from './raft-events.ts';
 
 /** A group whose servers 0 and 1 have applied a, b, c and d. */
@@ -113,4 +114,15 @@ test('servers must not disagree about an index', () => {
   const { events } = group();
   events.apply(2, 1, 'a');
   expect(verdict(() => events.apply(2, 2, 'B'))).toMatchObject({ property: 'state machine safety' });
+});
+
+test('a stall names no index for a server whose snapshot may end at several', () => {
+  const { events, log } = group();
+  takeSnapshot({ events, log }, 0, 2, 'ab');
+  takeSnapshot({ events, log }, 0, 4, 'cd');
+  events.restart(0);
+  const watch = { refusals: { of: () => undefined } };
+  expect(lagOf({ servers: events.servers.slice(0, 2), log, watch })?.text).toBe(
+    'server 1 has applied up to index 4, and nothing since 0.0 s; server 0 has applied nothing since it restarted from a snapshot at 0.0 s',
+  );
 });

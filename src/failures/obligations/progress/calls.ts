@@ -1,7 +1,7 @@
 import { showTimes } from '../../../base/show-number.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { field } from '../../record/describe-step.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
+import { isSeenLeader, type RecordedRun } from '../../record/recorded-run.ts';
 import { callWaits, isOfServer, pendingCalls } from '../../waits/call-waits.ts';
 import { electionWaits, needlessElections } from '../../waits/election-waits.ts';
 import { liveGroups } from '../../waits/group.ts';
@@ -19,6 +19,7 @@ export const callsReturn: Obligation = ({ run, failure: { stack } }) => {
 /** A server that reports to be leader accepts commands. */
 export const leaderAcceptsCommands: Obligation = ({ run }) =>
   firstOf(liveGroups(run), ({ leader = -1 }) => {
+    if (!isSeenLeader(run.changesOf(leader).at(-1)?.role)) return undefined;
     const starts = stepsOf(run, leader, run.changesOf(leader).at(-1)?.at).filter(
       ({ call }) => call?.method === 'start',
     );

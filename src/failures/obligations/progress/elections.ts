@@ -2,7 +2,7 @@ import { groupsOf } from '../../../base/group-by.ts';
 import { showTimes } from '../../../base/show-number.ts';
 import { nameOf } from '../../record/describe-step.ts';
 import { type AnsweredCall, answeredCalls, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
+import { isSeenLeader, type RecordedRun } from '../../record/recorded-run.ts';
 import { leavesTimerRunning } from '../../waits/election-waits.ts';
 import { liveGroups } from '../../waits/group.ts';
 import type { KeyEvent } from '../key-event.ts';
@@ -75,7 +75,7 @@ export const followsOwnTerm: Obligation = ({ run }) => {
 export const leaderStays: Obligation = ({ run }) => {
   const own = candidaciesIn(raftCalls(run)).filter(([{ from, sent }]) => {
     const { role, isCutOff } = run.statusAt(from, sent - 1);
-    return role?.isLeader && !isCutOff && run.step(sent)?.told === 'timer' && !run.knownRoleAt(from, sent).isLeader;
+    return isSeenLeader(role) && !isCutOff && run.step(sent)?.told === 'timer' && !run.knownRoleAt(from, sent).isLeader;
   });
   const sent = own.at(-1)?.[0].sent;
   if (sent === undefined || (own.length < TIMES_MIN && run.record.faults.length > 0)) return undefined;

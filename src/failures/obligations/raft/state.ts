@@ -3,7 +3,7 @@ import { durability } from '../../../labs/raft/properties.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { asValue, variableAt } from '../../own-code/variable.ts';
 import { groupOf, raftCalls, raftGroups } from '../../record/raft-calls.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
+import { isSeenLeader, type RecordedRun } from '../../record/recorded-run.ts';
 import { isSameField } from '../../slice/sources.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { asConsequence, type Facts, firstOf, mistake, type Obligation, seen, type ToldFailure } from '../obligation.ts';
@@ -147,7 +147,7 @@ function* droppedEntries(run: RecordedRun): Generator<Damage> {
 function surelyLeads(run: RecordedRun, { node, event }: RecordedStep): boolean {
   const { role } = run.statusAt(node, event);
   return (
-    role?.isLeader === true &&
+    isSeenLeader(role) &&
     !raftCalls(run).some(
       (call) => call.to === node && call.term > role.term && call.arrived !== undefined && call.arrived <= event,
     )

@@ -118,7 +118,9 @@ export const logSurvivesUntilCrash: Obligation = ({ run, failure }) => {
 /** No step in the failure's past breaks a rule. Without a closer proof, the run does not show that the failure comes from that one. */
 export const anyRule: Obligation = ({ run, failure }) => {
   const found = pastOf(run, failure).find(({ isSure }) => isSure);
-  return found && tell(run, found).map((each) => (each.role === 'mistake' ? asCause(each) : each));
+  return (
+    found && tell(run, found).map((each) => ({ ...(each.role === 'mistake' ? asCause(each) : each), isUnlinked: true }))
+  );
 };
 
 /** The suspicions in the failure's group that come before the failure, the earliest first. */

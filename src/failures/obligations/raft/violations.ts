@@ -10,7 +10,7 @@ import {
 import { showTip } from '../../../testkit/servers/rules/group-model.ts';
 import { showCommand } from '../../record/describe-step.ts';
 import { groupOf, raftCalls } from '../../record/raft-calls.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
+import { isSeenLeader, type RecordedRun } from '../../record/recorded-run.ts';
 import { consequence, firstOf, seen } from '../obligation.ts';
 import { modelOf } from './suspicions.ts';
 
@@ -43,7 +43,7 @@ function violation(property: Property, last: Evidence, ...before: Evidence[]): V
 function secondLeader(run: RecordedRun): Violation | undefined {
   const firsts = new Map<string, { node: number; event: number }>();
   return firstOf(run.record.steps, ({ node, event, role }) => {
-    if (!role?.isLeader) return undefined;
+    if (!isSeenLeader(role)) return undefined;
     const [key, leads] = [`${groupOf(run, node)} ${role.term}`, `is leader of term ${role.term}`];
     const first = firsts.get(key) ?? { node, event };
     firsts.set(key, first);
@@ -54,7 +54,7 @@ function secondLeader(run: RecordedRun): Violation | undefined {
 
 function unelectedLeader(run: RecordedRun): Violation | undefined {
   return firstOf(run.record.steps, ({ node, event, role }) => {
-    if (!role?.isLeader) return undefined;
+    if (!isSeenLeader(role)) return undefined;
     const isUnelected = modelOf(run, node)?.suspicions.some(
       (each) => each.node === node && each.term === role.term && each.isSure && UNELECTED.includes(each.rule),
     );

@@ -1,6 +1,7 @@
 import { showNumber } from '../../../base/show-number.ts';
 import { shorten } from '../../record/describe-step.ts';
 import { groupOf } from '../../record/raft-calls.ts';
+import { isSeenLeader } from '../../record/recorded-run.ts';
 import { attemptsOf, pendingOf, type Request, showRequest } from '../../record/requests.ts';
 import type { Trail } from '../../trail/trail.ts';
 import { missedWrites, READ } from '../../trail/trail.ts';
@@ -134,7 +135,7 @@ export const answersWhenDeposed: Obligation<Trail> = ({ run }) =>
     if (last?.arrived === undefined || last.replied !== undefined || last.failed !== undefined) return undefined;
     const { to, from, name, arrived } = last;
     const deposed = stepsOf(run, to, arrived).find(({ role }) => role !== undefined);
-    if (deposed === undefined || deposed.isRestart || !run.statusAt(to, arrived).role?.isLeader) return undefined;
+    if (deposed === undefined || deposed.isRestart || !isSeenLeader(run.statusAt(to, arrived).role)) return undefined;
     if (msBetween(run, deposed.event) < NOTICE_MS) return undefined;
     return [
       { ...seen(run, arrived, `gets ${name} from ${run.name(from)}`), isCause: true },

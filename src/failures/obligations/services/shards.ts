@@ -61,7 +61,7 @@ function lateMove({ run }: Trail, latest: Answered, late: Answered): KeyEvent[] 
   ];
 }
 
-/** A group serves a shard from its installing to its freezing, and a stale move changes nothing. */
+/** A stale move changes nothing. Where a controller moves the shards, a group serves one from its installing to its freezing. */
 export const shardHasOneOwner: Obligation<Trail> = (trail) => {
   const { run, answer, requests, key = '' } = trail;
   const { moves, writes } = doneOn(trail);
@@ -85,6 +85,8 @@ export const shardHasOneOwner: Obligation<Trail> = (trail) => {
         later.find(({ num }) => num < latest.num) ?? (request === answer ? later.findLast(isAfterWrite) : undefined);
       return late && lateMove(trail, latest, late);
     }
+    // Groups that move shards by themselves begin and cease to serve them without a request.
+    if (requestsOf(run).some((each) => groupName(run, each.to) === groupName(run, latest.from))) return undefined;
     if (isChanging || isInstall(latest) === isServed || err === 'ErrWrongLeader') return undefined;
     if ((isServed ? (request.arrived ?? 0) : sent) < latest.replied) return undefined;
     const late = later.findLast((move) => isInstall(move) === isServed);

@@ -15,7 +15,10 @@ export const submitReturnsOwnResult: Obligation<Trail> = ({ run, failure: { kind
   const ends = run.record.steps.flatMap(({ node, event, returns = [] }) =>
     returns.filter(({ method }) => method === 'submit').map((end) => ({ ...end, node, event })),
   );
-  const taken = ends.filter(({ node, calledAt }) => run.statusAt(node, calledAt).role?.isLeader);
+  // In a test of the handout, the results have no names, and a call's step may hold the entry of another call.
+  const taken = run.record.original
+    ? []
+    : ends.filter(({ node, calledAt }) => run.statusAt(node, calledAt).role?.isLeader);
   const outcomes = [...groupBy(taken, ({ value }) => field(run.value(value), 'err')).values()];
   return firstOf(
     outcomes.flatMap((alike) => alike.slice(-SUBMISSIONS_MAX)),

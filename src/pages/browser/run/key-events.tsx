@@ -115,14 +115,14 @@ const REPEATED_TAGS = {
 
 function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEvent; position: number }) {
   const { run, explanation, selected } = page;
-  const { event, role, text, isSupposed } = keyEvent;
+  const { event, role, text, isSupposed, isUnlinked } = keyEvent;
   const step = run.step(event)!;
   const before = run.step(explanation.keyEvents[position - 1]?.event);
   const isRepeated = explanation.repetitions.length > 0 && explanation.keyEvents.length > 1;
   const mistake = role === 'mistake' ? `${isSupposed ? 'probably ' : ''}the mistake` : '';
-  const tag = isRepeated ? REPEATED_TAGS[role] : mistake;
+  const tag = isUnlinked ? 'perhaps unrelated' : isRepeated ? REPEATED_TAGS[role] : mistake;
   return (
-    <li class={`key-event ${role}`}>
+    <li class={`key-event ${isUnlinked ? 'unlinked' : role}`}>
       <button type="button" aria-pressed={selected.value === event} onClick={() => page.select(event)}>
         <span class="when">
           <i class="pin">{letterOf(position)}</i>

@@ -3,11 +3,16 @@ import type { Scalars } from './noted-values.ts';
 
 type Role = NonNullable<RecordedStep['role']>;
 
-/** A server's variables at the moment at which it has told its term and role, or has sent a request. */
-export interface RoleSample {
+/** A server's variables at some moment. */
+export interface ServerState {
   scalars: Scalars;
+  node: number;
   /** The server's number in its group. */
   me: number;
+}
+
+/** A server's variables at the moment at which it has told its term and role, or has sent a request. */
+export interface RoleSample extends ServerState {
   /** True for a result of `GetState` or `Start`. A request may leave some time after it was made. */
   isAnswer: boolean;
   /** One of these numbers is the term; empty: unknown. */
@@ -17,7 +22,7 @@ export interface RoleSample {
 
 interface Reading<Value> {
   path: string;
-  read(sample: Pick<RoleSample, 'scalars' | 'me'>): Value;
+  read(state: ServerState): Value;
 }
 
 /** The least shares of the answers and of the requests that a variable must fit. */
@@ -25,10 +30,11 @@ const FIT = { answers: 0.95, requests: 0.6 } as const;
 
 /**
  * Finds the variables with a server's term and role. Calling `GetState` after each step would change the run, and could fail it.
+ * They may be the wrong variables, or be read between two writes that belong together, so a leader counts as seen only with a sample.
  *
  * @returns undefined unless the samples single them out.
  */
-export function learnRoles(samples: readonly RoleSample[]): ((scalars: Scalars, me: number) => Role) | undefined {
+export function learnRoles(samples: readonly RoleSample[]): ((state: ServerState) => Role) | undefined {
   const paths = [...(samples.at(-1)?.scalars.keys() ?? [])];
   const term = best(
     paths.map((path): Reading<number> => ({ path, read: ({ scalars }) => Number(scalars.get(path)) })),
@@ -46,9 +52,17 @@ export function learnRoles(samples: readonly RoleSample[]): ((scalars: Scalars, 
     samples.filter(({ isLeader }) => isLeader !== undefined),
     { fits: (value, { isLeader }) => value === isLeader, name: /(state|role|status|isleader)(\.v)?$/i },
   );
-  return (
-    term && role && ((scalars, me) => ({ term: term.read({ scalars, me }) || 0, isLeader: role.read({ scalars, me }) }))
-  );
+  if (term === undefined || role === undefined) return undefined;
+  const leadership = (state: ServerState) => `${state.node} ${term.read(state)}`;
+  const seen = new Set(leading.filter((each) => each.terms.includes(term.read(each))).map(leadership));
+  return (state) => {
+    const isLeader = role.read(state);
+    return {
+      term: term.read(state) || 0,
+      isLeader,
+      ...(isLeader && !seen.has(leadership(state)) && { isInferred: true }),
+    };
+  };
 }
 
 /** The reading that fits most answers, and then most requests. A name decides between those that fit about as well. */
