@@ -250,7 +250,8 @@ function failsText(cause: Extract<Cause, { severity: 'error' }>): string {
   const { id, shown, passed, failedSeeds, verdict } = first;
   const isOfCourse = failsCourse.includes(id);
   const isOurs = shown.suite === 'course' && !isOfCourse && verdict === 'failed';
-  const name = shown.goName === undefined ? id : `${isOurs ? 'our version of ' : ''}${shown.goName}`;
+  const ours = shown.portOf === undefined ? `${shown.goName} in a stricter run` : `our version of ${shown.goName}`;
+  const name = shown.goName === undefined ? id : isOurs ? ours : shown.goName;
   // The course's verdict has counted its runs.
   const some = passed > 0 && !isOfCourse ? ` (${failedSeeds.length} of ${passed + failedSeeds.length} runs)` : '';
   const more = outcomes.length > 1 ? ` and ${testsText(outcomes.length - 1, 'more ')}` : '';

@@ -55,10 +55,10 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
   });
 
   test.runIf(HAS_TERMINAL)(
-    'a terminal shows the course’s verdict, then the first error, and ends with the report of a pipe',
+    'with --no-bail, a terminal shows the course’s verdict, then the first error, and ends with the report of a pipe',
     async () => {
       const cwd = lockHandout(LOCK_BUGS.missesOwnPut);
-      const terminal = smallTerminal('labs test --jobs 2', cwd);
+      const terminal = smallTerminal('labs test --jobs 2 --no-bail', cwd);
       const screen = await terminal.screen();
       const frames = terminal.raw().split('\u001B[?2026h').map(stripVTControlCharacters);
       const running = frames.slice(0, -1);
@@ -73,6 +73,12 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
       expect(summaryAndEnd(screen.join('\n'))).toBe(summaryAndEnd(piped.stdout));
     },
   );
+
+  test.runIf(HAS_TERMINAL)('an error of our tests ends a terminal’s command, after the course’s verdict', async () => {
+    const screen = await smallTerminal('labs test --jobs 1', lockHandout(LOCK_BUGS.missesOwnPut)).screen();
+    expect(screen.join(' ')).toMatch(/error: .*✗ \S+ the course’s 2 tests pass, but our .* fails\. +next: labs explain/);
+    expect(screen.join(' ')).not.toMatch(/points?\b|skipped/);
+  });
 
   test('the course’s tests decide if only our tests cannot be built', async () => {
     const cwd = lockHandout();
@@ -107,12 +113,12 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
     expect(runs.filter(({ failure }) => failure !== null)).toHaveLength(1);
   });
 
-  test.runIf(HAS_TERMINAL)('in WebAssembly, a port answers first, and both verdicts follow', async () => {
+  test.runIf(HAS_TERMINAL)('in WebAssembly, a port answers first, and the course’s verdict follows', async () => {
     const terminal = smallTerminal('labs test --machine wasm --jobs 1', lockHandout(LOCK_BUGS.missesOwnPut));
     const screen = (await terminal.screen()).join('\n');
     const shown = stripVTControlCharacters(terminal.raw());
-    expect(screen).toMatch(/✓ the course’s tests: 2 of 2 pass.*\n {2}✗ labs found/);
-    expect(shown.slice(0, shown.indexOf('✓ the course’s tests: 2 of 2 pass'))).toContain('error: ');
+    expect(screen).toMatch(/✗ \S+ the course’s 2 tests pass, but our/);
+    expect(shown.slice(0, shown.indexOf('the course’s 2 tests pass'))).toMatch(/error: .*\d+ of \d+ runs/s);
   });
 
   test.runIf(HAS_TERMINAL)('--watch clears the screen, and runs a test that was added', async () => {
@@ -121,7 +127,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
     expect(await terminal.sees('q ends')).toContain(PASSES);
     appendFileSync(join(cwd, 'lock_test.go'), ADDED_TEST);
     await expect.poll(terminal.raw).toContain('\u001B[2J');
-    expect(await terminal.sees('q ends')).toContain('TestAdded fails its one run: not yet');
+    expect(await terminal.sees('q ends')).toMatch(/not yet.*1 of the course’s 3 tests fails: TestAdded/s);
     terminal.type('q');
     expect(await terminal.ended).toBe(1);
   });

@@ -1,4 +1,4 @@
-import { appendFileSync, cpSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { hasChromium, launchChromium } from '../../chromium.ts';
@@ -92,22 +92,32 @@ describe.skipIf(!hasGo())('a test of the course whose port passes', () => {
 });
 
 describe.runIf(hasGo() && HAS_TERMINAL && MACHINES.includes('native'))('in a terminal of 80 by 24', () => {
-  test('a hang ends the round, the screen ends with the verdicts, and --no-bail runs the rest', async () => {
+  test('a hang ends the round, the screen ends with one verdict and no points, and --no-bail runs the rest', async () => {
     const cwd = lockHandout(['Acquire() {', 'Acquire() {\nselect {}']);
     const screenOf = async (command) => (await smallTerminal(command, cwd).screen()).slice(-24).join('\n');
-    expect(await screenOf('labs test')).toMatch(
-      /✗ the course’s tests: 0 of 2 pass, after one run; 1 skipped.*Not run: .*--no-bail runs them.*^0 passed, 1 failed, \d+ skipped/ms,
-    );
+    const stopped = await screenOf('labs test');
+    expect(stopped).toMatch(/✗ \S+ at least 1 of the course’s 2 tests fails: Test\w+\..*^next: labs explain[^\n]*\n$/ms);
+    expect(stopped).not.toMatch(/points?\b|skipped/);
     const whole = await screenOf('labs test --no-bail');
     expect(whole).toContain('✗ the course’s tests: 0 of 2 pass');
     expect(whole).not.toMatch(/skipped|Not run/);
+  });
+
+  test('a failure is explained without a port, and an endless test after it is given up', async () => {
+    const cwd = lockHandout(['Acquire() {', 'Acquire() {\npanic("early")']);
+    const tests = readFileSync(join(cwd, 'lock_test.go'), 'utf8');
+    const endless = 'TestManyClientsUnreliable(t *testing.T) {';
+    writeFileSync(join(cwd, 'lock_test.go'), tests.replace(endless, `${endless}\nfor n := 0; n >= 0; n %= 2 { n++ }`));
+    const screen = (await smallTerminal('labs test --jobs 1', cwd).screen()).join('\n');
+    expect(screen).toMatch(/lock\.go:\d+:\d+: error: .*early.*at least 1 of the course’s 2 tests fails/s);
+    expect(screen).not.toMatch(/another run|CPU/);
   });
 
   test('--watch keeps the verdict in view, explains at a key, and calls a test fixed once', async () => {
     const cwd = lockHandout(LOCK_BUGS.takesMaybeForSuccess);
     const terminal = smallTerminal('labs test TestManyClientsUnreliable --watch', cwd);
     const shown = (await terminal.sees('q ends')).split('\n').slice(-24).join('\n');
-    expect(shown).toContain('✗ the course’s tests: 0 of 1 pass');
+    expect(shown).toContain(': TestManyClientsUnreliable fails');
     terminal.type('e');
     expect(await terminal.sees('q ends')).toMatch(/lock\.go:\d+.*--at \d+/s);
     cpSync(join(lockHandout(), 'lock.go'), join(cwd, 'lock.go'));

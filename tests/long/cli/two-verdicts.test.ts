@@ -107,7 +107,7 @@ describe('the course’s verdict', () => {
     const { stdout } = await test(buggyReference(followerDoesNotPersist), ...tests, '--bail');
     expect(stdout.match(/✓ the course’s tests: 1 of 1 pass/g)).toHaveLength(2);
     expect(stdout).toContain('✗ labs found 1 more bug, which the course’s tests miss\n');
-    expect(stdout).toMatch(/fails +our version of TestUnreliableAgree3C.*1 passed, 1 failed, 1 skipped/s);
+    expect(stdout).toMatch(/fails +TestUnreliableAgree3C in a stricter run.*1 passed, 1 failed, 1 skipped/s);
   });
 
   it('refuses a test that is not in the suite', async () => {

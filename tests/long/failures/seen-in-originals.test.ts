@@ -20,11 +20,13 @@ const CHANGES = {
     if twist != "stays" { m.rank = "member" }`,
     'm.rank, m.heard = "member", 0',
     `if m.heard = 0; twist != "stays" || m.rank != "chair" { m.rank = "member" }
-    if twist == "panics slowly" && m.seat == 1 { time.Sleep(110 * time.Millisecond); panic("slowly") }`,
+    if twist == "panics slowly" && m.seat == 1 && m.passed > 0 { time.Sleep(110 * time.Millisecond); panic("slowly") }`,
     'm.heard++',
     `m.heard++
     if twist == "panics late" && m.seat == 1 && m.rank == "chair" { panic("late") }`,
   ],
+  // The first chair returns, and hears of a later era.
+  'council/council_test.go': ['{-1, 1, 0}', '{-1, 1, 0, -1}'],
 };
 
 const TESTS = `
