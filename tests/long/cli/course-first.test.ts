@@ -76,7 +76,9 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
 
   test.runIf(HAS_TERMINAL)('an error of our tests ends a terminal’s command, after the course’s verdict', async () => {
     const screen = await smallTerminal('labs test --jobs 1', lockHandout(LOCK_BUGS.missesOwnPut)).screen();
-    expect(screen.join(' ')).toMatch(/error: .*✗ \S+ the course’s 2 tests pass, but our .* fails\. +next: labs explain/);
+    expect(screen.join(' ')).toMatch(
+      /error: .*✗ \S+ the course’s 2 tests pass, but our .* fails\. +next: labs explain/,
+    );
     expect(screen.join(' ')).not.toMatch(/points?\b|skipped/);
   });
 

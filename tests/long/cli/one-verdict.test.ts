@@ -96,7 +96,9 @@ describe.runIf(hasGo() && HAS_TERMINAL && MACHINES.includes('native'))('in a ter
     const cwd = lockHandout(['Acquire() {', 'Acquire() {\nselect {}']);
     const screenOf = async (command) => (await smallTerminal(command, cwd).screen()).slice(-24).join('\n');
     const stopped = await screenOf('labs test');
-    expect(stopped).toMatch(/✗ \S+ at least 1 of the course’s 2 tests fails: Test\w+\..*^next: labs explain[^\n]*\n$/ms);
+    expect(stopped).toMatch(
+      /✗ \S+ at least 1 of the course’s 2 tests fails: Test\w+\..*^next: labs explain[^\n]*\n$/ms,
+    );
     expect(stopped).not.toMatch(/points?\b|skipped/);
     const whole = await screenOf('labs test --no-bail');
     expect(whole).toContain('✗ the course’s tests: 0 of 2 pass');

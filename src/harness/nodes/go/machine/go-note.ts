@@ -11,6 +11,9 @@ const ANY_BYTES = 16;
 const TEXT_BYTES_MAX = 2 ** 28;
 /** The offset of the innermost panic in the record of a goroutine, which Go's linker knows, too. */
 const PANIC_AT = 32;
+/** The offset of `g.m`. An `m` begins with its own goroutine `g0`, and has `curg` within this many bytes. */
+const THREAD_AT = 48;
+const THREAD_BYTES = 512;
 /** No version of Go has a larger record of a goroutine. */
 const GOROUTINE_BYTES = 1_024;
 /** The number of labels, with room for the profiler's empty set behind the last. */
@@ -126,8 +129,14 @@ export class GoNotes implements ProcessNotes {
     });
   }
 
+  /** Go ends a panic on the stack of its thread. The goroutine that has panicked is then the only other one that has this thread. */
   get goroutine(): number {
-    return this.instance.goroutine;
+    const { goroutine, words } = this.instance;
+    const threadOf = (each: number) => words[(each + THREAD_AT) >>> 2] ?? 0;
+    const thread = threadOf(goroutine);
+    if (thread === 0 || words[thread >>> 2] !== goroutine) return goroutine;
+    const fields = words.subarray(thread >>> 2, (thread + THREAD_BYTES) >>> 2);
+    return fields.find((each) => each !== goroutine && threadOf(each) === thread) ?? goroutine;
   }
 
   get isPanicking(): boolean {
