@@ -1,4 +1,5 @@
 import chalk from 'chalk';
+import { remembered } from './remembered.ts';
 import { firstRows, rowsOf, wrapText } from './wrap-text.ts';
 
 const PAINTS = { bold: chalk.bold, cyan: chalk.cyan, yellow: chalk.yellow, red: chalk.red, boldRed: chalk.red.bold };
@@ -42,8 +43,9 @@ export const SMALLEST_WINDOW = { rows: 24, columns: 80 } as const;
 /** The lines of the paragraphs that fit, in their given order. Among equals, later paragraphs are preferred. */
 export function fitScreen(paragraphs: readonly Paragraph[], { rows, columns }: Screen): string[] {
   const width = columns ?? SMALLEST_WINDOW.columns;
-  const heightOf = ({ head, text, indent, refersTo }: Paragraph) =>
-    Math.max(...[text, refersTo?.otherwise ?? ''].map((each) => rowsOf(wrapText(head, each, width, indent), width)));
+  const heightOf = remembered(({ head, text, indent, refersTo }: Paragraph) =>
+    Math.max(...[text, refersTo?.otherwise ?? ''].map((each) => rowsOf(wrapText(head, each, width, indent), width))),
+  );
   const leastOf = (each: Paragraph) => Math.min(heightOf(each), each.rowsMax ?? 2);
   const given = new Map<Paragraph, number>();
   const missing = (each?: Paragraph): Paragraph[] => (each && !given.has(each) ? [each, ...missing(each.under)] : []);

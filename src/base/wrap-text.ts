@@ -69,7 +69,8 @@ export function firstRows(text: string, rows: number, columns: number = Number.P
 /** The longest beginning of a line without colours that has at most this width. */
 export function cutTo(line: string, width: number): string {
   const characters = [...line].slice(0, width);
-  while (stringWidth(characters.join('')) > width) characters.pop();
+  for (let excess = stringWidth(characters.join('')) - width; excess > 0; )
+    excess -= stringWidth(characters.pop() ?? ' ');
   return characters.join('');
 }
 

@@ -14,7 +14,7 @@ import { PANIC_TITLE, TEST_PASSES } from '../testkit/lab-test/test-run.ts';
 import { type Cause, labelOf, sentenceOf } from './causes.ts';
 import { costText } from './costs.ts';
 import type { FailureReport } from './document.ts';
-import { excerptParagraphs } from './excerpt-paragraphs.ts';
+import { excerptParagraphs, LAST_START } from './excerpt-paragraphs.ts';
 import { FINDING_WORDS } from './findings.ts';
 import { failsWithHolds } from './judgement.ts';
 import { placeText, sentenceAt } from './place-text.ts';
@@ -22,7 +22,7 @@ import { placeText, sentenceAt } from './place-text.ts';
 /** Width of a row's name with the spaces around it. */
 const ROW_INDENT = 12;
 /** Lines of one row. `labs replay` prints all. */
-const ROW_LINES_MAX = 4;
+const ROW_LINES_MAX = 6;
 /** A run that has used up its CPU time has no source lines, so its traffic and its busiest lines get their room. */
 const BUSY_LINES_MAX = 14;
 const BUILD_LINES_MAX = 40;
@@ -48,7 +48,7 @@ const ROW_ORDERS: Readonly<Record<string, number>> = {
 };
 const BLANK_ORDER = 4;
 /** A pipe gets about the lines that a large window has room for. */
-const UNFITTED_ORDER_MAX = 13;
+const UNFITTED_ORDER_MAX = LAST_START + 1.5;
 const COURSE_LABEL = 'the course’s test fails:';
 
 /** `raft.go:41:2: error: …`, as a compiler writes it. Editors need it on one line, so only a window breaks it. */

@@ -31,13 +31,16 @@ const ORDER = {
   valuesAround: 2.5,
 } as const;
 
+/** The main line of every excerpt has about this order at most, so that a pipe gets all of them. */
+export const LAST_START = 8;
+
 /** The paragraphs of some excerpts. A line is shown only with all lines between it and a subject. */
 export function excerptParagraphs(excerpts: readonly Excerpt[], setting: ExcerptSetting): Paragraph[] {
   const width = String(Math.max(...excerpts.flatMap(({ lines }) => lines.map(({ line }) => line)))).length;
   return excerpts.flatMap((excerpt, at) => {
     const earlier = excerpts.slice(0, at);
     // An excerpt without a sentence goes on with the same step.
-    const start = at === 0 ? 0 : (setting.isMistakeKnown && excerpt.lead ? 7 : 1) + at;
+    const start = Math.min(2 * at + (setting.isMistakeKnown && at > 0 && excerpt.lead ? 5 : 0), LAST_START + at / 100);
     const context = earlier.some((each) => each.context === excerpt.context) ? undefined : excerpt.context;
     return paragraphsOf({ ...excerpt, context, lines: newLines(excerpt, earlier) }, { ...setting, width, start });
   });

@@ -5,7 +5,8 @@ import { shownLine, shownText } from '../../base/shown-text.ts';
 import type { Excerpt, ExcerptLine, ExpressionValue } from '../../testkit/lab-test/excerpt.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
 import type { Execution, Trace } from '../slice/trace.ts';
-import { accessOf, blockOf, exprsOf, type Func, lastName, parentsOf, type Stmt } from '../source/syntax.ts';
+import { isPrint } from '../source/is-print.ts';
+import { accessOf, blockOf, exprsOf, type Func, parentsOf, type Stmt } from '../source/syntax.ts';
 import type { Passage, ValuesAt } from './passage.ts';
 
 /** The lines around a subject that an excerpt has. A screen shows as many of them as fit. */
@@ -20,8 +21,6 @@ const LEVELS_MAX = 5;
 const NO_CODE = /^\s*(\/\/|$)/;
 /** A comment that begins its line and ends one. */
 const BLOCK_COMMENT = /^[ \t]*\/\*(?:[^*]|\*(?!\/)){0,5000}\*\/[ \t]*\r?$/gm;
-/** `fmt.Println`, `console.log`, the handout's `DPrintf`, and functions that are called like them. */
-const PRINTS = /^(.*print(f|ln)?|log|debugf?)$/i;
 
 /** Quotes a passage. Undefined if its file is not the student's. */
 export function excerptOf(
@@ -91,10 +90,6 @@ export function boundsAround(texts: readonly string[], line: number): Pick<Func,
 function spans(stmt: Stmt, line: number): boolean {
   if (line === stmt.line) return true;
   return stmt.line < line && line <= stmt.lastLine && exprsOf(stmt).every(({ kind }) => kind !== 'function');
-}
-
-function isPrint({ kind, assignments, values: [call] }: Stmt): boolean {
-  return kind === 'plain' && assignments.length === 0 && call?.kind === 'call' && PRINTS.test(lastName(call.callee));
 }
 
 /** The executions on the way to one and after it, within its call and its round of a loop. */

@@ -1,6 +1,7 @@
 import { showNumber } from '../../base/show-number.ts';
 import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { field, nameOf, shorten, showCall, showCommand } from '../record/describe-step.ts';
+import { describeStep, field, nameOf, shorten, showCall, showCommand } from '../record/describe-step.ts';
+import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Execution } from '../slice/trace.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
@@ -24,6 +25,7 @@ function entryOf(run: RecordedRun, { applies = [], installs = [] }: RecordedStep
 
 function arrivalOf(run: RecordedRun, step: RecordedStep): string | undefined {
   if (step.told === 'boot') return step.isRestart ? 'a restart' : undefined;
+  if (speaksMaelstrom(run)) return describeStep(run, step).label || undefined;
   if (step.call) return `a call of ${showCall(run.method(step.call.method), run.value(step.call.args))}`;
   // With holds, the step may be that of another goroutine.
   const message = step.mayBeLate ? undefined : run.messageOf(step);

@@ -21,6 +21,8 @@ export interface Passage {
   lead?: string | undefined;
   subjects: readonly [Subject, ...Subject[]];
   context?: string | undefined;
+  /** True if the sentence is needless where an earlier passage has the same function. */
+  isAside?: true;
 }
 
 /** The values that a replay has read at an execution; empty if there was no replay, or it did not show them. */
@@ -57,4 +59,12 @@ export function executionOf(
     .executionsIn(step)
     .filter(({ stmt }) => stmt.func.file === file && stmt.line <= line && line <= stmt.lastLine)
     .findLast(({ outcome }) => !isCondition || outcome === (note === 'yes'));
+}
+
+/** Leaves out the places that are not the student's. */
+export function inSubmission(places: readonly NotedPlace[], files: SourceFiles): Subject[] {
+  return places.flatMap(({ file, line, note }) => {
+    const name = files.at(file)?.name;
+    return name === undefined ? [] : { file: name, line, note };
+  });
 }

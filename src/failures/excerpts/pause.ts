@@ -3,6 +3,7 @@ import { showChange, showPath } from '../../harness/nodes/variables/value.ts';
 import { asValue, fieldsOf } from '../own-code/variable.ts';
 import type { Sources } from '../slice/sources.ts';
 import type { Execution, Moment, Trace } from '../slice/trace.ts';
+import { isPrint } from '../source/is-print.ts';
 import { exprsOf, lastName, type Stmt } from '../source/syntax.ts';
 import { messageBefore } from './message-before.ts';
 import { type Passage, type Subject, subjectOf } from './passage.ts';
@@ -14,7 +15,7 @@ const VALUE_CHARS_MAX = 24;
 
 /** The paused line. If the run has its statements, then also the fields of that function which changed during the pause. */
 export function passagesOfPause(pause: Pause, site: Subject, lead: string | undefined, sources?: Sources): Passage[] {
-  const paused = { ...site, note: 'is paused before this line' };
+  const paused = { ...site, note: 'paused before this line' };
   const found = sources && bothEnds(sources.trace, pause, site);
   if (sources === undefined || found === undefined) return [{ lead, subjects: [paused] }];
   const { trace, state } = sources;
@@ -67,7 +68,7 @@ function bothEnds(
     if (func.file !== file || resumed.stmt.line !== line || !beginsTurn(resumed)) continue;
     const previous = trace.lastBefore(resumed, func.stmts, { isOwn: true });
     if (previous === undefined || Math.abs(previous.step.atMs - atMs) > SLACK.ms) continue;
-    const above = func.stmts.filter((stmt) => stmt.line < line);
+    const above = func.stmts.filter((stmt) => stmt.line < line && !isPrint(stmt));
     const last = trace.lastBefore(trace.endOfTurn(previous), above, { isOwn: true });
     return { before: trace.endOfTurn(previous), last: last?.step === previous.step ? last : undefined, resumed };
   }

@@ -99,7 +99,9 @@ function otherSide({ full, sources: { trace } }: Traced, wrong: KeyEvent): Passa
     const execution = deliveryIn(trace, each);
     if (execution === undefined || execution.stmt === own?.stmt) return [];
     const context = messageBefore(trace.run, execution);
-    return { lead: `Before that, ${each.text}`, subjects: [subjectOf(execution)], context } satisfies Passage;
+    const { applies, installs: [snapshot] = [] } = trace.run.step(each.event) ?? {};
+    const what = snapshot && !applies ? `${trace.run.name(execution.step.node)} delivers the snapshot` : each.text;
+    return { lead: `Before that, ${what}`, subjects: [subjectOf(execution)], context } satisfies Passage;
   });
 }
 

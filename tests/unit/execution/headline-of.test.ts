@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { headlineOf } from '../../../src/execution/go-test/headline-of.ts';
+import { TestReports } from '../../../src/harness/nodes/go/machine/test-reports.ts';
 
 const MORE = '\n\t            \t';
 
@@ -14,4 +15,18 @@ test('a complaint of testify has its error in the heading, without the stack and
     'Not equal: expected: 1 actual : 3',
   );
   expect(headlineOf(`${trace}\n\tError:      \tShould be true\n\tTest:       \tTestOrder`)).toBe('Should be true');
+});
+
+test('a long comparison shows its first difference, also if the tester’s message has to be cut', () => {
+  const appends = (from: number, to: number) =>
+    Array.from({ length: to - from }, (_, at) => `x ${from + at} y`).join('');
+  const reports = new TestReports('TestAppend');
+  const moment = { atMs: 1, event: 1 };
+  reports.hear(moment, ['log', `wanted:\n${appends(0, 2_000)}\n, got\n${appends(0, 901)}${appends(900, 2_000)}\n`]);
+  reports.hear(moment, ['fail', 'TestAppend']);
+  expect(headlineOf(reports.report.failure?.message ?? '')).toMatchInlineSnapshot(`"wanted: … 898 yx 899 yx 900 yx 901 yx 902 yx 903 yx 904 y… , got … 898 yx 899 yx 900 yx 900 yx 901 yx 902 yx 903 y…"`);
+});
+
+test('a value that lacks its end is shown with its true end', () => {
+  expect(headlineOf(`wanted:\n${'a'.repeat(200)}bc\n, got\n${'a'.repeat(200)}`)).toMatch(/^wanted: …a+bc , got …a+$/);
 });

@@ -6,7 +6,6 @@ import { causeRows, reachOf } from '../../../src/report/cause-text.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import { github } from '../../../src/report/formats/github.ts';
 import { reportText } from '../../../src/report/formats/text.ts';
-import { NO_PLACE } from '../../../src/report/place-text.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { documentOf, failure, part, run } from './nasty-document.ts';
 
@@ -139,14 +138,11 @@ test('a broken rule without a place does not join the same rule at a place, whic
   expect(testsOf(part('2A', runs))).toEqual([['2A/0', '2A/2'], ['2A/1']]);
 });
 
-test('only a run whose statements were searched says that no line is proved wrong', () => {
+test('only a run whose statements were searched counts as examined', () => {
   const explanation = { keyEvents: [], run: { record: {} } };
-  const saysSo = (full) => {
-    const rootCause = rootCauseOf({ kind: 'safety', stack: '' }, new SourceFiles(folderWith({})), full);
-    const document = documentOf([part('2A', [failed('2A/a', [], { rootCause })])]);
-    return reportText(document, new Chalk({ level: 0 })).includes(NO_PLACE);
-  };
-  expect([undefined, { explanation }, { explanation, code: {} }].map(saysSo)).toEqual([false, false, true]);
+  const isExamined = (full) =>
+    rootCauseOf({ kind: 'safety', stack: '' }, new SourceFiles(folderWith({})), full).isExamined;
+  expect([undefined, { explanation }, { explanation, code: {} }].map(isExamined)).toEqual([undefined, undefined, true]);
 });
 
 test('a crash stays apart from another error with the same wrong step', () => {
@@ -163,7 +159,7 @@ test('a crash stays apart from another error with the same wrong step', () => {
 test.each([
   ['a line', { line: 7 }, /^raft\.go:7:1: error: it hangs$/m, /^::error file=raft\.go,line=7,.*::it hangs/],
   ['a function', { line: 5, function: 'f' }, /^raft\.go:5:1: error: in f: it hangs$/m, /,line=5,.*::in f: it hangs/],
-  ['no place', undefined, /^error: it hangs\nguess .*\n {2}place +unknown: /m, /^::error title=/],
+  ['no place', undefined, /^error: it hangs$/m, /^::error title=/],
 ])('a heading and an annotation with %s take none from a guess or a warning', (_, place, heading, annotation) => {
   const lines = [{ ...at(99)[0], isGuess: true }];
   const rootCause = { keys: [], lines, isExamined: true, place: place && { file: 'raft.go', column: 1, ...place } };
@@ -229,7 +225,7 @@ test('only an error that nobody has examined is said to resemble another one', (
   expect(others.map(resembles)).toEqual([true, false, false]);
 });
 
-test('general advice leaves a full error before anything that was seen', () => {
+test('general advice gives way to a hint about the run, and a long value is cut with a mark', () => {
   const hint = 'check and act in one critical section\nUsual causes: one thing\nUsual causes: another';
   const textWith = (lines, facts = {}) => {
     const actual = Array.from({ length: lines }, (_, line) => `fact ${line + 1}`).join('\n');
@@ -238,9 +234,9 @@ test('general advice leaves a full error before anything that was seen', () => {
       new Chalk({ level: 0 }),
     );
   };
-  expect(textWith(4)).toMatch(/fact 4.*critical section.*Usual causes/s);
-  expect(textWith(6)).toMatch(/fact 6.*critical section/s);
-  expect(textWith(6)).not.toContain('Usual causes');
+  expect(textWith(6)).toMatch(/fact 6\n.*critical section/s);
+  expect(textWith(7)).toMatch(/fact 6 …\n.*critical section/s);
+  expect(textWith(4)).not.toContain('Usual causes');
   expect(textWith(9)).not.toContain('fact 9');
   expect(textWith(9, { cause: 'cpu-limit' })).toContain('fact 9');
 });

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import { causeRows, causeText } from '../../../src/report/cause-text.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import type { FailureReport } from '../../../src/report/document.ts';
-import { reportText } from '../../../src/report/formats/text.ts';
 import { TEST_PASSES } from '../../../src/testkit/lab-test/test-run.ts';
 import { documentOf, failure, part, run } from './nasty-document.ts';
 
@@ -37,7 +36,7 @@ function causesWith(original: Facts, port: Facts) {
 describe('the failure of the course’s test', () => {
   test('keeps its message and stack when a port adds lines, which are marked as another run', () => {
     const causes = causesWith({}, breaking('vote once'));
-    expect(causes.map((cause) => causeText(cause, PLAIN)).join('\n\n')).toMatchInlineSnapshot(`
+    expect(causes.map((cause) => causeText(cause, { paint: PLAIN })).join('\n\n')).toMatchInlineSnapshot(`
       "the course’s test fails: no agreement
         where     at one (test.go:5)
       The rest is from another run, our version of this test:
@@ -65,7 +64,7 @@ describe('the failure of the course’s test', () => {
 
   test('is not blamed on a goroutine that is also stuck', () => {
     const [cause] = causesWith({ cause: 'deadlock', ...showing({ place: lineAt(9) }) }, {});
-    expect(causeText(cause, PLAIN)).toContain(
+    expect(causeText(cause, { paint: PLAIN })).toContain(
       'raft.go:9:2: error: a goroutine hangs, and the test fails: no agreement',
     );
   });
@@ -77,15 +76,16 @@ describe('the failure of the course’s test', () => {
   });
 });
 
-test('without a place, guesses get only the rows that the last moments leave', () => {
-  const guessesBeside = (count: number) => {
-    const lastMoments = Array.from({ length: count }, (_, atMs) => ({ atMs, who: '', text: 'crash', lines: [] }));
-    const lines = [1, 2, 3].map((line) => ({ ...lineAt(line), isGuess: true as const }));
-    const [cause] = causesWith({}, showing({ lines, lastMoments }));
-    const text = causeText(cause, PLAIN);
-    return text.slice(text.lastIndexOf('crash')).match(/^guess/gm)?.length ?? 0;
-  };
-  expect([2, 8, 9].map(guessesBeside)).toEqual([3, 1, 0]);
+test('guesses and recent events are left to labs explain', () => {
+  const lastMoments = [{ atMs: 5, who: '', text: 'crash server 1', lines: [] }];
+  const lines = [1, 2, 3].map((line) => ({ ...lineAt(line), isGuess: true as const }));
+  const [cause] = causesWith({}, showing({ lines, lastMoments }));
+  expect(causeText(cause, { paint: PLAIN })).not.toMatch(/x\+\+|crash server/);
+});
+
+test('a report of an earlier release, which has no excerpts, still quotes its proved line', () => {
+  const [cause] = causesWith({}, showing({ lines: [lineAt(7)], place: lineAt(7) }));
+  expect(causeText(cause, { paint: PLAIN })).toContain('> 7 │ x++');
 });
 
 test('warnings with the same words and the same stacks are one', () => {
@@ -96,24 +96,4 @@ test('warnings with the same words and the same stacks are one', () => {
   }));
   const causes = causesOf(documentOf([part('2A', [run({ findings })])]));
   expect(causes).toMatchObject([{ failure: { key: 'race 0' } }, { failure: { key: 'race 2' } }]);
-});
-
-test('a low window loses usual causes and repeated messages before it loses the top of the error', () => {
-  const said = failure({ property: TEST_PASSES, message: 'no agreement', hint: 'Usual causes: a lost reply' });
-  const failed = { status: 'failed', courseStatus: 'failed', suite: 'handout', failure: said } as const;
-  const runs = ['TestA', 'TestB', 'TestC'].map((goName) => run({ ...failed, id: `3B/${goName}`, goName }));
-  const linesIn = (rows?: number) =>
-    reportText(documentOf([part('3B', runs)]), PLAIN, { terminal: { columns: 80, rows } }).split('\n');
-  const whole = linesIn();
-  expect(whole.join('\n')).toMatch(/Usual causes.*TestC fails/s);
-  expect(linesIn(whole.length + 1)).toEqual(whole);
-  const brief = linesIn(whole.length);
-  expect(whole.filter((line) => !brief.includes(line))).toEqual([
-    '  hint      Usual causes: a lost reply',
-    '',
-    '    TestB fails its one run',
-    '    TestC fails its one run',
-    '',
-  ]);
-  expect(brief).toContain('    also failing: TestB, TestC');
 });

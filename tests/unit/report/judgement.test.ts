@@ -182,6 +182,6 @@ test('the tester’s message keeps the values that it puts on lines of their own
     'get wrong value, key 0, wanted: x 0 1 y , got x 0 2 y',
   );
   expect(headlineOf(`wanted:\n${'x'.repeat(900)}1\n, got\n${'x'.repeat(900)}2`)).toMatch(
-    /^wanted: x+…x+1 , got x+…x+2$/,
+    /^wanted: …x+1 , got …x+2$/,
   );
 });

@@ -1,0 +1,46 @@
+import type { LineRole, StallFact } from '../../testkit/lab-test/root-cause.ts';
+import { lastWriteBehind } from './last-write.ts';
+import { executionOf, inSubmission, type Known, type Passage, type Subject, type Traced } from './passage.ts';
+
+const FACTS_MAX = 3;
+
+/** These lines tell only how the code has got to a wait, so they come last. */
+const ASIDES: Partial<Record<LineRole, string>> = {
+  from: 'The call comes from',
+  loop: 'This loop repeats the RPC',
+  sends: 'The RPC is sent by',
+};
+
+/** The lines of the first waits, and the last write behind the conditions at which they have turned back. */
+export function ofStall(known: Known, traced: Traced | undefined): Passage[] {
+  const facts = (known.cause.stall ?? []).filter(({ lines }) => lines.length > 0).slice(0, FACTS_MAX);
+  const passages = facts.flatMap((fact) => ofFact(fact, known, traced));
+  const decisions = passages.flatMap(({ lead, subjects: [{ execution }] }) =>
+    lead && execution?.outcome !== undefined ? execution : [],
+  );
+  const asides = passages.filter(({ isAside }) => isAside);
+  const write = traced ? lastWriteBehind(traced, decisions.reverse()) : [];
+  return [...passages.filter((each) => !asides.includes(each)), ...write, ...asides];
+}
+
+/** The main line of a wait is its last condition, or else the line at which it waits or sends. */
+function ofFact({ text, lines }: StallFact, { files }: Known, traced: Traced | undefined): Passage[] {
+  const executed = traced?.full.stall.flatMap((each) => each.lines) ?? [];
+  const subjects = lines.flatMap(({ role, note, ...place }) =>
+    inSubmission([place], files).map(({ file, line }): Subject & { role: LineRole } => {
+      const seen = executed.find((each) => each.file === file && each.line === line);
+      const execution = traced && executionOf(traced.sources.trace, seen);
+      return { file, line, role, note: role === 'waits' ? `waits ${note ?? 'here'}` : note, execution };
+    }),
+  );
+  const main = subjects.findLast(({ execution }) => execution?.outcome !== undefined) ?? subjects[0];
+  if (main === undefined) return [];
+  const others = subjects.filter((each) => each !== main);
+  return [
+    { lead: text, subjects: [main] },
+    ...others.map((each): Passage => {
+      const lead = ASIDES[each.role];
+      return lead === undefined ? { subjects: [each] } : { lead, subjects: [each], isAside: true };
+    }),
+  ];
+}
