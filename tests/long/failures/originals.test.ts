@@ -145,11 +145,17 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
 });
 
 describe.skipIf(!hasGo() || whyNoNativeMachine())('a native run', () => {
+  test('of code that is no Raft has the message, its line and the output, and nothing from another run', async () => {
+    const { stdout } = await command('explain', 'council/TestNoRaft@1v8');
+    expect(stdout).toMatch(/counted 1\ntoo few\n.*at council\.TestNoRaft \(council\/council_test\.go:65\)/s);
+    expect(stdout).not.toContain('data race');
+  });
+
   test('fails for a race with --race, without a claim about locks, and its notes cause no race', async () => {
     const runner = new OriginalRunner({ limits: { memoryMb: 1_024, cpuS: 600 } });
     onTestFinished(() => runner.close());
     const racing = await Originals.build({ top, folder: 'council', machine: 'native', isRace: true });
-    const run = (name: string) => runner.run(racing, { name, seed: 1, records: 'events' });
+    const run = (name: string) => runner.run(racing, { name, seed: 1, records: 'steps' });
     const { failure } = await run('TestRaceAlone');
     expect([failure?.property, failure?.actual, failure?.hint]).toMatchInlineSnapshot(`
         [
@@ -159,7 +165,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('a native run', () => {
         ]
       `);
     const flawless = await run('TestFlawless');
-    expect(flawless.failure).toBeNull();
+    expect([flawless.failure, flawless.end.record?.code !== undefined]).toEqual([null, true]);
     expect(flawless.end.record?.steps.some(({ role }) => role?.isLeader)).toBe(true);
   });
 });
