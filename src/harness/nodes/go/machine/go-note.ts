@@ -129,18 +129,22 @@ export class GoNotes implements ProcessNotes {
     });
   }
 
-  /** Go ends a panic on the stack of its thread. The goroutine that has panicked is then the only other one that has this thread. */
+  /** Go ends a panic on the stack of its thread. The goroutine that has panicked is then among the fields of that thread. */
   get goroutine(): number {
     const { goroutine, words } = this.instance;
     const threadOf = (each: number) => words[(each + THREAD_AT) >>> 2] ?? 0;
     const thread = threadOf(goroutine);
     if (thread === 0 || words[thread >>> 2] !== goroutine) return goroutine;
     const fields = words.subarray(thread >>> 2, (thread + THREAD_BYTES) >>> 2);
-    return fields.find((each) => each !== goroutine && threadOf(each) === thread) ?? goroutine;
+    return fields.find((each) => threadOf(each) === thread && this.#panics(each)) ?? goroutine;
   }
 
   get isPanicking(): boolean {
-    return this.instance.words[(this.goroutine + PANIC_AT) >>> 2] !== 0;
+    return this.#panics(this.goroutine);
+  }
+
+  #panics(goroutine: number): boolean {
+    return this.instance.words[(goroutine + PANIC_AT) >>> 2] !== 0;
   }
 
   follow(server: NotedValue): NotedValue {
