@@ -2,7 +2,7 @@ import { normalize, resolve, sep } from 'node:path';
 import type { Paragraph, Rank } from '../../base/fit-screen.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import type { FullExplanation } from '../../failures/explain/explain-run.ts';
-import { keepsGuesses } from '../../failures/explain/stall-of.ts';
+import { besideStall } from '../../failures/explain/stall-of.ts';
 import { GUESSES_MAX, type Suspect } from '../../failures/slice/suspect.ts';
 import type { ProvedPlace } from '../../testkit/lab-test/root-cause.ts';
 
@@ -58,9 +58,7 @@ export function quotedLines(full: FullExplanation, place: ProvedPlace | undefine
   const isInHistory = (each: Suspect) =>
     each.note === undefined && history?.rows.some((row) => isSameLine(row.place, each));
   const others = suspects.filter((each) => most !== undefined || !(same.includes(each) || isInHistory(each)));
-  const usual = others
-    .slice(0, GUESSES_MAX)
-    .filter(({ isProved }) => isProved || full.stall.length === 0 || keepsGuesses(full.stall));
+  const usual = besideStall(others.slice(0, GUESSES_MAX), full.stall);
   return { place: own ?? place, proved, guesses: most === undefined ? usual : others.slice(0, most) };
 }
 

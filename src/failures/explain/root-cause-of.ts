@@ -15,7 +15,7 @@ import { isInHelper } from '../slice/frames.ts';
 import type { FullExplanation } from './explain-run.ts';
 import { brokenRule } from './hint-from-explanation.ts';
 import { type NotedPlace, placesOfStack } from './place-of-stack.ts';
-import { keepsGuesses } from './stall-of.ts';
+import { besideStall } from './stall-of.ts';
 
 const LINES_MAX = 3;
 const STACKS_MAX = 4;
@@ -55,8 +55,7 @@ export function rootCauseOf(
   // A format without a place for a stall gets its lines, which prove no more than guesses do.
   const seen = stall.flatMap(({ lines }) => lines.map(({ role: _, ...line }) => line));
   const suspects = (full?.suspects ?? []).slice(0, stall.length > 0 ? LINES_MAX : undefined);
-  const hasGuesses = stall.length === 0 || keepsGuesses(full?.stall);
-  const unproved = [...inFolder(suspects.filter(({ isProved }) => isProved || hasGuesses)), ...seen];
+  const unproved = [...inFolder(besideStall(suspects, full?.stall)), ...seen];
   const lastMoments = (full?.lastMoments ?? []).map((each) => ({
     ...each,
     text: shownLine(each.text, FACT_CHARS_MAX),

@@ -22,10 +22,10 @@ describe('in TypeScript', () => {
   });
 
   test('a wrong step shows its way through the function, and the predicate that it has asked', async () => {
-    console.log(await errorOf(buggyReference(votesTwice), '2A', '--seeds', '1'));
+    console.log(await errorOf(buggyReference(votesTwice), '2A/many-elections', '2A/swarm', '--seeds', '1'));
   });
 
   test('a stale read shows the statement that has given it', async () => {
-    console.log(await errorOf(buggyReference(readsLocally), '3A/stale-leader', '--seeds', '1'));
+    console.log(await errorOf(buggyReference(readsLocally), '3A/one-partition', '--seeds', '1'));
   });
 });
