@@ -47,6 +47,8 @@ const ROW_ORDERS: Readonly<Record<string, number>> = {
   where: 7,
 };
 const BLANK_ORDER = 4;
+/** The further lines of a row come after the code that is nearest to the subjects. */
+const FURTHER_LINES_ORDER = 4;
 /** A pipe gets about the lines that a large window has room for. */
 const UNFITTED_ORDER_MAX = LAST_START + 1.5;
 const COURSE_LABEL = 'the course’s test fails:';
@@ -102,7 +104,11 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
   const waits = (rootCause?.stall ?? []).filter(({ text }) => !said.includes(text));
   const most = kind === 'build' ? BUILD_LINES_MAX : cause.failure.cause === 'cpu-limit' ? BUSY_LINES_MAX : 0;
   const rows = [...facts].flatMap(([name, text]) => {
-    const lines = text.split('\n').filter((line) => line !== '' && !said.some((each) => each && line.endsWith(each)));
+    const lines = text
+      .split('\n')
+      .filter(
+        (line) => line !== '' && !said.some((each) => each && (line.endsWith(each) || each.endsWith(`: ${line}`))),
+      );
     return rowParagraphs(name, lines, { paint, linesMax: Math.max(linesMax, most) });
   });
   return [
@@ -147,7 +153,7 @@ function rowParagraphs(
       head: `  ${paint.dim((at === 0 ? name : '').padEnd(ROW_INDENT - 2))}`,
       text: at === linesMax - 1 && name === 'actual' && lines.length > linesMax ? `${line} …` : line,
       rank: 'proof',
-      order: (ROW_ORDERS[name] ?? BLANK_ORDER) + at,
+      order: (ROW_ORDERS[name] ?? BLANK_ORDER) + (at === 0 ? 0 : FURTHER_LINES_ORDER + at),
       rowsMax: 3,
       under,
     };

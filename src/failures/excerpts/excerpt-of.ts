@@ -58,7 +58,13 @@ export function excerptOf(
     const named = all.filter(
       ({ expression }) => execution?.stmt.lastLine === execution?.stmt.line || texts[number - 1]?.includes(expression),
     );
-    const values = telling(named, subject !== undefined);
+    // A condition that is one variable has its value as its outcome.
+    const isOutcome = ({ expression }: ExpressionValue) =>
+      note !== undefined && expression === execution?.stmt.condition?.text;
+    const values = telling(
+      named.filter((each) => !isOutcome(each)),
+      subject !== undefined,
+    );
     return {
       line: number,
       text: shownText(shown[at] ?? '', LINE_CHARS_MAX),

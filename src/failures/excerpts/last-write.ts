@@ -4,7 +4,7 @@ import { whyValue } from '../slice/data-dependences.ts';
 import { whyMessage } from '../slice/messages.ts';
 import { type Asked, examine, type Question } from '../slice/question.ts';
 import type { Sources } from '../slice/sources.ts';
-import type { Path } from '../slice/state.ts';
+import { fieldsIn, type Path } from '../slice/state.ts';
 import type { Suspect } from '../slice/suspect.ts';
 import type { Execution } from '../slice/trace.ts';
 import { packageOf } from '../source/program.ts';
@@ -33,9 +33,12 @@ export function lastWriteBehind({ sources, full, valuesAt }: Traced, executions:
   const isBeside = ({ step, stmt }: Execution) =>
     executions.some((each) => each.step === step && each.stmt.func === stmt.func);
   const isQuoted = ({ stmt }: Execution) => executions.some((each) => each.stmt === stmt);
-  const isSetting = ({ path, writer: { step, stmt } }: Read) =>
-    step.told === 'boot' &&
-    sources.state.writesTo(packageOf(stmt.func), path.slice(1)).every((each) => each.stmt === stmt);
+  // A constructor is worth quoting only if it gives a field a value that other statements should have changed.
+  const isSetting = ({ path, writer: { step, stmt } }: Read) => {
+    const writers = sources.state.writesTo(packageOf(stmt.func), path.slice(1)).map((each) => each.stmt);
+    const names = stmt.text.includes(fieldsIn(path).at(-1)?.slice(1) ?? '');
+    return step.told === 'boot' && (!names || writers.every((each) => each === stmt));
+  };
   const reads = readsBehind(sources, executions, valuesAt).filter(
     (each) => !isBeside(each.writer) && !isQuoted(each.writer) && !isSetting(each),
   );

@@ -9,6 +9,9 @@ import { lastWriteBehind } from './last-write.ts';
 import { messageBefore } from './message-before.ts';
 import { executionOf, type Passage, type Subject, subjectOf, type Traced } from './passage.ts';
 
+/** A reply reaches its clerk within this time, unless the network delays it. */
+const NOTICED_MS = 100;
+
 /** The statement that is proved wrong, or else the way that the wrong step has taken through its function. */
 export function ofWrongStep(traced: Traced): Passage[] {
   const { full, sources } = traced;
@@ -36,6 +39,9 @@ export function ofKeyEvent(traced: Traced): Passage[] {
   const { keyEvents, decisiveEvents, run } = full.explanation;
   const event = decisiveEvents[0] ?? keyEvents.findLast(({ role }) => role !== 'before')?.event;
   const keyEvent = keyEvents.find((each) => each.event === event);
+  // No checker has named such a step. It is only the last one that touched the subject, and may be any that is long past.
+  const isPast = (full.failure?.atMs ?? 0) - (run.step(event)?.atMs ?? 0) > NOTICED_MS;
+  if (keyEvent?.isSupposed && keyEvent.role !== 'mistake' && !keyEvent.isCause && isPast) return [];
   const delivery = keyEvent && deliveryIn(sources.trace, keyEvent);
   const sides = keyEvent ? otherSide(traced, keyEvent) : [];
   const subject =

@@ -1,12 +1,15 @@
 import { describe, expect, test } from 'vitest';
+import { STYLE_BUGS } from '../../../reference/styles/bugs/index.ts';
 import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { labs } from '../../cli/in-process.ts';
+import { changedReference } from '../../go/changed-reference.ts';
 import { handout2026 } from '../../go/handout-2026.ts';
 import { hasGo } from '../../go/has-go.ts';
-import { buggyReference, inFile, readsLocally, votesTwice } from '../../scenario/search/buggy.ts';
+import { buggyReference, commitsOldTerms, inFile, readsLocally } from '../../scenario/search/buggy.ts';
+import { planted } from './explain-bug.ts';
 
-/** The first error of a report in a pipe, without line numbers and indentation. */
-async function errorOf(cwd: string, ...words: string[]): Promise<string> {
+/** A report in a pipe, without line numbers and indentation. */
+async function reportOf(cwd: string, ...words: string[]): Promise<string> {
   const { stdout } = await labs(['test', ...words, '--jobs', '1'], { cwd });
   return stdout.replaceAll(/(?<=\.(?:go|ts)):\d+(:\d+)?|(?<=^[> ]) *\d+(?= [│┆])/gm, '').replaceAll(/ +/g, ' ');
 }
@@ -18,14 +21,63 @@ describe('in TypeScript', () => {
       leader('Math.max(server.nextIndex[peer]! - 1, log.lastIncludedIndex);', 'server.nextIndex[peer]! - 1;'),
       leader('Math.max(server.nextIndex[peer]!, server.matchIndex[peer] + 1)', '0'),
     );
-    console.log(await errorOf(cwd, '2B/basic-agree', '--seeds', '1'));
+    const report = await reportOf(cwd, '2B/basic-agree', '--seeds', '1');
+    expect(report).toMatch(/const entry = this.entries.*\n.*index = -1.*\n> │ if \(entry === undefined\) throw/);
+    const [, peer] = /server.nextIndex\[(\d)\] last changed \d+ ms earlier:/.exec(report) ?? [];
+    expect(report).toMatch(/server.nextIndex\[peer\] = 0;\n │ ─+ becomes 0 \(was 1\)/);
+    expect(report).toContain(`after server ${peer}’s reply {term: 1, success: true} to AppendEntries`);
   });
 
-  test('a wrong step shows its way through the function, and the predicate that it has asked', async () => {
-    console.log(await errorOf(buggyReference(votesTwice), '2A/many-elections', '2A/swarm', '--seeds', '1'));
+  test('a wrong step without a place shows the predicate that its check has asked, with its values', async () => {
+    const report = await reportOf(buggyReference(commitsOldTerms), '2C/figure-8-commit', '--seeds', '1');
+    expect(report).toMatch(/in mayCommitByCounting\n(.*\n)*.*return index > 0;\n │ ───── 2\n/);
   });
 
-  test('a stale read shows the statement that has given it', async () => {
-    console.log(await errorOf(buggyReference(readsLocally), '3A/one-partition', '--seeds', '1'));
+  test('a step that no checker has named, and that is long past, is not quoted', async () => {
+    const report = await reportOf(buggyReference(readsLocally), '3A/one-partition', '--seeds', '1');
+    expect(report).toContain('a get completed on servers that cannot reach a majority');
+    expect(report).not.toContain('│');
+  });
+});
+
+describe.skipIf(!hasGo())('in WebAssembly', () => {
+  test('a snapshot that overtakes an entry shows both senders', async () => {
+    const { test: name, heartbeats: patches } = STYLE_BUGS.find(
+      ({ bug }) => bug === 'a snapshot is applied by a goroutine of its own',
+    );
+    const { folder } = planted({ solution: 'heartbeats', test: name, patches });
+    console.log(await reportOf(folder, name, '--course', '2022'));
+  });
+
+  test('a paused line is shown with what has changed meanwhile', async () => {
+    const cwd = changedReference({
+      'raft/replication.go': [
+        'go rf.appendEntries(peer, rf.appendEntriesArgs(peer, nil), rf.underway[peer])',
+        `go func(peer int) {
+            rf.mu.Lock() // the gap
+            args, call := rf.appendEntriesArgs(peer, nil), rf.underway[peer]
+            rf.mu.Unlock()
+            rf.appendEntries(peer, args, call)
+          }(peer)`,
+      ],
+    });
+    console.log(await reportOf(cwd, '2B/swarm'));
+  });
+});
+
+describe.skipIf(!hasGo() || whyNoNativeMachine())('in a native run', () => {
+  test('a panic has its operands, and the last write of the element behind them', async () => {
+    const cwd = handout2026({ 'raft1/replication.go': ['rf.nextIndex[peer] = index + 1', 'rf.nextIndex[peer] = 0'] });
+    console.log(await reportOf(cwd, 'TestBasicAgree3B', '--seeds', '1'));
+  });
+
+  test('a lock that is never released shows its holder and a waiter', async () => {
+    const cwd = handout2026({
+      'raft1/raft.go': [
+        'rf.mu.Unlock()\n\t\trf.applyCh <- msg\n\t\trf.mu.Lock()',
+        'make(chan bool) <- msg.CommandValid',
+      ],
+    });
+    console.log(await reportOf(cwd, 'TestBasicAgree3B', '--seeds', '1'));
   });
 });
