@@ -2,16 +2,17 @@
 
 import { optimiseEarly } from '../../base/engine-options.ts';
 import type { Originals } from '../../submission/go/go-test/originals.ts';
+import { wrongResultIn } from '../../testkit/key-value/wrong-result.ts';
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { clientOperations } from '../../testkit/servers/noted-run/client-operations.ts';
-import { wrongResultIn } from '../../testkit/servers/noted-run/wrong-result.ts';
-import type { OriginalRequest, OriginalRun } from './original-runner.ts';
+import type { BinaryRun } from './messages.ts';
+import type { OriginalRun } from './original-run.ts';
 
 /** Makes the run once, with a build and a kind of record, and perhaps only up to a virtual time. */
-export type RunOnce = (build: Originals, changes: Pick<OriginalRequest, 'records' | 'trial'>) => Promise<OriginalRun>;
+export type RunOnce = (build: Originals, changes: Pick<BinaryRun, 'records' | 'trial'>) => Promise<OriginalRun>;
 
 /** What the usual build has made of the run. */
-export type KnownRun = Pick<OriginalRun, 'digest' | 'events'>;
+type KnownRun = Pick<OriginalRun, 'digest' | 'events'>;
 
 /** The beginning of a run that has all the reasons of its failure. */
 interface Window {

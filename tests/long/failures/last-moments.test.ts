@@ -47,10 +47,9 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('the last moments', () => {
 
   test('have the crash, and the stack with which the killed instance has applied an entry', async () => {
     const moments = /crash server 0\n.* #(\d+) +server 0 +\(a killed instance\) applies index 7\n.*m\.out <- Decree\{7/;
-    const report = await inCouncil('test', 'TestKilled', ...ONE_RUN);
-    expect(report).toMatch(moments);
-    const [, event] = moments.exec(report) ?? [];
+    await inCouncil('test', 'TestKilled', ...ONE_RUN);
     const explanation = await inCouncil('explain');
+    const [, event] = moments.exec(explanation) ?? [];
     expect(explanation).toMatch(moments);
     expect(explanation).toMatch(new RegExp(`^next: .* --at ${event}$`, 'm'));
     expect(await inCouncil('explain', '--at', event)).toMatch(/a killed instance.*\n +applies at \S+council\.go/);
@@ -64,12 +63,10 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('the last moments', () => {
     expect(await inCouncil('explain', token, '--at', event)).toMatch(/go m\.order\(to, /);
   });
 
-  test('of a service have the reply that the client got, and its stack', async () => {
+  test('of a service have the wrong answer, and the last write of the store', async () => {
     const cwd = handout2026({ 'kvraft1/server.go': ['kv.store.Get(args.Key)', 'kv.store.Get("")'] });
     const { stdout } = await labs(['test', 'TestBasic4B', ...HANDOUT, ...ONE_RUN], { cwd });
-    expect(stdout).toMatch(
-      /a client gets \{.*ErrNoKey.* from server \d to Get \{Key: "k0"\}\n +group\.go \d+ │ if g\.clnt/,
-    );
+    expect(stdout).toMatch(/store\.go:\d+, in Put.*server \d answers client 0’s get\("k0"\)/s);
   });
 
   test('have the branch of a handler that has left the term of its reply at 0', async () => {

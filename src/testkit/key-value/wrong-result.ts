@@ -1,12 +1,12 @@
 import { HistoryError } from 'porcupine-ts';
-import { groupBy } from '../../../base/group-by.ts';
-import type { KvOperation, VersionedOperation } from '../../../checker/kv-history.ts';
-import { expectLinearizable } from '../../key-value/expect-linearizable.ts';
-import { expectVersionsLinearizable } from '../../key-value/versioned/expect-linearizable.ts';
-import { Inconclusive, PropertyViolated } from '../../lab-test/failure.ts';
-import type { RunRecord } from '../../lab-test/observed-run/run-record.ts';
-import type { RunFailure } from '../../lab-test/test-run.ts';
-import { type ClientOperation, clientOperations } from './client-operations.ts';
+import { groupBy } from '../../base/group-by.ts';
+import type { KvOperation, VersionedOperation } from '../../checker/kv-history.ts';
+import { Inconclusive, PropertyViolated } from '../lab-test/failure.ts';
+import type { RunRecord } from '../lab-test/observed-run/run-record.ts';
+import type { RunFailure } from '../lab-test/test-run.ts';
+import { type ClientOperation, clientOperations } from '../servers/noted-run/client-operations.ts';
+import { expectLinearizable } from './expect-linearizable.ts';
+import { expectVersionsLinearizable } from './versioned/expect-linearizable.ts';
 
 /** The types of the arguments of a key/value clerk's methods. */
 const SIGNATURES = /^(get string|put string,string(,number)?|append string,string)$/;
