@@ -66,12 +66,9 @@ describe('in a terminal', () => {
     expect(madeWith(failing, TERMINAL)).toEqual(FIRST_ROUND);
   });
 
-  test('an error without a place gets the port of the first failing test, and then a few stricter tests', () => {
+  test('an error without a place gets the port of the first failing test', () => {
     const both = { ...failing, 'TestManyElections3A 1': runWith('failed') };
-    expect(madeWith(both, { ...TERMINAL, seeksPlace: 'port' })).toEqual([...FIRST_ROUND, 're-election 1']);
-    const runOf = (each) => failing[nameOf(each)] ?? runWith('passed', 10_000);
-    const { made } = playAll(plan, { ...TERMINAL, seeksPlace: 'others' }, runOf);
-    expect(made.filter(({ test, seed }) => test.isExtra && seed === 1)).toHaveLength(3);
+    expect(madeWith(both, { ...TERMINAL, seeksPlace: true })).toEqual([...FIRST_ROUND, 're-election 1']);
   });
 
   test('a hang ends the round', () => {
@@ -86,7 +83,7 @@ describe('in a terminal', () => {
   });
 
   test('the port that looks for a place runs although the time is up', () => {
-    const { due } = after(failing, { ...TERMINAL, isOutOfTime: true, seeksPlace: 'port' });
+    const { due } = after(failing, { ...TERMINAL, isOutOfTime: true, seeksPlace: true });
     expect(due.map(nameOf)).toEqual(['re-election 1']);
   });
 
