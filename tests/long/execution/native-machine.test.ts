@@ -158,25 +158,18 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('the native ma
   });
 
   test('the types of a plugin do not change the random numbers of the program that opens it', async () => {
-    const folder = folderWith({
-      'go.mod': 'module it\n\ngo 1.22\n',
-      'apps/bare.go': 'package main\n\nvar V any\n',
-      'apps/typed.go': 'package main\n\nimport "container/list"\n\nvar V any = (*list.List)(nil)\n',
-      'it_test.go': `package it
-
-import ("fmt"; "math/rand"; "os"; "plugin"; "testing")
-
-func TestOpen(t *testing.T) {
-	if _, err := plugin.Open(os.Getenv("APP")); err != nil { t.Fatal(err) }
-	fmt.Println("drew", rand.Int())
-}
-`,
-    });
-    const request = { top: folder, folder: '.', machine: 'native', sandbox: findSandbox().sandbox } as const;
-    const tests = await Originals.build(request);
-    const drawnWith = async (app: string) =>
-      /drew \d+/.exec(outputOf(await sandboxed.run(tests, { name: 'TestOpen', seed: 1, env: { APP: app } })))[0];
-    expect(await drawnWith('apps/typed.so')).toBe(await drawnWith('apps/bare.so'));
+    async function drawnWith(app: string) {
+      const folder = folderWith({
+        'go.mod': 'module it\n\ngo 1.22\n',
+        'apps/app.go': `package main\n\n${app}\n`,
+        'it_test.go':
+          'package it\n\nimport ("math/rand"; "plugin"; "testing")\n\nfunc TestOpen(t *testing.T) { _, err := plugin.Open("apps/app.so"); t.Log("drew", rand.Int(), err) }\n',
+      });
+      const request = { top: folder, folder: '.', machine: 'native', sandbox: findSandbox().sandbox } as const;
+      const run = await sandboxed.run(await Originals.build(request), { name: 'TestOpen', seed: 1 });
+      return /drew \d+ <nil>/.exec(outputOf(run))[0];
+    }
+    expect(await drawnWith('import "testing"\n\nvar V any = new(testing.T)')).toBe(await drawnWith('var V any'));
   });
 
   test('code in C gets the real clock', async () => {
