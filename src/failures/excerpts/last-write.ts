@@ -48,13 +48,16 @@ export function lastWriteBehind({ sources, full, valuesAt }: Traced, executions:
   if (read === undefined) return [];
   const { reader, path, writer } = read;
   const isRemote = executions.every(({ step }) => step.node !== reader.step.node);
-  const name = `${showPath(path)}${isRemote ? ` of ${run.name(reader.step.node)}` : ''}`;
   const agoMs = Math.round(reader.step.atMs - writer.step.atMs);
   const when = agoMs < 1 ? 'just before' : `${showNumber(agoMs)} ms earlier`;
-  const lead = isRemote ? `The message was filled in on ${run.name(reader.step.node)}` : undefined;
+  // The field may have changed again since an earlier step has read it.
+  const reading = `${run.name(reader.step.node)} read ${showPath(path)} at ${showNumber(Math.round(reader.step.atMs))} ms`;
+  const isNow = executions.some(({ step }) => step === reader.step);
+  const lead = isNow ? `${showPath(path)} last changed ${when}` : `When ${reading}, it had last changed ${when}`;
+  const filled = isRemote ? `The message was filled in on ${run.name(reader.step.node)}` : undefined;
   return [
-    ...(isRemote || isBeside(reader) ? [{ lead, subjects: [subjectOf(reader)] } satisfies Passage] : []),
-    { lead: `${name} last changed ${when}`, subjects: [subjectOf(writer)], context: messageBefore(run, writer) },
+    ...(isRemote || isBeside(reader) ? [{ lead: filled, subjects: [subjectOf(reader)] } satisfies Passage] : []),
+    { lead, subjects: [subjectOf(writer)], context: messageBefore(run, writer) },
   ];
 }
 

@@ -4,12 +4,15 @@ import { asValue, fieldsOf } from '../own-code/variable.ts';
 import type { Sources } from '../slice/sources.ts';
 import type { Execution, Moment, Trace } from '../slice/trace.ts';
 import { isPrint } from '../source/is-print.ts';
-import { exprsOf, lastName, type Stmt } from '../source/syntax.ts';
+import type { Program } from '../source/program.ts';
+import { exprsOf, type Func, lastName, type Stmt } from '../source/syntax.ts';
 import { messageBefore } from './message-before.ts';
 import { type Passage, type Subject, subjectOf } from './passage.ts';
 
 /** A node's clock may drift, and a timer is a little late. */
 const SLACK = { factor: 1.2, ms: 2 } as const;
+/** A use inside a call counts as so many lines further away. */
+const CALL_LINES = 10;
 const CHANGES_MAX = 3;
 const VALUE_CHARS_MAX = 24;
 
@@ -20,7 +23,7 @@ export function passagesOfPause(pause: Pause, site: Subject, lead: string | unde
   if (sources === undefined || found === undefined) return [{ lead, subjects: [paused] }];
   const { trace, state } = sources;
   const { before, resumed } = found;
-  const distances = distancesOfFields(resumed.stmt);
+  const distances = distancesOfFields(trace.program, resumed.stmt);
   const changes = fieldsOf(trace.code.variables.at(resumed.step.node, resumed.step.event))
     .flatMap(([path]) => {
       const distance = distances.get(path.at(-1) ?? '');
@@ -44,11 +47,28 @@ export function passagesOfPause(pause: Pause, site: Subject, lead: string | unde
     : [own, { lead: meanwhile, subjects: [subjectOf(writer)], context: messageBefore(trace.run, writer) }];
 }
 
-/** The fields that a statement's function names, each with the number of lines from its nearest use to the statement. */
-function distancesOfFields({ func, line }: Stmt): Map<string, number> {
-  const uses = func.stmts.flatMap((stmt) =>
-    exprsOf(stmt).map((expr) => [`.${lastName(expr)}`, Math.abs(stmt.line - line)] as const),
-  );
+/**
+ * The fields that a statement's function names, each with the number of lines from its nearest use to the statement. A goroutine
+ * may rely on a check of the function that has started it, and a call uses the fields of its callee.
+ */
+function distancesOfFields(program: Program, { func, line }: Stmt): Map<string, number> {
+  const stmtsOf = ({ stmts, outer }: Func): Stmt[] => [
+    ...stmts,
+    ...(outer && !outer.func.isTopLevel ? stmtsOf(outer.func) : []),
+  ];
+  const uses = stmtsOf(func).flatMap((stmt) => {
+    const called = program.callsIn(stmt).flatMap((call) => program.calleesOf(stmt, call));
+    const distance = Math.abs(stmt.line - line);
+    const named = (stmts: readonly Stmt[], more: number) =>
+      stmts.flatMap(exprsOf).map((expr) => [`.${lastName(expr)}`, distance + more] as const);
+    return [
+      ...named([stmt], 0),
+      ...named(
+        called.flatMap(({ stmts }) => stmts),
+        CALL_LINES,
+      ),
+    ];
+  });
   return new Map(uses.sort((a, b) => b[1] - a[1]));
 }
 
@@ -66,8 +86,11 @@ function bothEnds(
   for (const resumed of steps.flatMap((step) => trace.executionsIn(step))) {
     const { func } = resumed.stmt;
     if (func.file !== file || resumed.stmt.line !== line || !beginsTurn(resumed)) continue;
-    const previous = trace.lastBefore(resumed, func.stmts, { isOwn: true });
-    if (previous === undefined || Math.abs(previous.step.atMs - atMs) > SLACK.ms) continue;
+    const own = trace.lastBefore(resumed, func.stmts, { isOwn: true });
+    // A goroutine that is paused before its first statement has no earlier one.
+    const start = func.body[0] === resumed.stmt ? trace.callerOf(resumed)?.execution : undefined;
+    const previous = [own, start].find((each) => each && Math.abs(each.step.atMs - atMs) <= SLACK.ms);
+    if (previous === undefined) continue;
     const above = func.stmts.filter((stmt) => stmt.line < line && !isPrint(stmt));
     const last = trace.lastBefore(trace.endOfTurn(previous), above, { isOwn: true });
     return { before: trace.endOfTurn(previous), last: last?.step === previous.step ? last : undefined, resumed };

@@ -1,16 +1,15 @@
+import { applyOrder } from '../../testkit/servers/properties.ts';
 import { mistakeIn } from '../explain/hint-from-explanation.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { GUESSES_MAX, type Suspect } from '../slice/suspect.ts';
-import { byTime, type Execution, endOf, type Trace } from '../slice/trace.ts';
+import { type Execution, endOf, type Trace } from '../slice/trace.ts';
 import { isHandouts } from '../source/is-handouts.ts';
+import type { Stmt } from '../source/syntax.ts';
 import { returnOfPredicate } from '../waits/executed-lines.ts';
 import { sameCallAs } from './excerpt-of.ts';
 import { lastWriteBehind } from './last-write.ts';
 import { messageBefore } from './message-before.ts';
 import { executionOf, type Passage, type Subject, subjectOf, type Traced } from './passage.ts';
-
-/** A reply reaches its clerk within this time, unless the network delays it. */
-const NOTICED_MS = 100;
 
 /** The statement that is proved wrong, or else the way that the wrong step has taken through its function. */
 export function ofWrongStep(traced: Traced): Passage[] {
@@ -39,9 +38,6 @@ export function ofKeyEvent(traced: Traced): Passage[] {
   const { keyEvents, decisiveEvents, run } = full.explanation;
   const event = decisiveEvents[0] ?? keyEvents.findLast(({ role }) => role !== 'before')?.event;
   const keyEvent = keyEvents.find((each) => each.event === event);
-  // No checker has named such a step. It is only the last one that touched the subject, and may be any that is long past.
-  const isPast = (full.failure?.atMs ?? 0) - (run.step(event)?.atMs ?? 0) > NOTICED_MS;
-  if (keyEvent?.isSupposed && keyEvent.role !== 'mistake' && !keyEvent.isCause && isPast) return [];
   const delivery = keyEvent && deliveryIn(sources.trace, keyEvent);
   const sides = keyEvent ? otherSide(traced, keyEvent) : [];
   const subject =
@@ -88,7 +84,7 @@ function behind(traced: Traced, execution: Execution): Passage[] {
     other.step === execution.step && trace.turnAt(other) === trace.turnAt(execution);
   const near = suspectsThatRan(traced, full.suspects.slice(0, GUESSES_MAX)).filter((each) => isInTurn(each.execution));
   // A mistake has no place if its check has asked a predicate, because either of the two may be wrong.
-  const checks = [execution, ...sameCallAs(trace, execution)].filter((each) => byTime(each, execution) <= 0);
+  const checks = [execution, ...sameCallAs(trace, execution)];
   const predicates = (full.stepPlace ? [] : checks).flatMap((each) => returnOfPredicate(trace, each) ?? []).slice(0, 1);
   const helpers = [...predicates.map((each) => ({ ...subjectOf(each), execution: each })), ...near];
   return [
@@ -97,24 +93,20 @@ function behind(traced: Traced, execution: Execution): Passage[] {
   ];
 }
 
-/** If two statements deliver to one service, the delivery before the wrong one is the other side of the conflict. */
+/** If messages reach a service out of order, the last delivery by another statement is the other side of the conflict. */
 function otherSide({ full, sources: { trace } }: Traced, wrong: KeyEvent): Passage[] {
-  const own = deliveryIn(trace, wrong);
-  const earlier = full.explanation.keyEvents.filter(({ event, node }) => event < wrong.event && node === wrong.node);
-  return (own === undefined ? [] : earlier).slice(-1).flatMap((each) => {
-    const execution = deliveryIn(trace, each);
-    if (execution === undefined || execution.stmt === own?.stmt) return [];
-    const context = messageBefore(trace.run, execution);
-    const { applies, installs: [snapshot] = [] } = trace.run.step(each.event) ?? {};
-    const what = snapshot && !applies ? `${trace.run.name(execution.step.node)} delivers the snapshot` : each.text;
-    return { lead: `Before that, ${what}`, subjects: [subjectOf(execution)], context } satisfies Passage;
-  });
+  const own = full.failure?.property === applyOrder.name ? deliveryIn(trace, wrong) : undefined;
+  const other = own && deliveryIn(trace, wrong, own.stmt);
+  const lead = 'Before that, another line has sent to the service';
+  return other ? [{ lead, subjects: [subjectOf(other)], context: messageBefore(trace.run, other) }] : [];
 }
 
 /** A send that had to wait for its receiver has begun in an earlier step. */
-function deliveryIn(trace: Trace, { event }: KeyEvent): Execution | undefined {
+function deliveryIn(trace: Trace, { event }: KeyEvent, except?: Stmt): Execution | undefined {
   const step = trace.run.step(event);
   if (step === undefined || !(step.applies ?? step.installs)) return undefined;
-  const sends = trace.program.stmts.filter((stmt) => trace.program.effectsOf(stmt).includes('apply'));
+  const sends = trace.program.stmts.filter(
+    (stmt) => stmt !== except && trace.program.effectsOf(stmt).includes('apply'),
+  );
   return trace.lastBefore(endOf(step), sends);
 }

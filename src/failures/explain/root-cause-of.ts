@@ -51,7 +51,9 @@ export function rootCauseOf(
   const [ofStep] = inFolder(full?.stepPlace && broken?.name !== 'export-fields' ? [full.stepPlace] : []);
   const name = ofStep && full?.stepPlace?.function;
   const place = placeOf(ofStep ?? own[0], name);
-  const stall = stallFacts(failure, full, { quote, inFolder }).slice(0, place ? 1 : undefined);
+  // Beside a proved place, idle goroutines say nothing unless the test has waited for them.
+  const waitsMax = failure.kind === 'liveness' || failure.cause === 'deadlock' || full?.stall.length ? 1 : 0;
+  const stall = stallFacts(failure, full, { quote, inFolder }).slice(0, place ? waitsMax : undefined);
   // A format without a place for a stall gets its lines, which prove no more than guesses do.
   const seen = stall.flatMap(({ lines }) => lines.map(({ role: _, ...line }) => line));
   const suspects = (full?.suspects ?? []).slice(0, stall.length > 0 ? LINES_MAX : undefined);

@@ -107,11 +107,11 @@ test('without hints, a cause has its lines, but neither the wrong step nor its r
   expect(text).not.toMatch(/hint|Figure 8/);
 });
 
-test('the report says that the code has printed, and obeys no control character in a quoted line', async () => {
+test('the report obeys no control character in a quoted line', async () => {
   const members = `console.log('hello'); setTimeout(() => { throw new Error('\u001b[2J'); }, 1); return ${IDLE_RAFT};`;
   const { text } = await report(folderWith({ 'raft.ts': raftModule(members) }), '2A/initial-election');
   expect(text).toMatch(/^raft\.ts:3:\d+: error: /m);
-  expect(text).toContain('That run has printed something');
+  expect(text).toContain('⟨U+001B⟩[2J');
   expect(text).not.toContain('\u001b');
 });
 

@@ -69,8 +69,9 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
       expect(running.slice(first).find((frame) => FOUND.test(frame))).toMatch(/error: .*hint .* of \d+ runs/s);
       const piped = await labs(['test', '--jobs', '1'], { cwd });
       expect(piped.stdout).toContain(`✓ ${PASSES_AFTER_DOUBT}\n  ✗ labs found`);
-      const summaryAndEnd = (report: string) => wordsOf(report.replace(/^(guess|>| +\d+ │).*/gm, ''));
-      expect(summaryAndEnd(screen.join('\n'))).toBe(summaryAndEnd(piped.stdout));
+      const essentials = piped.stdout.match(/^(\S*error: |\S+ error: | +[✓✗] |\d+ passed, ).*?(?= +[\d.]+ s$|$)/gm);
+      expect(essentials).toHaveLength(4);
+      for (const line of essentials) expect(wordsOf(screen.join('\n'))).toContain(wordsOf(line));
     },
   );
 

@@ -16,7 +16,7 @@ const MISTAKES = [
   [/^raft.ts:68:\d+: error: .*unhandled rejection[\s\S]*await sleep/m, '{ signal });', '{ signal }).catch(() => {});'],
   [/!this.#votedFor/, '!this.#votedFor', 'this.#votedFor === null'],
   [
-    /waits +raft.ts 53 │ const replies = await Promise.all.*since/,
+    /53 │ +const replies = await Promise.all(.*\n){0,2}.*→ waits since/,
     /const replies = await Promise.all\(others.map\(\(p\) => (.*)\)\);\n.*\n.*/,
     `let votes = 1;
     others.forEach(async (p) => {

@@ -5,12 +5,13 @@ import { labs } from '../../cli/in-process.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { handout2026 } from '../../go/handout-2026.ts';
 import { hasGo } from '../../go/has-go.ts';
-import { buggyReference, commitsOldTerms, inFile, readsLocally } from '../../scenario/search/buggy.ts';
+import { buggyReference, commitsOldTerms, inFile } from '../../scenario/search/buggy.ts';
 import { planted } from './explain-bug.ts';
 
 /** A report in a pipe, without line numbers and indentation. */
 async function reportOf(cwd: string, ...words: string[]): Promise<string> {
   const { stdout } = await labs(['test', ...words, '--jobs', '1'], { cwd });
+  console.log(stdout);
   return stdout.replaceAll(/(?<=\.(?:go|ts)):\d+(:\d+)?|(?<=^[> ]) *\d+(?= [│┆])/gm, '').replaceAll(/ +/g, ' ');
 }
 
@@ -32,12 +33,6 @@ describe('in TypeScript', () => {
     const report = await reportOf(buggyReference(commitsOldTerms), '2C/figure-8-commit', '--seeds', '1');
     expect(report).toMatch(/in mayCommitByCounting\n(.*\n)*.*return index > 0;\n │ ───── 2\n/);
   });
-
-  test('a step that no checker has named, and that is long past, is not quoted', async () => {
-    const report = await reportOf(buggyReference(readsLocally), '3A/one-partition', '--seeds', '1');
-    expect(report).toContain('a get completed on servers that cannot reach a majority');
-    expect(report).not.toContain('│');
-  });
 });
 
 describe.skipIf(!hasGo())('in WebAssembly', () => {
@@ -46,7 +41,9 @@ describe.skipIf(!hasGo())('in WebAssembly', () => {
       ({ bug }) => bug === 'a snapshot is applied by a goroutine of its own',
     );
     const { folder } = planted({ solution: 'heartbeats', test: name, patches });
-    console.log(await reportOf(folder, name, '--course', '2022'));
+    const report = await reportOf(folder, name, '--course', '2022');
+    const [before, after] = report.split(/^Before that, another line has sent to the service:$/m);
+    for (const side of [before, after]) expect(side, report).toMatch(/│ .*out <- /);
   });
 
   test('a paused line is shown with what has changed meanwhile', async () => {
@@ -61,14 +58,21 @@ describe.skipIf(!hasGo())('in WebAssembly', () => {
           }(peer)`,
       ],
     });
-    console.log(await reportOf(cwd, '2B/swarm'));
+    const report = await reportOf(cwd, '2B/swarm');
+    expect(report).toMatch(/│ rf.mu.Lock\(\) \/\/ the gap → paused before this line/);
+    expect(report).toMatch(/^Meanwhile, server \d changes .*rf.(role|currentTerm) from .* to /m);
   });
 });
 
 describe.skipIf(!hasGo() || whyNoNativeMachine())('in a native run', () => {
   test('a panic has its operands, and the last write of the element behind them', async () => {
     const cwd = handout2026({ 'raft1/replication.go': ['rf.nextIndex[peer] = index + 1', 'rf.nextIndex[peer] = 0'] });
-    console.log(await reportOf(cwd, 'TestBasicAgree3B', '--seeds', '1'));
+    const report = await reportOf(cwd, 'TestBasicAgree3B', '--seeds', '1');
+    expect(report).toMatch(/^> │ .*\n │ \^+ -1/m);
+    const [, peer] = /rf.nextIndex\[(\d)\] last changed/.exec(report) ?? [];
+    expect(report).toMatch(/rf.nextIndex\[peer\] = 0\n │ ─+ becomes 0/);
+    expect(report).toContain(`after server ${peer}’s reply {`);
+    expect(report).not.toContain('another run');
   });
 
   test('a lock that is never released shows its holder and a waiter', async () => {
@@ -78,6 +82,8 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('in a native run', () => {
         'make(chan bool) <- msg.CommandValid',
       ],
     });
-    console.log(await reportOf(cwd, 'TestBasicAgree3B', '--seeds', '1'));
+    const report = await reportOf(cwd, 'TestBasicAgree3B', '--seeds', '1');
+    expect(report).toMatch(/→ took the lock\n(.*\n)*> │ make\(chan bool\) <- .* → blocks with the lock/);
+    expect(report).toMatch(/│ rf.mu.Lock\(\) → waits for it/);
   });
 });

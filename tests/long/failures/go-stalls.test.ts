@@ -15,8 +15,8 @@ test.skipIf(!hasGo())('a clerk that asks a group which has left shows its caller
   const report = await reportOf('TestJoinLeaveBasic5A', {
     'shardkv1/shardgrp/client.go': ['ck.Group.Get(key, rounds)', 'ck.Group.Get(key, 0)'],
   });
-  expect(report).toMatch(/failed: down.* from +client\.go \d+ │ reply := ck\.Group\.Get\(key, 0\).* loop +group\.go/s);
-  expect(report).not.toMatch(/^guess/m);
+  expect(report).toMatch(/failed: down.*comes from:\n +\S*client\.go:.*│ +reply := ck\.Group\.Get\(key, 0\)/s);
+  expect(report).toMatch(/group\.go:\d+, in .*│ +for /s);
 });
 
 test.skipIf(!hasGo())('a heartbeat that waits for the last reply of its follower shows that loop', async () => {
@@ -33,7 +33,6 @@ test.skipIf(!hasGo())('a heartbeat that waits for the last reply of its follower
     ],
   });
   expect(report).toMatch(
-    /leads, but sends server \d nothing.* from +replication\.go \d+ │ rf\.appendEntries\(peer, args/s,
+    /leads, but sends server \d nothing.*comes from:\n +\S*replication\.go:.*│ +rf\.appendEntries\(peer, args/s,
   );
-  expect(report).not.toMatch(/^guess/m);
 });

@@ -121,7 +121,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
     const options = ['--machine', machine, '--seeds', '1', '--jobs', '1'];
     const { stdout: report } = await command('test', 'TestBacksAnybody', ...options);
     expect(report.includes('(not checked for data races')).toBe(!isWasm);
-    expect(/^\S+ error: .*?\n\n/ms.exec(report)?.[0]).toMatchInlineSnapshot(`
+    expect(/^\S+ error: .*?^ +fails .*?\n/ms.exec(report)?.[0]).toMatchInlineSnapshot(`
         "council/council.go:100:1: error: in Hear: server 2 votes for server 1, whose log ends with index 1 of term 1, although it has index 2 of term 1
         guess 104 │ last := len(m.book) - 1
         guess 105 │ isInformed := plea.LastEra > m.book[last].Era || plea.LastEra == m.book[last].Era && plea.Length >= last

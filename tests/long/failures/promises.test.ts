@@ -28,7 +28,7 @@ test('an aborted sleep is an unhandled rejection at its await, with the call tha
     ),
   );
   expect(screen).toMatch(/^raft.ts:4:3: error: server \d crashed: unhandled rejection: AbortError/m);
-  expect(screen).toContain('6 │ void beat();  → nothing handles the rejection');
+  expect(screen).toMatch(/6 │ +void beat\(\); {2}→ nothing handles the rejection/);
 });
 
 test.each([
@@ -64,7 +64,7 @@ test.each([
 ])('a promise that %s suggests the missing await', async (how, lines) => {
   const screen = await screenOf(raftWith(...lines));
   expect(screen).toContain(`raft.ts:2: a promise ${how}; is an await missing?`);
-  expect(screen).toContain(`2 │ ${lines[0]}`);
+  expect(screen.replaceAll(/│ +/g, '│ ')).toContain(`2 │ ${lines[0]}`);
 });
 
 test.each([
@@ -161,7 +161,7 @@ test.each([
   ['a clerk’s promise', 4, SERVICE('', '() => new Promise(() => {})')],
 ])('a hang shows %s', async (_, line, files) => {
   expect(await screenOf(files, 'test 2/reliable-put --seeds 1')).toMatch(
-    new RegExp(`waits +kvsrv.ts ${line} │ .* → since [\\d,]+ ms`),
+    new RegExp(`^ +${line} │ .*\\s→ waits since [\\d,]+ ms`, 'm'),
   );
 });
 

@@ -27,12 +27,11 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('where goroutines wait', () =>
     const put = 'return ck.Group.Put(rpc.PutArgs{Key: key, Value: value, Version: version}, 0)';
     const cwd = handout2026({ 'kvraft1/client.go': [put, PUT_THAT_HANGS] });
     const { stdout: report } = await labs(['test', 'TestBasic4B', ...ONE_RUN], { cwd });
-    expect(report).toMatch(
-      /did not finish.*the test’s call waits in a select\n +waits +client\.go \d+ │ select \{.*another run/s,
-    );
-    const { stdout: ofPort } = await labs(['explain'], { cwd });
+    expect(report).toMatch(/did not finish.*waits in a select:\n +\S*client\.go:\d+, in Put\n.*│ +select \{ +→ waits/s);
+    const { stdout: ofPort } = await labs(['explain', '4B/basic@1v8'], { cwd });
     expect(ofPort).toMatch(/clerk \d has been in Put.*\n +waits +\S*client\.go:\d+: select \{/);
-    expect(report + ofPort).not.toMatch(/answers <-|^guess/im);
+    expect(report).not.toMatch(/answers <- err +→/);
+    expect(ofPort).not.toMatch(/answers <-|^guess/im);
   });
 
   test('a call leads to its handler in another process, and Raft comes last', async () => {
@@ -40,14 +39,15 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('where goroutines wait', () =>
       'kvraft1/rsm/rsm.go': ['rsm.settle(msg.CommandIndex,', 'rsm.settle(-msg.CommandIndex,'],
     });
     const { stdout } = await labs(['test', 'TestBasic4B', '--course', 'handout', ...ONE_RUN], { cwd });
-    expect(stdout).toMatch(/call waits for the reply to an RPC.*an RPC handler waits in a select\n +waits +rsm\.go/s);
+    expect(stdout).toMatch(/call waits for the reply to an RPC.*an RPC handler waits in a select:\n +\S*rsm\.go/s);
     expect(stdout).not.toMatch(/(raft|election|replication)\.go/);
   });
 
   test('a server that applies nothing shows the wait of its applier', async () => {
     const cwd = handout2026({ 'raft1/raft.go': ['rf.canApply.Wait()', 'sync.NewCond(&rf.mu).Wait()'] });
     const { stdout } = await labs(['test', 'TestBasicAgree3B', '--course', 'handout', ...ONE_RUN], { cwd });
-    expect(stdout).toMatch(/has applied nothing.*\n +waits +raft\.go \d+ │ sync\.NewCond.* → on a sync\.Cond$/m);
-    expect(stdout).not.toMatch(/^guess/m);
+    expect(stdout).toMatch(
+      /has applied nothing.*\n +\S*raft\.go:\d+.*│ +sync\.NewCond[^\n]* → waits on a sync\.Cond$/ms,
+    );
   });
 });

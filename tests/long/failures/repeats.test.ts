@@ -27,7 +27,7 @@ test('a run that only repeats itself is stopped, is not called failed, and shows
   const { stdout, exitCode } = await labs(['test', STORM.scenario, '--course', '2022'], { cwd });
   expect(exitCode).toBe(4);
   expect(stdout).toMatch(/^note: the run only repeats itself/m);
-  expect(stdout).toMatch(/^ +answers +append-entries.ts \d+ │ if \(args.prevLogIndex < log.lastIncludedIndex\)/m);
+  expect(stdout).toMatch(/append-entries.ts:\d+, in .*│ +if \(args.prevLogIndex < log.lastIncludedIndex\)[^\n]*→ yes/s);
   expect(stdout).toMatch(/^0 passed, 0 failed, 1 skipped /m);
   expect(stdout).not.toContain('✗');
 
@@ -62,7 +62,7 @@ test.skipIf(!hasGo())('a task that is given out again and again stops two tests,
   const cwd = planted({ solution: 'go', test: '1', patches }).folder;
   const { stdout, exitCode } = await labs(['test', '1', '--course', '2022'], { cwd });
   expect(exitCode).toBe(4);
-  expect(stdout).toMatch(/worker \d has repeated itself.* loop +worker.go \d+ │ for /s);
+  expect(stdout).toMatch(/worker \d has repeated itself.*worker.go:\d+, in .*│ +for /s);
   expect(stdout).toMatch(/^ +tests +\S+ and 1 more test; no verdict/m);
   expect(stdout).toMatch(/– the course’s tests: \d+ skipped/);
   expect(stdout).toMatch(/^0 passed, 0 failed, \d+ skipped /m);

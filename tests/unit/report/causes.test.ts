@@ -142,13 +142,17 @@ test('only a run whose statements were searched counts as examined', () => {
   const explanation = { keyEvents: [], run: { record: {} } };
   const isExamined = (full) =>
     rootCauseOf({ kind: 'safety', stack: '' }, new SourceFiles(folderWith({})), full).isExamined;
-  expect([undefined, { explanation }, { explanation, code: {} }].map(isExamined)).toEqual([undefined, undefined, true]);
+  expect([undefined, { explanation, stall: [] }, { explanation, stall: [], code: {} }].map(isExamined)).toEqual([
+    undefined,
+    undefined,
+    true,
+  ]);
 });
 
 test('a crash stays apart from another error with the same wrong step', () => {
   const files = new SourceFiles(folderWith({ 'raft.go': 'truncate()\nsend()\n' }));
   const keyEvents = [{ role: 'mistake', rule: 'truncate-on-conflict', text: 'removes index 5' }];
-  const full = { stepPlace: { file: 'raft.go', line: 1 }, explanation: { keyEvents, run: { record: {} } } };
+  const full = { stepPlace: { file: 'raft.go', line: 1 }, stall: [], explanation: { keyEvents, run: { record: {} } } };
   const crash = { kind: 'crash', thrown: 'panic', stack: `at send (${files.pathOf('raft.go')}:2)` };
   const runs = [{ kind: 'safety', stack: '' }, crash, crash].map((each, place) =>
     failed(`2A/${place}`, rootCauseOf(each, files, place < 2 ? full : undefined).keys),
