@@ -109,7 +109,10 @@ describe.runIf(hasGo() && HAS_TERMINAL && MACHINES.includes('native'))('in a ter
     const cwd = lockHandout(['Acquire() {', 'Acquire() {\npanic("early")']);
     const tests = readFileSync(join(cwd, 'lock_test.go'), 'utf8');
     const endless = 'TestManyClientsUnreliable(t *testing.T) {';
-    writeFileSync(join(cwd, 'lock_test.go'), tests.replace(endless, `${endless}\nfor n := 0; n >= 0; n %= 2 { n++ }`));
+    writeFileSync(
+      join(cwd, 'lock_test.go'),
+      tests.replace(endless, `${endless}\nfor n := 0; n >= 0; n %= 2 { n++ }\n`),
+    );
     const screen = (await smallTerminal('labs test --jobs 1', cwd).screen()).join('\n');
     expect(screen).toMatch(/lock\.go:\d+:\d+: error: .*early.*at least 1 of the course’s 2 tests fails/s);
     expect(screen).not.toMatch(/another run|CPU/);
