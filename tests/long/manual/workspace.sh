@@ -8,5 +8,6 @@ cp -r "$CLONE"/reference/labs/raft "$CLONE"/reference/labs/raft.ts .
 echo "{ \"version\": 1, \"course\": \"${year:-2022}\" }" > grading.config.json
 case $bug in
   vote) sed -i 's/if (lastLogTerm !== server.log.lastTerm) return .*/if (lastLogTerm > server.log.lastTerm) return true;/' raft/request-vote.ts ;;
+  kept-vote) sed -i '/^  server.votedFor = null;/d' raft/roles.ts ;;
   *) echo "there is no bug '$bug' in workspace.sh"; exit 2 ;;
 esac
