@@ -48,7 +48,7 @@ function labelUnder(row: string, values: readonly ExpressionValue[], { room, isP
   if (first === undefined || at < 0) return undefined;
   const underline =
     ' '.repeat(stringWidth(row.slice(0, at))) + (isPlace ? '^' : '─').repeat(stringWidth(first.expression));
-  const label = `${underline} ${first.isAssigned ? 'becomes ' : ''}${first.value}${others.length > 0 ? `, with ${listOf(others)}` : ''}`;
+  const label = `${underline} ${first.isAssigned ? 'becomes ' : ''}${first.value}${others.length > 0 ? `${others.some(isComparison) ? ';' : ', with'} ${listOf(others)}` : ''}`;
   return stringWidth(label) <= room ? label : undefined;
 }
 
@@ -59,9 +59,12 @@ function positionOf(expression: string, row: string): number {
   return -1;
 }
 
+function isComparison({ expression }: ExpressionValue): boolean {
+  return / [=!<>]/.test(expression);
+}
+
 function listOf(values: readonly ExpressionValue[]): string {
-  const verbOf = ({ isAssigned, expression }: ExpressionValue) =>
-    isAssigned ? 'becomes' : / [=!<>]/.test(expression) ? 'is' : '=';
+  const verbOf = (each: ExpressionValue) => (each.isAssigned ? 'becomes' : isComparison(each) ? 'is' : '=');
   return values.map((each) => `${each.expression} ${verbOf(each)} ${each.value}`).join(', ');
 }
 

@@ -17,11 +17,14 @@ type KnownRun = Pick<OriginalRun, 'digest' | 'events'>;
 /** The beginning of a run that has all the reasons of its failure. */
 interface Window {
   endMs: number;
+  hasWrongResult?: true;
   isShownIn(record: RunRecord): boolean;
 }
 
 /** A shorter run is traced whole, in about a second. */
 const LONG_RUN_EVENTS = 10_000;
+/** Tracing a service for longer costs more than building its port, whose checks also notice a wrong result sooner. */
+const LATE_RESULT_EVENTS = 15_000;
 const AFTER_FAILURE_MS = 1;
 /** After a wrong result, the operations that were concurrent with it get so long to end. */
 const AFTER_WRONG_MS = 200;
@@ -38,7 +41,7 @@ const SLOW_CALL_MS = 1_000;
  */
 export async function traceNatively(
   { usual, traced }: Record<'usual' | 'traced', Originals>,
-  { known, mayEndEarly }: { known: KnownRun; mayEndEarly: boolean },
+  { known, mayEndEarly, hasFallback }: { known: KnownRun; mayEndEarly: boolean; hasFallback: boolean | undefined },
   runOnce: RunOnce,
 ): Promise<OriginalRun | undefined> {
   // A build with added prints is traced itself. Whoever has added them compares the digests.
@@ -52,6 +55,9 @@ export async function traceNatively(
     const window = windowOf(survey);
     const endsEarly = window !== undefined && window.endMs < failedAtMs;
     const trial = { listsHolds: false, limitMs: endsEarly ? window.endMs : failedAtMs + AFTER_FAILURE_MS };
+    const events = known.events * Math.min(1, trial.limitMs / survey.virtualMs);
+    if (hasFallback && window?.hasWrongResult && events > LATE_RESULT_EVENTS)
+      return { ...survey, end: { ...survey.end, record: undefined } };
     if (trial.limitMs < survey.virtualMs) {
       const part = await runOnce(traced, { records: 'steps', trial });
       if (usual !== traced && !isSame(part, await runOnce(usual, { records: undefined, trial }))) return undefined;
@@ -72,7 +78,11 @@ function windowOf({ failure, end: { record } }: OriginalRun): Window | undefined
   if (evidence.length > 0) {
     const last = Math.max(...evidence.map(({ event }) => event));
     const wrongAtMs = record.steps.findLast(({ event }) => event <= last)?.atMs ?? record.endMs;
-    return { endMs: wrongAtMs + AFTER_WRONG_MS, isShownIn: (part) => wrongResultIn(part) !== undefined };
+    return {
+      endMs: wrongAtMs + AFTER_WRONG_MS,
+      hasWrongResult: true,
+      isShownIn: (part) => wrongResultIn(part) !== undefined,
+    };
   }
   if (failure.kind !== 'liveness' || !hasPendingCall(record)) return undefined;
   // From then on, every call that takes long is known never to return.

@@ -35,7 +35,9 @@ function ofFact({ text, lines }: StallFact, { files }: Known, traced: Traced | u
   );
   const main = subjects.findLast(({ execution }) => execution?.outcome !== undefined) ?? subjects[0];
   if (main === undefined) return [];
-  const others = subjects.filter((each) => each !== main);
+  // Further stacks are those of a server's other goroutines, which mostly sleep.
+  const waiter = subjects.find(({ role }) => role === 'waits');
+  const others = subjects.filter((each) => each !== main && (each.role !== 'waits' || each === waiter));
   return [
     { lead: text, subjects: [main] },
     ...others.map((each): Passage => {

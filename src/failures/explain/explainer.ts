@@ -4,7 +4,7 @@ import type { RootCause } from '../../testkit/lab-test/root-cause.ts';
 import { SourceFiles } from '../own-code/source-files.ts';
 import type { FullExplanation } from './explain-run.ts';
 import { type Examined, KeptExplanations } from './kept-explanations.ts';
-import { type Depth, type RunToExplain, recordFor } from './record-for.ts';
+import { boundsFor, type Depth, type RunToExplain, recordFor } from './record-for.ts';
 
 /** The part of an explanation that a report shows. */
 export interface ExplainedCause {
@@ -33,8 +33,10 @@ export class Explainer {
 
   /** Undefined if the run cannot be repeated or read. */
   async causeOf(subject: RunToExplain, depth: Depth): Promise<ExplainedCause | undefined> {
-    if (this.kept.get(subject, depth) === undefined) await this.explain(subject, depth);
-    return this.kept.get(subject, depth);
+    const { ports = [] } = subject.plannedRun.test;
+    const bounds = { ...boundsFor(subject), ...(ports.length > 0 && { hasFallback: true }) };
+    if (this.kept.get(subject, depth) === undefined) await this.explain(subject, depth, bounds);
+    return this.kept.get<ExplainedCause | null>(subject, depth) ?? undefined;
   }
 
   /** Explains a run anew, and keeps its cause. */
@@ -43,6 +45,8 @@ export class Explainer {
     const { plannedRun, failure } = subject;
     const recorded = await recordFor(subject, this.runner, { depth, bounds });
     const record = recorded?.observations.record;
+    // A run that was left to its port would be left to it again.
+    if (recorded !== undefined && record === undefined && bounds?.hasFallback) this.kept.set(subject, depth, null);
     if (recorded === undefined || record === undefined) return undefined;
     // A command that finds all its explanations in the cache does without the parser.
     const [{ explainRun }, { rootCauseOf }] = [await import('./explain-run.ts'), await import('./root-cause-of.ts')];

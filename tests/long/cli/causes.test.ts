@@ -38,10 +38,19 @@ test('two mistakes are two entries, and the one to fix first comes last', async 
     raft/leader.ts:126:3: error: server 3 applies index 2, an entry from term 1, as leader of term 4 (fails 1 test; labs explain 2)
 
     mapreduce/run-reduce.ts:14:9: error: worker 1 crashed: Error: not written yet
-    >               14 │ throw new Error('not written yet');
-    guess worker.ts 23 │ case 'reduce':  → yes
-    guess worker.ts 24 │ await runReduce(env, assignment);
-      actual    Error: not written yet
+
+       6 │   env: WorkerEnv,
+       7 │   { number, nMap }: Extract<Assignment, { task: 'reduce' }>,
+       8 │ ): Promise<void> {
+       9 │   const values = await readValues(env, number, nMap);
+      10 │   let output = '';
+      11 │   for (const key of [...values.keys()].sort()) {
+      12 │     output += \`\${key} \${await env.reduce(key, values.get(key) as string[])}\\n\`;
+      13 │   }
+    > 14 │   throw new Error('not written yet');
+      15 │ }
+      on worker 1 at 1,157 ms
+
       fails     1/wc; costs 1 point
 
     All parts together   2 of 5 points
@@ -79,7 +88,7 @@ test('the report says what an edit has fixed and broken, and a passing part is s
   const cwd = buggyReference(reduceThrows);
   await report(cwd, ...TESTS);
   cpSync(buggyReference(commitsOldTermsInline), cwd, { recursive: true });
-  expect((await report(cwd, ...TESTS)).text).toMatch(/\nfixed: \S*wc\nnew: 2C\/figure-8-commit\n/);
+  expect((await report(cwd, ...TESTS)).text).toMatch(/\nfixed: \S*wc; new: 2C\/figure-8-commit\n/);
   cpSync(packagePath('reference', 'labs'), cwd, { recursive: true });
   expect((await report(cwd, '2C/figure-8-commit', '--seed', '2')).text).not.toContain('fixed:');
   expect((await report(cwd, '2A')).text).toMatchInlineSnapshot(`

@@ -11,7 +11,6 @@ import { planted } from './explain-bug.ts';
 /** A report in a pipe, without line numbers and indentation. */
 async function reportOf(cwd: string, ...words: string[]): Promise<string> {
   const { stdout } = await labs(['test', ...words, '--jobs', '1'], { cwd });
-  console.log(stdout);
   return stdout.replaceAll(/(?<=\.(?:go|ts)):\d+(:\d+)?|(?<=^[> ]) *\d+(?= [│┆])/gm, '').replaceAll(/ +/g, ' ');
 }
 

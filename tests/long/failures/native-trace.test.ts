@@ -84,6 +84,16 @@ describe.skipIf(lacksMachine)('the trace of a native service', () => {
     `);
   });
 
+  test('is left out if a port can explain a wrong result that comes late', async () => {
+    const recordOf = async (name: string) => {
+      const known = await runner.run(built, { seed: 1, name });
+      const bounds = { known, mayEndEarly: true, hasFallback: true };
+      return (await runner.run(built, { seed: 1, name, records: 'steps', bounds })).end.record;
+    };
+    expect((await recordOf('TestLateComplaint'))?.code).toBeDefined();
+    expect(await recordOf('TestLateLoss')).toBeUndefined();
+  });
+
   test('finds no wrong result if a client has a method that may write unseen', async () => {
     const { full } = await traced(built, top, { name: 'TestCleared' });
     expect([full.code !== undefined, full.explanation.keyEvents]).toEqual([true, []]);

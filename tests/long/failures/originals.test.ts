@@ -121,19 +121,18 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
     const options = ['--machine', machine, '--seeds', '1', '--jobs', '1'];
     const { stdout: report } = await command('test', 'TestBacksAnybody', ...options);
     expect(report.includes('(not checked for data races')).toBe(!isWasm);
-    expect(/^\S+ error: .*?^ +fails .*?\n/ms.exec(report)?.[0]).toMatchInlineSnapshot(`
-        "council/council.go:100:1: error: in Hear: server 2 votes for server 1, whose log ends with index 1 of term 1, although it has index 2 of term 1
-        guess 104 │ last := len(m.book) - 1
-        guess 105 │ isInformed := plea.LastEra > m.book[last].Era || plea.LastEra == m.book[last].Era && plea.Length >= last
-        guess 106 │ if plea.Era == m.era && m.backs < 0 && (isInformed || flaw == "backs anybody" || flaw == "obscure") {  → yes
-          result    decree 3 is missing
-          where     at council.sit (council/council_test.go:37)
-                    at council.TestBacksAnybody (council/council_test.go:43)
-          hint      vote only for a candidate whose log is at least as up-to-date as your whole log: the higher last term wins, and if those are equal, the longer log (Raft §5.4.1)
-          fails     council/TestBacksAnybody; costs 1 point
-
-        "
-      `);
+    expect(report).toContain(
+      'council/council.go:100:1: error: in Hear: server 2 votes for server 1, whose log ends with index 1 of term 1, although it has index 2 of term 1',
+    );
+    expect(report).toMatch(/106 │ +if plea.Era == m.era .* → yes\n.*flaw == "backs anybody" is true/);
+    expect(report).toMatch(/^ +on server 2 at [\d,]+ ms, after Hear \{.*Length: 1, LastEra: 1\} from server 1$/m);
+    expect(/^ +result .*?^ +fails .*?$/ms.exec(report)?.[0].split('\n')).toEqual([
+      '  result    decree 3 is missing',
+      '  where     at council.sit (council/council_test.go:37)',
+      '            at council.TestBacksAnybody (council/council_test.go:43)',
+      expect.stringMatching(/^ +hint +vote only for a candidate whose log is at least as up-to-date/),
+      '  fails     council/TestBacksAnybody; costs 1 point',
+    ]);
   });
 
   test('the run has a page', async () => {

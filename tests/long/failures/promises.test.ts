@@ -173,7 +173,7 @@ for await (const line of createInterface({ input: process.stdin })) {
   console.log(JSON.stringify({ src: dest, dest: src, body: { type: 'init_ok', in_reply_to: body.msg_id } }));
 }`;
   expect(await screenOf({ 'echo.mjs': main }, 'test 1 --course gossip-glomers --seeds 1')).toMatch(
-    /waits +echo.mjs 4 │/,
+    /^ +4 │ .*\s→ waits/m,
   );
 });
 

@@ -26,8 +26,8 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('where goroutines wait', () =>
   test('a clerk waits in its select on both machines, and not at the send of a goroutine that has ended', async () => {
     const put = 'return ck.Group.Put(rpc.PutArgs{Key: key, Value: value, Version: version}, 0)';
     const cwd = handout2026({ 'kvraft1/client.go': [put, PUT_THAT_HANGS] });
-    const { stdout: report } = await labs(['test', 'TestBasic4B', ...ONE_RUN], { cwd });
-    expect(report).toMatch(/did not finish.*waits in a select:\n +\S*client\.go:\d+, in Put\n.*│ +select \{ +→ waits/s);
+    const { stdout: report } = await labs(['test', 'TestBasic4B', '--course', 'handout', ...ONE_RUN], { cwd });
+    expect(report).toMatch(/did not finish.*client\.go:\d+, in Put\n.*│ +select \{ +→ waits/s);
     const { stdout: ofPort } = await labs(['explain', '4B/basic@1v8'], { cwd });
     expect(ofPort).toMatch(/clerk \d has been in Put.*\n +waits +\S*client\.go:\d+: select \{/);
     expect(report).not.toMatch(/answers <- err +→/);
@@ -46,8 +46,8 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('where goroutines wait', () =>
   test('a server that applies nothing shows the wait of its applier', async () => {
     const cwd = handout2026({ 'raft1/raft.go': ['rf.canApply.Wait()', 'sync.NewCond(&rf.mu).Wait()'] });
     const { stdout } = await labs(['test', 'TestBasicAgree3B', '--course', 'handout', ...ONE_RUN], { cwd });
-    expect(stdout).toMatch(
-      /has applied nothing.*\n +\S*raft\.go:\d+.*│ +sync\.NewCond[^\n]* → waits on a sync\.Cond$/ms,
-    );
+    expect(stdout).toMatch(/applies nothing\n\n.*wait on a sync\.Cond:\n +\S*raft\.go:\d+, in applier\n/);
+    expect(stdout).toMatch(/│ +sync\.NewCond.* → waits/);
+    expect(stdout).not.toContain('waits in time.Sleep');
   });
 });

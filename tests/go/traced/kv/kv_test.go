@@ -35,6 +35,15 @@ func TestLateComplaint(t *testing.T) {
 	t.Errorf("got %q", got)
 }
 
+func TestLateLoss(t *testing.T) {
+	ck, _ := twoClerks()
+	for i := 0; i < 6000; i++ {
+		ck.Put("kept", fmt.Sprint(i))
+	}
+	ck.Put("lost", "1")
+	t.Errorf("got %q", ck.Get("lost"))
+}
+
 func TestCleared(t *testing.T) {
 	ck, _ := twoClerks()
 	ck.Put("kept", "1")
