@@ -155,7 +155,10 @@ function assignedBy(trace: Trace, { step, stmt }: Execution): ExpressionValue[] 
 function telling(all: readonly ExpressionValue[], isSubject: boolean): ExpressionValue[] {
   const distinct = uniqueBy(all, ({ expression }) => expression);
   const short = distinct.filter(({ value, isAssigned }) => value.length <= SHORT_CHARS || (isAssigned && isSubject));
-  const kept = short.length > 0 || !isSubject ? short : distinct;
+  const kept =
+    short.length > 0 || !isSubject
+      ? short
+      : distinct.filter(({ value }) => !value.startsWith('{') || value.length <= VALUE_CHARS_MAX);
   // `next[peer]` says more than `peer`.
   const outer = kept.filter(({ expression }) => expression.includes(`[${kept[0]?.expression}]`)).slice(0, 1);
   return [...new Set([...outer, ...kept])].slice(0, VALUES_MAX).map((each) => ({

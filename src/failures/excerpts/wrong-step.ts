@@ -38,6 +38,8 @@ export function ofKeyEvent(traced: Traced): Passage[] {
   const { keyEvents, decisiveEvents, run } = full.explanation;
   const event = decisiveEvents[0] ?? keyEvents.findLast(({ role }) => role !== 'before')?.event;
   const keyEvent = keyEvents.find((each) => each.event === event);
+  // A server that does nothing after its start has no statement to show for that.
+  if (run.step(event)?.told === 'boot' && !run.step(event)?.isRestart) return [];
   const delivery = keyEvent && deliveryIn(sources.trace, keyEvent);
   const sides = keyEvent ? otherSide(traced, keyEvent) : [];
   const subject =
