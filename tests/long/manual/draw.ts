@@ -33,7 +33,8 @@ export async function draw(terminal: Terminal, path: string, options: Step['opti
     );
     // The search goes on while the page is open.
     const text = terminal.stable(`${texts.join('\n')}\n`).replaceAll(/^\s*(Search: .*\n\s*)?/gm, '');
-    await expect(text).toMatchFileSnapshot(
+    // The verdict after an early stop depends on how many tests ended within a real second.
+    await expect(screen ? text.replace(/^✗ .*?(?=^next:)/ms, '') : text).toMatchFileSnapshot(
       packagePath('tests', 'fixtures', 'pictures', `${basename(path, '.png')}.txt`),
     );
     if (expect.getState().snapshotState.snapshotUpdateState === 'all') await (crop ? shown : page).screenshot({ path });
