@@ -56,27 +56,6 @@ describe('labs init', () => {
     expect(exitCode).toBe(1);
     expect(stable(stdout, workspace)).toMatchInlineSnapshot(`
       "error: server 0 starts and never sends an RPC
-
-      That step runs these lines:
-        raft.ts:32, in MyRaft
-        31 │ constructor(env: RaftEnv) {
-        32 │   this.env = env;
-           │              ─── {peers: [{call: …}, {call: …}, {call: ……tateSize: …, snapshotSize: …}, apply: …}
-        34 │ }
-        on server 0 at 0 ms
-
-        raft.ts:6, in makeRaft
-         5 │ export function makeRaft(env: RaftEnv): Raft {
-         6 │   return new MyRaft(env);
-           │                     ─── {peers: [{call: …}, {call: …}, {call: ……tateSize: …, snapshotSize: …}, apply: …}
-         7 │ }
-
-        raft.ts:47, in getState
-        46 │ getState(): RaftState {
-        47 │   return { term: this.currentTerm, isLeader: this.isLeader };
-           │                  ──────────────── 0, with this.isLeader = false
-        48 │ }
-
         result    no leader was elected
         hint      a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)
         fails     TestInitialElection2A; costs 2 points

@@ -24,7 +24,9 @@ test('a long comparison shows its first difference, also if the tester’s messa
   const moment = { atMs: 1, event: 1 };
   reports.hear(moment, ['log', `wanted:\n${appends(0, 2_000)}\n, got\n${appends(0, 901)}${appends(900, 2_000)}\n`]);
   reports.hear(moment, ['fail', 'TestAppend']);
-  expect(headlineOf(reports.report.failure?.message ?? '')).toMatchInlineSnapshot(`"wanted: … 898 yx 899 yx 900 yx 901 yx 902 yx 903 yx 904 y… , got … 898 yx 899 yx 900 yx 900 yx 901 yx 902 yx 903 y…"`);
+  expect(headlineOf(reports.report.failure?.message ?? '')).toMatchInlineSnapshot(
+    `"wanted: … 898 yx 899 yx 900 yx 901 yx 902 yx 903 yx 904 y… , got … 898 yx 899 yx 900 yx 900 yx 901 yx 902 yx 903 y…"`,
+  );
 });
 
 test('a value that lacks its end is shown with its true end', () => {

@@ -181,7 +181,5 @@ test('the tester’s message keeps the values that it puts on lines of their own
   expect(headlineOf('get wrong value, key 0, wanted:\nx 0 1 y\n, got\nx 0 2 y\n')).toBe(
     'get wrong value, key 0, wanted: x 0 1 y , got x 0 2 y',
   );
-  expect(headlineOf(`wanted:\n${'x'.repeat(900)}1\n, got\n${'x'.repeat(900)}2`)).toMatch(
-    /^wanted: …x+1 , got …x+2$/,
-  );
+  expect(headlineOf(`wanted:\n${'x'.repeat(900)}1\n, got\n${'x'.repeat(900)}2`)).toMatch(/^wanted: …x+1 , got …x+2$/);
 });
