@@ -35,10 +35,19 @@ export function passagesOfPause(pause: Pause, site: Subject, lead: string | unde
     })
     .sort((a, b) => a.distance - b.distance)
     .slice(0, CHANGES_MAX);
-  const own: Passage = {
-    lead,
-    subjects: [{ ...paused, execution: resumed }, ...(found.last ? [subjectOf(found.last)] : [])],
-  };
+  // The goroutine may go on with what this statement has seen before the pause.
+  const isStale = (stmt: Stmt) =>
+    stmt.line < site.line &&
+    !isPrint(stmt) &&
+    exprsOf(stmt).some((expr) => changes.some(({ path }) => path.at(-1) === `.${lastName(expr)}`));
+  const [check] = stmtsAround(resumed.stmt.func)
+    .filter(isStale)
+    .sort((a, b) => b.line - a.line);
+  const earlier = [
+    ...(found.last ? [subjectOf(found.last)] : []),
+    ...(check ? [{ file: site.file, line: check.line }] : []),
+  ];
+  const own: Passage = { lead, subjects: [{ ...paused, execution: resumed }, ...earlier] };
   if (changes[0] === undefined) return [own];
   const meanwhile = `Meanwhile, ${trace.run.name(resumed.step.node)} changes ${changes.map(({ text }) => text).join(', and ')}`;
   const writer = state.writerOf(resumed, changes[0].path);
@@ -47,16 +56,14 @@ export function passagesOfPause(pause: Pause, site: Subject, lead: string | unde
     : [own, { lead: meanwhile, subjects: [subjectOf(writer)], context: messageBefore(trace.run, writer) }];
 }
 
-/**
- * The fields that a statement's function names, each with the number of lines from its nearest use to the statement. A goroutine
- * may rely on a check of the function that has started it, and a call uses the fields of its callee.
- */
+/** A goroutine may rely on a check of the function that has started it. */
+function stmtsAround({ stmts, outer }: Func): Stmt[] {
+  return [...stmts, ...(outer && !outer.func.isTopLevel ? stmtsAround(outer.func) : [])];
+}
+
+/** The fields that a statement's function and its callees name, each with the number of lines from its nearest use. */
 function distancesOfFields(program: Program, { func, line }: Stmt): Map<string, number> {
-  const stmtsOf = ({ stmts, outer }: Func): Stmt[] => [
-    ...stmts,
-    ...(outer && !outer.func.isTopLevel ? stmtsOf(outer.func) : []),
-  ];
-  const uses = stmtsOf(func).flatMap((stmt) => {
+  const uses = stmtsAround(func).flatMap((stmt) => {
     const called = program.callsIn(stmt).flatMap((call) => program.calleesOf(stmt, call));
     const distance = Math.abs(stmt.line - line);
     const named = (stmts: readonly Stmt[], more: number) =>
@@ -88,9 +95,12 @@ function bothEnds(
     if (func.file !== file || resumed.stmt.line !== line || !beginsTurn(resumed)) continue;
     const own = trace.lastBefore(resumed, func.stmts, { isOwn: true });
     // A goroutine that is paused before its first statement has no earlier one.
-    const start = func.body[0] === resumed.stmt ? trace.callerOf(resumed)?.execution : undefined;
+    const start = func.body[0] === resumed.stmt && hold.ms > 0 ? trace.callerOf(resumed)?.execution : undefined;
     const previous = [own, start].find((each) => each && Math.abs(each.step.atMs - atMs) <= SLACK.ms);
     if (previous === undefined) continue;
+    // Other goroutines pass the line without a pause.
+    const leastMs = hold.untilMessage ? 0 : hold.ms / SLACK.factor - SLACK.ms;
+    if (hold.ms > 0 && (previous.step === resumed.step || resumed.step.atMs - atMs < leastMs)) continue;
     const above = func.stmts.filter((stmt) => stmt.line < line && !isPrint(stmt));
     const last = trace.lastBefore(trace.endOfTurn(previous), above, { isOwn: true });
     return { before: trace.endOfTurn(previous), last: last?.step === previous.step ? last : undefined, resumed };

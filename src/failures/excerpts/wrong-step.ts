@@ -107,8 +107,12 @@ function otherSide({ full, sources: { trace } }: Traced, wrong: KeyEvent): Passa
 function deliveryIn(trace: Trace, { event }: KeyEvent, except?: Stmt): Execution | undefined {
   const step = trace.run.step(event);
   if (step === undefined || !(step.applies ?? step.installs)) return undefined;
-  const sends = trace.program.stmts.filter(
-    (stmt) => stmt !== except && trace.program.effectsOf(stmt).includes('apply'),
+  const sends = trace.program.stmts
+    .filter((stmt) => trace.program.effectsOf(stmt).includes('apply'))
+    // Go records lines, so a send within `go func() { … }()` shows as that statement.
+    .map((stmt) => (stmt.func.outer?.line === stmt.line && trace.isSilent(stmt) ? stmt.func.outer : stmt));
+  return trace.lastBefore(
+    endOf(step),
+    sends.filter((stmt) => stmt !== except),
   );
-  return trace.lastBefore(endOf(step), sends);
 }

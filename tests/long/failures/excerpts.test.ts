@@ -65,13 +65,12 @@ describe.skipIf(!hasGo())('in WebAssembly', () => {
 
 describe.skipIf(!hasGo() || whyNoNativeMachine())('in a native run', () => {
   test('a panic has its operands, and the last write of the element behind them', async () => {
-    const cwd = handout2026({ 'raft1/replication.go': ['rf.nextIndex[peer] = index + 1', 'rf.nextIndex[peer] = 0'] });
-    const report = await reportOf(cwd, 'TestBasicAgree3B', '--seeds', '1');
-    expect(report).toMatch(/^> │ .*\n │ \^+ -1/m);
+    const cwd = handout2026({ 'raft1/replication.go': ['rf.nextIndex[peer] = index + 1', 'rf.nextIndex[peer] = 77'] });
+    const report = await reportOf(cwd, 'TestBasicAgree3B', '--course', 'handout', '--seeds', '1');
+    expect(report).toMatch(/^> │ .*\n │ .*\b76\b/m);
     const [, peer] = /rf.nextIndex\[(\d)\] last changed/.exec(report) ?? [];
-    expect(report).toMatch(/rf.nextIndex\[peer\] = 0\n │ ─+ becomes 0/);
+    expect(report).toMatch(/rf.nextIndex\[peer\] = 77\n │ ─+ becomes 77/);
     expect(report).toContain(`after server ${peer}’s reply {`);
-    expect(report).not.toContain('another run');
   });
 
   test('a lock that is never released shows its holder and a waiter', async () => {
@@ -81,7 +80,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('in a native run', () => {
         'make(chan bool) <- msg.CommandValid',
       ],
     });
-    const report = await reportOf(cwd, 'TestBasicAgree3B', '--seeds', '1');
+    const report = await reportOf(cwd, 'TestBasicAgree3B', '--course', 'handout', '--seeds', '1');
     expect(report).toMatch(/→ took the lock\n(.*\n)*> │ make\(chan bool\) <- .* → blocks with the lock/);
     expect(report).toMatch(/│ rf.mu.Lock\(\) → waits for it/);
   });

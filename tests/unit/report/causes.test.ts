@@ -133,7 +133,10 @@ test('a broken rule without a place does not join the same rule at a place, whic
   const files = new SourceFiles(folderWith({ 'raft.go': 'vote()\n' }));
   const explanation = { keyEvents: [{ role: 'mistake', rule: 'one-vote' }], run: { record: {} } };
   const runs = [undefined, { file: 'raft.go', line: 1 }, undefined].map((stepPlace, place) =>
-    failed(`2A/${place}`, rootCauseOf({ kind: 'safety', stack: '' }, files, { stepPlace, explanation }).keys),
+    failed(
+      `2A/${place}`,
+      rootCauseOf({ kind: 'safety', stack: '' }, files, { stepPlace, explanation, stall: [] }).keys,
+    ),
   );
   expect(testsOf(part('2A', runs))).toEqual([['2A/0', '2A/2'], ['2A/1']]);
 });
