@@ -31,6 +31,8 @@ const ORDER = {
   valuesAround: 2.5,
 } as const;
 
+/** If the mistake is known, the lines around it come before the history of its values. */
+const LATER = 5;
 /** The main line of every excerpt has about this order at most, so that a pipe gets all of them. */
 export const LAST_START = 8;
 
@@ -40,7 +42,8 @@ export function excerptParagraphs(excerpts: readonly Excerpt[], setting: Excerpt
   return excerpts.flatMap((excerpt, at) => {
     const earlier = excerpts.slice(0, at);
     // An excerpt without a sentence goes on with the same step.
-    const start = Math.min(2 * at + (setting.isMistakeKnown && at > 0 && excerpt.lead ? 5 : 0), LAST_START + at / 100);
+    const isLater = setting.isMistakeKnown && at > 0 && excerpt.lead !== undefined && !excerpt.isOtherSide;
+    const start = Math.min(2 * at + (isLater ? LATER : 0), LAST_START + at / 100);
     const context = earlier.some((each) => each.context === excerpt.context) ? undefined : excerpt.context;
     return paragraphsOf({ ...excerpt, context, lines: newLines(excerpt, earlier) }, { ...setting, width, start });
   });

@@ -24,7 +24,7 @@ const BLOCK_COMMENT = /^[ \t]*\/\*(?:[^*]|\*(?!\/)){0,5000}\*\/[ \t]*\r?$/gm;
 
 /** Quotes a passage. Undefined if its file is not the student's. */
 export function excerptOf(
-  { lead, subjects, context }: Passage,
+  { lead, subjects, context, isOtherSide }: Passage,
   { files, trace, valuesAt }: { files: SourceFiles; trace: Trace | undefined; valuesAt: ValuesAt },
 ): Excerpt | undefined {
   const [{ file, line }] = subjects;
@@ -81,6 +81,7 @@ export function excerptOf(
     ...(func && { function: shownLine(func.name, 60) }),
     lines,
     ...(context && { context: shownLine(context, SENTENCE_CHARS_MAX) }),
+    ...(isOtherSide && { isOtherSide }),
   };
 }
 

@@ -23,6 +23,7 @@ export interface Passage {
   context?: string | undefined;
   /** True if the sentence is needless where an earlier passage has the same function. */
   isAside?: true;
+  isOtherSide?: true;
 }
 
 /** The values that a replay has read at an execution; empty if there was no replay, or it did not show them. */

@@ -53,7 +53,15 @@ export function passagesOfPause(pause: Pause, site: Subject, lead: string | unde
   const writer = state.writerOf(resumed, changes[0].path);
   return writer === undefined
     ? [{ ...own, context: meanwhile }]
-    : [own, { lead: meanwhile, subjects: [subjectOf(writer)], context: messageBefore(trace.run, writer) }];
+    : [
+        own,
+        {
+          lead: meanwhile,
+          isOtherSide: true,
+          subjects: [subjectOf(writer)],
+          context: messageBefore(trace.run, writer),
+        },
+      ];
 }
 
 /** A goroutine may rely on a check of the function that has started it. */

@@ -100,7 +100,9 @@ function otherSide({ full, sources: { trace } }: Traced, wrong: KeyEvent): Passa
   const own = full.failure?.property === applyOrder.name ? deliveryIn(trace, wrong) : undefined;
   const other = own && deliveryIn(trace, wrong, own.stmt);
   const lead = 'Before that, another line has sent to the service';
-  return other ? [{ lead, subjects: [subjectOf(other)], context: messageBefore(trace.run, other) }] : [];
+  return other
+    ? [{ lead, isOtherSide: true, subjects: [subjectOf(other)], context: messageBefore(trace.run, other) }]
+    : [];
 }
 
 /** A send that had to wait for its receiver has begun in an earlier step. */

@@ -32,4 +32,6 @@ export interface Excerpt {
   lines: ExcerptLine[];
   /** The circumstances, such as the message after which the lines ran. */
   context?: string;
+  /** Present if these lines are in conflict with an earlier excerpt. */
+  isOtherSide?: true;
 }
