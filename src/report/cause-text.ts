@@ -100,8 +100,10 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
     facts.set('expected', wanted).set('actual', [got, ...actual.slice(1)].join('\n'));
   }
   if (!namesTests) facts.delete('fails');
-  const said = [sentenceOf(cause), ...excerpts.map(({ lead }) => lead)];
+  const said = [sentenceOf(cause), ...excerpts.flatMap(({ lead, context }) => [lead, context])];
   const waits = (rootCause?.stall ?? []).filter(({ text }) => !said.includes(text));
+  // Beside waits with lines, one without any only says whom the others hold up.
+  const waitOrder = excerpts.length === 0 ? 1 : LAST_START;
   const most = kind === 'build' ? BUILD_LINES_MAX : cause.failure.cause === 'cpu-limit' ? BUSY_LINES_MAX : 0;
   const rows = [...facts].flatMap(([name, text]) => {
     const lines = text
@@ -116,7 +118,7 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
     { head: '', text: causeHeading(cause, paint), indent: 2, rank: 'verdict', rowsMax: HEADING_ROWS_MAX },
     ...waits
       .slice(0, excerpts.length === 0 ? WAITS_MAX : 1)
-      .map(({ text }): Paragraph => ({ head: '  ', text, rank: 'proof', order: 1, rowsMax: 3 })),
+      .map(({ text }): Paragraph => ({ head: '  ', text, rank: 'proof', order: waitOrder, rowsMax: 3 })),
     ...code.filter((each) => isFitted || isNear(each, code)),
     ...(code[0] && rows[0] ? [{ head: '', text: '', rank: 'proof', order: BLANK_ORDER, under: rows[0] } as const] : []),
     ...rows,

@@ -50,6 +50,8 @@ async function withValues(
   const { plannedRun, failure } = subject;
   const { full, run } = (await explainer.examined(subject)) ?? {};
   if (full === undefined || run === undefined) return undefined;
+  // A replay has to go to the end, and that of a long hang would cost several times as much as its explanation.
+  if (failure.kind === 'liveness' && full.explanation.run.record.original?.runEndMs !== undefined) return undefined;
   const { submission: code } = explainer.options;
   const build = {
     code,

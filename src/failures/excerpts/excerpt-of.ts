@@ -52,7 +52,9 @@ export function excerptOf(
     const subject = subjects.find((each) => each.line === number);
     const execution = subject?.execution ?? ran.find(({ stmt }) => spans(stmt, number));
     const isFirst = execution?.stmt.line === number;
-    const note = subject?.note ?? (isFirst ? outcomeOf(execution) : undefined);
+    const note =
+      subject?.note ??
+      (isFirst ? (outcomeOf(execution) ?? (subject && trace && roundOf(trace, execution))) : undefined);
     const all = execution && trace ? [...assignedBy(trace, execution), ...valuesAt(execution)] : [];
     // Of a statement with several lines, each one gets the values that it names.
     const named = all.filter(
@@ -129,6 +131,18 @@ export function sameCallAs(trace: Trace, execution: Execution): Execution[] {
 function outcomeOf(execution: Execution | undefined): string | undefined {
   if (execution?.outcome === undefined || execution.stmt.kind === 'loop') return undefined;
   return execution.outcome ? 'yes' : 'no';
+}
+
+/** A step may go through a loop many times, and its values are those of one round. */
+function roundOf(trace: Trace, execution: Execution): string | undefined {
+  const { step, stmt, position } = execution;
+  const rounds = trace
+    .executionsIn(step)
+    .filter((each) => each.stmt === stmt && trace.turnAt(each) === trace.turnAt(execution));
+  const isLast = rounds.length > 1 && rounds.at(-1)?.position === position;
+  return isLast && stmt.kind !== 'loop' && parentsOf(stmt).some(({ kind }) => kind === 'loop')
+    ? 'its last round'
+    : undefined;
 }
 
 /** The record has only the state at the end of a step, so it tells the result of a statement that ran once and wrote last. */

@@ -18,6 +18,8 @@ interface Read {
   reader: Execution;
   path: Path;
   writer: Execution;
+  /** False if the writer has only assigned the value that the field had already. */
+  hasChanged: boolean;
 }
 
 const QUESTIONS_MAX = 60;
@@ -25,13 +27,12 @@ const READS_MAX = 6;
 
 /**
  * The last write of a field behind some statements, after the line that has read the field. Of several fields, it is the first
- * one that a suspect has written, or else the nearest one.
+ * one that a suspect has written, or else the one whose history is told, or else the nearest one.
  */
 export function lastWriteBehind({ sources, full, valuesAt }: Traced, executions: readonly Execution[]): Passage[] {
   const { run } = sources.trace;
-  // An earlier statement of the same call is in the first excerpt already.
-  const isBeside = ({ step, stmt }: Execution) =>
-    executions.some((each) => each.step === step && each.stmt.func === stmt.func);
+  const isBeside = ({ step, stmt }: Execution, some = executions) =>
+    some.some((each) => each.step === step && each.stmt.func === stmt.func);
   const isQuoted = ({ stmt }: Execution) => executions.some((each) => each.stmt === stmt);
   // A constructor is worth quoting only if it gives a field a value that other statements should have changed.
   const isSetting = ({ path, writer: { step, stmt } }: Read) => {
@@ -39,21 +40,27 @@ export function lastWriteBehind({ sources, full, valuesAt }: Traced, executions:
     const names = stmt.text.includes(fieldsIn(path).at(-1)?.slice(1) ?? '');
     return step.told === 'boot' && (!names || writers.every((each) => each === stmt));
   };
+  // An earlier statement of the first call is in the first excerpt already.
   const reads = readsBehind(sources, executions, valuesAt).filter(
-    (each) => !isBeside(each.writer) && !isQuoted(each.writer) && !isSetting(each),
+    (each) => !isBeside(each.writer, executions.slice(0, 1)) && !isQuoted(each.writer) && !isSetting(each),
   );
   const wrote = ({ file, line }: Suspect) =>
     reads.find(({ writer: { stmt } }) => stmt.func.file === file && stmt.line <= line && line <= stmt.lastLine) ?? [];
-  const [read = reads[0]] = full.suspects.flatMap(wrote);
+  const told = reads.find(({ path }) => showPath(path) === full.history?.variable);
+  const [read = told ?? reads[0]] = full.suspects.flatMap(wrote);
   if (read === undefined) return [];
-  const { reader, path, writer } = read;
+  const { reader, path, writer, hasChanged } = read;
+  if (isBeside(writer)) return [{ subjects: [subjectOf(writer, `the last write of ${showPath(path)}`)] }];
   const isRemote = executions.every(({ step }) => step.node !== reader.step.node);
   const agoMs = Math.round(reader.step.atMs - writer.step.atMs);
   const when = agoMs < 1 ? 'just before' : `${showNumber(agoMs)} ms earlier`;
   // The field may have changed again since an earlier step has read it.
   const reading = `${run.name(reader.step.node)} read ${showPath(path)} at ${showNumber(Math.round(reader.step.atMs))} ms`;
   const isNow = executions.some(({ step }) => step === reader.step);
-  const lead = isNow ? `${showPath(path)} last changed ${when}` : `When ${reading}, it had last changed ${when}`;
+  const [did, had] = hasChanged
+    ? ['last changed', 'had last changed']
+    : ['was last assigned', 'had last been assigned'];
+  const lead = isNow ? `${showPath(path)} ${did} ${when}` : `When ${reading}, it ${had} ${when}`;
   const filled = isRemote ? `The message was filled in on ${run.name(reader.step.node)}` : undefined;
   return [
     ...(isRemote || isBeside(reader) ? [{ lead: filled, subjects: [subjectOf(reader)] } satisfies Passage] : []),
@@ -85,7 +92,12 @@ function originOf(execution: Execution, expr: Expr): Question {
 }
 
 /** The source has `next[peer]`, so only the value of `peer` tells which element was read. */
-function readOf({ state }: Sources, { execution, expr }: Asked<'value'>, written: Path, valuesAt: ValuesAt): Read[] {
+function readOf(
+  { state, trace }: Sources,
+  { execution, expr }: Asked<'value'>,
+  written: Path,
+  valuesAt: ValuesAt,
+): Read[] {
   const first = written.indexOf(ANY_INDEX);
   const whole = first < 0 ? written : written.slice(0, first);
   const [index] = first < 0 ? [] : accessOf(expr).indices;
@@ -96,7 +108,15 @@ function readOf({ state }: Sources, { execution, expr }: Asked<'value'>, written
   const isComputed = state.at(execution, whole)?.text === 'list' && (key !== undefined || index?.kind !== 'name');
   const path = isThere ? element : first < 0 || isComputed ? whole : undefined;
   const writer = path && state.has(execution, path) ? state.writerOf(execution, path) : undefined;
-  return path && writer ? [{ reader: execution, path, writer }] : [];
+  if (path === undefined || writer === undefined) return [];
+  // An assignment of the value that is there already has no record.
+  const assigning = (first < 0 ? state.writesTo(packageOf(execution.stmt.func), path.slice(1)) : [])
+    .filter(({ write }) => !write.isPartial && accessOf(write.target).path.at(-1) === path.at(-1))
+    .flatMap(({ stmt }) => (stmt === execution.stmt ? [] : stmt));
+  const later = trace.lastBefore(execution, assigning, { since: { ...writer, position: writer.position + 1 } });
+  // A write that changes nothing is common, as in `role = follower`. It matters if the field has never had another value.
+  const hasChanged = later === undefined || later.step.told === 'boot' || writer.step.told !== 'boot';
+  return [{ reader: execution, path, writer: hasChanged ? writer : later, hasChanged }];
 }
 
 function valueIn(values: ReturnType<ValuesAt>, { text }: Expr): string | undefined {

@@ -29,6 +29,12 @@ export function ofWrongStep(traced: Traced): Passage[] {
   );
   if (subject?.execution === undefined) return [{ subjects: [place] }];
   const own: Passage = { subjects: [subject], context: messageBefore(trace.run, subject.execution) };
+  // A request that is never answered stands at the last statement that it has reached.
+  const isUnanswered = wrong.isBlocked || (wrong.handledIn ?? wrong.event) !== wrong.event;
+  const end = isUnanswered ? trace.run.step(Math.max(wrong.event, subject.execution.step.event)) : undefined;
+  const last = end && trace.lastOfGoroutine(subject.execution, endOf(end));
+  if (last && isThere(last) && trace.program.effectsOf(last.stmt).includes('wait'))
+    return [{ ...own, subjects: [subjectOf(last, 'waits here')] }];
   return [own, ...otherSide(traced, wrong), ...behind(traced, subject.execution)];
 }
 
