@@ -1,3 +1,4 @@
+import { INLINED } from '../../harness/nodes/go/describe-panic.ts';
 import { placesIn } from '../../submission/places-in.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
 import { type FailureValues, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
@@ -12,10 +13,12 @@ type Frame = SourcePlace & { name: string; note: string | undefined };
  * held. The places of its remarks are not among them, because a warning may be harmless.
  *
  * @param isInHelper tells whether an inner frame is left out, so that its caller takes its place.
+ * @param isAccessor tells the same of a frame that Go has inlined.
  */
 export function placesOfStack(
   { stack, property, cause, thrown, stuck }: FailureValues,
   isInHelper: (frame: SourcePlace) => boolean = () => false,
+  isAccessor: (frame: SourcePlace) => boolean = () => true,
 ): Frame[] {
   const isOriginal = property === TEST_PASSES;
   // The busiest line of a slow run may be innocent.
@@ -25,11 +28,19 @@ export function placesOfStack(
   const stacks = all
     .slice(isOriginal && all.length > 1 ? 1 : 0)
     .filter(({ length }) => length > 0)
+    .map((frames) => inOrderOfCalls(frames, isAccessor))
     .map((frames) => frames.slice(frames.findIndex((frame) => !isInHelper(frame))));
   const [first = [], second] = stacks;
   if (second === undefined) return first.map((each) => ({ ...each, note: undefined }));
   const innermost = stacks.flatMap((each) => each.slice(0, 1));
   return stuck || cause === 'deadlock' ? [...whereHeld(first, second), ...innermost] : innermost;
+}
+
+/** A panic's stack lists inlined frames after their caller. Here, each frame is called by the next one. */
+function inOrderOfCalls(frames: readonly Frame[], isAccessor: (frame: SourcePlace) => boolean): Frame[] {
+  const inlined = frames.filter(({ name }) => name.includes(INLINED));
+  const kept = inlined.slice(0, inlined.findLastIndex((frame) => !isAccessor(frame)) + 1);
+  return [...kept.reverse(), ...frames.filter((frame) => !inlined.includes(frame))];
 }
 
 /** The line at which the function that has taken a lock blocks, or calls what blocks. A `return` with the lock comes before its Lock. */

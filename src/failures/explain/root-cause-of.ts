@@ -11,7 +11,7 @@ import { excerptsOf } from '../excerpts/excerpts-of.ts';
 import type { ValuesAt } from '../excerpts/passage.ts';
 import type { RuleName } from '../obligations/rules.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
-import { isInHelper } from '../slice/frames.ts';
+import { isInAccessor, isInHelper } from '../slice/frames.ts';
 import type { FullExplanation } from './explain-run.ts';
 import { brokenRule } from './hint-from-explanation.ts';
 import { type NotedPlace, placesOfStack } from './place-of-stack.ts';
@@ -45,8 +45,16 @@ export function rootCauseOf(
   const remarkedAt = remarks.flatMap(({ stack = '', isWait }) => (isWait ? [] : placesIn(stack).slice(0, 1)));
   const remarked = quote(remarkedAt);
   const frames = placesOfStack(failure);
+  const code = full?.code;
   const callers =
-    full?.rejectedAt ?? placesOfStack(failure, (frame) => full?.code !== undefined && isInHelper(full.code, frame));
+    full?.rejectedAt ??
+    (code
+      ? placesOfStack(
+          failure,
+          (frame) => isInHelper(code, frame),
+          (frame) => isInAccessor(code, frame),
+        )
+      : frames);
   const own = broken?.name === 'export-fields' ? remarked : quote(callers);
   const [ofStep] = inFolder(full?.stepPlace && broken?.name !== 'export-fields' ? [full.stepPlace] : []);
   const name = ofStep && full?.stepPlace?.function;

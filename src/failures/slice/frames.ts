@@ -10,6 +10,8 @@ import { blame, examine, type Lead, scaled } from './question.ts';
 import type { Sources } from './sources.ts';
 import { byTime, type Execution, endOf, type Trace } from './trace.ts';
 
+const HELPER_STATEMENTS_MAX = 3;
+
 type Failed = Pick<FailureValues, 'event' | 'kind' | 'cause' | 'race' | 'holds'>;
 
 /** The innermost frame is often a small function that indexes a list, and its callers have the wrong index. */
@@ -57,8 +59,14 @@ export function leadsOfStacks(sources: Sources, stacks: readonly (readonly Sourc
 export function isInHelper(code: Pick<Trace, 'program'>, frame: SourcePlace): boolean {
   const stmt = stmtAt(code, frame);
   if (isHandouts({ name: '', file: frame.file }) || (stmt !== undefined && actsForCaller(stmt.func))) return true;
-  if (stmt === undefined || stmt.func.params.length === 0 || stmt.func.stmts.length > 3) return false;
+  if (stmt === undefined || stmt.func.params.length === 0 || stmt.func.stmts.length > HELPER_STATEMENTS_MAX)
+    return false;
   return stmt.func.receiver === undefined && code.program.effectsOf(stmt).includes('exit');
+}
+
+/** A function this short only uses the index that its caller has chosen. */
+export function isInAccessor(code: Pick<Trace, 'program'>, frame: SourcePlace): boolean {
+  return (stmtAt(code, frame)?.func.stmts.length ?? 0) <= HELPER_STATEMENTS_MAX;
 }
 
 function isCaller({ program }: Trace, caller: Stmt, { func }: Stmt): boolean {

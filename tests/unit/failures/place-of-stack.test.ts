@@ -10,3 +10,16 @@ test('a busy loop in a test that has failed is the place, and the tester’s lin
   const { failure } = judgeOriginal(end, { name: 'TestA' });
   expect(placesOfStack(failure)).toMatchObject([{ file: 'client.go', line: 42 }]);
 });
+
+test('inlined frames come before their caller again, without the accessors among them', () => {
+  const stack = [
+    'at raft.(*Raft).heartbeat (raft.go:10)',
+    'at raft.(*Raft).args, called from the line above (raft.go:20)',
+    'at raft.(*Log).at, called from the line above (log.go:30)',
+    'started by raft.Make (raft.go:40)',
+  ].join('\n');
+  const linesOf = (isAccessor?) =>
+    placesOfStack({ stack, thrown: 'panic' }, undefined, isAccessor).map(({ line }) => line);
+  expect(linesOf(({ file }) => file === 'log.go')).toEqual([20, 10, 40]);
+  expect(linesOf()).toEqual([10, 40]);
+});

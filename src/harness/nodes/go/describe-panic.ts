@@ -12,6 +12,9 @@ const OURS = /(^|\/)(labsnode|labsmain|labsfiles|labsnet|labssockets|labsexec|la
 const GO_ITSELF =
   /^(runtime|reflect|encoding|sync|time|syscall|internal|fmt|log|os|io|bytes|strings|sort|math|errors|container)\//;
 
+/** Follows the name of a frame that is listed after its caller. */
+export const INLINED = ', called from the line above';
+
 const PANIC = /^(panic|fatal error): /;
 
 /** Has Go's runtime ended a program that printed this? Programs print there too, with `println`. */
@@ -50,9 +53,7 @@ function panicFrames(lines: readonly string[], message = ''): string[] {
   const caller = frames[position];
   if (caller === undefined || !message.includes('out of range') || calls[position]?.startsWith('created by'))
     return frames;
-  const accessors = frames
-    .slice(0, position)
-    .map((frame) => frame.replace(/ \((?=[^ ]*$)/, ', called from the line above ('));
+  const accessors = frames.slice(0, position).map((frame) => frame.replace(/ \((?=[^ ]*$)/, `${INLINED} (`));
   return [caller, ...accessors.reverse(), ...frames.slice(position + 1)];
 }
 
