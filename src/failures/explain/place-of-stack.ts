@@ -6,7 +6,7 @@ import { type FailureValues, TEST_PASSES } from '../../testkit/lab-test/test-run
 export type NotedPlace = SourcePlace & { note?: string | undefined };
 
 /** A place of a stack, the name of its function, and what the stack's title says that the goroutine has done there. */
-type Frame = SourcePlace & { name: string; note: string | undefined };
+type Frame = SourcePlace & { name: string; note: string | undefined; isInlined: boolean };
 
 /**
  * The lines that a failure proves by itself, with that of its heading first: those of a panic, a race or a lock that is
@@ -28,7 +28,7 @@ export function placesOfStack(
   const stacks = all
     .slice(isOriginal && all.length > 1 ? 1 : 0)
     .filter(({ length }) => length > 0)
-    .map((frames) => inOrderOfCalls(frames, isAccessor))
+    .map((frames) => frames.slice(frames.findIndex((frame) => !(frame.isInlined && isAccessor(frame)))))
     .map((frames) => frames.slice(frames.findIndex((frame) => !isInHelper(frame))));
   const [first = [], second] = stacks;
   if (second === undefined) return first.map((each) => ({ ...each, note: undefined }));
@@ -36,19 +36,12 @@ export function placesOfStack(
   return stuck || cause === 'deadlock' ? [...whereHeld(first, second), ...innermost] : innermost;
 }
 
-/** A panic's stack lists inlined frames after their caller. Here, each frame is called by the next one. */
-function inOrderOfCalls(frames: readonly Frame[], isAccessor: (frame: SourcePlace) => boolean): Frame[] {
-  const inlined = frames.filter(({ name }) => name.includes(INLINED));
-  const kept = inlined.slice(0, inlined.findLastIndex((frame) => !isAccessor(frame)) + 1);
-  return [...kept.reverse(), ...frames.filter((frame) => !inlined.includes(frame))];
-}
-
 /** The line at which the function that has taken a lock blocks, or calls what blocks. A `return` with the lock comes before its Lock. */
 function whereHeld(taken: readonly Frame[], now: readonly Frame[]): Frame[] {
   return taken.flatMap((one) => now.filter(({ name, line }) => name === one.name && line > one.line)).slice(0, 1);
 }
 
-/** The stacks in a text, each with its innermost frame first. */
+/** The stacks in a text. Each frame is called by the next one, although a panic's text lists inlined frames after their caller. */
 export function framesIn(text: string): Frame[][] {
   const stacks: Frame[][] = [[]];
   let note: string | undefined;
@@ -57,7 +50,11 @@ export function framesIn(text: string): Frame[][] {
     if (place === undefined) {
       stacks.push([]);
       note = /^goroutine \d+ ([\w ]+)$/.exec(frame)?.[1]?.replace(/^is now$/, 'blocks with the lock');
-    } else stacks.at(-1)?.push({ ...place, note, name: frame.slice(0, frame.lastIndexOf(place.file)) });
+      continue;
+    }
+    const name = frame.slice(0, frame.lastIndexOf(place.file));
+    const isInlined = name.includes(INLINED);
+    stacks.at(-1)?.[isInlined ? 'unshift' : 'push']({ ...place, note, name, isInlined });
   }
   return stacks;
 }

@@ -35,10 +35,7 @@ export function leadsOfStacks(sources: Sources, stacks: readonly (readonly Sourc
     // All frames of a stack are on one node.
     const { step } = (stmts[0] && lastExecution(trace, stmts[0], event)) ?? {};
     const frames = stmts.flatMap((stmt) => lastExecution(trace, stmt, event, step?.node) ?? []);
-    // Go lists an inlined function after its caller.
-    const [inner, ...outer] = frames
-      .filter(({ stmt }) => stmt.kind !== 'go')
-      .sort((a, b) => Number(isCaller(trace, a.stmt, b.stmt)) - Number(isCaller(trace, b.stmt, a.stmt)));
+    const [inner, ...outer] = frames.filter(({ stmt }) => stmt.kind !== 'go');
     if (inner === undefined) return [];
     const callers = outer.flatMap((each, depth): Lead[] => [blame(0.8 * power(0.7, depth), each)]);
     if (failure.race !== undefined)
@@ -67,10 +64,6 @@ export function isInHelper(code: Pick<Trace, 'program'>, frame: SourcePlace): bo
 /** A function this short only uses the index that its caller has chosen. */
 export function isInAccessor(code: Pick<Trace, 'program'>, frame: SourcePlace): boolean {
   return (stmtAt(code, frame)?.func.stmts.length ?? 0) <= HELPER_STATEMENTS_MAX;
-}
-
-function isCaller({ program }: Trace, caller: Stmt, { func }: Stmt): boolean {
-  return program.callsIn(caller).some((call) => program.calleesOf(caller, call).includes(func));
 }
 
 function ofFrame(sources: Sources, execution: Execution, isHolder: boolean, isCrash: boolean): Lead[] {

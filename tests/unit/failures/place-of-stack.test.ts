@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { judgeOriginal } from '../../../src/execution/go-test/judge-original.ts';
 import { killed } from '../../../src/execution/go-test/messages.ts';
-import { placesOfStack } from '../../../src/failures/explain/place-of-stack.ts';
+import { framesIn, placesOfStack } from '../../../src/failures/explain/place-of-stack.ts';
 
 test('a busy loop in a test that has failed is the place, and the tester’s line is none', () => {
   const said = { message: 'wrong value', stack: 'at check (test_test.go:257)', atMs: 5, event: 3 };
@@ -18,6 +18,7 @@ test('inlined frames come before their caller again, without the accessors among
     'at raft.(*Log).at, called from the line above (log.go:30)',
     'started by raft.Make (raft.go:40)',
   ].join('\n');
+  expect(framesIn(stack)[0].map(({ line }) => line)).toEqual([30, 20, 10, 40]);
   const linesOf = (isAccessor?) =>
     placesOfStack({ stack, thrown: 'panic' }, undefined, isAccessor).map(({ line }) => line);
   expect(linesOf(({ file }) => file === 'log.go')).toEqual([20, 10, 40]);
