@@ -83,7 +83,8 @@ describe.skipIf(!hasGo())('a panic inside our Go code', () => {
       'go.mod': 'module m\n\ngo 1.19\n',
       'a_test.go': 'package m\nimport "testing"\nfunc TestA(t *testing.T) { for { labsnode.Note("stop") } }\n',
     });
-    const { stdout } = await labs(['go', 'test', '-vet=off', '-machine', 'native'], { cwd });
+    const { exitCode, stdout } = await labs(['go', 'test', '-vet=off', '-machine', 'native'], { cwd });
+    expect(exitCode).toBe(4);
     expect(stdout).toMatch(/^labs: TestA: .*labs is at fault.*index out of range/m);
   });
 
