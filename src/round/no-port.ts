@@ -18,8 +18,8 @@ export function standsInFor(original: LabTest, ours: LabTest): boolean {
 
 /** The plan with the course's tests of MapReduce, which a whole part usually leaves out. Undefined if it needs no further test. */
 export function withStandIns(plan: Plan, isUnbuilt: (run: PlannedRun) => boolean): Plan | undefined {
-  const unbuilt = plan.settings.command === 'replay' ? [] : runsOf(plan).filter(isUnbuilt);
-  const runs = runsOfOriginals(unbuilt, plan, { buildsPlugins: true });
+  const required = plan.settings.command === 'replay' ? [] : plan.tests.filter(({ isRequired }) => isRequired);
+  const runs = runsOfOriginals(runsOf({ tests: required }).filter(isUnbuilt), plan, { buildsPlugins: true });
   const further = [...groupBy(runs, ({ test }) => test)]
     .filter(([test]) => !plan.tests.some((planned) => planned.test === test))
     .map(([test, runs]) => ({ test, runs, points: 0, isRequired: true }));

@@ -19,7 +19,7 @@ import { readBase } from './base/read-base.ts';
 import { reportToGithub, withoutCommands } from './github-actions.ts';
 import { inFolder } from './in-folder.ts';
 import { jobLog, withHeartbeat } from './job-log.ts';
-import { type CiResult, type Review, requiredIds, runPlan } from './run-plan.ts';
+import { type CiResult, type Review, requiredIds, runPlan, withNeededStandIns } from './run-plan.ts';
 
 /** The options as commander delivers them. */
 export interface CiOptions extends Omit<TestOptions, 'inspect' | 'watch' | 'checkDeterminism'> {
@@ -53,7 +53,7 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
     { ...options, report, ...(copy && { submission: copy }) },
     given?.config.warnings,
   );
-  const plan = options.findCode ? gradingPlan(planned, stopAfterS) : planned;
+  const plan = options.findCode ? gradingPlan(planned, stopAfterS) : await withNeededStandIns(planned);
   const { config } = plan.workspace;
   const { reports, style } = plan.settings;
   printNotes('note', plan.notes);

@@ -1,11 +1,12 @@
 import { relative, sep } from 'node:path';
 import { LabsError, orError } from '../../base/errors.ts';
 import { matchesGlobs } from '../../base/globs.ts';
+import { uniqueBy } from '../../base/group-by.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { askReferee } from '../../execution/go-test/ask-referee.ts';
 import { describeMissing, findIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
-import type { PlannedRun } from '../../execution/plan.ts';
+import { isHeldOriginal, type PlannedRun } from '../../execution/plan.ts';
 import type { FinishedRun } from '../../execution/run-result.ts';
 import type { Schedule } from '../../execution/schedule/schedule.ts';
 import { unbuiltRun } from '../../execution/submission-fault.ts';
@@ -17,6 +18,7 @@ import type { Workspace } from '../../plan/workspace.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import type { IsOwnFile } from '../../report/hide-tests.ts';
 import { explainRound, layersOf } from '../../round/explain-round.ts';
+import { withStandIns } from '../../round/no-port.ts';
 import { isolationOf } from '../run-tests/isolation-of.ts';
 import { openRound } from '../run-tests/open-round.ts';
 import { createProgress } from '../run-tests/progress.ts';
@@ -43,6 +45,19 @@ export function requiredIds({ tests }: Plan): string[] {
   return tests.flatMap(({ test, isRequired }) => (isRequired ? test.id : []));
 }
 
+/** Builds our tests of MapReduce in advance. If they do not build, the plan gets the course's tests in their place. */
+export async function withNeededStandIns(plan: Plan): Promise<Plan> {
+  const labs = uniqueBy(runsOf(plan), ({ test }) => test.entry);
+  const replaceable = labs.filter((lab) => withStandIns(plan, ({ test }) => test.entry === lab.test.entry));
+  if (replaceable.length === 0) return plan;
+  const { builds } = openRound(plan, { isolation: (await sandboxOrNone(plan)).isolation });
+  for (const lab of replaceable) await builds.codeFor(lab);
+  const wider = withStandIns(plan, (run) => builds.mayFailOnlyHere(run)) ?? plan;
+  if (plan.workspace.config.strict) return wider;
+  const tests = wider.tests.map((each) => ({ ...each, runs: each.runs.filter((run) => !isHeldOriginal(run)) }));
+  return { ...wider, tests };
+}
+
 interface Job {
   /** The submission that replay lines name. */
   folder: string | undefined;
@@ -63,7 +78,8 @@ export async function runPlan(plan: Plan, { folder, found, review, current, refe
     true,
   );
   const context = { ...runContext(plan), replay, hiding: hidingIn(workspace) };
-  const isolation = await sandboxOrNone(plan);
+  const { isolation, note } = await sandboxOrNone(plan);
+  if (note !== undefined) console.error(`note: ${note}`);
   const progress = await createProgress({
     plannedRuns: runsOf(plan),
     context,
@@ -126,13 +142,11 @@ function hidingIn({ config: { handout }, submission }: Workspace): IsOwnFile | u
 /**
  * The sandbox if it is complete on this machine. Otherwise the choice is that of `labs test`, unless `--host` is given.
  */
-async function sandboxOrNone(plan: Plan): Promise<ProcessIsolation | undefined> {
+async function sandboxOrNone(plan: Plan): Promise<{ isolation: ProcessIsolation | undefined; note?: string }> {
   const { host, strictIsolation } = plan.settings.code;
-  if (host !== undefined || strictIsolation) return isolationOf(plan);
+  if (host !== undefined || strictIsolation) return { isolation: await isolationOf(plan) };
   const { isolation, missing } = findIsolation({ limits: plan.workspace.config.limits, isStrict: false });
-  if (missing.length === 0) return isolation;
-  console.error(
-    `note: the code runs without a sandbox, which is not complete here (\`labs doctor\`):\n${describeMissing(missing)}`,
-  );
-  return undefined;
+  if (missing.length === 0) return { isolation };
+  const note = `the code runs without a sandbox, which is not complete here (\`labs doctor\`):\n${describeMissing(missing)}`;
+  return { isolation: undefined, note };
 }

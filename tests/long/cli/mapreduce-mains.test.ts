@@ -34,14 +34,15 @@ describe.skipIf(!hasGo())('a student’s own main program of MapReduce', () => {
   });
 });
 
-test.skipIf(!hasGo() || !MACHINES.includes('native'))(
-  'the course’s tests decide a whole Lab 1 for which our tests do not build',
-  async () => {
+test.skipIf(!hasGo() || !MACHINES.includes('native')).each(['test', 'ci'])(
+  'in labs %s, the course’s tests decide a whole Lab 1 for which our tests do not build',
+  async (command) => {
     const cwd = changedReference({
       'mr/embedded.go': 'package mr\n\nimport _ "embed"\n\n//go:embed embedded.go\nvar source string\n',
     });
-    const { exitCode, stdout } = await labs(['test', '1', '--seeds', '1', '--jobs', '1'], { cwd });
+    const { exitCode, stdout } = await labs([command, '1', '--seeds', '1', '--jobs', '1'], { cwd });
     expect(stdout).toContain('the course’s tests decide');
+    expect(stdout).toMatch(/\b[1-9]\d* passed/);
     expect(exitCode).toBe(0);
   },
 );
