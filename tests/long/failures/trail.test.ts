@@ -75,6 +75,13 @@ describe('the explanation of a service follows its key', () => {
     expect(screen).toMatch(/crash server/);
   });
 
+  test('to the get that a leader in a minority has answered, although the test names no step', async () => {
+    const [{ file, find, replace }] = labBug('K01').patches;
+    const screen = await screenOf('kvraft/service/one-partition', [inFile(file)(find, replace)]);
+    expect(screen).toMatch(/✗ .* answers get\("1"\), without going through the log/);
+    expect(screen).toMatch(/place .*server\.ts:\d+, in Get/);
+  });
+
   test('to the snapshot that lacks the duplicate table, with none of the lines of Raft', async () => {
     const screen = await screenOf('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
     expect(screen).toMatch(

@@ -1,4 +1,5 @@
 import { showNumber } from '../../../base/show-number.ts';
+import { freshReads } from '../../../testkit/key-value/properties.ts';
 import { shorten } from '../../record/describe-step.ts';
 import { groupOf } from '../../record/raft-calls.ts';
 import { isSeenLeader } from '../../record/recorded-run.ts';
@@ -16,7 +17,12 @@ const NOTICE_MS = 2_000;
 /** A server that is behind answers no read from its own state. */
 export const readsThroughLog: Obligation<Trail> = ({ run, failure, answer, operation }) => {
   const { to = -1, arrived, replied = 0 } = answer ?? {};
-  const wrong = failure.evidence.find(({ event, role }) => event === replied && role === 'mistake');
+  // A test that objects to any answer from a minority names no step.
+  const isUnnamed = failure.property === freshReads.name && failure.evidence.length === 0;
+  const wrong =
+    isUnnamed && answer !== undefined
+      ? mistake(run, replied, `answers ${showRequest(run, answer)}`)
+      : failure.evidence.find(({ event, role }) => event === replied && role === 'mistake');
   const isBehind = groupOf(run, to).some((node) =>
     stepsOf(run, node, 0, replied).some(({ applies }) => (applies?.at(-1)?.index ?? 0) > run.appliedAt(to, replied)),
   );
