@@ -27,13 +27,16 @@ export function shortNames(files: readonly string[]): NameLine {
   return ({ file, line }) => shownLine(`${file.startsWith(shared) ? file.slice(shared.length) : file}:${line}`);
 }
 
+/** `isLater`: its values are those of a step after the mistake. */
+export type Quote = Suspect & { isLater?: boolean };
+
 /** The lines that are quoted with their values. */
 export interface QuotedLines {
   /** The proved place, with its path in the submission. */
   place?: ProvedPlace | undefined;
   /** Absent if nothing, or only a function, is proved wrong. */
-  proved?: Suspect | undefined;
-  guesses: readonly Suspect[];
+  proved?: Quote | undefined;
+  guesses: readonly Quote[];
 }
 
 /**
@@ -42,8 +45,10 @@ export interface QuotedLines {
  * @param most the value of `--lines`, which leaves no suspect out.
  */
 export function quotedLines(full: FullExplanation, place: ProvedPlace | undefined, most?: number): QuotedLines {
-  const { code, suspects, history, explanation, failure } = full;
+  const { code, history, explanation, failure } = full;
   if (code === undefined) return { guesses: [] };
+  const mistake = explanation.keyEvents.findLast(({ role }) => role === 'mistake');
+  const suspects = full.suspects.map((each): Quote => ({ ...each, isLater: each.event > (mistake ?? each).event }));
   const stmtAt = (line: Line) => code.stmtOf(code.code.statements.find((each) => isSameLine(each, line)));
   // A place has a path from the current folder.
   const [own] = Object.keys(code.code.sources)
@@ -63,8 +68,8 @@ export function quotedLines(full: FullExplanation, place: ProvedPlace | undefine
 }
 
 /** A line with its outcome, and its values below. */
-export function quoteOf(suspect: Suspect, name: string, form: Omit<Paragraph, 'text'>, ofValues: Rank): Paragraph[] {
-  const { text, note } = suspect;
+export function quoteOf(suspect: Quote, name: string, form: Omit<Paragraph, 'text'>, ofValues: Rank): Paragraph[] {
+  const { text, note, event, isLater } = suspect;
   const values = suspect.values.filter((value, place) => place === 0 || value.length <= VALUE_CHARS_MAX);
   const quote = {
     ...form,
@@ -76,7 +81,7 @@ export function quoteOf(suspect: Suspect, name: string, form: Omit<Paragraph, 't
     quote,
     {
       head,
-      text: shownLine(values.join(', '), QUOTE_CHARS_MAX),
+      text: shownLine(`${isLater ? `later, in #${event}: ` : ''}${values.join(', ')}`, QUOTE_CHARS_MAX),
       paint: 'cyan',
       rank: ofValues,
       rowsMax: 1,

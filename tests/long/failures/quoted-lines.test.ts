@@ -1,17 +1,29 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { UNTIL_2024 } from '../../../reference/planted-bugs/student/index.ts';
 import { filesBelow } from '../../../src/base/files-below.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { labs } from '../../cli/in-process.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { explained, textOf } from '../../scenario/search/explained.ts';
 import { planted } from './explain-bug.ts';
 
 test('at least 189 of 310 stored explanations show a faulty line', () => {
   const folder = packagePath('tests', 'fixtures', 'explanations');
   const texts = filesBelow(folder).map((path) => readFileSync(join(folder, path), 'utf8'));
   expect(texts.filter((text) => /^> /m.test(text)).length / texts.length).toBeGreaterThanOrEqual(189 / 310);
+});
+
+test('the values of a step after the mistake say so', async () => {
+  const { scenario, patches } = labBug('R05');
+  const full = await explained(scenario, [{ file: patches[0].file, from: patches[0].find, to: patches[0].replace }]);
+  const { event } = full.explanation.keyEvents.findLast(({ role }) => role === 'mistake');
+  const textAt = (at: number) =>
+    textOf({ ...full, suspects: [{ ...full.suspects[0], event: at, values: ['term = 17'] }] }, undefined, 1);
+  expect(textAt(event)).toMatch(/^ +term = 17$/m);
+  expect(textAt(event + 1)).toContain(`later, in #${event + 1}: term = 17`);
 });
 
 test.skipIf(!hasGo())('the lines are the same from every folder of the hand-out', async () => {
