@@ -14,6 +14,7 @@ import { sized } from './sized.mjs';
 
 const SAMPLE_MS = 500;
 const TICKS_PER_S = 100;
+const TIMEOUT_S = 3_600;
 
 /** The threads of a process, and its CPU time so far; undefined if it has ended. */
 function usageOf(pid) {
@@ -34,7 +35,10 @@ async function measure(reference, parts) {
     course: '2022',
     seeds: Number(process.env.SEEDS) || sized(undefined, 1),
   });
-  writeFiles(join(root, 'source'), gradescopeAutograder({ config, parts, tool: Buffer.alloc(0), nodeVersion: '' }));
+  writeFiles(
+    join(root, 'source'),
+    gradescopeAutograder({ config, parts, tool: Buffer.alloc(0), nodeVersion: '', timeoutS: TIMEOUT_S }),
+  );
   cpSync(packagePath('reference', reference), join(root, 'submission'), { recursive: true });
   symlinkSync(packagePath('bin', 'labs.js'), join(root, 'labs'));
   const env = { ...process.env, LABS_AUTOGRADER: root, PATH: `${root}:${process.env.PATH}` };
