@@ -15,6 +15,7 @@ import { withGroup } from './results/page.mjs';
 import { ports } from './results/ports.mjs';
 import { readSample, referenceSample } from './results/sample.mjs';
 import { speed } from './results/speed.mjs';
+import { typescript } from './results/typescript.mjs';
 import { sized } from './sized.mjs';
 
 /**
@@ -28,13 +29,14 @@ import { sized } from './sized.mjs';
  */
 
 /** @type {Record<string, Group>} */
-const GROUPS = { speed, ports, histories };
+const GROUPS = { speed, typescript, ports, histories };
+const NEED_SAMPLE = ['speed', 'ports'];
 const PAGE = packagePath('docs', 'reference', 'results.md');
 
 export async function run(words) {
   const names = Object.keys(GROUPS);
   await new Command('npm run bench -- results')
-    .argument(sized('<folder>', '[folder]'), 'folder of solutions and fix pairs, with a sample.json')
+    .argument('[folder]', 'folder of solutions and fix pairs, with a sample.json; only speed and ports need it')
     .addOption(
       new Option('--only <group...>', 'groups of figures to measure and rewrite').choices(names).default(names),
     )
@@ -50,6 +52,12 @@ async function benchmark(folder, options) {
   if (labs.clone !== resolve(packagePath())) {
     throw new LabsError('bad-environment', `the page is about this version, not about ${labs.clone}`, {
       hint: 'unset LABS_BENCH_BASELINE',
+    });
+  }
+  const needy = options.only.find((name) => NEED_SAMPLE.includes(name));
+  if (folder === undefined && needy !== undefined && sized(true, false)) {
+    throw new LabsError('bad-option', `the group ${needy} needs a folder of students’ code`, {
+      hint: 'name a sample, as bench/README.md describes, or choose other groups with --only',
     });
   }
   const sample = folder === undefined ? referenceSample(labs.scratch) : readSample(userPath(folder));

@@ -61,7 +61,8 @@ export class Student {
   edit(file) {
     const path = join(this.folder, file);
     const name = `edit${Date.now()}x${readFileSync(path).length}`;
-    appendFileSync(path, `\nvar ${name} []string\n\nfunc init() { ${name} = append(${name}, "${name}") }\n`);
+    const inGo = `var ${name} []string\n\nfunc init() { ${name} = append(${name}, "${name}") }`;
+    appendFileSync(path, `\n${file.endsWith('.go') ? inGo : `Object.assign(globalThis, { ${name}: true });`}\n`);
   }
 
   emptyCaches() {

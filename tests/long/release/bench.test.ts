@@ -10,7 +10,7 @@ import { hasGo } from '../../go/has-go.ts';
 /** Benchmark → the form of its result, and whether this machine has what it needs. */
 const RESULTS: Record<string, [result: RegExp, canRun?: boolean]> = {
   results: [
-    /`go test` \| [\d.]+ s \| [\d.]+ s .*verdict \| [\d.]+ s .*same verdict \| 1 of 1 .*cas-register/s,
+    /`go test` \| [\d.]+ s \| [\d.]+ s .*verdict \| [\d.]+ s .*elections \| [\d.]+ s .*same verdict \| 1 of 1 .*cas-register/s,
     hasGo() && process.platform === 'linux',
   ],
   checkers: [/lists, stale +serializability +\d+ ms {2}ok/],

@@ -1,0 +1,46 @@
+import { join } from 'node:path';
+import { packagePath } from '../../dist/base/package-path.js';
+import { Student } from '../edit-loop/student.mjs';
+import { median } from '../median.mjs';
+import { sized } from '../sized.mjs';
+import { seconds, table } from './page.mjs';
+
+/** A part of each lab, by its number of 2026, and the file that is edited before its tests. */
+const PARTS = sized(
+  [
+    ['1', 'MapReduce', 'mapreduce.ts'],
+    ['3B', 'Raft’s log', 'raft.ts'],
+    ['4B', 'key/value service', 'kvraft1.ts'],
+    ['5A', 'sharded service', 'shardkv1.ts'],
+  ],
+  [['3A', 'elections', 'raft.ts']],
+);
+const EDITS = sized(3, 1);
+
+/** @type {import('../results.mjs').Group} */
+export async function typescript(_sample, labs) {
+  const student = new Student(labs.clone, packagePath('reference', 'labs'), join(labs.scratch, 'student'));
+  const rows = [];
+  try {
+    for (const [part, title, file] of PARTS) rows.push([`${part}, ${title}`, ...(await timePart(student, part, file))]);
+  } finally {
+    student.leave();
+  }
+  return [table(['part', 'until the course’s verdict', 'until the end', 'CPU time', 'again, without an edit'], rows)];
+}
+
+/** @param {Student} student @param {string} part @param {string} file */
+async function timePart(student, part, file) {
+  const test = async () => {
+    const timing = await student.test([part, '--course', '2026']);
+    if (timing.exitCode !== 0) throw new Error(`labs test ${part} ends with ${timing.exitCode} for the reference`);
+    return timing;
+  };
+  const times = [];
+  while (times.length < EDITS) {
+    student.edit(file);
+    const edited = await test();
+    times.push([edited.verdict.realS, edited.seconds, edited.cpuS, (await test()).seconds]);
+  }
+  return times[0].map((_, column) => seconds(median(times.map((each) => each[column]))));
+}
