@@ -9,6 +9,7 @@ import type { RunFolder } from '../../class/run/run-folder.ts';
 import { glanceAtTests, listTests } from '../../config/handout/list-tests.ts';
 import type { Course } from '../../labs/courses/course.ts';
 import { labTreeOf } from '../../plan/workspace.ts';
+import { changedMains } from '../../submission/go/changed-mains.ts';
 import type { LabTree } from '../../submission/go/go-target.ts';
 import { containsLab, folderOf } from '../../submission/go/lab-tree.ts';
 import { misfitOf } from '../../submission/go/signatures/misfit.ts';
@@ -16,7 +17,7 @@ import { isPortOf } from '../../testkit/lab-test/lab-test.ts';
 
 const TOLD_MAX = 5;
 
-/** Warnings for a class that is graded with our ports, if most of it has a handout that they do not fit. */
+/** Warnings for a class that is graded with our ports, if they do not fit the handout of most, or leave out somebody's code. */
 export function portsWarnings({ spec, codeFolder }: RunFolder, entries: readonly ClassEntry[]): string[] {
   const course = courseOfSpec(spec);
   if (!/^\d+$/.test(course.id)) return [];
@@ -43,10 +44,19 @@ export function portsWarnings({ spec, codeFolder }: RunFolder, entries: readonly
       return misfit ? `${misfit.text}${misfit.getsZeros ? ', for which our tests pass zero values' : ''}` : [];
     }),
   );
+  const hasOwnMain = (labTree: LabTree | undefined) => labTree !== undefined && changedMains(labTree.root).length > 0;
+  const withMains = (labs.includes('mapreduce') ? withCode : [])
+    .filter((entry) => lookAtCode(entry, codeFolder, (code) => hasOwnMain(labTreeOf(code))))
+    .map(({ id }) => id);
   const names = firstNames(unknown, TOLD_MAX).join(', ');
   return [
     ...(names === '' ? [] : [`most submissions have tests that labs does not know, and does not grade: ${names}`]),
     ...misfits.map((text) => `in most submissions, ${text}, so correct code may fail`),
+    ...(withMains.length === 0
+      ? []
+      : [
+          `our tests of MapReduce run their own main programs instead of the changed ones of ${firstNames(withMains, TOLD_MAX).join(', ')}`,
+        ]),
   ].map((text) => `${text}; --handout DIR grades with the tests in your handout`);
 }
 

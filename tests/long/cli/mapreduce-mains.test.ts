@@ -1,5 +1,8 @@
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { labs } from '../../cli/in-process.ts';
+import { folderWith } from '../../cli/labs.ts';
 import { type Changes, changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { MACHINES } from '../../go/machines.ts';
@@ -25,6 +28,17 @@ describe.skipIf(!hasGo())('a student’s own main program of MapReduce', () => {
   test('is named if our test fails', async () => {
     const screen = await screenFor({ ...OWN_MAIN, 'mr/coordinator.go': [DONE, `${DONE}\nJournal.Print("asked")`] });
     expect(screen).toMatch(/own main programs instead of your changed main.mrcoordinator\.go/);
+  });
+
+  test('is named to the staff who grade it', async () => {
+    const cwd = folderWith({
+      'grading.config.json':
+        '{ "version": 1, "seeds": 1, "parts": { "1": { "points": 1, "tests": { "1/job-count": 1 } } } }',
+    });
+    cpSync(changedReference(OWN_MAIN), join(cwd, 'class', 'ann'), { recursive: true });
+    cpSync(changedReference({}), join(cwd, 'class', 'bob'), { recursive: true });
+    const { stderr } = await labs(['grade', 'class', '--parts', '1', '--jobs', '1', '--allow-weaker-sandbox'], { cwd });
+    expect(stderr).toMatch(/main programs instead of the changed ones of ann;/);
   });
 
   test('is not named if our test passes', async () => {
