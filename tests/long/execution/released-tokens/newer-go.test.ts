@@ -17,6 +17,7 @@ expectSameRuns('newer-go', folderAt);
 test.for([
   ['0.6.0', '7b4447eb', ' -edition 6'],
   ['0.7.0', '9250cc62', ''],
+  ['0.8.0', 'a34cba43', ''],
 ])(
   'a replay line of labs go test prints the ports, ids and times of %s with Go 1.26.8',
   async ([, commit, added], { skip }) => {
@@ -48,6 +49,9 @@ test.for([
   [5, 'the labs', '132517021acad3a331333b0b77e33076', []],
   [5, 'labs with sockets', 'f6ea78e78f6429a87d4951c50a2d5a21', NETWORK_PATCHES],
   [5, 'the course’s tests', '5506ac535a7b2739d46984557046812c', TEST_PATCHES],
+  [8, 'the labs', '6c9b43e423a6338fe6b117d66bff8c21', []],
+  [8, 'labs with sockets', '010865e55cf65c3aacef2983bee71aad', NETWORK_PATCHES],
+  [8, 'the course’s tests', '9c96277be577bd9bfafc5d9220f8d7fb', TEST_PATCHES],
 ] as const)('edition %i patches Go 1.26.8 for %s as its release did', ([edition, , digest, further], { skip }) => {
   skip(installedGo !== '1.26.8', 'needs exactly Go 1.26.8');
   const toolchain = findToolchain(edition);
@@ -60,6 +64,8 @@ test.for([
   [6, 'with', '723bb50993676ae5afaa5e6792a246da'],
   [7, 'without', '39be992e2cee09284e328f821471a2a8'],
   [7, 'with', '56dd32f46b57677a9e4948c8422e7a48'],
+  [8, 'without', '4488955ba090c411cd1198f69d81c90c'],
+  [8, 'with', '3e69c1d25a9c8fc94a917e5bc5036105'],
 ] as const)(
   'edition %i patches Go 1.26.8 %s the race detector as its release did',
   ([edition, race, digest], { skip }) => {
