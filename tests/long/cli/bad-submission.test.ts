@@ -177,8 +177,16 @@ describe('a submission that misbehaves while it runs fails its test, with the re
     expect([status, failure]).toMatchObject(['crashed', { property: 'no uncaught error', event: 4, atMs: 5 }]);
     expect(stdout).toMatchInlineSnapshot(`
       "DIR/raft.ts:4:11: error: server 0 crashed: RangeError: too far
-              4 │ throw new RangeError('too far');
-        actual    RangeError: too far
+
+         2 │ export function makeRaft(env) {
+         3 │   setTimeout(() => {
+      >  4 │     throw new RangeError('too far');
+         5 │   }, 5);
+         6 │   return {
+         7 │     rpc: {},
+         8 │     start: () => ({ index: -1, term: 0, isLeader: false }),
+        on server 0 at 5 ms
+
         fails     TestInitialElection2A; costs 2 points
 
       2A  Raft: leader election   0 of 2 points
@@ -214,7 +222,15 @@ describe('a submission that misbehaves while it runs fails its test, with the re
     expect([status, failure.property]).toEqual(['livelock', 'steps end']);
     expect(stdout).toMatchInlineSnapshot(`
       "DIR/raft.ts:4:5: error: a server’s code did not return within 0.5 s of CPU time
-              4 │ for (;;) ;
+
+         2 │ export function makeRaft(env) {
+         3 │   setTimeout(() => {
+      >  4 │     for (;;) ;
+         5 │   }, 5);
+         6 │   return {
+         7 │     rpc: {},
+         8 │     start: () => ({ index: -1, term: 0, isLeader: false }),
+
         actual    the code kept running until it was killed; virtual time stood still meanwhile
                   the step of server 0 began at 5 ms, with a timer
         hint      look for a loop that never awaits, or awaits something already settled: wait with setTimeout or a promise that an event resolves

@@ -95,7 +95,7 @@ describe('the course’s verdict', () => {
       timer('MAX_MS = 800', 'MAX_MS = 150'),
     );
     const { stdout } = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent]);
-    expect(stdout).toMatch(/– our versions .*: 1 of 1 pass, .*; 1 passed only by luck\n/);
+    expect(stdout).toMatch(/– the course’s tests: 1 of 1 pass, .*; 1 passed only by luck\n/);
     const [, replay] = /TestInitialElection2A passed by luck: .* of \d+ more seeds\n +replay +labs (.*)/.exec(stdout);
     expect((await labs(replay.split(' '))).stdout).toContain('The course’s tests: 0 of 1.');
     const strict = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent, '--strict']);
