@@ -97,10 +97,11 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
     expect(stdout).not.toMatch(/Guesses|^ +place +\S+\.go/m);
   });
 
-  test.runIf(isWasm)('code that is no Raft has the message, its line, races, output and a replay line', async () => {
-    const { stdout } = await command('explain', tokenOf('TestNoRaft'));
-    const told = stdout.replace(/1,500\.\d/, '1,500.1');
-    expect(told.replace(/v\d+ --tester.*/s, '').replaceAll(/goroutine \d+/g, 'goroutine')).toMatchInlineSnapshot(`
+  if (isWasm)
+    test('code that is no Raft has the message, its line, races, output and a replay line', async () => {
+      const { stdout } = await command('explain', tokenOf('TestNoRaft'));
+      const told = stdout.replace(/1,500\.\d/, '1,500.1');
+      expect(told.replace(/v\d+ --tester.*/s, '').replaceAll(/goroutine \d+/g, 'goroutine')).toMatchInlineSnapshot(`
       "The last output:
         1,500.1 ms  counted 1
       too few
@@ -115,7 +116,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
                   at council.TestNoRaft (council/council_test.go:64)
       replay: labs replay council/TestNoRaft@1"
     `);
-  });
+    });
 
   test('the report has the wrong step, its line and the tester’s', async () => {
     const options = ['--machine', machine, '--seeds', '1', '--jobs', '1'];
