@@ -30,6 +30,9 @@ function terminalIn(cwd) {
   };
 }
 
+/** The record of a run, and the replay that reads the values of its excerpts. */
+const ONE_EXPLANATION = [{ aspect: 'steps' }, { aspect: 'log' }];
+
 /** Many students switch their prints with a variable. */
 const readsVariable = inFile('raft/roles.ts')(
   "server.role = 'leader';",
@@ -73,7 +76,7 @@ test('labs replay and labs ci take the explanation of labs test, until a comment
   const command = 'test 2C/figure-8-commit --seeds 1';
   const linesOf = ({ said }) => said.text.match(/\d+(?= │)/g).map(Number);
   const before = await type(command);
-  expect(before.recorded).toHaveLength(1);
+  expect(before.recorded).toMatchObject(ONE_EXPLANATION);
   for (const other of ['replay', 'ci 2C/figure-8-commit --seeds 1 --host vm'])
     expect(await type(other)).toMatchObject({ said: { exitCode: 1 }, recorded: [] });
   expect((await type('explain --at end')).runs).toEqual([]);
@@ -90,7 +93,7 @@ test('in CI, explanations are neither stored nor taken', async () => {
   const type = terminalIn(buggyReference(commitsOldTerms, readsVariable));
   for (const ci of ['1', undefined, '1']) {
     vi.stubEnv('CI', ci);
-    expect((await type('test 2C/figure-8-commit --seeds 1')).recorded).toHaveLength(1);
+    expect((await type('test 2C/figure-8-commit --seeds 1')).recorded).toMatchObject(ONE_EXPLANATION);
   }
 });
 
@@ -98,7 +101,7 @@ test('the default report explains a crash once, and the JSON report once for eac
   const crashes = inFile('raft/roles.ts')("server.role = 'leader';", "throw new Error('lost');");
   const type = terminalIn(buggyReference(crashes));
   const command = 'test 2A --suite course --seeds 1 --no-cached-results';
-  expect((await type(command)).recorded).toHaveLength(1);
+  expect((await type(command)).recorded).toMatchObject(ONE_EXPLANATION);
   expect((await type(`${command} --reporter json`)).recorded).toHaveLength(3);
 });
 
