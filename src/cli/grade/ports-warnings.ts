@@ -9,10 +9,10 @@ import type { RunFolder } from '../../class/run/run-folder.ts';
 import { glanceAtTests, listTests } from '../../config/handout/list-tests.ts';
 import type { Course } from '../../labs/courses/course.ts';
 import { labTreeOf } from '../../plan/workspace.ts';
-import { changedMains } from '../../submission/go/changed-mains.ts';
 import type { LabTree } from '../../submission/go/go-target.ts';
 import { containsLab, folderOf } from '../../submission/go/lab-tree.ts';
 import { misfitOf } from '../../submission/go/signatures/misfit.ts';
+import { unknownMains } from '../../submission/go/unknown-mains.ts';
 import { isPortOf } from '../../testkit/lab-test/lab-test.ts';
 
 const TOLD_MAX = 5;
@@ -44,7 +44,7 @@ export function portsWarnings({ spec, codeFolder }: RunFolder, entries: readonly
       return misfit ? `${misfit.text}${misfit.getsZeros ? ', for which our tests pass zero values' : ''}` : [];
     }),
   );
-  const hasOwnMain = (labTree: LabTree | undefined) => labTree !== undefined && changedMains(labTree.root).length > 0;
+  const hasOwnMain = (labTree: LabTree | undefined) => labTree !== undefined && unknownMains(labTree.root).length > 0;
   const withMains = (labs.includes('mapreduce') ? withCode : [])
     .filter((entry) => lookAtCode(entry, codeFolder, (code) => hasOwnMain(labTreeOf(code))))
     .map(({ id }) => id);
@@ -55,7 +55,7 @@ export function portsWarnings({ spec, codeFolder }: RunFolder, entries: readonly
     ...(withMains.length === 0
       ? []
       : [
-          `our tests of MapReduce run their own main programs instead of the changed ones of ${firstNames(withMains, TOLD_MAX).join(', ')}`,
+          `our tests of MapReduce run their own main programs instead of those of ${firstNames(withMains, TOLD_MAX).join(', ')}, which differ from MIT’s`,
         ]),
   ].map((text) => `${text}; --handout DIR grades with the tests in your handout`);
 }

@@ -27,7 +27,7 @@ describe.skipIf(!hasGo())('a student’s own main program of MapReduce', () => {
 
   test('is named if our test fails', async () => {
     const screen = await screenFor({ ...OWN_MAIN, 'mr/coordinator.go': [DONE, `${DONE}\nJournal.Print("asked")`] });
-    expect(screen).toMatch(/own main programs instead of your changed main.mrcoordinator\.go/);
+    expect(screen).toMatch(/own main programs instead of main.mrcoordinator\.go, whose code differs from MIT’s/);
   });
 
   test('is named to the staff who grade it', async () => {
@@ -38,7 +38,7 @@ describe.skipIf(!hasGo())('a student’s own main program of MapReduce', () => {
     cpSync(changedReference(OWN_MAIN), join(cwd, 'class', 'ann'), { recursive: true });
     cpSync(changedReference({}), join(cwd, 'class', 'bob'), { recursive: true });
     const { stderr } = await labs(['grade', 'class', '--parts', '1', '--jobs', '1', '--allow-weaker-sandbox'], { cwd });
-    expect(stderr).toMatch(/main programs instead of the changed ones of ann;/);
+    expect(stderr).toMatch(/main programs instead of those of ann, which differ from MIT’s;/);
   });
 
   test('is not named if our test passes', async () => {

@@ -17,8 +17,8 @@ const HANDOUTS = new Set([
 const STRING_OR_COMMENT = /"(?:\\.|[^"\\\n])*"|`[^`]*`|\/\/.*|\/\*[\s\S]*?\*\//g;
 const IMPORTS = /^import\b[ \t]*(\([^)]*\)|.*)/gm;
 
-/** The paths of the main programs of MapReduce in which a student has changed the code. Our tests run their own instead. */
-export function changedMains(root: string): string[] {
+/** The paths of the main programs of MapReduce that are not MIT's. Either the student or another course has changed them. */
+export function unknownMains(root: string): string[] {
   return MAINS.map((name) => join(root, 'main', name)).filter((path) => {
     const text = readSource(path);
     return text !== '' && !HANDOUTS.has(fingerprintOf(text));
