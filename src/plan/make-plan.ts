@@ -17,7 +17,7 @@ import { otherHandoutNotes } from './other-handouts.ts';
 import type { Plan, PlannedTest } from './plan.ts';
 import { pointToGoTest, unknownPackageNotes } from './point-to-go-test.ts';
 import { requiredParts } from './required-parts.ts';
-import { runsFor, runsOfOriginals } from './runs-for.ts';
+import { runsFor, runsOfOriginals, runsOfStandIns } from './runs-for.ts';
 import { settingsFor } from './settings.ts';
 import type { Workspace } from './workspace.ts';
 import { labTreeOf, openWorkspace } from './workspace.ts';
@@ -32,7 +32,7 @@ interface Choice {
 }
 
 type Setting = Pick<Plan, 'workspace' | 'settings'>;
-type Selection = Pick<Plan, 'tests'> & Partial<Pick<Plan, 'notBegun' | 'notes'>>;
+type Selection = Pick<Plan, 'tests'> & Partial<Pick<Plan, 'standIns' | 'notBegun' | 'notes'>>;
 
 /**
  * Turns the names and options of a command, and the config, into its plan. Nothing is built.
@@ -52,20 +52,20 @@ export function makePlan(
   const { options, workspace } = choice;
   const setting = { workspace, settings: settingsFor(command, options, workspace) };
   const select = { test: forTest, ci: forCi, ui: forPage, list: forList }[command];
-  const { tests, notBegun = ALL_BEGUN, notes = [] } = select(choice, setting);
+  const { tests, standIns = [], notBegun = ALL_BEGUN, notes = [] } = select(choice, setting);
   const narrowing = command === 'ci' ? (options.assignment ?? workspace.config.ci.parts) : options.run;
   const isAll = typed.includes('all') || (typed.length === 0 && narrowing === undefined);
   const leftOut = isAll
     ? [...(setting.settings.style ? unknownPackageNotes(workspace) : []), ...describeLeftOut(workspace.config.leftOut)]
     : [];
-  return { ...setting, tests, notBegun, notes: [...ofHandouts, ...leftOut, ...notes] };
+  return { ...setting, tests, standIns, notBegun, notes: [...ofHandouts, ...leftOut, ...notes] };
 }
 
 /** The plan of `labs replay`, which makes just the run that it is given. */
 export function replayPlan(run: PlannedRun, options: TestOptions, workspace: Workspace): Plan {
   const setting = { workspace, settings: settingsFor('replay', options, workspace) };
   const runs = seekingRaces([run], workspace.config.race, workspace.submission.goVersion);
-  return { ...setting, tests: plannedTests(runs, setting), notBegun: ALL_BEGUN, notes: [] };
+  return { ...setting, tests: plannedTests(runs, setting), standIns: [], notBegun: ALL_BEGUN, notes: [] };
 }
 
 /** Names are those of the year's course. If they mean nothing that a handout has, they are that handout's own names. */
@@ -114,6 +114,7 @@ function forTest({ tests, names, options }: Choice, setting: Setting): Selection
   const begun = runs.filter((each) => !skipped.has(each));
   return {
     tests: plannedTests([...begun, ...runsOfOriginals(begun, setting)], setting),
+    standIns: plannedTests(runsOfStandIns(begun, setting), setting),
     notBegun: skipsStubs ? stubs : ALL_BEGUN,
   };
 }
@@ -127,11 +128,13 @@ function forCi({ tests, names }: Choice, setting: Setting): Selection {
     (run.variation === undefined && !isSearch(run.test)) ||
     (gate.isNamed(run.test.id) && !isHeldOriginal(run));
   const { runs, notes } = gate.runsToMake(runsFor(tests, setting).filter(isWanted));
-  const originals = runsOfOriginals(
-    runs.filter(({ test }) => gate.counts(test.id)),
-    setting,
-  ).filter(isWanted);
-  return { tests: plannedTests([...runs, ...originals], setting, ({ id }) => gate.counts(id)), notes };
+  const required = runs.filter(({ test }) => gate.counts(test.id));
+  const planned = (all: PlannedRun[]) => plannedTests(all.filter(isWanted), setting, ({ id }) => gate.counts(id));
+  return {
+    tests: planned([...runs, ...runsOfOriginals(required, setting)]),
+    standIns: planned(runsOfStandIns(required, setting)),
+    notes,
+  };
 }
 
 /** The page offers all parts. The tests that `labs test` would run come first. */

@@ -10,6 +10,8 @@ export interface Plan {
   readonly settings: Settings;
   /** In the order of the report. */
   readonly tests: readonly PlannedTest[];
+  /** The course's tests of MapReduce. They build slowly, so they join `tests` only if our versions do not build. */
+  readonly standIns: readonly PlannedTest[];
   readonly notBegun: NotBegun;
   /** Sentences about the tests that the plan leaves out. */
   readonly notes: readonly string[];

@@ -43,6 +43,12 @@ export function runsOfOriginals(
   return wantsFurtherRuns(setting) ? withHoldRuns(runs, () => 1) : runs;
 }
 
+/** The further runs of the handout's tests that are needed if these ports do not build. */
+export function runsOfStandIns(chosen: readonly PlannedRun[], setting: Setting): PlannedRun[] {
+  const usual = new Set(runsOfOriginals(chosen, setting).map(({ test }) => test));
+  return runsOfOriginals(chosen, setting, { buildsPlugins: true }).filter(({ test }) => !usual.has(test));
+}
+
 /** A name of a port also means its original. An original without a port is meant by all ports of its lab and part. */
 function originalsFor(chosen: ReadonlySet<LabTest>, course: Course, buildsPlugins: boolean): LabTest[] {
   const isChosen = (test: LabTest) => chosen.has(test);

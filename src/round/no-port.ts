@@ -1,10 +1,8 @@
 import type { LabsError } from '../base/errors.ts';
-import { groupBy } from '../base/group-by.ts';
 import type { PlannedRun } from '../execution/plan.ts';
 import type { FinishedRun } from '../execution/run-result.ts';
 import { skippedResult } from '../execution/run-result.ts';
-import { type Plan, runsOf } from '../plan/plan.ts';
-import { runsOfOriginals } from '../plan/runs-for.ts';
+import type { Plan, PlannedTest } from '../plan/plan.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import { partOf } from '../testkit/lab-test/lab-test.ts';
 
@@ -16,17 +14,18 @@ export function standsInFor(original: LabTest, ours: LabTest): boolean {
   return original.lab === ours.entry && partOf(original.id) === partOf(ours.id);
 }
 
-/** The plan with the course's tests of MapReduce, which a whole part usually leaves out. Undefined if it needs no further test. */
-export function withStandIns(plan: Plan, isUnbuilt: (run: PlannedRun) => boolean): Plan | undefined {
-  const required = plan.settings.command === 'replay' ? [] : plan.tests.filter(({ isRequired }) => isRequired);
-  const runs = runsOfOriginals(runsOf({ tests: required }).filter(isUnbuilt), plan, { buildsPlugins: true });
-  const further = [...groupBy(runs, ({ test }) => test)]
-    .filter(([test]) => !plan.tests.some((planned) => planned.test === test))
-    .map(([test, runs]) => ({ test, runs, points: 0, isRequired: true }));
-  return further.length === 0 ? undefined : { ...plan, tests: [...plan.tests, ...further] };
+/** Our tests whose place the plan's stand-ins can take. */
+export function replaceableTests({ tests, standIns }: Plan): PlannedTest[] {
+  return tests.filter((ours) => standIns.some(({ test }) => standsInFor(test, ours.test)));
 }
 
-/** The result of such a test of ours. */
+/** The plan with its stand-ins among its tests. Undefined if it does not need them. */
+export function withStandIns(plan: Plan, isUnbuilt: (ours: PlannedTest) => boolean): Plan | undefined {
+  if (!replaceableTests(plan).some(isUnbuilt)) return undefined;
+  return { ...plan, tests: [...plan.tests, ...plan.standIns], standIns: [] };
+}
+
+/** The result of a test of ours that has a stand-in. */
 export function noPortResult(plannedRun: PlannedRun, { message }: LabsError): FinishedRun {
   const lines = message.split('\n').map((line) => line.trim().replace(/:$/, ''));
   const whyNoPort = lines.filter(Boolean).slice(0, REASON_LINES).join(': ');

@@ -53,7 +53,7 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
     { ...options, report, ...(copy && { submission: copy }) },
     given?.config.warnings,
   );
-  const plan = options.findCode ? gradingPlan(planned, stopAfterS) : await withNeededStandIns(planned);
+  const plan = options.findCode ? gradingPlan(planned, stopAfterS) : planned;
   const { config } = plan.workspace;
   const { reports, style } = plan.settings;
   printNotes('note', plan.notes);
@@ -73,10 +73,11 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
       : new CurrentReports(stopAfterS, (soFar) => writeReports(soFar, { ...reports, files }, factsNow()));
   const run = (each: Plan, review?: Review) => runPlan(each, { folder, found, review, current, refereeS });
   const test = async (): Promise<CiResult> => {
-    if (base !== undefined) return judgeChange(plan, { base, names: parts, options: { ...options, report }, run });
+    const whole = await withNeededStandIns(plan);
+    if (base !== undefined) return judgeChange(whole, { base, names: parts, options: { ...options, report }, run });
     // Paths are then relative to the copy, whose place means nothing to the readers of the reports.
-    const { document } = await inFolder(copy ?? home, () => run(plan));
-    return { document, required: new Set(requiredIds(plan)) };
+    const { document } = await inFolder(copy ?? home, () => run(whole));
+    return { document, required: new Set(requiredIds(whole)) };
   };
   const { document, required } = await withoutCommands(isText, async () => {
     const result = await withHeartbeat(test).finally(() => current?.close());

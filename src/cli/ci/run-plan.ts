@@ -1,12 +1,11 @@
 import { relative, sep } from 'node:path';
 import { LabsError, orError } from '../../base/errors.ts';
 import { matchesGlobs } from '../../base/globs.ts';
-import { uniqueBy } from '../../base/group-by.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { askReferee } from '../../execution/go-test/ask-referee.ts';
 import { describeMissing, findIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
-import { isHeldOriginal, type PlannedRun } from '../../execution/plan.ts';
+import type { PlannedRun } from '../../execution/plan.ts';
 import type { FinishedRun } from '../../execution/run-result.ts';
 import type { Schedule } from '../../execution/schedule/schedule.ts';
 import { unbuiltRun } from '../../execution/submission-fault.ts';
@@ -18,7 +17,7 @@ import type { Workspace } from '../../plan/workspace.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import type { IsOwnFile } from '../../report/hide-tests.ts';
 import { explainRound, layersOf } from '../../round/explain-round.ts';
-import { withStandIns } from '../../round/no-port.ts';
+import { replaceableTests, withStandIns } from '../../round/no-port.ts';
 import { isolationOf } from '../run-tests/isolation-of.ts';
 import { openRound } from '../run-tests/open-round.ts';
 import { createProgress } from '../run-tests/progress.ts';
@@ -45,17 +44,16 @@ export function requiredIds({ tests }: Plan): string[] {
   return tests.flatMap(({ test, isRequired }) => (isRequired ? test.id : []));
 }
 
-/** Builds our tests of MapReduce in advance. If they do not build, the plan gets the course's tests in their place. */
-export async function withNeededStandIns(plan: Plan): Promise<Plan> {
-  const labs = uniqueBy(runsOf(plan), ({ test }) => test.entry);
-  const replaceable = labs.filter((lab) => withStandIns(plan, ({ test }) => test.entry === lab.test.entry));
-  if (replaceable.length === 0) return plan;
-  const { builds } = openRound(plan, { isolation: (await sandboxOrNone(plan)).isolation });
-  for (const lab of replaceable) await builds.codeFor(lab);
-  const wider = withStandIns(plan, (run) => builds.mayFailOnlyHere(run)) ?? plan;
-  if (plan.workspace.config.strict) return wider;
-  const tests = wider.tests.map((each) => ({ ...each, runs: each.runs.filter((run) => !isHeldOriginal(run)) }));
-  return { ...wider, tests };
+/**
+ * Adds the stand-ins if our tests do not build. This comes before any run, because `--base` compares the final plans.
+ *
+ * @param workspace has the code that the plan is going to test.
+ */
+export async function withNeededStandIns(plan: Plan, workspace: Workspace = plan.workspace): Promise<Plan> {
+  if (plan.standIns.length === 0) return plan;
+  const { builds } = openRound({ ...plan, workspace }, { isolation: (await sandboxOrNone(plan)).isolation });
+  for (const ours of replaceableTests(plan)) await builds.codeFor(ours);
+  return withStandIns(plan, (ours) => builds.mayFailOnlyHere(ours)) ?? plan;
 }
 
 interface Job {

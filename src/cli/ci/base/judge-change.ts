@@ -8,7 +8,7 @@ import type { ReportDocument } from '../../../report/document.ts';
 import { judge } from '../../../report/judgement.ts';
 import { outcomesOf } from '../../../report/test-outcome.ts';
 import { inFolder } from '../in-folder.ts';
-import { type CiResult, type PlanResult, type Review, requiredIds } from '../run-plan.ts';
+import { type CiResult, type PlanResult, type Review, requiredIds, withNeededStandIns } from '../run-plan.ts';
 import { basePlan, type Request } from './base-plan.ts';
 import { compareFailures, hasFailed } from './compare-failures.ts';
 import { PlanComparison } from './compare-plans.ts';
@@ -36,7 +36,7 @@ interface Pass extends PlanResult {
 export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
   const { base } = given;
   const ofBase = await basePlan(base, plan, given);
-  const before = ofBase && { plan: ofBase, tree: base.tree };
+  const before = ofBase && (await baseSide(ofBase, base));
   const after = { plan, tree: CHECKOUT };
   const review: Review | undefined = before && ((made) => withLostPorts(before, made));
   const job = { ...given, run: (each: Plan) => given.run(each, review) };
@@ -45,7 +45,7 @@ export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
     before && lost && !lost.isAllCovered()
       ? await runBoth({ before, after, lost }, job)
       : [await runSide(after, [], job)];
-  const requiredBefore = ofBase ? requiredIds(ofBase) : [];
+  const requiredBefore = before ? requiredIds(before.plan) : [];
   const required = new Set([...requiredBefore, ...requiredIds(plan)]);
   const tests: ComparedTest[] = [];
   for (const pass of passes) {
@@ -56,6 +56,14 @@ export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
   const document = passes.map((pass) => pass.document).reduce(joinDocuments);
   const weakened = lost?.weakenedRules() ?? [];
   return { document: { ...document, base: { commit: base.commit, tests, weakened } }, required };
+}
+
+/** The base's plan tests the change's code, so that code decides whether the plan needs its stand-ins. */
+async function baseSide(plan: Plan, { tree, repository }: Base): Promise<Side> {
+  const side = { plan, tree };
+  if (plan.standIns.length === 0) return side;
+  requireFolderOf(side);
+  return { plan: await withNeededStandIns(plan, withCode(side, CHECKOUT, repository).plan.workspace), tree };
 }
 
 /** Runs the base's plan, and then what the change's plan adds to it. Each test ends up in one of the documents. */

@@ -1,0 +1,32 @@
+import { describe, expect, it } from 'vitest';
+import { type Changes, changedReference } from '../../../go/changed-reference.ts';
+import { hasGo } from '../../../go/has-go.ts';
+import { MACHINES } from '../../../go/machines.ts';
+import { commit, judged, requiring } from '../../../pull-requests/repository.ts';
+
+const TEST = 'mr/answer_test.go';
+
+/** Only the course's tests build with an embedded file. */
+const project = () =>
+  commit(changedReference({}), {
+    ...requiring(['1']),
+    'mr/answer.go': 'package mr\n\nimport _ "embed"\n\n//go:embed answer.go\nvar source string\n\nconst Answer = 42\n',
+    [TEST]:
+      'package mr\n\nimport "testing"\n\nfunc TestAnswer(t *testing.T) {\n\tif Answer != 42 {\n\t\tt.Fatal("wrong answer")\n\t}\n}\n',
+  });
+const BUG: Changes = { 'mr/answer.go': ['42', '41'] };
+
+describe.skipIf(!hasGo() || !MACHINES.includes('native'))('if the course’s tests decide Lab 1', () => {
+  it('a regression stays red, although the change edits its test', async () => {
+    const job = await judged(project(), { ...BUG, [TEST]: ['t.Fatal', 't.Log'] });
+    expect(job, job.stdout).toMatchObject({ exitCode: 1, ages: { '1/TestAnswer': 'new' } });
+    expect(job.report?.base?.tests).toMatchObject([{ isNewlyRequired: false }]);
+    expect(job.weakened).toEqual([`${TEST}: this file of the tests is edited`]);
+  });
+
+  it('correct code passes, although the change no longer requires the lab', async () => {
+    const job = await judged(project(), requiring(['2A/initial-election']));
+    expect(job.exitCode, job.stdout + job.stderr).toBe(0);
+    expect(job.weakened).toEqual(['part 1: no longer required']);
+  });
+});
