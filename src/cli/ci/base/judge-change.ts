@@ -38,7 +38,9 @@ export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
   const ofBase = await basePlan(base, plan, given);
   const before = ofBase && (await baseSide(ofBase, base));
   const after = { plan, tree: CHECKOUT };
-  const review: Review | undefined = before && ((made) => withLostPorts(before, made));
+  const home = process.cwd();
+  // A review is called in the tree of its pass, but the base's tree is found from the checkout.
+  const review: Review | undefined = before && ((made) => inFolder(home, () => withLostPorts(before, made)));
   const job = { ...given, run: (each: Plan) => given.run(each, review) };
   const lost = before && new PlanComparison(before, after);
   const passes =

@@ -1,5 +1,5 @@
 import { uniqueBy } from '../../../base/group-by.ts';
-import type { FinishedRun } from '../../../execution/run-result.ts';
+import { type FinishedRun, isPending } from '../../../execution/run-result.ts';
 import { unbuiltRun } from '../../../execution/submission-fault.ts';
 import type { PlanResult } from '../run-plan.ts';
 import { playQuietly } from './play-quietly.ts';
@@ -8,8 +8,8 @@ import type { Side } from './with-code.ts';
 const HINT = 'the base requires our tests of this lab, too, so undo the edit that keeps them from building';
 
 /**
- * Our tests are normally skipped if only the course's tests build. If they do build on the base, they are undecided instead:
- * otherwise a change could get rid of them by renaming a method.
+ * Our tests are normally skipped if only the course's tests build. Unless the base has the same trouble, they are undecided
+ * instead: otherwise a change could get rid of them by renaming a method.
  */
 export async function withLostPorts(
   base: Side,
@@ -20,13 +20,15 @@ export async function withLostPorts(
   );
   const wanted = base.plan.tests.filter(({ test, isRequired }) => isRequired && skipped.has(test.id));
   const trials = uniqueBy(wanted, ({ test }) => test.entry).map((each) => ({ ...each, runs: each.runs.slice(0, 1) }));
-  const labs = (await playQuietly(base, trials, { isolation })).flatMap(({ plannedRun, run }) =>
-    run.events > 0 ? plannedRun.test.entry : [],
-  );
-  const lost = wanted.flatMap(({ test }) => (labs.includes(test.entry) ? test.id : []));
+  const onBase = await playQuietly(base, trials, { isolation });
   return results.map((result) => {
-    if (!lost.includes(result.plannedRun.test.id)) return result;
-    const run = unbuiltRun(`our tests no longer build\n${result.run.whyNoPort}`, { hint: HINT });
+    const planned = wanted.find(({ test }) => test.id === result.plannedRun.test.id);
+    const trial = onBase.find(
+      ({ plannedRun, run }) => plannedRun.test.entry === planned?.test.entry && !isPending(run),
+    );
+    if (planned === undefined || trial?.run.events === 0) return result;
+    const problem = trial ? 'our tests no longer build' : 'our tests do not build, and could not be tried on the base';
+    const run = unbuiltRun(`${problem}\n${result.run.whyNoPort}`, { hint: HINT });
     return { ...result, run: { ...run, status: 'inconclusive' } };
   });
 }

@@ -7,10 +7,13 @@ import { commit, judged, requiring } from '../../../pull-requests/repository.ts'
 const TEST = 'mr/answer_test.go';
 
 /** Only the course's tests build with an embedded file. */
-const project = () =>
-  commit(changedReference({}), {
+const EMBEDS: Changes = {
+  'mr/embedded.go': 'package mr\n\nimport _ "embed"\n\n//go:embed embedded.go\nvar source string\n',
+};
+const project = (changes = EMBEDS) =>
+  commit(changedReference(changes), {
     ...requiring(['1']),
-    'mr/answer.go': 'package mr\n\nimport _ "embed"\n\n//go:embed answer.go\nvar source string\n\nconst Answer = 42\n',
+    'mr/answer.go': 'package mr\n\nconst Answer = 42\n',
     [TEST]:
       'package mr\n\nimport "testing"\n\nfunc TestAnswer(t *testing.T) {\n\tif Answer != 42 {\n\t\tt.Fatal("wrong answer")\n\t}\n}\n',
   });
@@ -22,6 +25,12 @@ describe.skipIf(!hasGo() || !MACHINES.includes('native'))('if the course’s tes
     expect(job, job.stdout).toMatchObject({ exitCode: 1, ages: { '1/TestAnswer': 'new' } });
     expect(job.report?.base?.tests).toMatchObject([{ isNewlyRequired: false }]);
     expect(job.weakened).toEqual([`${TEST}: this file of the tests is edited`]);
+  });
+
+  it('the change that stops our tests from building gets no verdict, although it also edits a test', async () => {
+    const job = await judged(project({}), { ...EMBEDS, [TEST]: ['wrong', 'bad'] });
+    expect(job.exitCode, job.stdout + job.stderr).toBe(4);
+    expect(job.stdout).toContain('our tests no longer build');
   });
 
   it('correct code passes, although the change no longer requires the lab', async () => {
