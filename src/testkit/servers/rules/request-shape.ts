@@ -7,6 +7,8 @@ export interface Sender {
   position: number;
   term: number;
   applied: number;
+  /** True if the server may already be in the next term. */
+  mayBeAhead: boolean;
 }
 
 /** The names of the fields that have the paper's meanings. Undefined: no field has that one. */
@@ -102,12 +104,19 @@ export class RequestShape {
   }
 
   /** @param ledTerms the terms that have had a leader. @returns whether the request was learned from. */
-  learnRequest(fields: Fields, { position, term, applied }: Sender, ledTerms: ReadonlySet<number>): boolean {
+  learnRequest(
+    fields: Fields,
+    { position, term, applied, mayBeAhead }: Sender,
+    ledTerms: ReadonlySet<number>,
+  ): boolean {
     if (!isSampled(++this.#requests)) return false;
     const names = this.#numbers;
     const at = (name: string) => numberAt(fields, name);
     const isLed = (value: number) => value <= term && ledTerms.has(value);
-    this.#term.add(names, (name) => (at(name) === term ? unlessNamed(name, /term/i) : BREACH));
+    this.#term.add(names, (name) => {
+      const lead = at(name) - term;
+      return lead === 0 || (mayBeAhead && lead === 1) ? unlessNamed(name, /term/i) + lead / 4 : BREACH;
+    });
     this.#id.add(names, (name) => (at(name) === position ? 0 : BREACH * BREACH));
     const last = this.#last?.term === term ? this.#last.fields : undefined;
     this.#commit.add(names, (name) => {
