@@ -73,6 +73,8 @@ export function withDiagnostics(
 
 /** A value that was lost on its way is likelier to matter than a warning about a type. */
 function withUnsent(failure: RunFailure, { message, hint, stack, field = '' }: Diagnostic): RunFailure {
-  const remark = { text: message, hint: `${message}; ${hint}`, stack };
+  // A panic of labgob names the field itself.
+  const isNamed = failure.stack.split('\n').includes(stack);
+  const remark = { text: message, hint: `${message}; ${hint}`, stack: isNamed ? '' : stack };
   return withRemark({ ...failure, unsentField: field }, { ...remark, isLikelyCause: true, isOfUnsentField: true });
 }

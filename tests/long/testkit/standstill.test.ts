@@ -157,7 +157,12 @@ func work(mapf func(string, string) []KeyValue, reducef func(string, []string) s
       'voteGranted',
     );
     expect(actual).toContain('an RPC has lost the value of the field voteGranted of raft.RequestVoteReply');
-    expect(code).toBe('\tvoteGranted bool');
+    // The call follows the field, because labgob panics there.
+    expect(code.split('\n').map((line) => line.trim())).toEqual([
+      'voteGranted bool',
+      ASK,
+      'go rf.requestVote(peer, args, &votes)',
+    ]);
     expect(hint).toContain('capitalize the field voteGranted of the struct raft.RequestVoteReply');
   });
 
