@@ -93,8 +93,9 @@ func now() time.Time { return time.Now() }
 
 test.each(SEEDS)('prints at drawn lines of TypeScript keep the run (seed %i; with 3, in the sandbox)', async (seed) => {
   const replay = await replayIn(packagePath('reference', 'labs'), `2B/rejoin@${seed}v8`, seed === 3);
-  const lines = await linesOfSameRun(seed, replay, ['new Map([[1, [2]]])', 'Date.now()', 'typeof process', 'nowhere']);
+  const lines = await linesOfSameRun(seed, replay, ['new Map([[1, [2]]])', 'Date.now()', 'process.argv', 'nowhere']);
   expect(lines).toContain('new Map([[1, [2]]]) = {1: [2]}');
-  expect(lines).toContain('typeof process = "undefined"');
+  // A print sees the simulated process, and not ours.
+  expect(lines).toContain('process.argv = ["node", "/program"]');
   expect(lines).toContain('nowhere throws: ReferenceError: nowhere is not defined');
 });
