@@ -7,6 +7,8 @@ import { EditedModule, REACHED, TEST } from './edited-module.ts';
 const GO_TEST = ['go', 'test', './kv'];
 /** The package and the one line of `main` are compiled. The external tests cost the third `compile` and the second `vet`. */
 const AFTER_EDIT = ['compile', 'compile', 'compile', 'go env', 'link', 'vet', 'vet'];
+/** To explain a failure, both the tests and the server get a traced build. */
+const FOR_TRACE = [...Array(5).fill('compile'), 'link', 'link'];
 
 const ofGo = (calls: string[]) => calls.filter((call) => call.startsWith('go '));
 
@@ -29,13 +31,21 @@ describe.runIf(MACHINES.includes('native'))('after an edit', () => {
   }
 
   test.each([
-    ['labs test', TEST, '1001'],
-    ['labs go test', GO_TEST, '1002'],
-  ])('of the server, %s links one program, and asks `go` only for its settings', async (_, command, number) => {
+    ['labs test', TEST, '1001', FOR_TRACE],
+    ['labs go test', GO_TEST, '1002', []],
+  ])('of the server, %s asks `go` only for its settings', async (_, command, number, further) => {
     module.renumber('server');
     const { calls, stdout } = await module.labs(...command);
     expect(stdout).toContain(` ${number}]`);
-    expect(calls).toEqual(AFTER_EDIT);
+    expect(calls).toEqual([...AFTER_EDIT, ...further].sort());
+  });
+
+  test('of the server, labs test links one program if the tests pass', async () => {
+    const passing = new EditedModule();
+    passing.change({ 'kv/kv_test.go': ['t.Fatal', 't.Log'] });
+    await passing.labs(...TEST);
+    passing.renumber('server');
+    expect(await passing.labs(...TEST)).toMatchObject({ exitCode: 0, calls: AFTER_EDIT });
   });
 
   test.each(REACHED)('of code that the tests reach, they are linked again: %s', async (name) => {
