@@ -33,6 +33,8 @@ function textOf(path: string): string {
   }
 }
 
+const isWorker = (pid: number) => textOf(`/proc/${pid}/cmdline`).includes('/worker.cjs');
+
 /** Waits until Node has run a script for a while, below one of the given processes. */
 async function busyWith(script: string, roots: () => number[], cpuS = 0.1): Promise<number> {
   const isIt = (pid: number) => {
@@ -150,8 +152,10 @@ func TestCount(t *testing.T) {
     const desk = new Desk({ 'class/ann.zip': GOOD });
     const env = { XDG_CACHE_HOME: folderWith({}) };
     const command = startLabs(['grade', 'class', '--out', 'run', '--jobs', '1'], { cwd: desk.folder, env });
-    const roots = script === '/main.cjs' ? [await busyWith('/worker.cjs', () => [command.pid], 0)] : [command.pid];
-    expect(signal(await busyWith(script, () => roots, 0), 'SIGSTOP')).toBe(true);
+    // The first worker runs the bundled Raft, whose servers have no processes.
+    const workers = () => processTree(command.pid).filter(isWorker);
+    const roots = script === '/main.cjs' ? workers : () => [command.pid];
+    expect(signal(await busyWith(script, roots, 0), 'SIGSTOP')).toBe(true);
     expect((await endOf(command)).exitCode).toBe(0);
     expect(desk.scores()).toEqual({ ann: 4 });
   });
@@ -166,7 +170,7 @@ func TestCount(t *testing.T) {
     const workers = new Set<number>();
     while (command.exitCode === null) {
       const tree = processTree(command.pid);
-      for (const pid of tree) if (textOf(`/proc/${pid}/cmdline`).includes('/worker.cjs')) workers.add(pid);
+      for (const pid of tree) if (isWorker(pid)) workers.add(pid);
       await sleep(50);
     }
     expect((await end).exitCode).toBe(0);
