@@ -1,5 +1,6 @@
 import { cpSync, existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { machineTrouble } from '../../base/machine-trouble.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
@@ -17,9 +18,19 @@ const TESTS_PER_LAB = 2;
  * Runs the compiled solutions of the archive with a few of a class's tests. A run's digest covers every message, timer and
  * saved byte, but not the text of the code, so a copy has the same digest however it is renamed or formatted.
  *
- * @returns undefined if the class has none of these labs, or this installation lacks the solutions.
+ * @returns undefined if the class has none of these labs, or the solutions cannot run here.
  */
 export async function runBundled(spec: GradeSpec): Promise<BundledRecord | undefined> {
+  return recordOf(spec).catch((error: unknown) => {
+    const trouble = machineTrouble(error);
+    if (trouble === undefined) throw error;
+    // The class is graded all the same, and the next start tries again.
+    printNotes('note', [`copies of our Raft are not recognized in this run: ${trouble.message}`]);
+    return undefined;
+  });
+}
+
+async function recordOf(spec: GradeSpec): Promise<BundledRecord | undefined> {
   const labs = labsOfSpec(spec).filter(({ name }) => BUNDLED_LABS.includes(name));
   if (labs.length === 0) return undefined;
   const compiled = packagePath('dist', 'homework');
