@@ -70,7 +70,8 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
       const piped = await labs(['test', '--jobs', '1'], { cwd });
       expect(piped.stdout).toContain(`✓ ${PASSES_AFTER_DOUBT}\n  ✗ labs found`);
       const essentials = piped.stdout.match(/^(\S*error: |\S+ error: | +[✓✗] |\d+ passed, ).*?(?= +[\d.]+ s$|$)/gm);
-      expect(essentials).toHaveLength(4);
+      // Two errors, of which one is “perhaps the same bug”, two verdicts, and the tally.
+      expect(essentials).toHaveLength(5);
       for (const line of essentials) expect(wordsOf(screen.join('\n'))).toContain(wordsOf(line));
     },
   );
