@@ -32,7 +32,7 @@ export async function basePlan(base: Base, change: Plan, { names, options }: Req
     const path = options[key];
     if (path !== undefined && isAbsolute(path)) moved[key] = base.tree.pathOf(realPath(path));
   }
-  const plan = await inFolder(base.tree.pathOf(process.cwd()), () =>
+  const plan = await inFolder(base.tree.workingFolder, () =>
     orError(() => planHere({ names, options: moved }, change.workspace.config.warnings)),
   );
   if (!(plan instanceof LabsError)) return plan;

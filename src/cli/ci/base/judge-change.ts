@@ -17,7 +17,7 @@ import { withLostPorts } from './lost-ports.ts';
 import type { Base } from './read-base.ts';
 import { replaySetup } from './replay-setup.ts';
 import { contentOf } from './tester-files.ts';
-import { CHECKOUT } from './tree.ts';
+import { checkoutTree } from './tree.ts';
 import { type Side, withCode } from './with-code.ts';
 
 interface Job extends Request {
@@ -37,10 +37,8 @@ export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
   const { base } = given;
   const ofBase = await basePlan(base, plan, given);
   const before = ofBase && (await baseSide(ofBase, base));
-  const after = { plan, tree: CHECKOUT };
-  const home = process.cwd();
-  // A review is called in the tree of its pass, but the base's tree is found from the checkout.
-  const review: Review | undefined = before && ((made) => inFolder(home, () => withLostPorts(before, made)));
+  const after = { plan, tree: checkoutTree() };
+  const review: Review | undefined = before && ((made) => withLostPorts(before, made));
   const job = { ...given, run: (each: Plan) => given.run(each, review) };
   const lost = before && new PlanComparison(before, after);
   const passes =
@@ -65,7 +63,7 @@ async function baseSide(plan: Plan, { tree, repository }: Base): Promise<Side> {
   const side = { plan, tree };
   if (plan.standIns.length === 0) return side;
   requireFolderOf(side);
-  return { plan: await withNeededStandIns(plan, withCode(side, CHECKOUT, repository).plan.workspace), tree };
+  return { plan: await withNeededStandIns(plan, withCode(side, checkoutTree(), repository).plan.workspace), tree };
 }
 
 /** Runs the base's plan, and then what the change's plan adds to it. Each test ends up in one of the documents. */
@@ -75,7 +73,7 @@ async function runBoth(
 ): Promise<Pass[]> {
   requireFolderOf(before);
   const ruleFiles = [...changedConfigs(before, after), ...lost.testerFiles];
-  const first = await runSide(withCode(before, CHECKOUT, job.base.repository), ruleFiles, job);
+  const first = await runSide(withCode(before, after.tree, job.base.repository), ruleFiles, job);
   const requiredBefore = requiredIds(before.plan);
   const settled = redIds(first.document).filter((id) => requiredBefore.includes(id));
   const added = new PlanComparison(after, before);
@@ -95,7 +93,7 @@ async function runBoth(
 }
 
 async function runSide(side: Side, ruleFiles: readonly string[], { base, run }: Job): Promise<Pass> {
-  const result = await inFolder(side.tree.pathOf(process.cwd()), () => run(side.plan));
+  const result = await inFolder(side.tree.workingFolder, () => run(side.plan));
   const document = JSON.parse(JSON.stringify(result.document), (_, value) =>
     typeof value === 'string' ? base.tree.withCheckoutPaths(side.tree.withCheckoutPaths(value)) : value,
   );

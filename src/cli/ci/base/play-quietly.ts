@@ -25,9 +25,7 @@ export async function playQuietly(
     soFar = [...results.values()];
   };
   try {
-    return await inFolder(tree.pathOf(process.cwd()), () =>
-      openRound({ ...plan, settings, tests }, tools).run({ onSchedule }),
-    );
+    return await inFolder(tree.workingFolder, () => openRound({ ...plan, settings, tests }, tools).run({ onSchedule }));
   } catch (error) {
     const reason = tools.signal?.aborted ? 'its time is up' : (error as Error).message;
     printNotes('note', [`the comparison with the base is incomplete: ${tree.withCheckoutPaths(reason)}`]);

@@ -38,7 +38,7 @@ export function readBase(ref: string): Base {
   }
   const tree = temporaryTree();
   writeCommit(repository, commit, tree);
-  mkdirSync(tree.pathOf(process.cwd()), { recursive: true });
+  mkdirSync(tree.workingFolder, { recursive: true });
   return { commit, repository, tree };
 }
 

@@ -31,7 +31,7 @@ export function withCode({ plan, tree: rules }: Side, code: Tree, repository: st
 /** A copy of `code` in which the `kept` files are as in `rules`. */
 function mixedTree(repository: string, { code, rules, kept }: { code: Tree; rules: Tree; kept: string[] }): Tree {
   const tree = temporaryTree();
-  mkdirSync(tree.pathOf(process.cwd()), { recursive: true });
+  mkdirSync(tree.workingFolder, { recursive: true });
   // These come first, so that nothing is written through a link of the other tree.
   for (const path of kept.filter((each) => existsSync(rules.pathOf(each))))
     cpSync(rules.pathOf(path), tree.pathOf(path), { dereference: true, recursive: true });
