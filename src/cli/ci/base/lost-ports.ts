@@ -5,7 +5,14 @@ import type { PlanResult } from '../run-plan.ts';
 import { playQuietly } from './play-quietly.ts';
 import type { Side } from './with-code.ts';
 
-const HINT = 'the base requires our tests of this lab, too, so undo the edit that keeps them from building';
+const LOST = {
+  problem: 'our tests no longer build',
+  hint: 'the base requires our tests of this lab, too, so undo the edit that keeps them from building',
+};
+const UNTRIED = {
+  problem: 'our tests do not build, and could not be tried on the base',
+  hint: 'run the job again: the course’s tests may decide alone only if ours do not build on the base either',
+};
 
 /**
  * Our tests are normally skipped if only the course's tests build. Unless the base has the same trouble, they are undecided
@@ -21,14 +28,13 @@ export async function withLostPorts(
   const wanted = base.plan.tests.filter(({ test, isRequired }) => isRequired && skipped.has(test.id));
   const trials = uniqueBy(wanted, ({ test }) => test.entry).map((each) => ({ ...each, runs: each.runs.slice(0, 1) }));
   const onBase = await playQuietly(base, trials, { isolation });
+  const tried = onBase.filter(({ run }) => !isPending(run) && run.status !== 'harness-error');
   return results.map((result) => {
     const planned = wanted.find(({ test }) => test.id === result.plannedRun.test.id);
-    const trial = onBase.find(
-      ({ plannedRun, run }) => plannedRun.test.entry === planned?.test.entry && !isPending(run),
-    );
-    if (planned === undefined || trial?.run.events === 0) return result;
-    const problem = trial ? 'our tests no longer build' : 'our tests do not build, and could not be tried on the base';
-    const run = unbuiltRun(`${problem}\n${result.run.whyNoPort}`, { hint: HINT });
+    const trial = tried.find(({ plannedRun }) => plannedRun.test.entry === planned?.test.entry);
+    if (planned === undefined || trial?.run.failure?.kind === 'build') return result;
+    const { problem, hint } = trial ? LOST : UNTRIED;
+    const run = unbuiltRun(`${problem}\n${result.run.whyNoPort}`, { hint });
     return { ...result, run: { ...run, status: 'inconclusive' } };
   });
 }
