@@ -53,9 +53,9 @@ export function jobLog({ document: exact, required }: CiResult, plan: Plan): str
 }
 
 /** The labs that are not begun. Their failures would only say so at length. */
-function stubsOf({ tests, workspace, settings }: Plan): { ids: string[]; note: string }[] {
+function stubsOf({ tests, standIns, workspace, settings }: Plan): { ids: string[]; note: string }[] {
   if (settings.code.with !== undefined) return [];
-  return [...groupBy(tests, ({ test }) => test.lab ?? test.entry)].flatMap(([lab, own]) => {
+  return [...groupBy([...tests, ...standIns], ({ test }) => test.lab ?? test.entry)].flatMap(([lab, own]) => {
     const start = whereToStart(lab, workspace.submission);
     const ids = own.map(({ test }) => test.id);
     return start ? { ids, note: `Lab ${partOf(own[0].test.id)} (${lab.name}) is not begun: ${start}.` } : [];

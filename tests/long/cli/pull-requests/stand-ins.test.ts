@@ -1,4 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { packagePath } from '../../../../src/base/package-path.ts';
+import { labs } from '../../../cli/in-process.ts';
 import { type Changes, changedReference } from '../../../go/changed-reference.ts';
 import { hasGo } from '../../../go/has-go.ts';
 import { MACHINES } from '../../../go/machines.ts';
@@ -31,6 +34,17 @@ describe.skipIf(!hasGo() || !MACHINES.includes('native'))('if the course’s tes
     const job = await judged(project({}), { ...EMBEDS, [TEST]: ['wrong', 'bad'] });
     expect(job.exitCode, job.stdout + job.stderr).toBe(4);
     expect(job.stdout).toContain('our tests no longer build');
+  });
+
+  it('a lab that is not begun gets one line, and not the failures of these tests', async () => {
+    const stubs = ['coordinator', 'rpc', 'worker']
+      .map((name) => `mr/${name}.go`)
+      .map((path) => [path, readFileSync(packagePath('templates/go/src', path), 'utf8')]);
+    const cwd = commit(project({ ...EMBEDS, ...Object.fromEntries(stubs), 'mr/mr_test.go': null }), BUG);
+    const { exitCode, stdout } = await labs(['ci', '--jobs', '1'], { cwd });
+    expect(exitCode, stdout).toBe(1);
+    expect(stdout).toContain('Lab 1 (mapreduce) is not begun');
+    expect(stdout).not.toContain('wrong answer');
   });
 
   it('correct code passes, although the change no longer requires the lab', async () => {
