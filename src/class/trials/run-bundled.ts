@@ -25,9 +25,13 @@ export async function runBundled(spec: GradeSpec): Promise<BundledRecord | undef
     const trouble = machineTrouble(error);
     if (trouble === undefined) throw error;
     // The class is graded all the same, and the next start tries again.
-    printNotes('note', [`copies of our Raft are not recognized in this run: ${trouble.message}`]);
+    noteUnrecognized('in this run', trouble.message);
     return undefined;
   });
+}
+
+function noteUnrecognized(where: string, reason: string): void {
+  printNotes('note', [`copies of our Raft are not recognized ${where}: ${reason}`]);
 }
 
 async function recordOf(spec: GradeSpec): Promise<BundledRecord | undefined> {
@@ -46,8 +50,9 @@ async function recordOf(spec: GradeSpec): Promise<BundledRecord | undefined> {
   for (const lab of labs) {
     const worker = new UnitWorker(new LabCode(folder, lab, { ...spec, entries: {} }), spec.limits, undefined);
     for (const unit of units.filter(({ testId }) => testOfSpec(spec, testId).entry === lab).slice(0, TESTS_PER_LAB)) {
-      const { status, digest } = await worker.run(unit);
+      const { status, digest, failure } = await worker.run(unit);
       if (status === 'passed') digests[unit.testId] = digest;
+      else noteUnrecognized(`by ${unit.testId}, which it does not pass here`, failure?.message ?? status);
     }
     worker.close();
   }

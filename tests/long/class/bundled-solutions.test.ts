@@ -3,13 +3,15 @@ import { cpSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { extract } from 'tar';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { filesBelow } from '../../../src/base/files-below.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { runBundled } from '../../../src/class/trials/run-bundled.ts';
 import { LAB_ENTRIES } from '../../../src/submission/lab-entries.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { Desk, HAS_SANDBOX } from '../../desk.ts';
 import { gradesIn } from '../../example-class.ts';
+import { SPEC } from '../../unit/class/grades/small-class.ts';
 
 /** One file with a module and all that it imports, except the SDK. */
 function bundled(path: string) {
@@ -42,6 +44,15 @@ test.skipIf(!HAS_SANDBOX)('copies of the compiled solutions are listed for revie
   expect(gradesIn(desk.folder, 'run').summary.suspects).toEqual([
     { id: 'copy', reason: expect.stringMatching(/^runs exactly as .*: 2A\/initial-election, 3A\/basic$/) },
   ]);
+});
+
+test('a note names each test that the compiled solutions do not pass', async () => {
+  const printed = vi.spyOn(console, 'error').mockImplementation(() => {});
+  onTestFinished(() => printed.mockRestore());
+  expect(await runBundled({ ...SPEC, limits: { ...SPEC.limits, memoryMb: 1 } })).toBeUndefined();
+  expect(printed.mock.calls.flat()).toEqual(
+    ['initial-election', 're-election'].map((name) => expect.stringContaining(`not recognized by 2A/${name},`)),
+  );
 });
 
 describe('the archive for graded courses', () => {
