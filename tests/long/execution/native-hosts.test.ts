@@ -92,7 +92,9 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('on a user’s
     expect(type(`./no-memfd ${GO_TEST}`)).toMatch(/^0: note: .*WebAssembly.*memfd_create.*runs on js/s);
     expect(type(`./no-memfd ${GO_TEST} -machine wasm`)).not.toContain('memfd_create');
     expect(type(`./no-memfd ${GO_TEST} -machine native`)).toMatch(/^2: error: .*memfd_create.*--machine wasm/s);
-    expect(type('./no-memfd labs test --reporter json')).toMatch(/^0: .*memfd_create.*"machine": "wasm"/s);
+    const report = type('./no-memfd labs test --reporter json');
+    expect(report).toMatch(/^0: .*memfd_create.*"machine": "wasm"/s);
+    expect(report).toContain('"edition": 8');
     expect(type('./no-memfd labs doctor')).toMatch(/poor +go tests .*memfd_create/s);
   });
 

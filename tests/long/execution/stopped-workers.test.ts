@@ -145,17 +145,19 @@ func TestCount(t *testing.T) {
   });
 
   test.runIf(HAS_SANDBOX).each([
-    ['stopped', '/worker.cjs'],
-    ['with stopped servers', '/main.cjs'],
-    ['with a stopped bundler', '/sandboxed-build.cjs'],
-  ] as const)('of labs grade, %s, costs no points', async (_, script) => {
+    ['stopped', '/main.cjs', true],
+    ['with stopped servers', '/main.cjs', false],
+    ['with a stopped bundler', '/sandboxed-build.cjs', false],
+  ] as const)('of labs grade, %s, costs no points', async (_, script, stopsWorker) => {
     const desk = new Desk({ 'class/ann.zip': GOOD });
     const env = { XDG_CACHE_HOME: folderWith({}) };
     const command = startLabs(['grade', 'class', '--out', 'run', '--jobs', '1'], { cwd: desk.folder, env });
     // The first worker runs the bundled Raft, whose servers have no processes.
     const workers = () => processTree(command.pid).filter(isWorker);
     const roots = script === '/main.cjs' ? workers : () => [command.pid];
-    expect(signal(await busyWith(script, roots, 0), 'SIGSTOP')).toBe(true);
+    const busy = await busyWith(script, roots, 0);
+    const pid = stopsWorker ? workers().find((worker) => processTree(worker).includes(busy)) : busy;
+    expect(signal(pid, 'SIGSTOP')).toBe(true);
     expect((await endOf(command)).exitCode).toBe(0);
     expect(desk.scores()).toEqual({ ann: 4 });
   });
