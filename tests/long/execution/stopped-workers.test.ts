@@ -156,8 +156,13 @@ func TestCount(t *testing.T) {
     const workers = () => processTree(command.pid).filter(isWorker);
     const roots = script === '/main.cjs' ? workers : () => [command.pid];
     const busy = await busyWith(script, roots, 0);
-    const pid = stopsWorker ? workers().find((worker) => processTree(worker).includes(busy)) : busy;
-    expect(signal(pid, 'SIGSTOP')).toBe(true);
+    expect(signal(busy, 'SIGSTOP')).toBe(true);
+    if (stopsWorker) {
+      // The servers' process is short-lived, so it stays stopped until its worker is found.
+      const worker = workers().find((pid) => processTree(pid).includes(busy));
+      expect(signal(worker, 'SIGSTOP')).toBe(true);
+      signal(busy, 'SIGCONT');
+    }
     expect((await endOf(command)).exitCode).toBe(0);
     expect(desk.scores()).toEqual({ ann: 4 });
   });
