@@ -48,13 +48,13 @@ const CRASHES_WORKER = `{
   };
 }`;
 
-it.skipIf(process.platform === 'win32').each([
+const crashingSandbox = () => sandboxWith(CRASHES_WORKER + readFileSync(findSandbox().sandbox.main, 'utf8'));
+
+it.each([
   ['its files are gone', () => ({ tree: temporaryTree() })],
   ['its servers cannot start', () => sandboxWith('process.exit(1);')],
-  [
-    'its worker crashes during the run',
-    () => sandboxWith(CRASHES_WORKER + readFileSync(findSandbox().sandbox.main, 'utf8')),
-  ],
+  // Windows has no such signal.
+  ...(process.platform === 'win32' ? [] : [['its worker crashes during the run', crashingSandbox]]),
 ])('a test of ours has no verdict if the base cannot be tried, because %s', async (_, trouble) => {
   const { status, failure } = await reviewed(REFERENCE, trouble());
   expect(status).toBe('inconclusive');
