@@ -19,6 +19,7 @@ test('the fixture of a release never changes', () => {
       "8ab10a49: 935b175883a078ae6a62f74a307609fc, 28 tokens",
       "9250cc62: bbe8d47ee30faeecc5afe4f2b6d1407c, 8 tokens",
       "a34cba43: 0f34c696e32bd8438ccf9a6bc85cc806, 13 tokens",
+      "a9a61dd5: b87dfc366e9636f8186e6d51bea894b3, 20 tokens",
       "ac786471: 15667b8445de3a87a7b6458148dffc3a, 23 tokens",
       "ef122b86: 104667ee22b99fa7cf5149b67b0eea58, 14 tokens",
       "fcf94cb7: a2d9369f2115d4348eed116772432136, 24 tokens",
