@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { NPM_CI } from './jobs.mjs';
@@ -8,6 +8,15 @@ import { runJob } from './run-job.mjs';
 
 /** Many tests wait for a watchdog, a browser or the registry, and would leave a core idle. */
 const JOBS_AT_ONCE = availableParallelism() + 1;
+
+/** @returns {string} a folder in which the test files share their builds and fixtures. */
+function makeSharedFolder() {
+  const folder = mkdtempSync(join(tmpdir(), 'labs-shared-'));
+  // Some tests run labs as another user.
+  chmodSync(folder, 0o711);
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
+  return folder;
+}
 
 /** Runs jobs in one checkout, prints a line for each, and counts their tests. */
 export class Runner {
@@ -21,6 +30,7 @@ export class Runner {
   constructor(cwd, tally) {
     this.#cwd = cwd;
     this.#tally = tally;
+    process.env.LABS_TEST_SHARED = makeSharedFolder();
   }
 
   /**

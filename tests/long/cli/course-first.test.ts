@@ -70,8 +70,9 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
       const piped = await labs(['test', '--jobs', '1'], { cwd });
       expect(piped.stdout).toContain(`✓ ${PASSES_AFTER_DOUBT}\n  ✗ labs found`);
       const essentials = piped.stdout.match(/^(\S*error: |\S+ error: | +[✓✗] |\d+ passed, ).*?(?= +[\d.]+ s$|$)/gm);
-      // Two errors, of which one is “perhaps the same bug”, two verdicts, and the tally.
-      expect(essentials).toHaveLength(5);
+      expect(essentials.join('\n')).toMatch(
+        /error: .*✓ the course’s tests.*✗ labs found.*\d+ passed, [1-9]\d* failed/s,
+      );
       for (const line of essentials) expect(wordsOf(screen.join('\n'))).toContain(wordsOf(line));
     },
   );

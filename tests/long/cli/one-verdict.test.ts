@@ -8,8 +8,11 @@ import { folderWith, raftModule, reportedRuns, startLabs } from '../../cli/labs.
 import { hasGo } from '../../go/has-go.ts';
 import { LOCK_BUGS, lockHandout } from '../../go/lock-handout.ts';
 import { MACHINES } from '../../go/machines.ts';
+import { useOwnCache } from '../../own-cache.ts';
 import { buggyReference } from '../../scenario/search/buggy.ts';
 import { openUi } from '../../ui/start-ui.ts';
+
+useOwnCache();
 
 const GROWING_TESTS = `package lock
 

@@ -7,6 +7,9 @@ import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.
 import { folderWith, labs, reportedRuns } from '../../cli/labs.ts';
 import { COMMITS_OLD_TERMS, handout2026, VOTES_FOR_LONGER_LOG } from '../../go/handout-2026.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { useOwnCache } from '../../own-cache.ts';
+
+useOwnCache();
 
 const handout = folderWith({});
 const temporary = folderWith({});

@@ -9,6 +9,9 @@ import { labs } from '../../cli/in-process.ts';
 import { folderWith, reportedRuns } from '../../cli/labs.ts';
 import { gradesIn } from '../../example-class.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { useOwnCache } from '../../own-cache.ts';
+
+useOwnCache();
 
 const only = (constraint: string, name: string) =>
   `//go:build ${constraint}\n\npackage kv\nimport "testing"\nfunc ${name}(t *testing.T) {}\n`;

@@ -9,6 +9,9 @@ import { labs } from '../../cli/in-process.ts';
 import { folderWith, reportedRuns } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { useOwnCache } from '../../own-cache.ts';
+
+useOwnCache();
 
 const ONCE = ['--suite', 'course', '--seeds', '1', '--jobs', '1'];
 const ELECTS = 'makeCluster(t, 3).start(1, 0, 1, 2)';

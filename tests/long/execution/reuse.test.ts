@@ -21,6 +21,9 @@ import { writableFolder } from '../../../src/submission/cache.ts';
 import { folderWith, labs, startLabs } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { testOnlyPorts } from '../../go/only-ports.ts';
+import { useOwnCache } from '../../own-cache.ts';
+
+useOwnCache();
 
 testOnlyPorts();
 

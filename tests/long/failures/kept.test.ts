@@ -6,7 +6,10 @@ import { labs } from '../../cli/in-process.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { testOnlyPorts } from '../../go/only-ports.ts';
+import { useOwnCache } from '../../own-cache.ts';
 import { buggyReference, commitsOldTerms, inFile, votesTwice } from '../../scenario/search/buggy.ts';
+
+useOwnCache();
 
 testOnlyPorts();
 

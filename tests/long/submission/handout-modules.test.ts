@@ -7,7 +7,10 @@ import { folderWith, labs, startLabs } from '../../cli/labs.ts';
 import { gradesIn, scoresIn } from '../../example-class.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { configWith, courseWithModules, kvFile, SOLUTION } from '../../go/small-handout.ts';
+import { useOwnCache } from '../../own-cache.ts';
 import { hasRedis, startRedis } from '../../redis.ts';
+
+useOwnCache();
 
 const GRADE = ['grade', 'subs', '--out', 'run', '--jobs', '1'];
 const OFFLINE = { GOPROXY: 'off' };

@@ -11,6 +11,9 @@ import { runTool } from '../../../src/submission/go/run-tool.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { useOwnCache } from '../../own-cache.ts';
+
+useOwnCache();
 
 const importing = (name: string, path: string) => `package ${name}\n\nimport _ "${path}"\n`;
 

@@ -48,6 +48,8 @@ const IN_GO: [string, BuggySolution][] = [
   ),
 ];
 
+const linesOf = (full) => full?.suspects.slice(0, REPORTED).map(({ file, line }) => `${file}:${line}`);
+
 export function defineTests(shard: Shard): void {
   describe.each([
     ['TypeScript', IN_TYPESCRIPT, true, true],
@@ -58,9 +60,13 @@ export function defineTests(shard: Shard): void {
       hasGo() && execFileSync('go', ['env', 'GOVERSION'], { encoding: 'utf8' }).trim() === STORED_WITH,
     ],
   ])('planted bugs in %s', (_, bugs, canRun, isStored) => {
-    test.skipIf(!isStored).each(shard(bugs))('%s is explained as stored', async (name, bug) => {
+    const own = shard(bugs);
+    const reportedLines = new Map<BuggySolution, string[] | undefined>();
+
+    test.skipIf(!isStored).each(own)('%s is explained as stored', async (name, bug) => {
       const { folder, faults } = planted(bug);
       const full = await explanationIn(folder, bug);
+      reportedLines.set(bug, linesOf(full));
       const { failure, hint = '', history } = full ?? {};
       const quotes = [...(full ? textOf(full) : '').matchAll(QUOTE)].map(
         ([quote, place]) =>
@@ -78,14 +84,13 @@ export function defineTests(shard: Shard): void {
       );
     });
 
-    test.skipIf(!canRun).each(shard(bugs.filter((_, index) => index % 6 === 0)))(
+    test.skipIf(!canRun).each(own.filter((row) => bugs.indexOf(row) % 6 === 0))(
       '%s shows the same first lines with every identifier renamed',
       async (name, bug) => {
-        const [original, copy] = [planted(bug).folder, planted(bug).folder];
+        const copy = planted(bug).folder;
         expect(renameIdentifiers(copy)).toBeGreaterThan(100);
-        const linesIn = async (folder: string) =>
-          (await explanationIn(folder, bug))?.suspects.slice(0, REPORTED).map(({ file, line }) => `${file}:${line}`);
-        const [renamed, lines] = [await linesIn(copy), await linesIn(original)];
+        const renamed = linesOf(await explanationIn(copy, bug));
+        const lines = reportedLines.get(bug) ?? linesOf(await explanationIn(planted(bug).folder, bug));
         if (NEEDS_NAMES.includes(name)) expect(renamed).not.toEqual(lines);
         else expect(renamed).toEqual(lines);
       },

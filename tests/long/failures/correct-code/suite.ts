@@ -1,15 +1,16 @@
+import { dirname } from 'node:path';
 import { test } from 'vitest';
-import { RAFT_STYLES } from '../../../../reference/styles/bugs/style-bug.ts';
 import { expandParts } from '../../../../src/config/names.ts';
 import { findCourse } from '../../../../src/labs/courses/registry.ts';
 import { changedReference } from '../../../go/changed-reference.ts';
 import { hasGo } from '../../../go/has-go.ts';
-import { inStyle } from '../../../go/in-style.ts';
+import { sharedStyle } from '../../../go/in-style.ts';
 import type { Shard } from '../../../shard.ts';
+import { sharedFixture } from '../../../shared-fixture.ts';
 import { expectNobodyAccused } from '../try-rules.ts';
 
 /** A Raft that sends entries only with its heartbeats is too slow for the speed tests of the services. */
-const TOO_SLOW = { heartbeats: ['4B/speed', '4C/speed', '5A/progress-join'] };
+const TOO_SLOW = { heartbeats: ['4B/speed'] };
 
 const partsOf = (year: string, labs: string) => expandParts(findCourse(year), [labs]);
 
@@ -17,7 +18,11 @@ const IN_TYPESCRIPT = [
   ...partsOf('2022', '1, 2, 3, 4').map((part) => ['2022', part]),
   ...partsOf('2026', '2, 4, 5').map((part) => ['2026', part]),
 ];
-const IN_STYLES = RAFT_STYLES.flatMap((style) => partsOf('2026', '1, 2, 3, 4, 5').map((part) => [style, part]));
+/** Both styles have the same services, so the second Raft runs only one part of each. `try-rules.test.ts` has 4A. */
+const IN_STYLES = [
+  ...partsOf('2026', '1, 2, 3, 4B, 4C, 5').map((part) => ['event-loop', part]),
+  ...partsOf('2026', '3, 4B, 5B').map((part) => ['heartbeats', part]),
+];
 
 export function defineTests(shard: Shard): void {
   test.each(shard(IN_TYPESCRIPT))('no rule accuses the reference in TypeScript (%s: %s)', (year, part) =>
@@ -25,12 +30,12 @@ export function defineTests(shard: Shard): void {
   );
 
   test.skipIf(!hasGo()).each(shard(partsOf('2022', '1, 2, 3, 4')))('no rule accuses the reference in Go (%s)', (part) =>
-    expectNobodyAccused([changedReference({}), part]),
+    expectNobodyAccused([sharedFixture('go', () => dirname(changedReference({}))), part]),
   );
 
   test.skipIf(!hasGo()).each(shard(IN_STYLES))('no rule accuses the style %s (%s)', (style, part) =>
     expectNobodyAccused(
-      [inStyle(style), part],
+      [sharedStyle(style), part],
       TOO_SLOW[style]?.filter((id) => id.startsWith(`${part}/`)),
     ),
   );

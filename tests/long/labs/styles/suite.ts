@@ -4,7 +4,7 @@ import { RAFT_STYLES } from '../../../../reference/styles/bugs/style-bug.ts';
 import { writePatched } from '../../../../src/submission/source-patch.ts';
 import { labs } from '../../../cli/in-process.ts';
 import { hasGo } from '../../../go/has-go.ts';
-import { inStyle } from '../../../go/in-style.ts';
+import { inStyle, sharedStyle } from '../../../go/in-style.ts';
 import type { Shard } from '../../../shard.ts';
 
 async function runsIn(cwd: string, ...args: string[]) {
@@ -22,7 +22,7 @@ export function defineTests(shard: Shard): void {
     ];
 
     test.each(shard(PARTS))('a default run of %s finds nothing with the Raft %s', async (part, style) => {
-      const runs = await runsIn(inStyle(style), 'test', part, '--jobs', '1');
+      const runs = await runsIn(sharedStyle(style), 'test', part, '--jobs', '1');
       expect(runs.length).toBeGreaterThan(0);
       expect(runs.filter(({ status, findings }) => status !== 'passed' || findings !== undefined)).toEqual([]);
     });
@@ -33,7 +33,7 @@ export function defineTests(shard: Shard): void {
         ['a step saves one snapshot, and is handed the next', '4C/search@901026v4~holds.1'],
       ]),
     )('no rule is broken if %s', async (_, token) => {
-      const [run] = await runsIn(inStyle('event-loop'), 'replay', token);
+      const [run] = await runsIn(sharedStyle('event-loop'), 'replay', token);
       expect([run.status, run.findings]).toEqual(['passed', undefined]);
     });
 

@@ -7,8 +7,6 @@ import { EditedModule, REACHED, TEST } from './edited-module.ts';
 const GO_TEST = ['go', 'test', './kv'];
 /** The package and the one line of `main` are compiled. The external tests cost the third `compile` and the second `vet`. */
 const AFTER_EDIT = ['compile', 'compile', 'compile', 'go env', 'link', 'vet', 'vet'];
-/** To explain a failure, both the tests and the server get a traced build. */
-const FOR_TRACE = [...Array(5).fill('compile'), 'link', 'link'];
 
 const ofGo = (calls: string[]) => calls.filter((call) => call.startsWith('go '));
 
@@ -31,13 +29,13 @@ describe.runIf(MACHINES.includes('native'))('after an edit', () => {
   }
 
   test.each([
-    ['labs test', TEST, '1001', FOR_TRACE],
-    ['labs go test', GO_TEST, '1002', []],
-  ])('of the server, %s asks `go` only for its settings', async (_, command, number, further) => {
+    ['labs test', TEST, '1001'],
+    ['labs go test', GO_TEST, '1002'],
+  ])('of the server, %s asks `go` only for its settings', async (_, command, number) => {
     module.renumber('server');
     const { calls, stdout } = await module.labs(...command);
     expect(stdout).toContain(` ${number}]`);
-    expect(calls).toEqual([...AFTER_EDIT, ...further].sort());
+    expect(ofGo(calls)).toEqual(['go env']);
   });
 
   test('of the server, labs test links one program if the tests pass', async () => {

@@ -13,8 +13,11 @@ import { explainRound } from '../../../../src/round/explain-round.ts';
 import { folderWith, labs, reportedRuns } from '../../../cli/labs.ts';
 import { handout2026 } from '../../../go/handout-2026.ts';
 import { hasGo } from '../../../go/has-go.ts';
+import { useOwnCache } from '../../../own-cache.ts';
 import { buggyReference } from '../../../scenario/search/buggy.ts';
 import { SEED } from './drawn-edits.ts';
+
+useOwnCache();
 
 /** In each version of the code, a new leader crashes with the number of that version. */
 const LANGUAGES = {
