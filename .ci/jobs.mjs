@@ -1,7 +1,7 @@
 // What CI runs. A job is one command, and each long test file is a job of its own.
 import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 
 /** @typedef {{ name: string, command: string[], isVitest?: boolean }} Job */
 
@@ -27,6 +27,12 @@ export const isForRelease = (job) => job === WINE || job.name.startsWith('tests/
 
 /** @type {(path: string) => Job} */
 export const fileJob = (path) => ({ name: path, command: ['npm', 'run', 'test:long', '--', path], isVitest: true });
+
+/** @type {(files: string[]) => Job[]} */
+export const allJobs = (files) => [...QUICK, ...files.filter(isLongFile).map(fileJob), WINE];
+
+/** @type {(path: string, top: string) => boolean} */
+export const isBelow = (path, top) => `${path}/`.startsWith(posix.normalize(`${top}/`));
 
 /** @returns {string[]} the long files of the gate. */
 export function gateFiles() {

@@ -1,12 +1,22 @@
-// times.tsv has a row for each job: its CPU time when it last passed, and its last result in a long run.
+// times.tsv has a row for each job: its CPU time when it last passed, and its last result.
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** @typedef {{ job: string, cpuS?: string, result?: string, date?: string, commit?: string, inputs?: string }} Row */
+/**
+ * @typedef {object} Row
+ * @property {string} job
+ * @property {string} [cpuS]
+ * @property {string} [result]
+ * @property {string} [date]
+ * @property {string} [commit] ends in `+` if the checkout had uncommitted changes.
+ * @property {string} [tools] the versions of Node and Go.
+ * @property {string} [release] the version, if the result is from its candidate.
+ * @property {string} [lastFailure] the commit at which the job last failed.
+ */
 
 export const TABLE = '.ci/times.tsv';
 const PATH = join(import.meta.dirname, '..', TABLE);
-const COLUMNS = ['job', 'cpuS', 'result', 'date', 'commit', 'inputs'];
+const COLUMNS = ['job', 'cpuS', 'result', 'date', 'commit', 'tools', 'release', 'lastFailure'];
 
 /** @returns {Map<string, Row>} */
 export function readTable() {
@@ -16,11 +26,21 @@ export function readTable() {
 }
 
 /**
+ * @param {import('./jobs.mjs').Job} job
+ * @param {{ hasPassed: boolean, cpuS?: number, commit: string, tools: string, release: string }} result
+ */
+export function recordResult({ name }, { hasPassed, cpuS, ...tested }) {
+  const row = { job: name, date: new Date().toISOString().replace(/\.\d+/, ''), ...tested };
+  if (hasPassed) updateRow({ ...row, result: 'passed', ...(cpuS !== undefined && { cpuS }) });
+  else updateRow({ ...row, result: 'failed', lastFailure: tested.commit });
+}
+
+/**
  * Changes the given cells of a job's row. The table stays whole if the run is killed meanwhile.
  *
  * @param {Row} cells
  */
-export function updateRow(cells) {
+function updateRow(cells) {
   const table = readTable();
   table.set(cells.job, { ...table.get(cells.job), ...cells });
   const lines = [...table.values()].map((row) =>

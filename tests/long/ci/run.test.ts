@@ -18,7 +18,7 @@ function project() {
   const vitest = `node "${packagePath('node_modules', 'vitest', 'vitest.mjs')}" run --globals`;
   const scripts = { build: 'true', check: 'true', test: `${vitest} quick`, 'test:long': vitest };
   const cwd = folderWith({
-    'package.json': JSON.stringify({ scripts }),
+    'package.json': JSON.stringify({ version: '1.0.0', scripts }),
     'package-lock.json': JSON.stringify({ lockfileVersion: 3, packages: { '': {} } }),
     'tests/quick.test.ts': testOf('quick'),
     'tests/long/cli/a.test.ts': testOf('a'),
@@ -52,11 +52,22 @@ function project() {
   return { cwd, run, toggle, commitEdit };
 }
 
-test('the gate runs only the files on its list, and none after a failed quick test', () => {
-  const { run, toggle } = project();
+test('the gate runs only the files on its list, stops after a failed quick test, and records its results', () => {
+  const { cwd, run, toggle } = project();
+  const table = () => readFileSync(join(cwd, '.ci', 'times.tsv'), 'utf8');
   expect(run()).toMatchObject({ status: 0, files: ['a'], lastLine: 'Tests: 2 passed, 0 failed, 0 skipped' });
+  expect(table()).toMatch(/^npm test\t\tpassed\t/m);
+  expect(run('--all', 'tests/long')).toMatchObject({ status: 0, files: ['b'] });
   toggle('quick-fails');
   expect(run()).toMatchObject({ status: 1, files: [], lastLine: 'Tests: 0 passed, 1 failed, 0 skipped' });
+  expect(table()).toMatch(/^npm test\t\tfailed\t/m);
+});
+
+test('a pass of uncommitted code does not count for the commit', () => {
+  const { cwd, run } = project();
+  appendFileSync(join(cwd, 'source.ts'), 'a fix');
+  expect(run()).toMatchObject({ status: 0, files: ['a'] });
+  expect(run('--all', 'tests/long')).toMatchObject({ status: 0, files: ['a', 'b'] });
 });
 
 test('a long run that is killed goes on without repeating a file that passed', async () => {

@@ -1,0 +1,108 @@
+// A sweep tries many cases of one subject. It runs whole only after a change of that subject.
+import { isBelow } from './jobs.mjs';
+
+/**
+ * @typedef {object} Sweep
+ * @property {string[]} jobs test files, or folders of them.
+ * @property {string[]} about the folders and files whose changes the sweep has to try.
+ */
+
+/** @type {(...names: string[]) => string[]} */
+const long = (...names) => names.map((name) => `tests/long/${name}${name.endsWith('/') ? '' : '.test.ts'}`);
+
+const LAB_TESTS = ['src/labs', 'src/testkit'];
+const GO_SOLUTIONS = ['reference/go', 'reference/go-2024', 'reference/go-since-2025', 'reference/styles'];
+const GO_RUNTIME = ['src/sdk/go', 'src/submission/go', 'src/harness/nodes/go'];
+const EXPLANATIONS = ['src/failures', 'src/testkit/servers/rules', 'src/harness/nodes/variables'];
+
+/**
+ * No guard of the sandbox, released token or old run folder belongs here.
+ *
+ * @type {Sweep[]}
+ */
+export const SWEEPS = [
+  {
+    jobs: long('failures/corpus/', 'failures/proved-places', 'testkit/broken-rules'),
+    about: [
+      ...EXPLANATIONS,
+      'reference/planted-bugs/labs',
+      'reference/planted-bugs/student',
+      'reference/styles/bugs',
+      'tests/fixtures/explanations',
+    ],
+  },
+  {
+    jobs: long('failures/correct-code/'),
+    about: [...EXPLANATIONS, 'src/execution/holds', 'src/sdk/go/prepare', 'reference/labs', ...GO_SOLUTIONS],
+  },
+  {
+    jobs: long('class/grade-agrees/'),
+    about: [...LAB_TESTS, 'src/harness', 'src/class/executors', 'src/sandbox', 'tests/fixtures/digests'],
+  },
+  {
+    jobs: long('labs/styles/', 'labs/traits', 'labs/student-bugs', 'labs/public-habits'),
+    about: [...LAB_TESTS, 'src/sdk/go', ...GO_SOLUTIONS, 'reference/planted-bugs/student'],
+  },
+  {
+    jobs: long(
+      'selfcheck/correct-solutions/',
+      'selfcheck/mechanical-bugs',
+      'selfcheck/reported-bugs',
+      'selfcheck/selfcheck',
+    ),
+    about: [
+      ...LAB_TESTS,
+      'src/selfcheck',
+      'reference/labs',
+      'reference/second-raft',
+      'reference/variants',
+      'reference/planted-bugs',
+    ],
+  },
+  {
+    jobs: long('lectures/lectures', 'compare/random-faults', 'compare/planted-system-bugs', 'compare/trials'),
+    about: ['src/lectures', 'src/compare', 'src/checker', 'reference/systems', 'reference/planted-bugs'],
+  },
+  {
+    jobs: long(
+      'sdk/conformance',
+      'sdk/race-suite',
+      'cli/drawn-commands',
+      'release/go-versions',
+      'release/native-traces',
+    ),
+    about: [...GO_RUNTIME, 'src/execution/go-test', 'src/cli/go', 'tests/go', '.ci/install'],
+  },
+  {
+    jobs: long('release/edits-oldest-go', 'release/edits-oldest-native-go', 'submission/damaged-handouts'),
+    about: ['src/submission', 'src/config/handout'],
+  },
+  {
+    jobs: long('release/class-of-150', 'release/handout-class-of-10'),
+    about: ['src/class', 'src/cli/grade', 'src/cli/export'],
+  },
+  {
+    jobs: ['tests/platforms/wine'],
+    about: ['src/base', 'src/submission', 'src/execution', 'bin', 'scripts'],
+  },
+];
+
+export const TURNS = 10;
+
+/** @type {(name: string) => Sweep | undefined} */
+export const sweepOf = (name) => SWEEPS.find(({ jobs }) => jobs.some((path) => isBelow(name, path)));
+
+/**
+ * The tenth of the sweeps' files that a version of labs runs although their subjects have not changed.
+ *
+ * @param {string[]} names of all jobs.
+ * @param {string} version
+ * @returns {string[]}
+ */
+export function sampleOf(names, version) {
+  const turn = (version.match(/\d+/g) ?? []).reduce((sum, number) => sum + Number(number), 0) % TURNS;
+  return names
+    .filter(sweepOf)
+    .sort()
+    .filter((_, index) => index % TURNS === turn);
+}
