@@ -119,12 +119,12 @@ function forTest({ tests, names, options }: Choice, setting: Setting): Selection
   };
 }
 
-function forCi({ tests, names }: Choice, setting: Setting): Selection {
+function forCi({ tests, names, options }: Choice, setting: Setting): Selection {
   const { config } = setting.workspace;
   const gate = new Gate(names, config);
   // The search and the runs with holds cost no points, but their failures would fail the job.
   const isWanted = (run: PlannedRun) =>
-    config.strict ||
+    (config.strict && !options.findCode) ||
     (run.variation === undefined && !isSearch(run.test)) ||
     (gate.isNamed(run.test.id) && !isHeldOriginal(run));
   const { runs, notes } = gate.runsToMake(runsFor(tests, setting).filter(isWanted));

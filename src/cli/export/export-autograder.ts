@@ -4,7 +4,6 @@ import { LabsError } from '../../base/errors.ts';
 import { matchesGlobs } from '../../base/globs.ts';
 import { makeFolder } from '../../base/make-folder.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
-import { readJsonText } from '../../base/read-input.ts';
 import { tarball, zip } from '../../class/autograders/archives.ts';
 import {
   type AutograderFile,
@@ -17,15 +16,11 @@ import {
 import { writeFiles } from '../../class/autograders/write-files.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
 import { type HandoutPlace, readHandout } from '../../class/intake/staff-files.ts';
-import { gradingLimits } from '../../class/run/make-spec.ts';
 import { describeLeftOut } from '../../config/handout/list-tests.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
-import { expandParts } from '../../config/names.ts';
-import { parseJson } from '../../config/parse-json.ts';
 import { noteYear } from '../../plan/note-year.ts';
 import { machineWithClock, openConfig } from '../../plan/open-config.ts';
 import { parseCount } from '../../plan/parse-count.ts';
-import { requiredParts } from '../../plan/required-parts.ts';
 import { gradedPart } from '../../report/points.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import { wantedMachine } from '../../submission/go/go-test/machines.ts';
@@ -39,6 +34,7 @@ import { checkHandoutOptions } from '../grade/take-handout.ts';
 import { describeHandout } from '../grade/try-before-class.ts';
 import { solutionPath } from '../grade/try-solution.ts';
 import { packTool } from '../pack-tool.ts';
+import { type AutograderSettings, autograderSettings } from './autograder-settings.ts';
 import { describeMachine, type GradingSystem, likelyMachine } from './describe-machine.ts';
 import { describeTimeout, limitWarnings, PLATFORMS, sizeWarnings, timeoutSOf } from './platform-limits.ts';
 import { tryInAutograder } from './try-in-autograder.ts';
@@ -115,13 +111,13 @@ async function autograderParts(
     machine,
     realClock,
   };
-  const config = openConfig(request);
+  const settings = autograderSettings(names, request);
+  const { config, assignment, parts, runs, written } = settings;
   const minutes =
     options.timeout === undefined ? PLATFORMS[system].minutes : parseCount('--timeout', options.timeout, MINUTES_MAX);
   const solution = solutionPath(options.solution, config);
   checkHandoutOptions(solution === undefined ? [] : [solution], options, config);
   printNotes('warning', config.warnings);
-  const parts = expandParts(config.course, requiredParts(names, config));
   noteYear(parts, config);
   const planned = config.handout?.originals.filter(({ id }) => parts.includes(partOf(id)));
   printNotes('note', describeLeftOut(config.leftOut, planned));
@@ -131,31 +127,28 @@ async function autograderParts(
   const named = machine || process.env.LABS_MACHINE ? wantedMachine(machine) : undefined;
   noteNoEffect(options.allowWeakerSandbox && planned === undefined, '--allow-weaker-sandbox', 'without a handout');
   const allowsWeakerSandbox = options.allowWeakerSandbox === true && planned !== undefined;
-  const choice = { system, machine: named ?? writtenConfig(config).machine, allowsWeakerSandbox };
+  const choice = { system, machine: named ?? written.machine, allowsWeakerSandbox };
   const aboutMachine = planned && describeMachine(choice, planned);
   const trial =
     solution === undefined
       ? undefined
       : await tryInAutograder(
           solution,
-          parts,
-          planned ? openConfig({ ...request, machine: likelyMachine(choice) }) : config,
+          settings,
+          planned ? openConfig({ ...request, choice: { assignment }, machine: likelyMachine(choice) }) : config,
         );
   const files =
     config.handout && planned
-      ? await handoutFiles(config, config.handout, planned, { machine: named, isSolution: trial?.isHandout })
-      : portsFiles(config);
+      ? await handoutFiles(settings, config.handout, planned, { machine: named, isSolution: trial?.isHandout })
+      : portsFiles(settings);
   console.log(describeParts(parts, config));
   if (aboutMachine !== undefined) {
     console.log(aboutMachine.text);
     printNotes('warning', aboutMachine.warnings);
   }
   console.log(describeTimeout(system, minutes));
-  noteNoEffect(config.grade.partCpuS, 'grade.partCpuS', 'in an autograder');
-  printNotes(
-    'warning',
-    limitWarnings(system, { minutes, limits: gradingLimits(config), solutionMs: trial?.gradingMs }),
-  );
+  printNotes('warning', settings.warnings);
+  printNotes('warning', limitWarnings(system, { minutes, limits: runs.limits, solutionMs: trial?.gradingMs }));
   const budgetsMs = Object.values(trial?.record.budgetsMs ?? {});
   return {
     timeoutS: timeoutSOf(system, minutes),
@@ -184,16 +177,16 @@ function describeParts(ids: readonly string[], config: LoadedConfig): string {
 type CourseFiles = Pick<AutograderParts, 'config' | 'handout' | 'packages'>;
 
 /** The config for our own tests, with the year. A file may also leave the year to each student's handout. */
-function portsFiles(config: LoadedConfig): CourseFiles {
+function portsFiles({ config, written }: AutograderSettings): CourseFiles {
   const { path, course, isCourseAssumed, packages } = config;
-  const isSettled = path !== undefined && (isCourseAssumed || writtenConfig(config).course === course.id);
+  const isSettled = path !== undefined && (isCourseAssumed || written.course === course.id);
   const keys = { ...(!isSettled && { course: course.id }), ...(packages && { packages: PACKAGES_ARCHIVE }) };
-  return { config: configWith(config, keys), ...(packages && { packages: packCoursePackages(packages) }) };
+  return { config: configWith(written, keys), ...(packages && { packages: packCoursePackages(packages) }) };
 }
 
 /** The staff's files with their modules, and a config that names their place in the autograder. */
 async function handoutFiles(
-  config: LoadedConfig,
+  { config, written }: AutograderSettings,
   handout: HandoutPlace,
   tests: readonly Original[],
   { machine, isSolution }: { machine: MachineName | undefined; isSolution: boolean | undefined },
@@ -221,7 +214,7 @@ async function handoutFiles(
     ]);
   const carried = [...modules.files].map(([path, content]) => [`${CARRIED_MODULES}/${path}`, content] as const);
   return {
-    config: configWith(config, {
+    config: configWith(written, {
       handout: HANDOUT_NAME,
       packages: undefined,
       studentFiles: layout.studentFiles,
@@ -232,14 +225,8 @@ async function handoutFiles(
   };
 }
 
-function writtenConfig({ path }: LoadedConfig): { version: number; course?: string; machine?: MachineName } {
-  return path === undefined ? { version: 1 } : (parseJson(readJsonText('config', path)) as { version: number });
-}
-
-/** `labs ci` knows only `limits`, so these become the limits of grading. */
-function configWith(config: LoadedConfig, keys: object): string {
-  const limits = Object.keys(config.grade.limits).length > 0 && { limits: gradingLimits(config) };
-  return `${JSON.stringify({ ...writtenConfig(config), solution: undefined, ...limits, ...keys }, null, 2)}\n`;
+function configWith(written: object, keys: object): string {
+  return `${JSON.stringify({ ...written, ...keys }, null, 2)}\n`;
 }
 
 /** The installed release, so that the staff sees the same runs. The newest tested one replaces a later Go. */

@@ -111,7 +111,7 @@ function autolab(): Command {
 function autograder(name: GradingSystem, description: string): Command {
   return addHandoutOptions(new Command(name))
     .description(description)
-    .argument('[part...]', 'parts to run (default: ci.parts from the config, or all parts)')
+    .argument('[part...]', 'parts to run (default: grade.parts or ci.parts from the config, or all parts)')
     .option('--solution <dir>', 'your own solution, which has to pass first; it is not exported')
     .option(
       '--timeout <minutes>',

@@ -6,15 +6,16 @@ import type { LoadedConfig } from '../../config/load-config.ts';
 import { findIsolation } from '../../execution/isolation.ts';
 import { usualJobs } from '../../execution/usual-jobs.ts';
 import { trySolution } from '../grade/try-solution.ts';
+import type { AutograderSettings } from './autograder-settings.ts';
 
 /**
  * Runs the staff's solution as an autograder will run a submission. The code is trusted, so it needs no complete sandbox.
  *
- * @param config with the machine and the limits of the autograder.
+ * @param config with the machine of the autograder.
  */
 export function tryInAutograder(
   path: string,
-  parts: readonly string[],
+  { parts, runs }: AutograderSettings,
   config: LoadedConfig,
 ): ReturnType<typeof trySolution> {
   // An autograder has neither held-out seeds nor a late policy.
@@ -24,6 +25,8 @@ export function tryInAutograder(
     rule: { kind: 'all' },
     latePolicy: undefined,
     partCpuS: undefined,
+    limits: runs.limits,
+    seeds: runs.usualSeeds === undefined ? runs.seeds : undefined,
   } as const;
   const spec = makeSpec({ config: { ...config, grade }, parts, host: 'process', secret: undefined });
   const { isolation, missing } = findIsolation({ limits: spec.limits, isStrict: false });
