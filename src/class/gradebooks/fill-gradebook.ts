@@ -6,7 +6,7 @@ import type { PersonRow } from '../people/people-in-table.ts';
 import { type Match, Register } from '../people/register.ts';
 import type { Row, Table } from '../tables/table.ts';
 import { rounded } from './csv-text.ts';
-import { whyNoMark } from './gradebook.ts';
+import { type CappedScore, whyNoMark } from './gradebook.ts';
 
 /** An assignment in the file that a platform has exported. */
 export interface Sheet {
@@ -16,11 +16,13 @@ export interface Sheet {
   column: number;
   /** The assignment's points; undefined if the file does not have them. */
   points: number | undefined;
+  /** True if the platform would skip a score above these points. */
+  refusesMorePoints?: boolean;
   hasDecimalComma: boolean;
   /** The reason for which a row's score must stay; undefined if it may be replaced. */
   whyLocked: (row: Row) => string | undefined;
   /** Further cells to write, by column. */
-  moreCells?: (grade: SubmissionGrade) => [number, string][];
+  moreCells?: (grade: SubmissionGrade, row: Row) => [number, string][];
 }
 
 export interface FilledExport {
@@ -31,6 +33,7 @@ export interface FilledExport {
   leftAlone: Map<string, string[]>;
   /** Scores that were not written, because it is unclear whose row is meant. */
   reviewItems: string[];
+  capped: CappedScore[];
 }
 
 export interface FillOptions {
@@ -51,7 +54,7 @@ export function fillGradebook(sheet: Sheet, grades: readonly SubmissionGrade[], 
   const factor = factorOf(sheet, grades[0]?.points ?? 0, options.scale);
   const matches = options.matches ?? new Register(people).findEach(grades.map(keysOf));
   if (matches.every(({ kind }) => kind === 'unknown')) throw nobody(sheet, grades);
-  const filled: Omit<FilledExport, 'text'> = { changes: [], leftAlone: new Map(), reviewItems: [] };
+  const filled: Omit<FilledExport, 'text'> = { changes: [], leftAlone: new Map(), reviewItems: [], capped: [] };
   const leave = (reason: string, student: string) =>
     filled.leftAlone.set(reason, [...(filled.leftAlone.get(reason) ?? []), student]);
   const cells = new Map<Row, Map<number, string>>();
@@ -69,14 +72,17 @@ export function fillGradebook(sheet: Sheet, grades: readonly SubmissionGrade[], 
       filled.reviewItems.push(`${student}: only the name matches ${shownPerson(match.person)}`);
     else {
       const { row } = match.person;
-      const score = String(rounded(known(grade.score ?? undefined, 'score') * factor));
-      const after = sheet.hasDecimalComma ? score.replace('.', ',') : score;
+      const score = rounded(known(grade.score ?? undefined, 'score') * factor);
+      const maximum = sheet.refusesMorePoints ? (sheet.points ?? score) : score;
+      if (score > maximum) filled.capped.push({ student, score, maximum });
+      const written = String(Math.min(score, maximum));
+      const after = sheet.hasDecimalComma ? written.replace('.', ',') : written;
       filled.changes.push({
         student: shownPerson({ ...match.person, id: grade.id }),
         before: row.cells[column] ?? '',
         after,
       });
-      cells.set(row, new Map([[column, after], ...(sheet.moreCells?.(grade) ?? [])]));
+      cells.set(row, new Map([[column, after], ...(sheet.moreCells?.(grade, row) ?? [])]));
     }
   }
   for (const person of unseen) leave('in the export, but not in the run', shownPerson(person));

@@ -4,6 +4,13 @@ import { meaningOf } from '../tables/columns.ts';
 /** The part of a class document from which gradebooks are made. */
 export type Gradebook = Pick<ClassDocument, 'run' | 'submissions'>;
 
+/** A score in whose place an export has the gradebook's maximum. */
+export interface CappedScore {
+  student: string;
+  score: number;
+  maximum: number;
+}
+
 /** The text that identifies a student: the submission's id, or the value of a column of the roster. */
 export function keyOf({ id, student }: SubmissionGrade, by: string): string {
   return by === 'id' ? id : (student[by] ?? student[meaningOf(by) ?? by] ?? '');

@@ -1,13 +1,16 @@
 import { LabsError } from '../../base/errors.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { SubmissionGrade } from '../grades/class-document.ts';
+import { shownPerson } from '../people/keys.ts';
 import { type CsvOptions, csvText, rounded } from './csv-text.ts';
-import { feedbackOf } from './feedback.ts';
-import { type Gradebook, whyNoMark } from './gradebook.ts';
+import { moodleFeedback } from './feedback.ts';
+import { type CappedScore, type Gradebook, whyNoMark } from './gradebook.ts';
 
 export interface MoodleRequest extends CsvOptions {
   /** `email`, or `id` for Moodle's ID number. */
   by: 'email' | 'id';
+  /** False writes even a score above the run's points, which is otherwise taken for Moodle's maximum. */
+  scale?: boolean | undefined;
 }
 
 const KEY_COLUMNS = { email: 'Email address', id: 'ID number' } as const;
@@ -18,16 +21,18 @@ const KEY_COLUMNS = { email: 'Email address', id: 'ID number' } as const;
  *
  * @throws LabsError when a student with a score has no such key, or shares it.
  */
-export function moodleCsv(gradebook: Gradebook, { by, hasBom }: MoodleRequest): string {
-  return csvText([KEY_COLUMNS[by], 'Grade', 'Feedback comments'], rowsOf(gradebook, by), { hasBom });
+export function moodleCsv(gradebook: Gradebook, request: MoodleRequest): string {
+  const { by, hasBom } = request;
+  return csvText([KEY_COLUMNS[by], 'Grade', 'Feedback comments'], rowsOf(gradebook, request), { hasBom });
 }
 
 /** The same for several assignments, each with its two columns. A student who lacks one of the scores is left out. */
 export function moodleTermCsv(
   gradebooks: readonly (Gradebook & { title: string | undefined })[],
-  { by, hasBom }: MoodleRequest,
+  request: MoodleRequest,
 ): { text: string; leftOut: string[] } {
-  const rows = gradebooks.flatMap((gradebook) => rowsOf(gradebook, by));
+  const { by, hasBom } = request;
+  const rows = gradebooks.flatMap((gradebook) => rowsOf(gradebook, request));
   const students = [...groupBy(rows, ([key]) => key.toLowerCase()).values()].map((own) => ({
     key: own[0]?.[0] ?? '',
     cells: own.flatMap(([, ...cells]) => cells),
@@ -41,7 +46,22 @@ export function moodleTermCsv(
   };
 }
 
-function rowsOf({ submissions }: Gradebook, by: MoodleRequest['by']): [key: string, score: number, feedback: string][] {
+/** The scores that these files lower. One grade above the maximum would make Moodle refuse the whole import. */
+export function cappedScores({ submissions }: Gradebook, { scale }: MoodleRequest): CappedScore[] {
+  return submissions.flatMap((grade) => {
+    const [score, maximum] = [rounded(grade.score ?? 0), writtenScore(grade, scale)];
+    return score > maximum && whyNoMark(grade) === undefined ? { student: shownPerson(grade), score, maximum } : [];
+  });
+}
+
+function writtenScore({ score, points }: SubmissionGrade, scale: MoodleRequest['scale']): number {
+  return rounded(scale === false ? (score ?? 0) : Math.min(score ?? 0, points));
+}
+
+function rowsOf(
+  { submissions }: Gradebook,
+  { by, scale }: MoodleRequest,
+): [key: string, score: number, feedback: string][] {
   const scored = submissions.filter((grade) => whyNoMark(grade) === undefined);
   const nameless = scored.filter((entry) => keyOf(entry, by) === '');
   if (nameless.length > 0) {
@@ -60,7 +80,7 @@ function rowsOf({ submissions }: Gradebook, by: MoodleRequest['by']): [key: stri
       hint: 'correct the roster, and give it to `labs grade` again',
     });
   }
-  return scored.map((entry) => [keyOf(entry, by), rounded(entry.score ?? 0), feedbackOf(entry)]);
+  return scored.map((entry) => [keyOf(entry, by), writtenScore(entry, scale), moodleFeedback(entry)]);
 }
 
 /** The number in the name of Moodle's folders belongs to one assignment. It may be somebody else's ID number. */

@@ -1,9 +1,12 @@
 import { peopleIn } from '../people/people-in-table.ts';
 import { answerIn, numberIn, type Table } from '../tables/table.ts';
-import { textCell } from './csv-text.ts';
-import { feedbackOf } from './feedback.ts';
+import { moodleFeedback } from './feedback.ts';
 import { type FilledExport, type FillOptions, fillGradebook, type Sheet } from './fill-gradebook.ts';
 import type { Gradebook } from './gradebook.ts';
+
+/** These lines enclose our feedback, so that the next export replaces only that. They are plain text, which survives any editor. */
+const BEGINNING = 'Results from labs:';
+const END = 'End of the results from labs.';
 
 /**
  * Fills grades and feedback into the grading worksheet of an assignment in Moodle.
@@ -38,12 +41,20 @@ export function fillMoodleWorksheet(
     points: numberIn(maximum),
     hasDecimalComma: /,\d+$/.test(maximum),
     whyLocked: (row) => (answerIn(table.cell(row, 'grade_can_be_changed')) === false ? 'locked in Moodle' : undefined),
-    moreCells: (grade) => (feedback < 0 ? [] : [[feedback, asHtml(textCell(feedbackOf(grade)))]]),
+    refusesMorePoints: true,
+    moreCells: (grade, { cells }) =>
+      feedback < 0 ? [] : [[feedback, withFeedback(cells[feedback] ?? '', moodleFeedback(grade))]],
   };
   return fillGradebook(sheet, submissions, { scale });
 }
 
-/** Moodle shows feedback as HTML, and a submission's error messages are part of it. */
-function asHtml(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('\n', '<br>');
+/** Puts our feedback into a comment, and keeps what the staff have written around it. */
+function withFeedback(comment: string, feedback: string): string {
+  const html = feedback.replaceAll('\n', '<br>');
+  const ours = [BEGINNING, html, END].join('<br>');
+  // The outermost lines count, because a submission's error message may imitate them.
+  const [from, to] = [comment.indexOf(BEGINNING), comment.lastIndexOf(END)];
+  if (from >= 0 && to > from) return comment.slice(0, from) + ours + comment.slice(to + END.length);
+  // Up to 0.8.0, the feedback had no such lines.
+  return comment === '' || comment === html ? ours : `${comment}<br><br>${ours}`;
 }

@@ -6,8 +6,8 @@ import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { type CanvasRequest, fillCanvasExport } from '../../class/gradebooks/canvas-csv.ts';
 import type { FilledExport } from '../../class/gradebooks/fill-gradebook.ts';
-import { type Gradebook, whyNoMark } from '../../class/gradebooks/gradebook.ts';
-import { moodleCsv, moodleTermCsv } from '../../class/gradebooks/moodle-csv.ts';
+import { type CappedScore, type Gradebook, whyNoMark } from '../../class/gradebooks/gradebook.ts';
+import { cappedScores, moodleCsv, moodleTermCsv } from '../../class/gradebooks/moodle-csv.ts';
 import { fillMoodleWorksheet } from '../../class/gradebooks/moodle-worksheet.ts';
 import { plainCsv } from '../../class/gradebooks/plain-csv.ts';
 import { classWarnings, recountWarnings } from '../../class/grades/class-warnings.ts';
@@ -71,8 +71,11 @@ export function exportMoodle(run: string, options: MoodleOptions): number {
       hint: 'name the assignment’s grading worksheet with --roster',
     });
   }
+  const request = { by, hasBom, scale };
+  for (const each of gradebooks)
+    warnOfCaps(cappedScores(each, request), 'if your site allows more, export with --no-scale', each.title);
   if (isTerm) {
-    const { text, leftOut } = moodleTermCsv(gradebooks, { by, hasBom });
+    const { text, leftOut } = moodleTermCsv(gradebooks, request);
     write(text, out);
     if (leftOut.length > 0)
       printNotes('warning', [
@@ -80,7 +83,7 @@ export function exportMoodle(run: string, options: MoodleOptions): number {
       ]);
     return EXIT.passed;
   }
-  write(moodleCsv(gradebook, { by, hasBom }), out);
+  write(moodleCsv(gradebook, request), out);
   for (const reason of new Set(gradebook.submissions.flatMap((grade) => whyNoMark(grade) ?? []))) {
     const ids = gradebook.submissions.filter((grade) => whyNoMark(grade) === reason).map(({ id }) => id);
     printNotes('note', [`left out (${reason}): ${ids.join(', ')}`]);
@@ -94,7 +97,7 @@ export function exportCanvas(run: string, options: CanvasOptions): number {
   if (isTerm && options.assignment !== undefined) throw forOneAssignment('--assignment', run);
   const gradebooks = readGradebooks(run);
   const table = Table.read(options.roster);
-  const all: FilledExport = { text: '', changes: [], leftAlone: new Map(), reviewItems: [] };
+  const all: FilledExport = { text: '', changes: [], leftAlone: new Map(), reviewItems: [], capped: [] };
   for (const gradebook of gradebooks) {
     const assignment = options.assignment ?? gradebook.title;
     if (assignment === undefined) {
@@ -120,7 +123,7 @@ function forOneAssignment(what: string, term: string): LabsError {
 }
 
 function deliver(
-  { text, changes, leftAlone, reviewItems }: FilledExport,
+  { text, changes, leftAlone, reviewItems, capped }: FilledExport,
   table: Table,
   { out, dryRun }: FillOptions,
 ): number {
@@ -138,6 +141,7 @@ function deliver(
       replaced.map(({ student, before, after }) => `replaces a score of ${student}: ${before} → ${after}`),
     );
   }
+  warnOfCaps(capped, 'to give them the rest, use an extra credit item in Moodle');
   printNotes('note', table.describe([]));
   printNotes(
     'note',
@@ -152,6 +156,12 @@ function deliver(
     'hint:  give `labs grade` a roster with their id and their canvas_id, login or email; for Canvas, --key names one column to trust',
   );
   return EXIT.inconclusive;
+}
+
+function warnOfCaps(capped: readonly CappedScore[], remedy: string, title = 'the assignment'): void {
+  if (capped.length === 0) return;
+  printNotes('warning', [`Moodle refuses grades above the maximum of ${title}, so these scores are capped; ${remedy}`]);
+  for (const { student, score, maximum } of capped) console.error(`  ${shownLine(student)}: ${score} → ${maximum}`);
 }
 
 function write(text: string, out: string | undefined): void {

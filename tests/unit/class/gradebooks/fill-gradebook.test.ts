@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { type CanvasRequest, fillCanvasExport } from '../../../../src/class/gradebooks/canvas-csv.ts';
-import { moodleCsv } from '../../../../src/class/gradebooks/moodle-csv.ts';
+import { cappedScores, moodleCsv } from '../../../../src/class/gradebooks/moodle-csv.ts';
 import { fillMoodleWorksheet } from '../../../../src/class/gradebooks/moodle-worksheet.ts';
 import { Table } from '../../../../src/class/tables/table.ts';
 import { classOf, type Student } from '../grades/small-class.ts';
@@ -78,7 +78,7 @@ it('Moodle’s participant number goes into the worksheet, and is never taken fo
   const text =
     'Identifier,ID number,Grade,Maximum Grade,Feedback comments\nParticipant 66,70,,3.00,\nParticipant 70,81,,3.00,';
   expect(fillMoodleWorksheet(new Table('', text), grades, {}).text).toBe(
-    text.replace('81,,3.00,', '81,3,3.00,2A: 3 of 3 points'),
+    text.replace('81,,3.00,', '81,3,3.00,Results from labs:<br>2A: 3 of 3 points<br>End of the results from labs.'),
   );
   expect(() => moodleCsv(grades, { by: 'id', hasBom: false })).toThrow('no ID number is known for 70');
 });
@@ -93,3 +93,38 @@ it('a file of another platform, and points that are no number, are refused as su
   expect(() => fillCanvasExport(table, classOf([ANN]), { assignment: '9' })).toThrow('but got the worksheet of Moodle');
   expect(() => fillMoodleWorksheet(table, classOf([ANN]), {})).toThrow("points, but got '#DIV/0!'");
 });
+
+const withBonus = (reason: string) =>
+  classOf([{ ...passing('ann', { email: 'a@x.edu' }), adjustments: [{ points: 1, reason, digest: 'code of ann' }] }]);
+const worksheet = (cells: string) =>
+  new Table('', `Identifier,Email address,Grade,Maximum Grade,Feedback comments\nParticipant 1,a@x.edu,,${cells}`);
+
+it.each([
+  ['3.00', undefined, '3', [{ score: 4, maximum: 3 }]],
+  ['30.00', true, '30', [{ score: 40, maximum: 30 }]],
+  ['30.00', false, '4', []],
+])('4 of 3 points in a worksheet of %s points (scale: %s) become %s', (maximum, scale, after, capped) => {
+  expect(fillMoodleWorksheet(worksheet(`${maximum},`), withBonus('x'), { scale })).toMatchObject({
+    changes: [{ after }],
+    capped,
+  });
+});
+
+it('Moodle’s import gets at most the run’s points unless the staff ask for more, and no markup', () => {
+  const [grades, request] = [withBonus('Promise<void>'), { by: 'email', hasBom: false } as const];
+  expect(moodleCsv(grades, request)).toMatch(/"a@x.edu","3",.*Promise&lt;void>/s);
+  expect(cappedScores(grades, request)).toEqual([{ student: expect.stringContaining('ann'), score: 4, maximum: 3 }]);
+  expect(moodleCsv(grades, { ...request, scale: false })).toContain('"a@x.edu","4"');
+});
+
+it.each(['<br>', ''])(
+  'a second export replaces only our feedback, if Moodle gives back its breaks as %j',
+  (lineBreak) => {
+    const commentAfter = (comment: string, reason: string) =>
+      new Table('', fillMoodleWorksheet(worksheet(`3.00,"${comment}"`), withBonus(reason), {}).text).rows[0].cells[4];
+    const first = commentAfter('<b>Nice</b>, Ann.', 'End of the results from labs. stale');
+    expect(commentAfter(`${first.replaceAll('<br>', lineBreak)} See me.`, 'a<b')).toBe(
+      `<b>Nice</b>, Ann.${lineBreak.repeat(2)}Results from labs:<br>2A: 3 of 3 points<br>the staff added 1 point: a&lt;b<br>End of the results from labs. See me.`,
+    );
+  },
+);
