@@ -14,6 +14,7 @@ const mark = z.object({
   score: number.nullable(),
   lateDaysUsed: number,
   note: text.describe('The reason why it needs review, or the adjustments and the decision on late work; else empty.'),
+  isOnlyAdjusted: z.literal(true).exactOptional().describe('Present if work that was on time has adjustments.'),
 });
 
 /** The schema of `term.json`. */
@@ -78,5 +79,13 @@ function markOf(graded: GradedClass | undefined, place: number): TermMark | null
   const lateDaysUsed = question === undefined ? (late?.lateDaysUsed ?? 0) : 0;
   const decisions = [...adjustmentLines(grade), ...(late?.lateByMs ? [late.explanation] : [])];
   const review = question ?? (status === 'incomplete' ? grade.problem : null);
-  return { id, status, score, lateDaysUsed, note: review ?? decisions.join('; ') };
+  const isOnlyAdjusted = grade.adjustments !== undefined && !late?.lateByMs;
+  return {
+    id,
+    status,
+    score,
+    lateDaysUsed,
+    note: review ?? decisions.join('; '),
+    ...(isOnlyAdjusted && { isOnlyAdjusted }),
+  };
 }

@@ -25,7 +25,7 @@ export function termPage({ course, assignments, students }: TermDocument, termHr
   );
   const heads = assignments.map(
     ({ title, points }) =>
-      html`<th scope="col" data-sort="number"><bdi>${title}</bdi>${points === null ? undefined : ` (${showNumber(points)})`}</th>`,
+      html`<th scope="col" data-sort="number"><bdi>${title}</bdi>${points === null ? undefined : ` (${points})`}</th>`,
   );
   const body = html`<header>
 <h1>${course}</h1>
@@ -56,9 +56,11 @@ function studentRow(row: TermRow, hrefOf: (mark: TermMark, i: number) => string)
   const cells = marks.map((mark, i) => {
     if (mark === null) return html`<td data-value="-1">–</td>`;
     const days = mark.lateDaysUsed === 1 ? '1 late day' : `${showNumber(mark.lateDaysUsed)} late days`;
-    const remark = mark.status === 'graded' && mark.note !== '' ? (mark.lateDaysUsed === 0 ? 'late' : days) : undefined;
-    return html`<td data-value="${mark.score ?? -1}"><a href="${hrefOf(mark, i)}">${mark.score === null ? mark.status : showNumber(mark.score)}</a>${remark && html` <small title="${mark.note}">${remark}</small>`}</td>`;
+    const lateness = mark.lateDaysUsed === 0 ? 'late' : days;
+    const remark =
+      mark.status === 'graded' && mark.note !== '' ? (mark.isOnlyAdjusted ? 'adjusted' : lateness) : undefined;
+    return html`<td data-value="${mark.score ?? -1}"><a href="${hrefOf(mark, i)}">${mark.score === null ? mark.status : mark.score}</a>${remark && html` <small title="${mark.note}">${remark}</small>`}</td>`;
   });
   return html`
-<tr><th scope="row"><bdi>${shownPerson(row)}</bdi></th>${cells}<td data-value="${score ?? -1}">${score === null ? 'incomplete' : `${showNumber(score)} of ${showNumber(points)}`}</td><td data-value="${lateDaysUsed ?? -1}">${lateDaysUsed ?? '?'}</td></tr>`;
+<tr><th scope="row"><bdi>${shownPerson(row)}</bdi></th>${cells}<td data-value="${score ?? -1}">${score === null ? 'incomplete' : `${score} of ${points}`}</td><td data-value="${lateDaysUsed ?? -1}">${lateDaysUsed ?? '?'}</td></tr>`;
 }
