@@ -1,3 +1,4 @@
+import { adjustmentLines } from './adjusted-points.ts';
 import type { ClassDocument, SubmissionGrade } from './class-document.ts';
 
 /** The difference between two runs in one submission's grade. */
@@ -7,6 +8,8 @@ export interface GradeChange {
   before: number | null;
   after: number | null;
   tests: { id: string; before: number; after: number }[];
+  /** The staff's decisions in words; absent if neither run has any. */
+  adjustments?: { removed: string[]; added: string[]; kept: string[] };
 }
 
 export interface ClassComparison {
@@ -30,7 +33,7 @@ export function compareClasses(before: ClassDocument, after: ClassDocument): Cla
     const other = second.get(grade.id);
     return other === undefined ? [] : [changeOf(grade, other)];
   });
-  const changes = both.filter((change) => change.tests.length > 0 || change.before !== change.after);
+  const changes = both.filter(isChanged);
   const by = (change: GradeChange) => (change.after ?? Number.NaN) - (change.before ?? Number.NaN);
   const lowered = changes.filter((change) => by(change) < 0).sort((a, b) => by(a) - by(b));
   const raised = changes.filter((change) => by(change) > 0).sort((a, b) => by(b) - by(a));
@@ -44,11 +47,22 @@ export function compareClasses(before: ClassDocument, after: ClassDocument): Cla
   };
 }
 
+function isChanged({ before, after, tests, adjustments }: GradeChange): boolean {
+  const { removed = [], added = [] } = adjustments ?? {};
+  return before !== after || tests.length + removed.length + added.length > 0;
+}
+
 /** The tests whose earned or possible points differ. A test that one run lacks earns nothing there. */
 export function changeOf(before: SubmissionGrade, after: SubmissionGrade): GradeChange {
   const earnings = (grade: SubmissionGrade) => new Map(grade.tests.map(({ id, earned }) => [id, earned]));
   const [was, is] = [earnings(before), earnings(after)];
   const ids = [...new Set([...was.keys(), ...is.keys()])];
+  const [old, now] = [adjustmentLines(before), adjustmentLines(after)];
+  const adjustments = {
+    removed: old.filter((line) => !now.includes(line)),
+    added: now.filter((line) => !old.includes(line)),
+    kept: now.filter((line) => old.includes(line)),
+  };
   return {
     id: before.id,
     before: before.score,
@@ -56,5 +70,6 @@ export function changeOf(before: SubmissionGrade, after: SubmissionGrade): Grade
     tests: ids
       .map((id) => ({ id, before: was.get(id) ?? 0, after: is.get(id) ?? 0 }))
       .filter((test) => test.before !== test.after),
+    ...(old.length + now.length > 0 && { adjustments }),
   };
 }

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { firstNames } from '../../base/first-names.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { shownPerson } from '../people/keys.ts';
+import { decisionsOf } from '../record/adjustment-targets.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { timeOfEntry } from '../tables/stated-time.ts';
@@ -98,7 +99,7 @@ const CAUSES: readonly (readonly [string, (mark: Mark) => unknown])[] = [
     ({ entry }) => Math.max(entry.extension?.lateDaysUsed ?? 0, entry.term?.lateDaysMin ?? 0),
   ],
   ['a change to "excused"', ({ entry }) => entry.student.excused === 'yes'],
-  ['different adjustments', ({ entry }) => entry.adjustments],
+  ['different adjustments', ({ entry }) => decisionsOf(entry.adjustments)],
   ['a different late policy', ({ spec }) => spec.latePolicy],
   ['other points', ({ spec }) => spec.parts.map(({ tests }) => tests.map(({ id, points }) => [id, points]))],
   ['another rule', ({ spec }) => spec.rule],
@@ -108,7 +109,7 @@ function reasonsFor(old: Mark, now: Mark): string[] {
   const causes = CAUSES.filter(([, factOf]) => !isDeepStrictEqual(factOf(old), factOf(now))).map(([words]) => words);
   const { late, question, score, points } = now.grade;
   const areScored = old.grade.score !== null && score !== null;
-  const tests = areScored ? changeOf(old.grade, now.grade).tests : [];
+  const { tests = [], adjustments } = areScored ? changeOf(old.grade, now.grade) : {};
   const otherwise = old.grade.question === undefined ? 'different test results' : 'no longer needs review';
   const hasOtherCost = (late?.factor ?? 1) !== (old.grade.late?.factor ?? 1) || daysOf(old) !== daysOf(now);
   return [
@@ -118,6 +119,7 @@ function reasonsFor(old: Mark, now: Mark): string[] {
       tests.map(({ id, before, after }) => `${id}: ${before} → ${after}`),
       TESTS_TOLD_MAX,
     ),
+    ...(adjustments?.removed ?? []).map((line) => `no longer: ${line}`),
     question ?? (hasOtherCost && (late?.explanation ?? 'no late penalty')),
   ].filter((line) => typeof line === 'string');
 }

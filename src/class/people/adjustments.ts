@@ -1,14 +1,23 @@
 import { orError } from '../../base/errors.ts';
-import { groupBy, uniqueBy } from '../../base/group-by.ts';
+import { firstNames } from '../../base/first-names.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { suggest } from '../../base/suggest.ts';
 import { expandParts, findTest } from '../../config/names.ts';
-import { targetsOf, WHOLE } from '../record/adjustment-targets.ts';
+import { decisionsOf, overriderOf, targetIdOf, targetsOf, WHOLE } from '../record/adjustment-targets.ts';
 import { courseOfSpec, type GradeSpec } from '../record/grade-spec.ts';
 import type { Adjustment, ClassEntry } from '../record/journal-record.ts';
 import { numberIn, type Row, Table } from '../tables/table.ts';
 import { keysOf } from './keys.ts';
-import { PERSON_COLUMNS, type PersonRow, peopleIn, rowsFor, type TermRows, valueIn } from './people-in-table.ts';
+import {
+  PERSON_COLUMNS,
+  type PersonRow,
+  peopleIn,
+  requireOneAssignment,
+  rowsFor,
+  type TermRows,
+  valueIn,
+} from './people-in-table.ts';
 import { Register } from './register.ts';
 
 export interface Adjustments {
@@ -19,6 +28,8 @@ export interface Adjustments {
 
 interface AdjustmentRow extends PersonRow {
   table: Table;
+  /** FILE:LINE */
+  source: string;
   /** A test or a part, as it is written; empty for points that are added to the score. */
   name: string;
   /** Undefined withdraws an adjustment. */
@@ -35,6 +46,8 @@ interface OwnRow extends AdjustmentRow {
 }
 
 const COLUMNS = ['test', 'part', 'points', 'reason'] as const;
+const TOLD_MAX = 5;
+const REASON_CHARS_MAX = 60;
 const HEADER = 'expected the columns id, test, points and reason';
 
 /**
@@ -44,6 +57,7 @@ const HEADER = 'expected the columns id, test, points and reason';
  */
 export function readAdjustments(file: string, term?: TermRows): Adjustments {
   const table = Table.read(file);
+  if (term === undefined) requireOneAssignment(table);
   const people = rowsFor(table, peopleIn(table), term);
   const refuse = (what: string) => table.wrong(table.header, undefined, what, HEADER);
   const lacking = (['points', 'reason'] as const).find((meaning) => table.column(meaning) < 0);
@@ -62,7 +76,8 @@ export function readAdjustments(file: string, term?: TermRows): Adjustments {
     const reason = valueIn(table, row, 'reason').replaceAll(/\s+/g, ' ');
     if (points !== undefined && reason === '')
       throw table.wrong(row, 'reason', 'the reason is missing', 'give one; the student will see it');
-    return { ...person, table, points, reason, name: valueIn(table, row, 'test') || valueIn(table, row, 'part') };
+    const name = valueIn(table, row, 'test') || valueIn(table, row, 'part');
+    return { ...person, table, source: `${file}:${row.line}`, points, reason, name };
   });
   return { rows, notes: table.describe([...PERSON_COLUMNS, ...COLUMNS]) };
 }
@@ -79,16 +94,18 @@ function pointsIn(table: Table, row: Row): number | undefined {
 }
 
 /**
- * Gives adjustments to students and groups. An earlier one stays unless a table has a row for the same student and test.
+ * Gives adjustments to students and groups. An earlier one stays unless a table has a row for the same student or group, and
+ * the same test.
  *
  * @param pseudonyms pseudonym → id, in an anonymous run.
+ * @returns also a warning for each row that does not count.
  * @throws LabsError for a row whose student, test or points do not fit the run.
  */
 export function withAdjustments(
   entries: readonly ClassEntry[],
   files: readonly Adjustments[],
   { spec, pseudonyms = new Map() }: { spec: GradeSpec; pseudonyms?: ReadonlyMap<string, string> },
-): ClassEntry[] {
+): { entries: ClassEntry[]; warnings: string[] } {
   const register = new Register(entries);
   const given = files.flatMap(({ rows }) => {
     const own = rows.flatMap((row) => {
@@ -110,20 +127,82 @@ export function withAdjustments(
       );
     });
     requireDistinct(own);
-    // The last row counts, and a student's own goes before that of the group.
-    return own.sort((a, b) => Number(b.isOfGroup) - Number(a.isOfGroup));
+    return own;
   });
   const byEntry = groupBy(given, ({ entry }) => entry);
-  return entries.map((entry) => {
-    const rows = new Map(byEntry.get(entry)?.map((row) => [row.targetId, row]));
-    if (rows.size === 0) return entry;
+  const shownIds = new Map([...pseudonyms].map(([pseudonym, id]) => [id, pseudonym]));
+  const losses: { id: string; text: string }[] = [];
+  const adjusted = entries.map((entry) => {
+    const rows = byEntry.get(entry);
+    if (rows === undefined) return entry;
     const { adjustments: earlier = [], ...rest } = entry;
     const adjustments = inOrder([
-      ...earlier.filter((each) => !rows.has(targetIdOf(each))),
-      ...[...rows.values()].flatMap((row) => adjustmentIn(row, spec) ?? []),
+      ...earlier.filter((each) => !rows.some((row) => replaces(row, each))),
+      ...rows.filter((row) => row === lastLike(row, rows)).flatMap((row) => adjustmentIn(row, spec) ?? []),
     ]);
+    const texts = [...rows.flatMap((row) => rowWarning(row, rows) ?? []), ...overriddenWarnings(adjustments)];
+    losses.push(...texts.map((text) => ({ id: shownIds.get(entry.id) ?? entry.id, text })));
     return { ...rest, ...(adjustments.length > 0 && { adjustments }) };
   });
+  const warnings = [...groupBy(losses, ({ text }) => text)].map(([text, own]) => {
+    const ids = own.map(({ id }) => id);
+    return `for ${firstNames(ids, TOLD_MAX).join(', ')}, ${text}`;
+  });
+  return { entries: adjusted, warnings };
+}
+
+/** Of a student's rows with the same target, the last own one counts, and the last one of the group. */
+function lastLike(row: OwnRow, rows: readonly OwnRow[]): OwnRow {
+  return rows.findLast(({ targetId, isOfGroup }) => targetId === row.targetId && isOfGroup === row.isOfGroup) ?? row;
+}
+
+function replaces({ targetId, isOfGroup, points, entry }: OwnRow, stored: Adjustment): boolean {
+  if (targetId !== targetIdOf(stored)) return false;
+  // No row of a group can reach a student who has left it.
+  const withdrawsAll = points === undefined && entry.student.group === undefined;
+  return withdrawsAll || mayBeOfKind(stored, isOfGroup);
+}
+
+function mayBeOfKind(stored: Adjustment, isOfGroup = false): boolean {
+  return stored.source === undefined || (stored.isOfGroup ?? false) === isOfGroup;
+}
+
+function repeats(row: OwnRow, stored: Adjustment): boolean {
+  return replaces(row, stored) && row.points === stored.points && row.reason === stored.reason;
+}
+
+/** Says that a row is replaced by another of the same command, withdraws nothing, or may replace more than it means to. */
+function rowWarning(row: OwnRow, rows: readonly OwnRow[]): string | undefined {
+  const { entry, source, targetId, points } = row;
+  const last = lastLike(row, rows);
+  if (last.source !== source)
+    return `${shownRow(last)} replaces ${shownRow(row)}; if both should count, join them in one row`;
+  const stored = entry.adjustments?.filter((each) => targetIdOf(each) === targetId) ?? [];
+  const replaced = stored.find((each) => replaces(row, each));
+  if (replaced !== undefined) {
+    const isOfUnknownKind = replaced.source === undefined && entry.student.group !== undefined;
+    return isOfUnknownKind && !rows.some((each) => repeats(each, replaced))
+      ? `${shownRow(row)} replaces ${shownRow(replaced)}; if one is the group’s and the other a member’s, pass both rows together`
+      : undefined;
+  }
+  if (points !== undefined || rows.some((each) => each !== row && lastLike(each, rows) === row)) return undefined;
+  const other = rows.findLast((each) => each !== row && each.targetId === targetId) ?? stored[0];
+  if (other?.points === undefined) return `${source} has no effect, because there is no such adjustment to withdraw`;
+  return `${source} has no effect: only a row for the ${other.isOfGroup ? 'group' : 'student'} can withdraw ${shownRow(other)}`;
+}
+
+function overriddenWarnings(adjustments: readonly Adjustment[]): string[] {
+  return adjustments.flatMap((each) => {
+    const other = overriderOf(each, adjustments);
+    return other
+      ? `${shownRow(each)} has no effect, because ${shownRow(other)} sets the points of ${targetIdOf(other)}`
+      : [];
+  });
+}
+
+/** The file may have changed since the row was stored, so its reason is quoted, too. */
+function shownRow({ source = 'an earlier row', reason }: Pick<Adjustment, 'source' | 'reason'>): string {
+  return reason === '' ? source : `${source} (“${shownLine(reason, REASON_CHARS_MAX)}”)`;
 }
 
 /** The adjustments that two run folders have for one student; undefined if they contradict each other. */
@@ -131,18 +210,20 @@ export function joinAdjustments(
   first: readonly Adjustment[] = [],
   second: readonly Adjustment[] = [],
 ): Adjustment[] | undefined {
-  const all = uniqueBy([...first, ...second], (each) => JSON.stringify(each));
-  return uniqueBy(all, targetIdOf).length === all.length ? inOrder(all) : undefined;
-}
-
-function targetIdOf({ target }: Adjustment): string {
-  return target?.id ?? '';
+  const joined = [...first];
+  for (const each of second) {
+    const rivals = first.filter(
+      (other) => targetIdOf(other) === targetIdOf(each) && (!each.source || mayBeOfKind(other, each.isOfGroup)),
+    );
+    if (rivals.length === 0) joined.push(each);
+    else if (new Set(decisionsOf([each, ...rivals])).size > 1) return undefined;
+  }
+  return inOrder(joined);
 }
 
 function inOrder(adjustments: readonly Adjustment[]): Adjustment[] {
-  return adjustments.toSorted(
-    (a, b) => Number(!a.target) - Number(!b.target) || (targetIdOf(a) < targetIdOf(b) ? -1 : 1),
-  );
+  const keyOf = (each: Adjustment) => `${targetIdOf(each)} ${each.isOfGroup ? 'group' : 'own'}`;
+  return adjustments.toSorted((a, b) => Number(!a.target) - Number(!b.target) || (keyOf(a) < keyOf(b) ? -1 : 1));
 }
 
 function studentIn(
@@ -187,14 +268,13 @@ function requireDistinct(rows: readonly OwnRow[]): void {
   }
 }
 
-function adjustmentIn(
-  { entry, targetId, points, reason, table, row }: OwnRow,
-  spec: GradeSpec,
-): Adjustment | undefined {
+function adjustmentIn(own: OwnRow, spec: GradeSpec): Adjustment | undefined {
+  const { entry, targetId, points, reason, table, row, source, isOfGroup } = own;
   if (points === undefined) return undefined;
-  const earlier = entry.adjustments?.find((each) => targetIdOf(each) === targetId);
+  const origin = { source, ...(isOfGroup && { isOfGroup }) };
+  const earlier = entry.adjustments?.find((each) => repeats(own, each));
   // Staff pass the same table again and again, which must not approve code that nobody has seen.
-  if (earlier?.points === points && earlier.reason === reason) return earlier;
+  if (earlier !== undefined) return { ...earlier, ...origin };
   const target = targetsOf(spec).get(targetId || WHOLE);
   if (target === undefined)
     throw table.wrong(row, 'points', `${targetId} is no longer graded`, 'leave the points empty');
@@ -213,5 +293,6 @@ function adjustmentIn(
     points,
     reason,
     digest: entry.digest,
+    ...origin,
   };
 }

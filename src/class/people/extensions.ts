@@ -12,6 +12,7 @@ import {
   type PersonRow,
   peopleIn,
   requireEachOnce,
+  requireOneAssignment,
   rowsFor,
   type TermRows,
   valueIn,
@@ -42,6 +43,7 @@ const DAYS_MAX = 10_000;
 export function readExtensions(file: string, policy: TimeContext['policy'], term?: TermRows): Extensions {
   const table = Table.read(file);
   if (table.kind === 'export of labs') return readLateDays(table);
+  if (term === undefined) requireOneAssignment(table);
   const people = rowsFor(table, peopleIn(table), term);
   const unused = [
     undefined,

@@ -1,3 +1,4 @@
+import { uniqueBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { Assignment } from '../../config/assignments.ts';
@@ -80,6 +81,21 @@ export function rowsFor(table: Table, people: readonly PersonRow[], term: TermRo
     const ids = term.assignments.map(({ id }) => id);
     throw table.wrong(row, 'assignment', `the config has no assignment '${name}'`, suggest(name, ids));
   });
+}
+
+/** @throws LabsError if the rows are for several assignments. Outside a term, nothing says which of them is being graded. */
+export function requireOneAssignment(table: Table): void {
+  if (table.kind !== 'table') return;
+  const nameIn = (row: Row) => valueIn(table, row, 'assignment');
+  const named = table.rows.filter((row) => nameIn(row) !== '');
+  const [first, second] = uniqueBy(named, (row) => lettersOf(nameIn(row)));
+  if (first === undefined || second === undefined) return;
+  throw table.wrong(
+    second,
+    'assignment',
+    `this row is for '${shownLine(nameIn(second))}' and line ${first.line} for '${shownLine(nameIn(first))}', but the run is not an assignment of a term`,
+    'keep only the rows of this lab, or list "assignments" in the config and grade with --assignment',
+  );
 }
 
 function personIn(table: Table, row: Row): PersonRow {

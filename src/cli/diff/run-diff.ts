@@ -6,6 +6,8 @@ import { classWarnings } from '../../class/grades/class-warnings.ts';
 import { type ClassComparison, compareClasses, type GradeChange } from '../../class/grades/compare-classes.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
 
+const ADJUSTMENT_CHARS_MAX = 400;
+
 /** Runs `labs diff` and returns the exit code. */
 export function runDiff(before: string, after: string, { reporter }: { reporter: string }): number {
   const [one, other] = [RunFolder.open(before), RunFolder.open(after)];
@@ -46,7 +48,14 @@ function section(title: string, lines: readonly string[], paint: (text: string) 
   return lines.length === 0 ? [] : [paint(title), ...lines.map((line) => `  ${line}`), ''];
 }
 
-function changeText({ id, before, after, tests }: GradeChange): string {
-  const changes = tests.map((test) => `\n      ${test.id}: ${test.before} → ${test.after}`);
-  return `${shownLine(id)}: ${before ?? 'no score'} → ${after ?? 'no score'}${changes.join('')}`;
+function changeText({ id, before, after, tests, adjustments }: GradeChange): string {
+  const marked = (mark: string, lines: readonly string[] = []) =>
+    lines.map((line) => `${mark}: ${shownLine(line, ADJUSTMENT_CHARS_MAX)}`);
+  return [
+    `${shownLine(id)}: ${before ?? 'no score'} → ${after ?? 'no score'}`,
+    ...tests.map((test) => `${test.id}: ${test.before} → ${test.after}`),
+    ...marked('no longer', adjustments?.removed),
+    ...marked('new', adjustments?.added),
+    ...marked('as before', adjustments?.kept),
+  ].join('\n      ');
 }

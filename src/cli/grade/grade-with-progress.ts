@@ -75,8 +75,8 @@ export async function gradeWithProgress({
       ...run,
       folder,
       executor,
-      runBundled: async () =>
-        run.entries.some((entry) => isInGo(entry) === false) ? runBundled(folder.spec) : undefined,
+      runBundled: async (earlier) =>
+        run.entries.some((entry) => isInGo(entry) === false) ? runBundled(folder.spec, earlier) : undefined,
       onStart: (start) => {
         printStart(start, folder);
         progress = new GradeProgress(start, spinner);

@@ -4,6 +4,7 @@ import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
 import type { SubmissionGrade } from '../../class/grades/class-document.ts';
+import { withJudgedResults } from '../../class/grades/judged-results.ts';
 import type { GradedClass } from '../../class/grades/mark-changes.ts';
 import { selectGrades } from '../../class/grades/select-grades.ts';
 import { timeWarnings } from '../../class/grades/time-warnings.ts';
@@ -111,7 +112,8 @@ async function regrade(
   cpSync(old.codeFolder, folder.codeFolder, { recursive: true });
   takeHandout(spec, config, folder.codeFolder);
   printNotes('warning', takePackages(config, folder.codeFolder, { keepsResults: !isWholeRegrade(options) }));
-  const entries = withSlowness(results.entries.map(migratedEntry), folder.codeFolder);
+  const judged = withJudgedResults(results.entries, graded.document);
+  const entries = withSlowness(judged.map(migratedEntry), folder.codeFolder);
   const keyInNewRun = carriedKeys(spec, entries, grades);
   const carried = results.units.flatMap(({ labsVersion = old.spec.labsVersion, ...record }) => {
     if (isWanted(record)) return [];

@@ -55,6 +55,12 @@ test('a note names each test that the compiled solutions do not pass', async () 
   );
 });
 
+test('a later start runs only the tests that the record lacks', async () => {
+  const record = await runBundled(SPEC, { type: 'bundled', digests: { '2A/initial-election': 'kept' } });
+  expect(record.digests).toEqual({ '2A/initial-election': 'kept', '2A/re-election': expect.any(String) });
+  expect(await runBundled(SPEC, record)).toBeUndefined();
+});
+
 describe('the archive for graded courses', () => {
   const home = folderWith({});
   const labs = (line: string, cwd = home) =>

@@ -1,6 +1,7 @@
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
 import { Desk, GOOD, HAS_SANDBOX } from '../../desk.ts';
 import { oldData } from '../../old-data.ts';
 
@@ -49,3 +50,25 @@ test('an anonymous run of the first release fills a gradebook', async () => {
   const { stdout, stderr } = await desk.labs('export canvas anonymous-run --roster canvas.csv --assignment 9');
   expect(stdout, stderr).toBe(`${gradebook}12`);
 });
+
+test.skipIf(!HAS_SANDBOX).each(readdirSync(packagePath('tests', 'fixtures', 'old-data')))(
+  'the run folders of %s verify with their stored scores, and take adjustments',
+  async (version) => {
+    const home = oldData(version);
+    const paths = readdirSync(home, { recursive: true, encoding: 'utf8' });
+    const runs = paths.filter(
+      (path) => path.endsWith('/grades.json') && paths.includes(`${dirname(path)}/journal.jsonl`),
+    );
+    expect(runs).not.toEqual([]);
+    for (const run of runs.map(dirname)) {
+      const old = new Desk({}, home);
+      expect(await old.labs(`verify ${run} --runs 0`)).toMatchObject({ exitCode: 0 });
+      const before = old.scores(run);
+      const [id, score] = Object.entries(before).find(([, each]) => typeof each === 'number' && each > 0);
+      writeFileSync(join(home, 'a.csv'), `id,test,points,reason\n${id},all,0,copied\n`);
+      const { stderr } = await old.labs(`grade --out ${run} --adjustments a.csv`);
+      expect(old.scores(run), `${run}, which had ${score}: ${stderr}`).toEqual({ ...before, [id]: 0 });
+      expect(await old.labs(`verify ${run} --runs 0`)).toMatchObject({ exitCode: 0 });
+    }
+  },
+);

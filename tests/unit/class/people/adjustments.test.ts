@@ -5,6 +5,8 @@ import { feedbackOf } from '../../../../src/class/gradebooks/feedback.ts';
 import { whyNoMark } from '../../../../src/class/gradebooks/gradebook.ts';
 import { plainCsv } from '../../../../src/class/gradebooks/plain-csv.ts';
 import { classCsv } from '../../../../src/class/grades/class-csv.ts';
+import { compareClasses } from '../../../../src/class/grades/compare-classes.ts';
+import { withJudgedResults } from '../../../../src/class/grades/judged-results.ts';
 import { openReviews } from '../../../../src/class/grades/open-reviews.ts';
 import { classPages } from '../../../../src/class/pages/class-pages.ts';
 import { joinAdjustments, readAdjustments, withAdjustments } from '../../../../src/class/people/adjustments.ts';
@@ -29,10 +31,17 @@ const CLASS = [
   { id: 'dan', digest: '', student: {} },
 ];
 
-function withTable(content, students = CLASS, spec = SPEC) {
-  const file = join(writeFiles(folderWith({}), { 'a.csv': content }), 'a.csv');
-  return withAdjustments(students, [readAdjustments(file)], { spec });
+/** One command with the tables a.csv, b.csv, and so on. */
+function withTables(contents, students = CLASS, spec = SPEC) {
+  const folder = folderWith({});
+  const tables = contents.map((content, i) => {
+    const name = `${'abc'[i]}.csv`;
+    return readAdjustments(join(writeFiles(folder, { [name]: content }), name));
+  });
+  const { entries, warnings } = withAdjustments(students, tables, { spec });
+  return { entries, warnings: warnings.map((text) => text.replaceAll(/\S+[\\/](?=\w\.csv)/g, '')) };
 }
+const withTable = (content, students?, spec?) => withTables([content], students, spec).entries;
 const adjusted = (rows, students?, spec?) => withTable(HEADER + rows, students, spec);
 const scoresOf = (students, spec?) => classOf(students, spec).submissions.map(({ score }) => score);
 
@@ -46,6 +55,8 @@ it.each([
   ['ann,,+1,on top\nann,2A,3,the part\nann,2A/re-election,0,the test', [4, null, null, null]],
   ['cleo,all,1,read on paper\ndan,2A,3,shown in person', [2, null, 1, 3]],
   ['ann,2A/re-election,0.5,own\nred,2A/re-election,1,group', [2.5, 3, null, null]],
+  ['red,,-2,no report\nann,,1,bonus', [1, null, null, null]],
+  ['red,,-3,only the sum stops at zero\nann,,1.5,bonus', [0.5, null, null, null]],
 ])('the rows %j give %j', (rows, scores) => {
   expect(scoresOf(adjusted(rows))).toEqual(scores);
 });
@@ -74,8 +85,43 @@ it.each([
   [`${HEADER}ann,,1,x\nann@x.edu,,2,y`, "line 2 already adjusts the score for 'ann'"],
   ['id,test,score,reason\nann,2A,1,x', 'no column is called points'],
   ['id,case,points,reason\nann,2A,1,x', "the column 'case' is unknown"],
+  ['id,assignment,test,points,reason\nann,lab1,,1,x\nbob,lab2,,1,x', "this row is for 'lab2' and line 2 for 'lab1'"],
 ])('%j is refused', (content, message) => {
   expect(() => withTable(content)).toThrow(message);
+});
+
+it.each([
+  ['', ['red,,-1,x', 'ann,,1,y'], []],
+  ['ann,,-1,x', ['ann,,-2,y'], []],
+  [
+    '',
+    ['red,,-1,x', 'red,,-2,y'],
+    ['for ann, bob, b.csv:2 (“y”) replaces a.csv:2 (“x”); if both should count, join them in one row'],
+  ],
+  [
+    'ann,2A,1,x',
+    ['', 'ann,2A/re-election,1,y'],
+    ['for ann, b.csv:2 (“y”) has no effect, because a.csv:2 (“x”) sets the points of 2A'],
+  ],
+  [
+    'ann,2A,1,x',
+    ['', 'ann,all,1,y'],
+    ['for ann, a.csv:2 (“x”) has no effect, because b.csv:2 (“y”) sets the points of all'],
+  ],
+  [
+    '',
+    ['ann,2A,1,x', 'red,2A,2,y'],
+    ['for ann, b.csv:2 (“y”) has no effect, because a.csv:2 (“x”) sets the points of 2A'],
+  ],
+  [
+    'red,,-1,x',
+    ['', 'ann,,,'],
+    ['for ann, b.csv:2 has no effect: only a row for the group can withdraw a.csv:2 (“x”)'],
+  ],
+  ['', ['ann,2A,,'], ['for ann, a.csv:2 has no effect, because there is no such adjustment to withdraw']],
+])('after %j, the tables %j give the warnings %j', (stored, tables, warnings) => {
+  const contents = tables.map((rows) => HEADER + rows);
+  expect(withTables(contents, adjusted(stored)).warnings).toEqual(warnings);
 });
 
 describe('an adjustment', () => {
@@ -93,7 +139,53 @@ describe('an adjustment', () => {
     expect(openReviews(classOf(adjusted(ROW, changed)))).toMatchObject([
       { why: expect.stringContaining('the code has changed') },
     ]);
+    expect(classOf(changed).submissions).toMatchObject([{ earned: 2, score: null }]);
     expect(scoresOf(adjusted(`${ROW} again`, changed))).toEqual([3]);
+  });
+
+  it.each([
+    ['ann,2A,1,partial credit', null, 1],
+    ['ann,all,1,partial credit', null, 1],
+    ['ann,2A/re-election,0,upheld', null, 2],
+    ['ann,2A/initial-election,1,another test', 2, 2],
+    ['ann,,-1,no report', 2, 2],
+  ])('%s gives %s once the failing test passes, and %s with a new reason', (row, score, confirmed) => {
+    const before = adjusted(row, [CLASS[0]]);
+    const regraded = withJudgedResults(before, classOf(before)).map((each) => ({ ...each, fate: () => 'passed' }));
+    expect(scoresOf(adjusted(row, regraded))).toEqual([score]);
+    expect(scoresOf(adjusted(`${row} again`, regraded))).toEqual([confirmed]);
+  });
+
+  it('that came before the results holds for the first ones', () => {
+    const interrupted = adjusted(ROW, [{ ...CLASS[0], fate: () => undefined }]);
+    const [resumed] = withJudgedResults(interrupted, classOf(interrupted));
+    expect(scoresOf([{ ...resumed, fate: CLASS[0].fate }])).toEqual([3]);
+  });
+
+  it('of format 6 may be the group’s, so the group’s row does not add to it', () => {
+    const old = [{ ...CLASS[0], adjustments: [{ points: -1, reason: 'late', digest: 'code of ann' }] }];
+    expect(scoresOf(adjusted('red,,-1,late', old))).toEqual([1]);
+    expect(scoresOf(adjusted('red,,-1,late\nann,,0.5,bonus', old))).toEqual([1.5]);
+    expect(withTables([`${HEADER}ann,,0.5,bonus`], old).warnings).toEqual([
+      expect.stringContaining('a.csv:2 (“bonus”) replaces an earlier row (“late”)'),
+    ]);
+  });
+
+  it('of a group can be withdrawn for a student who has left it', () => {
+    const [ann] = adjusted('red,,-1,late');
+    expect(scoresOf(adjusted('ann,,,', [{ ...ann, student: {} }]))).toEqual([2]);
+  });
+
+  it('is named in a comparison, and says if it does not count', () => {
+    const { lowered } = compareClasses(classOf(granted), classOf(adjusted('ann,2A,1,copied', granted)));
+    expect(lowered[0].adjustments).toEqual({
+      removed: ['the staff set 2A/re-election to 1 of 1: granted'],
+      added: [
+        'the staff set 2A/re-election to 1 of 1, but their points for 2A count instead: granted',
+        'the staff set 2A to 1 of 3: copied',
+      ],
+      kept: [],
+    });
   });
 
   it('follows the points of its test, and needs review without that test', () => {
@@ -108,6 +200,7 @@ describe('an adjustment', () => {
   it('is joined with those of another folder, unless they contradict it', () => {
     const joined = (rows) => joinAdjustments(granted[0].adjustments, adjusted(rows)[0].adjustments);
     expect(joined(`${ROW}\nann,,1,bonus`)).toHaveLength(2);
+    expect(joined(`red,2A/re-election,0,upheld\n${ROW}`)).toHaveLength(2);
     expect(joined('ann,2A/re-election,0,upheld')).toBeUndefined();
   });
 });
