@@ -71,7 +71,7 @@ function causeOf(last: LastRun | undefined, number = '1'): LastRun['causes'][num
     );
   }
   if (cause !== undefined) return cause;
-  const other = 'name a test, such as raft/log/backup, or a replay token, such as raft/log/backup@17v8';
+  const other = 'name a test, such as raft/log/backup, or a replay token, such as raft/log/backup@17v9';
   if (last === undefined)
     throw new LabsError('bad-token', 'no test has run for this folder yet', {
       hint: `run \`labs test\` first, and mend any build errors; or ${other}`,

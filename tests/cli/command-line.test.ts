@@ -104,7 +104,7 @@ test('the list, too, tells one mistake once', async () => {
   const { stdout } = await labs(['test', '2A', '--seeds', '1', '--jobs', '1', '--reporter', 'list'], { cwd });
   expect(stdout.match(/^FAIL /gm)).toHaveLength(1);
   expect(stdout).toMatch(/same in +\d+ more tests fail in this way \(costs \d+ points in all\): 2A\/re-election, /);
-  expect(stdout).toMatch(/\nnext: labs explain 2A\/initial-election@1v8 .*\n\nThe course’s tests: .*\n0 passed, .*\n$/);
+  expect(stdout).toMatch(/\nnext: labs explain 2A\/initial-election@1v9 .*\n\nThe course’s tests: .*\n0 passed, .*\n$/);
 });
 
 test('the examples of --help are valid command lines', () => {

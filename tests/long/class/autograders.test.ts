@@ -106,7 +106,7 @@ describe('gradescope', () => {
     expect(results.output).toContain('submitted 1 h 0 min after the due date');
     expect(results.tests[0].output).toContain('at Object.makeRaft (raft.ts:3:9)');
     expect(results.tests[0].output).toMatch(
-      /replay {5}labs replay 2A\/initial-election@1v8 --course 2022 --suite all --no-strict\n/,
+      /replay {5}labs replay 2A\/initial-election@1v9 --course 2022 --suite all --no-strict\n/,
     );
   });
 

@@ -29,7 +29,7 @@ function labsAlone(folder: string, ...args: string[]): string {
 test.skipIf(!sandbox.hasBubblewrap)('from init to explain, nothing needs another program, a shell or /proc', () => {
   const folder = folderWith({});
   expect(labsAlone(folder, 'init', '.')).toContain('labs.js test 2A');
-  const token = '2A/initial-election@1v8';
+  const token = '2A/initial-election@1v9';
   expect(labsAlone(folder, 'test', '2A/initial-election', '--reporter', 'list')).toContain(`labs replay ${token}`);
   expect(labsAlone(folder, 'explain', token)).toContain('no leader was elected');
   const raft = join(folder, 'raft.ts');

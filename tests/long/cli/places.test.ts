@@ -61,7 +61,7 @@ describe('an error has its place in every format', () => {
       { cwd },
     );
     expect(exitCode).toBe(1);
-    expect(stdout).toContain('labs replay 2A/initial-election@1v8 --submission lab ');
+    expect(stdout).toContain('labs replay 2A/initial-election@1v9 --submission lab ');
     await expectPlace(cwd, 'lab/存储 größe.ts', [2, 25]);
   });
 

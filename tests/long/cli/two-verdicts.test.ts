@@ -45,7 +45,7 @@ describe('the course’s verdict', () => {
     );
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(
-      /ok +ours +TestUnreliableAgree3C .*\n +FAIL +stricter 3C\/unreliable-agree@1v8 +persist before/,
+      /ok +ours +TestUnreliableAgree3C .*\n +FAIL +stricter 3C\/unreliable-agree@1v9 +persist before/,
     );
     expect(stdout).toContain('ours       TestUnreliableAgree3C passes: this is a stricter check');
     expect(stable(stdout).split('\n').slice(-2)).toEqual([
@@ -144,7 +144,7 @@ describe('a finding', () => {
     const explained = await labs([
       'explain',
       '--all',
-      '3B/stale-campaigner@1v8',
+      '3B/stale-campaigner@1v9',
       '--strict',
       '--course',
       '2026',

@@ -42,7 +42,7 @@ describe('labs test', () => {
                    a guess: DIR/raft/request-vote.ts:19: const voteGranted =
                    a guess: DIR/raft/request-vote.ts:22: return { term: server.currentTerm, voteGranted };
         noticed    event 65, at 940.6 ms of virtual time
-        replay     labs replay 2A/many-elections@1v8 --submission DIR
+        replay     labs replay 2A/many-elections@1v9 --submission DIR
         hint       at 940.6 ms, server 6 also votes for candidate 4 in term 2
                    set votedFor on every vote, including a candidate’s vote for itself; deny other candidates while it is set, and clear it only when currentTerm increases (Figure 2, RequestVote)"
     `);

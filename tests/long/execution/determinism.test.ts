@@ -47,7 +47,7 @@ test('--check-determinism names the first event that differs, and the line', asy
       actual     the second time: "P0\\tN\\tN"
       where      at DIR/raft.ts:6:53
       noticed    event 11, at 30 ms of virtual time
-      replay     labs replay 2A/initial-election@1v8 --submission DIR
+      replay     labs replay 2A/initial-election@1v9 --submission DIR
       hint       look for what depends on the machine and not on the events: how deep the stack is when a recursion overflows, how much memory there is
     "
   `);

@@ -68,7 +68,7 @@ export async function explanationIn(folder: string, { solution, test }: BuggySol
   const options = { submission: folder, course: test.startsWith('kvappend') ? '2024' : isOld ? '2022' : '2026' };
   const workspace = openWorkspace(options);
   const plannedRuns = Array.from({ length: SEEDS }, (_, seed) =>
-    findRun(workspace.config.course, `${test}@${seed + 1}v8`),
+    findRun(workspace.config.course, `${test}@${seed + 1}v9`),
   );
   const submission = await loadCode(plannedRuns, { ...options, looks: true }, workspace);
   const runner = new TestRunner({

@@ -119,7 +119,7 @@ function repliesAfter(ms) {
 
 test.each([
   ['whole', '2A/many-elections@1', votesTwice],
-  ['shortened', '3A/speed@1v8', repliesAfter(60)],
+  ['shortened', '3A/speed@1v9', repliesAfter(60)],
 ])('a %s record of another run is not shown', async (_, token, bug) => {
   const { exchange } = WorkerProcess.prototype;
   const spy = vi.spyOn(WorkerProcess.prototype, 'exchange').mockImplementation(function (message) {
@@ -137,14 +137,14 @@ test.each([
   [200, 'the test took longer than 120 s'],
 ])('replies that take %i ms are explained from the first operations', async (ms, verdict) => {
   const type = terminalIn(buggyReference(repliesAfter(ms)));
-  const { said, recorded } = await type('explain 3A/speed@1v8');
+  const { said, recorded } = await type('explain 3A/speed@1v9');
   expect(said.text).toMatch(
     new RegExp(`replies only ${ms} ms after.*waits .*setTimeout\\(go.*${verdict}.*next heartbeat`, 's'),
   );
   expect(recorded).toHaveLength(1);
   expect(recorded[0].bounds.events).toBeLessThan(2_000);
   expect(said.text).toMatch(/^next: .* -v --server \d --from \d+ --to \d+$/m);
-  expect(await type('explain 3A/speed@1v8 --at 100')).toMatchObject({ said: { exitCode: 1 }, runs: [] });
+  expect(await type('explain 3A/speed@1v9 --at 100')).toMatchObject({ said: { exitCode: 1 }, runs: [] });
 });
 
 test('a failure of the search is shrunk only if the report shows it in full', async () => {

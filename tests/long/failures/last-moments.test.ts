@@ -78,7 +78,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('the last moments', () => {
         'if !reply.VoteGranted {\nrf.currentTerm = reply.Term\nrf.persist()',
       ],
     });
-    const { stdout } = await labs(['explain', '3A/initial-election@1v8'], { cwd });
+    const { stdout } = await labs(['explain', '3A/initial-election@1v9'], { cwd });
     expect(stdout).toMatch(/replies \{Term: 0, VoteGranted: false\}.*\n.*: if args\.Term > rf\.currentTerm \{ → yes/);
   });
 });

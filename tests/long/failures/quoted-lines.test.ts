@@ -30,7 +30,7 @@ test.skipIf(!hasGo())('the lines are the same from every folder of the hand-out'
   const { test: name, patches } = UNTIL_2024.find(({ id }) => id === 'vote-never-forgotten');
   const { folder } = planted({ solution: 'go', test: name, patches });
   const linesFrom = async (...path: string[]) => {
-    const { stdout } = await labs(['explain', `${name}@1v8`, '--lines', '10'], { cwd: join(folder, ...path) });
+    const { stdout } = await labs(['explain', `${name}@1v9`, '--lines', '10'], { cwd: join(folder, ...path) });
     return stdout.match(/(?<=^ {2}\S*?)\w+\.go:\d+: .*/gm);
   };
   const lines = await linesFrom();

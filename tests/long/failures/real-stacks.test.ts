@@ -28,7 +28,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('where goroutines wait', () =>
     const cwd = handout2026({ 'kvraft1/client.go': [put, PUT_THAT_HANGS] });
     const { stdout: report } = await labs(['test', 'TestBasic4B', '--course', 'handout', ...ONE_RUN], { cwd });
     expect(report).toMatch(/did not finish.*client\.go:\d+, in Put\n.*│ +select \{ +→ waits/s);
-    const { stdout: ofPort } = await labs(['explain', '4B/basic@1v8'], { cwd });
+    const { stdout: ofPort } = await labs(['explain', '4B/basic@1v9'], { cwd });
     expect(ofPort).toMatch(/clerk \d has been in Put.*\n +waits +\S*client\.go:\d+: select \{/);
     expect(report).not.toMatch(/answers <- err +→/);
     expect(ofPort).not.toMatch(/answers <-|^guess/im);

@@ -8,7 +8,7 @@ import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const limits = { memoryMb: 1_024, stepCpuMs: 60_000, cpuS: 600 };
-const TOKENS = ['1/wc@1v8', '2C/persist-1@1v8', '3B/snapshot-rpc@1v8'];
+const TOKENS = ['1/wc@1v9', '2C/persist-1@1v9', '3B/snapshot-rpc@1v9'];
 
 /** The runs that somebody looks at have their nodes in a sandbox, so what they note crosses its pipes. */
 async function expectSameRuns(folder: string, roots: readonly string[][]): Promise<void> {

@@ -68,6 +68,7 @@ test.each([
   ['3B/basic-agree@7v4', '3B/basic-agree@7'],
   ['3B/basic-agree@7v5', '3B/basic-agree@7v5'],
   ['3B/basic-agree@7v8', '3B/basic-agree@7v8'],
+  ['3B/basic-agree@7v9', '3B/basic-agree@7v9'],
 ])('the token %s is printed as %s', (given, printed) => {
   expect(tokenOf(parseToken(course, given))).toBe(printed);
 });
@@ -90,10 +91,10 @@ test('the failure of a changed test is replayed by its token, and by its shrunk 
   const runOf = async (...args: string[]) =>
     JSON.parse((await labs([...args, '--course', '2026', '--reporter', 'json'], { cwd })).stdout).parts[0].tests[0];
   const failed = await runOf('test', '3B/overtaken-append', '--seeds', '1');
-  expect(failed).toMatchObject({ status: 'failed', seed: 1, edition: 8 });
+  expect(failed).toMatchObject({ status: 'failed', seed: 1, edition: 9 });
   const [token] = failed.failure.replay.match(/\S+@\S+/);
-  expect(token).toBe('3B/overtaken-append@1v8');
+  expect(token).toBe('3B/overtaken-append@1v9');
   expect((await runOf('replay', token)).digest).toBe(failed.digest);
   await labs(['shrink', token, '--course', '2026', '--runs', '2', '--output', 'small.json'], { cwd });
-  expect(await runOf('replay', 'small.json')).toMatchObject({ status: 'failed', edition: 8 });
+  expect(await runOf('replay', 'small.json')).toMatchObject({ status: 'failed', edition: 9 });
 });

@@ -11,7 +11,7 @@ import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 const IN_GO = packagePath('tests', 'glomers', 'go');
 
 test('the delays of labs fuzz do not count against the targets', async () => {
-  const { stdout, exitCode } = await labs(['replay', '3d/targets@1v8~delays.1', '--course', 'gossip-glomers']);
+  const { stdout, exitCode } = await labs(['replay', '3d/targets@1v9~delays.1', '--course', 'gossip-glomers']);
   expect(stdout).toMatch(/maximum (1,\d|[6-9])\d\d ms/);
   expect(exitCode).toBe(0);
 });

@@ -40,7 +40,7 @@ describe.skipIf(!hasGo())('a bug planted in the Go reference is found, and calle
       find: ' && rf.log.term(n) == rf.currentTerm',
       replace: '',
     };
-    const explanation = await runWith([countsOldTerms], 'explain', '2C/figure-8-commit@1v8');
+    const explanation = await runWith([countsOldTerms], 'explain', '2C/figure-8-commit@1v9');
     expect(explanation).toMatch(/^✗ .*applies index 2, an entry from term 1, as leader of term 3/m);
   });
 
@@ -52,7 +52,7 @@ describe.skipIf(!hasGo())('a bug planted in the Go reference is found, and calle
     };
     const quotes = [];
     for (const place of ['src', 'src/raft', 'src/kvraft']) {
-      const explanation = await runWith([never], 'explain', '2B/basic-agree@1v8', '--submission', place);
+      const explanation = await runWith([never], 'explain', '2B/basic-agree@1v9', '--submission', place);
       quotes.push(explanation.match(/\d+: .* → (yes|no)$|^ +with .*/gm));
     }
     expect(quotes[0].join()).toContain('term(n) > rf.currentTerm');

@@ -46,7 +46,7 @@ const BUGS: readonly StudentBug[] = [
         ...['if isDone(tasks) {', 'if c.reducesDone >= len(c.reduces) {'],
       ],
     },
-    token: '1/search@1040v8',
+    token: '1/search@1040v9',
     message: /exited before the job was finished/,
   },
   {
@@ -54,7 +54,7 @@ const BUGS: readonly StudentBug[] = [
     changes: {
       'kvsrv1/server.go': ['kv.mu.Lock()\n\tdefer kv.mu.Unlock()\n\t*reply = kv.store.Get(', '*reply = kv.store.Get('],
     },
-    token: '2/put-concurrent-reliable@1v8',
+    token: '2/put-concurrent-reliable@1v9',
     isRace: true,
     message: /^a data race on kv\.store$/,
     line: '*reply = kv.store.Get(',
@@ -62,7 +62,7 @@ const BUGS: readonly StudentBug[] = [
   {
     name: 'retry-hides-no-key',
     changes: { 'kvsrv1/client.go': ['isRetry && reply.Err == rpc.ErrVersion', 'isRetry && reply.Err != rpc.OK'] },
-    token: '2/search@1000v8',
+    token: '2/search@1000v9',
     message: /^a put returned ErrMaybe, although no server replied with ErrVersion$/,
   },
   {
@@ -93,7 +93,7 @@ func (rf *Raft) unusedTicker() {`,
         ...['rf.lastHeard, rf.electionTimeout = time.Now(), randomElectionTimeout()', 'rf.heard = make(chan struct{})'],
       ],
     },
-    token: '3A/many-elections@4v8~holds.1',
+    token: '3A/many-elections@4v9~holds.1',
     message: /is stuck: a lock is held while a goroutine waits for a channel$/,
     property: 'no deadlock',
     line: 'rf.heard <- struct{}{}',
@@ -109,7 +109,7 @@ func (rf *Raft) unusedTicker() {`,
         ],
       ],
     },
-    token: '4A/shutdown@3v8~holds.1',
+    token: '4A/shutdown@3v9~holds.1',
     course: '2025',
     message: /crashed after Kill: .*send on closed channel/,
     line: 'rf.applyCh <- msg',
@@ -119,7 +119,7 @@ func (rf *Raft) unusedTicker() {`,
     changes: {
       'kvraft1/rsm/rsm.go': ['if !isLeader {\n\t\trsm.mu.Unlock()', 'if false && !isLeader {\nrsm.mu.Unlock()'],
     },
-    token: '4A/search@1007v8',
+    token: '4A/search@1007v9',
     message: /^a request is still blocked at server \d$/,
   },
   {
@@ -131,14 +131,14 @@ func (rf *Raft) unusedTicker() {`,
         'if !isLeader {\nreturn rpc.ErrWrongLeader, nil\n}\nrsm.mu.Lock()',
       ],
     },
-    token: '4A/shutdown@4v8~holds.1',
+    token: '4A/shutdown@4v9~holds.1',
     message: /^no server completed a submitted request$/,
     line: 'rsm.mu.Lock()',
   },
   {
     name: 'superseded-controller-insists',
     changes: { 'shardkv1/shardctrler/shardctrler.go': ['if sck.Query().Num >= num {', 'if false {'] },
-    token: '5C/search@1013v8',
+    token: '5C/search@1013v9',
     options: { seeds: '2' },
     message: /keeps retrying a group that has left/,
   },
@@ -245,7 +245,7 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
         'args.leaderCommit',
       ],
     });
-    const { stdout } = await labs(['explain', '2B/basic-agree@1v8'], { cwd });
+    const { stdout } = await labs(['explain', '2B/basic-agree@1v9'], { cwd });
     expect(stdout).toMatch(
       /^✗ .* gets AppendEntries, and reads the unexported field leaderCommit, which RPCs do not send/m,
     );
@@ -259,7 +259,7 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
         'rf.becomeLeader()\nrf.mu.Unlock()\n}\n}\n\n// RequestVote',
       ],
     });
-    const { stdout } = await labs(['explain', '2A/initial-election@1v8'], { cwd });
+    const { stdout } = await labs(['explain', '2A/initial-election@1v9'], { cwd });
     expect(stdout).toMatch(
       /^(?=.*79: defer rf\.mu\.Unlock\(\) → unlocks a mutex that is not locked).*90: rf\.mu\.Unlock\(\)/s,
     );
@@ -267,7 +267,7 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
 
   test('of counting a stale vote is shown in the goroutine that got the reply, not at the next RPC', async () => {
     const cwd = changedReference({ 'raft/election.go': [' || rf.currentTerm != args.Term', ''] });
-    const { stdout } = await labs(['explain', '2A/late-requests@1v8'], { cwd });
+    const { stdout } = await labs(['explain', '2A/late-requests@1v9'], { cwd });
     const [mistake = ''] = /^✗.*/m.exec(stdout) ?? [];
     expect(mistake).toMatch(/counts a stale vote/);
     expect(stdout).toMatch(/^ {2}place +\S*election\.go/m);

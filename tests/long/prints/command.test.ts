@@ -31,7 +31,7 @@ export function makeRaft(env) {
 }
 `,
 });
-const explain = (...args: string[]) => labs(['explain', '2A/initial-election@1v8', ...args], { cwd });
+const explain = (...args: string[]) => labs(['explain', '2A/initial-election@1v9', ...args], { cwd });
 const printing = (...prints: string[]) => prints.flatMap((print) => ['--print', print]);
 const shown = async (...args: string[]) => (await explain(...args)).stdout.replaceAll(/\b[\da-f]{8}\b/g, 'DIGEST');
 

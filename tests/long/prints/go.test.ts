@@ -23,7 +23,7 @@ describe.skipIf(!hasGo())('a panic at an index that is in a local variable', () 
     ],
   });
   const place = placeOf(cwd, 'raft/replication.go', 'entries[prev:]');
-  const explain = (...args: string[]) => labs(['explain', '2B/basic-agree@1v8', ...args], { cwd });
+  const explain = (...args: string[]) => labs(['explain', '2B/basic-agree@1v9', ...args], { cwd });
 
   test('is quoted with that variable and the length', async () => {
     expect((await explain()).stdout).toMatch(/prev = 5, len\(rf\.log\.entries\) = \d/);
@@ -58,7 +58,7 @@ describe.skipIf(!hasGo())('a quoted condition', () => {
         if count > len(rf.peers)/2 && rf.log.term(n) == rf.currentTerm {`,
       ],
     });
-    const { stdout } = await labs(['explain', '2B/fail-agree@1v8'], { cwd });
+    const { stdout } = await labs(['explain', '2B/fail-agree@1v9'], { cwd });
     expect(stdout).toContain('count > len(rf.peers)/2 is false, count = 1');
   });
 
@@ -69,7 +69,7 @@ describe.skipIf(!hasGo())('a quoted condition', () => {
         'upToDate := args.LastLogIndex > rf.log.lastIndex()\n\tif !(args.Term == rf.currentTerm && isFree && upToDate) {',
       ],
     });
-    expect((await labs(['explain', '2A/initial-election@1v8'], { cwd })).stdout).toContain('upToDate is false');
+    expect((await labs(['explain', '2A/initial-election@1v9'], { cwd })).stdout).toContain('upToDate is false');
   });
 });
 
@@ -122,7 +122,7 @@ outer:
   });
   const lines = ['5', '6 f', '9', '9 k', '10 v, ok', '12', '16', '17', '18 got', '19', '22 x', '25', '26'];
   const prints = lines.flatMap((line) => ['--print', `forms.go:${line}`]);
-  const { stdout, stderr } = await labs(['explain', '2A/initial-election@1v8', '-v', ...prints], { cwd });
+  const { stdout, stderr } = await labs(['explain', '2A/initial-election@1v9', '-v', ...prints], { cwd });
   expect(stdout, stderr).toContain('This is the same run');
   expect(stdout.match(/forms\.go.*/g)?.join('\n')).toMatchInlineSnapshot(`
     "forms.go:5 n = 1

@@ -73,8 +73,8 @@ func now() time.Time { return time.Now() }
   const expressions = ['names', 'shown()', 'map[int]int{1: 2}', 'now()', 'jitter()', 'names[0][9]'];
 
   test.each(SEEDS)('keep a run with maps and holds (seed %i)', async (seed) => {
-    const replay = await replayIn(folder, `2B/rejoin@${seed}v8~holds.${seed}`);
-    expect(replay.run.digest).not.toBe((await replayIn(folder, `2B/rejoin@${seed}v8`)).run.digest);
+    const replay = await replayIn(folder, `2B/rejoin@${seed}v9~holds.${seed}`);
+    expect(replay.run.digest).not.toBe((await replayIn(folder, `2B/rejoin@${seed}v9`)).run.digest);
     const lines = await linesOfSameRun(seed, replay, expressions);
     expect(lines).toContain('names = {0: "a", 1: "b", 2: "c"}');
     expect(lines).toContain('shown() = "map[0:a 1:b 2:c]"');
@@ -86,13 +86,13 @@ func now() time.Time { return time.Now() }
   });
 
   test('keep a run that is built and made in the sandbox', async () => {
-    const replay = await replayIn(folder, '2B/basic-agree@1v8', true);
+    const replay = await replayIn(folder, '2B/basic-agree@1v9', true);
     expect(await linesOfSameRun(5, replay, expressions)).toContain('names = {');
   });
 });
 
 test.each(SEEDS)('prints at drawn lines of TypeScript keep the run (seed %i; with 3, in the sandbox)', async (seed) => {
-  const replay = await replayIn(packagePath('reference', 'labs'), `2B/rejoin@${seed}v8`, seed === 3);
+  const replay = await replayIn(packagePath('reference', 'labs'), `2B/rejoin@${seed}v9`, seed === 3);
   const lines = await linesOfSameRun(seed, replay, ['new Map([[1, [2]]])', 'Date.now()', 'process.argv', 'nowhere']);
   expect(lines).toContain('new Map([[1, [2]]]) = {1: [2]}');
   // A print sees the simulated process, and not ours.

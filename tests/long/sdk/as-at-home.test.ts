@@ -106,7 +106,7 @@ func init() {
 `,
     });
     expect((await resultIn(src, TEST)).status).toBe('passed');
-    const command = [packagePath('bin', 'labs.js'), 'replay', `${TEST}@1v8~goroutines.1`];
+    const command = [packagePath('bin', 'labs.js'), 'replay', `${TEST}@1v9~goroutines.1`];
     expect(spawnSync(process.execPath, command, { cwd: src, encoding: 'utf8' }).stdout).toContain(
       'the sender was first',
     );

@@ -90,7 +90,7 @@ describe.skipIf(!hasGo())('the race detector', () => {
                    at raft.(*Raft).becomeFollower (raft/raft.go:116)
                    at raft.(*Raft).RequestVote (raft/election.go:99)
         noticed    event N
-        replay     labs replay 2A/initial-election@1v8 --race --go 1.x
+        replay     labs replay 2A/initial-election@1v9 --race --go 1.x
         hint       a read needs the lock, too, even in a condition or in the arguments of DPrintf. Copy the value into a local variable while you hold the lock; a copy of a slice still shares its elements
         ungraded   the course’s grading does not look for data races
         same in    2 more tests show this: 2A/re-election, 2A/many-elections
@@ -111,7 +111,7 @@ describe.skipIf(!hasGo())('the race detector', () => {
   });
 
   test('labs explain marks the lines of both accesses', async () => {
-    const { stdout } = await labs(['explain', `${ELECTION}@1v8`, '--race'], { cwd: racy });
+    const { stdout } = await labs(['explain', `${ELECTION}@1v9`, '--race'], { cwd: racy });
     expect(stdout).toMatch(/✓ .* writes rf\.currentTerm while it holds rf\.mu\s+\[\S+\.go:\d+\]/);
     expect(stdout).toMatch(/✗ .* reads rf\.currentTerm without a lock.*[\s:]29: term := rf\.currentTerm/s);
   });

@@ -38,7 +38,7 @@ test('a pipe gets every line as it is', () => {
 });
 
 test.skipIf(process.platform === 'win32')('a shell reads a long command as before', () => {
-  const command = `labs explain 3B/late-heartbeat@1v8 --submission 'my # labs' --print 'raft.go:272 prev, len(rf.log)'`;
+  const command = `labs explain 3B/late-heartbeat@1v9 --submission 'my # labs' --print 'raft.go:272 prev, len(rf.log)'`;
   const wordsOf = (typed: string) => execFileSync('sh', ['-c', `printf '%s\\n' ${typed}`], { encoding: 'utf8' });
   for (const columns of [50, 80]) {
     const text = layOut(`next: ${command}   # shows the values that the line reads, in the log of the run`, columns);

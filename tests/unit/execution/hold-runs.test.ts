@@ -14,12 +14,12 @@ function tokensOf(seeds: number): string[] {
 
 test('runs with holds follow the other runs of their test, with the next seeds', () => {
   expect(tokensOf(2)).toEqual([
-    '4A/basic@7v8',
-    '4A/basic@8v8',
-    '4A/basic@9v8~holds.1',
-    '4A/basic@10v8~holds.1',
-    '4A/leader-failure@7v8',
-    '4A/leader-failure@8v8',
+    '4A/basic@7v9',
+    '4A/basic@8v9',
+    '4A/basic@9v9~holds.1',
+    '4A/basic@10v9~holds.1',
+    '4A/leader-failure@7v9',
+    '4A/leader-failure@8v9',
   ]);
 });
 

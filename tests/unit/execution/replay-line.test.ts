@@ -11,9 +11,9 @@ test.each<[Policy, string, string]>([
   [{ checks: 'course' }, ' --suite course', ' --suite course --no-strict --no-race'],
   [{ checks: 'strict', races: 'failure' }, ' --strict --race', ' --strict --race'],
 ])('a line names the policy %j, and overrides what a config may say', (variation, alone, besideConfig) => {
-  const plannedRun = { ...parseToken(COURSE, '2B/backup@1v8'), variation };
-  expect(replayLine(plannedRun, { overrides: [] })).toBe(`labs replay 2B/backup@1v8${alone}`);
-  expect(replayLine(plannedRun, { overrides: ANY_CONFIG })).toBe(`labs replay 2B/backup@1v8${besideConfig}`);
+  const plannedRun = { ...parseToken(COURSE, '2B/backup@1v9'), variation };
+  expect(replayLine(plannedRun, { overrides: [] })).toBe(`labs replay 2B/backup@1v9${alone}`);
+  expect(replayLine(plannedRun, { overrides: ANY_CONFIG })).toBe(`labs replay 2B/backup@1v9${besideConfig}`);
 });
 
 test.each(['2B/backup@1v1', '2B/backup@1v2', '2B/backup@1~delays.3~without.2.9-31'])('%s stays as it is', (token) => {

@@ -10,6 +10,7 @@ test.each([
   ['3B/basic-agree@1', 3],
   ['3B/basic-agree@1v5', 5],
   ['3B/basic-agree@1v8', 8],
+  ['3B/basic-agree@1v9', 9],
   ['3B/search@1v4', 4],
   ['4B/stale-read@1v4', 4],
 ])('the run %s has the switches of edition %i', (token, edition) => {
