@@ -151,7 +151,10 @@ function forPage({ tests, names }: Choice, setting: Setting): Selection {
   });
   const isNamed = ({ id }: LabTest) => names.length > 0 && parts.has(partOf(id));
   const runs = [...named, ...runsFor(all, setting).filter(({ test }) => !taken.has(test) && !isNamed(test))];
-  return { tests: plannedTests([...runs, ...runsOfOriginals(runs, setting)], setting, isNamed) };
+  return {
+    tests: plannedTests([...runs, ...runsOfOriginals(runs, setting)], setting, isNamed),
+    standIns: plannedTests(runsOfStandIns(runs, setting), setting, isNamed),
+  };
 }
 
 /** A list has no search, and needs no Go. */

@@ -19,7 +19,7 @@ import type { LoadOptions } from '../submission/submission.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import { loadCode } from './load-code.ts';
-import { noPortResult, standsInFor } from './no-port.ts';
+import { noPortResult, standsInFor } from './stand-ins.ts';
 
 type Tools = Pick<LoadOptions, 'sandbox' | 'compile' | 'signal'>;
 
@@ -52,10 +52,7 @@ export class Builds {
 
   /** Undefined if the test's lab does not build. @throws LabsError for an error that ends the command. */
   async codeFor({ test }: { test: LabTest }): Promise<LoadedSubmission | undefined> {
-    const key = this.#mainLabs.has(test.entry) ? 'main' : test.entry;
-    const build = this.#builds.get(key) ?? (key === 'main' ? this.#loadMain() : this.#loadLabs([key]));
-    this.#builds.set(key, build);
-    const code = await build;
+    const code = await this.#buildOf(this.#mainLabs.has(test.entry) ? 'main' : test.entry);
     return this.hasError({ test }) ? undefined : code;
   }
 
@@ -70,9 +67,10 @@ export class Builds {
     return this.#errors.has(test.entry);
   }
 
-  /** True if a lab has another error than one of the compiler in the student's files, which the course's tests would meet, too. */
-  mayFailOnlyHere({ test }: { test: LabTest }): boolean {
-    return this.hasError({ test }) && this.#errors.get(test.entry)?.code !== 'build-error';
+  /** Builds one lab without waiting for the others. Undefined if it builds. */
+  async errorOf(lab: LabEntry): Promise<LabsError | undefined> {
+    await this.#buildOf(lab);
+    return this.#errors.get(lab);
   }
 
   /** The result of a run whose lab has an error. */
@@ -104,6 +102,12 @@ export class Builds {
       : [`${shownLine(shownPath(first))} has changed meanwhile. These results are for the code before that change.`];
   }
 
+  #buildOf(key: LabEntry | 'main'): Promise<LoadedSubmission | undefined> {
+    const build = this.#builds.get(key) ?? (key === 'main' ? this.#loadMain() : this.#loadLabs([key]));
+    this.#builds.set(key, build);
+    return build;
+  }
+
   async #hasStandIn(ours: LabTest): Promise<boolean> {
     const original = this.#plan.tests.find(({ test }) => standsInFor(test, ours));
     return original !== undefined && (await this.codeFor(original)) !== undefined;
@@ -112,7 +116,7 @@ export class Builds {
   /** @throws LabsError if nothing in the plan builds, so that there is nothing to report but this error. */
   async #loadMain(): Promise<LoadedSubmission | undefined> {
     const labs = [...this.#mainLabs];
-    const code = await this.#loadLabs(labs);
+    const code = await (labs.length === 1 ? this.#buildOf(known(labs[0], 'lab')) : this.#loadLabs(labs));
     if (code !== undefined) return code;
     for (const other of this.#plan.tests.filter(({ test }) => !this.#mainLabs.has(test.entry)))
       if (await this.codeFor(other)) return undefined;
@@ -127,7 +131,7 @@ export class Builds {
       if (!concernsOneLab(error)) throw error;
       for (const lab of labs) {
         if (labs.length === 1) this.#errors.set(lab, error);
-        else await this.#loadLabs([lab]);
+        else await this.#buildOf(lab);
       }
       const built = labs.filter((lab) => !this.#errors.has(lab));
       return built.length === 0 ? undefined : this.#load(built);

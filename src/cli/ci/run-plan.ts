@@ -17,7 +17,7 @@ import type { Workspace } from '../../plan/workspace.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import type { IsOwnFile } from '../../report/hide-tests.ts';
 import { explainRound, layersOf } from '../../round/explain-round.ts';
-import { replaceableTests, withStandIns } from '../../round/no-port.ts';
+import { finalPlan } from '../../round/stand-ins.ts';
 import { isolationOf } from '../run-tests/isolation-of.ts';
 import { openRound } from '../run-tests/open-round.ts';
 import { createProgress } from '../run-tests/progress.ts';
@@ -52,8 +52,7 @@ export function requiredIds({ tests }: Plan): string[] {
 export async function withNeededStandIns(plan: Plan, workspace: Workspace = plan.workspace): Promise<Plan> {
   if (plan.standIns.length === 0) return plan;
   const { builds } = openRound({ ...plan, workspace }, { isolation: (await sandboxOrNone(plan)).isolation });
-  for (const ours of replaceableTests(plan)) await builds.codeFor(ours);
-  return withStandIns(plan, (ours) => builds.mayFailOnlyHere(ours)) ?? plan;
+  return finalPlan(plan, builds);
 }
 
 interface Job {

@@ -8,6 +8,7 @@ import { runsOf } from '../../plan/plan.ts';
 import { replayContext } from '../../plan/replay-context.ts';
 import { codeFolderOf } from '../../plan/workspace.ts';
 import { loadCode } from '../../round/load-code.ts';
+import { withStandIns } from '../../round/stand-ins.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { Project } from '../../ui/student/project.ts';
 import { explainerFor } from '../explain/explainer-for.ts';
@@ -36,6 +37,7 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
     folder: codeFolderOf(workspace),
     language: workspace.submission.language,
     plannedRuns: runsOf(plan),
+    plannedRunsAfter: (errors) => runsOf(withStandIns(plan, errors)),
     rules,
     cacheFor: (submission) => (reuse.results ? new ResultCache(submission, workspace.config.limits) : undefined),
     parts: named.length === 0 ? undefined : [...new Set(named.map(({ test }) => partOf(test.id)))],

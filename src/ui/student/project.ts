@@ -6,6 +6,7 @@ import type { ScheduleRules } from '../../execution/schedule/rules.ts';
 import type { Explainer } from '../../failures/explain/explainer.ts';
 import type { Cause } from '../../report/causes.ts';
 import type { ReportDocument } from '../../report/document.ts';
+import type { BuildErrors } from '../../round/stand-ins.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import type { ProbedFile } from '../../submission/probed-file.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
@@ -19,6 +20,8 @@ export interface Project {
   language: string;
   /** All runs that the page lists. */
   plannedRuns: readonly PlannedRun[];
+  /** The same with the course's tests that stand in for ours after these errors. */
+  plannedRunsAfter(errors: BuildErrors): readonly PlannedRun[];
   rules: ScheduleRules;
   /** The results that the page shares with `labs test`. */
   cacheFor(submission: LoadedSubmission): ResultCache | undefined;

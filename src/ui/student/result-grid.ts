@@ -10,7 +10,7 @@ import type { Variation } from '../../harness/variation.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import type { Problem, RunName } from '../../pages/student-data.ts';
 import { VERDICTS } from '../../report/points.ts';
-import { noPortResult, standsInFor } from '../../round/no-port.ts';
+import { type BuildErrors, noPortResult, standsInFor } from '../../round/stand-ins.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { LruCache } from '../lru-cache.ts';
@@ -75,9 +75,9 @@ export interface Slot {
  * the code that they are about, and an undone change brings them back without a run.
  */
 export class ResultGrid {
-  readonly rows: readonly Row[];
+  rows: readonly Row[] = [];
   /** The lab that the student has changed last comes first. */
-  labs: readonly Lab[];
+  labs: readonly Lab[] = [];
   readonly watched: Set<string>;
   /** The run in view. */
   focus: RunName | null = null;
@@ -85,28 +85,30 @@ export class ResultGrid {
   readonly #chosen: Set<string>;
   readonly #verdicts = new LruCache<{ run: RunResult; work: number }>(VERDICTS_MAX);
   readonly #rules: ScheduleRules;
+  readonly #rowsById = new Map<string, Row>();
   readonly #slots = new Map<PlannedRun, Slot>();
   #schedule: Pick<Schedule, 'due' | 'results'> & { rows: Row[] } = { due: [], results: new Map(), rows: [] };
 
   constructor(plannedRuns: readonly PlannedRun[], chosen: readonly string[] | undefined, rules: ScheduleRules = {}) {
     this.#rules = rules;
-    this.labs = [...new Set(plannedRuns.map(({ test }) => test.entry))].map((entry) => ({ entry, isStale: true }));
-    this.rows = [...groupBy(plannedRuns, ({ test }) => test)].map(([test, runs]) => ({
-      test,
-      part: partOf(test.id),
-      lab: this.#labOf(test),
-      // The other seeds of a search wait until nothing else is due.
-      plannedRuns: isSearch(test) ? runs.slice(0, 1) : runs,
-      unplanned: [],
-      slots: [],
-    }));
-    for (const row of this.rows) row.slots = row.plannedRuns.map((each) => this.#slotOf(each));
+    this.list(plannedRuns);
+    this.#chosen = new Set(chosen);
+    this.watched = new Set(chosen ?? this.rows.map(({ part }) => part));
+  }
+
+  /** Gives each test of these runs a row. A test that has had one keeps its results. */
+  list(plannedRuns: readonly PlannedRun[]): void {
+    this.rows = [...groupBy(plannedRuns, ({ test }) => test)].map(
+      ([test, runs]) => this.#rowsById.get(test.id) ?? this.#addRow(test, runs),
+    );
     for (const row of this.rows) {
       row.own = this.rows.find(({ test }) => test.ports?.includes(row.test));
       row.ourLab = this.rows.find(({ test }) => standsInFor(row.test, test))?.lab;
     }
-    this.#chosen = new Set(chosen);
-    this.watched = new Set(chosen ?? this.rows.map(({ part }) => part));
+  }
+
+  buildErrors(): BuildErrors {
+    return new Map(this.labs.filter(({ problem }) => typeof problem === 'object').map((lab) => [lab.entry, lab.error]));
   }
 
   find(id: string | undefined): Row | undefined {
@@ -268,7 +270,7 @@ export class ResultGrid {
     if (kept !== undefined) return kept;
     const { test, isAdded = false, ...run } = plannedRun;
     const slot = {
-      row: known(this.find(test.id), `row of ${test.id}`),
+      row: known(this.#rowsById.get(test.id), `row of ${test.id}`),
       ...run,
       isExtra: isAdded || run.variation !== undefined,
     };
@@ -276,11 +278,15 @@ export class ResultGrid {
     return slot;
   }
 
-  #labOf({ entry }: LabTest): Lab {
-    return known(
-      this.labs.find((lab) => lab.entry === entry),
-      `lab ${entry.name}`,
-    );
+  #addRow(test: LabTest, runs: PlannedRun[]): Row {
+    const lab = this.labs.find(({ entry }) => entry === test.entry) ?? { entry: test.entry, isStale: true };
+    if (!this.labs.includes(lab)) this.labs = [...this.labs, lab];
+    // The other seeds of a search wait until nothing else is due.
+    const plannedRuns = isSearch(test) ? runs.slice(0, 1) : runs;
+    const row: Row = { test, part: partOf(test.id), lab, plannedRuns, unplanned: [], slots: [] };
+    this.#rowsById.set(test.id, row);
+    row.slots = plannedRuns.map((each) => this.#slotOf(each));
+    return row;
   }
 }
 

@@ -195,6 +195,7 @@ export class Tester extends EventEmitter {
       if (!lab.isStale) this.#noteError(lab, error);
     }
     this.building = undefined;
+    this.grid.list(this.project.plannedRunsAfter(this.grid.buildErrors()));
     this.update();
   }
 

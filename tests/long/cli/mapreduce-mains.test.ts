@@ -5,7 +5,6 @@ import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { type Changes, changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
-import { MACHINES } from '../../go/machines.ts';
 
 const OWN_MAIN = {
   'mr/journal.go': 'package mr\n\nimport "log"\n\nvar Journal *log.Logger\n',
@@ -47,16 +46,3 @@ describe.skipIf(!hasGo())('a student’s own main program of MapReduce', () => {
     expect(screen).not.toContain('main programs');
   });
 });
-
-test.skipIf(!hasGo() || !MACHINES.includes('native')).each(['test', 'ci'])(
-  'in labs %s, the course’s tests decide a whole Lab 1 for which our tests do not build',
-  async (command) => {
-    const cwd = changedReference({
-      'mr/embedded.go': 'package mr\n\nimport _ "embed"\n\n//go:embed embedded.go\nvar source string\n',
-    });
-    const { exitCode, stdout } = await labs([command, '1', '--seeds', '1', '--jobs', '1'], { cwd });
-    expect(stdout).toContain('the course’s tests decide');
-    expect(stdout).toMatch(/\b[1-9]\d* passed/);
-    expect(exitCode).toBe(0);
-  },
-);

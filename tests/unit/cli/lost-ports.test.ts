@@ -9,7 +9,7 @@ import { checkoutTree, temporaryTree } from '../../../src/cli/ci/base/tree.ts';
 import { isolationIn } from '../../../src/execution/isolation.ts';
 import { makePlan } from '../../../src/plan/make-plan.ts';
 import { runsOf } from '../../../src/plan/plan.ts';
-import { noPortResult } from '../../../src/round/no-port.ts';
+import { noPortResult } from '../../../src/round/stand-ins.ts';
 import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
 import { folderWith } from '../../cli/labs.ts';
 
