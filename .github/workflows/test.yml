@@ -1,0 +1,22 @@
+# The checks and the quick tests. The long tests need root on Debian, and run by .ci/run.
+name: test
+on: [push, pull_request]
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+      - uses: actions/setup-go@v6
+        with:
+          go-version: 1.26.8
+          cache: false
+      - run: npm ci
+      - run: npm run check
+      - run: npm test
