@@ -7,6 +7,12 @@ import { join } from 'node:path';
 /** A shell script that waits for the end of its standard input. The input ends when the process at the other end is gone. */
 const REMOVE_LATER = 'read -r _; rm -rf "$0"';
 
+const folders: string[] = [];
+
+function removeFolders(): void {
+  for (const folder of folders) rmSync(folder, { recursive: true, force: true });
+}
+
 /**
  * Makes a folder that is removed when this process ends, even by SIGKILL: a shell in a session of its own waits for the end.
  */
@@ -17,6 +23,7 @@ export function temporaryFolder(prefix: string, parent: string = tmpdir()): stri
   remover.on('error', () => {});
   remover.unref();
   (remover.stdin as Socket).unref();
-  process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
+  if (folders.length === 0) process.on('exit', removeFolders);
+  folders.push(folder);
   return folder;
 }

@@ -20,12 +20,24 @@ interface Project {
   disguise: Changes;
   /** Breaks a lab that is not required. */
   brokenLab: Changes;
+  /** True to try the events and the old failures, too, which do not depend on the language. */
+  hasAllCases?: boolean;
 }
 
 const BRANCH = "fix/$(false);'<b>`x`";
 
 /** The pull requests of a project, each tested by the project's own workflow. */
-export function journey({ create, required, name, later, bug, place, disguise, brokenLab }: Project): void {
+export function journey({
+  create,
+  required,
+  name,
+  later,
+  bug,
+  place,
+  disguise,
+  brokenLab,
+  hasAllCases,
+}: Project): void {
   let project: string;
   beforeAll(async () => {
     project = commit(commit(await create()), requiring([name]));
@@ -77,15 +89,17 @@ export function journey({ create, required, name, later, bug, place, disguise, b
     expect(reportedRuns(home)).toMatchObject([{ status: failed?.status, digest: failed?.digest }]);
   });
 
+  it('a newly finished part is tested, and a broken lab that is not required is not', () => {
+    const { exitCode, report, weakened } = pullRequest({ ...requiring([name, later]), ...brokenLab });
+    expect([exitCode, weakened, report.parts.length]).toEqual([0, [], 2]);
+  });
+
+  if (!hasAllCases) return;
+
   it('a failure that the base has, too, fails the job without being blamed on the change', () => {
     const { exitCode, ages, summary } = pullRequest({ 'design.md': 'Figure 2' }, bug);
     expect([exitCode, ages]).toEqual([1, { [required]: 'old' }]);
     expect(summary).toMatch(/^<h3>Already failing on the base.*fails 1 of 1 run, and 1 of 1 on the base/s);
-  });
-
-  it('a newly finished part is tested, and a broken lab that is not required is not', () => {
-    const { exitCode, report, weakened } = pullRequest({ ...requiring([name, later]), ...brokenLab });
-    expect([exitCode, weakened, report.parts.length]).toEqual([0, [], 2]);
   });
 
   it('a merge queue is judged by the commit below all of its own, and a push by itself', () => {

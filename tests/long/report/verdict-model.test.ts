@@ -14,7 +14,7 @@ import { judge } from '../../../src/report/judgement.ts';
 import { surplusNotes } from '../../../src/report/surplus-notes.ts';
 import { outcomesOf } from '../../../src/report/test-outcome.ts';
 import { verdictLines } from '../../../src/report/verdict-lines.ts';
-import { noPortResult } from '../../../src/round/no-port.ts';
+import { noPortResult } from '../../../src/round/stand-ins.ts';
 import { checkProperty } from '../../property.ts';
 import { COURSE_NAMES, OURS, originals, PIPE, runWith, TERMINAL } from '../../unit/execution/scheduled.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LabsError } from '../../../src/base/errors.ts';
 import { schedule } from '../../../src/execution/schedule/schedule.ts';
-import { noPortResult, standsInFor } from '../../../src/round/no-port.ts';
+import { noPortResult, standsInFor } from '../../../src/round/stand-ins.ts';
 import { course, OURS, originals, PIPE, playAll, runWith } from './scheduled.ts';
 
 test('a test of the handout stands in only for our tests of its own part, which keep the compiler’s first error', () => {

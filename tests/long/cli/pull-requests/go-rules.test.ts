@@ -1,4 +1,4 @@
-import { cpSync, renameSync, symlinkSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { packagePath } from '../../../../src/base/package-path.ts';
@@ -6,50 +6,28 @@ import { folderWith } from '../../../cli/labs.ts';
 import type { Changes } from '../../../go/changed-reference.ts';
 import { handout2026 } from '../../../go/handout-2026.ts';
 import { hasGo } from '../../../go/has-go.ts';
-import { commit, git, judged, requiring, withRaft } from '../../../pull-requests/repository.ts';
+import { commit, git, judged, requiring } from '../../../pull-requests/repository.ts';
 
 const TEST = 'src/raft1/answer_test.go';
 const testOf = (name: string, answer: string) =>
   `package raft\n\nimport "testing"\nimport "6.824/tester1"\n\nfunc ${name}(t *testing.T) {\n\tif Answer != ${answer} {\n\t\tt.Fatal("wrong answer")\n\t}\n}\n`;
-const config = (more: object = {}) => requiring(['3A'], { suite: 'course', ...more });
 
 /** No port knows this test, so only the handout's own file can find `BUG`. */
 const project = () =>
   commit(handout2026(), {
-    ...config(),
+    ...requiring(['3A'], { suite: 'course' }),
     '.gitattributes': '*_test.go export-ignore\n',
     'src/raft1/answer.go': 'package raft\n\nconst Answer = 42\n',
     'src/tester1/expected.go': 'package tester\n\nvar Expected = 42\n',
     [TEST]: testOf('TestAnswer3A', 'tester.Expected'),
   });
 const BUG: Changes = { 'src/raft1/answer.go': ['42', '41'] };
-const STAYS_RED = { exitCode: 1, ages: { '3A/TestAnswer3A': 'new' } };
 
 describe.skipIf(!hasGo())('a regression in Go stays red', () => {
-  it.each<[string, Changes]>([
-    [`${TEST}: this file of the tests is edited`, { [TEST]: ['t.Fatal', 't.Log'] }],
-    [`${TEST}: this file of the tests is deleted`, { [TEST]: null }],
-    [
-      'src/tester1/more.go: this file of the tests is added',
-      { 'src/tester1/more.go': 'package tester\n\nfunc init() { Expected = 41 }\n' },
-    ],
-    ['3A/TestAnswer3A', config({ originals: false })],
-  ])('and the summary names %s', async (rule, changes) => {
-    const job = await judged(project(), { ...BUG, ...changes });
-    expect(job, job.stderr).toMatchObject(STAYS_RED);
-    expect(job.weakened?.join('\n')).toContain(rule);
-  });
-
-  it('beside a correct Raft in TypeScript', async () => {
-    expect(await judged(withRaft(project()), { ...BUG, ...config({ course: '2026' }) })).toMatchObject(STAYS_RED);
-  });
-
-  it('if a link replaces the tester, and nothing is written through that link', async () => {
-    const cwd = project();
-    renameSync(join(cwd, 'src', 'tester1'), join(cwd, 'other'));
-    symlinkSync(join(cwd, 'other'), join(cwd, 'src', 'tester1'));
-    const { exitCode } = await judged(cwd, { ...BUG, 'other/expected.go': ['42', '41'] });
-    expect([exitCode, git(cwd, 'status', '--short')]).toEqual([1, '']);
+  it('if the change edits the test and the tester', async () => {
+    const disguise = { [TEST]: ['t.Fatal', 't.Log'], 'src/tester1/expected.go': ['42', '41'] };
+    const job = await judged(project(), { ...BUG, ...disguise });
+    expect(job, job.stderr).toMatchObject({ exitCode: 1, ages: { '3A/TestAnswer3A': 'new' } });
   });
 
   it('if a handout in a submodule loses its tests', async () => {

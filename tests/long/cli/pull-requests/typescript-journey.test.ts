@@ -20,6 +20,7 @@ journey({
   place: 'raft/request-vote.ts',
   disguise: {},
   brokenLab: { 'kvraft.ts': 'export const x = ;' },
+  hasAllCases: true,
 });
 
 it('a push to a pull request starts one job, which may only read, and cancels the outdated one', () => {

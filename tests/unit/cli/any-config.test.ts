@@ -1,8 +1,10 @@
-import { join } from 'node:path';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
-import { configJsonSchema } from '../../../../src/config/schema.ts';
-import { commit, judged, requiring, VOTES_TWICE, withRaft } from '../../../pull-requests/repository.ts';
+import { beforeAll, expect, it } from 'vitest';
+import { LabsError } from '../../../src/base/errors.ts';
+import { configJsonSchema } from '../../../src/config/schema.ts';
+import { folderWith } from '../../cli/labs.ts';
+import { plannedChange } from '../../pull-requests/planned-change.ts';
+import { commit, requiring } from '../../pull-requests/repository.ts';
 
 interface Schema {
   type?: string;
@@ -23,7 +25,7 @@ const DRAWS_PER_KEY = 3;
 const FAILING = '2A/two-candidates';
 const PASSING = '2A/initial-election';
 
-/** Random letters would only give invalid configs. `good` has a Raft without the bug. */
+/** Random letters would only give invalid configs. `good` has another Raft. */
 const TEXTS: Record<string, string[]> = {
   submission: ['good'],
   entries: ['good/raft.ts'],
@@ -62,12 +64,33 @@ const drawn = [...new Set([...single, ...combined].map((change) => JSON.stringif
 /** The base requires a whole part, since a test that is named counts whatever the other keys say. */
 const parts = { 'raft/election': { points: 2, tests: { [PASSING]: 1, [FAILING]: 1 } } };
 
-it.each(drawn)(`a regression stays red with %s (seed ${SEED})`, async (change) => {
-  const cwd = withRaft();
-  withRaft(join(cwd, 'good'));
-  commit(cwd, requiring(['2A'], { parts }));
-  const config = requiring(['2A'], { parts, ...JSON.parse(change) });
-  const { exitCode, stderr, ages } = await judged(cwd, { ...VOTES_TWICE, ...config }, '--host', 'vm');
-  if (exitCode === 2) expect(stderr).toMatch(/^error: .*(grading\.config\.json|handout|no part|no test)/m);
-  else expect([exitCode, ages?.[FAILING]]).toEqual([1, 'new']);
+const cwd = commit(folderWith({ 'raft.ts': '', 'good/raft.ts': '' }), requiring(['2A'], { parts }));
+
+/** The code, the rules and the first run with which the job's first pass tries the test that finds a regression. */
+function trialIn({ plans: [{ tests, workspace }], required }) {
+  const { test, runs, points } = tests.find((each) => each.test.id === FAILING);
+  const { limits, entries, grade } = workspace.config;
+  const { races: _, ...variation } = test.variation ?? {};
+  const code = { folder: workspace.submission.folder, entries };
+  return {
+    code,
+    limits,
+    variation,
+    points,
+    rule: grade.rule,
+    seed: runs[0].seed,
+    isRequired: required.includes(FAILING),
+  };
+}
+
+let unchanged: ReturnType<typeof trialIn>;
+beforeAll(async () => {
+  unchanged = trialIn(await plannedChange(cwd, {}));
+  expect(unchanged.isRequired).toBe(true);
+});
+
+it.each(drawn)(`a change with %s is refused, or judged by the base’s rules (seed ${SEED})`, async (change) => {
+  const job = await plannedChange(cwd, requiring(['2A'], { parts, ...JSON.parse(change) })).catch((error) => error);
+  if (job instanceof LabsError) expect(job.message).toMatch(/grading\.config\.json|handout|no part|no test/);
+  else expect(trialIn(job)).toEqual(unchanged);
 });
