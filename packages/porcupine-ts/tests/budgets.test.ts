@@ -7,6 +7,7 @@ import {
   kvModel,
   type Model,
   type Operation,
+  reject,
   shrink,
 } from '../src/index.ts';
 
@@ -49,6 +50,20 @@ function longWithStaleGet(operations: number): Operation<KvInput, KvOutput>[] {
   return [...history, { ...old, callAt: operations + 20, returnAt: operations + 21 }];
 }
 
+/** The states that a search makes before it runs out of memory, if every step leads to a new one. */
+function statesInOneMegabyte(payload: (id: number) => unknown, keyOf: (id: number) => string = String): number {
+  let made = 0;
+  const fresh = () => ({ id: ++made, payload: payload(made) });
+  const model: Model<{ id: number }, KvInput, KvOutput> = {
+    name: 'large',
+    init: fresh,
+    step: (_, { op }) => (op === 'get' ? reject() : accept(fresh())),
+    stateKey: ({ id }) => keyOf(id),
+  };
+  expect(checkOperations(model, overlappingAppends(16), { maxMemoryBytes: 1_000_000 }).limit).toBe('memory');
+  return made;
+}
+
 describe('budgets', () => {
   const hard = overlappingAppends(16);
 
@@ -63,6 +78,22 @@ describe('budgets', () => {
     const verdict = checkOperations(kvModel, hard, { maxMemoryBytes: 100_000 });
     expect(verdict).toMatchObject({ outcome: 'unknown', limit: 'memory' });
     expect(verdict.stats.memoryBytes).toBeLessThanOrEqual(100_000);
+  });
+
+  test.each([
+    ['a string', (id) => String(id).padStart(100_000)],
+    ['a string of two-byte characters', (id) => String(id).padStart(50_000, '語')],
+    ['an array', (id) => Array(12_500).fill(id)],
+    ['a Buffer', () => Buffer.alloc(100_000)],
+    ['a Map', (id) => new Map([[id, { bytes: new Float64Array(12_500) }]])],
+  ] as [string, (id: number) => unknown][])('a megabyte holds ten states with 100 kB in %s', (_, payload) => {
+    expect(statesInOneMegabyte(payload)).toBe(10);
+  });
+
+  test('the keys of states count, too, and an object that all states share counts once', () => {
+    expect(statesInOneMegabyte(String, (id) => String(id).padStart(100_000))).toBe(10);
+    const shared = Buffer.alloc(100_000);
+    expect(statesInOneMegabyte(() => shared)).toBeGreaterThan(1_000);
   });
 
   test('a time budget ends in unknown', () => {

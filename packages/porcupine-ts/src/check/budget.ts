@@ -5,7 +5,7 @@ import type { Limit } from '../verdict/verdict.ts';
 export interface Budgets {
   /** Transitions tried, over all partitions; default unlimited. */
   readonly maxSteps?: number | undefined;
-  /** Estimated bytes held by the search tables, over all partitions; default 1 GiB. */
+  /** Estimated bytes held by the search, the model's states included, over all partitions; default 1 GiB. */
   readonly maxMemoryBytes?: number | undefined;
   /** Real milliseconds; default unlimited. Makes the verdict depend on the machine. */
   readonly maxTimeMs?: number | undefined;

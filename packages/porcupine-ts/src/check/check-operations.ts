@@ -42,7 +42,7 @@ export function checkOperations<State, Input, Output>(
   };
   const illegal = tasks.find(({ outcome }) => outcome === 'illegal');
   if (illegal !== undefined) {
-    const diagnosis = options.diagnose === false ? {} : diagnose(model, operations, illegal.partition, illegal.finding);
+    const diagnosis = options.diagnose === false ? {} : diagnose(model, illegal, budget.bytesLeft);
     return { outcome: 'illegal', ...diagnosis, partitions, stats };
   }
   const unknown = tasks.find(({ outcome }) => outcome !== 'ok');
@@ -60,7 +60,7 @@ export function checkEvents<State, Input, Output>(
 }
 
 function partitionVerdict(
-  { partition, outcome = 'unknown', limit, order, search }: PartitionTask<unknown, unknown>,
+  { partition, outcome = 'unknown', limit, order, searched }: PartitionTask<unknown, unknown>,
   operations: number,
 ): PartitionVerdict {
   return {
@@ -68,8 +68,8 @@ function partitionVerdict(
     outcome,
     operations,
     limit,
-    steps: search?.steps ?? 0,
-    progress: order?.length ?? search?.progress ?? 0,
+    steps: searched?.steps ?? 0,
+    progress: order?.length ?? searched?.progress ?? 0,
     linearization: order?.map((place) => partition.members[place]!),
   };
 }

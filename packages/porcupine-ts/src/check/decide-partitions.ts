@@ -10,7 +10,7 @@ import type { Budget } from './budget.ts';
 /** A first slice, in transitions: what a search needs for an easy history of a hundred operations. */
 const FIRST_SLICE = 500;
 const SLICE_GROWTH = 4;
-/** Slices stop growing here, so that memory stays accounted for. */
+/** Slices stop growing here, so that no partition waits long for its turn. */
 const SLICE_MAX = 2_048_000;
 /** Transitions between two looks at the clock, when there is a time budget. */
 const TIMED_SLICE_MAX = 1_024;
@@ -26,7 +26,10 @@ export interface PartitionTask<Input, Output> {
   finding: Finding | undefined;
   /** For `ok`: a legal order, in the partition's numbering. */
   order: Int32Array | undefined;
+  /** Only while it runs: its tables take most of a check's memory. */
   search: Search | undefined;
+  /** The counters of the search, once it has ended. */
+  searched?: Pick<Search, 'steps' | 'progress'>;
 }
 
 /**
@@ -60,7 +63,7 @@ export function decidePartitions<State, Input, Output>(
     for (const task of open) {
       searchOn(model, task, budget, slice);
       if (task.outcome === 'illegal' && !all) {
-        for (const { search } of open) search?.release();
+        open.forEach(endSearch);
         return tasks;
       }
     }
@@ -79,7 +82,7 @@ function searchOn<State, Input, Output>(
   if (exhausted !== undefined) {
     task.outcome = 'unknown';
     task.limit = exhausted;
-    task.search?.release();
+    endSearch(task);
     return;
   }
   task.search ??= newSearch(model, task, budget);
@@ -93,7 +96,14 @@ function searchOn<State, Input, Output>(
   task.outcome = limit === undefined ? (progress as Outcome) : 'unknown';
   task.limit = limit;
   if (progress === 'ok') task.order = search.order();
-  search.release();
+  endSearch(task);
+}
+
+function endSearch(task: PartitionTask<unknown, unknown>): void {
+  if (task.search === undefined) return;
+  task.searched = { steps: task.search.steps, progress: task.search.progress };
+  task.search.release();
+  task.search = undefined;
 }
 
 function newSearch<State, Input, Output>(

@@ -1,5 +1,5 @@
+import type { PartitionTask } from '../check/decide-partitions.ts';
 import { decideDirectly } from '../direct/decide-directly.ts';
-import type { Operation } from '../history/operation.ts';
 import { type PartitionHistory, subPartition } from '../history/partition.ts';
 import type { Model } from '../models/model.ts';
 import type { Finding } from '../verdict/finding.ts';
@@ -13,19 +13,27 @@ import { Supporters } from './supporters.ts';
 
 export type Diagnosis = Pick<Verdict, 'reason' | 'witness' | 'firstIllegalEvent' | 'survivingStates'>;
 
+/** The memory of each search of a diagnosis, unless the check itself has less. */
+const BYTES_MAX = 2 ** 28;
+
 /** Says why a partition is illegal; `finding` is what the direct test found, if it decided. */
 export function diagnose<State, Input, Output>(
   model: Model<State, Input, Output>,
-  operations: readonly Operation<Input, Output>[],
-  partition: PartitionHistory<Input, Output>,
-  finding: Finding | undefined,
+  { partition, finding }: PartitionTask<Input, Output>,
+  budgetBytes: number,
 ): Diagnosis {
+  const { operations } = partition;
+  const maxMemoryBytes = Math.min(budgetBytes, BYTES_MAX);
   const index = (place: number): number => partition.members[place]!;
-  const first = firstIllegalEvent(model, partition);
+  const first = firstIllegalEvent(model, partition, maxMemoryBytes);
   // What followed may say more about the same operation: a put that was refused, and then turned out to have worked.
   const isAboutFirst = finding?.isWitness && first !== undefined && finding.culprits.includes(first.operation);
   const direct = first?.finding === undefined || isAboutFirst ? finding : withLaterWrites(model, partition, first);
-  const witness = shrinkPartition(model, partition, direct, calledBefore(partition, first));
+  const witness = shrinkPartition(model, partition, {
+    finding: direct,
+    within: calledBefore(partition, first),
+    maxMemoryBytes,
+  });
   const found = direct ?? (first === undefined ? undefined : noOrder(model, partition, first, witness));
   const event = first === undefined ? undefined : operations[index(first.operation)]!;
   return {

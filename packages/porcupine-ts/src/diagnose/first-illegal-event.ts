@@ -13,7 +13,6 @@ import { renumbered } from './renumbered.ts';
 /** Transitions for finding the surviving states with all of the model's states, and with fewer. */
 const ALL_STATES_STEPS_MAX = 50_000;
 const FEWER_STATES_STEPS_MAX = 400_000;
-const BYTES_MAX = 2 ** 28;
 const SURVIVORS_MAX = 12;
 
 /** The first event that no order explains, in the partition's numbering. */
@@ -31,13 +30,14 @@ export interface FirstIllegal {
 export function firstIllegalEvent<State, Input, Output>(
   model: Model<State, Input, Output>,
   partition: PartitionHistory<Input, Output>,
+  maxMemoryBytes: number,
 ): FirstIllegal | undefined {
   const events = timeline(partition);
   const shortest = shortestIllegalPrefix(model, partition, events);
   const prefix = shortest === undefined ? partition : prefixOf(partition, events, shortest.length);
   const bySearch =
-    search(model, prefix, { merged: false, steps: ALL_STATES_STEPS_MAX }) ??
-    search(model, prefix, { merged: true, steps: FEWER_STATES_STEPS_MAX });
+    search(model, prefix, { merged: false, steps: ALL_STATES_STEPS_MAX, maxMemoryBytes }) ??
+    search(model, prefix, { merged: true, steps: FEWER_STATES_STEPS_MAX, maxMemoryBytes });
   if (shortest === undefined) return bySearch && { ...bySearch, finding: undefined };
   // A prefix has the numbering of the whole, since operations are numbered by call time.
   const operation = events[shortest.length - 1]! >> 1;
@@ -66,10 +66,10 @@ function shortestIllegalPrefix<State, Input, Output>(
 function search<State, Input, Output>(
   model: Model<State, Input, Output>,
   whole: PartitionHistory<Input, Output>,
-  { merged, steps }: { readonly merged: boolean; readonly steps: number },
+  { merged, steps, maxMemoryBytes }: { merged: boolean; steps: number; maxMemoryBytes: number },
 ): Omit<FirstIllegal, 'finding'> | undefined {
   const partition = withoutPendingReads(model, whole);
-  const budget = new Budget({ maxMemoryBytes: BYTES_MAX });
+  const budget = new Budget({ maxMemoryBytes });
   const transitions = transitionsOf(model, partition, { context: { shouldStop: () => false }, merged });
   const tried = new Search(partition, transitions, budget);
   if (tried.advance(steps) !== 'illegal') return undefined;

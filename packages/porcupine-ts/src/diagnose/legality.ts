@@ -6,11 +6,12 @@ import type { Outcome } from '../verdict/verdict.ts';
 
 /** Transitions that one question of a diagnosis may cost. */
 const QUESTION_STEPS_MAX = 200_000;
-const QUESTION_BYTES_MAX = 2 ** 28;
 
 /** The budget of a whole diagnosis, in transitions and operations looked at. */
 export interface Allowance {
   left: number;
+  /** The memory of each question. */
+  readonly maxMemoryBytes: number;
 }
 
 /** The outcome of a part of a history, within a small deterministic budget; unknown once the allowance is spent. */
@@ -22,7 +23,7 @@ export function outcomeOf<State, Input, Output>(
   allowance.left -= partition.members.length;
   if (allowance.left <= 0) return 'unknown';
   const maxSteps = Math.min(QUESTION_STEPS_MAX, allowance.left);
-  const budget = new Budget({ maxSteps, maxMemoryBytes: QUESTION_BYTES_MAX });
+  const budget = new Budget({ maxSteps, maxMemoryBytes: allowance.maxMemoryBytes });
   const [task] = decidePartitions(model, [partition], budget);
   allowance.left -= budget.steps;
   return task?.outcome ?? 'unknown';

@@ -8,6 +8,14 @@ import { Supporters } from './supporters.ts';
 /** Spent on shrinking one partition; the smallest illegal part so far is the result when it is used up. */
 const ALLOWANCE = 4_000_000;
 
+interface ShrinkOptions {
+  /** A violation, whose culprits may already be enough. */
+  readonly finding: Finding | undefined;
+  /** Places to choose from, illegal by themselves; default all. */
+  readonly within: readonly number[] | undefined;
+  readonly maxMemoryBytes: number;
+}
+
 /**
  * Few operations of an illegal partition that are illegal by themselves, in call order.
  *
@@ -15,18 +23,15 @@ const ALLOWANCE = 4_000_000;
  * illegal proves the whole illegal. Then one by one, as long as every output that its supporters alone can explain
  * still has enough of them: a witness does not show a read of a value whose only write was left out.
  *
- * @param finding a violation, whose culprits may already be enough
- * @param within places to choose from, illegal by themselves; default all
  * @see Zeller & Hildebrandt 2002, "Simplifying and isolating failure-inducing input"
  */
 export function shrinkPartition<State, Input, Output>(
   model: Model<State, Input, Output>,
   partition: PartitionHistory<Input, Output>,
-  finding?: Finding,
-  within?: readonly number[],
+  { finding, within, maxMemoryBytes }: ShrinkOptions,
 ): number[] {
   const supporters = new Supporters(model, partition);
-  const allowance = { left: ALLOWANCE };
+  const allowance = { left: ALLOWANCE, maxMemoryBytes };
   const outcome = (places: readonly number[]): Outcome => outcomeOf(model, subPartition(partition, places), allowance);
 
   const all = Array.from(partition.members.keys());

@@ -1,8 +1,9 @@
-import type { Budget } from '../check/budget.ts';
+import { IntList } from './int-list.ts';
 
 const INITIAL_CAPACITY = 64;
 /** A configuration takes this beside its record, in the index, the stack and a chain. */
-const BYTES_BESIDE = 48;
+const BYTES_BESIDE = 32;
+const NONE = -1;
 
 /**
  * A set of configurations: how far a search has come in time, the state there, and which open operations have taken
@@ -16,43 +17,37 @@ export class Configurations {
   readonly recordLength: number;
   #records: Int32Array;
   #size = 0;
-  /** The configuration that was added before with the same hash. */
-  readonly #previousAlike: (number | undefined)[] = [];
-  readonly #latestOf = new Map<number, number>();
-  readonly #replaced = new Set<number>();
+  /** A hash table with chains: the latest configuration of each bucket, and for each configuration the one before it. */
+  #latestIn = new Int32Array(INITIAL_CAPACITY).fill(NONE);
+  readonly #previous = new IntList();
+  readonly #isReplaced = new IntList();
   /** The place in a record at which the pending operations begin. */
   readonly #pendingAt: number;
-  readonly #budget: Budget;
-  #bytes = 0;
 
-  constructor(words: { readonly completed: number; readonly pending: number }, budget: Budget) {
+  constructor(words: { readonly completed: number; readonly pending: number }) {
     this.#pendingAt = 2 + words.completed;
     this.recordLength = this.#pendingAt + words.pending;
     this.#records = new Int32Array(INITIAL_CAPACITY * this.recordLength);
-    this.#budget = budget;
+  }
+
+  get sizeBytes(): number {
+    return this.#size * (Int32Array.BYTES_PER_ELEMENT * this.recordLength + BYTES_BESIDE);
   }
 
   /** Adds a copy of the record, unless there is one that is as good. */
-  add(record: Int32Array): 'added' | 'covered' | 'memory' {
-    const hash = this.#hash(record);
-    const latest = this.#latestOf.get(hash);
-    for (let other = latest; other !== undefined; other = this.#previousAlike[other]) {
+  add(record: Int32Array): 'added' | 'covered' {
+    if (this.#size === this.#latestIn.length) this.#grow();
+    const bucket = this.#bucketOf(record, 0);
+    const latest = this.#latestIn[bucket]!;
+    for (let other = latest; other !== NONE; other = this.#previous.get(other)) {
       const relation = this.#compare(record, other * this.recordLength);
       if (relation === 'covered') return 'covered';
-      if (relation === 'covers') this.#replaced.add(other);
+      if (relation === 'covers') this.#isReplaced.set(other, 1);
     }
-    const bytes = 4 * this.recordLength + BYTES_BESIDE;
-    if (!this.#budget.takeBytes(bytes)) return 'memory';
-    this.#bytes += bytes;
-    const at = this.#size * this.recordLength;
-    if (at === this.#records.length) {
-      const longer = new Int32Array(2 * at);
-      longer.set(this.#records);
-      this.#records = longer;
-    }
-    this.#records.set(record, at);
-    this.#previousAlike.push(latest);
-    this.#latestOf.set(hash, this.#size++);
+    this.#records.set(record, this.#size * this.recordLength);
+    this.#previous.add(latest);
+    this.#isReplaced.add(0);
+    this.#latestIn[bucket] = this.#size++;
     return 'added';
   }
 
@@ -61,12 +56,19 @@ export class Configurations {
   }
 
   isReplaced(configuration: number): boolean {
-    return this.#replaced.has(configuration);
+    return this.#isReplaced.get(configuration) === 1;
   }
 
-  release(): void {
-    this.#budget.takeBytes(-this.#bytes);
-    this.#bytes = 0;
+  #grow(): void {
+    const longer = new Int32Array(2 * this.#records.length);
+    longer.set(this.#records);
+    this.#records = longer;
+    this.#latestIn = new Int32Array(2 * this.#size).fill(NONE);
+    for (let configuration = 0; configuration < this.#size; configuration++) {
+      const bucket = this.#bucketOf(longer, configuration * this.recordLength);
+      this.#previous.set(configuration, this.#latestIn[bucket]!);
+      this.#latestIn[bucket] = configuration;
+    }
   }
 
   #compare(record: Int32Array, other: number): 'covered' | 'covers' | 'unrelated' {
@@ -81,9 +83,10 @@ export class Configurations {
     return isCovered ? 'covered' : covers ? 'covers' : 'unrelated';
   }
 
-  #hash(record: Int32Array): number {
+  #bucketOf(records: Int32Array, offset: number): number {
     let hash = 0;
-    for (let i = 0; i < this.#pendingAt; i++) hash = Math.imul(hash ^ record[i]!, 0x9e3779b1) ^ (hash >>> 15);
-    return hash;
+    for (let i = 0; i < this.#pendingAt; i++) hash = Math.imul(hash ^ records[offset + i]!, 0x9e3779b1) ^ (hash >>> 15);
+    // The high bits of a product are mixed best.
+    return hash >>> Math.clz32(this.#latestIn.length - 1);
   }
 }

@@ -1,8 +1,9 @@
 import type { Budget } from '../check/budget.ts';
 import type { PartitionHistory } from '../history/partition.ts';
 import { Configurations } from './configurations.ts';
+import { IntList } from './int-list.ts';
 import { OpenOperations } from './open-operations.ts';
-import { Orders } from './orders.ts';
+import { EMPTY_ORDER, Orders } from './orders.ts';
 import type { Transitions } from './transitions.ts';
 
 /** The state of a search after some steps. `memory` means that the budget for memory is spent. */
@@ -36,7 +37,7 @@ export class Search {
   readonly #open: OpenOperations;
   readonly #tried: Configurations;
   /** For each configuration, the order that led there. */
-  readonly #orderOf: (number | undefined)[] = [];
+  readonly #orderOf = new IntList();
   /** Configurations to go on from, the most promising one last. */
   readonly #stack: number[] = [];
   /** The latest event that was reached, and the configurations in which it was. */
@@ -44,16 +45,16 @@ export class Search {
   #arrivals: number[] = [];
   /** The configuration that is being made, and the order that leads there. */
   readonly #record: Int32Array;
-  #order: number | undefined;
+  #order = EMPTY_ORDER;
   #state: Progress = 'running';
-  #transitionBytes = 0;
+  #chargedBytes = 0;
 
   constructor(partition: PartitionHistory<unknown, unknown>, transitions: Transitions, budget: Budget) {
     this.#partition = partition;
     this.#transitions = transitions;
     this.#budget = budget;
     this.#open = new OpenOperations(partition);
-    this.#tried = new Configurations(this.#open.words, budget);
+    this.#tried = new Configurations(this.#open.words);
     this.#record = new Int32Array(this.#tried.recordLength);
     this.#record[1] = transitions.initial;
     this.#goOn(0);
@@ -67,9 +68,6 @@ export class Search {
       if (next === undefined) this.#state = 'illegal';
       else if (!this.#tried.isReplaced(next)) this.#tryAllFrom(next);
     }
-    const bytes = this.#transitions.sizeBytes();
-    if (!this.#budget.takeBytes(bytes - this.#transitionBytes)) return 'memory';
-    this.#transitionBytes = bytes;
     return this.#state;
   }
 
@@ -98,9 +96,16 @@ export class Search {
 
   /** Gives the memory back to the budget. */
   release(): void {
-    this.#tried.release();
-    this.#budget.takeBytes(-this.#transitionBytes);
-    this.#transitionBytes = 0;
+    this.#budget.takeBytes(-this.#chargedBytes);
+    this.#chargedBytes = 0;
+  }
+
+  /** Charges the budget for what the tables have grown. This happens at every step, since a single state may be large. */
+  #fitsBudget(): boolean {
+    const bytes = this.#transitions.sizeBytes() + this.#tried.sizeBytes + this.orders.sizeBytes;
+    if (!this.#budget.takeBytes(bytes - this.#chargedBytes)) return false;
+    this.#chargedBytes = bytes;
+    return true;
   }
 
   #tryAllFrom(configuration: number): void {
@@ -110,12 +115,16 @@ export class Search {
     for (const operation of this.#candidates(before, this.#open.events[at]! >> 1)) {
       this.steps++;
       const next = this.#transitions.next(state, operation);
+      if (!this.#fitsBudget()) {
+        this.#state = 'memory';
+        return;
+      }
       if (next === undefined) continue;
       // A pending operation that changes nothing now may as well not have happened yet.
       if (next === state && this.#partition.returnAt[operation] === Number.POSITIVE_INFINITY) continue;
       this.#record.set(before);
       this.#record[1] = next;
-      this.#order = this.#orderOf[configuration];
+      this.#order = this.#orderOf.get(configuration);
       this.#takeEffect(operation);
       for (const open of this.#open.inSlot) if (open >= 0) this.#takeEffectIfRead(open);
       this.#goOn(at);
@@ -172,10 +181,8 @@ export class Search {
       return;
     }
     this.#record[0] = at;
-    const added = this.#tried.add(this.#record);
-    if (added === 'memory') this.#state = 'memory';
-    if (added !== 'added') return;
-    const configuration = this.#orderOf.push(this.#order) - 1;
+    if (this.#tried.add(this.#record) === 'covered') return;
+    const configuration = this.#orderOf.add(this.#order);
     this.#stack.push(configuration);
     if (at > this.#furthest) this.#arrivals = [];
     if (at > this.#furthest || (at === this.#furthest && from < at)) this.#arrivals.push(configuration);

@@ -1,10 +1,9 @@
 import type { PartitionHistory } from '../history/partition.ts';
 import { shown } from '../history/read-times.ts';
 import type { Model, Step, StepContext } from '../models/model.ts';
+import { ENTRY_BYTES } from './retained-bytes.ts';
+import { States } from './states.ts';
 import { structuralKey } from './structural-key.ts';
-
-const BYTES_PER_STATE = 120;
-const BYTES_PER_TRANSITION = 40;
 
 /** The effects of one partition's operations on a model's states. States have numbers, and every answer is remembered. */
 export interface Transitions {
@@ -42,46 +41,38 @@ export function transitionsOf<State, Input, Output>(
   }
   const keyOf =
     (merged ? model.stateKeyAmong?.(seen.map(({ output }) => output)) : undefined) ?? model.stateKey ?? structuralKey;
-  const states: State[] = [];
-  const numbers = new Map<string | number, number>();
+  const states = new States<State>(keyOf);
   const known = new Map<number, number | undefined>();
-
-  function numberOf(state: State): number {
-    const key = keyOf(state);
-    const number = numbers.get(key);
-    if (number !== undefined) return number;
-    numbers.set(key, states.length);
-    return states.push(state) - 1;
-  }
+  const classCount = classes.size;
 
   function ask(state: number, operation: number): Step<State> {
     const { input, output } = seen[operation]!;
-    const step = model.step(states[state]!, input, output, context);
+    const step = model.step(states.at(state), input, output, context);
     if (typeof step?.ok === 'boolean') return step;
     throw new TypeError(`${model.name}: step returned ${shown(step)}; expected accept(state) or reject(reason)`);
   }
 
   return {
-    initial: numberOf(model.init()),
+    initial: states.numberOf(model.init()),
     classOf,
-    classCount: classes.size,
+    classCount,
     isReadOnly,
     next(state, operation) {
-      const key = state * classes.size + classOf[operation]!;
+      const key = state * classCount + classOf[operation]!;
       const before = known.get(key);
       if (before !== undefined || known.has(key)) return before;
       const step = ask(state, operation);
       if (context.shouldStop()) return undefined;
-      const next = step.ok ? numberOf(step.state) : undefined;
+      const next = step.ok ? states.numberOf(step.state) : undefined;
       known.set(key, next);
       return next;
     },
-    describeState: (state) => model.describeState?.(states[state]!) ?? structuralKey(states[state]),
+    describeState: (state) => model.describeState?.(states.at(state)) ?? structuralKey(states.at(state)),
     reason(state, operation) {
       const step = ask(state, operation);
       return step.ok ? undefined : step.reason;
     },
-    sizeBytes: () => states.length * BYTES_PER_STATE + known.size * BYTES_PER_TRANSITION,
+    sizeBytes: () => states.sizeBytes + known.size * ENTRY_BYTES,
   };
 }
 
