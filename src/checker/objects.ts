@@ -1,4 +1,5 @@
 import {
+  type CounterInput,
   casRegisterModel,
   counterModel,
   kvModel,
@@ -77,7 +78,8 @@ export const OBJECTS: readonly SharedObject[] = [
   define({
     id: 'counter',
     title: 'a counter, initially 0',
-    model: counterModel,
+    // If a system answers a read with anything but a number, its history is illegal, and not malformed.
+    model: { ...counterModel, problemWith: (input: CounterInput) => counterModel.problemWith?.(input, undefined) },
     operations: [
       z.strictObject({ op: z.literal('get') }),
       z.strictObject({ op: z.literal('add'), amount: z.number() }),

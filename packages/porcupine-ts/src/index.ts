@@ -1,3 +1,4 @@
+export { assertLinearizable } from './check/assert-linearizable.ts';
 export type { Budgets } from './check/budget.ts';
 export { type CheckOptions, checkEvents, checkOperations } from './check/check-operations.ts';
 export { linearizationOf } from './check/linearization-of.ts';

@@ -1,4 +1,5 @@
-import type { Operation } from '../history/operation.ts';
+import { missingOutputs } from '../history/missing-outputs.ts';
+import { isPending, type Operation } from '../history/operation.ts';
 import type { Model } from '../models/model.ts';
 import { expectVerdictOf } from '../verdict/expect-verdict.ts';
 import type { Verdict } from '../verdict/verdict.ts';
@@ -13,9 +14,23 @@ export function explain<State, Input, Output>(
   verdict: Verdict,
 ): string {
   expectVerdictOf(operations, verdict);
+  const text = describeVerdict(model, operations, verdict);
+  const missing = missingOutputs(model, operations).length;
+  if (missing === 0) return text;
+  return `${text}\n${counted(missing, 'completed operation')} had an unknown output, which fits every state`;
+}
+
+function describeVerdict<State, Input, Output>(
+  model: Model<State, Input, Output>,
+  operations: readonly Operation<Input, Output>[],
+  verdict: Verdict,
+): string {
   const { operations: count, partitions } = verdict.stats;
   const size = `${counted(count, 'operation')} in ${counted(partitions, 'partition')}`;
-  if (verdict.outcome === 'ok') return `linearizable: ${size}`;
+  if (verdict.outcome === 'ok') {
+    const pending = operations.filter(isPending).length;
+    return `linearizable: ${size}${pending === 0 ? '' : `; ${counted(pending, 'operation')} never returned`}`;
+  }
   if (verdict.outcome === 'unknown') {
     const open = verdict.partitions.filter(({ outcome }) => outcome !== 'ok');
     const furthest = open.map(({ key, progress, operations: all }) => `${key || 'history'} ${progress} of ${all}`);

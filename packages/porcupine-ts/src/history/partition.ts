@@ -56,10 +56,10 @@ export function splitHistory<State, Input, Output>(
 
 function expectInput<State, Input, Output>(
   model: Model<State, Input, Output>,
-  { input, output }: Operation<Input, Output>,
+  { input, output, returnAt }: Operation<Input, Output>,
   index: number,
 ): void {
-  const problem = model.problemWith?.(input, output);
+  const problem = model.problemWith?.(input, returnAt === undefined ? undefined : output);
   if (problem !== undefined) throw new HistoryError(`operation ${index}: ${problem}`, index);
 }
 

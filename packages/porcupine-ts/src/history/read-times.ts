@@ -45,5 +45,12 @@ export function readTimes(operations: readonly Operation<unknown, unknown>[]): T
 export function shown(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value);
   if (typeof value === 'bigint') return `${value}n`;
-  return typeof value === 'object' && value !== null ? (JSON.stringify(value) ?? 'an object') : String(value);
+  if (typeof value !== 'object' || value === null) return String(value);
+  if (value instanceof Promise || value instanceof Map || value instanceof Set) return `a ${value[Symbol.toStringTag]}`;
+  try {
+    return JSON.stringify(value) ?? 'an object';
+  } catch {
+    // JSON has no cycles and no big integers.
+    return 'an object';
+  }
 }

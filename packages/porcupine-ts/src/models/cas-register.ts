@@ -1,5 +1,6 @@
-import { structuralKey } from '../search/structural-key.ts';
-import { unknownOp } from './expect.ts';
+import { shown } from '../history/read-times.ts';
+import { contentKey, isSameContent } from '../search/structural-key.ts';
+import { missingMember, unknownOp } from './expect.ts';
 import { accept, type Model, reject } from './model.ts';
 
 export type CasInput<Value> =
@@ -7,14 +8,13 @@ export type CasInput<Value> =
   | { readonly op: 'write'; readonly value: Value }
   | { readonly op: 'cas'; readonly from: Value; readonly to: Value };
 
-/** A read's value, or whether a compare-and-swap took place. */
+/** A read's value, or whether a compare-and-swap took place. The output of a write is not looked at. */
 export type CasOutput<Value> = { readonly value: Value } | { readonly swapped: boolean };
 
 /** A register with compare-and-swap, which reports whether it found the expected value. */
 export function casRegisterModel<Value extends string | number | boolean | null | object>(
   initial: Value,
 ): Model<Value, CasInput<Value>, CasOutput<Value>> {
-  const same = (a: Value, b: Value): boolean => a === b || structuralKey(a) === structuralKey(b);
   const needs = (input: CasInput<Value>, output: CasOutput<Value> | undefined): Value | undefined => {
     if (output === undefined) return undefined;
     if (input.op === 'read' && 'value' in output) return output.value;
@@ -28,40 +28,53 @@ export function casRegisterModel<Value extends string | number | boolean | null 
         case 'write':
           return accept(input.value);
         case 'read':
-          if (output === undefined || !('value' in output) || same(output.value, state)) return accept(state);
-          return reject(`the value is ${structuralKey(state)}`);
+          if (output === undefined || !('value' in output) || isSameContent(output.value, state)) return accept(state);
+          return reject(`the value is ${contentKey(state)}`);
         case 'cas': {
-          const swaps = same(input.from, state);
+          const swaps = isSameContent(input.from, state);
           const next = swaps ? input.to : state;
           if (output === undefined || !('swapped' in output) || output.swapped === swaps) return accept(next);
-          return reject(`the value is ${structuralKey(state)}, so the swap ${swaps ? 'succeeds' : 'fails'}`);
+          return reject(`the value is ${contentKey(state)}, so the swap ${swaps ? 'succeeds' : 'fails'}`);
         }
       }
     },
-    problemWith: (input) => unknownOp(input, ['read', 'write', 'cas']),
+    problemWith: (input, output) => unknownOp(input, ['read', 'write', 'cas']) ?? wrongShape(input, output),
+    needsOutput: (input) => input.op !== 'write',
     isReadOnly: (input, output) =>
       input.op === 'read' || (input.op === 'cas' && output !== undefined && 'swapped' in output && !output.swapped),
-    stateKey: (state) => (typeof state === 'number' ? state : structuralKey(state)),
+    stateKey: (state) => (typeof state === 'number' ? state : contentKey(state)),
     supports({ input: written, output: did }, { input, output }) {
-      if (written.op === 'read' || (did !== undefined && 'swapped' in did && !did.swapped)) return false;
+      if (written.op === 'read' || (written.op === 'cas' && did !== undefined && 'swapped' in did && !did.swapped))
+        return false;
       const value = written.op === 'write' ? written.value : written.to;
       const needed = needs(input, output);
-      if (needed !== undefined) return same(value, needed);
+      if (needed !== undefined) return isSameContent(value, needed);
       // A failed swap needs any other value than the one it expected.
-      return input.op === 'cas' && output !== undefined && 'swapped' in output && !same(value, input.from);
+      return input.op === 'cas' && output !== undefined && 'swapped' in output && !isSameContent(value, input.from);
     },
     describeOperation(input, output) {
       switch (input.op) {
         case 'write':
-          return `write(${structuralKey(input.value)})`;
+          return `write(${contentKey(input.value)})`;
         case 'read':
-          return `read() → ${output !== undefined && 'value' in output ? structuralKey(output.value) : '?'}`;
+          return `read() → ${output !== undefined && 'value' in output ? contentKey(output.value) : '?'}`;
         case 'cas': {
           const result = output === undefined || !('swapped' in output) ? '?' : output.swapped ? 'ok' : 'failed';
-          return `cas(${structuralKey(input.from)}, ${structuralKey(input.to)}) → ${result}`;
+          return `cas(${contentKey(input.from)}, ${contentKey(input.to)}) → ${result}`;
         }
       }
     },
-    describeState: structuralKey,
+    describeState: contentKey,
   };
+}
+
+function wrongShape(input: CasInput<unknown>, output: unknown): string | undefined {
+  if (input.op === 'write') return missingMember(input, 'value');
+  const members: { value?: unknown; swapped?: unknown } = Object(output);
+  if (input.op === 'read')
+    return output === undefined || 'value' in members
+      ? undefined
+      : `the output is ${shown(output)}; expected { value }`;
+  if (output === undefined || typeof members.swapped === 'boolean') return missingMember(input, 'from', 'to');
+  return `the output is ${shown(output)}; expected { swapped: true } or { swapped: false }`;
 }

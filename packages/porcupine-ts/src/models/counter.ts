@@ -1,4 +1,5 @@
-import { unknownOp } from './expect.ts';
+import { shown } from '../history/read-times.ts';
+import { unknownOp, wrongOutput } from './expect.ts';
 import { accept, type Model, reject } from './model.ts';
 
 export type CounterInput = { readonly op: 'get' } | { readonly op: 'add'; readonly amount: number };
@@ -15,7 +16,12 @@ export const counterModel: Model<number, CounterInput, CounterOutput> = {
     if (output === undefined || output === next) return accept(next);
     return reject(`the counter is ${next}${input.op === 'add' ? ' afterwards' : ''}`);
   },
-  problemWith: (input) => unknownOp(input, ['get', 'add']),
+  problemWith(input, output) {
+    if (input?.op === 'add' && !Number.isFinite(input.amount))
+      return `the amount is ${shown(input.amount)}; expected a finite number`;
+    return unknownOp(input, ['get', 'add']) ?? wrongOutput(output, 'number');
+  },
+  needsOutput: (input) => input.op === 'get',
   isReadOnly: (input) => input.op === 'get' || input.amount === 0,
   stateKey: (state) => state,
   describeOperation(input, output) {

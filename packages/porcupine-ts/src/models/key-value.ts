@@ -44,6 +44,7 @@ export const kvModel: Model<string, KvInput, KvOutput> = {
       return isText(input.value) ? undefined : `the value is ${shown(input.value)}; expected a string`;
     return output === undefined || isText(output) ? undefined : `the output is ${shown(output)}; expected a string`;
   },
+  needsOutput: (input) => input.op === 'get',
   partitionKey: (input) => input.key,
   isReadOnly: (input) => input.op === 'get' || (input.op === 'append' && input.value === ''),
   stateKey: (state) => state,
@@ -63,12 +64,12 @@ function isText(value: unknown): boolean {
 }
 
 function shows(output: KvOutput, written: string): boolean {
-  return output !== undefined && (written === '' ? output === '' : output.includes(written));
+  return typeof output === 'string' && (written === '' ? output === '' : output.includes(written));
 }
 
 /** Values that are no beginning of anything that a get returned are one state: no get tells them apart before a put. */
 function keyAmong(outputs: readonly KvOutput[]): (state: string) => string | number {
-  const sorted = [...new Set(outputs)].filter((output) => output !== undefined).sort();
+  const sorted = [...new Set(outputs)].filter((output) => typeof output === 'string').sort();
   return (state) => {
     let low = 0;
     let high = sorted.length;

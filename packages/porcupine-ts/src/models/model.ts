@@ -50,6 +50,11 @@ export interface Model<State, Input, Output> {
   step(state: State, input: Input, output: Output | undefined, context: StepContext): Step<State>;
   /** Says what makes no sense about an operation, as part of a sentence. A history with such an operation is refused. */
   problemWith?(input: Input, output: Output | undefined): string | undefined;
+  /**
+   * True for an operation that is called for its output: a read, a dequeue, a compare-and-swap. `assertLinearizable`
+   * refuses one that has completed without an output. Default: the operations that are read-only.
+   */
+  needsOutput?(input: Input): boolean;
   /** Operations with different keys do not influence each other, so each key is checked on its own. */
   partitionKey?(input: Input): string | number;
   /**

@@ -1,4 +1,5 @@
-import { unknownOp } from './expect.ts';
+import { contentKey, isSameContent } from '../search/structural-key.ts';
+import { missingValue, unknownOp } from './expect.ts';
 import { accept, type Model, reject } from './model.ts';
 
 type Item = string | number;
@@ -15,20 +16,26 @@ export const queueModel: Model<readonly Item[], QueueInput, QueueOutput> = {
   step(state, input, output) {
     if (input.op === 'enqueue') return accept([...state, input.item]);
     const first = state[0] ?? null;
-    if (output === undefined || output === first) return accept(state.slice(1));
-    return reject(first === null ? 'the queue is empty' : `the first item is ${JSON.stringify(first)}`);
+    if (output === undefined || isSameContent(output, first)) return accept(state.slice(1));
+    return reject(first === null ? 'the queue is empty' : `the first item is ${contentKey(first)}`);
   },
-  problemWith: (input) => unknownOp(input, ['enqueue', 'dequeue']),
+  problemWith: (input) =>
+    unknownOp(input, ['enqueue', 'dequeue']) ?? (input.op === 'enqueue' ? missingValue('item', input.item) : undefined),
+  needsOutput: (input) => input.op === 'dequeue',
   isReadOnly: (input, output) => input.op === 'dequeue' && output === null,
-  stateKey: (state) => JSON.stringify(state),
+  // JSON is several times quicker, and exact for the usual items.
+  stateKey: (state) =>
+    state.every((item) => typeof item === 'string' || Number.isFinite(item))
+      ? JSON.stringify(state)
+      : contentKey(state),
   // An item's enqueue and dequeue stay together: either one alone would change what the others see.
   supports({ input: cause, output: taken }, { input, output }) {
-    if (input.op === 'enqueue') return cause.op === 'dequeue' && taken === input.item;
-    return cause.op === 'enqueue' && output === cause.item;
+    if (input.op === 'enqueue') return cause.op === 'dequeue' && isSameContent(taken, input.item);
+    return cause.op === 'enqueue' && isSameContent(output, cause.item);
   },
   describeOperation(input, output) {
-    if (input.op === 'enqueue') return `enqueue(${JSON.stringify(input.item)})`;
-    return `dequeue() → ${output === undefined ? '?' : JSON.stringify(output)}`;
+    if (input.op === 'enqueue') return `enqueue(${contentKey(input.item)})`;
+    return `dequeue() → ${output === undefined ? '?' : contentKey(output)}`;
   },
-  describeState: (state) => JSON.stringify(state),
+  describeState: contentKey,
 };

@@ -1,5 +1,5 @@
-import { structuralKey } from '../search/structural-key.ts';
-import { unknownOp } from './expect.ts';
+import { contentKey } from '../search/structural-key.ts';
+import { missingMember, unknownOp } from './expect.ts';
 import { accept, type Model, reject } from './model.ts';
 
 export type RegisterInput<Value> = { readonly op: 'read' } | { readonly op: 'write'; readonly value: Value };
@@ -7,7 +7,7 @@ export type RegisterInput<Value> = { readonly op: 'read' } | { readonly op: 'wri
 /** The value that a read returned. The output of a write is not looked at. */
 export type RegisterOutput<Value> = Value | undefined;
 
-/** One value that is read and written. Values are compared by structure. */
+/** One value that is read and written. Values are compared by content. */
 export function registerModel<Value extends string | number | boolean | null | object>(
   initial: Value,
 ): Model<Value, RegisterInput<Value>, RegisterOutput<Value>> {
@@ -16,25 +16,26 @@ export function registerModel<Value extends string | number | boolean | null | o
     init: () => initial,
     step(state, input, output) {
       if (input.op === 'write') return accept(input.value);
-      if (output === undefined || structuralKey(output) === structuralKey(state)) return accept(state);
-      return reject(`the value is ${structuralKey(state)}`);
+      if (output === undefined || contentKey(output) === contentKey(state)) return accept(state);
+      return reject(`the value is ${contentKey(state)}`);
     },
-    problemWith: (input) => unknownOp(input, ['read', 'write']),
+    problemWith: (input) =>
+      unknownOp(input, ['read', 'write']) ?? (input.op === 'write' ? missingMember(input, 'value') : undefined),
     isReadOnly: (input) => input.op === 'read',
-    stateKey: structuralKey,
+    stateKey: contentKey,
     supports: ({ input: written }, { input: read, output }) =>
       written.op === 'write' &&
       read.op === 'read' &&
       output !== undefined &&
-      structuralKey(written.value) === structuralKey(output),
+      contentKey(written.value) === contentKey(output),
     describeOperation(input, output) {
-      if (input.op === 'write') return `write(${structuralKey(input.value)})`;
-      return `read() → ${output === undefined ? '?' : structuralKey(output)}`;
+      if (input.op === 'write') return `write(${contentKey(input.value)})`;
+      return `read() → ${output === undefined ? '?' : contentKey(output)}`;
     },
-    describeState: structuralKey,
+    describeState: contentKey,
     asText: (input, output) =>
       input.op === 'write'
-        ? { op: 'put', text: structuralKey(input.value) }
-        : { op: 'get', text: output === undefined ? undefined : structuralKey(output) },
+        ? { op: 'put', text: contentKey(input.value) }
+        : { op: 'get', text: output === undefined ? undefined : contentKey(output) },
   };
 }

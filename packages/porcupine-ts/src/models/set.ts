@@ -1,4 +1,5 @@
-import { unknownOp } from './expect.ts';
+import { contentKey, isSameContent } from '../search/structural-key.ts';
+import { missingMember, unknownOp, wrongOutput } from './expect.ts';
 import { accept, type Model, reject } from './model.ts';
 
 type Element = string | number;
@@ -26,14 +27,17 @@ export const setModel: Model<boolean, SetInput, SetOutput> = {
     if (output === undefined || output === result) return accept(next);
     return reject(`the element is ${state ? '' : 'not '}in the set`);
   },
-  partitionKey: ({ element }) => element,
-  problemWith: (input) => unknownOp(input, ['add', 'remove', 'contains']),
+  partitionKey: ({ element }) => (typeof element === 'object' ? `<${contentKey(element)}>` : element),
+  problemWith: (input, output) =>
+    unknownOp(input, ['add', 'remove', 'contains']) ??
+    missingMember(input, 'element') ??
+    wrongOutput(output, 'boolean'),
   isReadOnly: ({ op }, output) => op === 'contains' || output === false,
   stateKey: Number,
   supports: ({ input: { op: cause, element: written } }, { input: { op, element }, output }) =>
-    written === element &&
+    isSameContent(written, element) &&
     (cause === 'add' || cause === 'remove') &&
     (op !== 'contains' || (cause === 'add') === output),
-  describeOperation: ({ op, element }, output) => `${op}(${JSON.stringify(element)}) → ${output ?? '?'}`,
+  describeOperation: ({ op, element }, output) => `${op}(${contentKey(element)}) → ${output ?? '?'}`,
   describeState: (state) => (state ? 'present' : 'absent'),
 };

@@ -38,7 +38,7 @@ export const versionedKvModel: Model<VersionedValue, VersionedKvInput, Versioned
   step(state, input, output) {
     if (input.op === 'get') {
       const { value, version } = (output ?? state) as VersionedValue;
-      if (version === state.version && value === state.value) return accept(state);
+      if (version === state.version && (version === 0 || value === state.value)) return accept(state);
       return reject(`the key has ${described(state)}`);
     }
     const answer = answerIn(state, input.version);
@@ -58,6 +58,7 @@ export const versionedKvModel: Model<VersionedValue, VersionedKvInput, Versioned
       ? undefined
       : `the output is ${shown(output)}; expected one of ${ANSWERS.join(', ')}`;
   },
+  needsOutput: () => true,
   partitionKey: (input) => input.key,
   isReadOnly: (input, output) => input.op === 'get' || output === 'ErrNoKey' || output === 'ErrVersion',
   stateKey: ({ value, version }) => `${version} ${value}`,

@@ -1,10 +1,28 @@
 /**
- * A text that is equal for two values exactly when they have the same structure: primitives, arrays, maps and sets (in
- * insertion order) and plain objects (in any order of properties).
+ * A text that is equal for two values exactly when they have the same structure: primitives, arrays, bytes, dates, maps and
+ * sets (in insertion order) and plain objects (in any order of properties).
  *
+ * Insertion order counts because a model may depend on it: the Map of an LRU cache says which entry goes next.
  * Functions, symbols and other objects are compared by identity.
  */
 export function structuralKey(value: unknown): string {
+  return keyOf(value, 'inserted');
+}
+
+/** `structuralKey` for values that are only stored and returned: the order within maps and sets does not count. */
+export function contentKey(value: unknown): string {
+  return keyOf(value, 'sorted');
+}
+
+/** True for values that are identical, or have the same content. */
+export function isSameContent(a: unknown, b: unknown): boolean {
+  if (typeof a === 'object' && typeof b === 'object') return a === b || contentKey(a) === contentKey(b);
+  return a === b || Object.is(a, b);
+}
+
+type EntryOrder = 'inserted' | 'sorted';
+
+function keyOf(value: unknown, order: EntryOrder): string {
   switch (typeof value) {
     case 'string':
       return JSON.stringify(value);
@@ -16,21 +34,32 @@ export function structuralKey(value: unknown): string {
     case 'undefined':
       return String(value);
     case 'object':
-      return value === null ? 'null' : objectKey(value);
+      return value === null ? 'null' : objectKey(value, order);
     default:
       return identity(value as object);
   }
 }
 
-function objectKey(value: object): string {
-  if (Array.isArray(value)) return `[${value.map(structuralKey).join()}]`;
-  if (value instanceof Map) return `Map[${[...value].map(structuralKey).join()}]`;
-  if (value instanceof Set) return `Set[${[...value].map(structuralKey).join()}]`;
+function objectKey(value: object, order: EntryOrder): string {
+  if (Array.isArray(value)) return `[${value.map((element) => keyOf(element, order)).join()}]`;
+  if (value instanceof Map || value instanceof Set) {
+    const entries = [...value].map((entry) => keyOf(entry, order));
+    return `${value instanceof Map ? 'Map' : 'Set'}[${(order === 'sorted' ? entries.sort() : entries).join()}]`;
+  }
+  if (value instanceof Date) return `Date(${value.toJSON()})`;
+  if (value instanceof ArrayBuffer) return `ArrayBuffer[${new Uint8Array(value).join()}]`;
+  if (value instanceof DataView)
+    return `DataView[${new Uint8Array(value.buffer, value.byteOffset, value.byteLength).join()}]`;
+  if (ArrayBuffer.isView(value)) {
+    // A Buffer has the tag of a Uint8Array, so the two are equal if their bytes are.
+    const elements = value as Uint8Array;
+    return `${elements[Symbol.toStringTag]}[${elements.join()}]`;
+  }
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype !== Object.prototype && prototype !== null) return identity(value);
   let key = '';
   for (const name of Object.keys(value).sort()) {
-    key += `${JSON.stringify(name)}:${structuralKey((value as Record<string, unknown>)[name])},`;
+    key += `${JSON.stringify(name)}:${keyOf((value as Record<string, unknown>)[name], order)},`;
   }
   return `{${key.slice(0, -1)}}`;
 }
