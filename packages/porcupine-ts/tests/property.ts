@@ -9,3 +9,6 @@ export function holds<T>(name: string, arbitrary: fc.Arbitrary<T>, runs: number,
   console.info(`${name}: ${numRuns} cases, PORCUPINE_SEED=${seed}`);
   fc.assert(fc.property(arbitrary, predicate), { seed, numRuns });
 }
+
+/** Seeds for a generator of its own, which is many times quicker than an arbitrary with as many choices. */
+export const seeds = fc.noShrink(fc.noBias(fc.integer()));

@@ -4,6 +4,7 @@ import type { Model } from '../src/index.ts';
 export function searched<State, Input, Output>({
   asText: _,
   asVersioned: __,
+  asQueue: ___,
   ...model
 }: Model<State, Input, Output>): Model<State, Input, Output> {
   return model;

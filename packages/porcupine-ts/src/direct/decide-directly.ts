@@ -5,11 +5,12 @@ import type { Decision } from './decision.ts';
 import { insertFree } from './insert-free.ts';
 import { observedBlocks } from './observed-blocks.ts';
 import { orderBlocks } from './order-blocks.ts';
+import { decideQueue } from './queue/decide-queue.ts';
 import { type TextHistory, textHistoryOf } from './text-history.ts';
 import { decideByVersions } from './versions/decide-by-versions.ts';
 
 /**
- * Decides a history of one text, or of one value with versions, without a search; undefined for other models.
+ * Decides a history of one text, one value with versions or one queue without a search; undefined for other models.
  *
  * A text takes O(n log n) plus the size of the outputs.
  * The texts in a get's value say which writes it shows. Where a text was written several times, the likeliest write is
@@ -21,7 +22,7 @@ export function decideDirectly<State, Input, Output>(
   partition: PartitionHistory<Input, Output>,
 ): Decision | undefined {
   const history = textHistoryOf(model, partition);
-  if (history === undefined) return decideByVersions(model, partition);
+  if (history === undefined) return decideByVersions(model, partition) ?? decideQueue(model, partition);
   const ordered = orderOf(history);
   if (!('rule' in ordered)) return { legal: true, order: insertFree(history, ordered) };
   if (!history.written.isAmbiguous) return { legal: false, finding: ordered };

@@ -46,8 +46,14 @@ function getsByHead(history: TextHistory): Map<number, number[]> | Finding {
 
 /** Of several puts of one text, the last one that was called before the get returned. */
 function likeliestHead({ callAt, returnAt }: TextHistory, get: number, puts: readonly number[]): number | undefined {
-  if (puts.length < 2) return puts[0];
-  return puts.findLast((put) => callAt[put]! <= returnAt[get]!) ?? puts[0];
+  let low = 1;
+  let high = puts.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (callAt[puts[middle]!]! <= returnAt[get]!) low = middle + 1;
+    else high = middle;
+  }
+  return puts[low - 1];
 }
 
 /** Of several appends of one text, the first one that no get has shown yet and that may be behind the block's put. */

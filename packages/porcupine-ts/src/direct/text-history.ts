@@ -22,7 +22,7 @@ export interface TextHistory {
 }
 
 /**
- * The partition as a text's history. Undefined when the model has no text, or when something was appended and the texts
+ * The partition as a text's history. Undefined when an operation has no text, or when something was appended and the texts
  * that were written do not all end with one character that occurs nowhere else in them, which cuts a value into its parts.
  */
 export function textHistoryOf<State, Input, Output>(
@@ -36,7 +36,9 @@ export function textHistoryOf<State, Input, Output>(
   const texts: string[] = [];
   for (let operation = 0; operation < count; operation++) {
     const { input, output } = operations[members[operation]!]!;
-    const { op, text } = model.asText(input, returnAt[operation] === Number.POSITIVE_INFINITY ? undefined : output);
+    const seen = model.asText(input, returnAt[operation] === Number.POSITIVE_INFINITY ? undefined : output);
+    if (seen === undefined) return undefined;
+    const { op, text } = seen;
     kinds.push(text === undefined || (op === 'append' && text === '') ? 'free' : op);
     texts.push(text ?? '');
   }

@@ -1,5 +1,5 @@
 import { shown } from '../history/read-times.ts';
-import { contentKey, isSameContent } from '../search/structural-key.ts';
+import { contentKey, isSameContent, mapKey } from '../search/structural-key.ts';
 import { missingMember, unknownOp } from './expect.ts';
 import { accept, type Model, reject } from './model.ts';
 
@@ -20,7 +20,7 @@ export function casRegisterModel<Value extends string | number | boolean | null 
     if (input.op === 'read' && 'value' in output) return output.value;
     return input.op === 'cas' && 'swapped' in output && output.swapped ? input.from : undefined;
   };
-  return {
+  const model: Model<Value, CasInput<Value>, CasOutput<Value>> = {
     name: 'cas-register',
     init: () => initial,
     step(state, input, output) {
@@ -42,7 +42,7 @@ export function casRegisterModel<Value extends string | number | boolean | null 
     needsOutput: (input) => input.op !== 'write',
     isReadOnly: (input, output) =>
       input.op === 'read' || (input.op === 'cas' && output !== undefined && 'swapped' in output && !output.swapped),
-    stateKey: (state) => (typeof state === 'number' ? state : contentKey(state)),
+    stateKey: mapKey,
     supports({ input: written, output: did }, { input, output }) {
       if (written.op === 'read' || (written.op === 'cas' && did !== undefined && 'swapped' in did && !did.swapped))
         return false;
@@ -65,7 +65,15 @@ export function casRegisterModel<Value extends string | number | boolean | null 
       }
     },
     describeState: contentKey,
+    asText(input, output) {
+      // A copy of this model with other rules needs the search, as a swap does.
+      if (input.op === 'cas' || this.step !== step || this.stateKey !== mapKey) return undefined;
+      if (input.op === 'write') return { op: 'put', text: String(mapKey(input.value)) };
+      return { op: 'get', text: output !== undefined && 'value' in output ? String(mapKey(output.value)) : undefined };
+    },
   };
+  const { step } = model;
+  return model;
 }
 
 function wrongShape(input: CasInput<unknown>, output: unknown): string | undefined {

@@ -17,6 +17,11 @@ export interface TextOperation {
   readonly text: string | undefined;
 }
 
+/** `item` is a key that is equal for equal items. A dequeue has null for an empty queue, and undefined for an unknown output. */
+export type QueueOperation =
+  | { readonly op: 'enqueue'; readonly item: string | number }
+  | { readonly op: 'dequeue'; readonly item: string | number | null | undefined };
+
 /**
  * An operation on a value whose version is 0 at first and grows by one with every write.
  *
@@ -71,9 +76,15 @@ export interface Model<State, Input, Output> {
   stateKeyAmong?(outputs: readonly (Output | undefined)[]): (state: State) => string | number;
   /**
    * For an object that is one text, or behaves like one: what an operation does to the text. The text of a state is its
-   * `stateKey`. Most histories of such an object are decided without a search.
+   * `stateKey`. Most histories of such an object are decided without a search. Undefined for an operation that does
+   * something else, which leaves its partition to the search.
    */
-  asText?(input: Input, output: Output | undefined): TextOperation;
+  asText?(input: Input, output: Output | undefined): TextOperation | undefined;
+  /**
+   * For a first-in, first-out queue that starts empty: what an operation does to it. Histories with distinct items are
+   * decided without a search. Undefined leaves the partition to the search.
+   */
+  asQueue?(input: Input, output: Output | undefined): QueueOperation | undefined;
   /**
    * For an object that counts its changes: what an operation says about the version. All histories of such an object are
    * decided without a search. Undefined for an operation that fits anywhere.

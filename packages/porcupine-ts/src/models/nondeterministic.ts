@@ -3,7 +3,7 @@ import { accept, type Model, reject, type StepContext } from './model.ts';
 
 /** A specification in which an operation may lead to one of several states, or start in one of several. */
 export interface NondeterministicModel<State, Input, Output>
-  extends Omit<Model<State, Input, Output>, 'init' | 'step' | 'stateKeyAmong' | 'asText'> {
+  extends Omit<Model<State, Input, Output>, 'init' | 'step' | 'stateKeyAmong' | 'asText' | 'asQueue'> {
   init(): readonly State[];
   /** Every state that may follow; none when the operation is illegal. `output: undefined` means unknown. */
   step(state: State, input: Input, output: Output | undefined, context: StepContext): readonly State[];

@@ -1,4 +1,4 @@
-import { contentKey, isSameContent } from '../search/structural-key.ts';
+import { contentKey, isSameContent, mapKey } from '../search/structural-key.ts';
 import { missingValue, unknownOp } from './expect.ts';
 import { accept, type Model, reject } from './model.ts';
 
@@ -38,4 +38,10 @@ export const queueModel: Model<readonly Item[], QueueInput, QueueOutput> = {
     return `dequeue() → ${output === undefined ? '?' : contentKey(output)}`;
   },
   describeState: contentKey,
+  asQueue(input, output) {
+    // A copy of this model with other rules, such as a bounded queue, needs the search.
+    if (this.step !== queueModel.step || this.init !== queueModel.init) return undefined;
+    if (input.op === 'enqueue') return { op: 'enqueue', item: mapKey(input.item) };
+    return { op: 'dequeue', item: output === undefined || output === null ? output : mapKey(output) };
+  },
 };

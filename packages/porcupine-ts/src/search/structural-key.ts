@@ -20,6 +20,11 @@ export function isSameContent(a: unknown, b: unknown): boolean {
   return a === b || Object.is(a, b);
 }
 
+/** A key for a Map, which takes two such keys as equal exactly when `isSameContent` holds. */
+export function mapKey(value: unknown): string | number {
+  return typeof value === 'number' ? value : contentKey(value);
+}
+
 type EntryOrder = 'inserted' | 'sorted';
 
 function keyOf(value: unknown, order: EntryOrder): string {
