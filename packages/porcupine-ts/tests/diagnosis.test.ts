@@ -38,11 +38,11 @@ describe('what a student reads about an illegal key-value history', () => {
   test('phantom', () => {
     client = 0;
     expect(explained([put('a.', 0, 1), get('b.', 2, 3)])).toMatchInlineSnapshot(`
-      "not linearizable (phantom): get("k") → "b." by client 2 [2, 3] returned "b.", which nobody wrote
+      "not linearizable (phantom): get("k") → "b." by client 2 [2, 3] returned "b.", which nobody had written
       partition  k
       witness    get("k") → "b." by client 2 [2, 3]
       first bad  return of get("k") → "b." by client 2 [2, 3]
-      before it  the state was "a.""
+      before it  the state could be "a.""
     `);
   });
   test('torn', () => {
@@ -52,7 +52,7 @@ describe('what a student reads about an illegal key-value history', () => {
       partition  k
       witness    get("k") → "hel" by client 2 [2, 3]
       first bad  return of get("k") → "hel" by client 2 [2, 3]
-      before it  the state was "hello.""
+      before it  the state could be "hello.""
     `);
   });
   test('future-read', () => {
@@ -63,7 +63,7 @@ describe('what a student reads about an illegal key-value history', () => {
       witness    append("k", "a.") by client 1 [0, 1]
                  get("k") → "a.b." by client 2 [2, 3]
       first bad  return of get("k") → "a.b." by client 2 [2, 3]
-      before it  the state was "a.""
+      before it  the state could be "a.""
     `);
   });
   test('dup', () => {
@@ -75,7 +75,7 @@ describe('what a student reads about an illegal key-value history', () => {
                  append("k", "b.") by client 2 [2, 3]
                  get("k") → "a.b.a." by client 3 [4, 5]
       first bad  return of get("k") → "a.b.a." by client 3 [4, 5]
-      before it  the state was "a.b.""
+      before it  the state could be "a.b.""
     `);
   });
   test('fork', () => {
@@ -90,7 +90,7 @@ describe('what a student reads about an illegal key-value history', () => {
                  get("k") → "a.b." by client 3 [10, 11]
                  get("k") → "b.a." by client 4 [10, 11]
       first bad  return of get("k") → "b.a." by client 4 [10, 11]
-      before it  the state was "a.b.""
+      before it  the state could be "a.b.""
     `);
   });
   test('put-inside', () => {
@@ -102,7 +102,7 @@ describe('what a student reads about an illegal key-value history', () => {
                  put("k", "b.") by client 2 [2, 3]
                  get("k") → "a.b." by client 3 [4, 5]
       first bad  return of get("k") → "a.b." by client 3 [4, 5]
-      before it  the state was "b.""
+      before it  the state could be "b.""
     `);
   });
   test('order-append', () => {
@@ -114,7 +114,7 @@ describe('what a student reads about an illegal key-value history', () => {
                  append("k", "b.") by client 2 [2, 3]
                  get("k") → "b.a." by client 3 [4, 5]
       first bad  return of get("k") → "b.a." by client 3 [4, 5]
-      before it  the state was "a.b.""
+      before it  the state could be "a.b.""
     `);
   });
   test('order-read', () => {
@@ -126,7 +126,7 @@ describe('what a student reads about an illegal key-value history', () => {
                  get("k") → "a." by client 2 [1, 2]
                  get("k") → "" by client 3 [3, 4]
       first bad  return of get("k") → "" by client 3 [3, 4]
-      before it  the state was "a.""
+      before it  the state could be "a.""
     `);
   });
   test('stale-read', () => {
@@ -138,7 +138,7 @@ describe('what a student reads about an illegal key-value history', () => {
                  put("k", "b.") by client 2 [2, 3]
                  get("k") → "a." by client 3 [4, 5]
       first bad  return of get("k") → "a." by client 3 [4, 5]
-      before it  the state was "b.""
+      before it  the state could be "b.""
     `);
   });
   test('lost-append', () => {
@@ -150,14 +150,14 @@ describe('what a student reads about an illegal key-value history', () => {
                  append("k", "b.") by client 2 [2, 3]
                  get("k") → "a." by client 3 [4, 5]
       first bad  return of get("k") → "a." by client 3 [4, 5]
-      before it  the state was "a.b.""
+      before it  the state could be "a.b.""
     `);
   });
   test('stale-read, of a value that another get had seen replaced', () => {
     client = 0;
     const operations = [put('a.', 0, 9), put('b.', 0, 9), get('a.', 1, 2), get('b.', 3, 4), get('a.', 5, 6)];
     expect(explained(operations)).toMatchInlineSnapshot(`
-      "not linearizable (stale-read): get("k") → "a." by client 5 [5, 6] returned the value of put("k", "a.") by client 1 [0, 9] (in place since get("k") → "a." by client 3 [1, 2]), but get("k") → "b." by client 4 [3, 4] had already returned a newer one before that get was called
+      "not linearizable (stale-read): get("k") → "a." by client 5 [5, 6] returned the value of put("k", "a.") by client 1 [0, 9] (written before get("k") → "a." by client 3 [1, 2] returned), but get("k") → "b." by client 4 [3, 4] had already returned a newer one before that get was called
       partition  k
       witness    put("k", "a.") by client 1 [0, 9]
                  put("k", "b.") by client 2 [0, 9]
@@ -165,7 +165,7 @@ describe('what a student reads about an illegal key-value history', () => {
                  get("k") → "b." by client 4 [3, 4]
                  get("k") → "a." by client 5 [5, 6]
       first bad  return of get("k") → "a." by client 5 [5, 6]
-      before it  the state was "b.""
+      before it  the state could be "b.""
     `);
   });
   test('interleaved-epochs', () => {
@@ -182,21 +182,21 @@ describe('what a student reads about an illegal key-value history', () => {
                  get("k") → "a." by client 3 [5, 6]
                  get("k") → "b." by client 4 [5, 6]
       first bad  return of get("k") → "b." by client 4 [5, 6]
-      before it  the state was "a.""
+      before it  the state could be "a.""
     `);
   });
   test('enclosed', () => {
     client = 0;
     const operations = [append('a.', 0, 1), put('b.', 2, 3), append('c.', 4, 5), get('a.c.', 4, 6)];
     expect(explained(operations)).toMatchInlineSnapshot(`
-      "not linearizable (enclosed): put("k", "b.") by client 2 [2, 3] was called and returned while another value was in place, seen before it and extended after it by append("k", "c.") by client 3 [4, 5]: the put had no effect
+      "not linearizable (enclosed): put("k", "b.") by client 2 [2, 3] was acknowledged before append("k", "c.") by client 3 [4, 5] was called, but get("k") → "a.c." by client 4 [4, 6] shows that append on top of a value from before the put
       partition  k
       witness    append("k", "a.") by client 1 [0, 1]
                  put("k", "b.") by client 2 [2, 3]
                  append("k", "c.") by client 3 [4, 5]
                  get("k") → "a.c." by client 4 [4, 6]
       first bad  return of get("k") → "a.c." by client 4 [4, 6]
-      before it  the state was "b.c.""
+      before it  the state could be "b.c.""
     `);
   });
 });
@@ -215,11 +215,11 @@ describe('what search says about a register with compare-and-swap', () => {
   test('two swaps of one value cannot both succeed', () => {
     const operations = [swap(0, 1, true, 0, 5), { ...swap(0, 2, true, 1, 6), clientId: 2 }];
     expect(explain(model, operations, checkOperations(model, operations))).toMatchInlineSnapshot(`
-      "not linearizable (no-order): cas(0, 2) → ok by client 2 [1, 6] fits in no order of the operations; just before it returned, the state was 1
+      "not linearizable (no-order): cas(0, 2) → ok by client 2 [1, 6] fits in no order of the operations; just before it returned, the state could be 1
       witness    cas(0, 1) → ok by client 1 [0, 5]
                  cas(0, 2) → ok by client 2 [1, 6]
       first bad  return of cas(0, 2) → ok by client 2 [1, 6]
-      before it  the state was 1 (the value is 1, so the swap fails)"
+      before it  the state could be 1 (the value is 1, so the swap fails)"
     `);
   });
   test('a pending swap may explain a read, and does not have to have happened', () => {

@@ -23,6 +23,9 @@ const LOST: Explanation = {
   expected: 'every get reflects the writes that completed before it was called',
 };
 
+/** No later get tells whether the write is gone, or whether this get was stale. */
+const MISSED: Explanation = { ...LOST, message: 'a get missed an acknowledged write' };
+
 const STALE: Explanation = {
   property: freshReads,
   message: 'a get returned a stale value',
@@ -83,8 +86,11 @@ function explain(operations: readonly KvOperation[], { anomaly, culprits }: NotL
       return LOST;
     case 'stale-read':
     case 'order-read':
-    case 'lost-append':
-      return (isLostForGood(operations, culprits) ?? anomaly === 'lost-append') ? LOST : STALE;
+    case 'lost-append': {
+      const isLost = isLostForGood(operations, culprits);
+      if (isLost === undefined && anomaly === 'lost-append') return MISSED;
+      return isLost ? LOST : STALE;
+    }
     case 'fork':
       return isLostBetween(operations, culprits) ? LOST : NO_ORDER;
     case 'phantom':

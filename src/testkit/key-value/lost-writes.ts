@@ -25,7 +25,14 @@ export function isLostForGood(operations: readonly KvOperation[], culprits: read
     ({ input, callAt, returnAt = Number.POSITIVE_INFINITY }) =>
       input.op === 'get' && callAt > (missing.returnAt as number) && returnAt < nextPut,
   );
-  if (evidence.length === 0 || later.length === 0) return undefined;
+  if (evidence.length === 0) return undefined;
+  if (later.length === 0) {
+    // An old value has no append that began after the operation that it lacks.
+    const missedAt = Math.min(...evidence.map(({ returnAt = Number.POSITIVE_INFINITY }) => returnAt));
+    return (
+      ofKey.some((each) => each.input.op === 'append' && each.callAt > missedAt && shows(missing, each)) || undefined
+    );
+  }
   return !later.some((get) => evidence.every((operation) => shows(get, operation)));
 }
 
@@ -39,7 +46,22 @@ export function isLostBetween(operations: readonly KvOperation[], culprits: read
   const [earlier, later] = culprits.slice(-2).sort((a, b) => at(a).callAt - at(b).callAt);
   if (earlier === undefined || later === undefined) return false;
   const isOneAfterTheOther = (at(earlier).returnAt ?? Number.POSITIVE_INFINITY) < at(later).callAt;
-  return isOneAfterTheOther && (isLostForGood(operations, [earlier, later]) ?? true);
+  return (
+    isOneAfterTheOther &&
+    lacksWrite(operations, at(earlier), at(later)) &&
+    (isLostForGood(operations, [earlier, later]) ?? true)
+  );
+}
+
+/** Does the later get lack a write that the earlier one shows, without a put that can have replaced it? */
+function lacksWrite(operations: readonly KvOperation[], earlier: KvOperation, later: KvOperation): boolean {
+  const writes = operations.filter(({ input }) => input.op !== 'get' && input.key === later.input.key);
+  const isReplacement = (put: KvOperation) =>
+    put.input.op === 'put' &&
+    (put.returnAt ?? Number.POSITIVE_INFINITY) >= earlier.callAt &&
+    shows(later, put) &&
+    !shows(earlier, put);
+  return writes.some((write) => shows(earlier, write) && !shows(later, write)) && !writes.some(isReplacement);
 }
 
 function shows({ output = '' }: KvOperation, { input, output: seen = '' }: KvOperation): boolean {

@@ -68,3 +68,16 @@ test('gets that disagree: what the first one showed is gone, or comes back', () 
 test('a value that nobody wrote is not called stale', () => {
   expect(oneAfterTheOther('put a;', 'get z;')).toMatchObject({ property: 'whole values' });
 });
+
+test.each([
+  ['put a;, append b;, get a;b;, get b;', 'an acknowledged write was lost'],
+  ['put a;, append b;, get b;', 'an acknowledged write was lost'],
+  ['append a;, append b;, get b;', 'an acknowledged write was lost'],
+  ['append a;, append b;, get a;', 'a get missed an acknowledged write'],
+  ['append a;, get a;, put b;, get b;a;', 'an append took effect twice'],
+  ['put, append a;, get a;a;', 'an append took effect twice'],
+  ['append a;, append b;, get a;b;, get b;a;', 'the history of the clients’ operations is not linearizable'],
+  ['append a, append b, get abb', 'the history of the clients’ operations is not linearizable'],
+])('the heading claims only what the history shows: %s', (steps, message) => {
+  expect(oneAfterTheOther(...steps.split(', '))).toMatchObject({ message });
+});

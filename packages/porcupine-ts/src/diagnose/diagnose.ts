@@ -34,7 +34,8 @@ export function diagnose<State, Input, Output>(
     within: calledBefore(partition, first),
     maxMemoryBytes,
   });
-  const found = direct ?? (first === undefined ? undefined : noOrder(model, partition, first, witness));
+  const found =
+    direct ?? (first === undefined ? undefined : noOrder(model, partition, first, { witness, maxMemoryBytes }));
   const event = first === undefined ? undefined : operations[index(first.operation)]!;
   return {
     reason: found && {

@@ -48,10 +48,9 @@ function describeVerdict<State, Input, Output>(
     lines.push(`first bad  ${first.kind} of ${labelOperation(model, operations[first.operation]!)}`);
   for (const [place, { state, because }] of (survivors ?? []).slice(0, SURVIVORS_SHOWN_MAX).entries()) {
     const why = because === undefined || because.endsWith(state) ? '' : ` (${because})`;
-    lines.push(`${place === 0 ? 'before it  ' : '        or '}the state was ${state}${why}`);
+    lines.push(`${place === 0 ? 'before it  ' : '        or '}the state could be ${state}${why}`);
   }
-  const more = (survivors?.length ?? 0) - SURVIVORS_SHOWN_MAX;
-  if (more > 0) lines.push(`           and ${more} more`);
+  if ((survivors?.length ?? 0) > SURVIVORS_SHOWN_MAX) lines.push('           and others');
   return lines.join('\n');
 }
 

@@ -74,10 +74,13 @@ function search<State, Input, Output>(
   const tried = new Search(partition, transitions, budget);
   if (tried.advance(steps) !== 'illegal') return undefined;
   const culprit = tried.culprit();
+  const operation = whole.members.indexOf(partition.members[culprit]!);
+  // A merged state stands for many, and the object may never have been in the one that it would be described by.
+  if (merged && model.stateKeyAmong !== undefined) return { operation, survivors: undefined };
   const survivors = tried.survivors(SURVIVORS_MAX).map(({ state, applied }) => ({
     state: transitions.describeState(state),
     applied: applied.map((operation) => partition.members[operation]!),
     because: transitions.reason(state, culprit),
   }));
-  return { operation: whole.members.indexOf(partition.members[culprit]!), survivors };
+  return { operation, survivors };
 }

@@ -8,13 +8,18 @@ function finding(rule: Rule, culprits: readonly number[], sentence: (label: Labe
 
 /** A get shows something at `at` that nobody wrote. */
 export function phantomOrTorn(history: TextHistory, get: number, at: number): Finding {
-  if (!history.isText) return finding('phantom', [get], (label) => `${label(get)} returned a value that nobody wrote`);
+  if (!history.isText)
+    return finding('phantom', [get], (label) => `${label(get)} returned a value that nobody had written`);
   const rest = history.texts[get]!.slice(at);
   const where = at === 0 ? '' : ` behind its first ${at} characters`;
   if (history.written.isFragment(rest)) {
     return finding('torn', [get], (label) => `${label(get)} returned only a part of a written value${where}`);
   }
-  return finding('phantom', [get], (label) => `${label(get)} returned ${quote(rest)}${where}, which nobody wrote`);
+  return finding(
+    'phantom',
+    [get],
+    (label) => `${label(get)} returned ${quote(rest)}${where}, which nobody had written`,
+  );
 }
 
 /** Two gets that begin with one put differ before the shorter one ends, or the shorter one ends within a text. */
@@ -49,14 +54,47 @@ export function putInside({ texts, count }: TextHistory, get: number, put: numbe
   );
 }
 
-/** A text is shown more often than it was appended. */
-export function duplicated({ texts }: TextHistory, appends: readonly number[], get: number): Finding {
-  const [append] = appends as readonly [number];
-  return finding('dup', [...appends, get], (label) => {
-    if (appends.length === 1) return `${label(append)} took effect more than once: ${label(get)} shows it again`;
-    const often = `${quote(texts[append]!)} was appended ${appends.length} times`;
-    return `${often}, but gets show it more often: ${label(get)} shows it again`;
-  });
+/** A get's value has the text of an append a second time. */
+export function duplicated(append: number, get: number): Finding {
+  return finding(
+    'dup',
+    [append, get],
+    (label) => `${label(append)} took effect more than once: ${label(get)} shows it again`,
+  );
+}
+
+/** A get, and the put with whose text its value begins. */
+export interface Sighting {
+  readonly head: number;
+  readonly get: number;
+}
+
+/**
+ * Two gets show one append behind different puts. It took effect twice if the second put was called after the first get
+ * had returned. Otherwise the history does not tell: `"a;b;"` followed by `"b;"` may just have lost its beginning.
+ */
+export function shownBehindTwoPuts(
+  { callAt, returnAt }: TextHistory,
+  append: number,
+  sightings: readonly [Sighting, Sighting],
+): Finding {
+  const [a, b] = sightings;
+  const [first, second] = returnAt[a.get]! <= returnAt[b.get]! ? [a, b] : [b, a];
+  if (returnAt[first.get]! < callAt[second.head]!) {
+    return finding(
+      'dup',
+      [append, second.get],
+      (label) =>
+        `${label(append)} took effect more than once: ${label(first.get)} had shown it before ${label(second.head)} was called, ` +
+        `and ${label(second.get)} shows it again behind that put`,
+    );
+  }
+  return finding(
+    'fork',
+    [append, first.get, second.get],
+    (label) =>
+      `two gets disagree on what came before ${label(append)}: ${label(first.get)} and ${label(second.get)} show it behind different beginnings`,
+  );
 }
 
 /**
@@ -103,46 +141,46 @@ export function outOfOrder(
 
 /** Block `a` runs forward and must come before `b`, and `b` must come before `a`. */
 export function blocksClash(history: TextHistory, a: Block, b: Block): Finding {
-  const { kinds, count, callAt, returnAt } = history;
+  const { kinds, texts, count, callAt, returnAt } = history;
   const isInside = returnAt[b.head]! < a.maxCall && callAt[b.head]! > a.minReturn;
   // What happened inside another value's time is enough by itself; otherwise both ends of both values are needed.
   const inner = isInside ? [b.head] : [b.head, b.returned, b.called];
   const culprits = [...new Set([a.head, a.returned, ...inner, a.called])].filter((operation) => operation !== count);
+  const older = (label: Label): string => (a.head === count ? 'the initial value' : `the value of ${label(a.head)}`);
   const since = (label: Label): string =>
-    a.returned === count || a.returned === a.head ? '' : ` (in place since ${label(a.returned)})`;
+    a.returned === a.head ? '' : ` (written before ${label(a.returned)} returned)`;
   if (kinds[a.called] === 'get' && isInside && kinds[b.head] === 'append') {
     return finding(
       'lost-append',
       culprits,
       (label) =>
-        `${label(b.head)} was acknowledged before ${label(a.called)} was called, but that get's value` +
-        `${since(label)} lacks it`,
+        `${label(b.head)} was acknowledged before ${label(a.called)} was called, but that get's value lacks it`,
     );
   }
-  const isBackward = b.maxCall <= b.minReturn;
-  if (kinds[a.called] === 'get' && (isInside || (isBackward && kinds[b.returned] === 'get'))) {
-    const old = (label: Label): string => (a.head === count ? 'the initial value' : `the value of ${label(a.head)}`);
+  // The value of `b` is the newer one only if it was written or read after that of `a` was in place.
+  const isNewer = b.maxCall <= b.minReturn && Math.max(callAt[b.head]!, callAt[b.returned]!) > a.minReturn;
+  if (kinds[a.called] === 'get' && (isInside || (isNewer && kinds[b.returned] === 'get'))) {
+    const verb = texts[a.called] === texts[a.head] ? 'returned' : 'builds on';
     const how = isInside ? 'had replaced it' : 'had already returned a newer one';
     const newer = isInside ? b.head : b.returned;
     return finding(
       'stale-read',
       culprits,
       (label) =>
-        `${label(a.called)} returned ${old(label)}${since(label)}, but ` +
-        `${label(newer)} ${how} before that get was called`,
+        `${label(a.called)} ${verb} ${older(label)}${since(label)}, but ` +
+        `${label(newer)} ${how} before that ${history.isText ? 'get' : 'read'} was called`,
     );
   }
   if (isInside) {
-    const what = kinds[b.head] === 'put' ? 'put' : 'append';
+    const get = a.operations.slice(a.operations.indexOf(a.called)).find((operation) => kinds[operation] === 'get')!;
+    const how = kinds[b.head] === 'put' ? 'on top of a value from before the put' : 'without the earlier one';
     return finding(
       'enclosed',
-      culprits,
+      [...culprits, get],
       (label) =>
-        `${label(b.head)} was called and returned while another value was in place, seen before it` +
-        `${since(label)} and extended after it by ${label(a.called)}: the ${what} had no effect`,
+        `${label(b.head)} was acknowledged before ${label(a.called)} was called, but ${label(get)} shows that append ${how}`,
     );
   }
-  const older = a.head === count ? () => 'the initial value' : (label: Label) => `the value of ${label(a.head)}`;
   return finding(
     'interleaved-epochs',
     culprits,

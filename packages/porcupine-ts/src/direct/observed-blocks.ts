@@ -1,6 +1,14 @@
 import type { Finding } from '../verdict/finding.ts';
 import type { Block } from './block.ts';
-import { duplicated, forkOrTorn, outOfOrder, phantomOrTorn, putInside } from './findings.ts';
+import {
+  duplicated,
+  forkOrTorn,
+  outOfOrder,
+  phantomOrTorn,
+  putInside,
+  type Sighting,
+  shownBehindTwoPuts,
+} from './findings.ts';
 import type { TextHistory } from './text-history.ts';
 
 /** The blocks of a history; a finding when what the gets show contradicts itself, or real time within a block. */
@@ -10,8 +18,8 @@ export function observedBlocks(history: TextHistory): Block[] | Finding {
   if ('rule' in gets) return gets;
   const isShown = new Uint8Array(count + 1);
   const blocks: Block[] = [];
-  for (const [head, shownBy] of gets) {
-    const operations = operationsOf(history, head, shownBy, isShown);
+  for (const head of gets.keys()) {
+    const operations = operationsOf(history, head, gets, isShown);
     if ('rule' in operations) return operations;
     const block = blockOf(history, operations);
     if ('rule' in block) return block;
@@ -72,10 +80,11 @@ function likeliestAppend(
 function operationsOf(
   history: TextHistory,
   head: number,
-  gets: readonly number[],
+  getsOf: ReadonlyMap<number, readonly number[]>,
   isShown: Uint8Array,
 ): number[] | Finding {
   const { texts, written } = history;
+  const gets = getsOf.get(head)!;
   const start = texts[head]!.length;
   const longest = gets.reduce((best, get) => (texts[get]!.length > texts[best]!.length ? get : best));
   const whole = texts[longest]!;
@@ -88,7 +97,11 @@ function operationsOf(
       return put === undefined ? phantomOrTorn(history, longest, at) : putInside(history, longest, put);
     }
     const append = likeliestAppend(history, head, alike, isShown);
-    if (append === undefined) return duplicated(history, alike, longest);
+    if (append === undefined) {
+      const shown = alike[0]!;
+      if (appends.includes(shown)) return duplicated(shown, longest);
+      return shownBehindTwoPuts(history, shown, firstSightings(history, getsOf, shown));
+    }
     isShown[append] = 1;
     appends.push(append);
     at += texts[append]!.length;
@@ -108,6 +121,23 @@ function operationsOf(
     operations.push(append, ...endingAt.get(at)!);
   }
   return operations;
+}
+
+/** For the first two puts behind which an append is shown, the get that returned it first. */
+function firstSightings(
+  { texts, returnAt }: TextHistory,
+  getsOf: ReadonlyMap<number, readonly number[]>,
+  append: number,
+): [Sighting, Sighting] {
+  const text = texts[append]!;
+  // The terminator before the text tells "1;" from "11;".
+  const shows = (get: number): boolean => texts[get]!.startsWith(text) || texts[get]!.includes(text.at(-1) + text);
+  const sightings = [...getsOf].flatMap(([head, gets]) => {
+    const [get] = gets.filter(shows).sort((a, b) => returnAt[a]! - returnAt[b]!);
+    return get === undefined ? [] : [{ head, get }];
+  });
+  // If the text was appended several times, one put may have all sightings. Such a finding is never reported.
+  return [sightings[0]!, sightings[1] ?? sightings[0]!];
 }
 
 /** Operations in their order as a block; a finding when one had returned before one ahead of it was called. */

@@ -47,7 +47,9 @@ export function textHistoryOf<State, Input, Output>(
   texts.push(String(model.stateKey?.(initial)));
   const terminator = texts[kinds.indexOf('append')]?.at(-1);
   const written = new WrittenTexts(terminator);
-  written.add('put', texts[count]!, count);
+  // Many tests begin with a put of the initial value. Nobody can see the value before it, so the text is not ambiguous.
+  const isRewritten = kinds[0] === 'put' && texts[0] === texts[count] && returnAt[0]! < callAt[1]!;
+  if (!isRewritten) written.add('put', texts[count]!, count);
   for (let write = 0; write < count; write++) {
     const [kind, text] = [kinds[write]!, texts[write]!];
     if (kind !== 'put' && kind !== 'append') continue;

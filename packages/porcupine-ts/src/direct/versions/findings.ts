@@ -43,10 +43,10 @@ export function nobodyWrote(
       (!isNext || operation.value === shown.value),
   );
   if (refused >= 0) {
-    return finding(
-      'hidden-write',
-      [refused, shownBy],
-      (label) => `${label(refused)} was refused, but took effect: ${label(shownBy)} shows that`,
+    return finding('hidden-write', [refused, shownBy], (label) =>
+      isNext
+        ? `${label(refused)} was refused, but took effect: ${label(shownBy)} shows that`
+        : `${label(shownBy)} needs a version above ${version}, but ${label(refused)} was refused, and no other put had replaced that version`,
     );
   }
   return finding('phantom', [shownBy], (label) =>
@@ -90,11 +90,10 @@ export function outOfOrder(
       (label) => `${label(earlier)} shows what ${label(later)} wrote, but had returned before that was called`,
     );
   }
-  return finding(
-    'order-append',
-    culprits,
-    (label) =>
-      `${label(later)} replaced a version that was gone: ${label(earlier)} had shown that before that put was called`,
+  return finding('order-append', culprits, (label) =>
+    after.kind === 'write'
+      ? `${label(later)} replaced a version that was gone: ${label(earlier)} had shown that before that put was called`
+      : `${label(earlier)} had returned before ${label(later)} was called, but the versions allow only the opposite order`,
   );
 }
 
