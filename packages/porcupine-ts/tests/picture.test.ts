@@ -51,6 +51,17 @@ describe('the picture as text', () => {
     expect(html.split('</script>')).toHaveLength(3);
     expect(html).not.toContain('<img');
   });
+  test('a history that is too long to draw keeps its witness', () => {
+    const long = Array.from({ length: 21_000 }, (_, i) => ({
+      ...operations[2]!,
+      callAt: 20 + 2 * i,
+      returnAt: 21 + 2 * i,
+    }));
+    const history = [operations[0]!, ...long, { ...operations[1]!, callAt: 50_000, returnAt: 50_001 }];
+    const verdict = checkOperations(kvModel, history);
+    const text = visualize(kvModel, history, verdict);
+    expect(verdict.witness?.map((id) => text.includes(`{"id":${id},`))).toEqual([true, true, true]);
+  });
   test('it names no address and is the same every time', () => {
     expect(html.replaceAll('src=x', '').match(/(src|href)=|@import|url\((?!#)/g)).toBeNull();
     expect(
@@ -87,7 +98,6 @@ describe.skipIf(!existsSync(CHROMIUM))('the picture in a browser', () => {
   });
 
   const operation = (id: number) => page.locator(`[data-operation="${id}"]`);
-  // The box: the text of a short bar is cut off, but still counts for the middle of the whole.
   const box = (id: number) => operation(id).locator('> rect');
   const tooltip = () => page.locator('#tooltip');
 
@@ -99,6 +109,13 @@ describe.skipIf(!existsSync(CHROMIUM))('the picture in a browser', () => {
     expect(await page.locator('.point.valid').count()).toBeGreaterThan(1);
     expect(await page.locator('.point.invalid').count()).toBe(1);
     expect(await operation(3).getAttribute('class')).toContain('pending');
+  });
+
+  test('every label fits into its bar, and the culprit is not faded', async () => {
+    const spareWidths = await page.evaluate<number[]>(`[...document.querySelectorAll('g[tabindex]:not([hidden])')]
+      .map(({ children: [box, label] }) => box.getBoundingClientRect().right - label.getBoundingClientRect().right)`);
+    expect(spareWidths.map(Math.sign)).toEqual(Array(7).fill(1));
+    expect(await page.evaluate('getComputedStyle(document.querySelector(".error")).opacity')).toBe('1');
   });
 
   test('nothing in the data runs, fails or loads anything', async () => {
@@ -135,6 +152,7 @@ describe.skipIf(!existsSync(CHROMIUM))('the picture in a browser', () => {
     await narrow.goto(page.url());
     expect(await narrow.evaluate('document.getElementById("view").scrollLeft')).toBeGreaterThan(0);
     expect((await narrow.locator('.error > rect').boundingBox())?.x).toBeLessThan(240);
+    expect((await narrow.locator('#names').boundingBox())?.x).toBe(0);
     await narrow.close();
   });
 
@@ -160,5 +178,7 @@ describe.skipIf(!existsSync(CHROMIUM))('the picture in a browser', () => {
     expect(await page.locator('.operation:not([hidden])').count()).toBe(5);
     await page.locator('#partition').selectOption('');
     expect(await page.locator('.operation:not([hidden])').count()).toBe(6);
+    // The pending put of the same client is still open.
+    expect((await box(5).boundingBox())!.y).toBeGreaterThan((await box(3).boundingBox())!.y);
   });
 });

@@ -45,7 +45,6 @@ export interface PictureData {
   readonly firstError: number | undefined;
   readonly survivors: readonly string[];
   readonly lanes: readonly string[];
-  readonly ranks: number;
   readonly partitions: readonly DrawnPartition[];
   readonly annotations: readonly (Omit<Annotation, 'clientId' | 'tag'> & {
     readonly lane: number;
@@ -68,7 +67,7 @@ export function pictureData<State, Input, Output>(
   checked.sort((a, b) => rankOfOutcome[a.verdict.outcome] - rankOfOutcome[b.verdict.outcome]);
   let left = OPERATIONS_MAX;
   const chosen = checked.map(({ partition }) => {
-    const members = Array.from(partition.members).slice(0, left);
+    const members = drawnMembers(partition.members, verdict, left);
     left -= members.length;
     return members;
   });
@@ -140,7 +139,6 @@ export function pictureData<State, Input, Output>(
       because === undefined ? state : `${state}: ${because}`,
     ),
     lanes,
-    ranks: rankOf.size,
     partitions,
     annotations: annotations.map(({ clientId, tag, start, end, ...rest }) => ({
       ...rest,
@@ -151,6 +149,16 @@ export function pictureData<State, Input, Output>(
     })),
     omitted: operations.length - shown.length,
   };
+}
+
+/** Up to `limit` operations of a partition: its witness, and those around its first error, or else its first ones. */
+function drawnMembers(members: Int32Array, { witness, firstIllegalEvent }: Verdict, limit: number): number[] {
+  if (members.length <= limit) return Array.from(members);
+  const error = members.indexOf(firstIllegalEvent?.operation ?? -1);
+  const needed = new Set(witness?.slice(0, limit >> 1).filter((id) => members.includes(id)));
+  const room = limit - needed.size;
+  const from = Math.max(0, Math.min(error - (room >> 1), members.length - room));
+  return Array.from(members).filter((id, place) => needed.has(id) || (place >= from && place < from + room));
 }
 
 function laneOfClient(clientId: string | number): string {

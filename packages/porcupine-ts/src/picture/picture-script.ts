@@ -1,3 +1,5 @@
+import { layoutScript } from './layout-script.ts';
+
 /**
  * The picture's script, plain JavaScript without imports. It builds everything with DOM calls and `textContent`, so that
  * data is never parsed as markup.
@@ -5,20 +7,19 @@
 export const pictureScript = `'use strict';
 (() => {
   const data = JSON.parse(document.getElementById('data').textContent);
-  const STEP = 34, LANE = 34, BAR = 22, LEFT = 110, TOP = 12, POINT_GAP = 4;
-  const width = LEFT + (data.ranks + 2) * STEP;
-  const height = TOP + data.lanes.length * LANE + 20;
-  const xOf = (rank) => LEFT + rank * STEP;
-  const yOf = (lane) => TOP + lane * LANE;
-
+  const PADDING = 7, POINT_GAP = 4, LABEL_LENGTH_MAX = 200;
+${layoutScript}
   function html(name, properties, ...children) {
     const element = Object.assign(document.createElement(name), properties);
     element.append(...children);
     return element;
   }
+  function setAttributes(element, attributes) {
+    for (const key of Object.keys(attributes)) element.setAttribute(key, attributes[key]);
+  }
   function svg(name, attributes, ...children) {
     const element = document.createElementNS('http://www.w3.org/2000/svg', name);
-    for (const key of Object.keys(attributes)) element.setAttribute(key, attributes[key]);
+    setAttributes(element, attributes);
     element.append(...children);
     return element;
   }
@@ -36,33 +37,64 @@ export const pictureScript = `'use strict';
   if (data.omitted > 0) header.append(html('p', { id: 'omitted', textContent: data.omitted + ' operations are not drawn' }));
   header.append(controls);
 
-  const drawing = svg('svg', { width, height, id: 'drawing' });
-  const view = html('div', { id: 'view' }, drawing);
+  // The order is drawn behind the bars, so that it crosses no label.
+  const overlay = svg('g', { id: 'overlay', 'pointer-events': 'none' });
+  const laneLines = svg('g', {});
+  const drawing = svg('svg', { id: 'drawing' }, laneLines, overlay);
+  const laneNames = svg('svg', { id: 'names' });
+  const view = html('div', { id: 'view' }, html('div', { id: 'sheet' }, laneNames, drawing));
   const tooltip = html('div', { id: 'tooltip', hidden: true });
   document.body.append(header, view, tooltip);
   document.documentElement.style.setProperty('--head', header.offsetHeight + 'px');
 
-  data.lanes.forEach((name, lane) => {
-    drawing.append(
-      svg('line', { class: 'lane', x1: LEFT, x2: width, y1: yOf(lane) + LANE - 4, y2: yOf(lane) + LANE - 4 }),
-      svg('text', { class: 'lane-name', x: 8, y: yOf(lane) + 17 }, name));
-  });
+  const ruler = document.createElement('canvas').getContext('2d');
+  const { fontSize, fontFamily } = getComputedStyle(drawing);
+  ruler.font = fontSize + ' ' + fontFamily;
+  const widthOf = (text) => Math.ceil(ruler.measureText(text).width) + 2 * PADDING;
+  const namesWidth = data.lanes.reduce((widest, name) => Math.max(widest, widthOf(name)), 0);
 
-  // A bar with its text cut to its width.
-  let clips = 0;
+  // The place of each shape. The tooltip has the rest of a label that no screen could show.
+  const bars = new Map();
   function bar(className, lane, from, to, text) {
-    const x = xOf(from), w = Math.max(to === undefined ? width - x - 8 : xOf(to) - x, STEP * 0.7), y = yOf(lane);
-    const clip = 'clip' + clips++;
-    return svg('g', { class: className, tabindex: 0 },
-      svg('clipPath', { id: clip }, svg('rect', { x, y, width: w, height: BAR })),
-      svg('rect', { x, y, width: w, height: BAR, rx: 3 }),
-      svg('text', { x: x + 6, y: y + 15, 'clip-path': 'url(#' + clip + ')' }, text));
+    const label = text.length > LABEL_LENGTH_MAX ? text.slice(0, LABEL_LENGTH_MAX) + '…' : text;
+    const shape = svg('g', { class: className, tabindex: 0 }, svg('rect', { height: BAR, rx: 3 }), svg('text', { x: PADDING, y: 15 }, label));
+    bars.set(shape, { shape, lane, from, to, labelWidth: widthOf(label), x: 0, width: 0, shift: 0 });
+    return shape;
   }
+  const barOf = (id) => bars.get(shapes.get(id));
+
+  // Hidden bars take no room, so that the operations of a witness move together.
+  function arrange() {
+    const visible = [...bars.values()].filter(({ shape }) => !shape.hasAttribute('hidden'));
+    const { width, height, lanes } = layOut(visible);
+    setAttributes(drawing, { width, height });
+    setAttributes(laneNames, { width: namesWidth, height });
+    laneLines.replaceChildren();
+    laneNames.replaceChildren();
+    lanes.forEach(({ top, bottom }, lane) => {
+      laneLines.append(svg('line', { class: 'lane', x1: 0, x2: width, y1: bottom, y2: bottom }));
+      laneNames.append(svg('text', { class: 'lane-name', x: PADDING, y: top + 15 }, data.lanes[lane]));
+    });
+    for (const { shape, x, y, width } of visible) {
+      shape.setAttribute('transform', 'translate(' + x + ' ' + y + ')');
+      shape.firstChild.setAttribute('width', width);
+    }
+    keepLabelsInView();
+  }
+  // A long bar may begin far to the left of the window.
+  function keepLabelsInView() {
+    const left = view.scrollLeft;
+    for (const bar of bars.values()) {
+      const shift = Math.max(0, Math.min(left - bar.x, bar.width - bar.labelWidth));
+      if (shift !== bar.shift) bar.shape.lastChild.setAttribute('x', PADDING + shift);
+      bar.shift = shift;
+    }
+  }
+  view.addEventListener('scroll', keepLabelsInView);
 
   const shapes = new Map();
   const partitionOf = new Map();
   const operations = new Map();
-  const overlay = svg('g', { id: 'overlay', 'pointer-events': 'none' });
   for (const partition of data.partitions) {
     partition.choice = new Map(partition.orderOf);
     for (const operation of partition.operations) {
@@ -77,9 +109,8 @@ export const pictureScript = `'use strict';
       drawing.append(shape);
     }
   }
-  drawing.append(overlay);
 
-  // Linearization points of one legal beginning, in order; what returned without a place in it is marked.
+  // Linearization points of one legal beginning, in order; the first error is marked if it has no place in it.
   let shown = new Map();
   function showOrder(partition, place) {
     const order = partition.orders[place];
@@ -90,25 +121,19 @@ export const pictureScript = `'use strict';
       taken.add(id);
       shown.set(id, { before: state, after: next, place: taken.size, of: order.length });
       state = next;
-      const operation = operations.get(id);
-      if (!operation) continue;
-      const end = operation.return === undefined ? Infinity : Math.max(xOf(operation.return), xOf(operation.call) + STEP * 0.7);
-      x = Math.min(Math.max(x + POINT_GAP, xOf(operation.call) + POINT_GAP), end);
-      const y = yOf(operation.lane);
-      corners.push(x + ',' + (y + BAR / 2));
-      overlay.append(svg('line', { class: 'point valid', x1: x, x2: x, y1: y - 3, y2: y + BAR + 3 }));
+      if (!operations.has(id)) continue;
+      x = mark(barOf(id), x, 'valid');
+      corners.push(x + ',' + (barOf(id).y + BAR / 2));
     }
     overlay.prepend(svg('polyline', { class: 'path', points: corners.join(' ') }));
-    for (const operation of partition.operations) {
-      const isTaken = taken.has(operation.id);
-      shapes.get(operation.id).classList.toggle('out', !isTaken);
-      if (isTaken || operation.return === undefined || partition.outcome !== 'illegal') continue;
-      // It could only come next, and there it is illegal.
-      const at = Math.min(Math.max(x + POINT_GAP, xOf(operation.call)), Math.max(xOf(operation.return), xOf(operation.call) + STEP * 0.7));
-      if (xOf(operation.call) > x + STEP * 4) continue;
-      const y = yOf(operation.lane);
-      overlay.append(svg('line', { class: 'point invalid', x1: at, x2: at, y1: y - 3, y2: y + BAR + 3 }));
-    }
+    for (const { id } of partition.operations) shapes.get(id).classList.toggle('out', !taken.has(id));
+    if (partitionOf.get(data.firstError) === partition && !taken.has(data.firstError))
+      mark(barOf(data.firstError), x, 'invalid');
+  }
+  function mark({ x: left, y, width }, previous, kind) {
+    const x = Math.min(Math.max(previous, left) + POINT_GAP, left + width);
+    overlay.append(svg('line', { class: 'point ' + kind, x1: x, x2: x, y1: y - 5, y2: y + BAR + 5 }));
+    return x;
   }
 
   const select = html('select', { id: 'partition' }, html('option', { value: '', textContent: 'all partitions' }),
@@ -118,18 +143,21 @@ export const pictureScript = `'use strict';
   function isVisible(partition) {
     return select.value === '' || data.partitions[Number(select.value)] === partition;
   }
+  function filter() {
+    const onlyWitness = witnessBox && witnessBox.checked;
+    for (const [id, shape] of shapes)
+      shape.toggleAttribute('hidden', !isVisible(partitionOf.get(id)) || Boolean(onlyWitness && !data.witness.includes(id)));
+    arrange();
+    clear();
+    if (firstError && isVisible(partitionOf.get(firstError.id))) scrollToError();
+  }
   function draw() {
     overlay.replaceChildren();
     shown = new Map();
     const onlyWitness = witnessBox && witnessBox.checked;
     for (const partition of data.partitions) {
-      const visible = isVisible(partition);
-      for (const { id } of partition.operations) {
-        const shape = shapes.get(id);
-        shape.toggleAttribute('hidden', !visible || (onlyWitness && !data.witness.includes(id)));
-        shape.classList.toggle('chosen', id === chosen);
-      }
-      if (!visible || onlyWitness) continue;
+      for (const { id } of partition.operations) shapes.get(id).classList.toggle('chosen', id === chosen);
+      if (!isVisible(partition) || onlyWitness) continue;
       const place = chosen !== undefined && partitionOf.get(chosen) === partition ? partition.choice.get(chosen) : 0;
       showOrder(partition, place === undefined ? 0 : place);
     }
@@ -184,7 +212,7 @@ export const pictureScript = `'use strict';
   for (const annotation of data.annotations) {
     const isPoint = annotation.end === undefined;
     const shape = bar('annotation', annotation.lane, annotation.start, isPoint ? annotation.start : annotation.end, annotation.description);
-    const [, box, label] = shape.children;
+    const [box, label] = shape.children;
     if (annotation.backgroundColor) box.style.fill = annotation.backgroundColor;
     if (annotation.textColor) label.style.fill = annotation.textColor;
     const lines = [annotation.description, annotation.times];
@@ -206,12 +234,14 @@ export const pictureScript = `'use strict';
   }
   const firstError = operations.get(data.firstError);
   function scrollToError() {
-    view.scrollTo({ left: xOf(firstError.call) - view.clientWidth / 2, top: yOf(firstError.lane) - view.clientHeight / 2 });
+    const { x, y, labelWidth } = barOf(firstError.id);
+    view.scrollTo({ left: x - Math.max(0, view.clientWidth - namesWidth - labelWidth) * 0.75, top: y - view.clientHeight / 2 });
   }
   if (firstError) {
     const jump = html('button', { id: 'jump', textContent: 'jump to first error' });
     jump.addEventListener('click', () => {
-      scrollToError();
+      if (!isVisible(partitionOf.get(firstError.id))) select.value = '0';
+      filter();
       sticky = true;
       chosen = firstError.id;
       draw();
@@ -223,20 +253,23 @@ export const pictureScript = `'use strict';
   if (data.partitions.length > 1) controls.append(select);
   const witnessBox = data.witness.length > 0 ? html('input', { type: 'checkbox', id: 'witness' }) : undefined;
   if (witnessBox) {
-    witnessBox.addEventListener('change', draw);
+    witnessBox.addEventListener('change', filter);
     controls.append(html('label', {}, witnessBox, ' only the ' + data.witness.length + ' operations of the witness'));
   }
   for (const [name, members] of groups) {
     const box = html('input', { type: 'checkbox', checked: true, className: 'group' });
-    box.addEventListener('change', () => { for (const [shape] of members) shape.toggleAttribute('hidden', !box.checked); });
+    box.addEventListener('change', () => {
+      for (const [shape] of members) shape.toggleAttribute('hidden', !box.checked);
+      arrange();
+      draw();
+    });
     const swatch = html('span', { className: 'swatch' });
     swatch.style.background = members[0][1] || '#f3e3c2';
     controls.append(html('label', { className: 'legend' }, box, swatch, name));
   }
   if (data.outcome === 'illegal' && data.partitions.length > 1) select.value = '0';
-  select.addEventListener('change', clear);
+  select.addEventListener('change', filter);
   document.documentElement.style.setProperty('--head', header.offsetHeight + 'px');
-  draw();
-  if (firstError) scrollToError();
+  filter();
 })();
 `;
