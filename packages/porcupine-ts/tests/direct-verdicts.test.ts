@@ -32,6 +32,14 @@ test('a completed dequeue with an unknown output has taken effect', () => {
   });
 });
 
+test('the witness of a queue keeps the pending dequeue that may have taken an item', () => {
+  const enqueue = (item: number) =>
+    ({ clientId: 1, input: { op: 'enqueue', item }, callAt: item, returnAt: item }) as const;
+  const pending = { clientId: 2, input: { op: 'dequeue' }, callAt: 4 } as const;
+  const history = [enqueue(1), enqueue(2), enqueue(3), pending, { ...pending, output: null, returnAt: 5 }];
+  expect(checkOperations(queueModel, history).witness).toEqual([0, 1, 3, 4]);
+});
+
 test('a copy of a model is judged by its own rules', () => {
   const times = { clientId: 1, callAt: 0, returnAt: 1 };
   const dequeue = { ...times, input: { op: 'dequeue' }, output: 7 } as const;

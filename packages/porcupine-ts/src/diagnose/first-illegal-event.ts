@@ -10,7 +10,7 @@ import type { Finding } from '../verdict/finding.ts';
 import type { SurvivingState } from '../verdict/verdict.ts';
 import { renumbered } from './renumbered.ts';
 
-/** Transitions for finding the surviving states with all of the model's states, and with fewer. */
+/** Transitions for finding the surviving states with all of the model's states, and for finding the event with fewer. */
 const ALL_STATES_STEPS_MAX = 50_000;
 const FEWER_STATES_STEPS_MAX = 400_000;
 const SURVIVORS_MAX = 12;
@@ -35,10 +35,11 @@ export function firstIllegalEvent<State, Input, Output>(
   const events = timeline(partition);
   const shortest = shortestIllegalPrefix(model, partition, events);
   const prefix = shortest === undefined ? partition : prefixOf(partition, events, shortest.length);
-  const bySearch =
-    search(model, prefix, { merged: false, steps: ALL_STATES_STEPS_MAX, maxMemoryBytes }) ??
-    search(model, prefix, { merged: true, steps: FEWER_STATES_STEPS_MAX, maxMemoryBytes });
-  if (shortest === undefined) return bySearch && { ...bySearch, finding: undefined };
+  const bySearch = search(model, prefix, { merged: false, steps: ALL_STATES_STEPS_MAX, maxMemoryBytes });
+  if (shortest === undefined) {
+    const first = bySearch ?? search(model, prefix, { merged: true, steps: FEWER_STATES_STEPS_MAX, maxMemoryBytes });
+    return first && { ...first, finding: undefined };
+  }
   // A prefix has the numbering of the whole, since operations are numbered by call time.
   const operation = events[shortest.length - 1]! >> 1;
   return { operation, survivors: bySearch?.survivors, finding: shortest.finding };

@@ -18,13 +18,13 @@ export function dequeuedTwice(enqueue: number, first: number, second: number): F
 
 /** @param items sorted by `entersBy` */
 export function overtaken(history: QueueHistory, items: readonly Item[], { older, newer }: Overtaking): Finding {
-  const { culprits, isWitness } = evidenceOf(history, items, { blocking: [older], until: newer.leavesBy });
+  const { culprits, isCertain } = evidenceOf(history, items, { blocking: [older], until: newer.leavesBy });
   return {
     rule: 'no-order',
     culprits: [...culprits, newer.enqueue!, newer.dequeue!],
-    isWitness,
+    isWitness: true,
     sentence: (label) =>
-      isWitness
+      isCertain
         ? `${label(newer.dequeue!)} skipped an item that nobody had dequeued: ` +
           `${label(older.enqueue!)} had returned before ${label(newer.enqueue!)} was called`
         : `${label(newer.dequeue!)} skipped an item: the other dequeues cannot have taken all items ` +
@@ -44,33 +44,34 @@ export function notEmpty(history: QueueHistory, items: readonly Item[], dequeue:
       if (items[next]!.leavesFrom > longest.leavesFrom) longest = items[next]!;
     blocking.push(longest);
   }
-  const { culprits, isWitness } = evidenceOf(history, items, { blocking, until });
+  const { culprits, isCertain } = evidenceOf(history, items, { blocking, until });
   const because = (label: Label): string =>
-    isWitness && blocking.length === 1
+    isCertain && blocking.length === 1
       ? `${label(longest.enqueue!)} had returned before it was called, and nobody had dequeued that item`
       : 'at every moment of that call, some acknowledged item had not been dequeued';
   return {
     rule: 'stale-read',
     culprits: [...culprits, dequeue],
-    isWitness,
+    isWitness: true,
     sentence: (label) => `${label(dequeue)} found the queue empty, but ${because(label)}`,
   };
 }
 
 /**
  * The operations of the items that are in the way. A dequeue with an unknown output may have taken any item that nobody
- * returned. Then the history proves only that there were too many such items, and not which of them stayed.
+ * returned. Then the history proves only that there were too many such items, and not which of them stayed. All of them
+ * and these dequeues are evidence: without the dequeues, a legal history would look illegal, too.
  */
 function evidenceOf(
   { unknownDequeues, callAt }: QueueHistory,
   items: readonly Item[],
   { blocking, until }: { readonly blocking: readonly Item[]; readonly until: number },
-): { culprits: number[]; isWitness: boolean } {
+): { culprits: number[]; isCertain: boolean } {
   const isUnreturned = (item: Item): boolean => item.leavesBy === Number.POSITIVE_INFINITY;
-  const unknown = unknownDequeues.filter((dequeue) => callAt[dequeue]! <= until).length;
-  const isWitness = unknown === 0 || !blocking.some(isUnreturned);
-  const candidates = isWitness ? [] : items.filter(isUnreturned).slice(0, unknown + 1);
+  const unknown = unknownDequeues.filter((dequeue) => callAt[dequeue]! <= until);
+  const isCertain = unknown.length === 0 || !blocking.some(isUnreturned);
+  const candidates = isCertain ? [] : items.filter(isUnreturned).slice(0, unknown.length + 1);
   const involved = [...new Set([...candidates, ...blocking])];
   const culprits = involved.flatMap((item) => (isUnreturned(item) ? [item.enqueue!] : [item.enqueue!, item.dequeue!]));
-  return { culprits, isWitness };
+  return { culprits: isCertain ? culprits : [...culprits, ...unknown], isCertain };
 }
