@@ -182,6 +182,12 @@ test('registers may begin with another value than nil', async () => {
   expect(await check(historyEdn(done(0, 'write', '1'), read(0, '0')), initial)).toBe('illegal cas-register stale-read');
 });
 
+test('a counter that answers with a string is illegal, and not malformed', async () => {
+  expect(await check(historyEdn(done(0, 'add', '1'), read(0, '"1"')), { model: 'counter' })).toBe(
+    'illegal counter no-order',
+  );
+});
+
 test('completions alone say nothing about the real time between processes', async () => {
   const readBy = (process: number) =>
     `[{:process 0 :type :ok :value [[:w :x 1]]} {:process ${process} :type :ok :value [[:r :x nil]]}]`;

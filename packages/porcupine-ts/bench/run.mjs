@@ -1,11 +1,11 @@
-// npm run bench -w porcupine-ts [-- compare cold million shrink] [--histories DIR] [--porcupine DIR] [--smallest]
+// npm run bench -w porcupine-ts [-- compare cold million shrink objects memory] [--histories DIR] [--porcupine DIR] [--smallest]
 //
 // --histories   recorded histories: DIR/kv/*.txt, DIR/etcd/*.log
 // --porcupine   Porcupine's Go sources, measured beside this package where `go` is installed
 // --smallest    the smallest cases alone, to see that everything still runs
 //
 // All times are processor time, so that a busy machine disturbs them little; compare figures of one run only.
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -18,11 +18,12 @@ import {
   kvModel,
   parseHistory,
   porcupineKvParser,
+  queueModel,
   shrink,
 } from '../dist/index.js';
 import { measureGo } from './compare-go.mjs';
 import { growthExponent, measure, ms, processorTime, table } from './measure.mjs';
-import { kvHistory, withStaleGet } from './workload.mjs';
+import { kvHistory, objectHistory, withStaleGet } from './workload.mjs';
 
 const FAST = { diagnose: false };
 const SEARCH = { diagnose: false, maxSteps: 2_000_000 };
@@ -168,7 +169,38 @@ function shrinking() {
   table('shrinking', rows);
 }
 
-const parts = { compare, cold, million, shrink: shrinking };
+function objects() {
+  const register = casRegisterModel(null);
+  const cases = [
+    ['register', register, { operations: 4_000, clients: 5, pendingShare: 0.05 }],
+    ['swaps', register, { operations: 5_000, clients: 10 }],
+    ['queue', queueModel, { operations: 10_000, clients: 50, pendingShare: 0.02 }],
+  ].map(([name, model, shape]) => ({ name, model, shape, operations: objectHistory(name, shape) }));
+  // Porcupine fills the memory with such a queue.
+  const registers = cases.filter(({ model }) => model === register);
+  const figures = options.porcupine === undefined ? new Map() : measureGo(options.porcupine, registers);
+  const rows = [['', 'operations', 'verdict', 'ms', 'Porcupine', 'factor for ten times as many']];
+  for (const { name, model, shape, operations } of sized(cases)) {
+    const timeOf = (history) => measure(() => checkOperations(model, history), { warm: 2, runs: 7 }).median;
+    const longer = timeOf(objectHistory(name, { ...shape, operations: 10 * shape.operations }));
+    const time = timeOf(operations);
+    const { outcome } = checkOperations(model, operations);
+    rows.push([name, operations.length, outcome, ms(time), ms(figures.get(name)?.median), (longer / time).toFixed(1)]);
+  }
+  table('registers and queues', rows);
+}
+
+function memory() {
+  const budget = smallest ? 32 : 128;
+  const script = fileURLToPath(new URL('memory.mjs', import.meta.url));
+  const rows = sized(['strings', 'arrays', 'maps', 'numbers', 'partitions']).map((shape) => {
+    const args = [`--max-old-space-size=${1.5 * budget}`, script, shape, String(budget)];
+    return [shape, execFileSync(process.execPath, args, { encoding: 'utf8' }).trim()];
+  });
+  table(`growth of a process with a budget of ${budget} MiB, and a heap of at most ${1.5 * budget} MiB`, rows);
+}
+
+const parts = { compare, cold, million, shrink: shrinking, objects, memory };
 for (const name of chosen)
   if (!(name in parts)) throw new Error(`no part ${name}; expected ${Object.keys(parts).join(', ')}`);
 for (const [name, run] of Object.entries(parts)) if (chosen.length === 0 || chosen.includes(name)) run();

@@ -47,3 +47,53 @@ export function withStaleGet(history) {
   );
   return history.map((operation) => (operation === late ? { ...operation, output: early.output } : operation));
 }
+
+/** For each kind of object, a function that draws an operation and performs it at once. */
+const OBJECTS = {
+  register(random) {
+    let value = null;
+    return (id) => {
+      if (random() < 0.4) return [{ op: 'read' }, { value }];
+      value = id;
+      return [{ op: 'write', value }];
+    };
+  },
+  swaps(random) {
+    let value = null;
+    return () => {
+      const [kind, from, to] = [3, 5, 5].map((limit) => Math.floor(limit * random()));
+      if (kind === 0) return [{ op: 'read' }, { value }];
+      const swapped = from === value;
+      if (kind === 1 || swapped) value = to;
+      return kind === 1 ? [{ op: 'write', value }] : [{ op: 'cas', from, to }, { swapped }];
+    };
+  },
+  queue(random) {
+    const items = [];
+    return (item) => {
+      if (random() < 0.5) return [{ op: 'dequeue' }, items.shift() ?? null];
+      items.push(item);
+      return [{ op: 'enqueue', item }];
+    };
+  },
+};
+
+/** A legal history of one of `OBJECTS`, in which a share of the operations takes effect but never returns. */
+export function objectHistory(kind, { operations, clients, pendingShare = 0, seed = 1 }) {
+  const random = randomStream(seed);
+  const perform = OBJECTS[kind](random);
+  const free = new Float64Array(clients);
+  const drawn = Array.from({ length: operations }, (_, i) => {
+    const clientId = i % clients;
+    const callAt = free[clientId] + random();
+    const returnAt = callAt + 1 + 9 * random();
+    free[clientId] = returnAt;
+    return { clientId, callAt, returnAt, point: callAt + (returnAt - callAt) * random() };
+  });
+  drawn.sort((a, b) => a.point - b.point);
+  const history = drawn.map(({ clientId, callAt, returnAt }, id) => {
+    const [input, output] = perform(id);
+    return { clientId, input, output, callAt, returnAt: random() < pendingShare ? undefined : returnAt };
+  });
+  return history.sort((a, b) => a.callAt - b.callAt);
+}

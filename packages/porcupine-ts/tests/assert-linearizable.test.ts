@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import {
   accept,
@@ -37,6 +38,11 @@ describe('assertLinearizable', () => {
   test('returns for a legal history, and throws the explanation of an illegal one', () => {
     expect(asserting(kvModel, [put], [get, 'a'])).not.toThrow();
     expect(asserting(kvModel, [put], [get, ''])).toThrow(/^not linearizable \(stale-read\).*\nwitness/s);
+  });
+
+  test('has an example in the README that runs with these tests', () => {
+    const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
+    expect(read('../README.md')).toContain(read('store.test.ts').replace('../src/index.ts', 'porcupine-ts'));
   });
 
   test('throws if a budget runs out', () => {

@@ -35,7 +35,10 @@ function orderOf(history: TextHistory): number[] | Finding {
   if ('rule' in blocks) return blocks;
   const ordered = orderBlocks(history, blocks);
   if ('rule' in ordered) return ordered;
-  return ordered.flatMap(({ operations }) => operations).filter((operation) => operation !== history.count);
+  const order: number[] = [];
+  for (const { operations } of ordered)
+    for (const operation of operations) if (operation !== history.count) order.push(operation);
+  return order;
 }
 
 /** The history without the gets whose value does not say which writes it shows. */

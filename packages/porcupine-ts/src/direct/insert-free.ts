@@ -8,9 +8,9 @@ import type { TextHistory } from './text-history.ts';
  */
 export function insertFree({ kinds, callAt, returnAt }: TextHistory, order: readonly number[]): Int32Array {
   const free: number[] = [];
-  for (const [operation, kind] of kinds.entries())
-    if (kind === 'free' && returnAt[operation] !== Number.POSITIVE_INFINITY) free.push(operation);
-  if (free.length === 0) return Int32Array.from(order);
+  for (let operation = 0; operation < kinds.length; operation++)
+    if (kinds[operation] === 'free' && returnAt[operation] !== Number.POSITIVE_INFINITY) free.push(operation);
+  if (free.length === 0) return new Int32Array(order);
   const result: number[] = [];
   let next = 0;
   let point = Number.NEGATIVE_INFINITY;

@@ -88,6 +88,9 @@ function operationsOf(
   const start = texts[head]!.length;
   const longest = gets.reduce((best, get) => (texts[get]!.length > texts[best]!.length ? get : best));
   const whole = texts[longest]!;
+  isShown[head] = 1;
+  // Nothing was appended, as in every block of a register.
+  if (whole.length === start) return [head].concat(gets);
   const endingAt = new Map<number, number[]>([[start, []]]);
   const appends: number[] = [];
   for (let at = start; at < whole.length; ) {
@@ -113,7 +116,6 @@ function operationsOf(
     if (ending === undefined || whole.slice(0, text.length) !== text) return forkOrTorn(history, longest, get, start);
     ending.push(get);
   }
-  isShown[head] = 1;
   const operations = [head, ...endingAt.get(start)!];
   let at = start;
   for (const append of appends) {

@@ -51,7 +51,8 @@ export function textHistoryOf<State, Input, Output>(
   const isRewritten = kinds[0] === 'put' && texts[0] === texts[count] && returnAt[0]! < callAt[1]!;
   if (!isRewritten) written.add('put', texts[count]!, count);
   for (let write = 0; write < count; write++) {
-    const [kind, text] = [kinds[write]!, texts[write]!];
+    const kind = kinds[write]!;
+    const text = texts[write]!;
     if (kind !== 'put' && kind !== 'append') continue;
     if (terminator !== undefined && text !== '' && text.indexOf(terminator) !== text.length - 1) return undefined;
     written.add(kind, text, write);

@@ -14,7 +14,8 @@ export class WrittenTexts {
   }
 
   add(kind: 'put' | 'append', text: string, write: number): void {
-    const [same, other] = kind === 'put' ? [this.#puts, this.#appends] : [this.#appends, this.#puts];
+    const same = kind === 'put' ? this.#puts : this.#appends;
+    const other = kind === 'put' ? this.#appends : this.#puts;
     const writes = same.get(text);
     if (writes === undefined) same.set(text, [write]);
     else writes.push(write);

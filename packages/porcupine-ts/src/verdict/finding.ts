@@ -18,7 +18,7 @@
  * | `same-version` | replaced a version that was replaced already, or shows another value for it than others do |
  * | `hidden-write` | took effect, although it was refused |
  * | `wrong-refusal` | was refused for a reason that did not hold |
- * | `no-order` | no order of the operations explains the outputs (found by search) |
+ * | `no-order` | no order of the operations explains the outputs |
  */
 export type Rule =
   | 'phantom'
