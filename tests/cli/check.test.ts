@@ -61,7 +61,7 @@ describe('labs check', () => {
         reason   read x → 1 by c2 [6, 7] returned the value of write x 1 by c1 [0, 2], but write x 2 by c1 [3, 5] had replaced it before that get was called
                  partition  x
                  first bad  return of read x → 1 by c2 [6, 7]
-                 before it  the state was "2"
+                 before it  the state could be "2"
         witness  line 2: write x 1 by c1 [0, 2]
                  line 3: write x 2 by c1 [3, 5]
                  line 5: read x → 1 by c2 [6, 7]"
@@ -90,9 +90,9 @@ describe('labs check', () => {
     expect(exitCode).toBe(1);
     expect(stdout).toMatchInlineSnapshot(`
       "illegal  linearizability of a queue (no-order): history.txt, 4 operations
-        reason   dequeue() → "b" by client 2 [4, 5] fits in no order of the operations; just before it returned, the state was ["a","b"]
+        reason   dequeue() → "b" by client 2 [4, 5] skipped an item that nobody had dequeued: enqueue("a") by client 1 [0, 1] had returned before enqueue("b") by client 1 [2, 3] was called
                  first bad  return of dequeue() → "b" by client 2 [4, 5]
-                 before it  the state was ["a","b"] (the first item is "a")
+                 before it  the state could be ["a","b"] (the first item is "a")
         witness  line 1: enqueue("a") by client 1 [0, 1]
                  line 2: enqueue("b") by client 1 [2, 3]
                  line 3: dequeue() → "b" by client 2 [4, 5]"

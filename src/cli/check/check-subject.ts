@@ -185,7 +185,7 @@ function checkModel<State, Input, Output>(
     operations: operations.length,
     outcome: verdict.outcome,
     anomaly: verdict.outcome === 'illegal' ? (verdict.reason?.rule ?? 'no-order') : undefined,
-    reason: reasonIn(explain(model, operations, verdict)) || undefined,
+    reason: verdict.outcome === 'ok' ? undefined : reasonIn(explain(model, operations, verdict)),
     witness: (verdict.witness ?? []).map((at) => ({
       line: lines[at]!,
       operation: labelOperation(model, operations[at]!),
@@ -196,7 +196,7 @@ function checkModel<State, Input, Output>(
 
 /** An explanation without its list of operations and without its first words, which repeat the outcome. */
 function reasonIn(text: string): string {
-  const lines = text.split('\n').filter((line) => !/^(linearizable:|witness| {11}\S)/.test(line));
+  const lines = text.split('\n').filter((line) => !/^(witness| {11}\S)/.test(line));
   return lines.map((line) => line.replace(/^(not linearizable \([^)]*\)|unknown): /, '')).join('\n');
 }
 
