@@ -16,9 +16,8 @@ import {
   setModel,
   versionedKvModel,
 } from '../src/index.ts';
-import { searched } from './searched.ts';
+import { type AnyModel, searched } from './searched.ts';
 
-type AnyModel = Model<unknown, unknown, unknown>;
 type Call = [input: unknown, output?: unknown];
 
 const inTurn = (...calls: Call[]) =>

@@ -1,5 +1,6 @@
-import type { Model, Operation } from '../src/index.ts';
+import type { Operation } from '../src/index.ts';
 import { isLinearizableByTrial } from './brute-force.ts';
+import type { AnyModel } from './searched.ts';
 
 /** An operation of any of the models, with the members that the claims look at. */
 export type Op = Operation<{ op: string; value?: unknown; item?: unknown; version?: number }, unknown>;
@@ -105,7 +106,7 @@ export const textClaims: Claims = {
 };
 
 /** The sentences of the search, checked by trying every order. */
-export function searchClaims(model: Model<unknown, unknown, unknown>): Claims {
+export function searchClaims(model: AnyModel): Claims {
   const states = '(; just before it returned, the state could be .+)?';
   /** Is the history legal up to the return of an operation, if that was called at this time? */
   const fits = (history: Op[], last: Op, callAt: number) => {

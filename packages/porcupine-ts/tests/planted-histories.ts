@@ -3,7 +3,6 @@ import type {
   CasOutput,
   KvInput,
   KvOutput,
-  Model,
   Operation,
   QueueInput,
   QueueOutput,
@@ -12,6 +11,7 @@ import type {
   VersionedValue,
 } from '../src/index.ts';
 import { casRegisterModel, kvModel, queueModel, versionedKvModel } from '../src/index.ts';
+import type { AnyModel } from './searched.ts';
 
 /** Draws a whole number below the limit. */
 type Random = (limit: number) => number;
@@ -24,7 +24,7 @@ type Random = (limit: number) => number;
 export type Fault = 'lost' | 'doubled' | 'stale' | 'rolled back' | 'early' | 'unseen';
 
 export interface Workload<State = unknown, Input = unknown, Output = unknown> {
-  readonly model: Model<State, Input, Output>;
+  readonly model: AnyModel<State, Input, Output>;
   /** @param id differs for each operation */
   input(random: Random, id: number, state: State): Input;
   answer(state: State, input: Input): Output | undefined;

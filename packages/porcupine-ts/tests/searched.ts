@@ -9,3 +9,9 @@ export function searched<State, Input, Output>({
 }: Model<State, Input, Output>): Model<State, Input, Output> {
   return model;
 }
+
+/** The type for a table of different models. */
+export type AnyModel<State = unknown, Input = unknown, Output = unknown> = Omit<
+  Model<State, Input, Output>,
+  'stateKeyAmong'
+>;

@@ -5,6 +5,9 @@ import { ENTRY_BYTES } from './retained-bytes.ts';
 import { States } from './states.ts';
 import { structuralKey } from './structural-key.ts';
 
+/** A Map of V8 throws beyond this size, which the default budget allows. Further answers are not remembered. */
+const ANSWERS_MAX = 2 ** 24;
+
 /** The effects of one partition's operations on a model's states. States have numbers, and every answer is remembered. */
 export interface Transitions {
   readonly initial: number;
@@ -64,7 +67,7 @@ export function transitionsOf<State, Input, Output>(
       const step = ask(state, operation);
       if (context.shouldStop()) return undefined;
       const next = step.ok ? states.numberOf(step.state) : undefined;
-      known.set(key, next);
+      if (known.size < ANSWERS_MAX) known.set(key, next);
       return next;
     },
     describeState: (state) => model.describeState?.(states.at(state)) ?? structuralKey(states.at(state)),
