@@ -29,9 +29,8 @@ export function isLostForGood(operations: readonly KvOperation[], culprits: read
   if (later.length === 0) {
     // An old value has no append that began after the operation that it lacks.
     const missedAt = Math.min(...evidence.map(({ returnAt = Number.POSITIVE_INFINITY }) => returnAt));
-    return (
-      ofKey.some((each) => each.input.op === 'append' && each.callAt > missedAt && shows(missing, each)) || undefined
-    );
+    const newer = ofKey.filter(({ input, callAt }) => input.op === 'append' && input.value !== '' && callAt > missedAt);
+    return newer.some((append) => shows(missing, append)) ? true : undefined;
   }
   return !later.some((get) => evidence.every((operation) => shows(get, operation)));
 }

@@ -74,6 +74,7 @@ test.each([
   ['put a;, append b;, get b;', 'an acknowledged write was lost'],
   ['append a;, append b;, get b;', 'an acknowledged write was lost'],
   ['append a;, append b;, get a;', 'a get missed an acknowledged write'],
+  ['append a;, append b;, append, get a;', 'a get missed an acknowledged write'],
   ['append a;, get a;, put b;, get b;a;', 'an append took effect twice'],
   ['put, append a;, get a;a;', 'an append took effect twice'],
   ['append a;, append b;, get a;b;, get b;a;', 'the history of the clients’ operations is not linearizable'],
