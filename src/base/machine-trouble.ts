@@ -57,6 +57,16 @@ export function machineTrouble(error: unknown): MachineTrouble | undefined {
   return trouble === undefined ? machineTrouble(error.cause) : new MachineTrouble(trouble, error);
 }
 
+/** The error for a file of labs itself that cannot be loaded. */
+export function brokenInstallation(reason: string): MachineTrouble {
+  return new MachineTrouble(
+    ofResources(
+      `labs cannot load its own files: ${reason}`,
+      'install labs again, or run `npm run build` in a clone; with Yarn, first set `nodeLinker: node-modules` in .yarnrc.yml',
+    ),
+  );
+}
+
 /** Which memory a program lacked when it aborted. V8 tells that only in words, and has one signal for every fatal error. */
 export function lackedMemory(lastWords: string): 'heap' | 'machine' | undefined {
   if (/heap limit|heap out of memory/i.test(lastWords)) return 'heap';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { LabsError } from '../../base/errors.ts';
+import { brokenInstallation, machineTrouble } from '../../base/machine-trouble.ts';
 import { packagePath } from '../../base/package-path.ts';
 
 let source: string | undefined;
@@ -24,6 +24,6 @@ function readScript(name: string): string {
   try {
     return readFileSync(path, 'utf8');
   } catch (cause) {
-    throw new LabsError('not-built', `cannot read ${path}`, { hint: 'run `npm run build` first', cause });
+    throw machineTrouble(cause) ?? brokenInstallation(`${path} is missing or unreadable`);
   }
 }

@@ -20,3 +20,11 @@ test('work for a process that has just died ends with its death', async () => {
     death: { report: undefined, isOutOfMemory: false, description: 'the worker process ended with signal SIGKILL' },
   });
 });
+
+test('a worker whose own program cannot be loaded blames the installation', async () => {
+  const worker = new WorkerProcess({ memoryMb: 64, consoleFd: undefined, script: 'absent.cjs' });
+  expect((await worker.exchange({})).death.trouble).toMatchObject({
+    message: expect.stringMatching(/^labs cannot load its own files: .*absent\.cjs/),
+    exitCode: 3,
+  });
+});
