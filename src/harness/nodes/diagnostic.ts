@@ -26,6 +26,9 @@ export interface Diagnostic {
 /** The level of the notes in which a Go program tells what the course's tester would not forgive. */
 export const NOTICE_LEVEL = 'notice';
 
+/** The notice of a program in TypeScript whose timer has the delay NaN begins with this, and goes on with a stack. */
+export const NAN_DELAY = 'nan-delay\t';
+
 /** The level of the notes that are diagnostics. */
 const LEVEL = 'complaint';
 

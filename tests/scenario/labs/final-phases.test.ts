@@ -55,6 +55,17 @@ test('a run in which too little happened has no verdict', async () => {
   expect(run).toMatchObject({ status: 'inconclusive', failure: { kind: 'vacuous', actual: '0' } });
 });
 
+test('servers that are to blame for that fail, since the ninth edition', async () => {
+  const waitsForAllVotes = {
+    file: 'raft/candidate.ts',
+    find: 'if (!server.hasMajority(election.votes.size)) return;',
+    replace: 'if (election.answers.size < server.others.length || !server.hasMajority(election.votes.size)) return;',
+  };
+  const runIn = (edition) => runReference(definedTest('raft/log/longer-tail'), [waitsForAllVotes], { edition });
+  expect(await runIn(9)).toMatchObject({ status: 'failed', failure: { property: 'leader election' } });
+  expect(await runIn(8)).toMatchObject({ status: 'inconclusive' });
+});
+
 test('with delayed messages an invariant gives a verdict, and a conclusion of the test does not', async () => {
   const strategy = { name: 'priorities', salt: 1 } as const;
   expect((await runReference(definedTest(labBug('R65').scenario), labBug('R65').patches, { strategy })).status).toBe(
