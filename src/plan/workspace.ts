@@ -130,10 +130,16 @@ function ownTestsOf(submission: Submission, { course, originals }: CodeOptions, 
 type FoundConfig = Pick<LoadedConfig, 'entries' | 'submissionFolder'>;
 
 function submissionOf(
-  { cwd: here = process.cwd(), submission, config: configFile }: CodeOptions,
+  { cwd: here = process.cwd(), submission, config: configFile, findCode }: CodeOptions,
   config: FoundConfig,
 ): Submission {
-  if (submission !== undefined) return findSubmission(resolve(here, submission), config);
+  if (submission !== undefined) {
+    const found = findSubmission(resolve(here, submission), config);
+    // As in `labs grade`, a student's own config may say where the modules are.
+    return findCode && found.courseId === undefined
+      ? findSubmission(found.folder, { ...config, isHandedIn: true })
+      : found;
+  }
   if (configFile === undefined && isOutside(config.submissionFolder, here)) {
     // Whoever works in a hand-out means that one, also below a folder whose config is about another submission.
     const handout = findSubmission(here, { labs: LAB_ENTRIES });

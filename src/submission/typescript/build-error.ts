@@ -21,22 +21,32 @@ export function asAbsentMember({ text }: Message): ReturnType<typeof absentMembe
   return name && absentMember(name, /import "([^"]+)"/i.exec(text)?.[1] ?? '');
 }
 
+/** esbuild gives this error no id, and words it in terms of its own output format. */
+function asTopLevelAwait({ text }: Message): ReturnType<typeof absentMember> | undefined {
+  if (!/^Top-level await .*"iife"/.test(text)) return undefined;
+  return { text: 'a lab’s modules cannot use await at their top level', advice: 'move it into an async function' };
+}
+
 /** Of many errors the first ones are shown. */
 const ERRORS_MAX = 10;
 /** A longer line is shown only around the error. */
 const EXCERPT_CHARS_MAX = 120;
 
+/** Marks the bundler's error about a file of the SDK that it cannot find. */
+export const OUR_FILE = 'our-file';
 export const UNOFFERED_PACKAGE = 'unoffered-package';
 
 /** The error for the packages that a student has declared and the course lacks; undefined if there are none. It costs no points. */
 export function unofferedPackages(errors: readonly Message[]): LabsError | undefined {
-  const names = new Set(
-    errors.filter(({ detail }) => detail === UNOFFERED_PACKAGE).map(({ text }) => shownLine(text, 100)),
-  );
+  const unoffered = errors.filter(({ detail }) => detail === UNOFFERED_PACKAGE);
+  const names = new Set(unoffered.map(({ text }) => shownLine(text, 100)));
   if (names.size === 0) return undefined;
   const listed = firstNames([...names].sort(), ERRORS_MAX).join(', ');
+  const others = [...new Set(unoffered.flatMap(({ notes }) => notes.map(({ text }) => text)))].sort();
+  const [instead, added] =
+    others.length === 0 ? ['', 'NAME'] : [`it has only ${others.join(', ')}; `, 'ALIAS@npm:NAME@VERSION'];
   return new LabsError(UNOFFERED_PACKAGE, `the code needs ${listed} from npm, which the course does not offer`, {
-    hint: 'the staff can list what they trust in the package.json that "packages" in their config names, and grade again',
+    hint: `${instead}the staff can run \`npm install --ignore-scripts ${added}\` in the folder that "packages" in their config names, and grade again`,
   });
 }
 
@@ -56,7 +66,8 @@ export function buildError(all: readonly DescribedError[]): LabsError {
 /** An error as Go's compiler writes it, which editors understand, with its line and its notes. */
 export function describeError(message: Message, root: string): DescribedError {
   const { id, location, notes } = message;
-  const { text, advice } = asAbsentMember(message) ?? { text: message.text, advice: NOTES[id] };
+  const { text, advice } = asAbsentMember(message) ??
+    asTopLevelAwait(message) ?? { text: message.text, advice: NOTES[id] };
   const at = (where: Location | null) => (where === null ? undefined : placeOf(where, root));
   const lineOf = (words: string, place?: ErrorPlace) => (place === undefined ? words : `${showPlace(place)}: ${words}`);
   const remarks = advice === undefined ? notes.map((note) => lineOf(note.text, at(note.location))) : [advice];

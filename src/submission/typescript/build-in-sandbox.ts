@@ -24,7 +24,7 @@ const bundleSchema = z.object({
 
 /**
  * Builds a lab's module of a submission where nothing of this machine is in reach but the submission, the packages that
- * it may import, and the SDK.
+ * it may import, the SDK and the stubs.
  *
  * @throws LabsError when it does not build, also when it makes the bundler crash or work for ever.
  */
@@ -32,7 +32,10 @@ export async function buildInSandbox(request: BuildRequest, sandbox: Sandbox): P
   const bundler = bundlerPath();
   const script = {
     name: 'sandboxed-build.cjs',
-    mounts: [...mountsOf(request), ...readable(packagePath('src', 'sdk'), bundler)],
+    mounts: [
+      ...mountsOf(request),
+      ...readable(packagePath('src', 'sdk'), packagePath('templates', 'workspace'), bundler),
+    ],
     environment: { ESBUILD_BINARY_PATH: bundler },
     answerBytes: ANSWER_BYTES_MAX,
   };

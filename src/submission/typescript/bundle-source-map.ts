@@ -27,6 +27,11 @@ export class BundleSourceMap implements StackMap {
     return { file: entry.originalSource, line: entry.originalLine + 1, column: entry.originalColumn + 1 };
   }
 
+  /** The name in the source of the identifier at a place; undefined if the bundler has not changed it. */
+  name(line: number, column: number): string | undefined {
+    return (this.#map.findEntry(line - 1, column - 1) as { name?: string }).name;
+  }
+
   mapStack(stack: string): { frames: string[]; places: SourcePlace[] } {
     const frames: string[] = [];
     const places: SourcePlace[] = [];

@@ -7,6 +7,7 @@ import { fileAt } from '../file-at.ts';
 import { chooseProgram } from '../glomers/choose-program.ts';
 import { findPrograms } from '../glomers/find-programs.ts';
 import { LAB_ENTRIES } from '../lab-entries.ts';
+import { isStub } from './is-stub.ts';
 
 const IN_GO = 'For Go, run labs in your copy of the course’s handout, or name that with --submission DIR';
 
@@ -48,13 +49,15 @@ export function locateEntry(folder: string, entry: LabEntry, configured: string 
   );
 }
 
-/** The absolute path of a lab's module at one of the usual places; undefined when there is none. */
+/** The absolute path of a lab's module at one of the usual places; undefined when there is none. A stub counts only if it is alone. */
 export function conventionalModule(folder: string, name: string): string | undefined {
+  let stub: string | undefined;
   for (const place of usualPlaces(name)) {
     const path = fileAt(join(resolve(folder), place));
-    if (path !== undefined) return path;
+    if (path !== undefined && !isStub(path, name)) return path;
+    stub ??= path;
   }
-  return undefined;
+  return stub;
 }
 
 function requireFolder(root: string): void {

@@ -1,7 +1,8 @@
 import { readdirSync } from 'node:fs';
-import { join, sep } from 'node:path';
+import { basename, dirname, join, sep } from 'node:path';
 import satisfies from 'semver/functions/satisfies.js';
 import validRange from 'semver/ranges/valid.js';
+import { folderTree } from '../folder-tree.ts';
 import { foldersAbove } from './folders-above.ts';
 import { asSettings, readSettings, type Settings } from './read-settings.ts';
 
@@ -33,6 +34,7 @@ export class PackageLookup {
   readonly #packages: string | undefined;
   readonly #dependencies = new Map<string, Map<string, string>>();
   #offered: Map<string, Settings | undefined> | undefined;
+  #own: Map<unknown, string> | undefined;
 
   /**
    * @param top the folder of everything that was handed in.
@@ -58,9 +60,7 @@ export class PackageLookup {
    * @param declared the student's entry in package.json.
    */
   offeredAs(name: string, declared: string | undefined): string | undefined {
-    if (this.#packages === undefined) return undefined;
-    this.#offered ??= manifestsIn(join(this.#packages, 'node_modules'));
-    const offered = this.#offered;
+    const offered = this.#manifests();
     const [, real = name, range = '*'] = /^(?:npm:(@?[^@]+)@?)?(.*)$/.exec(declared ?? '') ?? [];
     // The student's text is only compared, so that it cannot lead to another folder.
     return [name, ...offered.keys()].find((each) => {
@@ -68,6 +68,32 @@ export class PackageLookup {
       if (manifest === undefined || (each !== real && manifest.name !== real)) return false;
       return satisfies(`${manifest.version}`, validRange(range) ?? '*', { includePrerelease: true });
     });
+  }
+
+  /** The versions in which the course has a package, as in `ms 2.1.2`. */
+  offeredVersions(name: string): string[] {
+    return [...this.#manifests().values()].flatMap((each) => (each?.name === name ? `${name} ${each.version}` : []));
+  }
+
+  /**
+   * The folder of a package that is part of the submission, such as an npm workspace. At home, a link in node_modules leads
+   * there, but nobody hands that in.
+   */
+  ownFolder(name: string, declared = '*'): string | undefined {
+    this.#own ??= new Map(
+      folderTree(this.#top)
+        .files.filter((path) => basename(path) === 'package.json' && dirname(path) !== this.#top)
+        .sort()
+        .map((path) => [readSettings(path)?.name, dirname(path)]),
+    );
+    const folder = this.#own.get(name);
+    if (folder === undefined || /^(\*$|workspace:|file:|link:)/.test(declared)) return folder;
+    return satisfies(`${readSettings(join(folder, 'package.json'))?.version}`, declared) ? folder : undefined;
+  }
+
+  #manifests(): Map<string, Settings | undefined> {
+    this.#offered ??= this.#packages === undefined ? new Map() : manifestsIn(join(this.#packages, 'node_modules'));
+    return this.#offered;
   }
 
   #dependenciesIn(folder: string): Map<string, string> {

@@ -37,14 +37,7 @@ export function sourceFiles(root: string, patches: readonly SourcePatch[], probe
         if (loader === undefined) {
           return refuse(`${relative(root, path)} is not code`, `modules end in ${Object.keys(LOADERS).join(', ')}`);
         }
-        const size = statSync(path, { throwIfNoEntry: false })?.size;
-        // The bundler finds a file whatever the case of its name, as macOS and Windows do.
-        if (size === undefined) {
-          return refuse(
-            `there is no file ${relative(root, path)}`,
-            'upper and lower case matter here: write the import exactly as the file is named',
-          );
-        }
+        const { size } = statSync(path);
         if (size > SOURCE_BYTES_MAX) {
           return refuse(
             `${relative(root, path)} is ${size} bytes long`,

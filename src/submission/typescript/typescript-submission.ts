@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildId } from '../../base/build-id.ts';
 import { packagePath } from '../../base/package-path.ts';
@@ -10,7 +10,10 @@ import type { LoadOptions, Places, Sign, Stub, Submission, SubmissionKind } from
 import { buildSubmission } from './build.ts';
 import { buildInSandbox } from './build-in-sandbox.ts';
 import { BundleSourceMap } from './bundle-source-map.ts';
+import { hiddenSourceNotes } from './hidden-sources.ts';
+import { isStub } from './is-stub.ts';
 import { conventionalModule, usualPlaces } from './locate.ts';
+import { modulePlaces } from './module-places.ts';
 import { partStub } from './part-stub.ts';
 import { readTsconfig } from './tsconfig.ts';
 
@@ -45,12 +48,11 @@ export class TypeScriptSubmission implements Submission {
     return ['all'];
   }
 
-  /** A module that is still as `labs init` wrote it. Comments do not count, since versions of labs differ in them. */
   stubOf({ name }: LabEntry): Stub | undefined {
-    const [path, stub] = [conventionalModule(this.folder, name), packagePath('templates', 'workspace', `${name}.ts`)];
-    if (path === undefined || this.#places.entries?.[name] !== undefined || !existsSync(stub)) return undefined;
-    const read = (file: string) => readFileSync(file, 'utf8').replaceAll(/\r|^ *\/\/.*/gm, '');
-    return read(path) === read(stub) ? { path } : undefined;
+    const { entries: given = {}, isHandedIn } = this.#places;
+    const { folder, entries } = isHandedIn ? modulePlaces(this.folder, given) : { folder: this.folder, entries: given };
+    const path = entries[name] === undefined ? conventionalModule(folder, name) : undefined;
+    return path !== undefined && isStub(path, name) ? { path } : undefined;
   }
 
   partStubOf({ name, entry }: { name: string; entry: LabEntry }): Stub | undefined {
@@ -66,7 +68,7 @@ export class TypeScriptSubmission implements Submission {
   notesOn({ name }: LabEntry): string[] {
     const named = this.#places.entries?.[name];
     const path = named === undefined ? conventionalModule(this.folder, name) : join(this.folder, named);
-    return path === undefined ? [] : readTsconfig(path, this.folder).notes;
+    return path === undefined ? [] : [...readTsconfig(path, this.folder).notes, ...hiddenSourceNotes(this.folder)];
   }
 
   movedTo(there: (path: string) => string): Submission {

@@ -1,0 +1,41 @@
+import { readFileSync } from 'node:fs';
+import { basename, relative, sep } from 'node:path';
+import { firstNames } from '../../base/first-names.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+import { folderTree } from '../folder-tree.ts';
+import { orNothing } from '../or-nothing.ts';
+import { isStub } from './is-stub.ts';
+import { usualPlaces } from './locate.ts';
+
+const TOLD_MAX = 3;
+
+const textOf = (path: string): string => orNothing(() => readFileSync(path, 'utf8')) ?? '';
+const wayTo = (path: string, folder: string): string => relative(folder, path).replaceAll(sep, '/');
+
+/** A note if an import such as `./vote.js` gets a compiled file, so that edits of the `vote.ts` beside it have no effect. */
+export function hiddenSourceNotes(folder: string): string[] {
+  const { files } = folderTree(folder);
+  const sources = new Set(files.filter((path) => /\.[cm]?ts$/.test(path)));
+  const compiled = files.filter((path) => path.endsWith('js') && sources.has(path.replace(/js$/, 'ts')));
+  if (compiled.length === 0) return [];
+  const imported = new Set([...sources].flatMap((path) => textOf(path).match(/(?<=\/)[^/'"\n]+js(?=['"])/g) ?? []));
+  const used = compiled.filter((path) => imported.has(basename(path))).map((path) => wayTo(path, folder));
+  if (used.length === 0) return [];
+  const names = firstNames(used.sort(), TOLD_MAX).join(', ');
+  return [
+    `imports of ${names} get the JavaScript file instead of the TypeScript file beside it; if it is compiled output, delete it`,
+  ];
+}
+
+/** The changed modules of a lab anywhere in a folder, as relative paths. A stub at one of the usual places hides them. */
+export function changedModules(folder: string, { name, exports }: LabEntry): string[] {
+  const places = usualPlaces(name);
+  return folderTree(folder)
+    .files.filter((path) => {
+      const way = `/${wayTo(path, folder).toLowerCase()}`;
+      if (!places.some((place) => way.endsWith(`/${place}`))) return false;
+      return !isStub(path, name) && exports.every((each) => textOf(path).includes(each));
+    })
+    .map((path) => wayTo(path, folder))
+    .sort();
+}
