@@ -68,6 +68,7 @@ const submission = z.object({
   adjustments: z.array(adjustment).exactOptional().describe('The staff’s decisions. `report` is without them.'),
   untouched: text.exactOptional().describe('Says that the student has handed in starter code.'),
   late: lateDecision.nullable(),
+  isMarkedLate: z.literal(true).exactOptional().describe('Present if only the platform says that the work is late.'),
   score: number.nullable().describe('The points for the gradebook; null: a blank, not a zero.'),
   report: reportSchema.describe('Every run, as `labs test --reporter json` prints it, without real time.'),
 });

@@ -30,7 +30,8 @@ export function classText(document: ClassDocument, paint: ChalkInstance): string
 }
 
 function submissionLine(grade: SubmissionGrade, width: number, paint: ChalkInstance): string {
-  const { status, parts, points, earned, score, late, problem, leftOut } = grade;
+  const { status, parts, points, earned, score, late, leftOut } = grade;
+  const problem = grade.problem ?? grade.untouched ?? null;
   const name = nameOf(grade).padEnd(width);
   if (status === 'missing') return `  ${name}  ${paint.dim(shownLine(problem ?? 'nothing was submitted'))}`;
   const colour = status === 'incomplete' ? paint.yellow : score === points ? paint.green : paint.red;
@@ -63,7 +64,7 @@ function summaryLines(document: ClassDocument, points: number, paint: ChalkInsta
   const { summary } = document;
   const { submissions, graded, incomplete, missing, mean, median, histogram } = summary;
   const counts = [
-    `${submissions} ${submissions === 1 ? 'submission' : 'submissions'}`,
+    `${submissions} ${missing > 0 ? 'student' : 'submission'}${submissions === 1 ? '' : 's'}`,
     `${graded} graded`,
     ...(incomplete > 0 ? [`${incomplete} incomplete`] : []),
     ...(missing > 0 ? [`${missing} missing`] : []),

@@ -1,6 +1,9 @@
+import { firstNames } from '../../base/first-names.ts';
 import type { FinishedRun } from '../../execution/run-result.ts';
 import { isFailure } from '../../execution/run-result.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
+
+const TOLD_MAX = 3;
 
 /**
  * The reason why the way in which code was handed in has to be looked at before it gets a score, for a class and for an
@@ -12,12 +15,15 @@ export function reviewItemOf(
     isMissing,
     isArranged,
     handouts,
-  }: Partial<Pick<ClassEntry, 'question' | 'isMissing' | 'isArranged' | 'handouts'>>,
+    strayModules,
+  }: Partial<Pick<ClassEntry, 'question' | 'isMissing' | 'isArranged' | 'handouts' | 'strayModules'>>,
   results: readonly FinishedRun[],
 ): string | undefined {
   if (question !== undefined || isMissing) return question;
   if (handouts !== undefined && results.some(({ run }) => isFailure(run)))
     return `several folders have a handout (${handouts.join(', ')}), and tests fail in the outermost one: keep only the one that counts`;
+  if (strayModules !== undefined)
+    return `the tests have run our stub, but there is other code in ${firstNames(strayModules, TOLD_MAX).join(', ')}: keep only the code that counts`;
   return isArranged && results.some(({ run }) => run.failure?.kind === 'build' && run.status !== 'harness-error')
     ? 'the Go files came without the handout, and do not build by themselves: copy them into a handout'
     : undefined;

@@ -2,8 +2,10 @@ import { resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import type { Places, Submission } from '../../submission/submission.ts';
-import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+import { changedModules, hiddenSourceNotes } from '../../submission/typescript/hidden-sources.ts';
+import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
+import { labsOfSpec } from '../record/units.ts';
 
 /** The class with the slowness of each submission's language, on which its usual number of seeds depends. */
 export function withSlowness(entries: readonly ClassEntry[], codeFolder: string): ClassEntry[] {
@@ -14,13 +16,22 @@ export function withSlowness(entries: readonly ClassEntry[], codeFolder: string)
 }
 
 /** The class with the labs that each student has not begun. */
-export function withStubs(entries: readonly ClassEntry[], codeFolder: string, labs: readonly LabEntry[]): ClassEntry[] {
-  return entries.map((entry) => {
-    const stubs = labs
-      .filter((lab) => lookAtCode(entry, codeFolder, (code) => code.stubOf?.(lab)))
-      .map(({ name }) => name);
-    return stubs.length === 0 ? entry : { ...entry, stubs };
+export function withStubs(entries: readonly ClassEntry[], codeFolder: string, spec: GradeSpec): ClassEntry[] {
+  const labs =
+    spec.handout === undefined ? labsOfSpec(spec).filter(({ name }) => spec.entries[name] === undefined) : [];
+  return entries.map(({ stubs: _, strayModules: __, ...entry }) => {
+    const stubs = labs.filter((lab) => lookAtCode(entry, codeFolder, (code) => code.stubOf?.(lab)));
+    if (stubs.length === 0) return entry;
+    const strayModules = stubs.flatMap((lab) => changedModules(resolve(codeFolder, entry.digest), lab));
+    return { ...entry, stubs: stubs.map(({ name }) => name), ...(strayModules.length > 0 && { strayModules }) };
   });
+}
+
+/** A warning for each student whose compiled files are graded in place of their sources. */
+export function hiddenSourceWarnings(entries: readonly ClassEntry[], codeFolder: string): string[] {
+  return entries.flatMap(({ id, digest }) =>
+    digest === '' ? [] : hiddenSourceNotes(resolve(codeFolder, digest)).map((note) => `in the code of ${id}, ${note}`),
+  );
 }
 
 /** The course whose hand-out at least half of the submissions use. A few students cannot decide it for the others. */

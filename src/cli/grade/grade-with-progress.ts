@@ -3,6 +3,7 @@ import chalk from 'chalk';
 import { EXIT } from '../../base/exit-code.ts';
 import { labsVersion } from '../../base/labs-version.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
+import { shellWord } from '../../base/shell-word.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import type { Executor } from '../../class/executors/executor.ts';
 import { LocalExecutor } from '../../class/executors/local-executor.ts';
@@ -162,10 +163,13 @@ export function printEnd(
   { document, folder, changes, termFiles, warnings }: Conclusion,
   { reporter }: Pick<ClassOptions, 'reporter'>,
 ): number {
+  // The stored advice cannot name the folder, which may move.
+  const withFolder = (text: string) =>
+    text.replaceAll(/(?<=`labs \w+ (?:--out )?)RUN\b/g, () => shellWord(shown(folder)));
   const isJson = reporter === 'json';
   if (isJson) process.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
-  else console.log([classText(document, chalk), shownFiles(folder), termFiles ?? []].flat().join('\n'));
-  printNotes('warning', new Set([...classWarnings(document, folder.spec), ...warnings]));
+  else console.log([withFolder(classText(document, chalk)), shownFiles(folder), termFiles ?? []].flat().join('\n'));
+  printNotes('warning', new Set([...classWarnings(document, folder.spec).map(withFolder), ...warnings]));
   if (changes !== undefined) (isJson ? console.error : console.log)(changesText(changes));
   return exitCodeOfClass(document);
 }

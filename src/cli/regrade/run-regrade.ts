@@ -8,7 +8,7 @@ import { withJudgedResults } from '../../class/grades/judged-results.ts';
 import type { GradedClass } from '../../class/grades/mark-changes.ts';
 import { selectGrades } from '../../class/grades/select-grades.ts';
 import { timeWarnings } from '../../class/grades/time-warnings.ts';
-import { withSlowness } from '../../class/intake/class-code.ts';
+import { withSlowness, withStubs } from '../../class/intake/class-code.ts';
 import { readHandout } from '../../class/intake/staff-files.ts';
 import { takePackages } from '../../class/intake/take-packages.ts';
 import { findStudent } from '../../class/people/find-student.ts';
@@ -113,7 +113,9 @@ async function regrade(
   takeHandout(spec, config, folder.codeFolder);
   printNotes('warning', takePackages(config, folder.codeFolder, { keepsResults: !isWholeRegrade(options) }));
   const judged = withJudgedResults(results.entries, graded.document);
-  const entries = withSlowness(judged.map(migratedEntry), folder.codeFolder);
+  const entries = withSlowness(judged.map(migratedEntry), folder.codeFolder).flatMap((entry) =>
+    wantedCode.has(entry.digest) ? withStubs([entry], folder.codeFolder, spec) : entry,
+  );
   const keyInNewRun = carriedKeys(spec, entries, grades);
   const carried = results.units.flatMap(({ labsVersion = old.spec.labsVersion, ...record }) => {
     if (isWanted(record)) return [];

@@ -1,0 +1,113 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { classCsv } from '../../../src/class/grades/class-csv.ts';
+import { withStubs } from '../../../src/class/intake/class-code.ts';
+import { RAFT_ENTRY } from '../../../src/labs/raft/entry.ts';
+import { openWorkspace } from '../../../src/plan/workspace.ts';
+import { buildSubmission } from '../../../src/submission/typescript/build.ts';
+import { hiddenSourceNotes } from '../../../src/submission/typescript/hidden-sources.ts';
+import { folderWith } from '../../cli/labs.ts';
+import { writeFiles } from '../../hand-ins.ts';
+import { classOf, SPEC } from '../class/grades/small-class.ts';
+
+const STUB = readFileSync(packagePath('templates', 'workspace', 'raft.ts'), 'utf8');
+const SOLUTION = "export const makeRaft = () => 'the solution';";
+const from = (path) => ({ 'raft.ts': `export { makeRaft } from '${path}';` });
+const workspace = (manifest, dependencies = {}) => ({
+  'package.json': JSON.stringify({ workspaces: ['packages/*'], dependencies }),
+  'packages/core/package.json': JSON.stringify({ name: '@me/core', version: '1.0.0', ...manifest }),
+  'packages/core/src/core.ts': SOLUTION,
+});
+
+/** Builds as in a run folder whose course offers ms 2.1.2. */
+function graded(files) {
+  const packages = writeFiles(folderWith({}), {
+    'node_modules/ms/package.json': '{ "name": "ms", "version": "2.1.2" }',
+    'node_modules/ms/index.js': '',
+  });
+  const folder = writeFiles(join(packages, 'code'), files);
+  return buildSubmission({
+    folder,
+    entry: RAFT_ENTRY,
+    entries: {},
+    isHandedIn: true,
+    substitutes: [],
+    patches: [],
+    grading: { packages },
+  });
+}
+
+test.each([
+  ['beside its stub', { 'raft.ts': STUB, 'src/raft.ts': SOLUTION }],
+  ['in JavaScript, beside a reformatted stub', { 'raft.ts': STUB.replaceAll("'", '"'), 'raft.js': SOLUTION }],
+  ['in Src', { 'Src/Raft.ts': SOLUTION }],
+  ['with a folder in another case', { ...from('./Utils/constants'), 'utils/constants.ts': SOLUTION }],
+  ['with a file in another case', { ...from('./lib/Core.js'), 'Lib/core.ts': SOLUTION }],
+  ['with an index in another case', { ...from('./Lib'), 'lib/index.ts': SOLUTION }],
+  [
+    'with an alias in another case',
+    {
+      ...from('@/Lib/core'),
+      'lib/core.ts': SOLUTION,
+      'tsconfig.json': '{ "compilerOptions": { "paths": { "@/*": ["./*"] } } }',
+    },
+  ],
+  ['in a workspace', { ...from('@me/core'), ...workspace({ main: 'src/core.ts' }) }],
+  ['in a file of a workspace', { ...from('@me/core/src/core.js'), ...workspace({}, { '@me/core': '^1' }) }],
+  [
+    'in a workspace with exports',
+    { ...from('@me/core/x'), ...workspace({ exports: { './x': './src/core.ts' } }, { '@me/core': 'workspace:*' }) },
+  ],
+  [
+    'in a workspace called like an offered package',
+    { ...from('ms'), ...workspace({ name: 'ms', main: 'src/core.ts' }) },
+  ],
+])('grading builds a solution %s', async (_, files) => {
+  expect((await graded(files)).code).toContain('the solution');
+});
+
+test.each([
+  ['a workspace that is not built', { ...from('@me/core'), ...workspace({ main: 'dist/core.js' }) }, /npm install/],
+  [
+    'a newer version',
+    { ...from('ms'), 'package.json': '{ "dependencies": { "ms": "^2.1.3" } }' },
+    /only ms 2.1.2.*ALIAS@npm:/,
+  ],
+])('%s needs review', async (_, files, hint) => {
+  await expect(graded(files)).rejects.toMatchObject({ code: 'unoffered-package', hint: expect.stringMatching(hint) });
+});
+
+test('neither another case nor a workspace leads out of the submission', async () => {
+  for (const files of [from('../Other'), { ...from('@me/core'), ...workspace({ main: '../../../other.ts' }) }])
+    await expect(graded({ ...files, '../other.ts': SOLUTION })).rejects.toThrow("outside the submission's folder");
+});
+
+test.each([
+  [{ 'lab2/raft.ts': SOLUTION }, null, 'there is other code in lab2/raft.ts'],
+  [{ 'backup/raft.ts': STUB, 'notes/raft.js': '' }, 0, 'the code of raft is still the stub'],
+])('a stub with other files gets a review only if one may be the solution (%#)', (files, score, problem) => {
+  const code = folderWith({});
+  writeFiles(join(code, 'code of ann'), { 'raft.ts': STUB, ...files });
+  const document = classOf(withStubs([{ id: 'ann', digest: 'code of ann', fate: () => 'failed' }], code, SPEC));
+  expect([document.submissions[0].score, classCsv(document)]).toEqual([score, expect.stringContaining(problem)]);
+});
+
+test('an autograder finds a module where the student’s config says', async () => {
+  const submission = folderWith({ 'mine.ts': SOLUTION, 'grading.config.json': '{ "entries": { "raft": "mine.ts" } }' });
+  const loaded = await openWorkspace({ cwd: folderWith({}), submission, findCode: true }).submission.load([RAFT_ENTRY]);
+  expect(readFileSync(loaded.bundleFiles.raft.codePath, 'utf8')).toContain('the solution');
+});
+
+test.each(['./vote.js', './vote.ts', './vote'])(
+  'an import of %s has a note only if it gets the stale file',
+  async (path) => {
+    const files = { ...from(path), 'vote.ts': SOLUTION, 'vote.js': "export const makeRaft = () => 'stale copy';" };
+    const isStale = (await graded(files)).code.includes('stale copy');
+    expect(isStale).toBe(path === './vote.js');
+    expect(hiddenSourceNotes(folderWith(files))).toEqual(
+      isStale ? [expect.stringContaining('imports of vote.js')] : [],
+    );
+  },
+);
