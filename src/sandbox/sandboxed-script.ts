@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import type { ZodType } from 'zod';
 import { FIXED_LOCALE } from '../base/child-environment.ts';
 import { type ErrorPlace, LabsError } from '../base/errors.ts';
-import { MachineTrouble, machineTrouble, scarcity, type Trouble } from '../base/machine-trouble.ts';
+import { brokenInstallation, MachineTrouble, machineTrouble, scarcity, type Trouble } from '../base/machine-trouble.ts';
 import { packagePath } from '../base/package-path.ts';
 import { ProgramFailed, runProgram } from './run-program.ts';
 import type { Mount, ProgramLimits, Sandbox } from './sandbox.ts';
@@ -49,6 +49,8 @@ export async function askScript<Result>(
   schema: ZodType<Result>,
 ): Promise<Result> {
   const path = packagePath('dist', script.name);
+  // Node's failure would look like a crash that the submission has caused.
+  if (!existsSync(path)) throw brokenInstallation(`${path} is missing`);
   const own = [process.execPath, packagePath('package.json'), path].map(
     (each) => ({ path: each, as: 'readable' }) as const,
   );
