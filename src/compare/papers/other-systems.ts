@@ -111,7 +111,8 @@ export const OTHER_CLAIMS: readonly PaperClaim[] = [
     what: 'read latency, chain replication ÷ CRAQ',
     says: 'In chain replication, only the tail answers reads, however far away it is.',
     source: 'derived',
-    trials: trialsOf([chain, craq], IN_REGIONS),
+    // A third of the clients are beside the tail. Among a few reads, theirs may be the majority, and so the median.
+    trials: trialsOf([chain, craq], { ...IN_REGIONS, workload: readOnly, clients: 48, requests: 300, ratePerS: 100 }),
     figure: (of) => of('chain').readMs / of('craq').readMs,
     paper: 10,
     tolerance: 'at least',

@@ -1,6 +1,6 @@
-import { known } from '../../base/assert.ts';
 import { frangipani } from '../../compare/systems/frangipani.ts';
 import { datacenter } from '../../compare/topologies/datacenter.ts';
+import { rack } from '../../compare/topologies/rack.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Question, RuleOff } from '../question.ts';
 import type { Stage } from '../stage.ts';
@@ -44,17 +44,23 @@ function namePetalServers(stage: Stage): void {
   stage.name({ S1: side('a'), S2: side('b') });
 }
 
-/** Time in which everybody on these workstations has written some files, ms. */
-async function timeToWriteFiles(stage: Stage, workstations: Iterable<number>, prefix: string): Promise<number> {
+/**
+ * Gives a workstation the next session. A session's number decides which pair of Petal has its log and its files, and the
+ * first numbers go to whoever finds the lock servers' leader first.
+ */
+async function remount(stage: Stage, workstation: SimNode): Promise<void> {
+  stage.restart(workstation);
+  await stage.call(workstation, 'list', '/');
+}
+
+/** Time in which the first `count` workstations have each edited a file ten times, ms. */
+async function timeToEditFiles(stage: Stage, count: number): Promise<number> {
   const startMs = stage.world.nowMs;
   await Promise.all(
-    [...workstations].map(async (i) => {
-      const workstation = known(stage.system.clients[i], `workstation ${i}`);
-      for (let file = 0; file < 3; file++) {
-        const path = `/home-${i}/${prefix}${file}`;
-        await stage.call(workstation, 'create', path);
-        await stage.call(workstation, 'write', path, 'text');
-        await stage.call(workstation, 'fsync', path);
+    stage.system.clients.slice(0, count).map(async (workstation, i) => {
+      for (let edit = 0; edit < 10; edit++) {
+        await stage.sleep(1);
+        await stage.call(workstation, 'write', `/file-${i}`, 'text');
       }
     }),
   );
@@ -121,7 +127,7 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     async play(stage) {
       const [ws1, ws2, ws3] = workstationsOf(stage);
       await Promise.all([stage.call(ws1, 'create', '/a'), stage.call(ws2, 'create', '/b')]);
-      await Promise.all([stage.call(ws1, 'sync'), stage.call(ws2, 'sync')]);
+      for (const workstation of [ws2, ws1]) await stage.call(workstation, 'sync');
       const found = await ls(stage, ws3, '/');
       return found === 'a, b' ? `no: the directory has ${found}` : `yes: the directory has only ${found}`;
     },
@@ -149,6 +155,7 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     topology: datacenter,
     async play(stage) {
       const [ws1, ws2] = workstationsOf(stage);
+      await remount(stage, ws1);
       for (const name of ['/a', '/b', '/c']) await stage.call(ws1, 'create', name);
       stage.begin();
       await stage.call(ws1, 'fsync', '/a');
@@ -182,6 +189,7 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     topology: datacenter,
     async play(stage) {
       const [ws1, ws2] = workstationsOf(stage);
+      await remount(stage, ws1);
       for (const directory of ['/old', '/new']) await stage.call(ws1, 'mkdir', directory);
       await stage.call(ws1, 'create', '/old/f');
       await ls(stage, ws2, '/old');
@@ -468,14 +476,17 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     question:
       'Nine people use Frangipani, each for their own files. How much slower is their work than that of one person alone (Figure 5)?',
     system: frangipani,
-    topology: datacenter,
+    // With several racks, the times would tell who is near the lock servers' leader, and not how busy that is.
+    topology: rack,
     async play(stage) {
       const workstations = stage.system.clients;
-      await Promise.all(workstations.map((each, i) => stage.call(each, 'mkdir', `/home-${i}`)));
-      const aloneMs = await timeToWriteFiles(stage, [0], 'a');
+      for (const [i, each] of workstations.entries()) await stage.call(each, 'create', `/file-${i}`);
+      // The first edits fill the caches.
+      await timeToEditFiles(stage, workstations.length);
+      const aloneMs = await timeToEditFiles(stage, 1);
       workstationsOf(stage);
       stage.begin();
-      const togetherMs = await timeToWriteFiles(stage, workstations.keys(), 'b');
+      const togetherMs = await timeToEditFiles(stage, workstations.length);
       return togetherMs < 1.2 * aloneMs
         ? 'it takes no longer'
         : `about ${Math.round(togetherMs / aloneMs)} times as long`;
