@@ -3,6 +3,7 @@ import { EXIT } from '../base/exit-code.ts';
 import type { SystemBug } from '../compare/system-bug.ts';
 import { BudgetExceeded } from '../harness/simulation/budget.ts';
 import type { Question, RuleOff } from './question.ts';
+import { isRecorded, readRecording } from './recordings.ts';
 import { onStage, type StageOptions } from './stage.ts';
 
 /** Clients on every site, so that a question may direct some of them side by side. */
@@ -18,6 +19,7 @@ export async function playQuestion(
   ruleOff?: RuleOff,
   watching: Pick<StageOptions, 'recorder' | 'onStage'> = {},
 ): Promise<string> {
+  if (isRecorded(question)) return readRecording(question, ruleOff !== undefined).seen;
   const { system, topology } = question;
   const { playedOn = system, patches = [] } = ruleOff ?? {};
   try {

@@ -6,6 +6,7 @@ import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 import { RunRecorder } from '../testkit/lab-test/observed-run/run-recorder.ts';
 import { playQuestion } from './play-question.ts';
 import type { Question, RuleOff } from './question.ts';
+import { isRecorded, readRecording } from './recordings.ts';
 import { callWords, resultWords } from './scene/call-words.ts';
 import type { Scene } from './scene/scene.ts';
 import { sceneOf } from './scene/scene-of.ts';
@@ -28,6 +29,7 @@ const TOLD_MAX = 8;
 
 /** Plays a question as {@link playQuestion} does, and writes down the run. */
 export async function recordQuestion(question: Question, ruleOff?: RuleOff): Promise<RecordedQuestion> {
+  if (isRecorded(question)) return readRecording(question, ruleOff !== undefined);
   const recorder = new RunRecorder();
   const told: Evidence[] = [];
   let begun: Stage | undefined;

@@ -10,6 +10,7 @@ import { playQuestion, ruleOffOf } from '../../lectures/play-question.ts';
 import { type Lecture, nameOf, type Question, type RuleOff } from '../../lectures/question.ts';
 import { questionsOf } from '../../lectures/questions-of.ts';
 import { recordQuestion } from '../../lectures/record-question.ts';
+import { isRecorded, RECORDING_NOTE } from '../../lectures/recordings.ts';
 import { LECTURES } from '../../lectures/registry.ts';
 import { type ShortScene, sideBySide } from '../../lectures/scene/side-by-side.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
@@ -140,6 +141,7 @@ async function tell(telling: Telling, { withoutRule }: LectureOptions, enter: En
     const play = enter ? telling.play : async (isOff: boolean) => ({ seen: (await telling.play(isOff)).seen });
     outcomes.push(await printRun({ ...telling, play }, !isRuleOff, true));
   } else if (!isRuleOff) console.log(chalk.dim(`  without that rule: labs lecture ${name} --without-rule`));
+  if (isRecorded(question)) console.log(chalk.dim(`  this is ${RECORDING_NOTE}`));
   console.log('');
   return !outcomes.includes(false);
 }

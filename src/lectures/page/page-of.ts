@@ -2,20 +2,22 @@ import { packagePath } from '../../base/package-path.ts';
 import type { ExplainedRun } from '../../pages/render-run-page.ts';
 import type { Question, RuleOff } from '../question.ts';
 import type { RecordedQuestion } from '../record-question.ts';
+import { isRecorded, RECORDING_NOTE } from '../recordings.ts';
 
 /** Every event of one run, for a page on which the answers to the clients are marked. */
 export function pageOf(
   name: string,
-  { question, system, answer }: Question,
+  asked: Question,
   { rule, bug }: RuleOff,
   { recorded: { seen, record, told, beginMs }, isRuleOff }: { recorded: RecordedQuestion; isRuleOff: boolean },
 ): ExplainedRun {
+  const { question, system, answer } = asked;
   const last = told.at(-1);
   const token = isRuleOff ? `${name} --without-rule` : name;
   return {
     token,
     command: `labs lecture ${token}`,
-    title: system.title,
+    title: isRecorded(asked) ? `${system.title} (${RECORDING_NOTE})` : system.title,
     failure: {
       kind: 'safety',
       property: rule,

@@ -2,6 +2,7 @@ import { html, type Markup } from '../../pages/markup.ts';
 import { renderPage } from '../../pages/render-page.ts';
 import type { Question, RuleOff } from '../question.ts';
 import type { RecordedQuestion } from '../record-question.ts';
+import { isRecorded } from '../recordings.ts';
 import { type ShortScene, sideBySide } from '../scene/side-by-side.ts';
 import { drawScene } from './draw-scene.ts';
 
@@ -33,9 +34,10 @@ export function slidesPage(title: string, slides: readonly Slide[], isRevealed: 
 
 function drawSlide({ name, question, ruleOff, kept, broken }: Slide): Markup {
   const [keptScene, brokenScene] = sideBySide(question, kept.scene, broken.scene) ?? [];
+  const source = isRecorded(question) ? ' · a recording' : '';
   const runs = [
-    html`<article class="kept"><h2>${kept.seen}</h2><p><b>With the rule:</b> ${ruleOff.rule}</p>${drawRun(keptScene, name)}</article>`,
-    html`<article class="broken"><h2>${broken.seen}</h2><p><b>Without the rule:</b> ${ruleOff.bug}</p>${drawRun(brokenScene, `${name} --without-rule`)}</article>`,
+    html`<article class="kept"><h2>${kept.seen}</h2><p><b>With the rule:</b> ${ruleOff.rule}</p>${drawRun(keptScene, name, source)}</article>`,
+    html`<article class="broken"><h2>${broken.seen}</h2><p><b>Without the rule:</b> ${ruleOff.bug}</p>${drawRun(brokenScene, `${name} --without-rule`, source)}</article>`,
   ];
   const figure = question.figure && html`<pre>${question.figure.join('\n')}</pre>`;
   return html`<section id="${name}" class="slide${keptScene === undefined ? ' plain' : ''}"><h1>${question.question}</h1>
@@ -43,7 +45,7 @@ function drawSlide({ name, question, ruleOff, kept, broken }: Slide): Markup {
 `;
 }
 
-function drawRun(scene: ShortScene | undefined, args: string): Markup {
+function drawRun(scene: ShortScene | undefined, args: string, source: string): Markup {
   const leftOut = scene?.leftOut ? ` · steps not drawn: ${scene.leftOut}` : '';
-  return html`${scene === undefined ? html`<div></div>` : drawScene(scene)}<footer><code>labs lecture ${args}</code>${leftOut}</footer>`;
+  return html`${scene === undefined ? html`<div></div>` : drawScene(scene)}<footer><code>labs lecture ${args}</code>${source}${leftOut}</footer>`;
 }

@@ -6,6 +6,7 @@ import { ruleOffOf } from '../../lectures/play-question.ts';
 import type { Question, RuleOff } from '../../lectures/question.ts';
 import { nameOf } from '../../lectures/question.ts';
 import { questionsOf } from '../../lectures/questions-of.ts';
+import { isRecorded, RECORDING_NOTE } from '../../lectures/recordings.ts';
 import type { LectureActions, LectureState, Played, QuestionView } from '../../pages/lecture-data.ts';
 import { keyOf, LruCache } from '../lru-cache.ts';
 import { type Action, action, type Site } from '../site.ts';
@@ -66,11 +67,11 @@ function viewOf(name: string, question: Question, ruleOff: RuleOff): QuestionVie
     name,
     question: question.question,
     figure,
-    setting: `${system.title}, ${topology.title}`,
+    setting: `${system.title}, ${topology.title}${isRecorded(question) ? ` (${RECORDING_NOTE})` : ''}`,
     isWhatIf: whatIf,
     choices: keyOf(name) < '8' ? [answer, anomaly] : [anomaly, answer],
     rule: ruleOff.rule,
     bug: ruleOff.bug,
-    sliders: slidersOf(question, ruleOff),
+    sliders: isRecorded(question) ? [] : slidersOf(question, ruleOff),
   };
 }

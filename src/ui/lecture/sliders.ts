@@ -20,7 +20,7 @@ export function slidersOf(question: Question, { playedOn = question.system }: Ru
   const settings = SETTINGS.flatMap((setting): Slider[] => {
     const usual = system.settings?.[setting.id];
     // A setting in which the two systems differ is the rule itself. A setting of 0 has no part in the question.
-    if (!usual || usual !== without.settings?.[setting.id]) return [];
+    if (!usual || usual === 'auto' || usual !== without.settings?.[setting.id]) return [];
     return [{ ...setting, usual, values: [...new Set([...setting.values, usual])].sort((a, b) => a - b) }];
   });
   const { of: title = '', usual = 0, all = [] } = system.sizes ?? {};
