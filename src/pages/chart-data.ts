@@ -6,11 +6,11 @@ export interface ChartPageData {
 export interface Chart {
   /** Id of the canvas on which the chart is drawn. */
   id: string;
-  /** `bars` stand beside each other at the labels, series by series. `lines` connect points. */
+  /** `bars` are horizontal, so that every label has room. `lines` connect points. */
   kind: 'bars' | 'lines';
   x: ChartAxis;
   y: ChartAxis;
-  /** Labels of the x axis, only for bars. */
+  /** Labels of the y axis, only for bars. */
   labels?: readonly string[];
   series: readonly ChartSeries[];
 }
@@ -30,7 +30,7 @@ export interface ChartSeries {
    * connected.
    */
   values: readonly (number | null)[] | readonly ChartPoint[];
-  /** For bars: the text above each bar. */
+  /** For bars: the text beside each bar. */
   texts?: readonly string[];
 }
 

@@ -19,11 +19,11 @@ const PERCENT: Unit = { title: '% of the requests', scale: 'linear', text: (perc
 
 /** The figures of a comparison, the most telling first. A chart needs at least two systems to compare. */
 export function comparisonFigures(results: readonly ComparedSystem[]): Figure[] {
-  const bars = (id: string, { text, ...y }: Unit, series: Readonly<Record<string, Value>>): Chart | undefined => {
+  const bars = (id: string, { text, ...x }: Unit, series: Readonly<Record<string, Value>>): Chart | undefined => {
     const shown = results.filter((result) => Object.values(series).some((value) => (value(result) ?? null) !== null));
     if (shown.length < 2) return undefined;
     return {
-      ...{ id, kind: 'bars', labels: shown.map((result) => result.id), x: { title: '', scale: 'labels' }, y },
+      ...{ id, kind: 'bars', labels: shown.map(nameOf), x, y: { title: '', scale: 'labels' } },
       series: Object.entries(series).map(([name, value], colour) => {
         const values = shown.map((result) => value(result) ?? null);
         return { name, colour, values, texts: values.map((each) => (each === null ? '' : text(each))) };
@@ -41,7 +41,7 @@ export function comparisonFigures(results: readonly ComparedSystem[]): Figure[] 
     },
     {
       question: 'How long until writes succeed again?',
-      note: 'at the first site that can write; logarithmic scale',
+      note: 'until every connected client has made a new write; logarithmic scale',
       chart: bars('recovery', TIME, { recovery: ({ recoveredAfterMs }) => recoveredAfterMs }),
     },
     {
@@ -62,6 +62,10 @@ export function comparisonFigures(results: readonly ComparedSystem[]): Figure[] 
     ...results.flatMap(chainFigure),
     ...charts.flatMap(({ chart, ...words }) => (chart ? { ...words, chart } : [])),
   ];
+}
+
+function nameOf({ id, isOwn }: ComparedSystem): string {
+  return isOwn ? `${id} (your code)` : id;
 }
 
 function chainFigure({ id, chain }: ComparedSystem): Figure[] {

@@ -29,9 +29,17 @@ ChartJs.defaults.font.size = Number.parseFloat(getComputedStyle(document.body).f
 /** Colours that can be told apart with any colour vision, on light and dark (after Okabe and Ito). */
 const PALETTE = ['#3a7fc1', '#d55e00', '#009e73', '#b07aa1', '#c99700', '#56a4d8', '#8c6d5a', '#7a7f87'];
 const POINTS = ['circle', 'rect', 'triangle', 'rectRot', 'star', 'cross', 'crossRot', 'dash'] as const;
+/** The room for a bar, for the axis with the legend, and for the text beside the longest bar. */
+const BAR_REM = 1.1;
+const AXIS_REM = 5;
+const TEXT_REM = 4.5;
 
 /** Draws a chart, and redraws it whenever the page changes between light and dark. */
 export function drawChart(canvas: HTMLCanvasElement, chart: Chart): void {
+  if (chart.labels !== undefined) {
+    const heightRem = AXIS_REM + chart.labels.length * (chart.series.length + 0.5) * BAR_REM;
+    canvas.parentElement?.style.setProperty('height', `${heightRem}rem`);
+  }
   let drawn = draw(canvas, chart);
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => {
     drawn.destroy();
@@ -40,13 +48,15 @@ export function drawChart(canvas: HTMLCanvasElement, chart: Chart): void {
 }
 
 function draw(canvas: HTMLCanvasElement, { kind, x, y, labels, series }: Chart): ChartJs {
+  const { size = 16 } = ChartJs.defaults.font;
   return new ChartJs(canvas, {
     type: kind === 'bars' ? 'bar' : 'line',
     data: { labels: [...(labels ?? [])], datasets: series.map((each) => datasetOf(each, kind)) },
     options: {
-      layout: { padding: { top: ChartJs.defaults.font.size } },
+      indexAxis: kind === 'bars' ? 'y' : 'x',
+      layout: { padding: kind === 'bars' ? { right: TEXT_REM * size } : { top: size } },
       scales: { x: scaleOf(x, valuesOf(series, 'x')), y: scaleOf(y, valuesOf(series, 'y')) } as never,
-      interaction: { mode: kind === 'bars' ? 'index' : 'nearest', intersect: false },
+      interaction: { ...(kind === 'bars' ? { mode: 'index', axis: 'y' } : { mode: 'nearest' }), intersect: false },
       plugins: {
         legend: {
           display: series.length > 1,
@@ -81,14 +91,20 @@ function scaleOf({ title, scale }: ChartAxis, values: readonly number[]) {
   const grid = { color: colour('--line') };
   const ticks = { color: colour('--faint'), maxRotation: 0, autoSkipPadding: 12 };
   const common = { title: { display: title !== '', text: title, color: colour('--faint') }, grid, ticks };
-  if (scale === 'labels') return { ...common, type: 'category', grid: { display: false } };
+  if (scale === 'labels')
+    return {
+      ...common,
+      type: 'category',
+      grid: { display: false },
+      ticks: { color: colour('--ink'), autoSkip: false },
+    };
   if (scale === 'linear')
     return { ...common, type: 'linear', beginAtZero: true, ticks: { ...ticks, callback: shortNumber } };
   // Only the powers of ten have room for a label.
   const afterBuildTicks = (axis: Scale) => {
     axis.ticks = axis.ticks.filter(({ value }) => Math.abs(Math.log10(value) - Math.round(Math.log10(value))) < 1e-9);
   };
-  // The lowest bar keeps some height.
+  // The shortest bar keeps some length.
   const min = 10 ** Math.floor(Math.log10(Math.min(...values.filter(Boolean)) / 1.5));
   const max = 10 ** Math.ceil(Math.log10(Math.max(...values)));
   const callback = title === 'ms' ? duration : shortNumber;
@@ -124,11 +140,11 @@ function rounded(number: number): string {
 
 function tooltipOf(name: string, { x, y }: { x: number | null; y: number | null }, kind: Chart['kind']): string {
   return kind === 'bars'
-    ? `${name}: ${shortNumber(y ?? 0)}`
+    ? `${name}: ${shortNumber(x ?? 0)}`
     : `${name}: ${shortNumber(y ?? 0)} at ${shortNumber(x ?? 0)}`;
 }
 
-/** Writes its value above each bar, because nobody can point at a projected chart. */
+/** Writes its value beside each bar, because nobody can point at a projected chart. */
 function textsPlugin(series: readonly ChartSeries[]): Plugin {
   return {
     id: 'texts',
@@ -143,12 +159,9 @@ function textsPlugin(series: readonly ChartSeries[]): Plugin {
       ctx.save();
       ctx.font = `${0.9 * size}px ${family}`;
       ctx.fillStyle = colour('--ink');
-      ctx.textAlign = 'center';
-      ctx.textBaseline = 'bottom';
-      const room = chartArea.width / bars.length;
-      if (bars.every(({ text }) => ctx.measureText(text).width < room)) {
-        for (const { bar, text } of bars) ctx.fillText(text, bar.x, Math.min(bar.y || Infinity, chartArea.bottom) - 3);
-      }
+      ctx.textAlign = 'left';
+      ctx.textBaseline = 'middle';
+      for (const { bar, text } of bars) ctx.fillText(text, Math.max(bar.x || 0, chartArea.left) + 5, bar.y);
       ctx.restore();
     },
   };
