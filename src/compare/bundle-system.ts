@@ -18,6 +18,11 @@ const sdk: Plugin = {
   },
 };
 
+/** False in the archive for graded courses. */
+export function hasHomework(): boolean {
+  return existsSync(packagePath('dist', 'homework'));
+}
+
 /** Finds what a system takes from the solutions of the labs: compiled, where their source is not installed. */
 const homework: Plugin = {
   name: 'labs-homework',

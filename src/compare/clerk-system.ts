@@ -1,4 +1,3 @@
-import { known } from '../base/assert.ts';
 import { shownLine } from '../base/shown-text.ts';
 import type { SimNode } from '../harness/nodes/sim-node.ts';
 import type { World } from '../harness/world.ts';
@@ -88,14 +87,4 @@ export async function askVersionedClerk(
 function contentOf(text: string): string | null | string[] {
   if (text === '') return null;
   return text.endsWith(END_OF_RECORD) ? text.slice(0, -END_OF_RECORD.length).split(END_OF_RECORD) : text;
-}
-
-/**
- * Returns a function that finds the leader among servers, by their own statements. Without a leader it returns the
- * first server.
- */
-export function leaderWatch(world: World): (servers: readonly SimNode[]) => SimNode {
-  const leads = new Map<number, boolean>();
-  world.observers.add({ onRole: (node, _term, isLeader) => void leads.set(node.id, isLeader) });
-  return (servers) => servers.find(({ id, isAlive }) => isAlive && leads.get(id)) ?? known(servers[0], 'server');
 }

@@ -13,6 +13,10 @@ import type { Setting, SystemRun } from './system-run.ts';
 export interface ComparedSystem extends Judgement {
   id: string;
   title: string;
+  /** True for a system that runs the user's code. */
+  isOwn: boolean;
+  /** What the design gains and what it pays for that; null for most systems. */
+  tradeOff: string | null;
   /** The strongest consistency that the clients saw, promised or not; null for a workload of objects. */
   seen: StrongestLevel | null;
   operations: number;
@@ -77,7 +81,7 @@ const STRETCHES = 60;
 
 export function compareSystem(
   system: System,
-  plan: Pick<RunPlan, 'faults' | 'workload'>,
+  plan: Pick<RunPlan, 'faults' | 'workload' | 'topology'>,
   run: SystemRun,
   recoveredAfterMs: number | null = null,
 ): ComparedSystem {
@@ -90,6 +94,8 @@ export function compareSystem(
   return {
     id: system.id,
     title: system.title,
+    isOwn: 'entry' in system.programs,
+    tradeOff: system.tradeOff?.(plan.topology) ?? null,
     ...judgement,
     seen: strongestLevelOf(historyOf([...setUp, ...measured, ...finalReads]), wordsOf(plan.workload), kept),
     operations: done.length,
@@ -118,6 +124,19 @@ export function compareSystem(
   };
 }
 
+/** The figures of a steady run, with the judgement of the run with bursts if only that one has found something. */
+export function withVerdictOf(steady: ComparedSystem, burst: ComparedSystem): ComparedSystem {
+  if (gravityOf(burst) <= gravityOf(steady)) return steady;
+  const { claims, verdict, broken, lostUnpromised, seen, chain } = burst;
+  const reason = `in a second run, with a burst of requests at the fault: ${burst.reason}`;
+  return { ...steady, claims, verdict, broken, lostUnpromised, reason, seen, chain };
+}
+
+function gravityOf({ verdict, lostUnpromised }: Judgement): number {
+  if (verdict === 'illegal' || lostUnpromised !== null) return 2;
+  return verdict === 'unknown' ? 1 : 0;
+}
+
 function steadyState({ measured, startMs, setting }: SystemRun, done: readonly Measured[]): SteadyState {
   const halfMs = setting.loadMs / 2;
   const isWithin = (atMs = Infinity) => atMs >= startMs + halfMs && atMs <= startMs + 2 * halfMs;
@@ -134,7 +153,13 @@ function steadyState({ measured, startMs, setting }: SystemRun, done: readonly M
 function availability({ faultPeriodMs, measured }: SystemRun): number | null {
   if (faultPeriodMs === null) return null;
   const [startMs, endMs] = faultPeriodMs;
-  const during = measured.filter(({ dueAtMs }) => dueAtMs >= startMs && dueAtMs < endMs);
+  // The last requests would miss the end even without a fault. The slowest earlier request tells how many to leave out.
+  const usualMs = measured.reduce(
+    (most, { dueAtMs, returnAtMs = Infinity }) => (returnAtMs <= startMs ? Math.max(most, returnAtMs - dueAtMs) : most),
+    0,
+  );
+  const lastDueMs = endMs - Math.min(usualMs, (endMs - startMs) / 2);
+  const during = measured.filter(({ dueAtMs }) => dueAtMs >= startMs && dueAtMs < lastDueMs);
   const answered = during.filter(
     ({ outcome, returnAtMs = Infinity }) => outcome?.status === 'done' && returnAtMs <= endMs,
   );

@@ -45,6 +45,22 @@ export function settingText({ setting, operations }: ComparedSystem): string {
   return `${where}; ${operations.toLocaleString('en-US')} answers in ${timeText(loadMs)}`;
 }
 
+/**
+ * What explains a system's figures: the sites of its leaders, and the price of its design. Under `--faults all`, only
+ * the first row of a system says so.
+ */
+export function lessonsOf(row: ComparedSystem, above: ComparedSystem | undefined): string[] {
+  const lessons = allLessonsOf(row);
+  return above?.title === row.title && allLessonsOf(above).join() === lessons.join() ? [] : lessons;
+}
+
+function allLessonsOf({ setting: { leaderSites, serverSites }, tradeOff }: ComparedSystem): string[] {
+  const lessons = tradeOff === null ? [] : [tradeOff];
+  if (leaderSites.length === 0 || serverSites.length === 1) return lessons;
+  const sites = serverSites.filter((site) => leaderSites.includes(site)).join(', ');
+  return [`first leader${leaderSites.length === 1 ? '' : 's'} in ${sites}`, ...lessons];
+}
+
 /** Remarks about a system's row: sentences without a full stop. */
 export function notesOf(result: ComparedSystem): string[] {
   const { reason, seen, claims, staleReads, repeatsPerOp, abortedShare, firstRefusal } = result;

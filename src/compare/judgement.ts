@@ -70,7 +70,8 @@ function silenceAtEnd({ measured, startMs, endMs, faultPeriodMs }: SystemRun): s
   if (unanswered === 0) return null;
   const lastMs = measured.reduce((last, { returnAtMs = startMs }) => Math.max(last, returnAtMs), startMs);
   const [, healedMs] = faultPeriodMs ?? [startMs, startMs];
-  if (lastMs > healedMs + (endMs - healedMs) / 2) return null;
+  // A load ends before its fault only if no client waits any more.
+  if (endMs <= healedMs || lastMs > healedMs + (endMs - healedMs) / 2) return null;
   const lastS = ((lastMs - startMs) / 1_000).toFixed(1);
   return `${unanswered} requests were never answered; the last answer came after ${lastS} s`;
 }

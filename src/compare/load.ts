@@ -17,6 +17,8 @@ export class Load {
   readonly #clients: readonly Client[];
   readonly #made: Measured[] = [];
   #isStopped = false;
+  #ended = 0;
+  #onEnded = (): void => {};
 
   /** @param perform makes one request, and resolves when the request has been answered or never will be. */
   constructor(world: World, plan: RunPlan, perform: Perform) {
@@ -51,11 +53,25 @@ export class Load {
     else await this.#openLoop(endMs, ratePerS);
   }
 
+  /** Resolves after a quarter of the load. A closed loop may use up its requests long before its time. */
+  firstQuarter(): Promise<void> {
+    const { ratePerS, durationMs, requests } = this.#plan;
+    const byTime = this.#world.sleep(durationMs / 4);
+    if (ratePerS !== undefined) return byTime;
+    const byCount = new Promise<void>((resolve) => {
+      this.#onEnded = () => {
+        if (this.#ended >= Math.floor(requests / 4)) resolve();
+      };
+      this.#onEnded();
+    });
+    return Promise.race([byTime, byCount]);
+  }
+
   /**
    * Lets every idle client make a request, and resolves while most of these requests are in progress: what happens next
    * interrupts them, however quick the system is.
    */
-  async volley(): Promise<void> {
+  async burst(): Promise<void> {
     for (const client of this.#clients) if (!client.isBusy) this.#begin(client);
     const usualMs = latenciesOf(this.#made)?.p50 ?? 0;
     await this.#world.sleep(this.#world.stream('volley').float() * usualMs);
@@ -93,6 +109,8 @@ export class Load {
       if (!this.#isStopped) await this.#perform(measured);
       if (client.goesOn && this.#plan.ratePerS !== undefined && !this.#isStopped) void this.#begin(client);
       client.waiting--;
+      this.#ended++;
+      this.#onEnded();
     });
     return client.turn;
   }

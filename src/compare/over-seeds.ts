@@ -31,6 +31,8 @@ export function overSeeds(runs: readonly { seed: number; result: ComparedSystem 
     return messages === null ? null : { messages, bytes: part('bytes') ?? 0, diskWrites: part('diskWrites') ?? 0 };
   };
   const idlePerS = trafficOf('idlePerS');
+  const { setting } = first.result;
+  const haveSameLeaders = results.every((each) => each.setting.leaderSites.join() === setting.leaderSites.join());
   return {
     ...first.result,
     claims,
@@ -60,6 +62,7 @@ export function overSeeds(runs: readonly { seed: number; result: ComparedSystem 
       answeredPerS: of(({ steady }) => steady.answeredPerS) as number,
       serviceMs: of(({ steady }) => steady.serviceMs),
     },
+    setting: { ...setting, leaderSites: haveSameLeaders ? setting.leaderSites : [] },
     chain: worst.result.chain,
     digest: createHash('sha256')
       .update(results.map((result) => result.digest).join())

@@ -1,6 +1,7 @@
+import type { SimNode } from '../harness/nodes/sim-node.ts';
 import type { World } from '../harness/world.ts';
-import type { Request } from '../sdk/baseline.ts';
-import { hasOnlyRead, type Measured } from './measurements.ts';
+import type { Request, Step } from '../sdk/baseline.ts';
+import { hasOnlyRead, isChange, type Measured } from './measurements.ts';
 import type { DeployedSystem } from './system.ts';
 import { type Traffic, TrafficMeter } from './traffic-meter.ts';
 import { isReadOnly } from './workload.ts';
@@ -10,8 +11,8 @@ export interface QuietSystem {
   world: World;
   system: DeployedSystem;
   timeScale: number;
-  /** The clients of each site. */
-  clientsBySite: readonly (readonly number[])[];
+  /** The node of each client. */
+  clients: readonly SimNode[];
   /** The next request of the workload. */
   next(client: number): Request;
   ask(client: number, request: Request): Promise<Measured>;
@@ -34,8 +35,6 @@ const SAMPLE = { least: 10, most: 40 };
 const SAMPLE_MS = 1_000;
 /** Draws after which a workload counts as having no request of a kind. */
 const DRAWS_MAX = 500;
-/** Number of requests that look for data that a fault has taken away. They reach every shard. */
-const SEARCHING_REQUESTS = 16;
 
 /** Measures requests one at a time. Under load, a system may share a message among several. */
 export async function probeCosts(quiet: QuietSystem): Promise<Costs> {
@@ -76,21 +75,43 @@ async function watch(world: World, meter: TrafficMeter, longestMs: number): Prom
 }
 
 /**
- * Measures the time from a fault that has just begun until everything can be written again. Each of some writes is asked
- * for from every site at once, and its first answer counts: a client that is cut off says nothing about the system.
+ * Measures the time from a fault until every connected client has made a write.
+ *
+ * @param strike begins the fault, and returns false if it finds nothing to disturb.
  */
-export async function probeRecovery(quiet: QuietSystem): Promise<number> {
-  const { world, clientsBySite } = quiet;
-  const startMs = world.nowMs;
-  const count = Math.min(SEARCHING_REQUESTS, ...clientsBySite.map(({ length }) => length));
-  const searches = Array.from({ length: count }, (_, place) => {
-    const clients = clientsBySite.flatMap((ofSite) => ofSite[place] ?? []);
-    const [first = 0] = clients;
-    const { id, steps } = draw(quiet, first, false) ?? quiet.next(first);
-    return Promise.race(clients.map((client) => insist(quiet, client, { id: `${id}-${client}`, steps })));
+export async function probeRecovery(quiet: QuietSystem, strike: () => boolean): Promise<number | null> {
+  const writes = quiet.clients.map((_, client) => ({ client, ...ownWrite(quiet, client) }));
+  // A first write also looks for the leader and creates its key, perhaps in a shared directory. A name is free only once.
+  const repeatable = writes.filter(({ steps }) => steps.every(({ op }) => op !== 'create'));
+  await Promise.all(repeatable.map(({ client, id, steps }) => quiet.ask(client, { id, steps })));
+  // Locks may outlive the answer.
+  await quiet.world.sleep(AFTERMATH_MS);
+  const startMs = quiet.world.nowMs;
+  if (!strike()) return null;
+  const connected = connectedClients(quiet);
+  await Promise.all(
+    writes.filter(({ client }) => connected.includes(client)).map((write) => insist(quiet, write.client, write)),
+  );
+  return quiet.world.nowMs - startMs;
+}
+
+/** A write of the workload, on keys that no other client uses. These are new, so it neither reads nor withdraws. */
+function ownWrite(quiet: QuietSystem, client: number): Request {
+  const write = draw(quiet, client, false);
+  if (write === undefined) return quiet.next(client);
+  const steps = write.steps.flatMap((step): Step[] => {
+    if (!isChange(step)) return step.op === 'read' ? [] : [step];
+    return [{ ...step, key: `${step.key}-${client}`, ...(step.op === 'add' && { amount: 1 }) }];
   });
-  await Promise.all(searches);
-  return world.nowMs - startMs;
+  return { id: write.id, steps };
+}
+
+/** The clients on the larger side of a partition. A client that is cut off says nothing about the system. */
+function connectedClients({ world, clients }: QuietSystem): number[] {
+  const reached = clients.map(
+    (from) => world.nodes.filter((to) => world.network.link(from.id, to.id).isEnabled).length,
+  );
+  return [...clients.keys()].filter((client) => reached[client] === Math.max(...reached));
 }
 
 /** Repeats a request until it is done. The pauses add at most a tenth to the time. */

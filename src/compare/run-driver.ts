@@ -9,7 +9,7 @@ import type { Deployment } from './deployment.ts';
 import { Load } from './load.ts';
 import { isChange, type Measured } from './measurements.ts';
 import { probeCosts, probeRecovery, type QuietSystem } from './probe.ts';
-import type { RunPlan } from './run-plan.ts';
+import { hasBursts, type RunPlan, USUAL_MS } from './run-plan.ts';
 import { SpinGuard } from './spin-guard.ts';
 import type { DeployedSystem } from './system.ts';
 import type { Setting, SystemRun } from './system-run.ts';
@@ -75,6 +75,7 @@ export class RunDriver {
     this.#guard.phase = 'load';
     const before = this.#counters();
     const startMs = this.world.nowMs;
+    const leaderSites = this.#system.leaders?.().map((node) => this.#deployment.siteOf(node)) ?? [];
     const injector = new FaultInjector(this.world);
     const load = new Load(this.world, this.#plan, (measured) => this.#perform(measured));
     const faultPeriod = this.#injectFaults(injector, load);
@@ -103,7 +104,7 @@ export class RunDriver {
       busiestCpuMs: Math.max(...after.cpuMs.map((ms, node) => ms - (before.cpuMs[node] ?? 0))),
       events: this.world.budget.events,
       digest: this.world.digest(),
-      setting: this.#setting(endMs - startMs),
+      setting: this.#setting(endMs - startMs, leaderSites),
     };
     const { chain } = this.#system;
     const hasForks = chain !== undefined && faultPeriodMs !== null;
@@ -119,15 +120,19 @@ export class RunDriver {
     await this.world.sleep(this.#system.warmUpMs);
     await this.#system.prepare?.();
     this.#guard.phase = 'load';
-    return this.#probe(new Load(this.world, this.#plan, (measured) => this.#perform(measured)), async (quiet) => {
+    // The slowest of the probe's writes counts, so one late packet would decide the figure.
+    this.#deployment.resendPackets(false);
+    const strike = (): boolean => {
       const undo = this.#strike(new FaultInjector(this.world), 0);
-      if (undo === null) return null;
+      if (undo === null) return false;
       void this.world.sleep(this.#faultMs()).then(() => {
         undo();
         this.#guard.phase = 'load';
       });
-      return probeRecovery(quiet);
-    });
+      return true;
+    };
+    const load = new Load(this.world, this.#plan, (measured) => this.#perform(measured));
+    return this.#probe(load, (quiet) => probeRecovery(quiet, strike));
   }
 
   /** @returns null when the system spins, or leaves the probe without an answer. */
@@ -136,7 +141,7 @@ export class RunDriver {
       world: this.world,
       system: this.#system,
       timeScale: this.#timeScale,
-      clientsBySite: this.#clientsBySite(),
+      clients: Array.from({ length: this.#plan.clients }, (_, client) => this.#nodeOf(client)),
       next: (client) => load.next(client),
       ask: (client, request) => this.#ask(client, request),
     };
@@ -149,23 +154,28 @@ export class RunDriver {
     return Promise.race([this.#stopped, probed(), this.world.sleep(limitMs).then(() => null)]);
   }
 
-  #setting(ranMs: number): Setting {
+  #setting(ranMs: number, leaderSites: readonly string[]): Setting {
     const { servers, clients } = this.#system;
     const sitesOf = (nodes: readonly SimNode[]) => [...new Set(nodes.map((node) => this.#deployment.siteOf(node)))];
     const loadMs = this.#plan.ratePerS === undefined ? ranMs : this.#plan.durationMs;
-    return { servers: servers.length, serverSites: sitesOf(servers), clientSites: sitesOf(clients), loadMs };
+    return {
+      servers: servers.length,
+      serverSites: sitesOf(servers),
+      clientSites: sitesOf(clients),
+      leaderSites,
+      loadMs,
+    };
   }
 
   async #injectFaults(injector: FaultInjector, load: Load): Promise<readonly [number, number] | null> {
-    const { faults, durationMs } = this.#plan;
-    if (faults.inject === undefined || this.#target() === undefined) return null;
-    await this.world.sleep(durationMs / 4);
+    if (this.#plan.faults.inject === undefined || this.#target() === undefined) return null;
+    await load.firstQuarter();
     const scale = this.#timeScale;
     const strikes = this.#strikes();
     let startMs = Infinity;
     for (let strike = 0; strike < strikes; strike++) {
       if (strike > 0) await this.world.sleep(REPAIR_MS * scale);
-      await load.volley();
+      if (hasBursts(this.#plan)) await load.burst();
       startMs = Math.min(startMs, this.world.nowMs);
       const undo = this.#strike(injector, strike);
       if (undo === null) return null;
@@ -195,14 +205,21 @@ export class RunDriver {
     return role === undefined ? Object.values(roles)[0] : roles[role];
   }
 
+  /** The length of the run by which faults are timed. For figures, a short load must not end a fault before an election. */
+  #spanMs(): number {
+    const { ratePerS, durationMs, isSteady } = this.#plan;
+    const usualMs = USUAL_MS * this.#timeScale;
+    if (ratePerS === undefined) return usualMs;
+    return isSteady ? Math.max(durationMs, usualMs) : durationMs;
+  }
+
   #strikes(): number {
-    const { faults, durationMs } = this.#plan;
-    const scale = this.#timeScale;
-    return faults.strikesAgain ? Math.ceil(durationMs / 2 / ((STRIKE_MS + REPAIR_MS) * scale)) : 1;
+    const periodMs = (STRIKE_MS + REPAIR_MS) * this.#timeScale;
+    return this.#plan.faults.strikesAgain ? Math.ceil(this.#spanMs() / 2 / periodMs) : 1;
   }
 
   #faultMs(): number {
-    return this.#strikes() > 1 ? STRIKE_MS * this.#timeScale : this.#plan.durationMs / 4;
+    return this.#strikes() > 1 ? STRIKE_MS * this.#timeScale : this.#spanMs() / 4;
   }
 
   /**

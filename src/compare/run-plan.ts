@@ -11,7 +11,7 @@ export interface RunPlan {
   role?: string;
   seed: number;
   clients: number;
-  /** Longest time in which clients make requests, ms of virtual time. Faults begin after its first quarter. */
+  /** Longest time in which clients make requests, ms of virtual time. Faults begin after a quarter of the load. */
   durationMs: number;
   /** Number of requests of all clients together; in an open loop about so many. */
   requests: number;
@@ -24,6 +24,11 @@ export interface RunPlan {
   size?: number;
   /** After the load, measure the costs of requests, or with faults the recovery. */
   isProbed?: boolean;
+  /**
+   * No burst of requests precedes a fault. A burst finds more bugs, but its conflicts and queues would be most of what
+   * the figures show.
+   */
+  isSteady?: boolean;
 }
 
 /** Virtual time in ms after which clients stop in a closed loop. */
@@ -32,7 +37,7 @@ const LONGEST_MS = 60_000;
  * Usual length of a run, ms. It suffices for leases, elections and messages between regions, also while a fault lasts,
  * and leaves every system below its limit.
  */
-const USUAL_MS = 20_000;
+export const USUAL_MS = 20_000;
 
 /** The part of a plan that has to be chosen. The rest follows. */
 export interface PlanChoice extends Omit<RunPlan, 'durationMs' | 'ratePerS'> {
@@ -44,4 +49,9 @@ export function planOf({ ratePerS, ...choice }: PlanChoice): RunPlan {
   if (ratePerS === 'max') return { ...choice, durationMs: LONGEST_MS };
   const rate = ratePerS ?? choice.requests / (USUAL_MS / 1_000);
   return { ...choice, durationMs: (choice.requests / rate) * 1_000, ratePerS: rate };
+}
+
+/** Tells whether every idle client makes a request just before a fault. In a closed loop, no client is idle. */
+export function hasBursts({ faults, ratePerS, isSteady }: RunPlan): boolean {
+  return faults.inject !== undefined && ratePerS !== undefined && !isSteady;
 }

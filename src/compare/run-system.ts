@@ -10,6 +10,8 @@ import type { Topology } from './topology.ts';
 
 /** Events within one virtual millisecond beyond which time stands still. A million requests per second take fewer. */
 const EVENTS_PER_MS_MAX = 500_000;
+/** Number of clients that look for data which a fault has taken away. Their writes reach every shard. */
+const PROBING_CLIENTS = 24;
 
 /**
  * Runs one system under a workload.
@@ -32,7 +34,7 @@ export function runRecovery(
   host: Host,
   onProgress?: () => void,
 ): Promise<number | null> {
-  const driver = driverOf(system, plan, host, onProgress);
+  const driver = driverOf(system, { ...plan, clients: PROBING_CLIENTS, isSteady: true }, host, onProgress);
   return driver.world.run(() => Promise.race([driver.recover(), driver.failure]));
 }
 

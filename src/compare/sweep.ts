@@ -10,6 +10,7 @@ export type SweepId = (typeof SWEEPS)[number];
 export interface SweptSystem {
   id: string;
   title: string;
+  isOwn: boolean;
   claims: ComparedSystem['claims'];
   /** The worst verdict of all runs. */
   verdict: ComparedSystem['verdict'];
@@ -52,7 +53,15 @@ type Run = (plan: RunPlan) => Promise<ComparedSystem>;
 /** Runs one system with each value in turn. */
 export async function sweepSystem(system: System, sweep: SweepId, plan: RunPlan, run: Run): Promise<SweptSystem> {
   const { points, limit } = await (sweep === 'load' ? raiseLoad : addServers)(system, plan, run);
-  return { id: system.id, title: system.title, unit: unitOf(system, sweep), ...worstOf(points), points, limit };
+  return {
+    id: system.id,
+    title: system.title,
+    isOwn: 'entry' in system.programs,
+    unit: unitOf(system, sweep),
+    ...worstOf(points),
+    points,
+    limit,
+  };
 }
 
 async function addServers({ sizes }: System, plan: RunPlan, run: Run): Promise<Pick<SweptSystem, 'points' | 'limit'>> {

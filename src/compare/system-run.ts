@@ -42,6 +42,8 @@ export interface Setting {
   servers: number;
   serverSites: readonly string[];
   clientSites: readonly string[];
+  /** The site of each group's leader when the load began; empty if there is none, or if the seeds differ in that. */
+  leaderSites: readonly string[];
   /** Time in which the clients made requests. */
   loadMs: number;
 }

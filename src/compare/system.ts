@@ -2,6 +2,7 @@ import type { SimNode } from '../harness/nodes/sim-node.ts';
 import type { Outcome, Request, Step } from '../sdk/baseline.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import type { Deployment } from './deployment.ts';
+import type { Topology } from './topology.ts';
 
 /** A system of a lecture that has been put on a topology. */
 export interface DeployedLectureSystem {
@@ -25,6 +26,8 @@ export interface DeployedSystem extends DeployedLectureSystem {
    * hurts most: faults strike it, unless a plan names another role.
    */
   roles: Readonly<Record<string, () => SimNode>>;
+  /** The servers that now lead a group with data. Their sites decide how far a request travels. */
+  leaders?(): readonly SimNode[];
   /**
    * Deeds of an adversary against this system, beyond crashes and the network, by the id of the fault plan that asks for
    * it. A effect returns the function that ends it.
@@ -54,10 +57,14 @@ export interface LectureSystem {
   deploy(deployment: Deployment, clients: number): DeployedLectureSystem;
 }
 
+type Settings = Readonly<Record<string, number | 'auto'>>;
+
 /** A system that takes part in comparisons. */
 export interface System extends LectureSystem {
-  /** The kind of system, where its title does not say so. Users may look for it under that word. */
-  family?: string;
+  /** Another name on the command line. */
+  alias?: string;
+  /** What the design gains and what it pays for that, in a line below its figures. */
+  tradeOff?(topology: Topology): string;
   /** The replacement for a system from the submission, if the user has not solved that lab. */
   builtIn?: Pick<LectureSystem, 'title' | 'programs'>;
   /**
@@ -75,10 +82,12 @@ export interface System extends LectureSystem {
    * of its clients' pauses is multiplied by this factor.
    */
   timeScale?: number;
-  /** The settings by name, with their usual values. Absent where there are none. */
-  settings?: Readonly<Record<string, number>>;
+  /** The settings by name, with their usual values. An `auto` value follows from the topology. */
+  settings?: Settings;
+  /** The settings that may be 0. All others must be positive. */
+  mayBeZero?: readonly string[];
   /** The same system with other settings. */
-  with?(changes: Readonly<Record<string, number>>): System;
+  with?(changes: Settings): System;
   /**
    * Number of nodes that all clients share, each with many requests at a time. Absent: every client is a node of its own,
    * with one request at a time.

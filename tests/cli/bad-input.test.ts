@@ -43,7 +43,7 @@ describe('bad input gets a clear error and exit 2', () => {
   });
 
   it('a kind of system instead of a system', async () => {
-    expect(await refusal('compare', 'blockchain')).toMatchInlineSnapshot(`
+    expect(await refusal('compare', 'raft')).toMatchInlineSnapshot(`
       "error: there is no system 'blockchain'
       hint:  systems of that kind: bitcoin, blockstack, ethereum"
     `);

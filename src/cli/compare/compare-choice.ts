@@ -10,8 +10,8 @@ import type { Workload } from '../../compare/workload.ts';
 import { WORKLOADS } from '../../compare/workloads/registry.ts';
 
 /** @throws LabsError for an unknown name. */
-export function find<T extends { id: string }>(what: string, id: string, all: readonly T[]): T {
-  const found = all.find((each) => each.id.toLowerCase() === id.toLowerCase());
+export function find<T extends { id: string; alias?: string }>(what: string, id: string, all: readonly T[]): T {
+  const found = all.find((each) => [each.id.toLowerCase(), each.alias].includes(id.toLowerCase()));
   if (found !== undefined) return found;
   throw new LabsError('unknown-name', `there is no ${what} '${id}'`, {
     hint: suggest(
@@ -36,7 +36,7 @@ export function findConditions(names: {
 /**
  * The system with a name, which may say what is set up differently: `bitcoin:confirmations=1,blockIntervalMs=60000`.
  *
- * @throws LabsError for an unknown name, an unknown setting, or a value that is no positive number.
+ * @throws LabsError for an unknown name, an unknown setting, or a value that the setting cannot have.
  */
 export function findSystem(name: string): System {
   const [id = '', changes] = name.split(':');
@@ -44,14 +44,17 @@ export function findSystem(name: string): System {
   const system = find('system', id, SYSTEMS);
   if (changes === undefined) return system;
   const known = Object.keys(system.settings ?? {});
-  const settings = changes.split(',').map((change): [string, number] => {
+  const settings = changes.split(',').map((change): [string, number | 'auto'] => {
     const [setting = '', value = ''] = change.split('=');
     if (!known.includes(setting)) {
       const hint = known.length === 0 ? `${id} has no settings` : suggest(setting, known);
       throw new LabsError('unknown-name', `${id} has no setting '${setting}'`, { hint });
     }
-    if (!(Number(value) > 0)) {
-      throw new LabsError('bad-option', `${setting} of ${id} expects a positive number, but got '${value}'`, {
+    if (value === 'auto' && system.settings?.[setting] === 'auto') return [setting, value];
+    const mayBeZero = system.mayBeZero?.includes(setting);
+    if (!(Number(value) > 0 || (mayBeZero && value.trim() !== '' && Number(value) === 0))) {
+      const expected = mayBeZero ? '0 or a positive number' : 'a positive number';
+      throw new LabsError('bad-option', `${setting} of ${id} expects ${expected}, but got '${value}'`, {
         hint: `the usual value is ${id}:${setting}=${system.settings?.[setting]}`,
       });
     }
@@ -60,17 +63,15 @@ export function findSystem(name: string): System {
   return { ...(system.with?.(Object.fromEntries(settings)) ?? system), id: name };
 }
 
-/** @throws LabsError that names the systems of a kind, for a word such as `blockchain` or `raft`. */
+/** @throws LabsError that names the systems of a kind, for a word such as `raft`. */
 function refuseFamily(name: string): void {
   const word = name.toLowerCase();
   if (SYSTEMS.some(({ id }) => id === word)) return;
-  const members = SYSTEMS.filter(
-    ({ title, family }) =>
-      family === word ||
-      title
-        .toLowerCase()
-        .split(/[ ,:]+/)
-        .includes(word),
+  const members = SYSTEMS.filter(({ title }) =>
+    title
+      .toLowerCase()
+      .split(/[ ,:]+/)
+      .includes(word),
   );
   if (members.length === 0) return;
   throw new LabsError('unknown-name', `there is no system '${name}'`, {

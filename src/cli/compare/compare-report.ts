@@ -6,7 +6,7 @@ import { comparisonHeadline, sweepHeadline } from '../../compare/page/headline.t
 import { sweepCharts } from '../../compare/page/sweep-charts.ts';
 import { comparisonTable, sweepTable } from '../../compare/page/verdict-table.ts';
 import { type Proportion, proportionsOf } from '../../compare/papers/proportions.ts';
-import type { RunPlan } from '../../compare/run-plan.ts';
+import { hasBursts, type RunPlan } from '../../compare/run-plan.ts';
 import type { SweepId, SweptSystem } from '../../compare/sweep.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 import { sweptRows, tableHeading, tableLegend, tableRow } from './compare-table.ts';
@@ -42,10 +42,11 @@ export class CompareReport {
   }
 
   add(result: ComparedSystem): void {
+    const above = this.#results.at(-1);
     this.#results.push(result);
     if (this.#options.isText)
       console.log(
-        tableRow(result, { hasFault: this.#hasFault(), isClosed: this.#options.plan.ratePerS === undefined }),
+        tableRow(result, { hasFault: this.#hasFault(), isClosed: this.#options.plan.ratePerS === undefined, above }),
       );
   }
 
@@ -54,13 +55,19 @@ export class CompareReport {
     if (this.#options.isText) console.log(sweptRows(system, this.#options.sweep));
   }
 
+  get isEmpty(): boolean {
+    return this.#results.length + this.#swept.length === 0;
+  }
+
   /** @returns the exit code. */
   end(): number {
     const { isText, htmlPath, sweep } = this.#options;
-    if (isText) console.log(tableLegend({ hasFault: this.#hasFault(), sweep }));
+    const rows = [...this.#results, ...this.#swept];
+    const hasOwn = rows.some(({ isOwn }) => isOwn);
+    if (isText) console.log(tableLegend({ hasFault: this.#hasFault(), hasOwn, sweep }));
     else process.stdout.write(`${JSON.stringify(this.#document(), null, 2)}\n`);
     if (htmlPath !== undefined) writeOutput(htmlPath, this.#page());
-    const verdicts = [...this.#results, ...this.#swept].map(({ verdict }) => verdict);
+    const verdicts = rows.map(({ verdict }) => verdict);
     if (verdicts.includes('illegal')) return EXIT.failed;
     return verdicts.includes('unknown') ? EXIT.inconclusive : EXIT.passed;
   }
@@ -127,6 +134,7 @@ export class CompareReport {
     const ofSeeds = seeds === 1 ? `seed ${seed}` : `${seeds} seeds from ${seed} on, medians`;
     if (sweep === 'load') return `${ofSeeds}; ${clients} clients or more, increasing request rates`;
     const load = ratePerS === undefined ? 'each busy all the time' : 'with requests at random times';
-    return `${ofSeeds}; ${clients} clients, ${load}`;
+    const bursts = hasBursts(plan) && !plan.isProbed ? ', and a burst at the fault' : '';
+    return `${ofSeeds}; ${clients} clients, ${load}${bursts}`;
   }
 }

@@ -4,10 +4,10 @@ import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
 import { bundleSystem } from '../../compare/bundle-system.ts';
 import { WrongReply } from '../../compare/clerk-system.ts';
-import { type ComparedSystem, compareSystem } from '../../compare/comparison.ts';
+import { type ComparedSystem, compareSystem, withVerdictOf } from '../../compare/comparison.ts';
 import { isOutage } from '../../compare/fault-plan.ts';
 import { overSeeds } from '../../compare/over-seeds.ts';
-import type { RunPlan } from '../../compare/run-plan.ts';
+import { hasBursts, type RunPlan } from '../../compare/run-plan.ts';
 import { runRecovery, runSystem } from '../../compare/run-system.ts';
 import type { System } from '../../compare/system.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
@@ -52,11 +52,11 @@ export async function runOnSeeds(
   const runs: { seed: number; result: ComparedSystem }[] = [];
   for (let seed = plan.seed; seed < plan.seed + seeds; seed++) {
     const facts = [system.id, progress, seeds > 1 && `seed ${seed}`].filter(Boolean).join(', ');
-    const play = async <T>(runner: (system: System, plan: RunPlan, host: Host, onEvent: () => void) => Promise<T>) => {
+    const play: Play = async (runner, played) => {
       const host = hostFor(bundle);
       let events = 0;
       const start = (onEvent?: () => void) =>
-        runner(system, { ...plan, seed }, host, () => {
+        runner(system, { ...played, seed }, host, () => {
           onEvent?.();
           if (events++ % EVENTS_PER_TURN === 0) turnBusy(`running the systems: ${facts}`);
         });
@@ -68,11 +68,25 @@ export async function runOnSeeds(
         host.close();
       }
     };
-    const run = await play(runSystem);
-    const isRecovering = plan.isProbed && isOutage(plan.faults) && run.faultPeriodMs !== null && run.spinning === null;
-    runs.push({ seed, result: compareSystem(system, plan, run, isRecovering ? await play(runRecovery) : null) });
+    runs.push({ seed, result: await rowOf(system, plan, play) });
   }
   return overSeeds(runs);
+}
+
+/** Makes one run on a fresh host. */
+type Play = <T>(
+  runner: (system: System, plan: RunPlan, host: Host, onEvent: () => void) => Promise<T>,
+  plan: RunPlan,
+) => Promise<T>;
+
+/** Under a fault, a probed plan takes up to three runs: for the figures, for the recovery, and to look for bugs. */
+async function rowOf(system: System, plan: RunPlan, play: Play): Promise<ComparedSystem> {
+  if (!plan.isProbed) return compareSystem(system, plan, await play(runSystem, plan));
+  const run = await play(runSystem, { ...plan, isSteady: true });
+  if (run.faultPeriodMs === null || run.spinning !== null) return compareSystem(system, plan, run);
+  const steady = compareSystem(system, plan, run, isOutage(plan.faults) ? await play(runRecovery, plan) : null);
+  if (!hasBursts(plan) || steady.verdict === 'illegal') return steady;
+  return withVerdictOf(steady, compareSystem(system, plan, await play(runSystem, plan)));
 }
 
 function explain(error: unknown, system: System, seed: number): never {

@@ -2,7 +2,16 @@ import chalk from 'chalk';
 import { known } from '../../base/assert.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { ComparedSystem } from '../../compare/comparison.ts';
-import { countText, limitText, notesOf, promiseText, settingText, shareText, timeText } from '../../compare/figures.ts';
+import {
+  countText,
+  lessonsOf,
+  limitText,
+  notesOf,
+  promiseText,
+  settingText,
+  shareText,
+  timeText,
+} from '../../compare/figures.ts';
 import type { SweepId, SweptSystem } from '../../compare/sweep.ts';
 
 /** Columns of a terminal. */
@@ -34,11 +43,19 @@ export function tableHeading(
 }
 
 /** The meaning of the columns. It stands below the rows, so that the results come first. */
-export function tableLegend({ hasFault, sweep }: { hasFault: boolean; sweep: SweepId | undefined }): string {
+export function tableLegend({
+  hasFault,
+  hasOwn,
+  sweep,
+}: {
+  hasFault: boolean;
+  hasOwn: boolean;
+  sweep: SweepId | undefined;
+}): string {
   const costs = hasFault
     ? [
         'answered     share of requests sent during the fault and answered before its end',
-        'recovery     time from a crash or partition until writes succeed again',
+        'recovery     time from a crash or partition until new writes are answered',
       ]
     : sweep === undefined
       ? [
@@ -49,15 +66,21 @@ export function tableLegend({ hasFault, sweep }: { hasFault: boolean; sweep: Swe
           'per s        requests answered per second',
           '99 %         latency within which 99 % of the reads or writes were answered',
         ];
-  return ['', 'read, write  median latency, in virtual time', ...costs].join('\n');
+  return [
+    '',
+    ...(hasOwn ? ['*            your code'] : []),
+    'read, write  median latency, in virtual time',
+    ...costs,
+  ].join('\n');
 }
 
 /** A system's row. In a table of faults, a run that none has touched has no figures about them. */
 export function tableRow(
   result: ComparedSystem,
-  { hasFault, isClosed }: { hasFault: boolean; isClosed: boolean },
+  { hasFault, isClosed, above }: { hasFault: boolean; isClosed: boolean; above: ComparedSystem | undefined },
 ): string {
-  const { id, readMs, writeMs, throughputPerS, availability, recoveredAfterMs } = result;
+  const id = markedName(result);
+  const { readMs, writeMs, throughputPerS, availability, recoveredAfterMs } = result;
   const { read, write, idlePerS } = result.costs ?? {};
   const [ofRead, ofWrite, idle] = [read, write, idlePerS].map((cost) => (cost ? roughText(cost.messages) : '–'));
   const costs = hasFault
@@ -75,8 +98,12 @@ export function tableRow(
     ...(isLong ? [id] : []),
     ...rows,
     chalk.dim(note(settingText(result))),
-    ...[...busy, ...notesOf(result)].map(note),
+    ...[...lessonsOf(result, above), ...busy, ...notesOf(result)].map(note),
   ].join('\n');
+}
+
+function markedName({ id, isOwn }: Pick<ComparedSystem, 'id' | 'isOwn'>): string {
+  return isOwn ? `${id} *` : id;
 }
 
 /** An average over a few requests has only two digits that mean something. */
@@ -86,7 +113,7 @@ function roughText(count: number): string {
 
 /** The rows of a system's runs with different values. */
 export function sweptRows(
-  { id, claims, verdict, reason, unit, points, limit }: SweptSystem,
+  { id, isOwn, claims, verdict, reason, unit, points, limit }: SweptSystem,
   sweep: SweepId | undefined,
 ): string {
   const rows = points.map(({ at, throughputPerS, steady, readMs, writeMs }) => {
@@ -97,7 +124,7 @@ export function sweptRows(
         : [`${at} ${unit}`, throughputPerS];
     return cells([size, countText(perS), ...times], SWEEP_WIDTHS);
   });
-  const head = `${chalk.bold(id)}: ${promiseText({ claims, verdict })}`;
+  const head = `${chalk.bold(markedName({ id, isOwn }))}: ${promiseText({ claims, verdict })}`;
   return [
     head,
     ...(reason === null ? [] : [note(reason)]),

@@ -1,6 +1,7 @@
 import { LabsError } from '../../base/errors.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { shownPath } from '../../base/shown-path.ts';
+import { hasHomework } from '../../compare/bundle-system.ts';
 import type { System } from '../../compare/system.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
@@ -32,7 +33,7 @@ export async function readySystems(
     }
     const lack = `${where} has no solution to the lab ${programs.entry.name}`;
     if (builtIn !== undefined && !isFolderNamed) {
-      printNotes('note', [`using the built-in ${id}, because ${lack}`]);
+      printNotes('note', [hasHomework() ? `using the built-in ${id}, because ${lack}` : lack]);
       ready.push({ ...system, ...builtIn });
     } else if (areSystemsNamed) {
       throw new LabsError('no-entry', `${id} runs your own code, but ${lack}`, {
@@ -54,6 +55,13 @@ export async function solvedSystems(
     if ('entry' in system.programs && (await hasCode(system.programs.entry, submission))) solved.push(system);
   }
   return solved;
+}
+
+/** The error of a comparison whose systems have all been left out. */
+export function nothingToCompare(): LabsError {
+  return new LabsError('no-entry', 'none of these systems can run here, so there is nothing to compare', {
+    hint: 'choose others from `labs compare --list`',
+  });
 }
 
 async function hasCode(lab: LabEntry, { folder, config }: ComparisonOptions['submission']): Promise<boolean> {

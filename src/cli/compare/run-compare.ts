@@ -19,7 +19,7 @@ import { printError } from '../print-error.ts';
 import { chooseSystems, findConditions, roleWarnings } from './compare-choice.ts';
 import { CompareReport } from './compare-report.ts';
 import { type ComparisonOptions, runOnSeeds } from './compare-systems.ts';
-import { readySystems, solvedSystems } from './ready-systems.ts';
+import { nothingToCompare, readySystems, solvedSystems } from './ready-systems.ts';
 import { runPapers } from './run-papers.ts';
 import { findSystemBug, planOfBug, runPlantedBug } from './run-planted-bug.ts';
 
@@ -89,7 +89,7 @@ export async function runCompare(words: readonly string[], options: CompareOptio
   printNotes('warning', roleWarnings(systems, plan));
   const running = { submission, seeds, exitsOnLoop: true };
   return options.sweep === undefined
-    ? compare(systems, plan, running, options)
+    ? compare(systems, { ...plan, isProbed: true }, running, options)
     : sweep(systems, options.sweep, plan, running, options);
 }
 
@@ -109,7 +109,7 @@ async function compare(
     try {
       for (const faults of plans) {
         const progress = `${place + 1} of ${systems.length}`;
-        const result = await runOnSeeds(system, { ...plan, faults, isProbed: true }, { ...running, progress });
+        const result = await runOnSeeds(system, { ...plan, faults }, { ...running, progress });
         report.add(plans.length === 1 ? result : { ...result, id: `${system.id} under ${faults.id}` });
       }
     } catch (error) {
@@ -119,6 +119,7 @@ async function compare(
       else leaveOut(error);
     }
   }
+  if (report.isEmpty && exitCode === undefined) throw nothingToCompare();
   const ofReport = report.end();
   return exitCode ?? ofReport;
 }
@@ -130,6 +131,15 @@ async function sweep(
   running: ComparisonOptions & { seeds: number },
   { reporter, html }: CompareOptions,
 ): Promise<number> {
+  const idsOf = (some: readonly System[]): string => some.map((system) => system.id).join(', ');
+  const fixed = systems.filter((system) => !canSweep(system, id));
+  const lack = `--sweep ${id} cannot change the size of ${idsOf(fixed)}`;
+  if (fixed.length === systems.length) {
+    throw new LabsError('bad-option', lack, {
+      hint: `name one of ${idsOf(SYSTEMS.filter((system) => canSweep(system, id)))}, or use --sweep load`,
+    });
+  }
+  if (fixed.length > 0) printNotes('note', [lack]);
   const isText = reporter === 'text';
   const report = new CompareReport({
     plan,
@@ -140,8 +150,10 @@ async function sweep(
     isUsualLoad: false,
   });
   for (const system of systems.filter((each) => canSweep(each, id))) {
-    report.addSwept(await sweepSystem(system, id, plan, (at) => runOnSeeds(system, at, running)));
+    const swept = await sweepSystem(system, id, plan, (at) => runOnSeeds(system, at, running)).catch(leaveOut);
+    if (swept) report.addSwept(swept);
   }
+  if (report.isEmpty) throw nothingToCompare();
   return report.end();
 }
 

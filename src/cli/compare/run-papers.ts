@@ -15,7 +15,7 @@ import { checkOutput, writeOutput } from '../output-file.ts';
 import { find } from './compare-choice.ts';
 import { type ComparisonOptions, runOnSeeds } from './compare-systems.ts';
 import { LABEL_WIDTH, LINE } from './compare-table.ts';
-import { readySystems } from './ready-systems.ts';
+import { nothingToCompare, readySystems } from './ready-systems.ts';
 
 /** `labs compare --papers`. The exit code is 1 if a figure differs for no known reason. */
 export async function runPapers(
@@ -47,6 +47,7 @@ export async function runPapers(
     tried.push(result);
     isSurprising ||= !result.agrees && claim.differs === undefined;
   }
+  if (tried.length === 0) throw nothingToCompare();
   if (reporter !== 'text') process.stdout.write(`${JSON.stringify({ version: 2, papers: tried }, null, 2)}\n`);
   if (html !== undefined) writeOutput(html, papersPage(tried));
   return isSurprising ? EXIT.failed : EXIT.passed;

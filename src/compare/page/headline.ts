@@ -26,7 +26,7 @@ export function sweepHeadline(systems: readonly SweptSystem[]): string {
     const [few, many] = ends.map(({ throughputPerS }) => countText(throughputPerS));
     return `${id} answers ${few} requests per second with ${ends[0]?.at} ${unit}, and ${many} with ${ends[1]?.at}`;
   });
-  return clauses.length === 0 ? 'None of these systems has several sizes.' : `In this run, ${clauses.join('; ')}.`;
+  return `In this run, ${clauses.join('; ')}.`;
 }
 
 function brokenSentence({ id, broken }: Pick<ComparedSystem, 'id' | 'broken'>): string {

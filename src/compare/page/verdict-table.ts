@@ -1,6 +1,6 @@
 import { html, type Markup } from '../../pages/markup.ts';
 import type { ComparedSystem } from '../comparison.ts';
-import { countText, limitText, notesOf, promiseText, settingText, shareText, timeText } from '../figures.ts';
+import { countText, lessonsOf, limitText, notesOf, promiseText, settingText, shareText, timeText } from '../figures.ts';
 import type { Latencies } from '../measurements.ts';
 import type { SweptSystem } from '../sweep.ts';
 import type { Traffic } from '../traffic-meter.ts';
@@ -14,7 +14,11 @@ export function comparisonTable(results: readonly ComparedSystem[]): Markup {
   const heads = hasFault
     ? ['answered during the fault', 'recovery']
     : ['messages for a read', 'messages for a write', 'idle messages per second'];
-  const rows = results.map((result) => ({ ...result, title: `${result.title}; ${settingText(result)}` }));
+  const rows = results.map((result, place) => ({
+    ...result,
+    title: `${result.title}; ${settingText(result)}`,
+    lessons: lessonsOf(result, results[place - 1]),
+  }));
   return table(
     ['read', 'write', ...heads],
     rows,
@@ -39,7 +43,7 @@ export function sweepTable(systems: readonly SweptSystem[]): Markup {
   });
 }
 
-type Judged = Pick<ComparedSystem, 'id' | 'title' | 'claims' | 'verdict'>;
+type Judged = Pick<ComparedSystem, 'id' | 'title' | 'isOwn' | 'claims' | 'verdict'> & { lessons?: readonly string[] };
 
 function table<T extends Judged>(
   heads: readonly string[],
@@ -52,7 +56,7 @@ function table<T extends Judged>(
 <tbody>
 ${rows.map(
   (row) => html`<tr>
-<th scope="row">${row.id}<small>${row.title}</small></th>
+<th scope="row">${row.id}${row.isOwn ? html`<span class="mark own">your code</span>` : undefined}<small>${row.title}</small>${row.lessons?.map((lesson) => html`<small class="lesson">${lesson}</small>`)}</th>
 <td class="promise"><span class="mark ${row.verdict === 'none' ? 'skipped' : row.verdict}">${promiseText(row)}</span></td>
 ${cellsOf(row).map((cell) => (typeof cell === 'string' ? html`<td>${cell}</td>` : html`<td>${cell[0]}<small>${cell[1]}</small></td>`))}
 </tr>

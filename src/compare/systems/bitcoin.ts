@@ -63,7 +63,9 @@ export function bitcoinWith(changes: Partial<BitcoinSettings>): System {
   }
   return {
     id: 'bitcoin',
-    family: 'blockchain',
+    alias: 'blockchain',
+    tradeOff: () =>
+      `needs no trusted server, but a write waits for ${confirmations} mined block${confirmations === 1 ? '' : 's'}`,
     title: `Bitcoin, ${confirmations === USUAL.confirmations ? 'six' : confirmations} confirmation${confirmations === 1 ? '' : 's'}`,
     // Holds for confirmed blocks. Peers hear of a block at different times, so a read may miss the latest block.
     claims: ['sequential-consistency'],

@@ -47,7 +47,6 @@ export function addBlockstack(
 
 export const blockstack: System = {
   id: 'blockstack',
-  family: 'blockchain',
   title: 'Blockstack: names in Bitcoin’s chain',
   // Holds for confirmed records. Name servers hear of a block at different times.
   claims: ['sequential-consistency'],

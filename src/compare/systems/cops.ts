@@ -17,6 +17,7 @@ function cops({ id, title, claims, hasTransactions, isEventual }: Variant): Syst
     id,
     title,
     claims,
+    ...(!isEventual && { tradeOff: () => 'never waits for another site, but reads may be stale' }),
     // A server that crashes loses its data. The paper replicates servers within a data centre, which is left out here.
     tolerates: ['partition', 'delivery'],
     steps: ['read', 'write'],

@@ -58,7 +58,6 @@ const WEALTH = 10 ** 12;
 /** A bank in a contract. A request is a transaction, and counts after six blocks. */
 export const ethereum: System = {
   id: 'ethereum',
-  family: 'blockchain',
   title: 'Ethereum, a bank in a contract',
   // As with Bitcoin: holds for confirmed blocks, and a read may miss the latest one.
   claims: ['serializability', 'sequential-consistency'],

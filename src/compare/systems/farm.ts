@@ -12,6 +12,7 @@ const REPLICAS = 3;
 export const farm: System = {
   id: 'farm',
   title: 'FaRM',
+  tradeOff: () => 'fast with RDMA and battery-backed RAM, but only within one data centre',
   claims: ['strict-serializability'],
   // Its leases last 20 ms. On a network that loses messages, machines are given up and admitted all the time.
   tolerates: ['crash', 'partition', 'delivery', 'power-cut'],

@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { SERVER } from '../../harness/machine/machine.ts';
-import { leaderWatch } from '../clerk-system.ts';
+import { LeaderWatch } from '../leader-watch.ts';
 import type { System } from '../system.ts';
 
 const LOCK_SERVERS = 3;
@@ -31,14 +31,14 @@ export const frangipani: System = {
     const petal = pairs.flatMap((ids, pair) =>
       ids.map((me, i) => add(`petal ${pair}${'ab'[i]}`, 'petal', { managers, me, pair })),
     );
-    const leaderOf = leaderWatch(deployment.world);
+    const watch = new LeaderWatch(deployment.world);
     return {
       servers: [...lockServers, ...petal],
       clients: Array.from({ length: clients }, (_, i) =>
         deployment.add({ name: `workstation ${i}`, program: 'client', options: { managers, pairs }, site }),
       ),
       perform: async (client, request) => (await deployment.request(client, request)) ?? undefined,
-      roles: { 'lock-server': () => leaderOf(lockServers), petal: () => known(petal[0], 'server of Petal') },
+      roles: { 'lock-server': () => watch.leaderOf(lockServers), petal: () => known(petal[0], 'server of Petal') },
       warmUpMs: ELECTION_MS,
     };
   },

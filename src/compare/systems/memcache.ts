@@ -35,6 +35,7 @@ export function memcacheWith({ clusters = 1, coldCluster = 0, gutter = 1, region
     steps: ['read', 'write'],
     severalSteps: 'reads',
     settings: { clusters, coldCluster, gutter, regionalPool },
+    mayBeZero: ['coldCluster', 'gutter', 'regionalPool'],
     with: memcacheWith,
     programs: { module: 'memcache' },
     sizes: { of: 'cache servers per cluster', usual: SERVERS, all: [1, 2, 4, 8] },

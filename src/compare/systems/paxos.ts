@@ -37,6 +37,6 @@ export const paxos: System = {
   sizes: { of: 'replicas', usual: REPLICAS, all: [3, 5, 7] },
   deploy(deployment, clients, size = REPLICAS) {
     const { leader, follower, ...deployed } = addReplicatedMachine(deployment, size, clients);
-    return { ...deployed, roles: { leader, follower }, warmUpMs: PREPARED_MS };
+    return { ...deployed, leaders: () => [leader()], roles: { leader, follower }, warmUpMs: PREPARED_MS };
   },
 };

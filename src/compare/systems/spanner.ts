@@ -3,6 +3,7 @@ import { LabsError } from '../../base/errors.ts';
 import { SERVER } from '../../harness/machine/machine.ts';
 import { synchronizeClocks } from '../../harness/machine/time-masters.ts';
 import type { Deployment } from '../deployment.ts';
+import { LeaderWatch } from '../leader-watch.ts';
 import type { System } from '../system.ts';
 import type { Topology } from '../topology.ts';
 
@@ -16,20 +17,22 @@ const UNCERTAINTY_MS = 7;
 const PROMISE_EVERY_MS = 20;
 /** Greatest number of groups, and of replicas in each. */
 const COUNT_MAX = 25;
+/** With a longer commit wait, a run would end before its writes do. */
+const PROMISE_AHEAD_MS_MAX = 1_000;
 const ELECTION_MS = 2_000;
 
 /** Spanner whose clocks are wrong by no more than `uncertaintyMs`, and whose leaders promise every `promiseEveryMs`. */
 export function spannerWith({
   uncertaintyMs = UNCERTAINTY_MS,
   promiseEveryMs = PROMISE_EVERY_MS,
-  promiseAheadMs,
+  promiseAheadMs = 'auto',
   groups: groupCount = GROUPS,
   replicas: replicaCount = REPLICAS,
 }: {
   uncertaintyMs?: number;
   promiseEveryMs?: number;
-  /** Absent: so far ahead that reads never wait for a promise. */
-  promiseAheadMs?: number | undefined;
+  /** `auto`: so far ahead that reads need not wait for a promise. */
+  promiseAheadMs?: number | 'auto';
   groups?: number;
   replicas?: number;
 }): System {
@@ -38,15 +41,27 @@ export function spannerWith({
       hint: `groups and replicas must be whole numbers from 1 to ${COUNT_MAX}`,
     });
   }
+  if (promiseAheadMs !== 'auto' && promiseAheadMs > PROMISE_AHEAD_MS_MAX) {
+    throw new LabsError('bad-option', `spanner cannot promise ${promiseAheadMs} ms ahead`, {
+      hint: `promiseAheadMs must be auto, or from 0 to ${PROMISE_AHEAD_MS_MAX}`,
+    });
+  }
+  const neededMsIn = (topology: Topology): number => Math.ceil(promiseEveryMs + promiseDelayMs(topology, replicaCount));
+  const aheadMsIn = (topology: Topology): number => (promiseAheadMs === 'auto' ? neededMsIn(topology) : promiseAheadMs);
   return {
     id: 'spanner',
     title: uncertaintyMs === UNCERTAINTY_MS ? 'Spanner' : `Spanner, clocks within ${uncertaintyMs} ms`,
+    tradeOff: (topology) =>
+      aheadMsIn(topology) < neededMsIn(topology)
+        ? `reads may wait for the leader, because promiseAheadMs is below ${neededMsIn(topology)}`
+        : `reads need no leader, but commits wait up to ${aheadMsIn(topology)} ms more (promiseAheadMs)`,
     claims: ['strict-serializability'],
     tolerates: ['crash', 'partition', 'delivery', 'power-cut'],
     steps: ['read', 'write', 'add'],
     severalSteps: 'always',
-    settings: { uncertaintyMs, promiseEveryMs, groups: groupCount, replicas: replicaCount },
-    with: (changes) => spannerWith({ promiseAheadMs, ...changes }),
+    settings: { uncertaintyMs, promiseEveryMs, promiseAheadMs, groups: groupCount, replicas: replicaCount },
+    mayBeZero: ['promiseAheadMs'],
+    with: spannerWith,
     programs: { module: 'spanner' },
     clientNodes: 48,
     deploy(deployment, clients) {
@@ -55,10 +70,7 @@ export function spannerWith({
       const groups = Array.from({ length: groupCount }, (_, group) =>
         Array.from({ length: replicaCount }, (_, me) => deployment.nextId + group * replicaCount + me),
       );
-      const promises = {
-        promiseEveryMs,
-        promiseAheadMs: promiseAheadMs ?? promiseAheadMsIn(deployment.topology, promiseEveryMs),
-      };
+      const promises = { promiseEveryMs, promiseAheadMs: aheadMsIn(deployment.topology) };
       const servers = groups.flatMap((replicas, group) =>
         replicas.map((_, me) =>
           deployment.add({
@@ -75,13 +87,13 @@ export function spannerWith({
         uncertaintyMs,
       }));
       synchronizeClocks(world, [...servers, ...clientNodes], uncertaintyMs);
-      const leads = new Map<number, boolean>();
-      world.observers.add({ onRole: (node, _term, isLeader) => void leads.set(node.id, isLeader) });
+      const watch = new LeaderWatch(world);
       return {
         servers,
         clients: clientNodes,
         perform: (client, request) => deployment.request(client, request),
-        roles: { leader: () => servers.find(({ id }) => leads.get(id)) ?? known(servers[0], 'server') },
+        leaders: () => watch.leadersAmong(servers),
+        roles: { leader: () => watch.leaderOf(servers) },
         warmUpMs: ELECTION_MS,
       };
     },
@@ -91,13 +103,16 @@ export function spannerWith({
 export const spanner = spannerWith({});
 
 /**
- * The greatest age of a promise when it reaches a replica, ms. A promise waits for the one before (a round trip to a
- * majority), takes such a round trip itself, and then travels to the replica. With promises made so far ahead, reads
- * find their time promised already. Writes pay with a longer commit wait, which two-phase commit takes anyway.
+ * The time that the network adds to the age of a replica's newest promise, whichever replica leads. A promise takes a
+ * round trip to a majority. So does the next one, which then travels to the farthest replica.
  */
-function promiseAheadMsIn({ sites, latencyMs }: Topology, promiseEveryMs: number): number {
-  const oneWayMs = Math.max(...sites.flatMap((from) => sites.map((to) => latencyMs(from, to)[1])));
-  return Math.ceil(promiseEveryMs + 4 * oneWayMs);
+function promiseDelayMs({ sites, latencyMs }: Topology, replicas: number): number {
+  const places = Array.from({ length: replicas }, (_, me) => known(sites[me % sites.length], 'site'));
+  const delays = places.map((from, leader) => {
+    const oneWayMs = places.map((to, me) => (me === leader ? 0 : latencyMs(from, to)[1])).sort((a, b) => a - b);
+    return 4 * known(oneWayMs[Math.floor(replicas / 2)], 'last replica of a majority') + Math.max(...oneWayMs);
+  });
+  return Math.max(...delays);
 }
 
 function nearestFirst(deployment: Deployment, replicas: readonly number[], site: string): number[] {

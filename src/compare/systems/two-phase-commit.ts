@@ -9,7 +9,7 @@ const PARTICIPANTS = 3;
 const ELECTION_MS = 2_000;
 
 interface Settings {
-  /** Number of servers of every coordinator: 1 with a log on its disk, or 3 with a log in Raft. */
+  /** Number of servers of every coordinator: 1 with a log on its disk, or 3 with a log in Paxos. */
   coordinatorReplicas?: number;
   /** 1: transactions lock every record before they use any. */
   simpleLocking?: number;
@@ -26,6 +26,7 @@ export function twoPhaseCommitWith({ coordinatorReplicas = 1, simpleLocking = 0 
     steps: ['read', 'write', 'add'],
     severalSteps: 'always',
     settings: { coordinatorReplicas, simpleLocking },
+    mayBeZero: ['simpleLocking'],
     with: twoPhaseCommitWith,
     programs: { module: 'two-phase-commit' },
     sizes: { of: 'participants', usual: PARTICIPANTS, all: [1, 3, 6, 12] },

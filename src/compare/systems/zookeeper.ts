@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { SERVER } from '../../harness/machine/machine.ts';
-import { leaderWatch } from '../clerk-system.ts';
+import { LeaderWatch } from '../leader-watch.ts';
 import type { System } from '../system.ts';
 
 const SERVERS = 3;
@@ -29,7 +29,7 @@ export const zooKeeper: System = {
         options: { me, ensemble },
       }),
     );
-    const leaderOf = leaderWatch(world);
+    const watch = new LeaderWatch(world);
     let client = 0;
     return {
       servers,
@@ -43,11 +43,12 @@ export const zooKeeper: System = {
         // A session that has expired takes the outcome with it.
         return outcome === undefined || 'error' in outcome ? undefined : outcome;
       },
+      leaders: () => watch.leadersAmong(servers),
       roles: {
-        leader: () => leaderOf(servers),
+        leader: () => watch.leaderOf(servers),
         follower: () =>
           known(
-            servers.find((server) => server !== leaderOf(servers)),
+            servers.find((server) => server !== watch.leaderOf(servers)),
             'follower',
           ),
       },

@@ -41,6 +41,8 @@ describe.skipIf(!IS_THERE)('labs compare --html, opened from its file', () => {
       const own = ['kvraft', 'shardkv', 'kvraft1', 'shardkv1'];
       const ids = await page.locator('tbody th').evaluateAll((all) => all.map((cell) => cell.firstChild?.textContent));
       expect(ids).toEqual([...own, 'farm', 'spanner', 'cops', 'bitcoin']);
+      expect(await page.locator('tbody .own').count()).toBe(own.length);
+      expect(run.stdout.match(/^\w+(?= \* )/gm)).toEqual(own);
       expect(await page.title()).toMatch(
         /^A write takes .* µs in farm \(at one site\), and .* in bitcoin \(at 3 sites\)[.]/,
       );

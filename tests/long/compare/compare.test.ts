@@ -80,6 +80,7 @@ test('the table fits 80 columns, and says what eventual consistency costs', asyn
     system     promise                           read    write    messages      idle
     cops       causal-plus, convergence kept   483 µs   473 µs      8 / 14         0
         6 servers and the clients at 3 sites; 2,728 answers in 20 s
+        never waits for another site, but reads may be stale
         2.63 % of the reads were stale, by up to 314 ms
     eventual   convergence kept                478 µs   459 µs      8 / 10         0
         6 servers and the clients at 3 sites; 2,728 answers in 20 s
@@ -98,6 +99,7 @@ test('without a solved lab, kvraft is the built-in one, and shardkv says what it
   const builtIn = await labs(['compare', 'kvraft', '--requests', '20', '--clients', '3'], { cwd });
   expect(builtIn.stderr).toContain('note: using the built-in kvraft, because this folder has no solution');
   expect(builtIn.stdout).toMatch(/^kvraft +linearizability kept/m);
+  expect(builtIn.stdout).toMatch(/^ {4}first leader in (us-east|us-west|eu)$/m);
   for (const args of [
     ['craq', 'shardkv'],
     ['kvraft', '--submission', '.'],
@@ -198,7 +200,7 @@ test('a rolling restart finds a copy that is incomplete, which a single crash do
 });
 
 test('a system that spins is stopped, and has broken its promise', async () => {
-  const find = 'const slot = this.#nextSlot++;';
+  const find = 'const slot = this.#log.append(command);';
   const patches = [{ file: 'paxos/replica.ts', find, replace: `setInterval(() => {}, 1); ${find}` }];
   const plan = { workload: 'read-heavy', topology: 'three-regions', faults: 'none', seed: 1, clients: 24 };
   expect(await runUnderPlan('paxos', plan, patches)).toMatchObject({

@@ -71,6 +71,44 @@ test('FaRM recovers when a lease has expired, however rare the requests are', as
   expect(recoveryMs).toBeGreaterThan(100);
 });
 
+const HARMLESS = { id: 'harmless', title: '', kind: 'crash', inject: () => () => {} };
+
+test('a fault that does nothing changes no figure, although requests conflict', async () => {
+  const conditions = findConditions({ workload: 'pairs', topology: 'three-regions', faults: 'none' });
+  const plan = planOf({ ...conditions, seed: 1, clients: 12, requests: 30, isProbed: true });
+  const { readMs, writeMs, operations, repeatsPerOp } = await run('2pc', plan);
+  const struck = await run('2pc', { ...plan, faults: HARMLESS });
+  expect(struck).toMatchObject({ readMs, writeMs, operations, repeatsPerOp, availability: 1 });
+  expect(struck.recoveredAfterMs).toBeLessThan(2 * writeMs.p50);
+});
+
+test.each([5, 10_000, 'max'])('at the rate %s, a fault of five seconds strikes during the load', async (rate) => {
+  const plan = planFor('paxos', rate, { faults: 'power-cut', requests: 100 });
+  const { verdict, availability, writeMs, recoveredAfterMs } = await run('paxos', plan);
+  expect({ verdict, availability }).toEqual({ verdict: 'ok', availability: 0 });
+  expect(Math.min(writeMs.p99, recoveredAfterMs)).toBeGreaterThan(5_000);
+});
+
+test('a client that crashes under a short load is no sign that the system has stopped', async () => {
+  const { verdict, operations } = await run('chain', planFor('chain', 'max', { faults: 'client-crash', requests: 60 }));
+  expect({ verdict, operations }).toEqual({ verdict: 'ok', operations: 59 });
+});
+
+test('a stranded client does not hold up the recovery', async () => {
+  const { recoveredAfterMs } = await run('paxos', planFor('paxos', 5, { faults: 'stranded-client' }));
+  expect(recoveredAfterMs).toBeGreaterThan(400);
+  expect(recoveredAfterMs).toBeLessThan(2_500);
+});
+
+test('a bug that only a burst of requests shows still decides the verdict', async () => {
+  const find = 'if (slot !== undefined) await';
+  const replace = `if (slot > this.#machine.executed + 5) return { value: 'wrong' }; ${find}`;
+  const patches = [{ file: 'paxos/replica.ts', find, replace }];
+  const plan = planFor('paxos', 1, { faults: 'slow-server' });
+  const { verdict, reason } = await runOnSeeds(findSystem('paxos'), plan, { submission, patches });
+  expect({ verdict, reason }).toEqual({ verdict: 'illegal', reason: expect.stringMatching(/^in a second run/) });
+});
+
 test('a sweep finds the limit of a single server, and adds clients until they are not the limit', async () => {
   const conditions = findConditions({ workload: 'read-only', topology: 'rack', faults: 'none' });
   const plan = planOf({ ...conditions, seed: 1, clients: 3, requests: 200 });

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { findSystem } from '../../../src/cli/compare/compare-choice.ts';
+import { SYSTEMS } from '../../../src/compare/systems/registry.ts';
+import { threeRegions } from '../../../src/compare/topologies/three-regions.ts';
 
 test('a system’s name may say what is set up differently, and mistakes in it are told', () => {
   const { id, title, settings } = findSystem('bitcoin:confirmations=1,blockIntervalMs=60000');
@@ -25,4 +27,33 @@ test('a system’s name may say what is set up differently, and mistakes in it a
       "cops has no setting 'x'",
     ]
   `);
+});
+
+test.each(SYSTEMS.filter(({ settings }) => settings))(
+  '$id accepts the settings that --list prints',
+  ({ id, settings }) => {
+    const listed = Object.entries(settings).map((setting) => setting.join('='));
+    expect(findSystem(`${id}:${listed}`).settings).toEqual(settings);
+  },
+);
+
+test.each([
+  'spanner:groups=0',
+  'spanner:groups=auto',
+  'spanner:promiseAheadMs=1e9',
+  'memcache:gutter=',
+  'memcache:gutter=-1',
+])('%s is refused', (name) => expect(() => findSystem(name)).toThrow(expect.objectContaining({ code: 'bad-option' })));
+
+test('blockchain means Bitcoin', () => {
+  expect(findSystem('Blockchain')).toBe(findSystem('bitcoin'));
+});
+
+test.each([
+  ['replicas=1', 'up to 20 ms'],
+  ['replicas=2', 'up to 178 ms'],
+  ['replicas=3', 'up to 262 ms'],
+  ['promiseAheadMs=0', 'reads may wait'],
+])('the wait of Spanner with %s: %s', (setting, words) => {
+  expect(findSystem(`spanner:${setting}`).tradeOff(threeRegions)).toContain(words);
 });
