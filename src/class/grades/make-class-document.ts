@@ -42,6 +42,7 @@ export function makeClassDocument(spec: GradeSpec, results: ClassResults): Class
         (grade) => portDifferences(grade, results, { spec, keys }),
         (grade) => results.entries[submissions.indexOf(grade)]?.changedFiles ?? [],
         results.bundled?.digests,
+        results.units.filter(({ run }) => run.passesWithPaxos),
       ),
     },
   };

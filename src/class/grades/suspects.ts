@@ -2,6 +2,7 @@ import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { TestReport } from '../../report/document.ts';
 import { VERDICTS } from '../../report/points.ts';
+import type { UnitRecord } from '../record/journal-record.ts';
 import type { ClassSummary, SubmissionGrade } from './class-document.ts';
 
 type Suspect = ClassSummary['suspects'][number];
@@ -25,12 +26,14 @@ const SUSPICIONS: readonly ((
  *
  * @param changedFiles the handout's files that a submission has changed.
  * @param bundled test → the digest of a run of the solutions that come with the lectures.
+ * @param withPaxos the units that passed with the messages of the lectures' Paxos.
  */
 export function findSuspects(
   submissions: readonly SubmissionGrade[],
   differences: (grade: SubmissionGrade) => PortDifferences = () => ({ failedPorts: [], failedOriginals: [] }),
   changedFiles: (grade: SubmissionGrade) => readonly string[] = () => [],
   bundled: Readonly<Record<string, string>> = {},
+  withPaxos: readonly UnitRecord[] = [],
 ): Suspect[] {
   const withCode = submissions.filter(({ digest }) => digest !== '');
   const byDigest = groupBy(withCode, ({ digest }) => digest);
@@ -58,8 +61,15 @@ export function findSuspects(
       'runs exactly as the compiled solution in the archive of labs does',
       testsWhere(grade, ({ id, digest }) => bundled[id] === digest),
     );
+  const runsOnPaxos = (grade: SubmissionGrade): string | undefined =>
+    reason(
+      'its servers exchange messages like those of the Paxos in the archive of labs',
+      testsWhere(grade, ({ id }) =>
+        withPaxos.some((unit) => unit.submissionDigest === grade.digest && unit.testId === id),
+      ),
+    );
   return submissions.flatMap((grade) =>
-    [runsAsOurs, failsPorts, failsOriginals, changesStaffFiles, ...SUSPICIONS].flatMap((suspicion) => {
+    [runsAsOurs, runsOnPaxos, failsPorts, failsOriginals, changesStaffFiles, ...SUSPICIONS].flatMap((suspicion) => {
       const found = suspicion(grade, byDigest.get(grade.digest) ?? []);
       return found === undefined ? [] : [{ id: grade.id, reason: found }];
     }),

@@ -8,7 +8,7 @@ import { filesBelow } from '../../../src/base/files-below.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { runBundled } from '../../../src/class/trials/run-bundled.ts';
 import { LAB_ENTRIES } from '../../../src/submission/lab-entries.ts';
-import { folderWith } from '../../cli/labs.ts';
+import { folderWith, labs as fullLabs } from '../../cli/labs.ts';
 import { Desk, HAS_SANDBOX } from '../../desk.ts';
 import { gradesIn } from '../../example-class.ts';
 import { SPEC } from '../../unit/class/grades/small-class.ts';
@@ -27,24 +27,44 @@ function bundled(path: string) {
   return { text: outputFiles[0].text, exports: Object.values(metafile.outputs)[0].exports };
 }
 
-test.skipIf(!HAS_SANDBOX)('copies of the compiled solutions are listed for review, and keep their points', async () => {
-  const [raft, kvraft] = ['raft', 'kvraft'].map((lab) => bundled(packagePath('dist', 'homework', `${lab}.js`)).text);
-  const parts = {
-    '2A': { points: 1, tests: { TestInitialElection2A: 1 } },
-    '3A': { points: 1, tests: { TestBasic3A: 1 } },
-  };
-  const desk = new Desk({
-    'grading.config.json': JSON.stringify({ version: 1, seeds: 1, parts }),
-    'class/copy/raft.ts': `console.log('my own');\n${raft}`,
-    'class/copy/kvraft.ts': kvraft,
+/** Enough of an adapter to win an election. */
+const ON_PAXOS = `import { Replica } from './paxos.js';
+export function makeRaft({ peers, me, persister }) {
+  const state = { term: 1, isLeader: false };
+  const replica = new Replica({
+    persister,
+    options: { me, replicas: [...peers.keys()] },
+    rpc: (to, method, args) => peers[to].call('AppendEntries', { method, args, me }),
+    observe: () => (state.isLeader = true),
   });
-  cpSync(packagePath('reference', 'second-raft'), join(desk.folder, 'class', 'own'), { recursive: true });
-  expect((await desk.labs('grade class --parts 2A,3A --out run')).exitCode).toBe(0);
-  expect(desk.scores()).toEqual({ copy: 2, own: 1 });
-  expect(gradesIn(desk.folder, 'run').summary.suspects).toEqual([
-    { id: 'copy', reason: expect.stringMatching(/^runs exactly as .*: 2A\/initial-election, 3A\/basic$/) },
-  ]);
-});
+  const AppendEntries = (sent) => replica.onRpc(sent.method, sent.args, sent.me);
+  return { getState: () => state, rpc: { AppendEntries }, start() {}, snapshot() {}, kill() {} };
+}`;
+
+test.skipIf(!HAS_SANDBOX)(
+  'copies of our Raft and of our Paxos are listed for review, and keep their points',
+  async () => {
+    const [raft, kvraft] = ['raft', 'kvraft'].map((lab) => bundled(packagePath('dist', 'homework', `${lab}.js`)).text);
+    const parts = {
+      '2A': { points: 1, tests: { TestInitialElection2A: 1 } },
+      '3A': { points: 1, tests: { TestBasic3A: 1 } },
+    };
+    const desk = new Desk({
+      'grading.config.json': JSON.stringify({ version: 1, seeds: 1, parts }),
+      'class/copy/raft.ts': `console.log('my own');\n${raft}`,
+      'class/copy/kvraft.ts': kvraft,
+      'class/paxos/raft.ts': ON_PAXOS,
+      'class/paxos/paxos.js': bundled(packagePath('reference', 'systems', 'paxos', 'replica.ts')).text,
+    });
+    cpSync(packagePath('reference', 'second-raft'), join(desk.folder, 'class', 'own'), { recursive: true });
+    expect((await desk.labs('grade class --parts 2A,3A --out run')).exitCode).toBe(0);
+    expect(desk.scores()).toEqual({ copy: 2, own: 1, paxos: 1 });
+    expect(gradesIn(desk.folder, 'run').summary.suspects).toEqual([
+      { id: 'copy', reason: expect.stringMatching(/^runs exactly as .*: 2A\/initial-election, 3A\/basic$/) },
+      { id: 'paxos', reason: expect.stringMatching(/ of the Paxos .*: 2A\/initial-election$/) },
+    ]);
+  },
+);
 
 test('a note names each test that the compiled solutions do not pass', async () => {
   const printed = vi.spyOn(console, 'error').mockImplementation(() => {});
@@ -101,11 +121,17 @@ describe('the archive for graded courses', () => {
     expect(labs('ci raft/election --seeds 1', join(home, 'mine')).stdout).toContain(' 0 of 13 points');
   });
 
-  test('says which lectures need the solutions, and runs the others', () => {
-    expect(labs('lecture 7/figure-8')).toMatchObject({
-      status: 2,
-      stderr: expect.stringContaining('the archive for graded courses lacks'),
-    });
-    expect(labs('lecture 2 --all')).toMatchObject({ status: 0, stderr: expect.not.stringContaining('left out') });
+  test('plays recordings of the questions about Raft, which show what the real runs do', async () => {
+    expect(labs('lecture raft --all')).toMatchObject({ status: 0, stderr: '' });
+    const parts = labs('lecture 7/figure-8').stdout.split(/^ {2}this is a recording.*\n/m);
+    expect(parts).toHaveLength(2);
+    expect(parts.join('')).toBe((await fullLabs(['lecture', '7/figure-8'])).stdout);
+  });
+
+  test('has the systems that run on Paxos, and refuses a comparison without any row', () => {
+    const { stdout } = labs('compare spanner craq zookeeper --requests 10 --rate 10 --clients 3');
+    expect(stdout.match(/^\w+(?= .* kept)/gm)).toEqual(['spanner', 'craq', 'zookeeper']);
+    for (const args of ['spanner --sweep nodes', 'kvraft --sweep load', 'kvraft --papers'])
+      expect(labs(`compare ${args}`).status, args).toBe(2);
   });
 });

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { PaxosWatch } from '../../../src/testkit/lab-test/paxos-watch.ts';
+
+const prepare = ['{"n":2,"slot":1}', '{"ok":true,"np":2,"accepted":[]}'];
+const decided = ['{"n":2,"slot":0}', '{"ok":true,"np":2}'];
+const disguised = [
+  ['{"kind":"vote 7","me":0,"body":{"term":2,"index":1}}', '{"entries":[],"term":2,"granted":true}'],
+  ['["append",2,0,0]', '{"reply":{"term":2,"success":true,"match":0}}'],
+];
+const raft = [
+  ['{"term":1,"id":0,"lastIndex":0,"lastTerm":0}', '{"term":1,"granted":true,"hints":[]}'],
+  ['{"term":1,"id":0,"entries":[]}', '{"term":1,"success":true,"conflicts":[]}'],
+  ['{"term":1,"id":0}', '{"term":1,"success":true}'],
+];
+
+test.each([
+  ['our Paxos', true, [prepare, decided], 'server'],
+  ['our Paxos, renamed and wrapped', true, disguised, 'server'],
+  ['a Raft with lists in its replies', false, raft, 'server'],
+  ['a promise alone', false, [prepare, prepare], 'server'],
+  ['heartbeats alone', false, [decided, decided], 'server'],
+  ['a clerk', false, [prepare, decided], 'clerk'],
+])('the messages of %s count as Paxos: %s', (_, isPaxos, exchanges, program) => {
+  const watch = new PaxosWatch();
+  const ends = { from: { spec: { program } }, to: { spec: { program: 'server' } } };
+  for (const [args, reply] of exchanges) watch.onReply({ ...ends, args }, reply);
+  expect(watch.hasSeenPaxos).toBe(isPaxos);
+});
