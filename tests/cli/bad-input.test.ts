@@ -44,8 +44,8 @@ describe('bad input gets a clear error and exit 2', () => {
 
   it('a kind of system instead of a system', async () => {
     expect(await refusal('compare', 'raft')).toMatchInlineSnapshot(`
-      "error: there is no system 'blockchain'
-      hint:  systems of that kind: bitcoin, blockstack, ethereum"
+      "error: there is no system 'raft'
+      hint:  systems of that kind: kvraft, kvraft1"
     `);
     expect(await refusal('compare', 'Raft')).toMatch(/^hint: {2}systems of that kind: kvraft, /m);
   });

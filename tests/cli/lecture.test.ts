@@ -96,15 +96,15 @@ test('“what if” is answered by the system without the rule, and the number o
     The run without the rule (* the deciding step):
           0 µs                 messages middle → tail take 5 ms
           0 µs  C1             write x = new
-         12 µs  C1 → head      update x = new
-         29 µs  head → middle  forward x = new
-         29 µs  middle → tail  forward x = new (on its way)
-    *    65 µs  head → C1      done
-         65 µs  C1             write x = new → done
-         65 µs  C2             read x
-         79 µs  C2 → tail      read x
-         94 µs  tail → C2      old
-         94 µs  C2             read x → x = old
+         13 µs  C1 → head      update x = new
+         32 µs  head → middle  forward x = new
+         32 µs  middle → tail  forward x = new (on its way)
+    *    64 µs  head → C1      done
+         64 µs  C1             write x = new → done
+         64 µs  C2             read x
+         74 µs  C2 → tail      read x
+         91 µs  tail → C2      old
+         91 µs  C2             read x → x = old
        finally  head           x = new
                 middle         x = new
                 tail           x = old

@@ -103,8 +103,7 @@ export const OTHER_CLAIMS: readonly PaperClaim[] = [
     figure: (of) => of('zookeeper').writeMs / 1.2,
     paper: 1,
     tolerance: 1.5,
-    why: 'Creating a key takes two writes here.',
-    differs: true,
+    why: 'A write goes to the leader, and waits for a majority of the disks.',
   },
   {
     lecture: 10,
