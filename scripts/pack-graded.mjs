@@ -8,12 +8,12 @@ import { packTool } from '../dist/cli/pack-tool.js';
 import { loadSystemBugs } from '../dist/compare/system-bug.js';
 import { ruleOffOf } from '../dist/lectures/play-question.js';
 import { recordQuestion } from '../dist/lectures/record-question.js';
-import { needsHomework, recordingPath } from '../dist/lectures/recordings.js';
+import { recordingPath } from '../dist/lectures/recordings.js';
 import { LECTURES } from '../dist/lectures/registry.js';
 
 const bugs = await loadSystemBugs();
 const recordings = new Map();
-for (const question of LECTURES.flatMap(({ questions }) => questions).filter(needsHomework)) {
+for (const question of LECTURES.flatMap(({ questions }) => questions).filter(({ system }) => system.id === 'raft')) {
   const kept = await recordQuestion(question);
   const broken = await recordQuestion(question, ruleOffOf(question, bugs));
   deepStrictEqual([kept.seen, broken.seen], [question.answer, question.anomaly]);

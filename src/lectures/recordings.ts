@@ -5,11 +5,6 @@ import type { Question } from './question.ts';
 /** Shown with every answer that comes from a recording. */
 export const RECORDING_NOTE = 'a recording, because the archive for graded courses has no Raft';
 
-/** Tells whether a question runs on our solution of a lab. The archive for graded courses has recordings of these. */
-export function needsHomework({ system }: Question): boolean {
-  return system.id === 'raft';
-}
-
 /** The file in the archive that has both runs of a question: first with the rule, then without it. */
 export function recordingPath({ system, id }: Question): string {
   return `dist/recordings/${system.id}/${id}.json`;
