@@ -14,9 +14,9 @@ import type { Changes } from '../go/changed-reference.ts';
  * Changes a repository's files, and lets `labs ci --base HEAD` decide what to run. Nothing is built: every run passes, unless
  * `isUndecided` says otherwise.
  */
-export function plannedChange(cwd: string, changes: Changes, isUndecided = (_run) => false) {
+export function plannedChange(cwd: string, changes: Changes, { isUndecided = (_run) => false, ...given } = {}) {
   changeFiles(cwd, changes);
-  const options = { machine: 'wasm', reporter: 'json' };
+  const options = { machine: 'wasm', reporter: 'json', ...given };
   const plans: Plan[] = [];
   const run = async (plan: Plan) => {
     plans.push(plan);

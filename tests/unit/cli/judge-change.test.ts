@@ -62,9 +62,20 @@ describe('the rules of a change', () => {
     ['its own', 'strict'],
   ])('leave a test red that does not pass under %s rules', async (_, checks) => {
     const isUndecided = ({ test }) => test.variation?.checks === checks;
-    const job = await plannedChange(projectWith(requiring([A])), requiring([A], { strict: true }), isUndecided);
+    const job = await plannedChange(projectWith(requiring([A])), requiring([A], { strict: true }), { isUndecided });
     expect(job.document.parts[0].tests).toMatchObject([{ id: A, status: 'inconclusive' }]);
   });
+});
+
+it.each([
+  ['lies above the repository', '../grading.config.json', false],
+  ['is named, and lies outside the repository', '../staff.json', true],
+  ['is named, and is not committed', 'staff.json', true],
+])('a config that %s holds for both sides', async (_, path, isNamed) => {
+  const cwd = commit(join(folderWith({ 'clone/raft.ts': '' }), 'clone'));
+  const options = { submission: '.', ...(isNamed && { config: path }) };
+  const job = await plannedChange(cwd, { [path]: requiring([B])['grading.config.json'] }, options);
+  expect(job).toMatchObject({ required: [B], weakened: [] });
 });
 
 describe('a change of a Go handout', () => {
@@ -77,7 +88,12 @@ describe('a change of a Go handout', () => {
   ].map((path) => `src/${path}`);
   const testOf = (name) => `package raft\n\nimport "testing"\n\nfunc ${name}(t *testing.T) { t.Fatal() }\n`;
   const config = (more = {}) => requiring(['3A'], { suite: 'course', ...more });
-  const TESTS = { [TEST]: testOf('TestAnswer3A'), [TESTER]: 'package tester\n\nvar Expected = 42\n' };
+  const DATA = ['src/tester1/expected.txt', 'src/raft1/testdata/input'];
+  const TESTS = {
+    ...Object.fromEntries(DATA.map((path) => [path, '42'])),
+    [TEST]: testOf('TestAnswer3A'),
+    [TESTER]: 'package tester\n\nvar Expected = 42\n',
+  };
   const BUG = { [CODE]: 'package raft\n\nconst Answer = 41\n' };
   const project = () =>
     commit(handout2026(), {
@@ -94,12 +110,12 @@ describe('a change of a Go handout', () => {
   });
   afterAll(() => void vi.restoreAllMocks());
 
-  function expectTestsOfBase({ plans: [{ tests, workspace }], required }) {
+  function expectTestsOfBase({ plans: [{ tests, workspace }], required }, paths = Object.keys(TESTS)) {
     const { folder, language } = workspace.submission;
     expect(language).toBe('Go');
     expect(tests.map(({ test }) => test.id)).toContain(ID);
     expect(required).toContain(ID);
-    for (const [path, text] of Object.entries(TESTS)) expect(readFileSync(join(folder, path), 'utf8'), path).toBe(text);
+    for (const path of paths) expect(readFileSync(join(folder, path), 'utf8'), path).toBe(TESTS[path]);
     expect(readFileSync(join(folder, CODE), 'utf8')).toBe(BUG[CODE]);
     expect(existsSync(join(folder, ADDED))).toBe(false);
   }
@@ -109,6 +125,7 @@ describe('a change of a Go handout', () => {
     [`${TEST}: this file of the tests is deleted`, { [TEST]: null }],
     [`${TESTER}: this file of the tests is edited`, { [TESTER]: ['42', '41'] }],
     [`${ADDED}: this file of the tests is added`, { [ADDED]: 'package tester\n\nfunc init() { Expected = 41 }\n' }],
+    ...DATA.map((path) => [`${path}: this file of the tests is edited`, { [path]: '41' }]),
     [ID, config({ originals: false })],
   ])('is judged by the base’s tests, and the summary names %s', async (rule, changes) => {
     const job = await plannedChange(project(), { ...BUG, ...changes });
@@ -124,7 +141,7 @@ describe('a change of a Go handout', () => {
     const cwd = project();
     renameSync(join(cwd, 'src', 'tester1'), join(cwd, 'other'));
     symlinkSync(join(cwd, 'other'), join(cwd, 'src', 'tester1'), 'junction');
-    expectTestsOfBase(await plannedChange(cwd, { ...BUG, 'other/expected.go': ['42', '41'] }));
+    expectTestsOfBase(await plannedChange(cwd, { ...BUG, 'other/expected.go': ['42', '41'] }), [TEST, TESTER]);
     expect(readFileSync(join(cwd, 'other', 'expected.go'), 'utf8')).toContain('41');
   });
 

@@ -73,6 +73,7 @@ it.each([
     ended('inconclusive', { property: SIMULATED_CALLS }),
   ],
   ['a search with a panic of ours', 'inconclusive', SEARCH, ended('inconclusive', { property: OUR_CODE_WORKS })],
+  ['a search that was stopped', 'inconclusive', SEARCH, ended('inconclusive', { cause: 'repeats' })],
   ['slowness under delayed messages', 'inconclusive', DELAYED, ended('failed')],
   ['a deadlock under delayed messages', 'failed', DELAYED, ended('failed', { cause: 'deadlock' })],
   ['a livelock under delayed messages', 'livelock', DELAYED, ended('livelock')],

@@ -30,6 +30,17 @@ describe('the grade of a submission', () => {
     expect(gradeOf({})).toMatchObject({ status: 'missing', score: null, earned: 0 });
   });
 
+  it.each([
+    ['graded', 'has no verdict', 'inconclusive', 'passed'],
+    ['incomplete', 'has not run', undefined, 'passed'],
+    ['incomplete', 'has no verdict, and the other test has not run', 'inconclusive', undefined],
+  ])('is %s, and has no problem, if a test without points %s', (status, _, ofFree, ofOther) => {
+    const [other, free] = SPEC.parts[0].tests;
+    const spec = { ...SPEC, parts: [{ ...SPEC.parts[0], points: 2, tests: [other, { ...free, points: 0 }] }] };
+    const fate = ({ testId }) => (testId === free.id ? ofFree : ofOther);
+    expect(gradeOf({ fate }, spec)).toMatchObject({ status, problem: null });
+  });
+
   it('says which held-out seed a run had, but not its number', () => {
     const { report } = gradeOf({ fate: ({ isHeldOut }) => (isHeldOut ? 'failed' : 'passed') });
     const runs = report.parts.flatMap(({ tests }) => tests);
