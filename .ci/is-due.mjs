@@ -19,12 +19,14 @@ import { TABLE } from './table.mjs';
 const ALSO_TESTED = {
   ci: ['.ci'],
   class: ['templates'],
-  cli: ['src/base', 'src/plan', 'src/round', 'bin', 'templates', 'action.yml'],
-  compare: ['src/checker', 'reference/systems'],
-  labs: ['reference'],
-  manual: ['docs', 'README.md', 'README.zh.md'],
-  release: ['bench', 'scripts', 'package.json'],
-  ui: ['src/pages'],
+  cli: ['src/base', 'src/plan', 'src/round', 'bin', 'templates', 'action.yml', 'tests/pull-requests'],
+  compare: ['src/checker', 'reference/systems', 'packages'],
+  failures: ['tests/fixtures/explanations', 'tests/own-code'],
+  labs: ['reference', 'tests/fixtures/digests', 'tests/fixtures/courses'],
+  manual: ['docs', 'README.md', 'README.zh.md', 'tests/manual', 'tests/fixtures/pictures'],
+  release: ['bench', 'scripts'],
+  sandbox: ['tests/hostile'],
+  ui: ['src/pages', 'tests/ui'],
 };
 
 /** @type {(path: string) => boolean} */
@@ -47,6 +49,10 @@ function areaOf({ name }) {
   return [`tests/long/${area}`, `src/${area}`, ...(ALSO_TESTED[area] ?? [])];
 }
 
+/** @type {(path: string) => boolean} */
+const hasArea = (path) =>
+  isPage(path) || ['src', 'tests/long', ...Object.values(ALSO_TESTED).flat()].some((top) => isBelow(path, top));
+
 /** @type {(job: Job, row: import('./table.mjs').Row | undefined, run: LongRun) => boolean} */
 export function isDue(job, row, { tools, release, sample, isNamed, changesSince }) {
   if (row?.result !== 'passed' || row.tools !== tools) return true;
@@ -61,5 +67,5 @@ export function isDue(job, row, { tools, release, sample, isNamed, changesSince 
   if (!release || isInGate(job)) return changes.length > 0;
   // For a release, some files also try other versions of Go, so no other pass counts.
   if (row.release !== release) return true;
-  return isNamed ? changes.length > 0 : hasChanged(areaOf(job));
+  return isNamed ? changes.length > 0 : hasChanged(areaOf(job)) || !changes.every(hasArea);
 }

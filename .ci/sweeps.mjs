@@ -10,10 +10,17 @@ import { isBelow } from './jobs.mjs';
 /** @type {(...names: string[]) => string[]} */
 const long = (...names) => names.map((name) => `tests/long/${name}${name.endsWith('/') ? '' : '.test.ts'}`);
 
-const LAB_TESTS = ['src/labs', 'src/testkit'];
+const LAB_TESTS = ['src/labs', 'src/testkit', 'packages/porcupine-ts/src'];
 const GO_SOLUTIONS = ['reference/go', 'reference/go-2024', 'reference/go-since-2025', 'reference/styles'];
 const GO_RUNTIME = ['src/sdk/go', 'src/submission/go', 'src/harness/nodes/go'];
-const EXPLANATIONS = ['src/failures', 'src/testkit/servers/rules', 'src/harness/nodes/variables'];
+const EXPLANATIONS = [
+  ...LAB_TESTS,
+  'src/failures',
+  'src/harness/nodes/variables',
+  'reference/labs',
+  ...GO_SOLUTIONS,
+  'tests/long/failures',
+];
 
 /**
  * No guard of the sandbox, released token or old run folder belongs here.
@@ -27,13 +34,13 @@ export const SWEEPS = [
       ...EXPLANATIONS,
       'reference/planted-bugs/labs',
       'reference/planted-bugs/student',
-      'reference/styles/bugs',
+      'src/cli/explain',
       'tests/fixtures/explanations',
     ],
   },
   {
     jobs: long('failures/correct-code/'),
-    about: [...EXPLANATIONS, 'src/execution/holds', 'src/sdk/go/prepare', 'reference/labs', ...GO_SOLUTIONS],
+    about: [...EXPLANATIONS, 'src/execution/holds', 'src/sdk/go/prepare', 'scripts/try-rules.mjs'],
   },
   {
     jobs: long('class/grade-agrees/'),
@@ -61,7 +68,14 @@ export const SWEEPS = [
   },
   {
     jobs: long('lectures/lectures', 'compare/random-faults', 'compare/planted-system-bugs', 'compare/trials'),
-    about: ['src/lectures', 'src/compare', 'src/checker', 'reference/systems', 'reference/planted-bugs'],
+    about: [
+      'src/lectures',
+      'src/compare',
+      'src/checker',
+      'packages/porcupine-ts/src',
+      'reference/systems',
+      'reference/planted-bugs',
+    ],
   },
   {
     jobs: long(

@@ -25,6 +25,7 @@ test.each([
   ['the candidate has a fix in another area', false, FEATURE, ['src/class/a.ts'], RELEASE, RELEASE],
   ['the candidate has a fix in its area', true, FEATURE, ['src/cli/a.ts'], RELEASE, RELEASE],
   ['the candidate has a fix in a folder that its area tests', true, FEATURE, ['src/plan/a.ts'], RELEASE, RELEASE],
+  ['the candidate has a change outside of all areas', true, FEATURE, ['package-lock.json'], RELEASE, RELEASE],
   ['the candidate has a fix, and it is in the gate', true, GATE, ['src/class/a.ts'], RELEASE, RELEASE],
   [
     'the candidate has a fix, and it is named',

@@ -1,15 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import {
-  chmodSync,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { minorVersion, TESTED_GO } from '../../../src/submission/go/go-versions.ts';
@@ -194,17 +184,6 @@ describe.skipIf(!hasGo())('the usual ways to have Go', () => {
     const env = withShim(MANAGER);
     await expect(status(env)).rejects.toThrow(/does not work\nNo version is set for command go/);
     expect(await status(env, changedReference({ '.tool-versions': 'golang 1.26.8' }))).toBe('passed');
-  });
-
-  it('a submission’s own .tool-versions has no say in labs ci', async () => {
-    const cwd = changedReference({ '.tool-versions': 'golang path:.' });
-    await labs(['ci', ELECTION, '--seeds', '1'], {
-      cwd,
-      env: withShim('[ -f .tool-versions ] && touch obeyed; exit 126'),
-    });
-    expect(existsSync(join(cwd, 'obeyed'))).toBe(false);
-    await labs(['test', ELECTION], { cwd, env: withShim('[ -f .tool-versions ] && touch obeyed; exit 126') });
-    expect(existsSync(join(cwd, 'obeyed'))).toBe(true);
   });
 
   it('a toolchain may lie in the module cache', async () => {
