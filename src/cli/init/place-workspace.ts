@@ -1,9 +1,21 @@
-import { appendFileSync, cpSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { filesBelow } from '../../base/files-below.ts';
 import { makeFolder } from '../../base/make-folder.ts';
 import { realPath } from '../../base/real-path.ts';
+import { shownPath } from '../../base/shown-path.ts';
+import { workflowFor } from './workflow-for.ts';
 
 /** The entries of a repository that has no code yet. */
 const OF_NEW_REPOSITORY = /^(\.|(readme|licen[sc]e|copying)\b)|\.md$/i;
@@ -19,7 +31,7 @@ export function requireRoom(folder: string): void {
 /**
  * Copies a finished workspace into its folder. A README there stays, and a `.gitignore` gets our lines.
  *
- * @returns a sentence for each of these two files that was there.
+ * @returns a sentence for each of these two files that was there, and for a workflow outside of the folder.
  * @throws LabsError if any other file would be overwritten. Nothing has changed then.
  */
 export function placeWorkspace(draft: string, folder: string): string[] {
@@ -31,6 +43,7 @@ export function placeWorkspace(draft: string, folder: string): string[] {
   }
   const taken = filesBelow(draft).find((path) => path !== '.gitignore' && existsSync(join(folder, path)));
   if (taken !== undefined) throw inTheWay(`${join(folder, taken)} exists already`);
+  if (existsSync(join(draft, '.github'))) told.push(...moveWorkflowToTop(draft, folder));
   const [ours, theirs] = [join(draft, '.gitignore'), join(folder, '.gitignore')];
   if (existsSync(theirs)) {
     appendFileSync(theirs, `\n# labs\n${readFileSync(ours, 'utf8')}`);
@@ -39,6 +52,16 @@ export function placeWorkspace(draft: string, folder: string): string[] {
   }
   cpSync(draft, realPath(folder), { recursive: true });
   return told;
+}
+
+function moveWorkflowToTop(draft: string, folder: string): string[] {
+  const { top, name, text } = workflowFor(folder);
+  if (top === '') return [];
+  const path = join(realPath(folder), name);
+  makeFolder(dirname(path), 'the workflow needs this folder');
+  if (!existsSync(path)) writeFileSync(path, text, { flag: 'wx' });
+  rmSync(join(draft, '.github'), { recursive: true });
+  return [`The workflow is ${shownPath(path)}, because GitHub looks only at the top of a repository.`];
 }
 
 function inTheWay(message: string): LabsError {

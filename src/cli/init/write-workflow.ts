@@ -1,17 +1,14 @@
-import { lstatSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { LabsError, orError } from '../../base/errors.ts';
+import { LabsError } from '../../base/errors.ts';
 import { makeFolder } from '../../base/make-folder.ts';
-import { packagePath } from '../../base/package-path.ts';
 import { realPath } from '../../base/real-path.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
 import { begunParts } from '../ci/begun-parts.ts';
-import { git } from '../git.ts';
 import { packTool } from '../pack-tool.ts';
-
-const WORKFLOW = '.github/workflows/labs.yml';
+import { workflowFor } from './workflow-for.ts';
 
 /**
  * Adds a workspace's workflow to a repository that already has code, with the copy of `labs` and the config that it needs. A file
@@ -20,15 +17,17 @@ const WORKFLOW = '.github/workflows/labs.yml';
  * @returns a text that tells the user the next steps.
  */
 export function writeWorkflow(folder: string, course: string | undefined): string {
-  requireTop(folder);
+  requireFolder(folder);
+  const workflow = workflowFor(folder);
+  refuseSecondConfig(folder, join(realPath(folder), workflow.top));
   const parts = begunParts({ cwd: realPath(folder), ...(course && { course }) });
   // A required test can only be dropped while it passes, so the gate starts small if nothing is begun.
   const config = { version: 1, course, ci: { parts: parts.length > 0 ? parts : ['raft/election'] } };
   const files = Object.entries({
-    [WORKFLOW]: () => readFileSync(packagePath('templates', 'workspace', WORKFLOW)),
+    [workflow.name]: () => workflow.text,
     '.labs/labs.tgz': packTool,
     [CONFIG_NAME]: () => `${JSON.stringify(config, null, 2)}\n`,
-  }).map(([name, content]) => ({ path: join(folder, name), name, content }));
+  }).map(([name, content]) => ({ path: shownPath(join(realPath(folder), name)), name, content }));
   for (const { path } of files) makeFolder(dirname(path), 'the workflow needs this folder');
   const added = files.filter(({ path }) => lstatSync(path, { throwIfNoEntry: false }) === undefined);
   for (const { path, content } of added) writeFileSync(path, content(), { flag: 'wx' });
@@ -42,20 +41,18 @@ export function writeWorkflow(folder: string, course: string | undefined): strin
   return `${lines.join('\n')}\n`;
 }
 
-/** A folder that is in no repository may still become the top of one. */
-function requireTop(folder: string): void {
+function requireFolder(folder: string): void {
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) {
     throw new LabsError('no-submission', `there is no folder ${folder}`, {
-      hint: '--ci expects the top of the repository with your code, as in `labs init . --ci`',
+      hint: '--ci expects the folder with your code, as in `labs init . --ci`',
     });
   }
-  const top = orError(() => realPath(git(folder, ['rev-parse', '--show-toplevel'])));
-  if (top instanceof LabsError || top === realPath(folder)) return;
-  throw new LabsError(
-    'bad-option',
-    `GitHub reads workflows only at the top of a repository, but ${folder} is below it`,
-    {
-      hint: `run \`labs init ${shellWord(shownPath(top))} --ci\``,
-    },
-  );
+}
+
+/** A new config would hide the repository's own. */
+function refuseSecondConfig(folder: string, top: string): void {
+  if (existsSync(join(folder, CONFIG_NAME)) || !existsSync(join(top, CONFIG_NAME))) return;
+  throw new LabsError('bad-option', `the config for ${folder} is at the top of its repository`, {
+    hint: `run \`labs init ${shellWord(shownPath(top))} --ci\``,
+  });
 }

@@ -5,6 +5,7 @@ on:
   push:
     branches: [main, master] # other branches are tested in their pull requests
   pull_request:
+    types: [opened, synchronize, reopened, edited] # an edit may change the target branch
   merge_group:
 concurrency:
   group: ${{ github.workflow }}-${{ github.event.pull_request.number || github.run_id }}
@@ -21,8 +22,9 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          # A merge queue may put any number of commits on its base.
-          fetch-depth: ${{ github.event_name == 'merge_group' && '0' || '2' }}
+          # A merge queue may put any number of commits on its base, and the base may have an older commit of a submodule.
+          fetch-depth: 0
+          submodules: recursive
           persist-credentials: false
       - name: Install your packages, and the copy of labs in .labs
         run: npm install --no-save --ignore-scripts --no-audit --no-fund --prefix . ./.labs/labs.tgz

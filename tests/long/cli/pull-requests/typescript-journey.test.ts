@@ -25,7 +25,12 @@ journey({
 
 it('a push to a pull request starts one job, which may only read, and cancels the outdated one', () => {
   const workflow = parse(readFileSync(packagePath('templates', 'workspace', '.github/workflows/labs.yml'), 'utf8'));
-  expect(workflow.on).toEqual({ push: { branches: ['main', 'master'] }, pull_request: null, merge_group: null });
+  expect(workflow.on).toEqual({
+    push: { branches: ['main', 'master'] },
+    pull_request: { types: ['opened', 'synchronize', 'reopened', 'edited'] },
+    merge_group: null,
+  });
+  expect(workflow.jobs.labs.steps[0].with).toMatchObject({ submodules: 'recursive', 'fetch-depth': 0 });
   expect(workflow.permissions).toEqual({ contents: 'read' });
   expect(workflow.concurrency).toEqual({
     group: expect.stringContaining('github.event.pull_request.number'),
