@@ -48,6 +48,11 @@ export function concernsOneLab(error: unknown): error is LabsError {
   return isSubmissionFault(error) || (error instanceof LabsError && OF_ONE_LAB.includes(error.code));
 }
 
+/** True for an error after which the same code may still build, on a machine with more time or with a network. */
+export function mayBuildElsewhere({ code }: LabsError): boolean {
+  return ['no-download', 'build-budget', 'build-limit'].includes(code);
+}
+
 /** The status of the tests of code that could not be built or loaded. Only `build-error` costs points. */
 export function unbuiltStatus({ code }: LabsError): RunResult['status'] {
   if (SET_UP.has(code)) return 'inconclusive';

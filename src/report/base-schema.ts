@@ -10,7 +10,7 @@ const test = z.strictObject({
   age: z
     .enum(['new', 'rare', 'unknown', 'old'])
     .describe(
-      '`new`: the change fails significantly more often. `rare`: the base has not failed, perhaps by chance. `unknown`: the base could not run the test. `old`: the base fails, too.',
+      '`new`: the change fails significantly more often. `rare`: the base has not failed, perhaps by chance. `unknown`: the base could not run the test, or not with its own npm packages. `old`: the base fails, too.',
     ),
   change: counts,
   base: counts,

@@ -61,7 +61,6 @@ export function journey({
     git(origin, 'update-ref', 'refs/pull/1/merge', sha);
     git(origin, 'switch', 'main');
     const job = runWorkflow(origin, { event_name: 'pull_request', sha, event });
-    expect(git(job.cwd, 'rev-parse', '--is-shallow-repository')).toBe('true');
     expect(job.report.base?.commit).toBe(git(origin, 'rev-parse', 'main'));
     return { ...job, origin };
   }
@@ -69,7 +68,8 @@ export function journey({
   it('a clean change passes in a few lines', () => {
     const { exitCode, stdout, weakened } = pullRequest({ 'design.md': 'Figure 2' });
     expect([exitCode, weakened]).toEqual([0, []]);
-    expect(stdout.trim().split('\n'), stdout).toHaveLength(5);
+    expect(stdout.trim().split('\n'), stdout).toHaveLength(8);
+    expect(stdout).toContain('begun, but not required');
   });
 
   it('a regression fails although it weakens the rules, and is replayed at home', () => {

@@ -37,7 +37,10 @@ export function jobLog({ document: exact, required }: CiResult, plan: Plan): str
   ];
   const stubs = isList ? [] : stubsOf(plan);
   const begun = keepTests(document, (id) => !stubs.some(({ ids }) => ids.includes(id)));
-  const comparison = baseSections(begun).map(({ title, lines }) => [chalk.bold(`${title}:`), ...lines].join('\n  '));
+  const comparison = [
+    ...baseSections(begun).map(({ title, lines }) => [chalk.bold(`${title}:`), ...lines].join('\n  ')),
+    ...(document.unjudged ?? []),
+  ];
   if (isList) return `\n${[...notes, ...comparison, closingText(document, chalk).trimEnd()].join('\n\n')}`;
   const hasRun = runs.some(({ status }) => status !== 'build-error');
   return [

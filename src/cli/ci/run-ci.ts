@@ -20,6 +20,7 @@ import { reportToGithub, withoutCommands } from './github-actions.ts';
 import { inFolder } from './in-folder.ts';
 import { jobLog, withHeartbeat } from './job-log.ts';
 import { type CiResult, type Review, requiredIds, runPlan, withNeededStandIns } from './run-plan.ts';
+import { unrequiredPartsNote } from './unrequired-parts.ts';
 
 /** The options as commander delivers them. */
 export interface CiOptions extends Omit<TestOptions, 'inspect' | 'watch' | 'checkDeterminism'> {
@@ -80,7 +81,8 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
     return { document, required: new Set(requiredIds(whole)) };
   };
   const { document, required } = await withoutCommands(isText, async () => {
-    const result = await withHeartbeat(test).finally(() => current?.close());
+    const tested = await withHeartbeat(test).finally(() => current?.close());
+    const result = options.findCode ? tested : withUnrequiredParts(tested, plan);
     const seconds = ((Date.now() - startedAtMs) / 1000).toFixed(1);
     if (isText) console.log(`${jobLog(result, plan)}   ${chalk.dim(`${seconds} s`)}`);
     return result;
@@ -92,6 +94,11 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
   const gated = keepTests(document, (id) => required.has(id));
   reportToGithub({ document, gated }, facts, { isLog: isText, reportsFolder: options.reports });
   return judge(gated).exitCode;
+}
+
+function withUnrequiredParts({ document, required }: CiResult, { workspace }: Plan): CiResult {
+  const unjudged = [...(document.unjudged ?? []), ...unrequiredPartsNote(workspace, required)];
+  return { document: { ...document, ...(unjudged.length > 0 && { unjudged }) }, required };
 }
 
 function secondsIn(option: string, text: string | undefined): number | undefined {

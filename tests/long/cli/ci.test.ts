@@ -110,7 +110,9 @@ describe('labs ci', () => {
       return `${stable(stdout.replace(/^reports: .*/m, ''), cwd)}\nexit ${exitCode}`;
     };
     expect(await logOf(folderWith({}), '2A', '--submission', packagePath('reference', 'labs'))).toMatchInlineSnapshot(`
-      "✓ 2A  Raft: leader election: 10 of 10 tests pass
+      "Parts 1, 2B, 2C, 2D, 3A, 3B, 4A, 4B are begun, but not required. Add each finished part to ci.parts, or to this command if it names the parts.
+
+      ✓ 2A  Raft: leader election: 10 of 10 tests pass
       10 passed, 0 failed   13 of 13 points   N s
       exit 0"
     `);

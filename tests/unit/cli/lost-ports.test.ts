@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { LabsError } from '../../../src/base/errors.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { withLostPorts } from '../../../src/cli/ci/base/lost-ports.ts';
@@ -11,6 +11,7 @@ import { makePlan } from '../../../src/plan/make-plan.ts';
 import { runsOf } from '../../../src/plan/plan.ts';
 import { noPortResult } from '../../../src/round/stand-ins.ts';
 import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
+import { TypeScriptSubmission } from '../../../src/submission/typescript/typescript-submission.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 const REFERENCE = packagePath('reference', 'labs');
@@ -50,7 +51,17 @@ const CRASHES_WORKER = `{
 
 const crashingSandbox = () => sandboxWith(CRASHES_WORKER + readFileSync(findSandbox().sandbox.main, 'utf8'));
 
+/** These errors are those of Go's builds, which a quick test cannot make. */
+const failingWith = (code: string) => () => {
+  const load = vi.spyOn(TypeScriptSubmission.prototype, 'load').mockRejectedValue(new LabsError(code, code));
+  onTestFinished(() => load.mockRestore());
+  return {};
+};
+
 it.each([
+  ['a module cannot be downloaded', failingWith('no-download')],
+  ['its build runs out of its budget', failingWith('build-budget')],
+  ['its compiler reaches a limit', failingWith('build-limit')],
   ['its files are gone', () => ({ tree: temporaryTree() })],
   ['its servers cannot start', () => sandboxWith('process.exit(1);')],
   // Windows has no such signal.

@@ -69,7 +69,7 @@ function isInDoubt(sample: Sample): boolean {
 
 function ageOf({ change, base }: Sample): ComparedTest['age'] {
   const isUnbuilt = (results: FinishedRun[]) => results.some(({ run }) => run.status === 'build-error');
-  if (isUnbuilt(change) && base.length > 0) return isUnbuilt(base) ? 'old' : 'new';
+  if (isUnbuilt(change) && countsOf(base).runs > 0) return isUnbuilt(base) ? 'old' : 'new';
   // The base may lack the lab, or need a package that the change has removed.
   return isUnbuilt(base) ? 'unknown' : failureAge(countsOf(change), countsOf(base));
 }

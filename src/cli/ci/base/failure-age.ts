@@ -5,7 +5,7 @@ import type { ComparedTest, RunCounts } from '../../../report/base-schema.ts';
 const SIGNIFICANCE = 0.01;
 
 /**
- * Tells whether a change has caused a test's failures. Any edit changes the runs of all seeds, so a seed that passes on the
+ * Tells whether a change has caused a test's failures. An edit can change the runs of all seeds, so a seed that passes on the
  * base proves nothing by itself: only the rates of failure can be compared.
  */
 export function failureAge(change: RunCounts, base: RunCounts): ComparedTest['age'] {

@@ -12,13 +12,18 @@ import { type CiResult, type PlanResult, type Review, requiredIds, withNeededSta
 import { basePlan, type Request } from './base-plan.ts';
 import { compareFailures, hasFailed } from './compare-failures.ts';
 import { PlanComparison } from './compare-plans.ts';
-import { lendPackages } from './lend-packages.ts';
+import { hasOtherPackages, lendPackages } from './lend-packages.ts';
 import { withLostPorts } from './lost-ports.ts';
 import type { Base } from './read-base.ts';
 import { replaySetup } from './replay-setup.ts';
 import { contentOf } from './tester-files.ts';
 import { checkoutTree } from './tree.ts';
 import { type Side, withCode } from './with-code.ts';
+
+const NO_RULES =
+  'The base has no rules for this command in this folder, so only the change’s own rules were applied. If the folder has moved, review its config.';
+const OTHER_PACKAGES =
+  'Some failures could not be compared with the base, because its npm packages differ. Its code also fails with the change’s packages, which may be the cause.';
 
 interface Job extends Request {
   base: Base;
@@ -48,14 +53,25 @@ export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
   const requiredBefore = before ? requiredIds(before.plan) : [];
   const required = new Set([...requiredBefore, ...requiredIds(plan)]);
   const tests: ComparedTest[] = [];
+  const unjudged = new Set(before ? [] : [NO_RULES]);
   for (const pass of passes) {
-    const compared = await compareWithBase(pass, required, base);
+    const { language, folder } = pass.side.plan.workspace.submission;
+    const compared = (await compareWithBase(pass, required, base)).map((test): typeof test => {
+      if (test.age !== 'old' || language === 'Go' || !hasOtherPackages(base, pass.side.tree.checkoutPathOf(folder)))
+        return test;
+      unjudged.add(OTHER_PACKAGES);
+      return { ...test, age: 'unknown', base: { failed: 0, runs: 0 } };
+    });
     const setup = compared.length === 0 ? [] : replaySetup(base, pass.ruleFiles);
     tests.push(...compared.map((test) => ({ ...test, isNewlyRequired: !requiredBefore.includes(test.id), setup })));
   }
   const document = passes.map((pass) => pass.document).reduce(joinDocuments);
   const weakened = lost?.weakenedRules() ?? [];
-  return { document: { ...document, base: { commit: base.commit, tests, weakened } }, required };
+  const comparison = {
+    base: { commit: base.commit, tests, weakened },
+    ...(unjudged.size > 0 && { unjudged: [...unjudged] }),
+  };
+  return { document: { ...document, ...comparison }, required };
 }
 
 /** The base's plan tests the change's code, so that code decides whether the plan needs its stand-ins. */

@@ -1,7 +1,9 @@
 import { printNotes } from '../../../base/print-notes.ts';
 import type { FinishedRun } from '../../../execution/run-result.ts';
 import type { Schedule } from '../../../execution/schedule/schedule.ts';
+import { mayBuildElsewhere } from '../../../execution/submission-fault.ts';
 import type { PlannedTest } from '../../../plan/plan.ts';
+import type { Builds } from '../../../round/builds.ts';
 import type { RoundTools } from '../../../round/test-round.ts';
 import { openRound } from '../../run-tests/open-round.ts';
 import { inFolder } from '../in-folder.ts';
@@ -9,7 +11,7 @@ import type { Side } from './with-code.ts';
 
 /**
  * Makes exactly these runs, for no report. After an error or the signal it returns the results so far, because trouble with
- * the base must not cost the change its report.
+ * the base must not cost the change its report. A lab that this machine has failed to build has no results.
  */
 export async function playQuietly(
   { plan, tree }: Side,
@@ -24,11 +26,23 @@ export async function playQuietly(
   const onSchedule = ({ results }: Schedule) => {
     soFar = [...results.values()];
   };
-  try {
-    return await inFolder(tree.workingFolder, () => openRound({ ...plan, settings, tests }, tools).run({ onSchedule }));
-  } catch (error) {
-    const reason = tools.signal?.aborted ? 'its time is up' : (error as Error).message;
+  const noteGap = (reason: string) =>
     printNotes('note', [`the comparison with the base is incomplete: ${tree.withCheckoutPaths(reason)}`]);
-    return soFar;
+  let builds: Builds | undefined;
+  try {
+    soFar = await inFolder(tree.workingFolder, () => {
+      const round = openRound({ ...plan, settings, tests }, tools);
+      builds = round.builds;
+      return round.run({ onSchedule });
+    });
+  } catch (error) {
+    noteGap(tools.signal?.aborted ? 'its time is up' : (error as Error).message);
   }
+  for (const lab of new Set(tests.flatMap((each) => (builds?.hasError(each) ? each.test.entry : [])))) {
+    const error = await builds?.errorOf(lab);
+    if (error === undefined || !mayBuildElsewhere(error)) continue;
+    noteGap(error.message);
+    soFar = soFar.filter(({ plannedRun }) => plannedRun.test.entry !== lab);
+  }
+  return soFar;
 }

@@ -94,6 +94,20 @@ describe('the code of the base', () => {
     expect(job).toMatchObject({ exitCode: 1, ages: { [FAILING]: 'unknown' } });
   });
 
+  it('is not blamed for the update of a package', async () => {
+    const job = await judged(
+      withPackage(),
+      {
+        'package.json': '{ "dependencies": { "tiny": "2" } }',
+        'node_modules/tiny/index.js': 'globalThis.setTimeout = () => 0;',
+      },
+      ...IN_VM,
+    );
+    expect(job).toMatchObject({ exitCode: 1, ages: { [FAILING]: 'unknown' } });
+    for (const text of [job.summary, job.stdout])
+      expect(text).toMatch(/npm packages differ.*Parts 2B, 2C, 2D are begun/s);
+  });
+
   it('gets further seeds if an edit has only moved a rare failure to another seed', async () => {
     const cwd = commit(withRaft(), before("if (Math.random() < 0.03) throw new Error('rare');"));
     const failingSeeds = async () =>
