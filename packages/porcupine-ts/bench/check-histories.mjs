@@ -32,7 +32,7 @@ const problems = [];
 const totals = new Map();
 
 function checkFile(name, model, history) {
-  const { asText: _, ...searched } = model;
+  const { asText: _, ...searched } = { ...model, step: (...args) => model.step(...args) };
   const verdicts = [model, searched].map((way) =>
     checkOperations(way, history, { diagnose: false, maxSteps: MAX_STEPS }),
   );

@@ -101,7 +101,7 @@ function compare() {
       console.log(`${name}: Porcupine says ${go.outcome}`);
     if (go === undefined || ELSEWHERE[name] === undefined) continue;
     const { median } = measure(() => checkOperations(model, operations, FAST));
-    const { asText: _, ...searched } = model;
+    const { asText: _, ...searched } = { ...model, step: (...args) => model.step(...args) };
     const own = measure(() => checkOperations(searched, operations, SEARCH), { warm: 1, warmMs: 0, runs: 3 }).median;
     const ownMark = checkOperations(searched, operations, SEARCH).outcome === 'unknown' ? '>' : '';
     const goMark = go.median >= 60_000 ? '>' : '';

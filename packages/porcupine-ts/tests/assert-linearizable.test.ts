@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, expectTypeOf, test } from 'vitest';
 import {
   accept,
   assertLinearizable,
@@ -140,4 +140,58 @@ test.each(['a', 'b'])('the states of a model may differ only in the order of a S
   };
   const adds = ['a', 'b'].map((input) => ({ clientId: input, input, callAt: -2, returnAt: -1 }));
   expect(checkOperations(model, [...adds, ...inTurn(['oldest', first])]).outcome).toBe('ok');
+});
+
+test.each<[string, (output: unknown, state: number) => boolean, unknown]>([
+  ['compares it', (output, state) => output === state, 1],
+  ['takes it apart', (output, state) => (output as number[]).includes(state), [1]],
+  ['asks whether it is truthy', (output, state) => Boolean(output) === state > 0, true],
+])('a model that declares no reads needs an output if its step %s', (_, fits, right) => {
+  const model: Model<number, number | 'get', unknown> = {
+    name: 'cell',
+    init: () => 0,
+    step(state, input, output) {
+      if (input !== 'get') return accept(input);
+      return output === undefined || fits(output, state) ? accept(state) : reject();
+    },
+  };
+  expect(asserting(model, [1, 'OK'], ['get'])).toThrow(/^operation 1: .* the output undefined/);
+  expect(asserting(model, [1], ['get', right], ['get'])).toThrow(/^operation 2: .* the output undefined/);
+  expect(asserting(model, [0], [1], [1], ['get', right])).not.toThrow();
+});
+
+test.each<[AnyModel, object, Call]>([
+  [counterModel, { step: accept }, [{ op: 'add', amount: 1 }, 'refused']],
+  [counterModel, { init: () => 0n }, [{ op: 'add', amount: 1n }, 1n]],
+  [setModel, { step: accept }, [{ op: 'add', element: 1 }, 'full']],
+  [setModel, { partitionKey: ({ id }: { id: number }) => id }, [{ op: 'add', id: 1 }, true]],
+  [lockModel, { step: accept }, [{ op: 'acquire' }, 7]],
+  [queueModel, { step: accept, init: () => ({ items: [] }) }, [{ op: 'enqueue', items: [1, 2] }]],
+  [register, { step: accept }, [{ op: 'write' }]],
+  [casRegister, { step: accept }, [swap, { value: 5 }]],
+])('a copy with rules of its own may have other shapes: $name', (model, rules, call) => {
+  expect(checkOperations({ ...model, ...rules }, inTurn(call)).outcome).toBe('ok');
+  expect(() => checkOperations({ ...model, name: 'renamed' }, inTurn(call))).toThrow('operation 0: ');
+});
+
+test('asText always has a result', () => {
+  const seen = kvModel.asText!({ op: 'get', key: 'k' }, 'a');
+  expectTypeOf(seen).not.toBeNullable();
+  expect(seen.text).toBe('a');
+});
+
+const promise = Promise.resolve(1);
+
+test.each<[AnyModel, unknown, Call]>([
+  [queueModel, { op: 'enqueue', item: promise }, [{ op: 'dequeue' }, promise]],
+  [register, { op: 'write', value: promise }, [{ op: 'read' }, promise]],
+  [casRegister, { op: 'write', value: promise }, [{ op: 'read' }, { value: promise }]],
+])('a Promise is refused as an output, unless it was stored: $name', (model, write, read) => {
+  expect(() => checkOperations(model, inTurn(read))).toThrow(/^operation 0: .* is a Promise; await it/);
+  expect(asserting(model, [write], read)).not.toThrow();
+  expect(checkOperations(model, inTurn(read, [write])).outcome).toBe('illegal');
+});
+
+test('assertLinearizable refuses a write that was not awaited', () => {
+  expect(asserting(kvModel, [put, promise], [get, 'a'])).toThrow('operation 0: the output is a Promise');
 });

@@ -15,6 +15,7 @@ const precedes = (a: Op, b: Op) => a.returnAt !== undefined && a.returnAt < b.ca
 const partsOf = (get: Op): unknown[] => String(get.output).match(/[^;]*;/g) ?? [];
 const placeIn = (get: Op, write: Op) => partsOf(get).indexOf(write.input.value);
 const shows = (get: Op, write: Op) => placeIn(get, write) >= 0;
+const firstDifference = (a: Op, b: Op) => partsOf(a).findIndex((part, i) => part !== (partsOf(b)[i] ?? part));
 const putsOf = (history: Op[]) => history.filter(({ input }) => input.op === 'put');
 /** The text of the put with which a get's value begins. */
 const baseOf = (history: Op[], get: Op) => putsOf(history).find((put) => placeIn(get, put) === 0)?.input.value ?? '';
@@ -68,11 +69,10 @@ export const textClaims: Claims = {
     belongsTo(history, put.input.value, second),
   'two gets disagree on what came before @: @ and @ show it behind different beginnings': (_, append, a, b) =>
     shows(a, append) && shows(b, append) && partsOf(a)[0] !== partsOf(b)[0],
-  'two gets disagree on the order of appends: after the same beginning @ shows ".+" where @ shows ".+"': (
-    history,
-    a,
-    b,
-  ) => baseOf(history, a) === baseOf(history, b) && partsOf(a).some((part, i) => part !== (partsOf(b)[i] ?? part)),
+  'two gets disagree on which write came first: @ shows ".+" where @ shows ".+"': (_, a, b) =>
+    firstDifference(a, b) === 0,
+  'two gets disagree on which write came next: after the same beginning, @ shows ".+" where @ shows ".+"': (_, a, b) =>
+    firstDifference(a, b) > 0,
   "@ was acknowledged before @ was called, but that get('s value lacks it| does not show it(; @ does, behind the same beginning)?)":
     (history, append, get, other) =>
       precedes(append, get) &&

@@ -83,7 +83,7 @@ describe('what a student reads about an illegal key-value history', () => {
     expect(
       explained([append('a.', 0, 9), append('b.', 0, 9), get('a.b.', 10, 11), get('b.a.', 10, 11)]),
     ).toMatchInlineSnapshot(`
-      "not linearizable (fork): two gets disagree on the order of appends: after the same beginning get("k") → "a.b." by client 3 [10, 11] shows "a." where get("k") → "b.a." by client 4 [10, 11] shows "b."
+      "not linearizable (fork): two gets disagree on which write came first: get("k") → "a.b." by client 3 [10, 11] shows "a." where get("k") → "b.a." by client 4 [10, 11] shows "b."
       partition  k
       witness    append("k", "a.") by client 1 [0, 9]
                  append("k", "b.") by client 2 [0, 9]

@@ -7,7 +7,7 @@ export function searched<State, Input, Output>({
   asQueue: ___,
   ...model
 }: Model<State, Input, Output>): Model<State, Input, Output> {
-  return model;
+  return { ...model, step: (...args) => model.step(...args) };
 }
 
 /** The type for a table of different models. */

@@ -1,5 +1,6 @@
 import { explain } from '../diagnose/explain.ts';
 import { labelOperation } from '../diagnose/label-operation.ts';
+import { expectAwaited } from '../history/expect-awaited.ts';
 import { missingOutputs } from '../history/missing-outputs.ts';
 import { HistoryError, isPending, type Operation } from '../history/operation.ts';
 import type { Model } from '../models/model.ts';
@@ -13,7 +14,8 @@ import { checkOperations } from './check-operations.ts';
  * everything is `ok`, since `Map.get` returns `undefined`, which stands for an unknown output.
  *
  * @throws Error with the text of `explain` if the verdict is `illegal` or `unknown`
- * @throws HistoryError if no operation has completed, if a completed read has no output, or as `checkOperations` does
+ * @throws HistoryError if no operation has completed, if a completed read has no output, if an output is a Promise,
+ * or as `checkOperations` does
  */
 export function assertLinearizable<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -25,12 +27,13 @@ export function assertLinearizable<State, Input, Output>(
     const found = operations.length === 0 ? 'the history is empty' : 'no operation has a returnAt';
     throw new HistoryError(`${found}; expected at least one completed operation`, 0);
   }
-  const [index] = missingOutputs(model, operations);
+  expectAwaited(model, operations);
+  const [index] = missingOutputs(model, operations, verdict);
   if (index !== undefined) {
     throw new HistoryError(
       `operation ${index}: ${labelOperation(model, operations[index]!)} completed with the output undefined, ` +
         `which fits every state; record its result (for a missing value, what the model expects, such as '' or null), ` +
-        'or leave out returnAt if no result arrived',
+        "or leave out returnAt if no result arrived; if the operation has no result, say so in the model's needsOutput",
       index,
     );
   }

@@ -1,5 +1,6 @@
 import { diagnose } from '../diagnose/diagnose.ts';
 import { type HistoryEvent, operationsFromEvents } from '../history/event.ts';
+import { expectAwaited } from '../history/expect-awaited.ts';
 import type { Operation } from '../history/operation.ts';
 import { splitHistory } from '../history/partition.ts';
 import type { Model } from '../models/model.ts';
@@ -33,6 +34,8 @@ export function checkOperations<State, Input, Output>(
   const budget = new Budget(options);
   const history = splitHistory(model, operations);
   const tasks = decidePartitions(model, history, budget, options.allPartitions);
+  // A history that the model accepts keeps its verdict, whatever its outputs are.
+  if (tasks.some(({ outcome }) => outcome !== 'ok')) expectAwaited(model, operations);
   const partitions = tasks.map((task, place) => partitionVerdict(task, history[place]!.members.length));
   const stats = {
     operations: operations.length,

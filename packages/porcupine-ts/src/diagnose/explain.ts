@@ -15,7 +15,7 @@ export function explain<State, Input, Output>(
 ): string {
   expectVerdictOf(operations, verdict);
   const text = describeVerdict(model, operations, verdict);
-  const missing = missingOutputs(model, operations).length;
+  const missing = missingOutputs(model, operations, verdict).length;
   if (missing === 0) return text;
   return `${text}\n${counted(missing, 'completed operation')} had an unknown output, which fits every state`;
 }

@@ -31,11 +31,12 @@ export function forkOrTorn(history: TextHistory, a: number, b: number, from: num
     if (writerB === undefined) return phantomOrTorn(history, b, at);
     if (writerA !== writerB) {
       const appends = [writerA, writerB].filter((writer) => history.kinds[writer] === 'append');
+      const where = at === 0 ? 'first:' : 'next: after the same beginning,';
       return finding(
         'fork',
         [...appends, a, b],
         (label) =>
-          `two gets disagree on the order of appends: after the same beginning ${label(a)} shows ` +
+          `two gets disagree on which write came ${where} ${label(a)} shows ` +
           `${quote(texts[writerA]!)} where ${label(b)} shows ${quote(texts[writerB]!)}`,
       );
     }

@@ -1,4 +1,5 @@
 import type { PartitionHistory } from '../history/partition.ts';
+import { type TextView, traitsOf } from '../models/built-in.ts';
 import type { Model } from '../models/model.ts';
 import { WrittenTexts } from './written-texts.ts';
 
@@ -29,14 +30,15 @@ export function textHistoryOf<State, Input, Output>(
   model: Model<State, Input, Output>,
   { members, operations, ...times }: PartitionHistory<Input, Output>,
 ): TextHistory | undefined {
-  if (model.asText === undefined) return undefined;
+  const view: TextView<State, Input, Output> = model.asText === undefined ? (traitsOf(model).text ?? {}) : model;
+  if (view.asText === undefined) return undefined;
   const count = members.length;
   const [callAt, returnAt] = [withInitial(times.callAt), withInitial(times.returnAt)];
   const kinds: TextHistory['kinds'][number][] = [];
   const texts: string[] = [];
   for (let operation = 0; operation < count; operation++) {
     const { input, output } = operations[members[operation]!]!;
-    const seen = model.asText(input, returnAt[operation] === Number.POSITIVE_INFINITY ? undefined : output);
+    const seen = view.asText(input, returnAt[operation] === Number.POSITIVE_INFINITY ? undefined : output);
     if (seen === undefined) return undefined;
     const { op, text } = seen;
     kinds.push(text === undefined || (op === 'append' && text === '') ? 'free' : op);
@@ -44,7 +46,7 @@ export function textHistoryOf<State, Input, Output>(
   }
   const initial = model.init();
   kinds.push('put');
-  texts.push(String(model.stateKey?.(initial)));
+  texts.push(String(view.stateKey?.(initial)));
   const terminator = texts[kinds.indexOf('append')]?.at(-1);
   const written = new WrittenTexts(terminator);
   // Many tests begin with a put of the initial value. Nobody can see the value before it, so the text is not ambiguous.

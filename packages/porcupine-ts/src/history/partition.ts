@@ -1,3 +1,4 @@
+import { traitsOf } from '../models/built-in.ts';
 import type { Model } from '../models/model.ts';
 import { HistoryError, type Operation } from './operation.ts';
 import { readTimes, type Times } from './read-times.ts';
@@ -25,16 +26,13 @@ export function splitHistory<State, Input, Output>(
 ): PartitionHistory<Input, Output>[] {
   const times = readTimes(operations);
   const order = inCallOrder(times, ascending(operations.length));
-  if (model.partitionKey === undefined) {
-    for (const index of order) expectInput(model, operations[index]!, index);
-    return [column(operations, order, times, '')];
-  }
+  expectShapes(model, operations, order);
+  if (model.partitionKey === undefined) return [column(operations, order, times, '')];
   const placeOf = new Map<string | number, number>();
   const sizes: number[] = [];
   const placeOfOperation = new Int32Array(order.length);
   for (let i = 0; i < order.length; i++) {
     const operation = operations[order[i]!]!;
-    expectInput(model, operation, order[i]!);
     const key = model.partitionKey(operation.input);
     let place = placeOf.get(key);
     if (place === undefined) {
@@ -54,13 +52,18 @@ export function splitHistory<State, Input, Output>(
   return [...placeOf.keys()].map((key, place) => column(operations, groups[place]!, times, String(key)));
 }
 
-function expectInput<State, Input, Output>(
+function expectShapes<State, Input, Output>(
   model: Model<State, Input, Output>,
-  { input, output, returnAt }: Operation<Input, Output>,
-  index: number,
+  operations: readonly Operation<Input, Output>[],
+  order: Int32Array,
 ): void {
-  const problem = model.problemWith?.(input, returnAt === undefined ? undefined : output);
-  if (problem !== undefined) throw new HistoryError(`operation ${index}: ${problem}`, index);
+  const { wrongShape } = traitsOf(model);
+  order.forEach((index) => {
+    const { input, output, returnAt } = operations[index]!;
+    const seen = returnAt === undefined ? undefined : output;
+    const problem = model.problemWith?.(input, seen) ?? wrongShape?.(input, seen);
+    if (problem !== undefined) throw new HistoryError(`operation ${index}: ${problem}`, index);
+  });
 }
 
 /** The partition's operations at the given places, as a partition of its own. */

@@ -1,7 +1,8 @@
 import { shown } from '../history/read-times.ts';
-import { contentKey, isSameContent, mapKey } from '../search/structural-key.ts';
+import { contentKey, isSameContent, mapKey, structuralKey } from '../search/structural-key.ts';
+import { builtIn } from './built-in.ts';
 import { missingMember, unknownOp } from './expect.ts';
-import { accept, type Model, reject } from './model.ts';
+import { accept, type Model, reject, type TextOperation } from './model.ts';
 
 export type CasInput<Value> =
   | { readonly op: 'read' }
@@ -38,11 +39,11 @@ export function casRegisterModel<Value extends string | number | boolean | null 
         }
       }
     },
-    problemWith: (input, output) => unknownOp(input, ['read', 'write', 'cas']) ?? wrongShape(input, output),
+    problemWith: (input) => unknownOp(input, ['read', 'write', 'cas']),
     needsOutput: (input) => input.op !== 'write',
     isReadOnly: (input, output) =>
       input.op === 'read' || (input.op === 'cas' && output !== undefined && 'swapped' in output && !output.swapped),
-    stateKey: mapKey,
+    stateKey: (state) => (typeof state === 'number' ? state : structuralKey(state)),
     supports({ input: written, output: did }, { input, output }) {
       if (written.op === 'read' || (written.op === 'cas' && did !== undefined && 'swapped' in did && !did.swapped))
         return false;
@@ -65,15 +66,14 @@ export function casRegisterModel<Value extends string | number | boolean | null 
       }
     },
     describeState: contentKey,
-    asText(input, output) {
-      // A copy of this model with other rules needs the search, as a swap does.
-      if (input.op === 'cas' || this.step !== step || this.stateKey !== mapKey) return undefined;
-      if (input.op === 'write') return { op: 'put', text: String(mapKey(input.value)) };
-      return { op: 'get', text: output !== undefined && 'value' in output ? String(mapKey(output.value)) : undefined };
-    },
   };
-  const { step } = model;
-  return model;
+  return builtIn(model, { wrongShape, text: { asText, stateKey: mapKey } });
+}
+
+function asText(input: CasInput<unknown>, output: CasOutput<unknown> | undefined): TextOperation | undefined {
+  if (input.op === 'cas') return undefined;
+  if (input.op === 'write') return { op: 'put', text: String(mapKey(input.value)) };
+  return { op: 'get', text: output !== undefined && 'value' in output ? String(mapKey(output.value)) : undefined };
 }
 
 function wrongShape(input: CasInput<unknown>, output: unknown): string | undefined {

@@ -1,4 +1,5 @@
 import { shown } from '../history/read-times.ts';
+import { builtIn } from './built-in.ts';
 import { unknownOp, wrongOutput } from './expect.ts';
 import { accept, type Model, reject } from './model.ts';
 
@@ -7,8 +8,7 @@ export type CounterInput = { readonly op: 'get' } | { readonly op: 'add'; readon
 /** The counter's value: for a get, or after an add that reports it. */
 export type CounterOutput = number | undefined;
 
-/** A number that starts at 0 and is added to; negative amounts subtract. */
-export const counterModel: Model<number, CounterInput, CounterOutput> = {
+const model: Model<number, CounterInput, CounterOutput> = {
   name: 'counter',
   init: () => 0,
   step(state, input, output) {
@@ -16,11 +16,7 @@ export const counterModel: Model<number, CounterInput, CounterOutput> = {
     if (output === undefined || output === next) return accept(next);
     return reject(`the counter is ${next}${input.op === 'add' ? ' afterwards' : ''}`);
   },
-  problemWith(input, output) {
-    if (input?.op === 'add' && !Number.isFinite(input.amount))
-      return `the amount is ${shown(input.amount)}; expected a finite number`;
-    return unknownOp(input, ['get', 'add']) ?? wrongOutput(output, 'number');
-  },
+  problemWith: (input) => unknownOp(input, ['get', 'add']),
   needsOutput: (input) => input.op === 'get',
   isReadOnly: (input) => input.op === 'get' || input.amount === 0,
   stateKey: (state) => state,
@@ -32,3 +28,12 @@ export const counterModel: Model<number, CounterInput, CounterOutput> = {
   },
   describeState: String,
 };
+
+/** A number that starts at 0 and is added to; negative amounts subtract. */
+export const counterModel: Model<number, CounterInput, CounterOutput> = builtIn(model, { wrongShape });
+
+function wrongShape(input: CounterInput, output: CounterOutput): string | undefined {
+  if (input.op === 'add' && !Number.isFinite(input.amount))
+    return `the amount is ${shown(input.amount)}; expected a finite number`;
+  return wrongOutput(output, 'number');
+}

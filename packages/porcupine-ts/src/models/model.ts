@@ -57,7 +57,8 @@ export interface Model<State, Input, Output> {
   problemWith?(input: Input, output: Output | undefined): string | undefined;
   /**
    * True for an operation that is called for its output: a read, a dequeue, a compare-and-swap. `assertLinearizable`
-   * refuses one that has completed without an output. Default: the operations that are read-only.
+   * refuses one that has completed without an output. Default: the operations that are read-only. Without
+   * `isReadOnly`, those for which `step` rejects a made-up output.
    */
   needsOutput?(input: Input): boolean;
   /** Operations with different keys do not influence each other, so each key is checked on its own. */
@@ -76,10 +77,9 @@ export interface Model<State, Input, Output> {
   stateKeyAmong?(outputs: readonly (Output | undefined)[]): (state: State) => string | number;
   /**
    * For an object that is one text, or behaves like one: what an operation does to the text. The text of a state is its
-   * `stateKey`. Most histories of such an object are decided without a search. Undefined for an operation that does
-   * something else, which leaves its partition to the search.
+   * `stateKey`. Most histories of such an object are decided without a search.
    */
-  asText?(input: Input, output: Output | undefined): TextOperation | undefined;
+  asText?(input: Input, output: Output | undefined): TextOperation;
   /**
    * For a first-in, first-out queue that starts empty: what an operation does to it. Histories with distinct items are
    * decided without a search. Undefined leaves the partition to the search.

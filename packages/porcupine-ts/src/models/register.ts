@@ -1,4 +1,5 @@
 import { contentKey } from '../search/structural-key.ts';
+import { builtIn } from './built-in.ts';
 import { missingMember, unknownOp } from './expect.ts';
 import { accept, type Model, reject } from './model.ts';
 
@@ -11,7 +12,7 @@ export type RegisterOutput<Value> = Value | undefined;
 export function registerModel<Value extends string | number | boolean | null | object>(
   initial: Value,
 ): Model<Value, RegisterInput<Value>, RegisterOutput<Value>> {
-  return {
+  const model: Model<Value, RegisterInput<Value>, RegisterOutput<Value>> = {
     name: 'register',
     init: () => initial,
     step(state, input, output) {
@@ -19,8 +20,7 @@ export function registerModel<Value extends string | number | boolean | null | o
       if (output === undefined || contentKey(output) === contentKey(state)) return accept(state);
       return reject(`the value is ${contentKey(state)}`);
     },
-    problemWith: (input) =>
-      unknownOp(input, ['read', 'write']) ?? (input.op === 'write' ? missingMember(input, 'value') : undefined),
+    problemWith: (input) => unknownOp(input, ['read', 'write']),
     isReadOnly: (input) => input.op === 'read',
     stateKey: contentKey,
     supports: ({ input: written }, { input: read, output }) =>
@@ -38,4 +38,5 @@ export function registerModel<Value extends string | number | boolean | null | o
         ? { op: 'put', text: contentKey(input.value) }
         : { op: 'get', text: output === undefined ? undefined : contentKey(output) },
   };
+  return builtIn(model, { wrongShape: (input) => (input.op === 'write' ? missingMember(input, 'value') : undefined) });
 }

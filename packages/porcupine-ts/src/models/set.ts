@@ -1,4 +1,5 @@
 import { contentKey, isSameContent } from '../search/structural-key.ts';
+import { builtIn } from './built-in.ts';
 import { missingMember, unknownOp, wrongOutput } from './expect.ts';
 import { accept, type Model, reject } from './model.ts';
 
@@ -12,13 +13,7 @@ export interface SetInput {
 /** For contains: whether it is there; for add and remove: whether they changed anything. */
 export type SetOutput = boolean | undefined;
 
-/**
- * A set, at first empty, of texts or numbers.
- *
- * Operations on different elements do not influence each other, so each element is checked on its own; that is why
- * there is no operation that reads the whole set.
- */
-export const setModel: Model<boolean, SetInput, SetOutput> = {
+const model: Model<boolean, SetInput, SetOutput> = {
   name: 'set',
   init: () => false,
   step(state, { op }, output) {
@@ -28,10 +23,7 @@ export const setModel: Model<boolean, SetInput, SetOutput> = {
     return reject(`the element is ${state ? '' : 'not '}in the set`);
   },
   partitionKey: ({ element }) => (typeof element === 'object' ? `<${contentKey(element)}>` : element),
-  problemWith: (input, output) =>
-    unknownOp(input, ['add', 'remove', 'contains']) ??
-    missingMember(input, 'element') ??
-    wrongOutput(output, 'boolean'),
+  problemWith: (input) => unknownOp(input, ['add', 'remove', 'contains']),
   isReadOnly: ({ op }, output) => op === 'contains' || output === false,
   stateKey: Number,
   supports: ({ input: { op: cause, element: written } }, { input: { op, element }, output }) =>
@@ -41,3 +33,15 @@ export const setModel: Model<boolean, SetInput, SetOutput> = {
   describeOperation: ({ op, element }, output) => `${op}(${contentKey(element)}) → ${output ?? '?'}`,
   describeState: (state) => (state ? 'present' : 'absent'),
 };
+
+/**
+ * A set, at first empty, of texts or numbers.
+ *
+ * Operations on different elements do not influence each other, so each element is checked on its own; that is why
+ * there is no operation that reads the whole set.
+ */
+export const setModel: Model<boolean, SetInput, SetOutput> = builtIn(model, { wrongShape });
+
+function wrongShape(input: SetInput, output: SetOutput): string | undefined {
+  return missingMember(input, 'element') ?? wrongOutput(output, 'boolean');
+}

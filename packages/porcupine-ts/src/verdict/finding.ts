@@ -7,7 +7,7 @@
  * | `torn` | returned part of a value |
  * | `future-read` | returned a value before its write was called |
  * | `dup` | shows one write more than once |
- * | `fork` | disagrees with another get about the order of appends, or about what came before one |
+ * | `fork` | disagrees with another get about which write came next, or about what came before an append |
  * | `put-inside` | shows a put's value behind older text, which a put should have replaced |
  * | `order-append` | shows two writes in an order that real time rules out |
  * | `order-read` | shows less than a get that had finished before it |
