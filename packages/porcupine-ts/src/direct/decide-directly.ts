@@ -5,6 +5,7 @@ import type { Decision } from './decision.ts';
 import { insertFree } from './insert-free.ts';
 import { observedBlocks } from './observed-blocks.ts';
 import { orderBlocks } from './order-blocks.ts';
+import { orderRegister } from './order-register.ts';
 import { decideQueue } from './queue/decide-queue.ts';
 import { type TextHistory, textHistoryOf } from './text-history.ts';
 import { decideByVersions } from './versions/decide-by-versions.ts';
@@ -23,7 +24,7 @@ export function decideDirectly<State, Input, Output>(
 ): Decision | undefined {
   const history = textHistoryOf(model, partition);
   if (history === undefined) return decideByVersions(model, partition) ?? decideQueue(model, partition);
-  const ordered = orderOf(history);
+  const ordered = orderRegister(history) ?? orderOf(history);
   if (!('rule' in ordered)) return { legal: true, order: insertFree(history, ordered) };
   if (!history.written.isAmbiguous) return { legal: false, finding: ordered };
   const certain = orderOf(withCertainGets(history));

@@ -6,10 +6,13 @@ import type { TextHistory } from './text-history.ts';
  * In a legal order an operation may take effect at the latest call up to it. A free operation takes effect at its own
  * call, behind everything that does so no later.
  */
-export function insertFree({ kinds, callAt, returnAt }: TextHistory, order: readonly number[]): Int32Array {
+export function insertFree(
+  { kinds, callAt, returnAt }: TextHistory,
+  order: readonly number[] | Int32Array,
+): Int32Array {
   const free: number[] = [];
-  for (let operation = 0; operation < kinds.length; operation++)
-    if (kinds[operation] === 'free' && returnAt[operation] !== Number.POSITIVE_INFINITY) free.push(operation);
+  for (let operation = kinds.indexOf('free'); operation >= 0; operation = kinds.indexOf('free', operation + 1))
+    if (returnAt[operation] !== Number.POSITIVE_INFINITY) free.push(operation);
   if (free.length === 0) return new Int32Array(order);
   const result: number[] = [];
   let next = 0;

@@ -34,19 +34,19 @@ export function textHistoryOf<State, Input, Output>(
   if (view.asText === undefined) return undefined;
   const count = members.length;
   const [callAt, returnAt] = [withInitial(times.callAt), withInitial(times.returnAt)];
-  const kinds: TextHistory['kinds'][number][] = [];
-  const texts: string[] = [];
+  const kinds = new Array<TextHistory['kinds'][number]>(count + 1);
+  const texts = new Array<string>(count + 1);
   for (let operation = 0; operation < count; operation++) {
     const { input, output } = operations[members[operation]!]!;
     const seen = view.asText(input, returnAt[operation] === Number.POSITIVE_INFINITY ? undefined : output);
     if (seen === undefined) return undefined;
     const { op, text } = seen;
-    kinds.push(text === undefined || (op === 'append' && text === '') ? 'free' : op);
-    texts.push(text ?? '');
+    kinds[operation] = text === undefined || (op === 'append' && text === '') ? 'free' : op;
+    texts[operation] = text ?? '';
   }
   const initial = model.init();
-  kinds.push('put');
-  texts.push(String(view.stateKey?.(initial)));
+  kinds[count] = 'put';
+  texts[count] = String(view.stateKey?.(initial));
   const terminator = texts[kinds.indexOf('append')]?.at(-1);
   const written = new WrittenTexts(terminator);
   // Many tests begin with a put of the initial value. Nobody can see the value before it, so the text is not ambiguous.

@@ -2,8 +2,8 @@ import type { PartitionHistory } from '../../history/partition.ts';
 import type { Model } from '../../models/model.ts';
 import type { Decision } from '../decision.ts';
 import { overtaken } from './findings.ts';
-import type { Item } from './item.ts';
-import { emptyMoments, itemsOf } from './items.ts';
+import { type ItemTable, NONE } from './item.ts';
+import { addEmptyMoments, itemsOf } from './items.ts';
 import { orderItems } from './order-items.ts';
 import { queueHistoryOf } from './queue-history.ts';
 
@@ -23,28 +23,30 @@ export function decideQueue<State, Input, Output>(
   if (history === undefined) return undefined;
   const items = itemsOf(history);
   if ('rule' in items) return { legal: false, finding: items };
-  const empty = emptyMoments(history, items);
-  if ('rule' in empty) return { legal: false, finding: empty };
-  const ordered = orderItems(items.concat(empty));
+  const finding = addEmptyMoments(history, items);
+  if (finding !== undefined) return { legal: false, finding };
+  const ordered = orderItems(items);
   if ('older' in ordered) return { legal: false, finding: overtaken(history, items, ordered) };
   if (history.unknownDequeues.some((dequeue) => Number.isFinite(history.returnAt[dequeue]))) return undefined;
-  return { legal: true, order: operationsOf(ordered) };
+  return { legal: true, order: operationsOf(items, ordered) };
 }
 
 /** Merges the enqueues and the dequeues of ordered items. Each takes effect as early as it can. */
-function operationsOf(items: readonly Item[]): Int32Array {
-  const order: number[] = [];
+function operationsOf({ enqueue, dequeue, entersFrom, leavesFrom }: ItemTable, rows: Int32Array): Int32Array {
+  const order = new Int32Array(2 * rows.length);
+  let length = 0;
   let entered = 0;
   let enteredAt = Number.NEGATIVE_INFINITY;
-  for (const [place, { dequeue, leavesFrom }] of items.entries()) {
-    for (; entered < items.length; entered++) {
-      const { enqueue, entersFrom } = items[entered]!;
-      enteredAt = Math.max(enteredAt, entersFrom);
-      if (entered > place && enteredAt >= leavesFrom) break;
-      if (enqueue !== undefined) order.push(enqueue);
+  for (let place = 0; place < rows.length; place++) {
+    const leaving = rows[place]!;
+    for (; entered < rows.length; entered++) {
+      const entering = rows[entered]!;
+      enteredAt = Math.max(enteredAt, entersFrom[entering]!);
+      if (entered > place && enteredAt >= leavesFrom[leaving]!) break;
+      if (enqueue[entering] !== NONE) order[length++] = enqueue[entering]!;
     }
-    if (dequeue === undefined) break;
-    order.push(dequeue);
+    if (dequeue[leaving] === NONE) break;
+    order[length++] = dequeue[leaving]!;
   }
-  return Int32Array.from(order);
+  return order.subarray(0, length);
 }

@@ -1,5 +1,5 @@
 import type { Finding, Label } from '../../verdict/finding.ts';
-import type { Item } from './item.ts';
+import type { Item, ItemTable } from './item.ts';
 import type { Overtaking } from './order-items.ts';
 import type { QueueHistory } from './queue-history.ts';
 
@@ -16,8 +16,11 @@ export function dequeuedTwice(enqueue: number, first: number, second: number): F
   return { rule: 'no-order', culprits: [enqueue, first, second], isWitness: true, sentence };
 }
 
-/** @param items sorted by `entersBy` */
-export function overtaken(history: QueueHistory, items: readonly Item[], { older, newer }: Overtaking): Finding {
+export function overtaken(history: QueueHistory, table: ItemTable, rows: Overtaking): Finding {
+  const all = table.list();
+  const older = all[rows.older]!;
+  const newer = all[rows.newer]!;
+  const items = enqueuedInOrder(all);
   const { culprits, isCertain } = evidenceOf(history, items, { blocking: [older], until: newer.leavesBy });
   return {
     rule: 'no-order',
@@ -32,8 +35,8 @@ export function overtaken(history: QueueHistory, items: readonly Item[], { older
   };
 }
 
-/** @param items sorted by `entersBy` */
-export function notEmpty(history: QueueHistory, items: readonly Item[], dequeue: number): Finding {
+export function notEmpty(history: QueueHistory, table: ItemTable, dequeue: number): Finding {
+  const items = enqueuedInOrder(table.list());
   const until = history.returnAt[dequeue]!;
   // The fewest items that keep the queue filled: of those that have entered, always the one that stays longest.
   const blocking: Item[] = [];
@@ -74,4 +77,8 @@ function evidenceOf(
   const involved = [...new Set([...candidates, ...blocking])];
   const culprits = involved.flatMap((item) => (isUnreturned(item) ? [item.enqueue!] : [item.enqueue!, item.dequeue!]));
   return { culprits: isCertain ? culprits : [...culprits, ...unknown], isCertain };
+}
+
+function enqueuedInOrder(items: readonly Item[]): Item[] {
+  return items.filter(({ enqueue }) => enqueue !== undefined).sort((a, b) => a.entersBy - b.entersBy);
 }

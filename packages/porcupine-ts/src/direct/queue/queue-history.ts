@@ -4,8 +4,10 @@ import type { Model } from '../../models/model.ts';
 /** A partition of a queue in which no item is enqueued twice. All lists are in the order of the calls. */
 export interface QueueHistory {
   readonly enqueues: readonly number[];
-  /** The dequeues that returned an item, each with the enqueue of that item, if there is one. */
-  readonly dequeues: readonly { readonly dequeue: number; readonly enqueue: number | undefined }[];
+  /** The dequeues that returned an item. */
+  readonly dequeues: readonly number[];
+  /** For each of them, the enqueue of that item, if there is one. */
+  readonly sources: readonly (number | undefined)[];
   /** The dequeues that found the queue empty. */
   readonly emptyDequeues: readonly number[];
   /** The dequeues whose output is unknown. */
@@ -22,7 +24,8 @@ export function queueHistoryOf<State, Input, Output>(
 ): QueueHistory | undefined {
   if (model.asQueue === undefined) return undefined;
   const enqueueOf = new Map<string | number, number>();
-  const taken: { dequeue: number; item: string | number }[] = [];
+  const dequeues: number[] = [];
+  const taken: (string | number)[] = [];
   const emptyDequeues: number[] = [];
   const unknownDequeues: number[] = [];
   for (let place = 0; place < members.length; place++) {
@@ -34,8 +37,11 @@ export function queueHistoryOf<State, Input, Output>(
       enqueueOf.set(seen.item, place);
     } else if (seen.item === undefined) unknownDequeues.push(place);
     else if (seen.item === null) emptyDequeues.push(place);
-    else taken.push({ dequeue: place, item: seen.item });
+    else {
+      dequeues.push(place);
+      taken.push(seen.item);
+    }
   }
-  const dequeues = taken.map(({ dequeue, item }) => ({ dequeue, enqueue: enqueueOf.get(item) }));
-  return { enqueues: [...enqueueOf.values()], dequeues, emptyDequeues, unknownDequeues, callAt, returnAt };
+  const sources = taken.map((item) => enqueueOf.get(item));
+  return { enqueues: [...enqueueOf.values()], dequeues, sources, emptyDequeues, unknownDequeues, callAt, returnAt };
 }
