@@ -5,7 +5,7 @@ import { describeKv, type KvOperation } from '../../checker/kv-history.ts';
 import { Inconclusive, type Property, PropertyViolated } from '../lab-test/failure.ts';
 import type { AppliedLog } from '../servers/applied-log.ts';
 import { kvEvidence } from './kv-evidence.ts';
-import { isLostBetween, isLostForGood } from './lost-writes.ts';
+import { fateOf, isReplacedSince, type Miss, missOf, precedes, wasOnceCurrent } from './lost-writes.ts';
 import { durableWrites, exactlyOnce, freshReads, linearizability, wholeValues } from './properties.ts';
 
 /** People do not read more operations than this. */
@@ -21,6 +21,13 @@ const LOST: Explanation = {
   property: durableWrites,
   message: 'an acknowledged write was lost',
   expected: 'every get reflects the writes that completed before it was called',
+};
+
+/** The write never returned, so only a get tells that it had taken effect. */
+const LOST_AFTER_READ: Explanation = {
+  ...LOST,
+  message: 'a write that a get had shown was lost',
+  expected: 'every get reflects the writes that earlier gets have shown',
 };
 
 /** No later get tells whether the write is gone, or whether this get was stale. */
@@ -79,20 +86,20 @@ function shownOf({ witness, culprits }: NotLinearizable): readonly number[] {
 }
 
 function explain(operations: readonly KvOperation[], { anomaly, culprits }: NotLinearizable): Explanation {
+  const conflicting = culprits.map((place) => known(operations[place], `operation ${place}`));
   switch (anomaly) {
     case 'dup':
       return TWICE;
     case 'enclosed':
-      return LOST;
     case 'stale-read':
     case 'order-read':
     case 'lost-append': {
-      const isLost = isLostForGood(operations, culprits);
-      if (isLost === undefined && anomaly === 'lost-append') return MISSED;
-      return isLost ? LOST : STALE;
+      const get = known(conflicting.pop(), 'the get');
+      // The search names only the get, and has proved that its value is stale.
+      return conflicting.length === 0 ? STALE : explainMiss(missOf(operations, get, conflicting), anomaly);
     }
     case 'fork':
-      return isLostBetween(operations, culprits) ? LOST : NO_ORDER;
+      return explainFork(operations, conflicting.slice(-2));
     case 'phantom':
     case 'torn':
     case 'put-inside':
@@ -101,4 +108,26 @@ function explain(operations: readonly KvOperation[], { anomaly, culprits }: NotL
     default:
       return NO_ORDER;
   }
+}
+
+function explainMiss(miss: Miss, anomaly: NotLinearizable['anomaly']): Explanation {
+  const fates = miss.writes.map((write) => fateOf(miss, write));
+  const lost = miss.writes.filter((_, place) => fates[place] === 'lost');
+  if (lost.length > 0) return explainLoss(lost);
+  if (anomaly === 'lost-append' && !fates.includes('kept')) return MISSED;
+  if (wasOnceCurrent(miss)) return STALE;
+  return miss.writes.some((write) => precedes(write, miss.get)) ? { ...MISSED, property: freshReads } : NO_ORDER;
+}
+
+/** The value has gone another way between two gets, so a write of the first is lost unless it shows up again. */
+function explainFork(operations: readonly KvOperation[], gets: readonly KvOperation[]): Explanation {
+  const [earlier, later] = gets.toSorted((a, b) => a.callAt - b.callAt);
+  if (earlier === undefined || later === undefined) return NO_ORDER;
+  const miss = missOf(operations, later, [earlier]);
+  const lost = miss.writes.filter((write) => fateOf(miss, write) !== 'kept');
+  return lost.length === 0 || isReplacedSince(miss, earlier) ? NO_ORDER : explainLoss(lost);
+}
+
+function explainLoss(writes: readonly KvOperation[]): Explanation {
+  return writes.some(({ returnAt }) => returnAt !== undefined) ? LOST : LOST_AFTER_READ;
 }

@@ -76,9 +76,21 @@ test.each([
   ['append a;, append b;, get a;', 'a get missed an acknowledged write'],
   ['append a;, append b;, append, get a;', 'a get missed an acknowledged write'],
   ['append a;, get a;, put b;, get b;a;', 'an append took effect twice'],
+  ['put p;, append a;, put r;, get p;, get r;', 'a get returned a stale value'],
+  ['put p;, put q;, put r;, get p;, get r;', 'a get returned a stale value'],
+  ['put p;, put q;, put, get p;, get', 'a get returned a stale value'],
+  ['put p;, put q;, get p;, get p;, put q;, get q;', 'an acknowledged write was lost'],
+  ['append a;, append b;, get b;, get b;a;', 'a get missed an acknowledged write'],
+  ['append a;, append b;, get b;, get a;b;', 'a get missed an acknowledged write'],
   ['put, append a;, get a;a;', 'an append took effect twice'],
   ['append a;, append b;, get a;b;, get b;a;', 'the history of the clients’ operations is not linearizable'],
   ['append a, append b, get abb', 'the history of the clients’ operations is not linearizable'],
 ])('the heading claims only what the history shows: %s', (steps, message) => {
   expect(oneAfterTheOther(...steps.split(', '))).toMatchObject({ message });
+});
+
+test('gets that share no append are not said to disagree on an order', () => {
+  expect(oneAfterTheOther('append a;', 'get a;', 'append b;', 'get b;')).toMatchObject({
+    actual: expect.stringMatching(/^two gets disagree on which write came first: /),
+  });
 });
