@@ -4,6 +4,8 @@ import type { KvOperation } from '../../checker/kv-history.ts';
 const NEVER = Number.POSITIVE_INFINITY;
 /** A value is not called stale if the search for its moment takes more transitions than this. */
 const STALENESS_STEPS_MAX = 200_000;
+/** Each missing write is looked for in all gets, so only this many of the oldest and of the newest ones are followed. */
+const FOLLOWED_MAX = 8;
 
 /** A get that lacks writes which it should show. */
 export interface Miss {
@@ -21,7 +23,8 @@ export function missOf(operations: readonly KvOperation[], get: KvOperation, oth
   const earlierGets = others.filter((other) => other.input.op === 'get' && precedes(other, get));
   const isKnown = (write: KvOperation): boolean =>
     others.includes(write) || earlierGets.some((earlier) => shows(earlier, write));
-  const writes = history.filter((write) => write.input.op !== 'get' && isKnown(write) && !shows(get, write));
+  const missing = history.filter((write) => write.input.op !== 'get' && isKnown(write) && !shows(get, write));
+  const writes = missing.filter((_, place) => place < FOLLOWED_MAX || place >= missing.length - FOLLOWED_MAX);
   return { history, get, others, writes };
 }
 
