@@ -54,6 +54,14 @@ test.each([
       'tsconfig.json': '{ "compilerOptions": { "paths": { "@/*": ["./*"] } } }',
     },
   ],
+  [
+    'with a folder called like a module of Node',
+    {
+      'raft.ts': `import { once } from 'events'; once(); ${SOLUTION}`,
+      'Events/index.ts': 'export {};',
+      'tsconfig.json': '{ "compilerOptions": { "baseUrl": "." } }',
+    },
+  ],
   ['in a workspace', { ...from('@me/core'), ...workspace({ main: 'src/core.ts' }) }],
   ['in a file of a workspace', { ...from('@me/core/src/core.js'), ...workspace({}, { '@me/core': '^1' }) }],
   [
