@@ -10,7 +10,7 @@ export interface Anchor {
 }
 
 const STATEMENT = /_statement$|^(short_var|var|lexical|variable)_declaration$|_case$|^switch_default$/;
-const HOLDS_STATEMENTS = /^(block|statement_list|statement_block|switch_case|switch_default)$/;
+const HOLDS_STATEMENTS = /^(program|block|statement_list|statement_block|switch_case|switch_default)$/;
 
 /**
  * The place for the probes of a statement: before it, at each test of its condition, or at the start of a `case`.
