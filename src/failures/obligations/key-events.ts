@@ -3,6 +3,7 @@ import { known } from '../../base/assert.ts';
 import { describeHold } from '../../execution/holds/describe-blame.ts';
 import { placesIn } from '../../submission/places-in.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
+import { hasVariables } from '../record/completeness.ts';
 import { describeStep, field, nameOf } from '../record/describe-step.ts';
 import { fileOperationsOf } from '../record/file-operations.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
@@ -156,10 +157,11 @@ function inOrder(keyEvents: readonly KeyEvent[]): readonly KeyEvent[] {
   return [...keyEvents].sort((a, b) => a.event - b.event);
 }
 
-/** The last step that has touched the thing that failed, or else the last one that has changed anything. */
-function lastStep(run: RecordedRun, { event }: ToldFailure, trail: Trail | undefined): KeyEvent[] {
+/** The step that has crashed, or the last step that has touched the thing that failed, or else the last one that has changed anything. */
+function lastStep(run: RecordedRun, { event, thrown }: ToldFailure, trail: Trail | undefined): KeyEvent[] {
   // A hand-out's test may fail long after the step that it objects to.
   if (run.record.original) return [];
+  if (thrown !== undefined && run.step(event)) return [keyEvent(run, event, 'consequence')];
   const touches = trail === undefined ? [] : touchesOf(trail, []).sort((a, b) => b.event - a.event);
   // A timer that runs out afterwards says less than the end of a task.
   const touch = touches.find(({ event, text }) => text !== undefined || run.step(event)?.told !== 'timer');
@@ -226,6 +228,7 @@ function isOwnFault(trail: Trail, { event, index, client }: KeyEvent): boolean {
       !stepsOf(run, answer.to, 0, event).some(({ isRestart, installs }) => isRestart || installs)
     );
   }
+  if (!hasVariables(run, answer.to, event)) return false;
   const value = field(run.value(answer.value), 'value');
   const own = holdings.filter(({ step }) => step.node === answer.to && step.event <= event);
   const since = own.findLastIndex(({ step }) => step.event < (answer.arrived ?? 0));

@@ -35,7 +35,6 @@ export class CodeOfRun {
   readonly variables: VariableHistory;
   readonly #record: RunRecord;
   readonly #lines = new Map<string, readonly string[]>();
-  readonly #parts = new WeakMap<RecordedStep, readonly Ran[]>();
   readonly #ranOn = remembered((path: number): readonly Ran[] => this.#readPath(path));
 
   constructor(code: OwnCode, record: RunRecord) {
@@ -72,24 +71,23 @@ export class CodeOfRun {
 
   /** The statements of a step, in order. */
   ranIn(step: RecordedStep): readonly Ran[] {
-    return this.#parts.get(step) ?? this.#ranOn(step.ran ?? -1);
+    return this.#ranOn(step.ran ?? -1);
   }
 
   /**
-   * A step of a service that applies several entries, as if it applied only the one at an index. Its part begins with a statement
-   * that runs once for each entry. It is the whole step if there is no such statement.
+   * The statements that a service has run for one of a step's entries. They begin with a statement that runs once for each entry.
+   * Undefined if there is no such statement, or if a gap makes it impossible to count.
    */
-  partFor(step: RecordedStep, index: number | undefined): RecordedStep {
+  ranForEntry(step: RecordedStep, index: number): readonly Ran[] | undefined {
     const { applies = [], installs } = step;
     const place = applies.findIndex((each) => each.index === index);
-    if (place < 0 || applies.length === 1 || installs !== undefined) return step;
+    if (place < 0 || installs !== undefined) return undefined;
+    if (applies.length === 1) return this.ranIn(step);
+    if (this.ranIn(step).at(-1)?.gaps) return undefined;
     const ran = this.ranIn(step).filter(({ statement }) => !isOfRaft(statement));
     const rounds = groupsOf([...ran.keys()], (position) => ran[position]!.statement);
     const starts = rounds.find(({ length }) => length === applies.length);
-    if (starts === undefined) return step;
-    const part = { ...step };
-    this.#parts.set(part, ran.slice(starts[place], starts[place + 1]));
-    return part;
+    return starts && ran.slice(starts[place], starts[place + 1]);
   }
 
   #readPath(path: number): Ran[] {

@@ -4,6 +4,7 @@ import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-recor
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { applyChange, asValue, noVariables, overlaps, type Variable, variableAt } from '../own-code/variable.ts';
 import type { Difference } from '../own-code/variable-history.ts';
+import { hasVariables } from '../record/completeness.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 
@@ -45,6 +46,7 @@ export function holdingsOf(run: RecordedRun, code: ParsedCode, paths: readonly P
   const roots = run.record.nodes.map(noVariables);
   const last = new Map<string, { value: Value | undefined; whole: string | undefined }>();
   for (const step of paths.length === 0 ? [] : run.record.steps) {
+    if (!hasVariables(run, step.node, step.event)) continue;
     if (step.told === 'boot') roots[step.node] = noVariables();
     const sites = new Map<Path, number>(step.isRestart ? paths.map((path) => [path, -1]) : []);
     for (const change of step.changes?.flatMap((each) => withLaterElements(roots[step.node]!, each, paths)) ?? []) {

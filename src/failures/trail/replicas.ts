@@ -12,6 +12,7 @@ import {
   variableAt,
   type Writer,
 } from '../own-code/variable.ts';
+import { hasAllChanges } from '../record/completeness.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { groupName } from '../record/requests.ts';
 import { serviceChanges } from './holdings.ts';
@@ -56,7 +57,9 @@ export function replicatedVariables(run: RecordedRun, code: ParsedCode): Path[] 
   const writes = run.record.steps.flatMap((step) =>
     step.told === 'boot' || step.installs !== undefined
       ? []
-      : serviceChanges(code, step).flatMap((change) => (change[1] === null ? [] : { step, change })),
+      : serviceChanges(code, step).flatMap((change) =>
+          change[1] === null || change[1] === UNREAD ? [] : { step, change },
+        ),
   );
   const variableOf = ([path]: Change) => {
     const end = path.findIndex((segment) => segment.startsWith('['));
@@ -86,7 +89,7 @@ export function replicatedVariables(run: RecordedRun, code: ParsedCode): Path[] 
 
 /** The first divergence of each variable of the state machine at each server, in the order of time. */
 export function divergencesOf(run: RecordedRun, variables: readonly Path[]): Divergence[] {
-  const { nodes, steps, stops, code: recorded } = run.record;
+  const { nodes, steps, stops } = run.record;
   const groups = nodes.map((_, node) => groupName(run, node));
   const roots = nodes.map(noVariables);
   const restores = nodes.map((): (RecordedStep | undefined)[] => []);
@@ -119,7 +122,7 @@ export function divergencesOf(run: RecordedRun, variables: readonly Path[]): Div
   let isLagging = false;
   /** The sites that execute entries. A leader's service, too, may be busy when Raft delivers one. */
   const applying = new Set<number>();
-  const isRead = ({ event }: RecordedStep) => event < (recorded?.fullAt ?? Number.POSITIVE_INFINITY);
+  const isRead = ({ event }: RecordedStep) => hasAllChanges(run, event);
   for (const step of variables.length === 0 ? [] : steps.filter(isRead)) {
     const { node, event, told, applies, installs, isRestart } = step;
     if (isRestart) compareLast(node, stops.findLast((stop) => stop.node === node && stop.event < event)?.event ?? 0);
@@ -136,7 +139,7 @@ export function divergencesOf(run: RecordedRun, variables: readonly Path[]): Div
     for (const [, , site] of applies ? changes : []) applying.add(site);
   }
   const end = steps.at(-1)?.event ?? 0;
-  for (const node of recorded?.fullAt === undefined ? nodes.keys() : [])
+  for (const node of hasAllChanges(run, end) ? nodes.keys() : [])
     if (run.statusAt(node, Number.POSITIVE_INFINITY).isUp) compareLast(node, end);
   // A service that takes its entries some time after Raft has delivered them is at an unknown index.
   return isLagging ? [] : found;

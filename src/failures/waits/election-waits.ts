@@ -2,9 +2,11 @@ import { groupBy } from '../../base/group-by.ts';
 import { showNumber, showTimes } from '../../base/show-number.ts';
 import { MARK } from '../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import { hasAllStatements, hasVariables } from '../record/completeness.ts';
 import { nameOf } from '../record/describe-step.ts';
 import { type RaftCall, raftCalls, understands } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
+import { SlicedRun } from '../slice/sliced-run.ts';
 import { describeSeries, lastEnded, reactionTo, receiverOf, seriesOf } from './exchange.ts';
 import { type Group, liveGroups, notSending, TIMEOUT_MS_MAX } from './group.ts';
 import { eventBeforeEnd, msAt, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
@@ -65,14 +67,20 @@ function startsNoElection({ run, calls, since }: Group, node: number): Wait {
   const last = run.record.steps.findLast((step) => step.node === node && step.told !== 'call');
   const isOverdue = overdue > 0 && quiet <= overdue && heard.every(({ isAccepted }) => isAccepted === false);
   const [first] = heard;
-  if (isOverdue && first?.replied !== undefined && heard.length >= TIMES_MIN && mayReset(run, first.replied)) {
+  // A leader may have stopped its timer. Then a changed variable does not show that there is a timer to reset.
+  const lastElection = raftCalls(run).findLast(({ kind, from }) => kind === 'vote' && from === node)?.sent ?? 0;
+  const lastBoot = run.record.steps.findLast((step) => step.node === node && step.told === 'boot')?.event ?? 0;
+  const led = run.changesOf(node).findLast(({ at, role }) => role?.isLeader && at > Math.max(lastElection, lastBoot));
+  const resets = (event: number) => mayReset(run, event) && (led === undefined || usesClock(run, event));
+  if (isOverdue && first?.replied !== undefined && heard.length >= TIMES_MIN && resets(first.replied)) {
     const denied =
       first.kind === 'vote' ? `denies ${run.name(first.from)} its vote` : `rejects ${first.name} from a stale leader`;
     const text = `${denied}, and never starts an election while such RPCs keep arriving`;
     return { node, text, criteria, mistake: { event: first.replied, rule: 'reset-timer', effect: 'clock' } };
   }
   const isMute = run.record.messages.every(({ from }) => from !== node);
-  const text = isMute ? 'starts and never sends an RPC' : `starts no election after ${timeOf(run, quiet)}`;
+  const after = led?.role && heard.length > 0 ? `it was the leader of term ${led.role.term}` : timeOf(run, quiet);
+  const text = isMute ? 'starts and never sends an RPC' : `starts no election after ${after}`;
   const isAlone = isOverdue && last !== undefined && calls.every(({ sent }) => sent <= overdue);
   return {
     node,
@@ -87,9 +95,16 @@ export function leavesTimerRunning(run: RecordedRun, { arrived, replied }: RaftC
   return arrived !== undefined && replied === arrived && !mayReset(run, arrived);
 }
 
+function usesClock(run: RecordedRun, event: number): boolean {
+  const step = run.step(event);
+  return step !== undefined && run instanceof SlicedRun && run.sources.trace.code.hasEffect(step, 'clock');
+}
+
 /** False if a step has changed no variable and no timer, and has woken no other goroutine that could. */
 function mayReset(run: RecordedRun, event: number): boolean {
-  const { ran = -1, changes = [] } = run.step(event) ?? {};
+  const step = run.step(event);
+  if (step === undefined || !hasVariables(run, step.node, event) || !hasAllStatements(run, step)) return true;
+  const { ran = -1, changes = [] } = step;
   const path = run.record.code?.paths[ran];
   if (path === undefined) return true;
   const hasWoken = path.trim().split(' ').slice(1, -1).includes(String(MARK.switch));

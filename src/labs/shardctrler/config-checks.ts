@@ -33,7 +33,7 @@ export function expectGroups(config: Config, groups: Groups): void {
 export function expectRebalanced(before: Config, after: Config): void {
   if (after.num !== before.num + 1) {
     throw new PropertyViolated(exactlyOnce, {
-      message: `a single join or leave took the configuration number from ${before.num} to ${after.num}`,
+      message: `a query for the configuration after number ${before.num} returned number ${after.num}`,
       expected: `configuration ${before.num + 1}`,
       actual: configText(after),
       subject: after.num,

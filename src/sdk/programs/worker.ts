@@ -101,20 +101,28 @@ function requireTexts(name: string, values: readonly unknown[]): void {
  * The shared directory as a submission sees it. A wrong file name is refused here, so that the stack shows the caller.
  */
 function sharedFileSystem(runtime: Pick<NodeRuntime, 'request'>): FileSystem {
+  const operation =
+    <Args extends unknown[], Result>(name: string, check: (...args: Args) => string[]) =>
+    async (...args: Args): Promise<Result> => {
+      const caller = new Error();
+      const answer = runtime.request(name, check(...args));
+      try {
+        return ((await answer) ?? undefined) as Result;
+      } catch (error) {
+        // The answer arrives in a later step, whose stack has none of the student's frames.
+        throw Object.assign(error as Error, { stack: `${caller.stack}`.replace(/.*/, () => `${error}`) });
+      }
+    };
   return {
-    read: async (name) => (await runtime.request('read', [fileName(name)])) as string,
-    async write(name, content) {
+    read: operation('read', (name) => [fileName(name)]),
+    write: operation('write', (name, content) => {
       if (typeof content !== 'string')
         throw new TypeError(`write needs the content as a string, not ${typeof content}`);
-      await runtime.request('write', [fileName(name), content]);
-    },
-    async rename(from, to) {
-      await runtime.request('rename', [fileName(from), fileName(to)]);
-    },
-    async remove(name) {
-      await runtime.request('remove', [fileName(name)]);
-    },
-    list: async () => (await runtime.request('list', [])) as string[],
+      return [fileName(name), content];
+    }),
+    rename: operation('rename', (from, to) => [fileName(from), fileName(to)]),
+    remove: operation('remove', (name) => [fileName(name)]),
+    list: operation('list', () => []),
   };
 }
 

@@ -1,8 +1,11 @@
 import { isOutputName } from '../../../labs/mapreduce/output.ts';
+import { placesIn } from '../../../submission/places-in.ts';
 import type { TextId } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { type FileOperation, fileOperationsOf, showFileOperation, writesUpTo } from '../../record/file-operations.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { attemptAt, showReply, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
+import { executionAt } from '../../slice/frames.ts';
+import { SlicedRun } from '../../slice/sliced-run.ts';
 import type { Trail } from '../../trail/trail.ts';
 import type { KeyEvent } from '../key-event.ts';
 import type { Obligation } from '../obligation.ts';
@@ -48,11 +51,21 @@ export const filesStayIntact: Obligation<Trail> = (trail) => {
   const ofKey = operationsOnKey(trail);
   const all = fileOperationsOf(run);
   const read = new Set(all.flatMap(({ operation, lastWrite }) => (operation === 'read' && lastWrite) || []));
-  return (
+  const found =
     firstOf(all, (each) => (read.has(each.destroys!) ? undefined : overwrite(run, each))) ??
-    firstOf(ofKey.length > 0 ? ofKey : (attempt?.files ?? []), (use) => spoilerOf(run, use))
-  );
+    firstOf(ofKey.length > 0 ? ofKey : (attempt?.files ?? []), (use) => spoilerOf(run, use));
+  return crashesElsewhere(trail) ? undefined : found;
 };
+
+/** A spoiled file explains a crash only at a statement that handles a file, decodes one, or gives up. */
+function crashesElsewhere({ run, failure: { thrown, stack = '', event } }: Trail): boolean {
+  const [place] = thrown === undefined ? [] : placesIn(stack);
+  if (place === undefined || !(run instanceof SlicedRun)) return false;
+  const { trace } = run.sources;
+  const { stmt } = executionAt(trace, place, event) ?? {};
+  if (stmt === undefined || stmt.text.startsWith('throw')) return false;
+  return !trace.program.effectsOf(stmt).some((effect) => ['read', 'remove', 'decode', 'exit'].includes(effect));
+}
 
 function overwrite(run: RecordedRun, change: FileOperation): KeyEvent[] | undefined {
   const [own, other] = [attemptAt(run, change.event), attemptAt(run, change.destroys?.event)];

@@ -2,6 +2,7 @@ import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { applyChange, fieldsOf, noVariables, overlaps, type Variable, variableAt } from '../../own-code/variable.ts';
 import { VariableHistory } from '../../own-code/variable-history.ts';
+import { hasAllChanges, hasVariables } from '../../record/completeness.ts';
 import { answeredCalls, groupOf, numberIn, type RaftCall, raftCalls, raftGroups } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { oncePerRun } from '../../record/recorded-run.ts';
@@ -147,7 +148,7 @@ export function* withVariables(run: RecordedRun): Generator<[RecordedStep, Varia
   const kept = [log, snapshotIndex, snapshotTerm].filter((path) => path !== undefined);
   const roots = new Map(raftGroups(run).flatMap((servers) => servers.map((node) => [node, noVariables()])));
   for (const step of run.record.steps) {
-    if (step.event >= (run.record.code?.fullAt ?? Number.POSITIVE_INFINITY)) return;
+    if (run.record.code !== undefined && !hasAllChanges(run, step.event)) return;
     if (step.told === 'boot' && roots.has(step.node)) roots.set(step.node, noVariables());
     const root = roots.get(step.node);
     if (root === undefined) continue;
@@ -168,7 +169,7 @@ function learn(
   all: readonly Sample[],
   { meaning, learned, flows }: { meaning: Meaning; learned: Meanings; flows: readonly Path[] },
 ): Path | undefined {
-  const [samples, { log }] = [spread(all), learned];
+  const [samples, { log }] = [spread(all.filter(({ node, event }) => hasVariables(run, node, event))), learned];
   const taken = Object.values(learned).map((path) => showPath(path ?? []));
   const scores = new Map<string, { path: Path; score: number }>();
   for (const { node, event, fits } of samples) {
@@ -210,9 +211,9 @@ function nearness(path: Path, log: Path = []): number {
   return Math.max(0, depth) / 10;
 }
 
-/** A server's variable after an event. */
+/** A server's variable after an event; undefined if the record does not know it. */
 export function valueAt(run: RecordedRun, node: number, event: number, path: Path | undefined): Variable | undefined {
-  return path && variableAt(historyOf(run).at(node, event), path);
+  return path && hasVariables(run, node, event) ? variableAt(historyOf(run).at(node, event), path) : undefined;
 }
 
 /** The segment of the leader's lists that stands for the receiver of a call: `[2]`. */

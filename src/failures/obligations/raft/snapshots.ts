@@ -3,6 +3,7 @@ import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-re
 import { marksIn } from '../../../testkit/servers/rules/marks.ts';
 import { parseMessage } from '../../../testkit/servers/rules/parse-message.ts';
 import { fieldsOf, type Variable, variableAt } from '../../own-code/variable.ts';
+import { hasDisks } from '../../record/completeness.ts';
 import { type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
@@ -116,7 +117,7 @@ function afterSave(
   if (data === before.data && index === before.index) return before;
   // A log with no-op entries has greater indices than its service.
   const isNew = data !== '' && data !== before.data && index > before.index;
-  if (isNew || !(made.endOf(data) < index)) return { data, index };
+  if (isNew || !hasDisks(run) || !(made.endOf(data) < index)) return { data, index };
   const what =
     data === before.data
       ? `saves a log that begins after index ${index}, but leaves ${made.describe(data)} on the disk`
@@ -131,7 +132,7 @@ function wrongRequest(
   disk: Disk | undefined,
   made: MadeSnapshots,
 ): KeyEvent | undefined {
-  if (disk === undefined) return undefined;
+  if (disk === undefined || !hasDisks(run)) return undefined;
   const { sent, name, names, index, message } = call;
   if (!made.mayEndAt(disk.data, index) && names.index !== undefined) {
     const what = `sends ${name} with ${names.index} ${index}, although it has saved ${made.describe(disk.data)}`;

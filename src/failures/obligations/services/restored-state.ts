@@ -1,6 +1,7 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { type Variable, variableAt } from '../../own-code/variable.ts';
+import { hasDisks } from '../../record/completeness.ts';
 import { operationIn, shorten, showCommand } from '../../record/describe-step.ts';
 import { readGob } from '../../record/read-gob.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
@@ -148,7 +149,10 @@ export function wrongRestore(run: RecordedRun, restore: RecordedStep, result: st
     return [{ ...mistake(run, restore.event, goesBack, 'skip-old-snapshot'), handledIn: null }];
   }
   if (saved === undefined) return [mistake(run, restore.event, `restarts; ${result}`)];
-  if (saved.persists?.findLast(({ snapshot }) => snapshot !== undefined && run.record.texts[snapshot] === ''))
+  if (
+    hasDisks(run) &&
+    saved.persists?.findLast(({ snapshot }) => snapshot !== undefined && run.record.texts[snapshot] === '')
+  )
     return [
       mistake(run, saved.event, 'saves its state without its snapshot', 'snapshot-at-start'),
       consequence(run, restore.event, `restarts; ${result}`),

@@ -2,6 +2,7 @@ import { groupBy, groupsOf, uniqueBy } from '../../../base/group-by.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { exactlyOnce } from '../../../testkit/key-value/properties.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
+import { hasAllChanges, hasAllStatements, isCut } from '../../record/completeness.ts';
 import { field, operationIn, shorten, showCommand } from '../../record/describe-step.ts';
 import { groupOf } from '../../record/raft-calls.ts';
 import { groupName, showRequest } from '../../record/requests.ts';
@@ -20,7 +21,8 @@ import { afterRestore, ENCODED, restoreBeyond, wrongRestore } from './restored-s
 export const takesEffectOnce: Obligation<Trail> = (trail) => {
   const { run, failure, entries, answer, key } = trail;
   const result = field(run.value(answer?.value), 'value');
-  const pairs = groupsOf(entries, ({ command }) => command).flatMap((copies) => {
+  const requests = groupsOf(entries, ({ command }) => command);
+  const pairs = requests.flatMap((copies) => {
     // A copy may have been refused, or recognized as a duplicate.
     const effective = copies.length > 2 ? copies.filter((each) => isStored(trail, each)) : [];
     const [first, ...later] = effective.length > 1 ? effective : copies;
@@ -30,11 +32,15 @@ export const takesEffectOnce: Obligation<Trail> = (trail) => {
     operationIn(run.value(command))?.args.some(
       (text) => typeof text === 'string' && text !== key && String(result).split(text).length > 2,
     );
+  // Of more than two copies, a result does not tell which ones have taken effect.
+  const isCertain = (pair: readonly Entry[]) =>
+    requests.some((copies) => copies.length === 2 && copies[0] === pair[0]) ||
+    pair.every((each) => isStored(trail, each));
   const isNoticed = failure.property === exactlyOnce.name;
   // A write whose effect has been wiped out is rightly applied again.
   const isUnexplained = failure.kind === 'safety' && overwritesOf(trail).length === 0;
   const [first, again] =
-    pairs.find(([entry]) => isNoticed && isInResultTwice(entry)) ??
+    pairs.find((pair) => isNoticed && isInResultTwice(pair[0]) && isCertain(pair)) ??
     pairs.find((pair) => isUnexplained && pair.every((entry) => changesAlone(trail, entry))) ??
     pairs.find((pair) => isNoticed && key === undefined && writesAlike(trail, pair)) ??
     [];
@@ -65,7 +71,7 @@ function isStored({ run, code, holdings }: Trail, { event, index }: Entry): bool
   const writes = holdings.flatMap((each) =>
     each.step === step && each.whole !== undefined ? code.statementAt(each.site) : [],
   );
-  return code.ranIn(code.partFor(step, index)).some(({ statement }) => writes.includes(statement));
+  return code.ranForEntry(step, index)?.some(({ statement }) => writes.includes(statement)) ?? false;
 }
 
 /** The statement by which the service stores a write, if any step shows it; otherwise the checks of the step. */
@@ -91,7 +97,8 @@ export const changesAreExecuted: Obligation<Trail> = (trail) => {
   const firsts = uniqueBy(entries, ({ command }) => command);
   return firstOf(firsts, ({ event, index, command }) => {
     const step = run.step(event);
-    if (step === undefined || code.ranIn(code.partFor(step, index)).some(({ statement }) => statement === write))
+    if (step === undefined || !hasAllStatements(run, step)) return undefined;
+    if ((code.ranForEntry(step, index) ?? code.ranIn(step)).some(({ statement }) => statement === write))
       return undefined;
     const ids = showIdsIn(run.value(command));
     const what = `applies ${showCommand(run.value(command))}${ids && ` with ${ids}`} for the first time, and skips it`;
@@ -214,11 +221,15 @@ export const writesAreStored: Obligation<Trail> = (trail) =>
     // An empty append changes nothing, and neither does a put of the value that is there.
     const text = String(acknowledged?.written);
     if (!/^[\w ]{1,40}$/.test(text) || trail.holdings.some(({ whole }) => whole?.includes(text))) return undefined;
-    // Several writes in one step leave only the last value to be seen.
-    const isHidden = ({ step: { event, applies, installs } }: Holding) =>
+    if (!hasAllChanges(trail.run, end)) return undefined;
+    // Several writes in one step leave only the last value to be seen, and a long value lacks its middle.
+    const isHidden = ({ whole, step: { event, applies, installs } }: Holding) =>
       event > call &&
       event <= end &&
-      (applies === undefined || installs || applies.filter(({ command }) => commands.has(command)).length > 1);
+      (applies === undefined ||
+        installs ||
+        isCut(whole) ||
+        applies.filter(({ command }) => commands.has(command)).length > 1);
     const commands = new Set(trail.entries.map(({ command }) => command));
     if (acknowledged?.replied === undefined || trail.holdings.some(isHidden)) return undefined;
     const what = `replies OK to ${showRequest(trail.run, acknowledged)}, but ${showPath(trail.holdings[0]!.path)} gets that value on no server`;

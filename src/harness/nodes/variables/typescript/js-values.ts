@@ -43,6 +43,9 @@ export class JsValues {
   #valuesLeft = 0;
   #current: Cell | undefined;
   readonly #open: object[] = [];
+  /** The cells of libraries' objects, and of all within them. No probe sees their writes, so they are read anew each time. */
+  readonly #foreign = new Set<Cell>();
+  #isInForeign = false;
   #named: ReadonlyMap<unknown, string> = new Map();
 
   constructor(probes: Probes) {
@@ -56,8 +59,14 @@ export class JsValues {
     if (object === undefined) this.#cells = new WeakMap();
   }
 
+  get hasForeignObjects(): boolean {
+    return this.#foreign.size > 0;
+  }
+
   /** Begins a reading. Inside other values, the named objects are only named. */
   begin(named: ReadonlyMap<unknown, string>): void {
+    this.#foreign.forEach(markWritten);
+    this.#foreign.clear();
     this.#named = named;
     this.#valuesLeft = READ_MAX.values;
   }
@@ -88,11 +97,24 @@ export class JsValues {
     cell.isWritten = false;
     this.#current = cell;
     this.#open.push(value);
+    const wasInForeign = this.#isInForeign;
+    this.#isInForeign = this.#isForeign(value) ?? wasInForeign;
+    if (this.#isInForeign) this.#foreign.add(cell);
     cell.value = this.#readObject(value, cell);
+    this.#isInForeign = wasInForeign;
     this.#open.pop();
     this.#current = outer;
     cell.weight = left - this.#valuesLeft;
     return cell.value;
+  }
+
+  /** Is an object an instance of a library's class? Undefined for plain data, which belongs to whatever holds it. */
+  #isForeign(object: object): boolean | undefined {
+    if (types.isProxy(object) || Array.isArray(object) || types.isArrayBufferView(object)) return undefined;
+    const prototype = Object.getPrototypeOf(object);
+    if (prototype === null || types.isProxy(prototype) || Object.getPrototypeOf(prototype) === null) return undefined;
+    if (Array.prototype.includes.call(this.#probes.prototypes, prototype)) return false;
+    return Object.keys(object).length > 0 || undefined;
   }
 
   #spend({ weight }: Cell): boolean {
@@ -106,6 +128,8 @@ export class JsValues {
     if (Array.isArray(object)) return this.#readList(object, cell);
     if (types.isMap(object)) return this.#readEntries(object, Map.prototype.entries.call(object), true);
     if (types.isSet(object)) return this.#readEntries(object, Set.prototype.entries.call(object), false);
+    // These cannot be listed. With a decorator, the bundler makes one of each private field.
+    if (types.isWeakMap(object) || types.isWeakSet(object)) return undefined;
     if (types.isPromise(object)) return 'a promise';
     if (types.isDate(object)) return `Date ${Date.prototype.getTime.call(object)}`;
     if (types.isArrayBufferView(object) || types.isAnyArrayBuffer(object)) return 'bytes';

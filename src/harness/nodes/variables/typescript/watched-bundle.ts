@@ -8,6 +8,9 @@ interface Source {
   fileName: string;
 }
 
+/** A call of a probe, as V8 quotes it in the message of a TypeError. */
+const QUOTED_PROBE = /\$labs[\w.]{1,40}\(\.\.\.\)/g;
+
 let instrument: typeof instrumentBundle | undefined;
 const made = new WeakMap<Source, WatchedBundle | undefined>();
 
@@ -43,12 +46,12 @@ export class WatchedBundle {
 
   /** A step's notes as they would be without probes: stacks have the columns of the bundle. */
   withoutProbes(notes: string): string {
-    if (!notes.includes(this.#fileName)) return notes;
+    if (!notes.includes(this.#fileName) && !notes.includes(PROBES)) return notes;
     return notes
       .replaceAll(/([\w.-]{1,40}):(\d{1,9}):(\d{1,9})/g, (place, file: string, line: string, column: string) =>
         file === this.#fileName ? `${file}:${line}:${this.#columnOf(Number(line), Number(column) - 1) + 1}` : place,
       )
-      .replaceAll(`${PROBES}.write(...)`, '(…)');
+      .replaceAll(QUOTED_PROBE, '(…)');
   }
 
   #columnOf(line: number, shifted: number): number {
