@@ -11,6 +11,8 @@ export interface Language {
   /** A file whose first bracket opens this list of arguments. */
   asArguments(list: string): string;
   lengthOf(list: string): string;
+  /** Absent in Go, where only the types tell what can be nil. */
+  nullTestOf?: (object: string) => string;
   /** An expression that is true, and logs the value of another one. */
   probe(number: number, expression: string): string;
   /** Logs whether an operand is true, without evaluating it twice. */
@@ -41,13 +43,14 @@ const TYPESCRIPT: Language = {
   fails: 'throws',
   asArguments: (list) => `f(${list})`,
   lengthOf: (list) => `${list}.length`,
+  nullTestOf: (object) => `${object} == null ? ${object} : 0`,
   probe: (number, expression) => `$labsProbe(${number}, () => (${expression}))`,
   operand: (number) => [` $labsOperand(${number}, (`, '))'],
   before: (probes) => [`(${probes}, `, ')'],
   statement: (probes) => `${probes}; `,
   helpers: `
 function $labsProbe(probe, evaluate) { if (typeof ${PROBES} === 'object') ${PROBES}.read(probe, evaluate); return true; }
-function $labsOperand(probe, value) { $labsProbe(probe, () => !!value); return value; }`,
+function $labsOperand(probe, value) { $labsProbe(probe, () => typeof value === 'boolean' ? value : value ? 'truthy' : 'falsy'); return value; }`,
 };
 
 export function languageOf(file: string): Language {

@@ -70,14 +70,28 @@ export function describePass(pass: Pass): { holds?: boolean; values: string[] } 
   return { ...(holds !== undefined && { holds }), values: texts };
 }
 
+/** The values on which all passes with an outcome agree. Any other value might be that of another round or goroutine. */
+export function sharedValues(passes: readonly Pass[], outcome: boolean | undefined): ExpressionValue[] {
+  if (passes.some(({ isTooMany }) => isTooMany)) return [];
+  const [first = [], ...others] = passes
+    .map(readPass)
+    .filter(({ holds }) => (holds ?? outcome) === (outcome ?? holds))
+    .map(({ operands, values }) => [...operands, ...values]);
+  return first.filter(({ expression, value }) =>
+    others.every((values) => values.some((each) => each.expression === expression && each.value === value)),
+  );
+}
+
 /** The outcome of a pass's condition, the operands that have decided it, and the variables that it has read. */
-export function readPass({ condition, readings }: Pass): {
+function readPass({ condition, readings }: Pass): {
   holds: boolean | undefined;
   operands: ExpressionValue[];
   values: ExpressionValue[];
 } {
-  const known = new Map<Expr, boolean>();
-  for (const [probe, { text }] of readings) if (probe.kind === 'operand') known.set(probe.operand, text === 'true');
+  const truths = new Map<Expr, string>();
+  for (const [probe, { text }] of readings)
+    if (probe.kind === 'operand') truths.set(probe.operand, text.replaceAll('"', ''));
+  const known = new Map([...truths].map(([operand, truth]) => [operand, truth === 'true' || truth === 'truthy']));
   const decision = condition && decidingOperands(condition, known);
   // If every operand has a part in the outcome, naming them would only repeat the line.
   const deciding =
@@ -89,6 +103,7 @@ export function readPass({ condition, readings }: Pass): {
     );
   const values = [...readings].flatMap(([probe, { kind, text }]) => {
     if (probe.kind !== 'value' || kind !== READING.value || text === UNREAD) return [];
+    if (probe.nullTest !== undefined && text === '0') return [];
     if (deciding.some((operand) => operand.text === probe.text && text === String(known.get(operand)))) return [];
     const isAside = deciding.length > 0 && !deciding.some((operand) => operand === probe.operand);
     const ranks = [Number(text.length > SHORT_CHARS), Number(isAside), probe.rank];
@@ -101,10 +116,13 @@ export function readPass({ condition, readings }: Pass): {
   return {
     holds: decision?.holds,
     operands: once(
-      deciding.map((operand) => ({
-        expression: operand.text.replaceAll(/\s+/g, ' '),
-        value: String(known.get(operand)),
-      })),
+      // `votedFor = 0` says more than that it is falsy.
+      deciding
+        .filter(({ text }) => values.every(({ expression }) => expression !== text))
+        .map((operand) => ({
+          expression: operand.text.replaceAll(/\s+/g, ' '),
+          value: String(truths.get(operand)),
+        })),
     ),
     values: once(values.sort((a, b) => compareRanks(a.ranks, b.ranks)).map(({ ranks: _, ...each }) => each)),
   };

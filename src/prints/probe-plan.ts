@@ -69,8 +69,8 @@ export class ProbePlan {
     const language = languageOf(print.file);
     const add = (probe: Probe) => this.probes.push(probe) - 1;
     const codeOf = (reads: readonly VariableRead[], operand?: Expr) =>
-      [...new Map(reads.map((read) => [`${read.text} ${read.bounds}`, read])).values()].map((read) =>
-        language.probe(add({ print, kind: 'value', operand, ...read }), read.text),
+      [...new Map(reads.map((read) => [`${read.text} ${read.bounds} ${read.nullTest}`, read])).values()].map((read) =>
+        language.probe(add({ print, kind: 'value', operand, ...read }), read.nullTest ?? read.text),
       );
     const isHeader = print.line < stmt.line;
     const named = print.expressions.length === 0 && isHeader ? parametersOf(stmt) : print.expressions;
@@ -93,14 +93,24 @@ export class ProbePlan {
 
 /** The statements that a line may mean: one that begins there, the first of a function that does, or one around it. */
 function candidatesFor({ line, statement }: AddedPrint, program: Program): Stmt[] {
-  const funcs = program.funcs.filter((func) => !func.isTopLevel && func.firstLine <= line && line <= func.lastLine);
-  const stmts = funcs.flatMap((func) => func.stmts);
+  const funcs = program.funcs.filter((func) => func.firstLine <= line && line <= func.lastLine);
+  const stmts = funcs
+    .flatMap((func) => func.stmts)
+    .filter(takesPrint)
+    .sort((a, b) => Number(!!a.func.isTopLevel) - Number(!!b.func.isTopLevel));
   if (statement !== undefined) return stmts.filter(({ at }) => at === statement.at);
   return [
     ...stmts.filter((stmt) => stmt.line === line),
-    ...funcs.flatMap(({ firstLine, body }) => (firstLine === line ? body : [])),
-    ...(funcs.at(-1)?.stmts ?? []).filter((stmt) => stmt.line < line && line <= stmt.lastLine),
+    ...funcs.flatMap(({ firstLine, body, isTopLevel }) => (firstLine === line && !isTopLevel ? body : [])),
+    ...stmts.filter((stmt) => stmt.func === funcs.at(-1) && stmt.line < line && line <= stmt.lastLine),
   ];
+}
+
+/** At the top level of a file, declarations take no print. Go has nothing else there. */
+function takesPrint({ func, parent, kind, values, assignments }: Stmt): boolean {
+  if (!func.isTopLevel) return true;
+  const isDeclaration = kind === 'plain' && values.length === 0 && assignments.every(({ declares }) => declares);
+  return !func.file.endsWith('.go') && (parent !== undefined || !isDeclaration);
 }
 
 function namesIn({ file, expressions }: AddedPrint): string[] {

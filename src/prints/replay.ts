@@ -5,6 +5,7 @@ import type { Bounds } from '../execution/work.ts';
 import type { SourceVersion } from '../failures/own-code/source-files.ts';
 import { SourceFiles } from '../failures/own-code/source-files.ts';
 import type { LoadedSubmission } from '../submission/loaded-submission.ts';
+import { placesIn } from '../submission/places-in.ts';
 import type { ProbedFile } from '../submission/probed-file.ts';
 import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 import { endOf } from '../testkit/lab-test/test-run.ts';
@@ -60,10 +61,12 @@ export async function playProbes(
   return { probes, record: readings ? withReadings(replay.record, readings) : record };
 }
 
-/** A digest has the event of a crash, but not its reason. */
+/** A digest has the event of a crash, but not its reason. V8 quotes probes in some messages, so the same line counts, too. */
 export function isSameRun(first: RunResult, second: RunResult): boolean {
-  const [before, after] = [first, second].map((run) => endOf(run)?.kind === 'crash' && endOf(run)?.message);
-  return first.digest !== '' && first.digest === second.digest && before === after;
+  const [before, after] = [first, second].map((run) => (endOf(run)?.kind === 'crash' ? endOf(run) : undefined));
+  const [place, other] = [before, after].map((crash) => placesIn(crash?.stack ?? '')[0]);
+  const isSameLine = place !== undefined && place.file === other?.file && place.line === other.line;
+  return first.digest !== '' && first.digest === second.digest && (before?.message === after?.message || isSameLine);
 }
 
 /** Do two records number their events alike? In that of a handout's own test, a print can be an event. */

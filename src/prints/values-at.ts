@@ -1,8 +1,8 @@
-import { groupBy, uniqueBy } from '../base/group-by.ts';
+import { groupBy } from '../base/group-by.ts';
 import type { ValuesAt } from '../failures/excerpts/passage.ts';
 import type { Execution, Trace } from '../failures/slice/trace.ts';
 import type { RecordedStep } from '../testkit/lab-test/observed-run/run-record.ts';
-import { passesIn, readPass } from './passes.ts';
+import { passesIn, sharedValues } from './passes.ts';
 import { hasSameSteps, playProbes, type Replay } from './replay.ts';
 
 /** Replays a run to read the operands of some executions. Undefined unless that replay is the same run. */
@@ -24,26 +24,23 @@ export async function valuesAt(
   const isAligned = hasSameSteps(replay.record, played.record);
   const momentOf = ({ event, node, atMs }: RecordedStep) => (isAligned ? `${event}` : `${node} ${Math.round(atMs)}`);
   const [first, again] = [replay.record, played.record].map(({ steps }) => groupBy(steps, momentOf));
-  return ({ stmt, step, position, outcome }) => {
+  return ({ stmt, step, position, outcome }, isExact) => {
     const print = prints[stmts.indexOf(stmt)];
     const passes = (again?.get(momentOf(step)) ?? [])
       .flatMap((each) => passesIn(each, played.probes))
       .filter((each) => each.print === print);
-    if (passes.some(({ isTooMany }) => isTooMany)) return [];
+    if (!isExact || passes.some(({ isTooMany }) => isTooMany)) return sharedValues(passes, outcome);
     const all = (first?.get(momentOf(step)) ?? [])
       .flatMap((each) => trace.executionsIn(each))
       .filter((each) => each.stmt === stmt);
     const at = all.findIndex((each) => each.step === step && each.position === position);
-    const readings = passes.map(readPass);
     // A long step has only its first and its last statements in the record.
     const ran = isAligned ? trace.code.ranIn(step) : [];
     const [gapsBefore, gaps = 0] = [ran[position]?.gaps, ran.at(-1)?.gaps];
     const isCounted =
       at >= 0 && (all.length === passes.length || (gaps > 0 && (gapsBefore === 0 || gapsBefore === gaps)));
-    const counted = readings.at(gapsBefore === 0 ? at : at - all.length);
+    const counted = isCounted && passes.at(gapsBefore === 0 ? at : at - all.length);
     // Go's optimizer can hide an execution. Then only values that all passes share are certain.
-    const [read, other] = isCounted ? [counted] : uniqueBy(isAligned ? readings : [], (each) => JSON.stringify(each));
-    if (read === undefined || other !== undefined || (outcome ?? read.holds) !== (read.holds ?? outcome)) return [];
-    return [...read.operands, ...read.values];
+    return sharedValues(counted ? [counted] : passes, outcome);
   };
 }

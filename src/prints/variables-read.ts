@@ -5,15 +5,17 @@ import { languageOf } from './languages.ts';
 /** An expression that can be evaluated once more without any effect. */
 export interface VariableRead {
   text: string;
-  /** Lower ranks tell more: local variables, then the lengths of lists, then fields. */
+  /** Lower ranks tell more: a missing object, local variables, then the lengths of lists, then fields. */
   rank: number;
   /** For a length: the element or the slice that it bounds. */
   bounds?: string;
+  /** For an object of which only a part is read: an expression with its value if it is null or undefined, and else with 0. */
+  nullTest?: string;
 }
 
 /** The variables that an expression of a statement reads, with the length of each list that it indexes. */
 export function variablesRead(program: Program, stmt: Stmt, whole: Expr): VariableRead[] {
-  const { lengthOf } = languageOf(stmt.func.file);
+  const { lengthOf, nullTestOf } = languageOf(stmt.func.file);
   const isReceiver = ({ text }: Expr) => text === 'this' || text === receiverOf(stmt.func)?.name;
   const isVariable = (expr: Expr) => {
     const { base } = accessOf(expr);
@@ -24,10 +26,12 @@ export function variablesRead(program: Program, stmt: Stmt, whole: Expr): Variab
   const within = (expr: Expr): VariableRead[] => {
     const [of, ...indices] = operandsOf(expr);
     if (of === undefined) return [];
-    if (expr.kind === 'field') return within(of);
+    const mayBeNull = nullTestOf !== undefined && isVariable(of) && !isReceiver(of);
+    const object = mayBeNull ? [{ text: of.text, rank: -1, nullTest: nullTestOf(of.text) }] : [];
+    if (expr.kind === 'field') return [...object, ...within(of)];
     if (expr.kind !== 'index' && !isOperation(expr, '[:]')) return read(expr);
     const length = isVariable(of) ? [{ text: lengthOf(of.text), rank: 1, bounds: expr.text }] : [];
-    return [...within(of), ...indices.flatMap(read), ...length];
+    return [...object, ...within(of), ...indices.flatMap(read), ...length];
   };
   const read = (expr: Expr): VariableRead[] => {
     const { text } = expr;
@@ -51,7 +55,10 @@ export function isLocal(program: Program, stmt: Stmt, name: Expr): boolean {
   for (let outer = stmt.parent ?? stmt.func.outer; outer !== undefined; outer = outer.parent ?? outer.func.outer)
     if (outer.kind === 'loop' && outer.assignments.some(({ target }) => target.text === name.text)) return true;
   const declaration = program.declarationOf(stmt, name);
-  return declaration !== undefined && !('func' in declaration && declaration.func.isTopLevel);
+  return (
+    declaration !== undefined &&
+    !('func' in declaration && declaration.func.isTopLevel && declaration.parent === undefined)
+  );
 }
 
 function isPure(expr: Expr): boolean {

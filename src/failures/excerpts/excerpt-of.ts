@@ -7,11 +7,11 @@ import type { SourceFiles } from '../own-code/source-files.ts';
 import type { Execution, Trace } from '../slice/trace.ts';
 import { isPrint } from '../source/is-print.ts';
 import { accessOf, blockOf, exprsOf, type Func, parentsOf, type Stmt } from '../source/syntax.ts';
-import type { Passage, ValuesAt } from './passage.ts';
+import type { Passage, Subject, ValuesAt } from './passage.ts';
 
 /** The lines around a subject that an excerpt has. A screen shows as many of them as fit. */
 const REACH = { above: 12, below: 6 } as const;
-const LINE_CHARS_MAX = 200;
+const LINE_CHARS_MAX = 400;
 const SENTENCE_CHARS_MAX = 400;
 const VALUE_CHARS_MAX = 80;
 const SHORT_CHARS = 44;
@@ -24,7 +24,7 @@ const BLOCK_COMMENT = /^[ \t]*\/\*(?:[^*]|\*(?!\/)){0,5000}\*\/[ \t]*\r?$/gm;
 
 /** Quotes a passage. Undefined if its file is not the student's. */
 export function excerptOf(
-  { lead, subjects, context, isOtherSide }: Passage,
+  { lead, subjects, context, isOtherSide, isGuess }: Passage,
   { files, trace, valuesAt }: { files: SourceFiles; trace: Trace | undefined; valuesAt: ValuesAt },
 ): Excerpt | undefined {
   const [{ file, line }] = subjects;
@@ -33,9 +33,9 @@ export function excerptOf(
   if (texts[line - 1] === undefined) return undefined;
   const func = trace?.program.funcAt({ file, line });
   const { firstLine, lastLine } = func ?? boundsAround(texts, line);
-  const prints = trace?.program.funcsIn(file).flatMap(({ stmts }) => stmts.filter(isPrint)) ?? [];
-  const isCode = (number: number) =>
-    !NO_CODE.test(texts[number - 1] ?? '') && !prints.some((each) => each.line <= number && number <= each.lastLine);
+  const stmts = trace?.program.funcsIn(file).flatMap((each) => each.stmts) ?? [];
+  const code = withoutPrints(source ?? '', stmts).split('\n');
+  const isCode = (number: number) => [texts, code].every((each) => !NO_CODE.test(each[number - 1] ?? ''));
   const isSubject = (number: number) => subjects.some((each) => each.line === number);
   const all = Array.from({ length: lastLine - firstLine + 1 }, (_, offset) => firstLine + offset).filter(
     (number) => isSubject(number) || isCode(number),
@@ -44,25 +44,24 @@ export function excerptOf(
     Math.max(0, all.findIndex(isSubject) - REACH.above),
     all.findLastIndex(isSubject) + REACH.below + 1,
   );
-  const ran = subjects.flatMap(({ execution }) =>
-    execution && trace ? [execution, ...sameCallAs(trace, execution)] : [],
-  );
+  const ran = trace ? subjects.flatMap((subject) => executionsAround(trace, subject)) : [];
   const shown = dedented(numbers.map((number) => texts[number - 1] ?? ''));
   const lines = numbers.map((number, at): ExcerptLine => {
     const subject = subjects.find((each) => each.line === number);
-    const execution = subject?.execution ?? ran.find(({ stmt }) => spans(stmt, number));
-    const isFirst = execution?.stmt.line === number;
+    const { execution, isExact = false } =
+      ran.find((each) => each.execution === subject?.execution) ??
+      ran.find((each) => spans(each.execution.stmt, number)) ??
+      {};
     const note =
-      subject?.note ??
-      (isFirst ? (outcomeOf(execution) ?? (subject && trace && roundOf(trace, execution))) : undefined);
-    const all = execution && trace ? [...assignedBy(trace, execution), ...valuesAt(execution)] : [];
+      subject?.note ?? (execution?.stmt.line === number && trace ? outcomeOf(trace, execution, isExact) : undefined);
+    const all = execution && trace ? [...assignedBy(trace, execution), ...valuesAt(execution, isExact)] : [];
     // Of a statement with several lines, each one gets the values that it names.
     const named = all.filter(
       ({ expression }) => execution?.stmt.lastLine === execution?.stmt.line || texts[number - 1]?.includes(expression),
     );
     // A condition that is one variable has its value as its outcome.
-    const isOutcome = ({ expression }: ExpressionValue) =>
-      note !== undefined && expression === execution?.stmt.condition?.text;
+    const isOutcome = ({ expression, value }: ExpressionValue) =>
+      note !== undefined && expression === execution?.stmt.condition?.text && /^(true|false)$/.test(value);
     const values = telling(
       named.filter((each) => !isOutcome(each)),
       subject !== undefined,
@@ -84,7 +83,30 @@ export function excerptOf(
     lines,
     ...(context && { context: shownLine(context, SENTENCE_CHARS_MAX) }),
     ...(isOtherSide && { isOtherSide }),
+    ...(isGuess && { isGuess }),
   };
+}
+
+/** Blanks the prints. One that is all of its block stays, or the next statement would seem to take its place. */
+function withoutPrints(source: string, stmts: readonly Stmt[]): string {
+  return stmts
+    .filter((stmt) => isPrint(stmt) && !blockOf(stmt).every(isPrint))
+    .reduce(
+      (text, { at, end }) => text.slice(0, at) + text.slice(at, end).replaceAll(/./g, ' ') + text.slice(end),
+      source,
+    );
+}
+
+/** A subject's execution, and the others of its call. They are exact unless the subject may be any of several rounds. */
+function executionsAround(trace: Trace, subject: Subject): { execution: Execution; isExact: boolean }[] {
+  const { execution: own } = subject;
+  if (own === undefined) return [];
+  const isExact = subject.isExact || trace.ranOnce(own);
+  const gapsAt = ({ step, position }: Execution) => trace.code.ranIn(step)[position]?.gaps;
+  return [own, ...sameCallAs(trace, own)].map((execution) => ({
+    execution,
+    isExact: isExact && gapsAt(execution) === gapsAt(own),
+  }));
 }
 
 /** Without a syntax tree, a function reaches from the last line above that is not indented to the next one below. */
@@ -128,28 +150,19 @@ export function sameCallAs(trace: Trace, execution: Execution): Execution[] {
   return [...whileMoving(before, -1), ...whileMoving(after, 1), ...earlier];
 }
 
-function outcomeOf(execution: Execution | undefined): string | undefined {
-  if (execution?.outcome === undefined || execution.stmt.kind === 'loop') return undefined;
-  return execution.outcome ? 'yes' : 'no';
-}
-
-/** A step may go through a loop many times, and its values are those of one round. */
-function roundOf(trace: Trace, execution: Execution): string | undefined {
-  const { step, stmt, position } = execution;
-  const rounds = trace
-    .executionsIn(step)
-    .filter((each) => each.stmt === stmt && trace.turnAt(each) === trace.turnAt(execution));
-  const isLast = rounds.length > 1 && rounds.at(-1)?.position === position;
-  return isLast && stmt.kind !== 'loop' && parentsOf(stmt).some(({ kind }) => kind === 'loop')
-    ? 'its last round'
-    : undefined;
+function outcomeOf(trace: Trace, execution: Execution, isExact: boolean): string | undefined {
+  const { outcome, stmt } = execution;
+  if (outcome === undefined || stmt.kind === 'loop') return undefined;
+  const varies = !isExact && trace.repeatsOf(execution).some((each) => each.outcome === !outcome);
+  return `${varies ? 'sometimes ' : ''}${outcome ? 'yes' : 'no'}`;
 }
 
 /** The record has only the state at the end of a step, so it tells the result of a statement that ran once and wrote last. */
-function assignedBy(trace: Trace, { step, stmt }: Execution): ExpressionValue[] {
+function assignedBy(trace: Trace, execution: Execution): ExpressionValue[] {
+  const { step, stmt } = execution;
   const [{ target } = {}] = stmt.assignments.length === 1 ? stmt.assignments : [];
   if (target === undefined || !trace.writersIn(step).has(stmt)) return [];
-  if (trace.executionsIn(step).filter((each) => each.stmt === stmt).length > 1) return [];
+  if (!trace.ranOnce(execution)) return [];
   const { code } = trace;
   const [change, other] = code.variables
     .differencesIn(step)
@@ -161,9 +174,8 @@ function assignedBy(trace: Trace, { step, stmt }: Execution): ExpressionValue[] 
   const isOwn = trace
     .stmtsIn(step)
     .every((each) => each === stmt || !each?.assignments.some((one) => one.target.text === target.text));
-  const was =
-    isOwn && before !== '' && before !== after && before.length + after.length <= SHORT_CHARS ? ` (was ${before})` : '';
-  return [{ expression: target.text, value: after + was, isAssigned: true }];
+  const showsBoth = isOwn && before !== '' && before !== after && before.length + after.length <= SHORT_CHARS;
+  return [{ expression: target.text, value: after, isAssigned: true, ...(showsBoth && { before: shownLine(before) }) }];
 }
 
 /** Leaves out long values, such as a whole server, unless a subject has no others. */

@@ -6,7 +6,7 @@ import { type Asked, examine, type Question } from '../slice/question.ts';
 import type { Sources } from '../slice/sources.ts';
 import { fieldsIn, type Path } from '../slice/state.ts';
 import type { Suspect } from '../slice/suspect.ts';
-import type { Execution } from '../slice/trace.ts';
+import type { Execution, Trace } from '../slice/trace.ts';
 import { packageOf } from '../source/program.ts';
 import { ANY_INDEX, accessOf, type Expr } from '../source/syntax.ts';
 import { messageBefore } from './message-before.ts';
@@ -22,14 +22,22 @@ interface Read {
   hasChanged: boolean;
 }
 
+type ValuesOf = (execution: Execution) => ReturnType<ValuesAt>;
+
 const QUESTIONS_MAX = 60;
 const READS_MAX = 6;
 
 /**
  * The last write of a field behind some statements, after the line that has read the field. Of several fields, it is the first
  * one that a suspect has written, or else the one whose history is told, or else the nearest one.
+ *
+ * @param isExact true if these very executions are meant, and no other round of theirs.
  */
-export function lastWriteBehind({ sources, full, valuesAt }: Traced, executions: readonly Execution[]): Passage[] {
+export function lastWriteBehind(
+  { sources, full, valuesAt }: Traced,
+  executions: readonly Execution[],
+  isExact: boolean = false,
+): Passage[] {
   const { run } = sources.trace;
   const isBeside = ({ step, stmt }: Execution, some = executions) =>
     some.some((each) => each.step === step && each.stmt.func === stmt.func);
@@ -41,7 +49,7 @@ export function lastWriteBehind({ sources, full, valuesAt }: Traced, executions:
     return step.told === 'boot' && (!names || writers.every((each) => each === stmt));
   };
   // An earlier statement of the first call is in the first excerpt already.
-  const reads = readsBehind(sources, executions, valuesAt).filter(
+  const reads = readsBehind(sources, executions, (each) => valuesAt(each, isExact)).filter(
     (each) => !isBeside(each.writer, executions.slice(0, 1)) && !isQuoted(each.writer) && !isSetting(each),
   );
   const wrote = ({ file, line }: Suspect) =>
@@ -63,13 +71,15 @@ export function lastWriteBehind({ sources, full, valuesAt }: Traced, executions:
   const lead = isNow ? `${showPath(path)} ${did} ${when}` : `When ${reading}, it ${had} ${when}`;
   const filled = isRemote ? `The message was filled in on ${run.name(reader.step.node)}` : undefined;
   return [
-    ...(isRemote || isBeside(reader) ? [{ lead: filled, subjects: [subjectOf(reader)] } satisfies Passage] : []),
+    ...(isRemote || isBeside(reader)
+      ? [{ lead: filled, subjects: [{ ...subjectOf(reader), isExact }] } satisfies Passage]
+      : []),
     { lead, subjects: [subjectOf(writer)], context: messageBefore(run, writer) },
   ];
 }
 
 /** Follows values back through local variables, calls and messages, the nearest fields first. */
-function readsBehind(sources: Sources, executions: readonly Execution[], valuesAt: ValuesAt): Read[] {
+function readsBehind(sources: Sources, executions: readonly Execution[], valuesAt: ValuesOf): Read[] {
   const questions: Question[] = executions.flatMap((each) => [
     ...examine(1, each).map(([, question]) => question),
     ...each.stmt.assignments.flatMap(({ target }) => accessOf(target).indices.map((expr) => originOf(each, expr))),
@@ -77,14 +87,29 @@ function readsBehind(sources: Sources, executions: readonly Execution[], valuesA
   const reads: Read[] = [];
   for (let at = 0; at < Math.min(questions.length, QUESTIONS_MAX) && reads.length < READS_MAX; at++) {
     const asked = questions[at]!;
-    if (asked.kind === 'message') questions.push(...whyMessage(sources, asked).map(([, question]) => question));
+    const follow = (next: Question) => {
+      if (isExactHop(sources.trace, asked, next)) questions.push(next);
+    };
+    if (asked.kind === 'message') for (const [, next] of whyMessage(sources, asked)) follow(next);
     if (asked.kind !== 'value') continue;
     for (const [, next] of whyValue(sources, asked)) {
-      if (next.kind !== 'variable') questions.push(next);
+      if (next.kind !== 'variable') follow(next);
       else reads.push(...readOf(sources, asked, next.path, valuesAt));
     }
   }
   return reads;
+}
+
+/**
+ * The slice takes the last execution of a statement. In another goroutine that may be the wrong one, as when a loop starts a
+ * sender for each peer.
+ */
+function isExactHop(trace: Trace, from: Question, to: Question): boolean {
+  if (to.kind !== 'value' || trace.ranOnce(to.execution)) return true;
+  if (from.kind !== 'value') return false;
+  const goroutine = trace.goroutineAt(from.execution);
+  if (goroutine !== undefined) return goroutine === trace.goroutineAt(to.execution);
+  return from.execution.step === to.execution.step && trace.turnAt(from.execution) === trace.turnAt(to.execution);
 }
 
 function originOf(execution: Execution, expr: Expr): Question {
@@ -96,7 +121,7 @@ function readOf(
   { state, trace }: Sources,
   { execution, expr }: Asked<'value'>,
   written: Path,
-  valuesAt: ValuesAt,
+  valuesAt: ValuesOf,
 ): Read[] {
   const first = written.indexOf(ANY_INDEX);
   const whole = first < 0 ? written : written.slice(0, first);

@@ -2,11 +2,13 @@ import { showNumber } from '../../base/show-number.ts';
 import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { describeStep, field, nameOf, shorten, showCall, showCommand } from '../record/describe-step.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
+import type { Json } from '../record/read-json.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Execution } from '../slice/trace.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 
 const MESSAGE_CHARS_MAX = 100;
+const FIELD_CHARS_MAX = 22;
 
 /** The server and the time of an execution, and the message, entry or call with which its step began. */
 export function messageBefore(run: RecordedRun, { step, stmt }: Execution): string {
@@ -31,7 +33,7 @@ function arrivalOf(run: RecordedRun, step: RecordedStep): string | undefined {
   const message = step.mayBeLate ? undefined : run.messageOf(step);
   if (message === undefined) return undefined;
   const [name, receiver] = [nameOf(message), run.name(message.to)];
-  const show = (text: number | undefined) => shorten(run.spelled(text), MESSAGE_CHARS_MAX);
+  const show = (text: number | undefined) => showMessage(run.spelled(text));
   if (step.told === 'rpc') return `${name} ${show(message.args)} from ${run.name(message.from)}`;
   if (message.returned !== step.event) return `its ${name} to ${receiver} got no reply`;
   return `${receiver}’s reply ${show(message.value)} to ${staleRequest(run, message, step) ?? name}`;
@@ -42,4 +44,19 @@ function staleRequest(run: RecordedRun, message: RecordedMessage, { node, event 
   const [sent, now] = [field(run.value(message.args), 'term'), run.statusAt(node, event - 1).role?.term];
   if (typeof sent !== 'number' || now === undefined || now <= sent) return undefined;
   return `its ${nameOf(message)} of term ${sent}; ${run.name(node)} was in term ${now} by then`;
+}
+
+/** A long message loses the contents of its lists and objects, so that its other fields stay whole. */
+function showMessage(message: Json): string {
+  const whole = shorten(message, Number.POSITIVE_INFINITY);
+  if (whole.length <= MESSAGE_CHARS_MAX || typeof message !== 'object' || message === null || Array.isArray(message))
+    return shorten(message, MESSAGE_CHARS_MAX);
+  const brief = (value: Json) => {
+    if (shorten(value, Number.POSITIVE_INFINITY).length <= FIELD_CHARS_MAX || typeof value !== 'object')
+      return shorten(value, FIELD_CHARS_MAX);
+    return Array.isArray(value) ? `[${value.length} ${value.length === 1 ? 'item' : 'items'}]` : '{…}';
+  };
+  return `{${Object.entries(message)
+    .map(([name, value]) => `${name}: ${brief(value)}`)
+    .join(', ')}}`;
 }

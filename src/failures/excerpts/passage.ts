@@ -14,6 +14,8 @@ export interface Subject {
   line: number;
   note?: string | undefined;
   execution?: Execution | undefined;
+  /** True if this very execution is meant, as for a crash. Otherwise it stands for all of the step with its outcome. */
+  isExact?: boolean;
 }
 
 /** The choice of an excerpt: some lines of one function, with the main one first. */
@@ -24,10 +26,16 @@ export interface Passage {
   /** True if the sentence is needless where an earlier passage has the same function. */
   isAside?: true;
   isOtherSide?: true;
+  /** True if only the ranking of statements has chosen these lines. */
+  isGuess?: boolean | undefined;
 }
 
-/** The values that a replay has read at an execution; empty if there was no replay, or it did not show them. */
-export type ValuesAt = (execution: Execution) => readonly ExpressionValue[];
+/**
+ * The values that a replay has read at an execution; empty if there was no replay, or it did not show them.
+ *
+ * @param isExact false for only the values that the statement had every time that it ran in this step with this outcome.
+ */
+export type ValuesAt = (execution: Execution, isExact: boolean) => readonly ExpressionValue[];
 
 /** Everything that is known about a failure. */
 export interface Known {

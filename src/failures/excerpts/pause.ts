@@ -47,7 +47,7 @@ export function passagesOfPause(pause: Pause, site: Subject, lead: string | unde
     ...(found.last ? [subjectOf(found.last)] : []),
     ...(check ? [{ file: site.file, line: check.line }] : []),
   ];
-  const own: Passage = { lead, subjects: [{ ...paused, execution: resumed }, ...earlier] };
+  const own: Passage = { lead, subjects: [{ ...paused, execution: resumed, isExact: true }, ...earlier] };
   if (changes[0] === undefined) return [own];
   const meanwhile = `Meanwhile, ${trace.run.name(resumed.step.node)} changes ${changes.map(({ text }) => text).join(', and ')}`;
   const writer = state.writerOf(resumed, changes[0].path);

@@ -48,12 +48,34 @@ export function ofKeyEvent(traced: Traced): Passage[] {
   if (run.step(event)?.told === 'boot' && !run.step(event)?.isRestart) return [];
   const delivery = keyEvent && deliveryIn(sources.trace, keyEvent);
   const sides = keyEvent ? otherSide(traced, keyEvent) : [];
-  const subject =
-    delivery && sides.length > 0 ? subjectOf(delivery) : subjectIn(traced, event, ({ stmt }) => !isHandouts(stmt.func));
+  const isOwn = ({ stmt }: Execution) => !isHandouts(stmt.func);
+  const guess = subjectIn(traced, event, isOwn);
+  const actors = keyEvent ? goroutinesOf(sources.trace, keyEvent) : [];
+  const isOfActor = (each: Execution) => isOwn(each) && actors.includes(sources.trace.goroutineAt(each));
+  const seen = delivery && sides.length > 0 ? subjectOf(delivery) : undefined;
+  const subject = seen ?? subjectIn(traced, event, isOfActor) ?? guess;
   if (subject?.execution === undefined) return [];
   const lead = keyEvent?.text === cause.mistake?.step ? 'That step runs these lines' : keyEvent?.text;
-  const own: Passage = { lead, subjects: [subject], context: messageBefore(run, subject.execution) };
-  return [own, ...sides, ...behind(traced, subject.execution)];
+  const own: Passage = { lead, subjects: [subject], context: messageBefore(run, subject.execution), isGuess: !seen };
+  const others: Passage[] =
+    guess && !seen && guess.execution?.stmt !== subject.execution.stmt
+      ? [{ lead: 'Another goroutine runs in the same step', subjects: [guess], isGuess: true }]
+      : [];
+  return [own, ...sides, ...others, ...behind(traced, subject.execution)];
+}
+
+/** The goroutines of a step that have done what a key event says. Empty if the record does not show which ones have. */
+function goroutinesOf(trace: Trace, { event, site = -1, effect }: KeyEvent): (number | undefined)[] {
+  const step = trace.run.step(event);
+  if (step?.goroutines === undefined) return [];
+  const all = trace.executionsIn(step);
+  const writer = trace.stmtOf(trace.code.statementAt(site));
+  const acts = all.filter(({ stmt }) =>
+    writer ? stmt === writer : trace.program.effectsOf(stmt).some((each) => each === effect),
+  );
+  // A step that applies or sends something may be about any of the goroutines that its event has woken.
+  const isOnlyReaction = step.message !== undefined && !(step.applies ?? step.installs ?? step.sends ?? step.mayBeLate);
+  return (acts.length === 0 && isOnlyReaction ? all.slice(0, 1) : acts).map((each) => trace.goroutineAt(each));
 }
 
 /**
@@ -96,7 +118,7 @@ function behind(traced: Traced, execution: Execution): Passage[] {
   const predicates = (full.stepPlace ? [] : checks).flatMap((each) => returnOfPredicate(trace, each) ?? []).slice(0, 1);
   const helpers = [...predicates.map((each) => ({ ...subjectOf(each), execution: each })), ...near];
   return [
-    ...helpers.map((each): Passage => ({ subjects: [each] })),
+    ...helpers.map((each): Passage => ({ subjects: [each], isGuess: near.includes(each) })),
     ...lastWriteBehind(traced, [execution, ...helpers.map((each) => each.execution)]),
   ];
 }

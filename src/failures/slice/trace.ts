@@ -3,6 +3,7 @@ import { remembered } from '../../base/remembered.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
+import { hasAllStatements } from '../record/completeness.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Program } from '../source/program.ts';
 import { blockOf, type Call, type Func, parentsOf, type Stmt, subtreeOf } from '../source/syntax.ts';
@@ -121,6 +122,16 @@ export class Trace {
     return this.stmtsIn(step).flatMap((stmt, position) =>
       stmt !== undefined && this.#beginOf(step, position) === position ? this.#executionAt(step, position, stmt) : [],
     );
+  }
+
+  /** The executions of the same statement in the same step, with this one. */
+  repeatsOf({ step, stmt }: Execution): Execution[] {
+    return this.executionsIn(step).filter((each) => each.stmt === stmt);
+  }
+
+  /** True if a statement has surely run only once in its step. */
+  ranOnce(execution: Execution): boolean {
+    return hasAllStatements(this.run, execution.step) && this.repeatsOf(execution).length <= 1;
   }
 
   /** A number for the goroutine of a moment; undefined in TypeScript, and where statements are left out on both sides. */

@@ -4,6 +4,14 @@ export interface ExpressionValue {
   value: string;
   /** Present if the line has given the expression this value. */
   isAssigned?: true;
+  /** The value that the assignment has replaced. */
+  before?: string;
+}
+
+/** `term = 3`, `term > 2 is true`, or `term changes from 3 to 4`. */
+export function describeValue({ expression, value, isAssigned, before }: ExpressionValue): string {
+  if (isAssigned) return `${expression} ${before === undefined ? 'becomes' : `changes from ${before} to`} ${value}`;
+  return `${expression} ${/ [=!<>]/.test(expression) || /^(truthy$|falsy$|at )/.test(value) ? 'is' : '='} ${value}`;
 }
 
 export interface ExcerptLine {
@@ -34,4 +42,6 @@ export interface Excerpt {
   context?: string;
   /** Present if these lines are in conflict with an earlier excerpt. */
   isOtherSide?: true;
+  /** Present if these lines ran, but only a guess links them to the failure. */
+  isGuess?: true;
 }
