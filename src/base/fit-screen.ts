@@ -17,6 +17,10 @@ export interface Paragraph {
   order?: number;
   /** It is cut to this many rows, unless rows are left over. */
   rowsMax?: number;
+  /** True for a statement or a hint, which a window shows whole or not at all. */
+  isWhole?: boolean;
+  /** For the mark of an omission: the paragraphs that it stands for. It goes once all of them are shown. */
+  standsFor?: readonly Paragraph[];
   /** The paragraph without which it makes no sense, such as its heading. */
   under?: Paragraph | undefined;
   /** The paragraphs that its text refers to, such as those that a heading announces, and its text if none of them fits. */
@@ -46,22 +50,30 @@ export function fitScreen(paragraphs: readonly Paragraph[], { rows, columns }: S
   const heightOf = remembered(({ head, text, indent, refersTo }: Paragraph) =>
     Math.max(...[text, refersTo?.otherwise ?? ''].map((each) => rowsOf(wrapText(head, each, width, indent), width))),
   );
-  const leastOf = (each: Paragraph) => Math.min(heightOf(each), each.rowsMax ?? 2);
+  const leastOf = (each: Paragraph) =>
+    each.isWhole && columns !== undefined && each.rank !== 'verdict'
+      ? heightOf(each)
+      : Math.min(heightOf(each), each.rowsMax ?? 2);
   const given = new Map<Paragraph, number>();
   const missing = (each?: Paragraph): Paragraph[] => (each && !given.has(each) ? [each, ...missing(each.under)] : []);
+  const rowsFor = (some: readonly Paragraph[]) => some.reduce((sum, each) => sum + leastOf(each), 0);
+  const marks = paragraphs.filter(({ standsFor }) => standsFor !== undefined);
   let left = rows;
   for (const rank of RANKS.filter((each) => each !== 'rest' || !Number.isFinite(rows))) {
     const own = paragraphs.filter((each) => each.rank === rank).reverse();
     for (const paragraph of own.sort((a, b) => (a.order ?? 0) - (b.order ?? 0))) {
       const needed = missing(paragraph);
-      const cost = needed.reduce((sum, each) => sum + leastOf(each), 0);
+      const isShown = (each: Paragraph) => given.has(each) || needed.includes(each);
+      const needless = marks.filter((mark) => isShown(mark) && given.get(mark) !== 0 && mark.standsFor?.every(isShown));
+      const cost = rowsFor(needed) - rowsFor(needless);
       if (cost > left && rank !== 'verdict') continue;
       for (const each of needed) given.set(each, leastOf(each));
+      for (const mark of needless) given.set(mark, 0);
       left -= cost;
     }
     // Whole sentences matter more than details.
     for (const [each, has] of RANKS.indexOf(rank) >= RANKS.indexOf('context') ? given : []) {
-      if (heightOf(each) - has > left) continue;
+      if (has === 0 || heightOf(each) - has > left) continue;
       left -= heightOf(each) - has;
       given.set(each, heightOf(each));
     }
@@ -70,7 +82,7 @@ export function fitScreen(paragraphs: readonly Paragraph[], { rows, columns }: S
     const { head, indent, refersTo, paint } = paragraph;
     const text = refersTo?.rows.every((each) => !given.has(each)) ? refersTo.otherwise : paragraph.text;
     const most = given.get(paragraph);
-    if (most === undefined) return [];
+    if (!most) return [];
     const whole = wrapText(head, text, columns, indent);
     const isCut = rowsOf(whole, columns) > most;
     const shown = isCut

@@ -31,6 +31,7 @@ export interface Settings {
   readonly style: Style | undefined;
   /** True if the report has the details of only one error. */
   readonly isBrief: boolean;
+  readonly watches: boolean;
   /** Present if the runs' logs are printed. */
   readonly log: LogView | undefined;
   /** The folder for the pages of failed runs. */
@@ -74,6 +75,7 @@ export function settingsFor(command: PlanCommand, options: TestOptions, workspac
     checksDeterminism: checkDeterminism,
     reports,
     style,
+    watches: options.watch === true,
     isBrief: style === 'text' && isOnlyForPeople,
     log: verbose ? logViewOf(options) : undefined,
     pagesFolder: html,

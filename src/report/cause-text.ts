@@ -157,9 +157,10 @@ function rowParagraphs(
       rank: 'proof',
       order: (ROW_ORDERS[name] ?? BLANK_ORDER) + (at === 0 ? 0 : FURTHER_LINES_ORDER + at),
       rowsMax: 3,
+      isWhole: name === 'hint',
       under,
     };
-    if (under) under.refersTo = { rows: [own], otherwise: `${under.text} …` };
+    if (under && name !== 'hint') under.refersTo = { rows: [own], otherwise: `${under.text} …` };
     paragraphs.push(own);
   }
   return paragraphs;

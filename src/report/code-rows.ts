@@ -1,7 +1,7 @@
 import type { ChalkInstance } from 'chalk';
 import stringWidth from 'string-width';
 import { cutTo, wrapText } from '../base/wrap-text.ts';
-import type { ExcerptLine, ExpressionValue } from '../testkit/lab-test/excerpt.ts';
+import { describeValue, type ExcerptLine, type ExpressionValue } from '../testkit/lab-test/excerpt.ts';
 
 /** The way in which a line of source is drawn. */
 export interface CodeStyle {
@@ -14,16 +14,18 @@ export interface CodeStyle {
   isMain: boolean;
 }
 
-const CODE_ROWS_MAX = 3;
 const VALUE_ROWS_MAX = 2;
 
-/** The rows of a line with its note, and those of its values unless they fit beside it. A line that has not run gets one row. */
+/** The rows of a line with its note, and those of its values unless they fit beside it. Nothing is cut in the middle. */
 export function codeRows(line: ExcerptLine, style: CodeStyle): { code: string[]; values: string[] } {
   const { paint, room, isMain } = style;
-  const { text, note, values = [], isSubject, hasRun } = line;
+  const { text, note, values: read = [], isSubject, hasRun } = line;
   const colour = isSubject ? paint.bold : hasRun ? String : paint.dim;
   const indentation = text.slice(0, Math.min(text.length - text.trimStart().length, room >> 1));
-  const rows = within(indentation, text.trimStart(), room, isSubject || hasRun ? CODE_ROWS_MAX : 1);
+  const rows = within(indentation, text.trimStart(), room);
+  const values = read.filter(
+    (_, at) => at === 0 || within(indentation, listOf(read.slice(0, at + 1)), room).length <= VALUE_ROWS_MAX,
+  );
   const last = rows.at(-1) ?? '';
   const fits = (words: string) => stringWidth(`${last}  ${words}`) <= room;
   const noted = note === undefined ? '' : `→ ${note}`;
@@ -31,8 +33,7 @@ export function codeRows(line: ExcerptLine, style: CodeStyle): { code: string[];
   const code = rows.map((row) => colour(row));
   const beside = (words: string) =>
     words === '' ? code : [...code.slice(0, -1), `${code.at(-1)}  ${paint.cyan(words)}`];
-  const below = (words: string, tint = paint.cyan) =>
-    within(indentation, words, room, VALUE_ROWS_MAX).map((row) => tint(row));
+  const below = (words: string, tint = paint.cyan) => within(indentation, words, room).map((row) => tint(row));
   if (all === '' || (fits(all) && !(isMain && values.length > 0))) return { code: beside(all), values: [] };
   if (noted !== '' && !fits(noted))
     return isSubject ? { code: [...code, ...below(all)], values: [] } : { code, values: below(all) };
@@ -48,7 +49,8 @@ function labelUnder(row: string, values: readonly ExpressionValue[], { room, isP
   if (first === undefined || at < 0) return undefined;
   const underline =
     ' '.repeat(stringWidth(row.slice(0, at))) + (isPlace ? '^' : '─').repeat(stringWidth(first.expression));
-  const label = `${underline} ${first.isAssigned ? 'becomes ' : ''}${first.value}${others.length > 0 ? `${others.some(isComparison) ? ';' : ', with'} ${listOf(others)}` : ''}`;
+  const value = first.isAssigned ? describeValue({ ...first, expression: '' }).trim() : first.value;
+  const label = `${underline} ${value}${others.length > 0 ? `${others.some(isComparison) ? ';' : ', with'} ${listOf(others)}` : ''}`;
   return stringWidth(label) <= room ? label : undefined;
 }
 
@@ -64,18 +66,19 @@ function isComparison({ expression }: ExpressionValue): boolean {
 }
 
 function listOf(values: readonly ExpressionValue[]): string {
-  const verbOf = (each: ExpressionValue) => (each.isAssigned ? 'becomes' : isComparison(each) ? 'is' : '=');
-  return values.map((each) => `${each.expression} ${verbOf(each)} ${each.value}`).join(', ');
+  return values.map(describeValue).join(', ');
 }
 
-/** A text in at most so many rows. Whatever is left out gets a mark. */
-function within(indentation: string, text: string, room: number, rowsMax: number): string[] {
+/** A text in rows. A word that is longer than a row goes on in the next one. */
+function within(indentation: string, text: string, room: number): string[] {
+  const split = (row: string): string[] => {
+    const head = cutTo(row, room);
+    return head === row || head === '' ? [row] : [head, ...split(row.slice(head.length))];
+  };
   const whole = indentation + text;
-  const indent = indentation.length + 4;
-  const rows =
-    rowsMax === 1 || stringWidth(whole) <= room ? [whole] : wrapText(indentation, text, room, indent).split('\n');
-  return rows.slice(0, rowsMax).map((row, at) => {
-    const isCut = stringWidth(row) > room || (at === rowsMax - 1 && rows.length > rowsMax);
-    return isCut ? `${cutTo(row, room - 1)}…` : row;
-  });
+  return stringWidth(whole) <= room
+    ? [whole]
+    : wrapText(indentation, text, room, indentation.length + 4)
+        .split('\n')
+        .flatMap(split);
 }

@@ -49,12 +49,18 @@ export function excerptParagraphs(excerpts: readonly Excerpt[], setting: Excerpt
   });
 }
 
+/** `raft.go:41, in vote (a guess)` */
+function excerptTitle({ file, line, function: name, isGuess }: Omit<Excerpt, 'context'>): string {
+  return `${file}:${line}${name === undefined ? '' : `, in ${name}`}${isGuess ? ' (a guess)' : ''}`;
+}
+
 /** Two excerpts of one function may overlap. The later one then ends where the earlier one's subjects begin. */
 function newLines({ file, line: main, lines }: Excerpt, earlier: readonly Excerpt[]): ExcerptLine[] {
   const taken = earlier.flatMap((each) => (each.file === file ? each.lines.filter(({ isSubject }) => isSubject) : []));
   const isBeyond = (line: number) =>
     taken.some((each) => (line - each.line) * (main - each.line) < 0 || line === each.line);
-  return lines.filter(({ line, isSubject }) => isSubject || !isBeyond(line));
+  const isKept = ({ line, isSubject }: ExcerptLine) => isSubject || !isBeyond(line);
+  return lines.slice(lines.findIndex(isKept), lines.findLastIndex(isKept) + 1);
 }
 
 function paragraphsOf(
@@ -89,23 +95,31 @@ function paragraphsOf(
   });
   const blank = start === 0 ? paragraph('', ORDER.blank) : above('');
   const sentence = lead === undefined ? undefined : above(`${lead}:`, blank);
-  const where = `${file}:${main}${excerpt.function === undefined ? '' : `, in ${excerpt.function}`}`;
-  const title = isOfHeading ? sentence : above(paint.dim(where), sentence ?? blank, '  ');
-  const gutter = (mark: string, number: number | '', bar = '│') =>
-    paint.dim(`${mark} ${String(number).padStart(width)} ${bar} `);
+  const title =
+    isOfHeading && !excerpt.isGuess ? sentence : above(paint.dim(excerptTitle(excerpt)), sentence ?? blank, '  ');
+  const gutter = (mark: string, number: number | '') => paint.dim(`${mark} ${String(number).padStart(width)} │ `);
   const rows = lines.map((line) => {
     const isPlace = isOfHeading && line.line === place.line && place.function === undefined;
     const { code, values } = codeRows(line, { paint, room: columns - width - 5, isPlace, isMain: line.line === main });
-    const textWith = (bar?: string) =>
-      code
-        .map((row, at) => (at === 0 ? gutter(isPlace ? '>' : ' ', line.line, bar) : gutter(' ', '')) + row)
-        .join('\n');
-    const own = paragraph(textWith(), 0, title);
-    return { line, own, afterGap: textWith('┆'), values: values.map((row) => gutter(' ', '') + row).join('\n') };
+    const text = code.map((row, at) => (at === 0 ? gutter(isPlace ? '>' : ' ', line.line) : gutter(' ', '')) + row);
+    return {
+      line,
+      own: paragraph(text.join('\n'), 0, title),
+      values: values.map((row) => gutter(' ', '') + row).join('\n'),
+    };
   });
   const subjects = [...rows.keys()].filter((at) => rows[at]?.line.isSubject);
   const mainRow = rows.find(({ line }) => line.line === main)?.own;
-  const code = rows.flatMap(({ line, own, afterGap, values }, at) => {
+  const mainAt = rows.findIndex(({ own }) => own === mainRow);
+  // Lines are shown outwards from each subject, so any that are left out lie halfway between two subjects.
+  const gaps = subjects.slice(1).map((lower, place) => {
+    const upper = subjects[place] ?? 0;
+    const [inner, outer] = lower <= mainAt ? [lower, upper] : [upper, lower];
+    const standsFor = rows.slice(upper + 1, lower).map(({ own }) => own);
+    const mark: Paragraph = { ...above(paint.dim('...'.padStart(width + 2)), rows[inner]?.own), standsFor };
+    return { outer, after: (upper + lower) >> 1, mark };
+  });
+  const code = rows.flatMap(({ line, own, values }, at) => {
     const [nearest = at] = subjects.toSorted((a, b) => Math.abs(a - at) - Math.abs(b - at));
     const way = at < nearest ? lines.slice(at, nearest) : lines.slice(nearest + 1, at + 1);
     // Above a brace is a block that has ended, and is rarely worth its rows.
@@ -114,12 +128,12 @@ function paragraphsOf(
     const ofSubject = rows[nearest]?.own === mainRow ? 0 : ORDER.subject;
     const order = ofSubject + (at === nearest ? 0 : ORDER.around + distance);
     own.order = start + order;
-    if (own !== mainRow) own.under = at === nearest ? mainRow : rows[at + Math.sign(nearest - at)]?.own;
-    const above = rows[at - 1];
-    // Only above a subject, or above a line that leads to a later one, can rows be missing while earlier ones are shown.
-    if (above && subjects.some((each) => each < at)) own.refersTo = { rows: [above.own], otherwise: afterGap };
+    if (own !== mainRow)
+      own.under =
+        at === nearest ? gaps.find(({ outer }) => outer === at)?.mark : rows[at + Math.sign(nearest - at)]?.own;
     const valuesOrder = order + (line.isSubject ? ORDER.values : ORDER.valuesAround);
-    return values === '' ? [own] : [own, paragraph(values, valuesOrder, own)];
+    const marks = gaps.flatMap(({ after, mark }) => (after === at ? mark : []));
+    return [own, ...(values === '' ? [] : [paragraph(values, valuesOrder, own)]), ...marks];
   });
   const contextOrder = start === 0 && isMistakeKnown ? 3 * ORDER.context : start === 0 ? ORDER.context : ORDER.subject;
   return [

@@ -10,7 +10,7 @@ import type { PartReport, ReportDocument } from './document.ts';
 import { partHeading } from './formats/list.ts';
 import { judge } from './judgement.ts';
 import { sumPoints } from './points.ts';
-import { type Closing, stopLines } from './stop-lines.ts';
+import { type Closing, causesAbove, stopLines } from './stop-lines.ts';
 import { outcomesOf } from './test-outcome.ts';
 import { VERDICT_MARKS, type VerdictLine, verdictLines } from './verdict-lines.ts';
 
@@ -36,7 +36,8 @@ export function lastScreen(
   if (rows === undefined) return fitScreen(all, { rows: Number.POSITIVE_INFINITY, columns });
   // The command's time follows the last line, and may need a row of its own.
   const last = wrapText('', closing.at(-1)?.text ?? '', columns).replace(/.*\n/s, '');
-  const room = rows - 1 - (rowsOf(last + ' '.repeat(TIME_CHARS), columns) - rowsOf(last, columns));
+  const room =
+    rows - 1 - (surroundings.rowsBelow ?? 0) - (rowsOf(last + ' '.repeat(TIME_CHARS), columns) - rowsOf(last, columns));
   const essential = all.filter(({ rank }) => rank === 'verdict');
   const share = Math.max(1, Math.floor(room / essential.length));
   for (const each of essential) each.rowsMax = Math.min(each.rowsMax ?? share, share);
@@ -56,6 +57,7 @@ function closingParagraphs(
   return [
     optional(summaryHeading(parts, paint), 6),
     ...verdictLines(parts, causes, { shown: causes[0] }).flatMap((line) => verdictParagraphs(line, paint)),
+    ...(terminal?.rows === undefined ? [] : causesAbove(causes).map((line) => optional(`  ${line}`, 0))),
     blank(7),
     ...changes.map((line) => optional(line, 3)),
     ...points.map((line) => optional(line, 9)),

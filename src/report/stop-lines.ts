@@ -18,6 +18,8 @@ export interface Closing {
   next?: readonly NextStep[];
   /** True if the command has stopped early, in a terminal. */
   hasStopped?: boolean;
+  /** The rows that the command prints after the report, as `--watch` does. */
+  rowsBelow?: number;
 }
 
 interface StopVerdict {
@@ -45,9 +47,10 @@ export function stopLines(
 ): Paragraph[] {
   const { state, wordings } = stopVerdict(judge(document).tests, causes[0]);
   const [part, otherPart] = document.parts;
-  const label = part !== undefined && otherPart === undefined ? `${part.id}: ` : '';
+  const label =
+    part !== undefined && otherPart === undefined ? `${/^\d+$/.test(part.id) ? 'Lab ' : ''}${part.id}: ` : '';
   const mark = state === 'failed' ? paint.red(VERDICT_MARKS.failed) : paint.dim(VERDICT_MARKS.open);
-  const texts = wordings.map((words) => `${label}${words}`);
+  const texts = wordings.map((words) => [`${label}${words}`, ...causesAbove(causes)].join(' '));
   const fits = (text: string) => rowsOf(wrapText(`${mark} `, text, terminal?.columns)) <= VERDICT_ROWS_MAX;
   const command = nextLines(next.slice(0, 1), paint, terminal);
   const between = changes.length === 0 && command.length > 0 ? [''] : changes;
@@ -56,6 +59,16 @@ export function stopLines(
     ...between.map((text): Paragraph => ({ head: '', text, rank: 'proof', order: text === '' ? 9 : 3 })),
     ...command.map(whole),
   ];
+}
+
+/** The first cause fills the window, so the others have scrolled away. */
+export function causesAbove([first, ...others]: readonly Cause[]): string[] {
+  const counts = (['error', 'warning', 'note'] as const).flatMap((label) => {
+    const { length } = others.filter((cause) => labelOf(cause) === label);
+    const more = first && labelOf(first) === label ? 'more ' : '';
+    return length === 0 ? [] : `${length} ${more}${label}${length === 1 ? '' : 's'}`;
+  });
+  return counts.length === 0 ? [] : [`See ${counts.join(' and ')} above.`];
 }
 
 function stopVerdict(tests: readonly JudgedTest[], first: Cause | undefined): StopVerdict {
@@ -87,16 +100,22 @@ function failingWordings({ all, tests }: Counted, everyTest: readonly JudgedTest
   const failing = tests.filter(({ verdict }) => verdict === 'failed');
   const names = failing.map(({ name }) => name);
   const isSingle = failing.length === 1;
-  const hasUnmade = tests.some(({ verdict, isCutShort }) => verdict === 'skipped' && isCutShort);
-  const count = `${hasUnmade ? 'at least ' : ''}${failing.length} of ${all} ${isSingle ? 'fails' : 'fail'}`;
+  const unmade = tests.filter(({ verdict, isCutShort }) => verdict === 'skipped' && isCutShort).length;
+  const verb = isSingle ? 'fails' : 'fail';
+  const count = `${failing.length} of ${all} ${verb}`;
   const lists = [names.join(', '), ...(names.length > 2 ? [`${names[0]} and ${names.length - 1} more`] : [])];
+  const share = isSingle ? shareOf(failing[0]?.runs ?? []) : '';
+  if (unmade > 0)
+    return [
+      ...lists.map((list) => `${list} ${verb}${share}; ${unmade} of ${all} did not run.`),
+      `${count}; ${unmade} did not run.`,
+    ];
   const facts = tests.length === 1 ? [`${names[0]} fails`] : lists.map((list) => `${count}: ${list}`);
   const hasUnmadeStricter = everyTest.some(
     ({ verdict, runs, isCutShort }) => verdict === 'skipped' && isCutShort && runs[0]?.suite === 'extra',
   );
-  const waiting = hasUnmade ? 'The others' : hasUnmadeStricter && 'Our stricter tests';
-  const outlook = waiting ? ` ${waiting} run once ${isSingle ? 'it passes' : 'these pass'}.` : '';
-  const sentences = facts.map((fact) => `${fact}${isSingle ? shareOf(failing[0]?.runs ?? []) : ''}.`);
+  const outlook = hasUnmadeStricter ? ` Our stricter tests run once ${isSingle ? 'it passes' : 'these pass'}.` : '';
+  const sentences = facts.map((fact) => `${fact}${share}.`);
   return [...sentences.flatMap((sentence) => [`${sentence}${outlook}`, sentence]), `${count}.${outlook}`];
 }
 

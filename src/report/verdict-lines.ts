@@ -181,5 +181,5 @@ function foundText(parts: readonly PartReport[], ofCourse: readonly CourseTest[]
       course.failingPorts.length === 0 &&
       !runs.some((run) => run.luck || failsWithHolds(run)),
   );
-  return [`labs found ${count} more ${bugs}, which the course’s tests ${isMissed ? 'miss' : 'may find, too'}`];
+  return [`labs found ${count} ${bugs}, which the course’s tests ${isMissed ? 'miss' : 'may find, too'}`];
 }

@@ -73,6 +73,7 @@ export function quoteOf(suspect: Quote, name: string, form: Omit<Paragraph, 'tex
   const values = suspect.values.filter((value, place) => place === 0 || value.length <= VALUE_CHARS_MAX);
   const quote = {
     ...form,
+    isWhole: true,
     text: shownLine(`${name}: ${text}${note === undefined ? '' : ` → ${note}`}`, QUOTE_CHARS_MAX),
   };
   if (values.length === 0) return [quote];

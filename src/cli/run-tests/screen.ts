@@ -3,6 +3,7 @@ import chalk from 'chalk';
 import { packagePath } from '../../base/package-path.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { shownPath } from '../../base/shown-path.ts';
+import { layOut, rowsOf } from '../../base/wrap-text.ts';
 import type { FinishedRun } from '../../execution/run-result.ts';
 import { isPending, skippedResult } from '../../execution/run-result.ts';
 import type { Schedule } from '../../execution/schedule/schedule.ts';
@@ -19,6 +20,7 @@ import { AnswersSoFar } from './answers-so-far.ts';
 import { nextStep, nextSteps } from './next-steps.ts';
 import { createProgress } from './progress.ts';
 import { passedNote } from './report-notes.ts';
+import { waitingLine } from './wishes.ts';
 
 const NAMES_MAX = 2;
 
@@ -79,6 +81,7 @@ export async function openScreen(
         next: settings.checksDeterminism ? [] : steps,
         notes: [...stubs.notes, ...passed, ...notes, ...ofRound],
         changes,
+        rowsBelow: settings.watches ? rowsOf(layOut(waitingLine(), windowColumns())) : 0,
         hasStopped: isInteractive() && (latest?.isStopping === true || isCutShort(document)),
       });
     },

@@ -17,9 +17,18 @@ const KEYS: Readonly<Record<string, Wish>> = {
   '\u0004': 'quit',
 };
 
+function hasKeyboard(): boolean {
+  return process.stdin.isTTY && process.stdout.isTTY;
+}
+
+/** The text below each report, which has to leave room for it. */
+export function waitingLine(): string {
+  return `\nwaiting for a change; ${hasKeyboard() ? 'e explains, f runs the failed tests, a runs all, q ends' : 'Ctrl-C ends'}`;
+}
+
 /** Reads the keys of `--watch`, during a round and between rounds. */
 export class Wishes {
-  readonly #keyboard = process.stdin.isTTY && process.stdout.isTTY ? process.stdin : undefined;
+  readonly #keyboard = hasKeyboard() ? process.stdin : undefined;
   readonly #changes = new Conditions();
   #wish: Wish | undefined;
   #round: AbortController | undefined;
@@ -53,12 +62,10 @@ export class Wishes {
   }
 
   async next(): Promise<Wish> {
-    const keys =
-      this.#keyboard === undefined ? 'Ctrl-C ends' : 'e explains, f runs the failed tests, a runs all, q ends';
     const quit = () => this.make('quit');
     process.once('SIGINT', quit);
     this.#isWaiting = true;
-    if (this.#wish === undefined) console.log(chalk.dim(`\nwaiting for a change; ${keys}`));
+    if (this.#wish === undefined) console.log(chalk.dim(waitingLine()));
     await this.#changes.until(() => this.#wish !== undefined);
     this.#isWaiting = false;
     process.off('SIGINT', quit);
