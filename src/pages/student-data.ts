@@ -107,8 +107,10 @@ export interface CauseView {
   sentence: string;
   /** `raft.go:41`; undefined if the run proves no place. */
   place: string | undefined;
-  /** The proved source lines, and then guesses. */
-  lines: readonly { place: string; link: string; text: string; note: string | undefined; isGuess: boolean }[];
+  /** The excerpts, as `labs test` prints them. */
+  code: string;
+  /** The main line of each excerpt, with its address in the editor. */
+  lines: readonly { place: string; link: string }[];
   rows: readonly (readonly [name: string, text: string])[];
   /** `fails 2 tests`; undefined for a warning. */
   reach: string | undefined;

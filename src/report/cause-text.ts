@@ -6,18 +6,17 @@ import { wrapText } from '../base/wrap-text.ts';
 import { belowHeadline, headlineOf } from '../execution/go-test/headline-of.ts';
 import { joinToken } from '../execution/token.ts';
 import { placesIn } from '../submission/places-in.ts';
-import type { Excerpt } from '../testkit/lab-test/excerpt.ts';
 import { splitAdvice } from '../testkit/lab-test/failure.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
-import type { QuotedLine } from '../testkit/lab-test/root-cause.ts';
 import { PANIC_TITLE, TEST_PASSES } from '../testkit/lab-test/test-run.ts';
 import { type Cause, labelOf, sentenceOf } from './causes.ts';
 import { costText } from './costs.ts';
 import type { FailureReport } from './document.ts';
-import { excerptParagraphs, LAST_START } from './excerpt-paragraphs.ts';
+import { LAST_START } from './excerpt-paragraphs.ts';
 import { FINDING_WORDS } from './findings.ts';
 import { failsWithHolds } from './judgement.ts';
 import { placeText, sentenceAt } from './place-text.ts';
+import { codeParagraphs, excerptsIn } from './quoted-code.ts';
 
 /** Width of a row's name with the spaces around it. */
 const ROW_INDENT = 12;
@@ -49,8 +48,6 @@ const ROW_ORDERS: Readonly<Record<string, number>> = {
 const BLANK_ORDER = 4;
 /** The further lines of a row come after the code that is nearest to the subjects. */
 const FURTHER_LINES_ORDER = 4;
-/** A pipe gets about the lines that a large window has room for. */
-const UNFITTED_ORDER_MAX = LAST_START + 1.5;
 const COURSE_LABEL = 'the course’s test fails:';
 
 /** `raft.go:41:2: error: …`, as a compiler writes it. Editors need it on one line, so only a window breaks it. */
@@ -86,10 +83,8 @@ export function causeText(cause: Cause, style: CauseStyle, rows: number = Number
 export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boolean = true): Paragraph[] {
   const { paint, columns, namesTests = true, linesMax = ROW_LINES_MAX } = style;
   const { kind, rootCause } = cause.failure;
-  // The output of a compiler names all its lines.
-  const excerpts = kind === 'build' ? [] : (rootCause?.excerpts ?? excerptsOfLines(rootCause?.lines ?? []));
-  const isMistakeKnown = rootCause?.mistake !== undefined && rootCause.place !== undefined;
-  const code = excerptParagraphs(excerpts, { paint, columns, place: rootCause?.place, isMistakeKnown });
+  const excerpts = excerptsIn(cause.failure);
+  const code = codeParagraphs(cause.failure, { paint, columns, isFitted, place: rootCause?.place });
   const facts = new Map(ownRows(cause));
   const [general, specific] = splitAdvice(facts.get('hint') ?? '');
   // General advice says nothing about this run, so it stands in only where nothing was seen.
@@ -119,25 +114,10 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
     ...waits
       .slice(0, excerpts.length === 0 ? WAITS_MAX : 1)
       .map(({ text }): Paragraph => ({ head: '  ', text, rank: 'proof', order: waitOrder, rowsMax: 3 })),
-    ...code.filter((each) => isFitted || isNear(each, code)),
+    ...code,
     ...(code[0] && rows[0] ? [{ head: '', text: '', rank: 'proof', order: BLANK_ORDER, under: rows[0] } as const] : []),
     ...rows,
   ];
-}
-
-/** A title has no order of its own, and stays with its main line. */
-function isNear(paragraph: Paragraph, all: readonly Paragraph[]): boolean {
-  const { order } = paragraph;
-  return order === undefined
-    ? all.some((each) => each.under === paragraph && isNear(each, all))
-    : order <= UNFITTED_ORDER_MAX;
-}
-
-/** A report of an earlier release has only single lines. */
-function excerptsOfLines(lines: readonly QuotedLine[]): Excerpt[] {
-  return lines.flatMap(({ file, line, text, note, isGuess }) =>
-    isGuess ? [] : { file, line, lines: [{ line, text, isSubject: true, ...(note && { note }) }] },
-  );
 }
 
 type Row = [name: string, text: string];

@@ -11,6 +11,8 @@ export interface ExcerptSetting {
   place: ProvedPlace | undefined;
   /** True if a rule shows that the mistake is in the first excerpt. Its lines then come before the other excerpts. */
   isMistakeKnown: boolean;
+  /** True to name the file of the first excerpt even if it is that of the place. */
+  titlesAll?: boolean;
 }
 
 /** A pipe has no width, but a note should stay near its line. */
@@ -70,6 +72,7 @@ function paragraphsOf(
     columns = PIPE_COLUMNS,
     place,
     isMistakeKnown,
+    titlesAll,
     width,
     start,
   }: ExcerptSetting & { width: number; start: number },
@@ -96,7 +99,9 @@ function paragraphsOf(
   const blank = start === 0 ? paragraph('', ORDER.blank) : above('');
   const sentence = lead === undefined ? undefined : above(`${lead}:`, blank);
   const title =
-    isOfHeading && !excerpt.isGuess ? sentence : above(paint.dim(excerptTitle(excerpt)), sentence ?? blank, '  ');
+    isOfHeading && !titlesAll && !excerpt.isGuess
+      ? sentence
+      : above(paint.dim(excerptTitle(excerpt)), sentence ?? blank, '  ');
   const gutter = (mark: string, number: number | '') => paint.dim(`${mark} ${String(number).padStart(width)} │ `);
   const rows = lines.map((line) => {
     const isPlace = isOfHeading && line.line === place.line && place.function === undefined;

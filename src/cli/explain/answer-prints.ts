@@ -1,6 +1,7 @@
 import chalk from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 import { explainRun, type FullExplanation } from '../../failures/explain/explain-run.ts';
+import type { HintLevel } from '../../failures/explain/hint-for.ts';
 import { logViewOf } from '../../plan/log-view-of.ts';
 import type { LogOptions } from '../../plan/options.ts';
 import { type AddedPrint, badPrint, parsePrint } from '../../prints/added-print.ts';
@@ -35,17 +36,22 @@ export function printsFor({ print = [], var: name }: Questions, full: FullExplan
  */
 export async function answerPrints(
   prints: readonly AddedPrint[],
-  first: { replay: Replay | undefined; full: FullExplanation | undefined; failure: RunFailure | null },
+  first: {
+    replay: Replay | undefined;
+    full: FullExplanation | undefined;
+    failure: RunFailure | null;
+    hints: HintLevel;
+  },
   options: Questions & LogOptions & { all?: boolean },
 ): Promise<{ record: RunRecord; failure: RunFailure | null }> {
-  const { replay, full } = first;
+  const { replay, full, hints } = first;
   const noEvents = () => badPrint('this run has no events to print in', 'leave out --print to see what is known');
   if (replay === undefined || full === undefined) throw noEvents();
   const { at = 'end' } = options;
   const step = at === 'end' ? undefined : stepAt(Number(at.replaceAll(',', '')), full.explanation.run);
   const { run, record, isSame, isAligned, remarks } = await withPrints(prints, replay);
   const failure = isSame ? first.failure : shownFailure(run);
-  const explanation = (isAligned ? full : explainRun(record, failure))?.explanation;
+  const explanation = (isAligned ? full : explainRun(record, failure, undefined, { hints }))?.explanation;
   if (explanation === undefined) throw noEvents();
   const log = runLog(explanation, record).filter(
     ({ moment, atMs }) => step === undefined || (isAligned ? moment === step.event : atMs === step.atMs),

@@ -7,14 +7,14 @@ import type { Explanation } from '../../failures/explain/explanation.ts';
 import { keyRows, turnAt, wordsOf } from '../../failures/explain/key-rows.ts';
 import { decisionIn } from '../../failures/own-code/decision.ts';
 import { isFirstBoot, type RecordedRun } from '../../failures/record/recorded-run.ts';
-import { GUESSES_MAX } from '../../failures/slice/suspect.ts';
+import { GUESSES_MAX, isSameLine, type Line } from '../../failures/slice/suspect.ts';
 import type { HistoryRow } from '../../failures/trail/history.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import { markedSteps } from '../../report/log/run-log.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { LastMoment } from '../../testkit/lab-test/root-cause.ts';
 import { hanging } from './format-code.ts';
-import { isSameLine, type Line, type NameLine } from './quoted-lines.ts';
+import type { NameLine } from './format-quote.ts';
 import { timeColumns } from './time-columns.ts';
 
 const MARKS: Readonly<Record<string, { sign: string; rank: Rank; legend?: string }>> = {

@@ -8,7 +8,7 @@ export function openRound(plan: Plan, tools: Pick<RoundTools, 'isolation' | 'reu
   const { settings, workspace } = plan;
   return new TestRound(plan, {
     ...tools,
-    explainerFor: (runs, kept) => explainerFor(runs, settings.code, kept),
+    explainerFor,
     async printLog(result, log, explainer) {
       const { printRunLog } = await import('../log/print-run-log.ts');
       // The log must not end up in a report for programs.

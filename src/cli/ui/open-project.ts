@@ -1,6 +1,8 @@
 import { LabsError } from '../../base/errors.ts';
 import { ResultCache } from '../../execution/result-cache.ts';
 import { untestedGoNote } from '../../execution/seeking-races.ts';
+import { KeptExplanations } from '../../failures/explain/kept-explanations.ts';
+import { allowsCache } from '../../plan/allows-cache.ts';
 import { makePlan } from '../../plan/make-plan.ts';
 import { whereToStart } from '../../plan/not-begun.ts';
 import type { CodeOptions } from '../../plan/options.ts';
@@ -52,7 +54,10 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
     isStub: (test) => code.with === undefined && workspace.submission.partStubOf?.(test) !== undefined,
     onReport: lastRunKeeper(workspace.submission.folder, code),
     explainerOf: (submission) =>
-      explainerFor({ submission, limits: workspace.config.limits, consoleFd: undefined }, code),
+      explainerFor(
+        { submission, limits: workspace.config.limits, consoleFd: undefined },
+        new KeptExplanations(submission, allowsCache(code), workspace.config.hints),
+      ),
     load: async (test, probed, signal) =>
       (await loadCode([{ test, seed: 0 }], { ...code, probed, signal }, workspace)).withOwnVariables(),
   };

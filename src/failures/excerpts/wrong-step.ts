@@ -1,5 +1,4 @@
 import { applyOrder } from '../../testkit/servers/properties.ts';
-import { mistakeIn } from '../explain/hint-from-explanation.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { GUESSES_MAX, type Suspect } from '../slice/suspect.ts';
 import { type Execution, endOf, type Trace } from '../slice/trace.ts';
@@ -15,8 +14,7 @@ import { executionOf, type Passage, type Subject, subjectOf, type Traced } from 
 export function ofWrongStep(traced: Traced): Passage[] {
   const { full, sources } = traced;
   const { trace } = sources;
-  const { stepPlace: place, explanation, failure } = full;
-  const wrong = failure ? mistakeIn(explanation, failure) : undefined;
+  const { stepPlace: place, wrongStep: wrong } = full;
   if (place === undefined || wrong === undefined) return [];
   const { firstLine, lastLine } = (place.function && trace.program.funcAt(place)) || {
     firstLine: place.line,
@@ -124,7 +122,7 @@ function behind(traced: Traced, execution: Execution): Passage[] {
 }
 
 /** If messages reach a service out of order, the last delivery by another statement is the other side of the conflict. */
-function otherSide({ full, sources: { trace } }: Traced, wrong: KeyEvent): Passage[] {
+function otherSide({ full, sources: { trace } }: Traced, wrong: Pick<KeyEvent, 'event'>): Passage[] {
   const own = full.failure?.property === applyOrder.name ? deliveryIn(trace, wrong) : undefined;
   const other = own && deliveryIn(trace, wrong, own.stmt);
   const lead = 'Before that, another line has sent to the service';
@@ -134,7 +132,7 @@ function otherSide({ full, sources: { trace } }: Traced, wrong: KeyEvent): Passa
 }
 
 /** A send that had to wait for its receiver has begun in an earlier step. */
-function deliveryIn(trace: Trace, { event }: KeyEvent, except?: Stmt): Execution | undefined {
+function deliveryIn(trace: Trace, { event }: Pick<KeyEvent, 'event'>, except?: Stmt): Execution | undefined {
   const step = trace.run.step(event);
   if (step === undefined || !(step.applies ?? step.installs)) return undefined;
   const sends = trace.program.stmts

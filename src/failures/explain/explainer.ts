@@ -51,7 +51,9 @@ export class Explainer {
     // A command that finds all its explanations in the cache does without the parser.
     const [{ explainRun }, { rootCauseOf }] = [await import('./explain-run.ts'), await import('./root-cause-of.ts')];
     const map = submission.sourceMap(plannedRun.test.entry.name);
-    const full = explainRun(record, failure, depth === 'steps' ? { submission, map } : undefined);
+    const full = explainRun(record, failure, depth === 'steps' ? { submission, map } : undefined, {
+      hints: this.kept.hints,
+    });
     if (full === undefined || failure === null) return full;
     const rootCause = rootCauseOf(failure, new SourceFiles(submission.folder, submission.texts), full);
     this.kept.set(subject, depth, { rootCause, hint: full.hint } satisfies ExplainedCause);

@@ -8,6 +8,7 @@ import { stateOf } from '../../submission/cached-build.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { FullExplanation } from './explain-run.ts';
+import type { HintLevel } from './hint-for.ts';
 import type { RunToExplain } from './record-for.ts';
 
 const PREFIX = 'explanations-';
@@ -30,6 +31,8 @@ export interface Examined {
 export class KeptExplanations {
   /** False if they last only as long as this object. */
   readonly isStored: boolean;
+  /** The level at which all of them are made. */
+  readonly hints: HintLevel;
   readonly #submission: LoadedSubmission;
   readonly #own = new Map<string, unknown>();
   readonly #held = new Map<string, Examined>();
@@ -38,7 +41,8 @@ export class KeptExplanations {
     return { name, table: new CachedTable(join(writableFolder(), name)) };
   });
 
-  constructor(submission: LoadedSubmission, isStored: boolean) {
+  constructor(submission: LoadedSubmission, isStored: boolean, hints: HintLevel = 'rule') {
+    this.hints = hints;
     this.#submission = submission;
     this.isStored = isStored;
   }
@@ -82,7 +86,7 @@ export class KeptExplanations {
 
   #nameFor(entry: string): string {
     const { env, map = '', inputs } = this.#submission.bundleOf(entry);
-    const setting = JSON.stringify([env, process.cwd(), this.#submission.folder]);
+    const setting = JSON.stringify([env, process.cwd(), this.#submission.folder, this.hints === 'off']);
     const sources = inputs.flatMap((path) => [path, this.#submission.texts?.get(path) ?? stateOf(path)]);
     return PREFIX + digestOf(buildId(), this.#submission.digestOf(entry), map, setting, ...sources);
   }

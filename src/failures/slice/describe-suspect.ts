@@ -21,8 +21,7 @@ export function describeSuspect(
   const isLong = !isPart && !exprsOf(stmt).some(({ kind }) => kind === 'function');
   const text = [code.textOf({ file, line }) || stmt.text, ...(isLong ? rest : [])].join(' ');
   // A change is that of the last round of a loop, and may have had other writers before.
-  const isOnce =
-    step.told !== 'boot' && sources.trace.executionsIn(step).filter((each) => each.stmt === stmt).length === 1;
+  const isOnce = step.told !== 'boot' && sources.trace.repeatsOf(execution).length === 1;
   const changes = isOnce
     ? code.variables.differencesIn(step).filter(({ site }) => code.stmtOf(code.statementAt(site)) === stmt)
     : [];

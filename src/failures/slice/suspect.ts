@@ -19,3 +19,9 @@ export interface Suspect {
 /** At most this many suspects are shown as guesses, unless somebody asks for more. */
 export const GUESSES_MAX = 3;
 export const SUSPECTS_MAX = 30;
+
+export type Line = Pick<Suspect, 'file' | 'line'>;
+
+export function isSameLine(a: Line | undefined, b: Line | undefined): boolean {
+  return a !== undefined && a.file === b?.file && a.line === b.line;
+}

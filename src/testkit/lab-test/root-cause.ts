@@ -72,11 +72,3 @@ export interface RootCause {
 export function quoteLine(text: string, line: number): Pick<QuotedLine, 'line' | 'column' | 'text'> {
   return { line, column: text.length - text.trimStart().length + 1, text: shownText(text.trim(), LINE_CHARS_MAX) };
 }
-
-/** The lines of a cause that its stall does not show. */
-export function linesBesideStall({ lines, stall = [] }: Pick<RootCause, 'lines' | 'stall'>): QuotedLine[] {
-  const seen = stall.flatMap((fact) => fact.lines);
-  return lines.filter(
-    (each) => !each.isGuess || !seen.some(({ file, line }) => file === each.file && line === each.line),
-  );
-}

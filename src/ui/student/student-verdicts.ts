@@ -11,8 +11,8 @@ import { makeDocument, type ReportDocument } from '../../report/document.ts';
 import { judge } from '../../report/judgement.ts';
 import { sentenceAt } from '../../report/place-text.ts';
 import { gradedPart } from '../../report/points.ts';
+import { codeText, excerptsIn } from '../../report/quoted-code.ts';
 import { type VerdictLine, verdictLines } from '../../report/verdict-lines.ts';
-import { linesBesideStall } from '../../testkit/lab-test/root-cause.ts';
 import { openSearches } from './idle-search.ts';
 import { editorLink } from './problem.ts';
 import type { Project } from './project.ts';
@@ -97,18 +97,15 @@ function documentOf(results: readonly FinishedRun[], { config, replay }: Project
 }
 
 function viewOf(cause: Cause, editor: string): CauseView {
-  const { place, lines = [], stall = [] } = cause.failure.rootCause ?? {};
-  const guesses = linesBesideStall({ lines, stall }).filter(({ isGuess }) => isGuess);
+  const { place } = cause.failure.rootCause ?? {};
   return {
     label: labelOf(cause),
     sentence: sentenceAt(place, sentenceOf(cause)),
     place: place && `${basename(place.file)}:${place.line}`,
-    lines: lines.map(({ file, line, column, text, note }) => ({
+    code: codeText(cause.failure),
+    lines: excerptsIn(cause.failure).map(({ file, line }) => ({
       place: `${basename(file)}:${line}`,
-      link: `${editorLink(editor, resolve(file))}:${line}:${column}`,
-      text,
-      note,
-      isGuess: guesses.some((each) => each.file === file && each.line === line),
+      link: `${editorLink(editor, resolve(file))}:${line}`,
     })),
     rows: causeRows(cause),
     reach: reachOf(cause),

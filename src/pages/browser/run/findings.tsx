@@ -14,11 +14,7 @@ const ROWS_SHOWN = 5;
 /** The waits of a hang, the last moments, the history of what failed, and guesses. Each is shown whole, or folded. */
 export function Findings({ page }: { page: PageState }) {
   const { data } = page;
-  const { place, waits, history } = data;
-  // The proved line is no guess.
-  const suspects = data.suspects.filter(
-    ({ file, line }) => place?.function || file !== place?.file || line !== place.line,
-  );
+  const { place, waits, history, suspects } = data;
   return (
     <div class="all-findings" ref={useOpenWhileRoom(page.locals.value)}>
       {waits.length === 0 ? null : (

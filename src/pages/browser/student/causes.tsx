@@ -41,23 +41,23 @@ export function Causes({ page, causes }: { page: StudentPage; causes: readonly C
   );
 }
 
-function Details({ cause: { lines, rows } }: { cause: CauseView }) {
+function Details({ cause: { code, lines, rows } }: { cause: CauseView }) {
   return (
     <dl class="cause">
-      {lines.map(({ place, link, text, note, isGuess }) => (
-        <div key={place}>
+      {code === '' ? null : (
+        <div>
           <dt>
-            <a href={link} title="Open in the editor">
-              {place}
-            </a>
+            {lines.map(({ place, link }) => (
+              <a key={link} href={link} title="Open in the editor">
+                {place}
+              </a>
+            ))}
           </dt>
           <dd>
-            <code>{text}</code>
-            {note === undefined ? '' : ` → ${note}`}
-            {isGuess ? <small> (a guess)</small> : null}
+            <pre>{code}</pre>
           </dd>
         </div>
-      ))}
+      )}
       {rows.map(([name, text]) => (
         <div key={name}>
           <dt>{name}</dt>
