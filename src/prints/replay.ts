@@ -61,12 +61,16 @@ export async function playProbes(
   return { probes, record: readings ? withReadings(replay.record, readings) : record };
 }
 
-/** A digest has the event of a crash, but not its reason. V8 quotes probes in some messages, so the same line counts, too. */
+/** The ways in which an expression with a probe appears in an error. */
+const QUOTES_PROBE = /\(…\)|\(intermediate value\)/;
+
+/** A digest has the event of a crash, but not its reason. If V8 has quoted a probe in that, only the line can be compared. */
 export function isSameRun(first: RunResult, second: RunResult): boolean {
   const [before, after] = [first, second].map((run) => (endOf(run)?.kind === 'crash' ? endOf(run) : undefined));
   const [place, other] = [before, after].map((crash) => placesIn(crash?.stack ?? '')[0]);
   const isSameLine = place !== undefined && place.file === other?.file && place.line === other.line;
-  return first.digest !== '' && first.digest === second.digest && (before?.message === after?.message || isSameLine);
+  const isSameEnd = before?.message === after?.message || (isSameLine && QUOTES_PROBE.test(after?.thrown ?? ''));
+  return first.digest !== '' && first.digest === second.digest && isSameEnd;
 }
 
 /** Do two records number their events alike? In that of a handout's own test, a print can be an event. */

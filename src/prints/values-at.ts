@@ -1,6 +1,7 @@
 import { groupBy } from '../base/group-by.ts';
 import type { ValuesAt } from '../failures/excerpts/passage.ts';
 import type { Execution, Trace } from '../failures/slice/trace.ts';
+import { type Expr, exprsOf, isOperation } from '../failures/source/syntax.ts';
 import type { RecordedStep } from '../testkit/lab-test/observed-run/run-record.ts';
 import { passesIn, sharedValues } from './passes.ts';
 import { hasSameSteps, playProbes, type Replay } from './replay.ts';
@@ -29,10 +30,12 @@ export async function valuesAt(
     const passes = (again?.get(momentOf(step)) ?? [])
       .flatMap((each) => passesIn(each, played.probes))
       .filter((each) => each.print === print);
-    if (!isExact || passes.some(({ isTooMany }) => isTooMany)) return sharedValues(passes, outcome);
     const all = (first?.get(momentOf(step)) ?? [])
       .flatMap((each) => trace.executionsIn(each))
       .filter((each) => each.stmt === stmt);
+    // A statement that resumes here has read its values in an earlier step, so these passes are those of later rounds.
+    if (passes.length < all.length && exprsOf(stmt).some(mayBlock)) return [];
+    if (!isExact || passes.some(({ isTooMany }) => isTooMany)) return sharedValues(passes, outcome);
     const at = all.findIndex((each) => each.step === step && each.position === position);
     // A long step has only its first and its last statements in the record.
     const ran = isAligned ? trace.code.ranIn(step) : [];
@@ -43,4 +46,8 @@ export async function valuesAt(
     // Go's optimizer can hide an execution. Then only values that all passes share are certain.
     return sharedValues(counted ? [counted] : passes, outcome);
   };
+}
+
+function mayBlock(expr: Expr): boolean {
+  return (expr.kind === 'call' && !/^(len|append)$/.test(expr.callee.text)) || isOperation(expr, 'await', '<-');
 }

@@ -13,11 +13,11 @@ export async function withLocals(quoted: QuotedLines, replay: Replay): Promise<Q
   const { probes = [], record } = (await playProbes(prints, replay)) ?? {};
   if (record === undefined || !hasSameSteps(replay.record, record)) return quoted;
   const withValues = (line: Quote): Quote => {
-    const { event, note, endsStep } = line;
+    const { event, note, hasThrown } = line;
     const step = record.steps.find((each) => each.event === event);
     const passes = (step ? passesIn(step, probes) : []).filter(({ print }) => print === prints[lines.indexOf(line)]);
     const outcome = note === 'yes' || note === 'no' ? note === 'yes' : undefined;
-    const read = sharedValues(endsStep ? passes.slice(-1) : passes, outcome).map(describeValue);
+    const read = sharedValues(hasThrown ? passes.slice(-1) : passes, outcome).map(describeValue);
     return { ...line, values: [...new Set([...line.values, ...read])].slice(0, VALUES_MAX) };
   };
   return { place, proved: proved && withValues(proved), guesses: guesses.map(withValues) };

@@ -136,7 +136,7 @@ function paragraphsOf(
     if (own !== mainRow)
       own.under =
         at === nearest ? gaps.find(({ outer }) => outer === at)?.mark : rows[at + Math.sign(nearest - at)]?.own;
-    const valuesOrder = order + (line.isSubject ? ORDER.values : ORDER.valuesAround);
+    const valuesOrder = order + (line.isSubject ? ORDER.values : ORDER.valuesAround * values.split('\n').length);
     const marks = gaps.flatMap(({ after, mark }) => (after === at ? mark : []));
     return [own, ...(values === '' ? [] : [paragraph(values, valuesOrder, own)]), ...marks];
   });

@@ -27,11 +27,13 @@ export function excerptOf(
   { lead, subjects, context, isOtherSide, isGuess }: Passage,
   { files, trace, valuesAt }: { files: SourceFiles; trace: Trace | undefined; valuesAt: ValuesAt },
 ): Excerpt | undefined {
-  const [{ file, line }] = subjects;
+  const [{ file, line, execution: main }] = subjects;
   const source = files.at(files.pathOf(file))?.text;
   const texts = source?.replace(BLOCK_COMMENT, (comment) => comment.replaceAll(/./g, '')).split(/\r?\n/) ?? [];
   if (texts[line - 1] === undefined) return undefined;
   const func = trace?.program.funcAt({ file, line });
+  // One line may have several functions.
+  const name = (func?.firstLine === line && main?.stmt.func.name) || func?.name;
   const { firstLine, lastLine } = func ?? boundsAround(texts, line);
   const stmts = trace?.program.funcsIn(file).flatMap((each) => each.stmts) ?? [];
   const code = withoutPrints(source ?? '', stmts).split('\n');
@@ -79,7 +81,7 @@ export function excerptOf(
     ...(lead && { lead: shownLine(lead, SENTENCE_CHARS_MAX) }),
     file: shownLine(shownPath(files.pathOf(file)), 4_096),
     line,
-    ...(func && { function: shownLine(func.name, 60) }),
+    ...(name && { function: shownLine(name, 60) }),
     lines,
     ...(context && { context: shownLine(context, SENTENCE_CHARS_MAX) }),
     ...(isOtherSide && { isOtherSide }),
@@ -102,7 +104,7 @@ function executionsAround(trace: Trace, subject: Subject): { execution: Executio
   const { execution: own } = subject;
   if (own === undefined) return [];
   const isExact = subject.isExact || trace.ranOnce(own);
-  const gapsAt = ({ step, position }: Execution) => trace.code.ranIn(step)[position]?.gaps;
+  const gapsAt = ({ step, position }: Execution) => trace.code.ranIn(step)[Math.floor(position)]?.gaps;
   return [own, ...sameCallAs(trace, own)].map((execution) => ({
     execution,
     isExact: isExact && gapsAt(execution) === gapsAt(own),

@@ -12,6 +12,7 @@ import type { SeenLine } from '../waits/wait.ts';
 export interface Subject {
   file: string;
   line: number;
+  column?: number;
   note?: string | undefined;
   execution?: Execution | undefined;
   /** True if this very execution is meant, as for a crash. Otherwise it stands for all of the step with its outcome. */
@@ -72,8 +73,8 @@ export function executionOf(
 
 /** Leaves out the places that are not the student's. */
 export function inSubmission(places: readonly NotedPlace[], files: SourceFiles): Subject[] {
-  return places.flatMap(({ file, line, note }) => {
+  return places.flatMap(({ file, line, column, note }) => {
     const name = files.at(file)?.name;
-    return name === undefined ? [] : { file: name, line, note };
+    return name === undefined ? [] : { file: name, line, note, ...(column && { column }) };
   });
 }
