@@ -12,10 +12,13 @@ class Store {
   #seen = new Set();
   table = {};
   late = null;
+  stop = new AbortController();
+  weak = new WeakMap();
   get trap() { throw new Error('a getter has run'); }
   proxy = new Proxy({}, { ownKeys() { throw new Error('a trap has run'); } });
   async add(n) {
     this.#seen.add(n);
+    this.stop.abort('enough');
     this.#seen.delete(n - 2);
     this.table['key ' + n] = n;
     delete this.table?.['key 1'];
@@ -62,6 +65,9 @@ test('variables of modules, closures and private fields are read, and no code of
       "byKey {"a": {list: [1, 2, 3]}}",
       "store.table {"key 2": 2, "key 3": 3}",
       "store.late 3",
+      "store.stop.signal.aborted true",
+      "store.stop.signal.reason "enough"",
+      "store.stop.signal.onabort null",
       "store.proxy a proxy",
       "store.#seen {2: true, 3: true}",
       "sum 6",

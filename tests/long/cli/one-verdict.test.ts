@@ -100,7 +100,7 @@ describe.runIf(hasGo() && HAS_TERMINAL && MACHINES.includes('native'))('in a ter
     const screenOf = async (command) => (await smallTerminal(command, cwd).screen()).slice(-24).join('\n');
     const stopped = await screenOf('labs test');
     expect(stopped).toMatch(
-      /✗ \S+ at least 1 of the course’s 2 tests fails: Test\w+\..*^next: labs explain[^\n]*\n$/ms,
+      /✗ \S+ Test\w+ fails; 1 of the course’s 2 tests did\s+not\s+run\..*^next: labs explain[^\n]*\n$/ms,
     );
     expect(stopped).not.toMatch(/points?\b|skipped/);
     const whole = await screenOf('labs test --no-bail');
@@ -117,7 +117,7 @@ describe.runIf(hasGo() && HAS_TERMINAL && MACHINES.includes('native'))('in a ter
       tests.replace(endless, `${endless}\nfor n := 0; n >= 0; n %= 2 { n++ }\n`),
     );
     const screen = (await smallTerminal('labs test --jobs 1', cwd).screen()).join('\n');
-    expect(screen).toMatch(/lock\.go:\d+:\d+: error: .*early.*at least 1 of the course’s 2 tests fails/s);
+    expect(screen).toMatch(/lock\.go:\d+:\d+: error: .*early.*fails; 1 of the course’s 2 tests/s);
     expect(screen).not.toMatch(/another run|CPU/);
   });
 

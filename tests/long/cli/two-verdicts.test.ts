@@ -106,7 +106,7 @@ describe('the course’s verdict', () => {
     const tests = ['3C/unreliable-agree', '3C/figure-8-commit', '3B/basic-agree'];
     const { stdout } = await test(buggyReference(followerDoesNotPersist), ...tests, '--bail');
     expect(stdout.match(/✓ the course’s tests: 1 of 1 pass/g)).toHaveLength(2);
-    expect(stdout).toContain('✗ labs found 1 more bug, which the course’s tests miss\n');
+    expect(stdout).toContain('✗ labs found 1 bug, which the course’s tests miss\n');
     expect(stdout).toMatch(/fails +TestUnreliableAgree3C in a stricter run.*1 passed, 1 failed, 1 skipped/s);
   });
 

@@ -11,7 +11,7 @@ import { planted } from './explain-bug.ts';
 /** A report in a pipe, without line numbers and indentation. */
 async function reportOf(cwd: string, ...words: string[]): Promise<string> {
   const { stdout } = await labs(['test', ...words, '--jobs', '1'], { cwd });
-  return stdout.replaceAll(/(?<=\.(?:go|ts)):\d+(:\d+)?|(?<=^[> ]) *\d+(?= [│┆])/gm, '').replaceAll(/ +/g, ' ');
+  return stdout.replaceAll(/(?<=\.(?:go|ts)):\d+(:\d+)?|(?<=^[> ]) *\d+(?= │)/gm, '').replaceAll(/ +/g, ' ');
 }
 
 describe('in TypeScript', () => {
@@ -24,7 +24,7 @@ describe('in TypeScript', () => {
     const report = await reportOf(cwd, '2B/basic-agree', '--seeds', '1');
     expect(report).toMatch(/const entry = this.entries.*\n.*index = -1.*\n> │ if \(entry === undefined\) throw/);
     const [, peer] = /server.nextIndex\[(\d)\] last changed \d+ ms earlier:/.exec(report) ?? [];
-    expect(report).toMatch(/server.nextIndex\[peer\] = 0;\n │ ─+ becomes 0 \(was 1\)/);
+    expect(report).toMatch(/server.nextIndex\[peer\] = 0;\n │ ─+ changes from 1 to 0/);
     expect(report).toContain(`after server ${peer}’s reply {term: 1, success: true} to AppendEntries`);
   });
 
@@ -69,7 +69,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('in a native run', () => {
     const report = await reportOf(cwd, 'TestBasicAgree3B', '--course', 'handout', '--seeds', '1');
     expect(report).toMatch(/^> │ .*\n │ .*\b76\b/m);
     const [, peer] = /rf.nextIndex\[(\d)\] last changed/.exec(report) ?? [];
-    expect(report).toMatch(/rf.nextIndex\[peer\] = 77\n │ ─+ becomes 77/);
+    expect(report).toMatch(/rf.nextIndex\[peer\] = 77\n │ ─+ changes from \d+ to 77/);
     expect(report).toContain(`after server ${peer}’s reply {`);
   });
 

@@ -44,6 +44,15 @@ describe.skipIf(lacksMachine)('the trace of a native service', () => {
     built = await Originals.build({ top, folder: 'kv', machine: 'native' });
   });
 
+  test('keeps following a server when clerks fill its table, and says which clerks it has dropped', async () => {
+    const { record } = await traced(built, top, { name: 'TestManyClerks' });
+    const changes = record.steps.flatMap(({ changes = [] }) =>
+      changes.map(([path, value]) => `${path.join('')} ${value}`),
+    );
+    expect(changes).toContain('.kv.data["kept"] "1"');
+    expect(changes).toContain('.ck …');
+  });
+
   test('gives each change to the statement that has made it', async () => {
     const { record, full } = await traced(built, top, { name: 'TestMixedWrites' });
     const changes = record.steps.flatMap(({ node, changes = [] }) => (node === 0 ? changes : []));

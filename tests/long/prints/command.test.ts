@@ -123,5 +123,5 @@ test('--var follows a local variable of TypeScript', async () => {
 });
 
 test('a quoted condition of TypeScript names the operand that decided', async () => {
-  expect(await shown()).toContain('isLate is true');
+  expect(await shown()).toContain('isLate = true');
 });

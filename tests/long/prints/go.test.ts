@@ -69,7 +69,7 @@ describe.skipIf(!hasGo())('a quoted condition', () => {
         'upToDate := args.LastLogIndex > rf.log.lastIndex()\n\tif !(args.Term == rf.currentTerm && isFree && upToDate) {',
       ],
     });
-    expect((await labs(['explain', '2A/initial-election@1v9'], { cwd })).stdout).toContain('upToDate is false');
+    expect((await labs(['explain', '2A/initial-election@1v9'], { cwd })).stdout).toContain('upToDate = false');
   });
 });
 

@@ -14,7 +14,7 @@ test.each([
   ['the middle of a text', (n) => LONG + n + LONG, /^v …x+1x+… → …x+2x+…$/],
 ])('a shortened change shows what differs: %s', (_, valueWith, expected) => {
   const steps = ['1', '2'].map((n, at) => ({ event: at + 1, node: 0, changes: [[['.v'], valueWith(n), 0]] }));
-  const record = { nodes: [{ name: 'server 0' }], steps, texts: [], messages: [] };
+  const record = { nodes: [{ name: 'server 0' }], steps, texts: [], messages: [], code: {} };
   const variables = new VariableHistory(record);
   for (const changes of [variables.of(['.v']), holdingsOf(new RecordedRun(record), { variables }, [['.v']])])
     expect(describeDifference(changes[1])).toMatch(expected);

@@ -11,7 +11,7 @@ import type { RecordedStep } from '../../../src/testkit/lab-test/observed-run/ru
 function runOf(parts: readonly Partial<RecordedStep>[], texts: string[] = []): RecordedRun {
   const steps = parts.map((part, at): RecordedStep => ({ event: at + 1, atMs: at, node: 0, told: 'timer', ...part }));
   const nodes = [0, 1].map((id) => ({ name: `server ${id}`, kind: 'server' as const }));
-  return new RecordedRun({ endMs: 9, nodes, steps, texts, messages: [], faults: [], stops: [], stacks: [] });
+  return new RecordedRun({ endMs: 9, nodes, steps, texts, messages: [], faults: [], stops: [], stacks: [], code: {} });
 }
 
 test('an element is gone when its list is cut before it', () => {

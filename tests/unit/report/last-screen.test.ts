@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import stringWidth from 'string-width';
 import { expect, test } from 'vitest';
 import { reportText } from '../../../src/report/formats/text.ts';
+import { causesAbove } from '../../../src/report/stop-lines.ts';
 import { TEST_PASSES } from '../../../src/testkit/lab-test/test-run.ts';
 import { checkProperty } from '../../property.ts';
 import { documentOf, failure, part, run } from './nasty-document.ts';
@@ -11,12 +12,15 @@ import { documentOf, failure, part, run } from './nasty-document.ts';
 const PLAIN = new Chalk({ level: 0 });
 const NEXT = [{ command: 'labs explain', purpose: 'shows what led to this error' }];
 
-function reportOn(facts, { columns = 80, rows = 24, tests = 1, hasStopped = true, paint = PLAIN, changes = [] } = {}) {
+function reportOn(
+  facts,
+  { columns = 80, rows = 24, tests = 1, hasStopped = true, paint = PLAIN, changes = [], rowsBelow = 0 } = {},
+) {
   const said = failure({ property: TEST_PASSES, hint: undefined, stack: [], ...facts });
   const failed = { status: 'failed', courseStatus: 'failed', suite: 'handout', failure: said };
   const runs = Array.from({ length: tests }, (_, at) => run({ ...failed, id: `3C/Test${at}`, goName: `Test${at}` }));
   const terminal = { columns, rows, labs: 'labs' };
-  return reportText(documentOf([part('3C', runs)]), paint, { terminal, next: NEXT, hasStopped, changes });
+  return reportText(documentOf([part('3C', runs)]), paint, { terminal, next: NEXT, hasStopped, changes, rowsBelow });
 }
 
 const code = (first, ...texts) => texts.map((text, at) => ({ line: first + at, ...(text.text ? text : { text }) }));
@@ -117,10 +121,30 @@ test('lines that are left out between two subjects get a mark', () => {
     isSubject: true,
   });
   const rootCause = { keys: [], lines: [], excerpts: [{ file: 'raft.go', line: 32, lines }] };
-  const rows = [...reportOn({ rootCause }).matchAll(/^ +(\d+) ([│┆])/gm)];
-  const afterGaps = rows.filter(([, line], at) => at > 0 && line - rows[at - 1][1] > 1);
-  expect(afterGaps.map(([, , bar]) => bar)).toEqual(['┆']);
-  expect(rows.filter(([, , bar]) => bar === '┆')).toEqual(afterGaps);
+  const [, above, below] = /^ +(\d+) │.*\n \.\.\.\n +(\d+) │/m.exec(reportOn({ rootCause }));
+  expect(below - above).toBeGreaterThan(1);
+  expect(reportOn({ rootCause }).match(/│/g)).toHaveLength(lines.length - (below - above - 1));
+  expect(reportOn({ rootCause }, { rows: 60 })).not.toContain('...');
+});
+
+test.each([8, 12, 16, 24])('a statement and a hint are whole or absent in %i rows', (rows) => {
+  const long = (name) => `${name}( ${'word '.repeat(60)})${name}`;
+  const lines = code(1, long('around'), { text: long('main'), isSubject: true });
+  const rootCause = { keys: [], lines: [], excerpts: [{ file: 'raft.go', line: 2, lines }] };
+  const report = reportOn({ rootCause, hint: long('advice') }, { rows });
+  expect(report.match(/\w+(?=\( )/g)).toEqual(report.match(/(?<= \))\w+/g));
+  if (rows === 24) expect(report).toContain(')advice');
+});
+
+test('the verdict counts the causes that have scrolled away', () => {
+  const [error, warning] = [{ severity: 'error', outcomes: [] }, { severity: 'warning' }];
+  expect(causesAbove([error])).toEqual([]);
+  expect(causesAbove([error, error, warning, warning])).toEqual(['See 1 more error and 2 warnings above.']);
+});
+
+test('a report leaves room for the rows that --watch prints below it', () => {
+  expect(reportOn(PANIC, { rows: 18, rowsBelow: 2 })).toBe(reportOn(PANIC, { rows: 16 }));
+  expect(reportOn(PANIC, { rows: 18 })).not.toBe(reportOn(PANIC, { rows: 16 }));
 });
 
 test('general advice is shown only if there is no code to show', () => {

@@ -47,7 +47,7 @@ test('failures of the course’s tests give one verdict and one command, without
 test.each([
   [
     { 'TestInitialElection3A 1': runWith('timeout') },
-    '✗ 3A: at least 1 of the course’s 3 tests fails: TestInitialElection3A. The others run once it passes.',
+    '✗ 3A: TestInitialElection3A fails; 2 of the course’s 3 tests did not run.',
   ],
   [
     { 'TestReElection3A 3': FAILS },

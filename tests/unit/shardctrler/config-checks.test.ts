@@ -89,7 +89,7 @@ test('a change makes exactly one configuration', () => {
     {
       "actual": "{ num 3, shards [1 1 1 1 1 1 1 1 1 1], groups {"1":["server of 1"]} }",
       "expected": "configuration 2",
-      "message": "a single join or leave took the configuration number from 1 to 3",
+      "message": "a query for the configuration after number 1 returned number 3",
       "property": "exactly once",
     }
   `);

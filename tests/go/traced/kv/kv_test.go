@@ -44,6 +44,18 @@ func TestLateLoss(t *testing.T) {
 	t.Errorf("got %q", ck.Get("lost"))
 }
 
+func TestManyClerks(t *testing.T) {
+	ck, _ := twoClerks()
+	for i := 0; i < 300; i++ {
+		clerks = append(clerks, MakeClerk(ck.end))
+	}
+	StartServer()
+	clerks[299].Put("kept", "1")
+	t.Error("too many")
+}
+
+var clerks []*Clerk
+
 func TestCleared(t *testing.T) {
 	ck, _ := twoClerks()
 	ck.Put("kept", "1")
