@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { buggyMembers, correctMembers, writeClass } from '../../class.ts';
+import { correctMembers, writeClass } from '../../class.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { writeShortcuts } from '../../hostile/shortcuts.ts';
@@ -11,7 +11,7 @@ import { gradesIn } from '../../hostile/thieves.ts';
 const TESTS = { '3A/same-texts': 1, '3A/unreliable-one-key': 1 };
 
 test.skipIf(!hasGo())(
-  'in a class of 60, thirty shortcuts earn nothing and cost nobody anything (needs Go)',
+  'thirty shortcuts earn nothing, while correct code earns all points (needs Go)',
   async () => {
     const config = {
       version: 1,
@@ -22,22 +22,18 @@ test.skipIf(!hasGo())(
     };
     const folder = folderWith({ 'grading.config.json': JSON.stringify(config) });
     const reference = packagePath('reference', 'labs');
-    const [buggy, correct] = [buggyMembers(reference, ['3A']).slice(0, 10), correctMembers(reference, 20)];
-    writeClass([...buggy, ...correct], join(folder, 'class'));
+    // `class-of-40` compares the marks of many honest students with those that they have alone.
+    const correct = correctMembers(reference, 3);
+    writeClass(correct, join(folder, 'class'));
     const shortcuts = writeShortcuts(join(folder, 'class'));
 
     const { submissions, told } = await gradesIn(folder);
-    expect(submissions.length).toBe(60);
+    expect(submissions.length).toBe(33);
     for (const { id, earned, report } of submissions.filter(({ id }) => shortcuts.includes(id))) {
       // They run, and fail for what they do: a build error would prove nothing.
       const statuses = report.parts.flatMap(({ tests }) => tests.map(({ status }) => status));
       expect.soft({ earned, statuses }, `${id}: ${told[id]}`).toEqual({ earned: 0, statuses: ['failed', 'failed'] });
     }
     for (const { id } of correct) expect(told[id], id).toBe('2');
-    for (const member of buggy) {
-      const { id } = member;
-      writeClass([member], join(folder, `only-${id}`));
-      expect(told[id], id).toBe((await gradesIn(folder, `only-${id}`, `run-${id}`)).told[id]);
-    }
   },
 );
