@@ -128,7 +128,7 @@ export function compareSystem(
 export function withVerdictOf(steady: ComparedSystem, burst: ComparedSystem): ComparedSystem {
   if (gravityOf(burst) <= gravityOf(steady)) return steady;
   const { claims, verdict, broken, lostUnpromised, seen, chain } = burst;
-  const reason = `in a second run, with a burst of requests at the fault: ${burst.reason}`;
+  const reason = `in a second run, with pauses and a burst of requests: ${burst.reason}`;
   return { ...steady, claims, verdict, broken, lostUnpromised, reason, seen, chain };
 }
 

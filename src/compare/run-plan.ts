@@ -55,3 +55,11 @@ export function planOf({ ratePerS, ...choice }: PlanChoice): RunPlan {
 export function hasBursts({ faults, ratePerS, isSteady }: RunPlan): boolean {
   return faults.inject !== undefined && ratePerS !== undefined && !isSteady;
 }
+
+/**
+ * The plan of the run that looks for bugs. It lasts at least as long as a usual run: if all clients are busy, they leave
+ * a deposed leader together, and none of them reads from it later.
+ */
+export function burstPlanOf(plan: RunPlan): RunPlan {
+  return plan.ratePerS === undefined || plan.durationMs < USUAL_MS ? planOf({ ...plan, ratePerS: undefined }) : plan;
+}

@@ -7,7 +7,7 @@ import { WrongReply } from '../../compare/clerk-system.ts';
 import { type ComparedSystem, compareSystem, withVerdictOf } from '../../compare/comparison.ts';
 import { isOutage } from '../../compare/fault-plan.ts';
 import { overSeeds } from '../../compare/over-seeds.ts';
-import { hasBursts, type RunPlan } from '../../compare/run-plan.ts';
+import { burstPlanOf, type RunPlan } from '../../compare/run-plan.ts';
 import { runRecovery, runSystem } from '../../compare/run-system.ts';
 import type { System } from '../../compare/system.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
@@ -85,8 +85,8 @@ async function rowOf(system: System, plan: RunPlan, play: Play): Promise<Compare
   const run = await play(runSystem, { ...plan, isSteady: true });
   if (run.faultPeriodMs === null || run.spinning !== null) return compareSystem(system, plan, run);
   const steady = compareSystem(system, plan, run, isOutage(plan.faults) ? await play(runRecovery, plan) : null);
-  if (!hasBursts(plan) || steady.verdict === 'illegal') return steady;
-  return withVerdictOf(steady, compareSystem(system, plan, await play(runSystem, plan)));
+  if (steady.verdict === 'illegal') return steady;
+  return withVerdictOf(steady, compareSystem(system, plan, await play(runSystem, burstPlanOf(plan))));
 }
 
 function explain(error: unknown, system: System, seed: number): never {

@@ -100,11 +100,13 @@ test('a stranded client does not hold up the recovery', async () => {
   expect(recoveredAfterMs).toBeLessThan(2_500);
 });
 
-test('a bug that only a burst of requests shows still decides the verdict', async () => {
+test.each([
+  ['a burst of requests', 1, 'slot > this.#machine.executed + 5'],
+  ['a run of the usual length', 'max', 'performance.now() > 15_000'],
+])('a bug that only %s shows still decides the verdict', async (_, rate, condition) => {
   const find = 'if (slot !== undefined) await';
-  const replace = `if (slot > this.#machine.executed + 5) return { value: 'wrong' }; ${find}`;
-  const patches = [{ file: 'paxos/replica.ts', find, replace }];
-  const plan = planFor('paxos', 1, { faults: 'slow-server' });
+  const patches = [{ file: 'paxos/replica.ts', find, replace: `if (${condition}) return { value: 'wrong' }; ${find}` }];
+  const plan = planFor('paxos', rate, { faults: 'slow-server' });
   const { verdict, reason } = await runOnSeeds(findSystem('paxos'), plan, { submission, patches });
   expect({ verdict, reason }).toEqual({ verdict: 'illegal', reason: expect.stringMatching(/^in a second run/) });
 });
