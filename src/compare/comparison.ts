@@ -1,3 +1,4 @@
+import { type Availability, availabilityOf } from './availability.ts';
 import type { BlockTree } from './block-tree.ts';
 import { wordsOf } from './claims.ts';
 import { type Judgement, judgeRun } from './judgement.ts';
@@ -10,7 +11,7 @@ import type { System } from './system.ts';
 import type { Setting, SystemRun } from './system-run.ts';
 
 /** One system's row in a comparison. Times are virtual, in ms. */
-export interface ComparedSystem extends Judgement {
+export interface ComparedSystem extends Judgement, Availability {
   id: string;
   title: string;
   /** True for a system that runs the user's code. */
@@ -37,8 +38,6 @@ export interface ComparedSystem extends Judgement {
   diskWritesPerOp: number;
   /** Share of the time in which the CPU of the busiest machine worked. */
   busyShare: number;
-  /** Share of the requests that were due during the fault and were answered before it ended; null without a fault. */
-  availability: number | null;
   /**
    * The longest time without an answer to any client, from the fault to the last answer, or to the end of the run if
    * requests still wait then; null without a fault.
@@ -81,7 +80,7 @@ const STRETCHES = 60;
 
 export function compareSystem(
   system: System,
-  plan: Pick<RunPlan, 'faults' | 'workload' | 'topology'>,
+  plan: Pick<RunPlan, 'faults' | 'workload' | 'topology' | 'ratePerS'>,
   run: SystemRun,
   recoveredAfterMs: number | null = null,
 ): ComparedSystem {
@@ -112,7 +111,7 @@ export function compareSystem(
     bytesPerOp: perOperation(run.bytes),
     diskWritesPerOp: perOperation(run.diskWrites),
     busyShare: run.busiestCpuMs / run.durationMs,
-    availability: availability(run),
+    ...availabilityOf(run, plan),
     recoveryMs: recoveryMs(run, done),
     answersOverTime: answersOverTime(run, system.timeScale ?? 1),
     digest: run.digest,
@@ -148,22 +147,6 @@ function steadyState({ measured, startMs, setting }: SystemRun, done: readonly M
     answeredPerS: perS(answered),
     serviceMs: answered.length === 0 ? null : busyMs / answered.length,
   };
-}
-
-function availability({ faultPeriodMs, measured }: SystemRun): number | null {
-  if (faultPeriodMs === null) return null;
-  const [startMs, endMs] = faultPeriodMs;
-  // The last requests would miss the end even without a fault. The slowest earlier request tells how many to leave out.
-  const usualMs = measured.reduce(
-    (most, { dueAtMs, returnAtMs = Infinity }) => (returnAtMs <= startMs ? Math.max(most, returnAtMs - dueAtMs) : most),
-    0,
-  );
-  const lastDueMs = endMs - Math.min(usualMs, (endMs - startMs) / 2);
-  const during = measured.filter(({ dueAtMs }) => dueAtMs >= startMs && dueAtMs < lastDueMs);
-  const answered = during.filter(
-    ({ outcome, returnAtMs = Infinity }) => outcome?.status === 'done' && returnAtMs <= endMs,
-  );
-  return during.length === 0 ? null : answered.length / during.length;
 }
 
 function recoveryMs({ faultPeriodMs, measured, endMs }: SystemRun, done: readonly Measured[]): number | null {

@@ -3,6 +3,10 @@ import type { Limit } from './sweep.ts';
 
 const MARKS = { ok: 'kept', illegal: 'lost', unknown: 'not decided', none: '' } as const;
 const TOP_LEVEL = 'strict-serializability';
+const WHY_UNKNOWN = {
+  'short-load': 'the load ended before the fault did',
+  'closed-loop': 'clients sent no requests while they waited for the fault to end',
+} as const;
 
 /** A system's promises and what became of them: `linearizability kept`. */
 export function promiseText({ claims, verdict }: Pick<ComparedSystem, 'claims' | 'verdict'>): string {
@@ -63,8 +67,10 @@ function allLessonsOf({ setting: { leaderSites, serverSites }, tradeOff }: Compa
 
 /** Remarks about a system's row: sentences without a full stop. */
 export function notesOf(result: ComparedSystem): string[] {
-  const { reason, seen, claims, staleReads, repeatsPerOp, abortedShare, firstRefusal } = result;
+  const { reason, seen, claims, staleReads, repeatsPerOp, abortedShare, firstRefusal, availabilityUnknown } = result;
   const notes = reason === null ? [] : [reason];
+  if (availabilityUnknown !== null)
+    notes.push(`${WHY_UNKNOWN[availabilityUnknown]}; leave out --rate to measure the share of answered requests`);
   if (seen === 'none') notes.push('the history is not even causally consistent');
   else if (seen !== null && seen !== TOP_LEVEL && !claims.includes(seen))
     notes.push(`the strongest level that the history satisfies is ${seen}`);

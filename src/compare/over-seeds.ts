@@ -33,6 +33,7 @@ export function overSeeds(runs: readonly { seed: number; result: ComparedSystem 
   const idlePerS = trafficOf('idlePerS');
   const { setting } = first.result;
   const haveSameLeaders = results.every((each) => each.setting.leaderSites.join() === setting.leaderSites.join());
+  const availabilityUnknown = results.find((each) => each.availabilityUnknown !== null)?.availabilityUnknown ?? null;
   return {
     ...first.result,
     claims,
@@ -53,7 +54,8 @@ export function overSeeds(runs: readonly { seed: number; result: ComparedSystem 
     bytesPerOp: of(({ bytesPerOp }) => bytesPerOp) as number,
     diskWritesPerOp: of(({ diskWritesPerOp }) => diskWritesPerOp) as number,
     busyShare: of(({ busyShare }) => busyShare) as number,
-    availability: of(({ availability }) => availability),
+    availability: availabilityUnknown === null ? of(({ availability }) => availability) : null,
+    availabilityUnknown,
     recoveryMs: of(({ recoveryMs }) => recoveryMs),
     costs: idlePerS && { read: trafficOf('read'), write: trafficOf('write'), idlePerS },
     recoveredAfterMs: of(({ recoveredAfterMs }) => recoveredAfterMs),

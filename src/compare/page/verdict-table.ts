@@ -10,7 +10,9 @@ type Cell = string | readonly [string, string];
 
 /** A table of all systems with their promises, the verdicts, and the costs. What a fault did comes first. */
 export function comparisonTable(results: readonly ComparedSystem[]): Markup {
-  const hasFault = results.some(({ availability }) => availability !== null);
+  const hasFault = results.some(
+    ({ availability, availabilityUnknown }) => (availability ?? availabilityUnknown) !== null,
+  );
   const heads = hasFault
     ? ['answered during the fault', 'recovery']
     : ['messages for a read', 'messages for a write', 'idle messages per second'];

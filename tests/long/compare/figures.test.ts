@@ -3,6 +3,7 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { findConditions, findSystem } from '../../../src/cli/compare/compare-choice.ts';
 import { runOnSeeds } from '../../../src/cli/compare/compare-systems.ts';
 import type { ComparedSystem } from '../../../src/compare/comparison.ts';
+import { comparisonTable } from '../../../src/compare/page/verdict-table.ts';
 import { planOf, type RunPlan } from '../../../src/compare/run-plan.ts';
 import { sweepSystem } from '../../../src/compare/sweep.ts';
 import { SYSTEMS } from '../../../src/compare/systems/registry.ts';
@@ -87,6 +88,13 @@ test.each([5, 10_000, 'max'])('at the rate %s, a fault of five seconds strikes d
   const { verdict, availability, writeMs, recoveredAfterMs } = await run('paxos', plan);
   expect({ verdict, availability }).toEqual({ verdict: 'ok', availability: 0 });
   expect(Math.min(writeMs.p99, recoveredAfterMs)).toBeGreaterThan(5_000);
+});
+
+test('a load that misses the second crash shows no availability, and says what to do', async () => {
+  const plan = planFor('paxos', 'max', { faults: 'successor-crash', requests: 40 });
+  const row = await run('paxos', plan);
+  expect(row.availability).toBeNull();
+  expect(comparisonTable([row]).toString()).toMatch(/recovery.*ended before the fault did; leave out --rate/s);
 });
 
 test('a client that crashes under a short load is no sign that the system has stopped', async () => {
