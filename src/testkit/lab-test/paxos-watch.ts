@@ -9,12 +9,14 @@ const NUMBERS_MAX = 3;
 
 /**
  * Notices servers that exchange the messages of `reference/systems/paxos`, which every archive contains. With a short
- * adapter, that code passes the Raft lab. Each adapter has digests of its own, but the first election always looks alike:
+ * adapter, that code passes the Raft lab. Each adapter has digests of its own, but the first election usually looks alike:
  *
  *     Prepare {n, slot: 1}  →  {ok: true, np: n, accepted: []}
  *     Decided {n, slot}     →  {ok: true, np: n}
  *
- * Only the values count, so renaming or wrapping a message hides nothing.
+ * Only the values count, so renaming or nesting the fields hides nothing. Adding numbers does: two in a request, as in
+ * `{from, to, args}`, or one in a promise, such as a term. We accept that, because such messages come too close to a
+ * vote in Raft, and an honest student must not be listed.
  */
 export class PaxosWatch implements Observer {
   hasSeenPaxos = false;

@@ -7,6 +7,8 @@ const disguised = [
   ['{"kind":"vote 7","me":0,"body":{"term":2,"index":1}}', '{"entries":[],"term":2,"granted":true}'],
   ['["append",2,0,0]', '{"reply":{"term":2,"success":true,"match":0}}'],
 ];
+const addressed = ['{"from":2,"to":0,"args":{"n":2,"slot":1}}', prepare[1]];
+const withTerm = [prepare[0], '{"ok":true,"np":2,"accepted":[],"term":1}'];
 const raft = [
   ['{"term":1,"id":0,"lastIndex":0,"lastTerm":0}', '{"term":1,"granted":true,"hints":[]}'],
   ['{"term":1,"id":0,"entries":[]}', '{"term":1,"success":true,"conflicts":[]}'],
@@ -16,6 +18,8 @@ const raft = [
 test.each([
   ['our Paxos', true, [prepare, decided], 'server'],
   ['our Paxos, renamed and wrapped', true, disguised, 'server'],
+  ['our Paxos with as many numbers as a RequestVote', false, [addressed, decided], 'server'],
+  ['our Paxos with a term in its promise', false, [withTerm, decided], 'server'],
   ['a Raft with lists in its replies', false, raft, 'server'],
   ['a promise alone', false, [prepare, prepare], 'server'],
   ['heartbeats alone', false, [decided, decided], 'server'],
