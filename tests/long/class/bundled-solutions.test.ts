@@ -128,6 +128,11 @@ describe('the archive for graded courses', () => {
     expect(parts.join('')).toBe((await fullLabs(['lecture', '7/figure-8'])).stdout);
   });
 
+  test('runs the other questions live', async () => {
+    const { stdout } = await fullLabs(['lecture', '10/dirty-read']);
+    expect(labs('lecture 10/dirty-read')).toMatchObject({ status: 0, stdout, stderr: '' });
+  });
+
   test('has the systems that run on Paxos, and refuses a comparison without any row', () => {
     const { stdout } = labs('compare spanner craq zookeeper --requests 10 --rate 10 --clients 3');
     expect(stdout.match(/^\w+(?= .* kept)/gm)).toEqual(['spanner', 'craq', 'zookeeper']);
