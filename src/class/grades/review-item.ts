@@ -5,18 +5,15 @@ import type { ClassEntry } from '../record/journal-record.ts';
 
 const TOLD_MAX = 3;
 
+/** The way in which code was handed in. */
+export type HandIn = Partial<Pick<ClassEntry, 'question' | 'isMissing' | 'isArranged' | 'handouts' | 'strayModules'>>;
+
 /**
  * The reason why the way in which code was handed in has to be looked at before it gets a score, for a class and for an
  * autograder alike. Whether an error of a handout's build is the student's is decided earlier, by `proveBuildError`.
  */
 export function reviewItemOf(
-  {
-    question,
-    isMissing,
-    isArranged,
-    handouts,
-    strayModules,
-  }: Partial<Pick<ClassEntry, 'question' | 'isMissing' | 'isArranged' | 'handouts' | 'strayModules'>>,
+  { question, isMissing, isArranged, handouts, strayModules }: HandIn,
   results: readonly FinishedRun[],
 ): string | undefined {
   if (question !== undefined || isMissing) return question;

@@ -3,9 +3,11 @@ import { LabsError } from '../../base/errors.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import type { Places, Submission } from '../../submission/submission.ts';
 import { changedModules, hiddenSourceNotes } from '../../submission/typescript/hidden-sources.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { labsOfSpec } from '../record/units.ts';
+import { IGNORED_FOLDERS } from './submission-files.ts';
 
 /** The class with the slowness of each submission's language, on which its usual number of seeds depends. */
 export function withSlowness(entries: readonly ClassEntry[], codeFolder: string): ClassEntry[] {
@@ -15,16 +17,42 @@ export function withSlowness(entries: readonly ClassEntry[], codeFolder: string)
   });
 }
 
-/** The class with the labs that each student has not begun. */
-export function withStubs(entries: readonly ClassEntry[], codeFolder: string, spec: GradeSpec): ClassEntry[] {
-  const labs =
-    spec.handout === undefined ? labsOfSpec(spec).filter(({ name }) => spec.entries[name] === undefined) : [];
+type StubFacts = Pick<ClassEntry, 'stubs' | 'strayModules'>;
+
+/**
+ * The class with the labs that each student has not begun.
+ *
+ * @param before entries whose results are kept. Their code keeps its facts, too, because another release may have graded it.
+ */
+export function withStubs(
+  entries: readonly ClassEntry[],
+  codeFolder: string,
+  { spec, before = [] }: { spec: GradeSpec; before?: readonly ClassEntry[] },
+): ClassEntry[] {
+  const labs = spec.handout === undefined ? labsOfSpec(spec) : [];
+  const stored = new Map<string, StubFacts>(before.map((entry) => [entry.digest, entry]));
   return entries.map(({ stubs: _, strayModules: __, ...entry }) => {
-    const stubs = labs.filter((lab) => lookAtCode(entry, codeFolder, (code) => code.stubOf?.(lab)));
-    if (stubs.length === 0) return entry;
-    const strayModules = stubs.flatMap((lab) => changedModules(resolve(codeFolder, entry.digest), lab));
-    return { ...entry, stubs: stubs.map(({ name }) => name), ...(strayModules.length > 0 && { strayModules }) };
+    if (entry.digest === '') return entry;
+    const { stubs, strayModules } =
+      stored.get(entry.digest) ?? stubsIn(resolve(codeFolder, entry.digest), labs, spec.entries);
+    return { ...entry, ...(stubs && { stubs }), ...(strayModules && { strayModules }) };
   });
+}
+
+/**
+ * The labs that are still stubs in a folder that was handed in, and the code that these may hide.
+ *
+ * @param configured lab → its module, as the course's config names it.
+ */
+export function stubsIn(folder: string, labs: readonly LabEntry[], configured: GradeSpec['entries']): StubFacts {
+  const stubs = labs.filter(
+    (lab) => configured[lab.name] === undefined && lookInFolder(folder, {}, (code) => code.stubOf?.(lab)),
+  );
+  if (stubs.length === 0) return {};
+  const strayModules = stubs
+    .flatMap((lab) => changedModules(folder, lab))
+    .filter((path) => !path.split('/').some((name) => IGNORED_FOLDERS.has(name)));
+  return { stubs: stubs.map(({ name }) => name), ...(strayModules.length > 0 && { strayModules }) };
 }
 
 /** A warning for each student whose compiled files are graded in place of their sources. */

@@ -21,6 +21,7 @@ import {
 import { Register } from './register.ts';
 
 export interface Adjustments {
+  table: Table;
   rows: AdjustmentRow[];
   /** Lines that say how the file was read. */
   notes: string[];
@@ -79,7 +80,7 @@ export function readAdjustments(file: string, term?: TermRows): Adjustments {
     const name = valueIn(table, row, 'test') || valueIn(table, row, 'part');
     return { ...person, table, source: `${file}:${row.line}`, points, reason, name };
   });
-  return { rows, notes: table.describe([...PERSON_COLUMNS, ...COLUMNS]) };
+  return { table, rows, notes: table.describe([...PERSON_COLUMNS, ...COLUMNS]) };
 }
 
 /** Spreadsheets drop a plus, and write a minus in several ways. Only an empty cell withdraws, because a dash may stand for 0. */

@@ -84,16 +84,18 @@ export function rowsFor(table: Table, people: readonly PersonRow[], term: TermRo
 }
 
 /** @throws LabsError if the rows are for several assignments. Outside a term, nothing says which of them is being graded. */
-export function requireOneAssignment(table: Table): void {
-  if (table.kind !== 'table') return;
-  const nameIn = (row: Row) => valueIn(table, row, 'assignment');
-  const named = table.rows.filter((row) => nameIn(row) !== '');
-  const [first, second] = uniqueBy(named, (row) => lettersOf(nameIn(row)));
+export function requireOneAssignment(...tables: readonly Table[]): void {
+  const named = tables
+    .filter(({ kind }) => kind === 'table')
+    .flatMap((table) => table.rows.map((row) => ({ table, row, name: valueIn(table, row, 'assignment') })))
+    .filter(({ name }) => name !== '');
+  const [first, second] = uniqueBy(named, ({ name }) => lettersOf(name));
   if (first === undefined || second === undefined) return;
-  throw table.wrong(
-    second,
+  const other = first.table === second.table ? `line ${first.row.line}` : `${first.table.file}:${first.row.line}`;
+  throw second.table.wrong(
+    second.row,
     'assignment',
-    `this row is for '${shownLine(nameIn(second))}' and line ${first.line} for '${shownLine(nameIn(first))}', but the run is not an assignment of a term`,
+    `this row is for '${shownLine(second.name)}' and ${other} for '${shownLine(first.name)}', but the run is not an assignment of a term`,
     'keep only the rows of this lab, or list "assignments" in the config and grade with --assignment',
   );
 }

@@ -5,7 +5,8 @@ import { printNotes } from '../../base/print-notes.ts';
 import { realPath } from '../../base/real-path.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
-import { reviewItemOf } from '../../class/grades/review-item.ts';
+import { type HandIn, reviewItemOf } from '../../class/grades/review-item.ts';
+import { stubsIn } from '../../class/intake/class-code.ts';
 import { submissionAt } from '../../class/intake/find-submissions.ts';
 import { readHandout } from '../../class/intake/staff-files.ts';
 import { IGNORED_FOLDERS } from '../../class/intake/submission-files.ts';
@@ -15,10 +16,12 @@ import type { FinishedRun } from '../../execution/run-result.ts';
 import { unbuiltRun } from '../../execution/submission-fault.ts';
 import type { Workspace } from '../../plan/workspace.ts';
 import type { ReportDocument } from '../../report/document.ts';
+import { handoutsBelow } from '../../submission/code-folders.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
+import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
 
 export interface FoundCode {
-  /** Undefined if no code could be taken from the submission. */
+  /** Undefined if the code is in its usual place, or none could be taken from the submission. */
   copy: string | undefined;
   /** The folder that was copied; undefined if the files come from an archive, or had no common folder. */
   folder: string | undefined;
@@ -28,33 +31,50 @@ export interface FoundCode {
   withReview(results: readonly FinishedRun[]): FinishedRun[];
 }
 
+const NO_COPY: Omit<FoundCode, 'withReview'> = {
+  copy: undefined,
+  folder: undefined,
+  withOriginalPaths: (document) => document,
+};
+
 /**
  * A copy of the code that `labs grade` would find in the submission: in a subfolder, in an archive, or in loose Go files.
- * Undefined if the code is in its usual place.
+ * Code in its usual place is not copied.
  */
 export async function findCode({
   config: { entries, limits, handout },
   submission: { folder },
-}: Workspace): Promise<FoundCode | undefined> {
+}: Workspace): Promise<FoundCode> {
   const layout = handout === undefined || realPath(handout.folder) === folder ? undefined : readHandout(handout).layout;
   const has = (file: string) => existsSync(join(folder, file));
   const usual = [...SIGNS.map(([file]) => file), ...Object.values(entries)].filter(has);
+  const labs = handout === undefined ? LAB_ENTRIES : [];
+  const stubsAt = (code: string) => new Map(labs.map((lab) => [lab.name, stubsIn(code, [lab], entries)]));
   // Loose Go files may come with their go.mod.
-  if (layout === undefined && usual.some((file) => file !== 'go.mod')) return undefined;
+  if (layout === undefined && usual.some((file) => file !== 'go.mod')) {
+    const handouts = handoutsBelow(folder).map((path) => relative(folder, path) || '.');
+    return { ...NO_COPY, withReview: reviewBy(handouts.length > 1 ? { handouts } : {}, stubsAt(folder)) };
+  }
   const codeFolder = temporaryFolder('labs-code-');
   const { sandbox } = findIsolation({ limits, isStrict: false }).isolation;
   const taken = await takeFiles(submissionAt(folder), { entries, codeFolder, sandbox, layout }, codeFolder);
-  const withReview: FoundCode['withReview'] = (results) =>
+  if ('digest' in taken) {
+    const copy = join(codeFolder, taken.digest);
+    return { ...foundCode(copy, folder), withReview: reviewBy(taken, stubsAt(copy)) };
+  }
+  printNotes('note', [taken.question]);
+  return { ...NO_COPY, withReview: reviewBy(taken, new Map()) };
+}
+
+function reviewBy(ofUpload: HandIn, byLab: ReadonlyMap<string, HandIn>): FoundCode['withReview'] {
+  return (results) =>
     results.map((result) => {
-      const item = reviewItemOf(taken, [result]);
+      const item = reviewItemOf({ ...ofUpload, ...byLab.get(result.plannedRun.test.entry.name) }, [result]);
       if (item === undefined) return result;
       const { failure } = result.run;
-      const details = failure && 'digest' in taken ? new Set([failure.message, failure.actual]) : [];
+      const details = failure && ofUpload.question === undefined ? new Set([failure.message, failure.actual]) : [];
       return { ...result, run: { ...unbuiltRun([item, ...details].join('\n')), status: 'inconclusive' } };
     });
-  if ('digest' in taken) return { ...foundCode(join(codeFolder, taken.digest), folder), withReview };
-  printNotes('note', [taken.question]);
-  return { copy: undefined, folder: undefined, withOriginalPaths: (document) => document, withReview };
 }
 
 function foundCode(copy: string, submission: string): Omit<FoundCode, 'withReview'> {

@@ -35,7 +35,9 @@ export function jobLog({ document: exact, required }: CiResult, plan: Plan): str
     ...asideLines(isList ? runs.filter(({ whyNoPort }) => whyNoPort) : runs),
     ...untestedGoNote(plan.workspace.submission.goVersion, runsOf(plan)),
   ];
-  const stubs = isList ? [] : stubsOf(plan);
+  // A stub that may hide the solution has no verdicts, and its error says why.
+  const judged = new Set(runs.filter(({ status }) => status !== 'inconclusive').map(({ id }) => id));
+  const stubs = isList ? [] : stubsOf(plan).filter(({ ids }) => ids.some((id) => judged.has(id)));
   const begun = keepTests(document, (id) => !stubs.some(({ ids }) => ids.includes(id)));
   const comparison = [
     ...baseSections(begun).map(({ title, lines }) => [chalk.bold(`${title}:`), ...lines].join('\n  ')),

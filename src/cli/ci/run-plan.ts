@@ -85,7 +85,8 @@ export async function runPlan(plan: Plan, { folder, found, review, current, refe
   });
   const round = openRound(plan, { isolation });
   const documentOf = (results: readonly FinishedRun[], layers?: RunContext['layers']) => {
-    const made = makeDocument(found?.withReview(results) ?? withOneErrorIfEmpty(results, workspace), {
+    const reviewed = found?.withReview(results) ?? results;
+    const made = makeDocument(found?.copy ? reviewed : withOneErrorIfEmpty(reviewed, workspace), {
       ...context,
       ...(layers && { layers }),
     });

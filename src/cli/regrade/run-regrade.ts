@@ -114,7 +114,7 @@ async function regrade(
   printNotes('warning', takePackages(config, folder.codeFolder, { keepsResults: !isWholeRegrade(options) }));
   const judged = withJudgedResults(results.entries, graded.document);
   const entries = withSlowness(judged.map(migratedEntry), folder.codeFolder).flatMap((entry) =>
-    wantedCode.has(entry.digest) ? withStubs([entry], folder.codeFolder, spec) : entry,
+    wantedCode.has(entry.digest) ? withStubs([entry], folder.codeFolder, { spec }) : entry,
   );
   const keyInNewRun = carriedKeys(spec, entries, grades);
   const carried = results.units.flatMap(({ labsVersion = old.spec.labsVersion, ...record }) => {

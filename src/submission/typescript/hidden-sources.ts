@@ -4,7 +4,7 @@ import { firstNames } from '../../base/first-names.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { folderTree } from '../folder-tree.ts';
 import { orNothing } from '../or-nothing.ts';
-import { isStub } from './is-stub.ts';
+import { mayBeSolution } from './is-stub.ts';
 import { usualPlaces } from './locate.ts';
 
 const TOLD_MAX = 3;
@@ -34,7 +34,7 @@ export function changedModules(folder: string, { name, exports }: LabEntry): str
     .files.filter((path) => {
       const way = `/${wayTo(path, folder).toLowerCase()}`;
       if (!places.some((place) => way.endsWith(`/${place}`))) return false;
-      return !isStub(path, name) && exports.every((each) => textOf(path).includes(each));
+      return mayBeSolution(path, name) && exports.every((each) => textOf(path).includes(each));
     })
     .map((path) => wayTo(path, folder))
     .sort();

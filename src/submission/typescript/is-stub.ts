@@ -1,12 +1,43 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { packagePath } from '../../base/package-path.ts';
 import { orNothing } from '../or-nothing.ts';
 
 const STUB_BYTES_MAX = 100_000;
+/** Words that a compiler adds for CommonJS, class fields and the extensions of imports. */
+const OF_COMPILER =
+  'use strict Object defineProperty exports __esModule value true const require void 0 enumerable configurable writable js';
 
 /** Tells whether a lab's module is still as `labs init` wrote it. Comments and formatting do not count. */
 export function isStub(path: string, lab: string): boolean {
-  const stub = packagePath('templates', 'workspace', `${lab}.ts`);
-  const read = (file: string) => readFileSync(file, 'utf8').replaceAll(/\/\/.*|[\s;,'"]/g, '');
-  return existsSync(stub) && statSync(path).size < STUB_BYTES_MAX && orNothing(() => read(path)) === read(stub);
+  const [code, stub] = [path, stubPath(lab)].map((file) => codeIn(file)?.replaceAll(/[\s;,'"]/g, ''));
+  return stub !== undefined && code === stub;
+}
+
+/**
+ * Tells whether a module is more than a lab's stub, or the JavaScript that was compiled from it. That output depends on the
+ * compiler's settings, but it declares the stub's functions and classes, and has no name of its own.
+ */
+export function mayBeSolution(path: string, lab: string): boolean {
+  if (!path.endsWith('js')) return !isStub(path, lab);
+  const [code, stub] = [path, stubPath(lab)].map(codeIn);
+  if (code === undefined || stub === undefined) return true;
+  const known = new Set(wordsIn(`${stub} ${OF_COMPILER}`));
+  const declarations = stub.match(/\b(function|class) \w+/g) ?? [];
+  return wordsIn(code).some((word) => !known.has(word)) || declarations.some((each) => !code.includes(each));
+}
+
+function stubPath(lab: string): string {
+  return packagePath('templates', 'workspace', `${lab}.ts`);
+}
+
+/** A file without its line comments; undefined if it cannot be read, or is too large for a stub. */
+function codeIn(path: string): string | undefined {
+  return orNothing(() =>
+    statSync(path).size < STUB_BYTES_MAX ? readFileSync(path, 'utf8').replaceAll(/\/\/.*/g, '') : undefined,
+  );
+}
+
+/** In CommonJS, the compiler calls an imported module `raft_1` or `raft_ts_1`. */
+function wordsIn(code: string): string[] {
+  return (code.match(/\w+/g) ?? []).map((word) => word.replace(/(_[jt]s)?_1$/, ''));
 }

@@ -7,7 +7,7 @@ import { fileAt } from '../file-at.ts';
 import { chooseProgram } from '../glomers/choose-program.ts';
 import { findPrograms } from '../glomers/find-programs.ts';
 import { LAB_ENTRIES } from '../lab-entries.ts';
-import { isStub } from './is-stub.ts';
+import { mayBeSolution } from './is-stub.ts';
 
 const IN_GO = 'For Go, run labs in your copy of the course’s handout, or name that with --submission DIR';
 
@@ -54,7 +54,7 @@ export function conventionalModule(folder: string, name: string): string | undef
   let stub: string | undefined;
   for (const place of usualPlaces(name)) {
     const path = fileAt(join(resolve(folder), place));
-    if (path !== undefined && !isStub(path, name)) return path;
+    if (path !== undefined && mayBeSolution(path, name)) return path;
     stub ??= path;
   }
   return stub;

@@ -1,11 +1,14 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import ts from 'typescript';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { classCsv } from '../../../src/class/grades/class-csv.ts';
-import { withStubs } from '../../../src/class/intake/class-code.ts';
+import { stubsIn, withStubs } from '../../../src/class/intake/class-code.ts';
+import { findCode } from '../../../src/cli/ci/find-code.ts';
 import { RAFT_ENTRY } from '../../../src/labs/raft/entry.ts';
 import { openWorkspace } from '../../../src/plan/workspace.ts';
+import { LAB_ENTRIES } from '../../../src/submission/lab-entries.ts';
 import { buildSubmission } from '../../../src/submission/typescript/build.ts';
 import { hiddenSourceNotes } from '../../../src/submission/typescript/hidden-sources.ts';
 import { folderWith } from '../../cli/labs.ts';
@@ -15,6 +18,7 @@ import { classOf, SPEC } from '../class/grades/small-class.ts';
 const STUB = readFileSync(packagePath('templates', 'workspace', 'raft.ts'), 'utf8');
 const SOLUTION = "export const makeRaft = () => 'the solution';";
 const from = (path) => ({ 'raft.ts': `export { makeRaft } from '${path}';` });
+const handoutIn = (top) => ({ [`${top}/src/go.mod`]: 'module 6.824', [`${top}/src/raft/raft.go`]: 'package raft' });
 const workspace = (manifest, dependencies = {}) => ({
   'package.json': JSON.stringify({ workspaces: ['packages/*'], dependencies }),
   'packages/core/package.json': JSON.stringify({ name: '@me/core', version: '1.0.0', ...manifest }),
@@ -22,7 +26,7 @@ const workspace = (manifest, dependencies = {}) => ({
 });
 
 /** Builds as in a run folder whose course offers ms 2.1.2. */
-function graded(files) {
+function graded(files, entry = RAFT_ENTRY) {
   const packages = writeFiles(folderWith({}), {
     'node_modules/ms/package.json': '{ "name": "ms", "version": "2.1.2" }',
     'node_modules/ms/index.js': '',
@@ -30,7 +34,7 @@ function graded(files) {
   const folder = writeFiles(join(packages, 'code'), files);
   return buildSubmission({
     folder,
-    entry: RAFT_ENTRY,
+    entry,
     entries: {},
     isHandedIn: true,
     substitutes: [],
@@ -98,8 +102,73 @@ test.each([
 ])('a stub with other files gets a review only if one may be the solution (%#)', (files, score, problem) => {
   const code = folderWith({});
   writeFiles(join(code, 'code of ann'), { 'raft.ts': STUB, ...files });
-  const document = classOf(withStubs([{ id: 'ann', digest: 'code of ann', fate: () => 'failed' }], code, SPEC));
+  const document = classOf(
+    withStubs([{ id: 'ann', digest: 'code of ann', fate: () => 'failed' }], code, { spec: SPEC }),
+  );
   expect([document.submissions[0].score, classCsv(document)]).toEqual([score, expect.stringContaining(problem)]);
+});
+
+test.each([
+  [{ 'raft.ts': STUB, 'mine/raft.ts': SOLUTION }, 'inconclusive'],
+  [{ 'lab/raft.ts': STUB, 'lab/mine/raft.ts': SOLUTION }, 'inconclusive'],
+  [{ ...handoutIn('.'), ...handoutIn('mine') }, 'inconclusive'],
+  [handoutIn('.'), 'failed'],
+  [{ 'raft.ts': STUB, '.labs/raft.ts': SOLUTION }, 'failed'],
+  [{ 'raft.ts': SOLUTION, 'mine/raft.ts': SOLUTION }, 'failed'],
+])('an autograder gives no verdict if other code may hide the solution (%#)', async (files, status) => {
+  const found = await findCode(openWorkspace({ cwd: folderWith({}), submission: folderWith(files), findCode: true }));
+  const [{ run }] = found.withReview([{ plannedRun: { test: { entry: RAFT_ENTRY } }, run: { status: 'failed' } }]);
+  expect(run.status).toBe(status);
+});
+
+test.each([
+  ['mine/raft.ts', { stubs: ['raft'], strayModules: ['mine/raft.ts'] }],
+  ['src/raft.ts', {}],
+])('a stub beside %s keeps its stored facts until the code changes', (path, today) => {
+  const code = folderWith({ 'same/raft.ts': STUB, [`same/${path}`]: SOLUTION });
+  const ann = { id: 'ann', digest: 'same' };
+  const after = (digest) => withStubs([ann], code, { spec: SPEC, before: [{ ...ann, digest, stubs: ['raft'] }] });
+  expect(after('same')).toEqual([{ ...ann, stubs: ['raft'] }]);
+  expect(after('other')).toEqual([{ ...ann, ...today }]);
+});
+
+const stubPath = ({ name }) => packagePath('templates', 'workspace', `${name}.ts`);
+
+test.each(LAB_ENTRIES.filter((lab) => existsSync(stubPath(lab))))(
+  'the compiled stub of $name is no solution',
+  (lab) => {
+    const { name } = lab;
+    const stub = readFileSync(stubPath(lab), 'utf8');
+    for (const compilerOptions of [
+      { module: 'esnext', target: 'es2023' },
+      { module: 'commonjs', target: 'es2020' },
+    ]) {
+      const compiled = ts.transpileModule(stub, { compilerOptions }).outputText;
+      const folder = folderWith({
+        [`${name}.ts`]: stub,
+        [`${name}.js`]: compiled,
+        [`dist/${name}.js`]: compiled,
+        [`begun/${name}.js`]: `${compiled} let votedFor;`,
+        [`wrapper/${name}.js`]: `export { ${lab.exports} } from '../../${name}.js';`,
+      });
+      expect(stubsIn(folder, [lab], {})).toEqual({
+        stubs: [name],
+        strayModules: [`begun/${name}.js`, `wrapper/${name}.js`],
+      });
+    }
+  },
+);
+
+test.each(['./mine.js', './mine.js?query'])('a wrong path into the SDK in %s is the student’s error', async (path) => {
+  const code = `import ${JSON.stringify(packagePath('src', 'sdk', 'nope.ts'))}; ${SOLUTION}`;
+  await expect(graded({ ...from(path), [path.replace('?query', '')]: code })).rejects.toThrow(
+    /Could not resolve.*nope/,
+  );
+});
+
+test('a file of the SDK that our glue lacks is the installation’s fault', async () => {
+  const entry = { ...RAFT_ENTRY, programs: { raft: { module: 'nope', factory: 'nope' } } };
+  await expect(graded({ 'raft.ts': SOLUTION }, entry)).rejects.toThrow('nope.ts is missing');
 });
 
 test('an autograder finds a module where the student’s config says', async () => {

@@ -10,7 +10,7 @@ import { withJudgedResults } from '../../../../src/class/grades/judged-results.t
 import { openReviews } from '../../../../src/class/grades/open-reviews.ts';
 import { classPages } from '../../../../src/class/pages/class-pages.ts';
 import { joinAdjustments, readAdjustments, withAdjustments } from '../../../../src/class/people/adjustments.ts';
-import { folderWith } from '../../../cli/labs.ts';
+import { folderWith, labs } from '../../../cli/labs.ts';
 import { writeFiles } from '../../../hand-ins.ts';
 import { classOf, SPEC } from '../grades/small-class.ts';
 
@@ -89,6 +89,21 @@ it.each([
 ])('%j is refused', (content, message) => {
   expect(() => withTable(content)).toThrow(message);
 });
+
+it.each(['--adjustments', '--extensions'])(
+  'a second table with %s for another assignment is refused',
+  async (option) => {
+    const cwd = folderWith({
+      '1.csv':
+        option === '--extensions'
+          ? 'id,assignment,days\nred,lab1,2'
+          : 'id,assignment,test,points,reason\nred,lab1,,-2,x',
+      '2.csv': 'id,assignment,test,points,reason\nred,lab2,all,9,x',
+    });
+    const { stderr, exitCode } = await labs(['grade', 'class', option, '1.csv', '--adjustments', '2.csv'], { cwd });
+    expect([exitCode, stderr]).toEqual([2, expect.stringContaining("this row is for 'lab2' and 1.csv:2 for 'lab1'")]);
+  },
+);
 
 it.each([
   ['', ['red,,-1,x', 'ann,,1,y'], []],
