@@ -31,7 +31,7 @@ export function requireRoom(folder: string): void {
 /**
  * Copies a finished workspace into its folder. A README there stays, and a `.gitignore` gets our lines.
  *
- * @returns a sentence for each of these two files that was there, and for a workflow outside of the folder.
+ * @returns sentences for each of these two files that was there, and for a workflow outside of the folder.
  * @throws LabsError if any other file would be overwritten. Nothing has changed then.
  */
 export function placeWorkspace(draft: string, folder: string): string[] {
@@ -55,13 +55,16 @@ export function placeWorkspace(draft: string, folder: string): string[] {
 }
 
 function moveWorkflowToTop(draft: string, folder: string): string[] {
-  const { top, name, text } = workflowFor(folder);
+  const { top, name, check, text } = workflowFor(folder);
   if (top === '') return [];
   const path = join(realPath(folder), name);
   makeFolder(dirname(path), 'the workflow needs this folder');
   if (!existsSync(path)) writeFileSync(path, text, { flag: 'wx' });
   rmSync(join(draft, '.github'), { recursive: true });
-  return [`The workflow is ${shownPath(path)}, because GitHub looks only at the top of a repository.`];
+  return [
+    `The workflow is ${shownPath(path)}, because GitHub looks only at the top of a repository.`,
+    `Its status check is called ${check}.`,
+  ];
 }
 
 function inTheWay(message: string): LabsError {

@@ -12,6 +12,8 @@ export interface Workflow {
   top: string;
   /** The workflow's file, from the folder of the code. */
   name: string;
+  /** The name of its status check on GitHub. */
+  check: string;
   text: string;
 }
 
@@ -23,7 +25,7 @@ export interface Workflow {
 export function workflowFor(folder: string): Workflow {
   const template = readFileSync(packagePath('templates', 'workspace', WORKFLOW), 'utf8');
   const [code, repository] = [realPath(folder), topOf(folder)];
-  if (code === repository) return { top: '', name: WORKFLOW, text: template };
+  if (code === repository) return { top: '', name: WORKFLOW, check: 'labs', text: template };
   const [top, way] = [relative(code, repository).replaceAll(sep, '/'), relative(repository, code).replaceAll(sep, '/')];
   if (way.includes('${{')) {
     throw new LabsError('bad-option', `a workflow cannot name the folder ${way}`, {
@@ -43,7 +45,12 @@ export function workflowFor(folder: string): Workflow {
     const id = count === 1 ? 'labs' : `labs-${count}`;
     const name = `${top}/${WORKFLOW.replace('labs', id)}`;
     if (!existsSync(join(code, name)) || readFileSync(join(code, name), 'utf8').includes(input))
-      return { top, name, text: text.replace(/^name: labs/m, `name: ${id}`).replace(/^ {2}labs:/m, `  ${id}:`) };
+      return {
+        top,
+        name,
+        check: id,
+        text: text.replace(/^name: labs/m, `name: ${id}`).replace(/^ {2}labs:/m, `  ${id}:`),
+      };
   }
 }
 

@@ -33,6 +33,7 @@ export function writeWorkflow(folder: string, course: string | undefined): strin
   for (const { path, content } of added) writeFileSync(path, content(), { flag: 'wx' });
   const names = added.map(({ name }) => name);
   const lines = files.map((file) => (added.includes(file) ? `Wrote ${file.path}` : `Kept the existing ${file.path}`));
+  if (names.includes(workflow.name)) lines.push('', `The workflow’s status check is called ${workflow.check}.`);
   if (names.includes(CONFIG_NAME))
     lines.push('', `The config requires ${config.ci.parts.join(', ')}. Keep only finished parts under "ci".`);
   // A handout's .gitignore may hide folders with a dot in their name.

@@ -53,8 +53,10 @@ it.each([
 it('each workspace in a subfolder gets its own workflow at the top, unless git ignores it', () => {
   const top = commit(folderWith({ '.gitignore': 'scratch/' }));
   const odd = "course/it's #$& labs";
-  for (const name of [odd, 'second', 'scratch'])
-    placeWorkspace(folderWith({ '.github/workflows/labs.yml': '' }), join(top, name));
+  const told = [odd, 'second', 'scratch'].map((name) =>
+    placeWorkspace(folderWith({ '.github/workflows/labs.yml': '' }), join(top, name)),
+  );
+  expect(told[1]).toContain('Its status check is called labs-2.');
   expect(git(top, 'ls-files', '--others').split('\n')).toEqual([
     '.github/workflows/labs-2.yml',
     '.github/workflows/labs.yml',
