@@ -73,7 +73,8 @@ function reviewBy(ofUpload: HandIn, byLab: ReadonlyMap<string, HandIn>): FoundCo
       if (item === undefined) return result;
       const { failure } = result.run;
       const details = failure && ofUpload.question === undefined ? new Set([failure.message, failure.actual]) : [];
-      return { ...result, run: { ...unbuiltRun([item, ...details].join('\n')), status: 'inconclusive' } };
+      const hint = 'correct this and submit again, or ask the staff for a review';
+      return { ...result, run: { ...unbuiltRun([item, ...details].join('\n'), { hint }), status: 'inconclusive' } };
     });
 }
 
