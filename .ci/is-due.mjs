@@ -62,6 +62,7 @@ export function isDue(job, row, { tools, release, sample, isNamed, changesSince 
 
   const sweep = sweepOf(job.name);
   if (sweep && hasChanged([...sweep.about, posix.dirname(job.name)])) return true;
+  if (sweep?.triesOtherGo && release && !row.release) return true;
   if (sweep && !sample.includes(job.name) && !row.lastFailure) return false;
 
   if (!release || isInGate(job)) return changes.length > 0;

@@ -5,6 +5,7 @@ import { isBelow } from './jobs.mjs';
  * @typedef {object} Sweep
  * @property {string[]} jobs test files, or folders of them.
  * @property {string[]} about the folders and files whose changes the sweep has to try.
+ * @property {boolean} [triesOtherGo] true if it does more for a release, so that only a release's pass counts for one.
  */
 
 /** @type {(...names: string[]) => string[]} */
@@ -43,12 +44,26 @@ export const SWEEPS = [
     about: [...EXPLANATIONS, 'src/execution/holds', 'src/sdk/go/prepare', 'scripts/try-rules.mjs'],
   },
   {
+    // Explanations of kinds of failures that the corpus lacks.
+    jobs: long(
+      'failures/go-stalls',
+      'failures/half-written',
+      'failures/last-moments',
+      'failures/layers',
+      'failures/links',
+      'failures/real-stacks',
+      'failures/repeats',
+      'failures/trail',
+    ),
+    about: [...EXPLANATIONS, 'src/execution', 'src/round', 'src/report', 'src/cli/explain', 'src/sdk/go'],
+  },
+  {
     jobs: long('class/grade-agrees/'),
     about: [...LAB_TESTS, 'src/harness', 'src/class/executors', 'src/sandbox', 'tests/fixtures/digests'],
   },
   {
-    jobs: long('labs/styles/', 'labs/traits', 'labs/student-bugs', 'labs/public-habits'),
-    about: [...LAB_TESTS, 'src/sdk/go', ...GO_SOLUTIONS, 'reference/planted-bugs/student'],
+    jobs: long('labs/styles/', 'labs/traits', 'labs/student-bugs', 'labs/public-habits', 'labs/go-planted-bugs'),
+    about: [...LAB_TESTS, 'src/sdk/go', ...GO_SOLUTIONS, 'reference/planted-bugs'],
   },
   {
     jobs: long(
@@ -67,7 +82,13 @@ export const SWEEPS = [
     ],
   },
   {
-    jobs: long('lectures/lectures', 'compare/random-faults', 'compare/planted-system-bugs', 'compare/trials'),
+    jobs: long(
+      'lectures/lectures',
+      'compare/random-faults',
+      'compare/planted-system-bugs',
+      'compare/trials',
+      'compare/figures',
+    ),
     about: [
       'src/lectures',
       'src/compare',
@@ -81,6 +102,12 @@ export const SWEEPS = [
     jobs: long(
       'sdk/conformance',
       'sdk/race-suite',
+      'sdk/as-at-home',
+      'sdk/randomness',
+      'sdk/scheduling',
+      'harness/collector',
+      'execution/mapreduce-machine',
+      'submission/shorten-jumps',
       'cli/drawn-commands',
       'release/go-versions',
       'release/native-traces',
@@ -88,8 +115,18 @@ export const SWEEPS = [
     about: [...GO_RUNTIME, 'src/execution/go-test', 'src/cli/go', 'tests/go', '.ci/install'],
   },
   {
-    jobs: long('release/edits-oldest-go', 'release/edits-oldest-native-go', 'submission/damaged-handouts'),
-    about: ['src/submission', 'src/config/handout'],
+    jobs: long('sdk/library', 'sdk/races', 'submission/edits/newest-go', 'submission/edits/loop-variables'),
+    about: [...GO_RUNTIME, 'src/submission', 'tests/go', '.ci/install'],
+    triesOtherGo: true,
+  },
+  {
+    jobs: long(
+      'release/edits-oldest-go',
+      'release/edits-oldest-native-go',
+      'submission/damaged-handouts',
+      'submission/edits/saves',
+    ),
+    about: ['src/submission', 'src/config/handout', 'src/round', 'tests/long/submission'],
   },
   {
     jobs: long('release/class-of-150', 'release/handout-class-of-10'),

@@ -18,6 +18,7 @@ test.each([
   ['a sweep’s subject has changed', true, SWEEP, ['src/failures/a.ts'], {}, {}],
   ['a sweep’s suite has changed', true, SWEEP, ['tests/long/failures/corpus/suite.ts'], {}, {}],
   ['a sweep’s subject has not changed', false, SWEEP, ['src/class/a.ts'], {}, RELEASE],
+  ['a sweep has not tried the other versions of Go', true, 'tests/long/sdk/library.test.ts', [], {}, RELEASE],
   ['it is the turn of a sweep’s file', true, SWEEP, ['src/class/a.ts'], {}, { sample: [SWEEP] }],
   ['a sweep’s file has ever failed', true, SWEEP, ['src/class/a.ts'], { lastFailure: 'abc' }, {}],
 
