@@ -9,7 +9,7 @@ import { folderWith } from '../cli/labs.ts';
 import { type Claim, claimsOn } from './read-screen.ts';
 
 async function outputOf(cwd: string, words: string[]): Promise<string> {
-  const args = ['test', ...words, '--seeds', '1', '--jobs', '1', '--no-race'];
+  const args = ['test', ...words, '--seeds', '1', '--jobs', '1'];
   const other = process.env.LABS_AUDITED;
   return (
     other

@@ -145,13 +145,7 @@ export function executionAt(trace: Trace, frame: SourcePlace, event: number, nod
   const stmt = stmtAt(trace, frame);
   const execution =
     stmt?.line === frame.line || stmt?.kind !== 'defer' ? stmt && lastExecution(trace, stmt, event, node) : undefined;
-  const found = execution && execution.position >= 0 ? execution : undefined;
-  const step = trace.run.step(event);
-  if (execution === undefined || step?.goroutines === undefined || found?.step === step) return found;
-  // Go may check an index before the line is recorded. An execution in an earlier step would have other values.
-  const { func, at } = execution.stmt;
-  const before = trace.executionsIn(step).findLast((each) => each.stmt.func === func && each.stmt.kind !== 'defer');
-  return before && before.stmt.at < at ? { step, position: before.position + 0.5, stmt: execution.stmt } : found;
+  return execution && execution.position >= 0 ? execution : undefined;
 }
 
 /** On the node of an event, or else on any: the test may notice later that a process is stuck or gone. */
