@@ -19,6 +19,9 @@ import type { Project } from './project.ts';
 import { isCurrent, plannedRunOf, type Row, type Slot } from './result-grid.ts';
 import type { Tester } from './tester.ts';
 
+/** The room beside the sidebar on a laptop. */
+const CODE_COLUMNS = 88;
+
 /** The notes and the causes of some tests, as `labs test` would report them. They stay after a save, until there are newer ones. */
 export function studentCauses(
   rows: readonly Row[],
@@ -102,7 +105,7 @@ function viewOf(cause: Cause, editor: string): CauseView {
     label: labelOf(cause),
     sentence: sentenceAt(place, sentenceOf(cause)),
     place: place && `${basename(place.file)}:${place.line}`,
-    code: codeText(cause.failure),
+    code: codeText(cause.failure, CODE_COLUMNS),
     lines: excerptsIn(cause.failure).map(({ file, line }) => ({
       place: `${basename(file)}:${line}`,
       link: `${editorLink(editor, resolve(file))}:${line}`,
