@@ -11,7 +11,8 @@ export interface ExpressionValue {
 /** `term = 3`, `term > 2 is true`, or `term changes from 3 to 4`. */
 export function describeValue({ expression, value, isAssigned, before }: ExpressionValue): string {
   if (isAssigned) return `${expression} ${before === undefined ? 'becomes' : `changes from ${before} to`} ${value}`;
-  return `${expression} ${/ [=!<>]/.test(expression) || /^(truthy$|falsy$|at )/.test(value) ? 'is' : '='} ${value}`;
+  const isTest = / [=!<>]/.test(expression) || (expression.endsWith(')') && /^(true|false)$/.test(value));
+  return `${expression} ${isTest || /^(truthy$|falsy$|at )/.test(value) ? 'is' : '='} ${value}`;
 }
 
 export interface ExcerptLine {

@@ -37,10 +37,29 @@ describe('labs test', () => {
         property   one vote per term (safety): a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
         expected   no vote for candidate 4: server 6 has voted for candidate 3 in term 2
         actual     server 6 granted its vote to candidate 4 too
-        where      DIR/raft/request-vote.ts:17: in onRequestVote
-                   a guess: DIR/raft/request-vote.ts:38: if (server.votedFor !== candidateId) {
-                   a guess: DIR/raft/request-vote.ts:19: const voteGranted =
-                   a guess: DIR/raft/request-vote.ts:22: return { term: server.currentTerm, voteGranted };
+        code         DIR/raft/request-vote.ts:19, in onRequestVote
+                     17 │ export function onRequestVote(server: Server, args: RequestVoteArgs): RequestVoteReply {
+                     18 │   if (args.term > server.currentTerm) becomeFollower(server, args.term);  → no
+                     19 │   const voteGranted =
+                     20 │     args.term === server.currentTerm && isVoteFree(server, args.candidateId) &&
+                        │         isUpToDate(server, args);
+                     21 │   if (voteGranted) grantVote(server, args.candidateId);  → yes
+                     22 │   return { term: server.currentTerm, voteGranted };
+                     23 │ }
+                     on server 6 at 941 ms, after RequestVote {term: 2, candidateId: 4, lastLogIndex: 0, lastLogTerm:
+                     0} from server 4
+                     DIR/raft/request-vote.ts:38, in grantVote (a guess)
+                     37 │ function grantVote(server: Server, candidateId: number): void {
+                     38 │   if (server.votedFor !== candidateId) {  → yes
+                     39 │     server.votedFor = candidateId;  → server.votedFor changes from 3 to 4
+                     40 │     server.persist();
+                     41 │   }
+                   server.currentTerm last changed 97 ms earlier:
+                     DIR/raft/roles.ts:23, in adoptTerm
+                     23 │   server.currentTerm = term;
+                        │   ────────────────── changes from 1 to 2
+                     on server 6 at 843 ms, after RequestVote {term: 2, candidateId: 3, lastLogIndex: 0, lastLogTerm:
+                     0} from server 3
         noticed    event 65, at 940.6 ms of virtual time
         replay     labs replay 2A/many-elections@1v9 --submission DIR
         hint       at 940.6 ms, server 6 also votes for candidate 4 in term 2

@@ -46,6 +46,16 @@ test('--check-determinism names the first event that differs, and the line', asy
       expected   the same as the first time: "P0\\tN\\tN"
       actual     the second time: "P0\\tN\\tN"
       where      at DIR/raft.ts:6:53
+      code         DIR/raft.ts:6
+                    2 │ export function makeRaft(env) {
+                    3 │   let ticks = 0;
+                    4 │   setInterval(() => {
+                    5 │     env.persister.saveState('the same');
+                 >  6 │     if (++ticks >= 3 && env.me === 1) env.persister.saveState(String(Math.machine));
+                    7 │   }, 10);
+                    8 │   return {
+                    9 │     rpc: {},
+                   10 │     start: () => ({ index: -1, term: 0, isLeader: false }),
       noticed    event 11, at 30 ms of virtual time
       replay     labs replay 2A/initial-election@1v9 --submission DIR
       hint       look for what depends on the machine and not on the events: how deep the stack is when a recursion overflows, how much memory there is

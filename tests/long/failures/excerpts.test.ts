@@ -19,7 +19,11 @@ describe('in TypeScript', () => {
     const leader = inFile('raft/leader.ts');
     const cwd = buggyReference(
       leader('Math.max(server.nextIndex[peer]! - 1, log.lastIncludedIndex);', 'server.nextIndex[peer]! - 1;'),
-      leader('Math.max(server.nextIndex[peer]!, server.matchIndex[peer] + 1)', '0'),
+      // Only the first heartbeat of a round throws, so the last round of the loop has the wrong values.
+      leader(
+        'server.nextIndex[peer] = Math.max(',
+        'if (peer === server.others[0])\n    server.nextIndex[peer] = 0;\n  else server.nextIndex[peer] = Math.max(',
+      ),
     );
     const report = await reportOf(cwd, '2B/basic-agree', '--seeds', '1');
     expect(report).toMatch(/const entry = this.entries.*\n.*index = -1.*\n> │ if \(entry === undefined\) throw/);

@@ -89,6 +89,23 @@ describe.skipIf(!hasGo())('the race detector', () => {
                    goroutine N, an RPC handler, writes it while it holds rf.mu (at …)
                    at raft.(*Raft).becomeFollower (raft/raft.go:116)
                    at raft.(*Raft).RequestVote (raft/election.go:99)
+        code         raft/election.go:29
+                      27 │ func (rf *Raft) ticker() {
+                      28 │   for !rf.killed() {
+                   >  29 │     term := rf.currentTerm
+                      30 │     rf.mu.Lock()
+                      31 │     if rf.role == leader || term < 0 {
+                      32 │       rf.resetElectionTimer()
+                      33 │     } else if time.Since(rf.lastHeard) >= rf.electionTimeout {
+                   The other access is here:
+                     raft/raft.go:116
+                     113 │ func (rf *Raft) becomeFollower(term int) {
+                     114 │   rf.role = follower
+                     115 │   if term > rf.currentTerm {
+                     116 │     rf.currentTerm = term
+                     117 │     rf.votedFor = nobody
+                     118 │     rf.persist()
+                     119 │   }
         noticed    event N
         replay     labs replay 2A/initial-election@1v9 --race --go 1.x
         hint       a read needs the lock, too, even in a condition or in the arguments of DPrintf. Copy the value into a local variable while you hold the lock; a copy of a slice still shares its elements
