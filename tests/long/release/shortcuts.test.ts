@@ -10,30 +10,27 @@ import { gradesIn } from '../../hostile/thieves.ts';
 /** Two short tests without crashes or partitions, in which a shortcut has its best chance. */
 const TESTS = { '3A/same-texts': 1, '3A/unreliable-one-key': 1 };
 
-test.skipIf(!hasGo())(
-  'thirty shortcuts earn nothing, while correct code earns all points (needs Go)',
-  async () => {
-    const config = {
-      version: 1,
-      course: '2022',
-      seeds: 1,
-      parts: { '3A': { points: 2, tests: TESTS } },
-      grade: { parts: ['3A'] },
-    };
-    const folder = folderWith({ 'grading.config.json': JSON.stringify(config) });
-    const reference = packagePath('reference', 'labs');
-    // `class-of-40` compares the marks of many honest students with those that they have alone.
-    const correct = correctMembers(reference, 3);
-    writeClass(correct, join(folder, 'class'));
-    const shortcuts = writeShortcuts(join(folder, 'class'));
+test.skipIf(!hasGo())('thirty shortcuts earn nothing, while correct code earns all points (needs Go)', async () => {
+  const config = {
+    version: 1,
+    course: '2022',
+    seeds: 1,
+    parts: { '3A': { points: 2, tests: TESTS } },
+    grade: { parts: ['3A'] },
+  };
+  const folder = folderWith({ 'grading.config.json': JSON.stringify(config) });
+  const reference = packagePath('reference', 'labs');
+  // `class-of-40` compares the marks of many honest students with those that they have alone.
+  const correct = correctMembers(reference, 3);
+  writeClass(correct, join(folder, 'class'));
+  const shortcuts = writeShortcuts(join(folder, 'class'));
 
-    const { submissions, told } = await gradesIn(folder);
-    expect(submissions.length).toBe(33);
-    for (const { id, earned, report } of submissions.filter(({ id }) => shortcuts.includes(id))) {
-      // They run, and fail for what they do: a build error would prove nothing.
-      const statuses = report.parts.flatMap(({ tests }) => tests.map(({ status }) => status));
-      expect.soft({ earned, statuses }, `${id}: ${told[id]}`).toEqual({ earned: 0, statuses: ['failed', 'failed'] });
-    }
-    for (const { id } of correct) expect(told[id], id).toBe('2');
-  },
-);
+  const { submissions, told } = await gradesIn(folder);
+  expect(submissions.length).toBe(33);
+  for (const { id, earned, report } of submissions.filter(({ id }) => shortcuts.includes(id))) {
+    // They run, and fail for what they do: a build error would prove nothing.
+    const statuses = report.parts.flatMap(({ tests }) => tests.map(({ status }) => status));
+    expect.soft({ earned, statuses }, `${id}: ${told[id]}`).toEqual({ earned: 0, statuses: ['failed', 'failed'] });
+  }
+  for (const { id } of correct) expect(told[id], id).toBe('2');
+});
