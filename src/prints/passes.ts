@@ -76,8 +76,7 @@ export function sharedValues(passes: readonly Pass[], outcome: boolean | undefin
   const [first = [], ...others] = passes
     .map(readPass)
     .filter(({ holds }) => (holds ?? outcome) === (outcome ?? holds))
-    // One operand that has decided tells the most. Several of them only repeat the line.
-    .map(({ operands, values }) => (operands.length > 1 ? [...values, ...operands] : [...operands, ...values]));
+    .map(({ operands, values }) => [...operands, ...values]);
   return first.filter(({ expression, value }) =>
     others.every((values) => values.some((each) => each.expression === expression && each.value === value)),
   );
