@@ -109,12 +109,15 @@ export class Admin {
   async #rebalanced(groups: Groups): Promise<Config> {
     const config = await this.clerk.query(-1);
     expectGroups(config, groups);
-    this.#add(config);
+    this.#add(
+      config,
+      `after one join or leave, the configuration number went from ${this.latest.num} to ${config.num}`,
+    );
     return config;
   }
 
-  #add(config: Config): void {
-    expectRebalanced(this.latest, config);
+  #add(config: Config, wrongNumber?: string): void {
+    expectRebalanced(this.latest, config, wrongNumber);
     this.#checkMoves?.(() => expectLeastMoves(this.latest, config));
     this.history.push(config);
   }

@@ -28,12 +28,13 @@ export function expectGroups(config: Config, groups: Groups): void {
 /**
  * Checks a configuration that a join or leave made from the one before.
  *
+ * @param wrongNumber the message if its number is not the next one. The default fits a query by number.
  * @throws PropertyViolated when it is not balanced.
  */
-export function expectRebalanced(before: Config, after: Config): void {
+export function expectRebalanced(before: Config, after: Config, wrongNumber?: string): void {
   if (after.num !== before.num + 1) {
     throw new PropertyViolated(exactlyOnce, {
-      message: `a query for the configuration after number ${before.num} returned number ${after.num}`,
+      message: wrongNumber ?? `a query for the configuration after number ${before.num} returned number ${after.num}`,
       expected: `configuration ${before.num + 1}`,
       actual: configText(after),
       subject: after.num,

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { Admin } from '../../../src/labs/shardctrler/admin.ts';
 import { expectGroups, expectLeastMoves, expectRebalanced } from '../../../src/labs/shardctrler/config-checks.ts';
 import { leastMoves, movedShards, parseConfig, shardsPerGroup } from '../../../src/labs/shardctrler/config-rules.ts';
 import { type Config, SHARDS } from '../../../src/sdk/shardctrler.ts';
@@ -126,4 +127,13 @@ test('what is no configuration is recognised', () => {
   for (const value of [...wrong, { ...right, groups: { 1: 'x' } }]) {
     expect(parseConfig(JSON.stringify(value))).toBeUndefined();
   }
+});
+
+test('a number that jumps after a join is not reported as a query by number', async () => {
+  const after = config(3, [1], Array(10).fill(1));
+  const admin = new Admin({ join: async () => {}, query: async () => after });
+  admin.history.push(config(0, [], Array(10).fill(0)));
+  await expect(admin.join(after.groups)).rejects.toThrow(
+    'after one join or leave, the configuration number went from 0 to 3',
+  );
 });
