@@ -1,6 +1,7 @@
 import { groupBy } from '../../base/group-by.ts';
 import { showNumber, showTimes } from '../../base/show-number.ts';
 import { MARK } from '../../harness/nodes/variables/line-log.ts';
+import { UNREAD } from '../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { hasAllStatements, hasVariables } from '../record/completeness.ts';
 import { nameOf } from '../record/describe-step.ts';
@@ -71,7 +72,9 @@ function startsNoElection({ run, calls, since }: Group, node: number): Wait {
   const lastElection = raftCalls(run).findLast(({ kind, from }) => kind === 'vote' && from === node)?.sent ?? 0;
   const lastBoot = run.record.steps.findLast((step) => step.node === node && step.told === 'boot')?.event ?? 0;
   const led = run.changesOf(node).findLast(({ at, role }) => role?.isLeader && at > Math.max(lastElection, lastBoot));
-  const resets = (event: number) => mayReset(run, event) && (led === undefined || usesClock(run, event));
+  // A run that was recorded without statements is judged by its RPCs alone.
+  const resets = (event: number) =>
+    (run.record.code === undefined || hasSignOfReset(run, event)) && (led === undefined || usesClock(run, event));
   if (isOverdue && first?.replied !== undefined && heard.length >= TIMES_MIN && resets(first.replied)) {
     const denied =
       first.kind === 'vote' ? `denies ${run.name(first.from)} its vote` : `rejects ${first.name} from a stale leader`;
@@ -100,15 +103,20 @@ function usesClock(run: RecordedRun, event: number): boolean {
   return step !== undefined && run instanceof SlicedRun && run.sources.trace.code.hasEffect(step, 'clock');
 }
 
-/** False if a step has changed no variable and no timer, and has woken no other goroutine that could. */
+/** False only if the record has the whole step, and that shows no sign of a reset. */
 function mayReset(run: RecordedRun, event: number): boolean {
   const step = run.step(event);
   if (step === undefined || !hasVariables(run, step.node, event) || !hasAllStatements(run, step)) return true;
-  const { ran = -1, changes = [] } = step;
-  const path = run.record.code?.paths[ran];
-  if (path === undefined) return true;
+  return run.record.code?.paths[step.ran ?? -1] === undefined || hasSignOfReset(run, event);
+}
+
+/** True if a step was seen to change a variable, to set a timer, or to wake another goroutine that could. */
+function hasSignOfReset(run: RecordedRun, event: number): boolean {
+  const { ran = -1, changes = [] } = run.step(event) ?? {};
+  const path = run.record.code?.paths[ran] ?? '';
   const hasWoken = path.trim().split(' ').slice(1, -1).includes(String(MARK.switch));
-  return hasWoken || changes.length > 0 || run.record.steps.some(({ setBy }) => setBy === event);
+  const hasChanged = changes.some(([, value]) => value !== UNREAD);
+  return hasWoken || hasChanged || run.record.steps.some(({ setBy }) => setBy === event);
 }
 
 /** The elections of the last candidate, and the answer of a voter. */
