@@ -51,6 +51,13 @@ export function excerptParagraphs(excerpts: readonly Excerpt[], setting: Excerpt
   });
 }
 
+/** The line that names a failure's first excerpt. If only its function is proved, its main line is just the likeliest one. */
+export function firstTitleLine(excerpt: Omit<Excerpt, 'context'>, place: ProvedPlace | undefined): number {
+  const isOfFunction =
+    place?.function !== undefined && excerpt.file === place.file && excerpt.function === place.function;
+  return isOfFunction && !excerpt.isGuess ? place.line : excerpt.line;
+}
+
 /** `raft.go:41, in vote (a guess)` */
 function excerptTitle({ file, line, function: name, isGuess }: Omit<Excerpt, 'context'>): string {
   return `${file}:${line}${name === undefined ? '' : `, in ${name}`}${isGuess ? ' (a guess)' : ''}`;
@@ -98,10 +105,11 @@ function paragraphsOf(
   });
   const blank = start === 0 ? paragraph('', ORDER.blank) : above('');
   const sentence = lead === undefined ? undefined : above(`${lead}:`, blank);
+  const titleLine = start === 0 ? firstTitleLine(excerpt, place) : main;
   const title =
     isOfHeading && !titlesAll && !excerpt.isGuess
       ? sentence
-      : above(paint.dim(excerptTitle(excerpt)), sentence ?? blank, '  ');
+      : above(paint.dim(excerptTitle({ ...excerpt, line: titleLine })), sentence ?? blank, '  ');
   const gutter = (mark: string, number: number | '') => paint.dim(`${mark} ${String(number).padStart(width)} │ `);
   const rows = lines.map((line) => {
     const isPlace = isOfHeading && line.line === place.line && place.function === undefined;

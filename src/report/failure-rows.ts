@@ -20,17 +20,26 @@ export type FailureRowName =
 export function failureRows(failure: FailureReport, columns?: number): (readonly [FailureRowName, string])[] {
   const { property, kind, statement, expected, actual, conditions, stack, event, atMs, replay, layer, hint } = failure;
   if (kind === HIDDEN) return [];
+  const code = codeText(failure, columns);
   const rows: (readonly [FailureRowName, string | undefined])[] = [
     ['property', `${property} (${kind === 'vacuous' ? 'not exercised' : kind}): ${statement}`],
     ['expected', expected],
     ['actual', actual],
     ['conditions', conditions],
-    ['where', stack.join('\n') || undefined],
-    ['code', codeText(failure, columns) || undefined],
+    ['where', stack.join('\n') || (code ? undefined : provedPlace(failure))],
+    ['code', code || undefined],
     ['noticed', event > 0 ? `event ${showNumber(event)}, at ${showNumber(atMs)} ms of virtual time` : undefined],
     ['replay', replay === '' ? undefined : replay],
     ['layer', layer],
     ['hint', hint],
   ];
   return rows.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const]));
+}
+
+/** Stands in for the code in a report that has no room for it, or that an earlier release has stored. */
+function provedPlace({ kind, rootCause }: FailureReport): string | undefined {
+  // The output of a compiler names its own lines.
+  if (kind === 'build' || rootCause?.place === undefined) return undefined;
+  const { file, line, function: name } = rootCause.place;
+  return `${file}:${line}${name === undefined ? '' : `: in ${name}`}`;
 }

@@ -4,7 +4,13 @@ import { shownPath } from '../../base/shown-path.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { withPause } from '../../execution/holds/pause-cause.ts';
 import { placesIn } from '../../submission/places-in.ts';
-import { type ProvedPlace, type QuotedLine, quoteLine, type RootCause } from '../../testkit/lab-test/root-cause.ts';
+import {
+  type ProvedPlace,
+  type QuotedLine,
+  quoteLine,
+  type RootCause,
+  unsentFieldKey,
+} from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { describeWaiting, stuckGoroutines } from '../../testkit/lab-test/waiting-goroutines.ts';
 import { excerptsOf } from '../excerpts/excerpts-of.ts';
@@ -40,6 +46,8 @@ export function rootCauseOf(
     quote(places.map((place) => ({ ...place, file: files.pathOf(place.file) })));
   // A heading at the line of a crash speaks of the crash.
   const isCrash = failure.thrown !== undefined && full?.stepPlace === undefined;
+  // Without hints the rule has no words, but it still decides the place and the keys.
+  const rule = isCrash ? undefined : full?.wrongStep?.rule;
   const broken = full && !isCrash ? brokenRule(full.explanation, full.failure ?? failure) : undefined;
   const { remarks = [] } = failure;
   const remarkedAt = remarks.flatMap(({ stack = '', isWait }) => (isWait ? [] : placesIn(stack).slice(0, 1)));
@@ -55,8 +63,8 @@ export function rootCauseOf(
           (frame) => isInAccessor(code, frame),
         )
       : frames);
-  const own = broken?.name === 'export-fields' ? remarked : quote(callers);
-  const [ofStep] = inFolder(full?.stepPlace && broken?.name !== 'export-fields' ? [full.stepPlace] : []);
+  const own = rule === 'export-fields' ? remarked : quote(callers);
+  const [ofStep] = inFolder(full?.stepPlace && rule !== 'export-fields' ? [full.stepPlace] : []);
   const name = ofStep && full?.stepPlace?.function;
   const place = placeOf(ofStep ?? own[0], name);
   // Beside a proved place, idle goroutines say nothing unless the test has waited for them.
@@ -84,17 +92,12 @@ export function rootCauseOf(
   // A lost field that no receiver has read is no cause for failures to share.
   const { unsentField: _, ...withoutUnsent } = failure;
   const cause: RootCause = {
-    keys: keysOf(
-      full?.code && broken?.name !== 'export-fields' ? withoutUnsent : failure,
-      broken?.name,
-      place,
-      quote(frames)[0],
-    ),
+    keys: keysOf(full?.code && rule !== 'export-fields' ? withoutUnsent : failure, rule, place, quote(frames)[0]),
     ...(broken && {
       mistake: {
         step: broken.step,
         rule: [broken.rule, ...(full?.advice ?? [])].join('\n'),
-        ...(broken.name === 'export-fields' && { readsUnsentField: true }),
+        ...(rule === 'export-fields' && { readsUnsentField: true }),
       },
     }),
     ...(place && { place }),
@@ -106,7 +109,7 @@ export function rootCauseOf(
     ...(hasOutput && { hasOutput }),
   };
   const found = withPause(cause, remarks, (line) => quoted(line, files));
-  const stack = broken?.name === 'export-fields' ? remarkedAt : callers;
+  const stack = rule === 'export-fields' ? remarkedAt : callers;
   const excerpts = excerptsOf({ failure, cause: found, stack, files, full, valuesAt });
   return excerpts.length > 0 ? { ...found, excerpts } : found;
 }
@@ -144,7 +147,7 @@ function keysOf(failure: RunFailure, rule?: RuleName, place?: ProvedPlace, own?:
   if (race !== undefined) return [race.cause, ...(race.object ? [`data race on ${race.object}`] : [])];
   if (thrown !== undefined && cause !== 'deadlock') return own ? [`crash at ${keyOf(own)}`] : [];
   if (rule === 'export-fields' || (unsentField !== undefined && place === undefined))
-    return [`unsent field ${unsentField}`];
+    return [unsentFieldKey(unsentField)];
   if (place === undefined) return rule ? [`rule ${rule}`] : [];
   // One function may have several mistakes.
   return [`rule ${rule ?? property} at ${keyOf(place)}`, ...(place.function === undefined ? [keyOf(place)] : [])];

@@ -72,3 +72,8 @@ export interface RootCause {
 export function quoteLine(text: string, line: number): Pick<QuotedLine, 'line' | 'column' | 'text'> {
   return { line, column: text.length - text.trimStart().length + 1, text: shownText(text.trim(), LINE_CHARS_MAX) };
 }
+
+/** The key of the failures that come from a field which RPCs do not send. */
+export function unsentFieldKey(field: string | undefined): string {
+  return `unsent field ${field}`;
+}

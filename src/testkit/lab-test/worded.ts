@@ -1,4 +1,5 @@
 import type { Remark } from './failure.ts';
+import { unsentFieldKey } from './root-cause.ts';
 import type { RunFailure } from './test-run.ts';
 
 /**
@@ -9,7 +10,9 @@ export function worded<Failure extends RunFailure>(failure: Failure): Failure {
   const { remarks: all = [], unsentField, thrown: _, stuck: __, ...rest } = failure;
   const remarks = all.filter(({ isWait }) => !isWait);
   // A lost field is a likely cause only until the run's statements show no receiver that reads it.
-  const isUnread = failure.rootCause?.isExamined && !failure.rootCause.mistake?.readsUnsentField;
+  const { isExamined, mistake, keys } = failure.rootCause ?? {};
+  // Without hints there is no mistake, and only the key shows that the field was read.
+  const isUnread = isExamined && !mistake?.readsUnsentField && !keys?.includes(unsentFieldKey(unsentField));
   const leading = remarks.filter(
     ({ isLikelyCause, isOfUnsentField }) => isLikelyCause && !(isOfUnsentField && isUnread),
   );

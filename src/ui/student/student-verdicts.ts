@@ -8,6 +8,7 @@ import { asideLines } from '../../report/asides.ts';
 import { causeRows, reachOf } from '../../report/cause-text.ts';
 import { type Cause, causesOf, labelOf, sentenceOf } from '../../report/causes.ts';
 import { makeDocument, type ReportDocument } from '../../report/document.ts';
+import { firstTitleLine } from '../../report/excerpt-paragraphs.ts';
 import { judge } from '../../report/judgement.ts';
 import { sentenceAt } from '../../report/place-text.ts';
 import { gradedPart } from '../../report/points.ts';
@@ -106,10 +107,11 @@ function viewOf(cause: Cause, editor: string): CauseView {
     sentence: sentenceAt(place, sentenceOf(cause)),
     place: place && `${basename(place.file)}:${place.line}`,
     code: codeText(cause.failure, CODE_COLUMNS),
-    lines: excerptsIn(cause.failure).map(({ file, line }) => ({
-      place: `${basename(file)}:${line}`,
-      link: `${editorLink(editor, resolve(file))}:${line}`,
-    })),
+    lines: excerptsIn(cause.failure).map((excerpt, at) => {
+      const { file } = excerpt;
+      const line = at === 0 ? firstTitleLine(excerpt, place) : excerpt.line;
+      return { place: `${basename(file)}:${line}`, link: `${editorLink(editor, resolve(file))}:${line}` };
+    }),
     rows: causeRows(cause),
     reach: reachOf(cause),
     plannedRun: {

@@ -37,7 +37,7 @@ describe('labs test', () => {
         property   one vote per term (safety): a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
         expected   no vote for candidate 4: server 6 has voted for candidate 3 in term 2
         actual     server 6 granted its vote to candidate 4 too
-        code         DIR/raft/request-vote.ts:19, in onRequestVote
+        code         DIR/raft/request-vote.ts:17, in onRequestVote
                      17 │ export function onRequestVote(server: Server, args: RequestVoteArgs): RequestVoteReply {
                      18 │   if (args.term > server.currentTerm) becomeFollower(server, args.term);  → no
                      19 │   const voteGranted =

@@ -1,9 +1,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { storesArguments } from '../../../src/failures/source/stores-arguments.ts';
+import { MARK } from '../../../src/harness/nodes/variables/line-log.ts';
+import { UNREAD } from '../../../src/harness/nodes/variables/value.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith, IDLE_RAFT, raftModule } from '../../cli/labs.ts';
 import { buggyReference, inFile, votesTwice } from './buggy.ts';
@@ -57,4 +60,30 @@ test('a harmless print leaves a crash the same, although V8 words it differently
   const { stdout } = await labs(['explain', '2A/initial-election@1', '--print', 'raft.ts:3 1'], { cwd });
   expect(stdout).toContain('This is the same run');
   expect(stdout).not.toContain('$labs');
+});
+
+test('with hints off, a cause has the same keys', async () => {
+  const { explanation, failure, folder } = await explained('raft/election/two-candidates', [votesTwice]);
+  const full = explainRun(explanation.run.record, failure, undefined, { hints: 'off' });
+  const { keys, mistake } = rootCauseOf(failure, new SourceFiles(folder), full);
+  expect({ keys, mistake }).toEqual({ keys: ['rule one-vote'], mistake: undefined });
+});
+
+test('a step is not accused of resetting the timer because a part of it is unknown', async () => {
+  const check = 'if (args.term < server.currentTerm) return { term: server.currentTerm, success: false };';
+  const bug = inFile('raft/append-entries.ts')(check, `server.electionTimer.restart(); ${check}`);
+  const { explanation, failure, wrongStep } = await explained('raft/election/stale-leader', [bug]);
+  const { record } = explanation.run;
+  const code = { ...record.code, paths: [...record.code.paths, `${MARK.gap}`] };
+  const ruleWith = (facts) => {
+    const steps = record.steps.map((step) => ({
+      ...step,
+      setBy: undefined,
+      ...(step.event === wrongStep.event && facts),
+    }));
+    return explainRun({ ...record, code, steps }, failure).wrongStep?.rule;
+  };
+  expect(ruleWith({})).toBe('reset-timer');
+  expect(ruleWith({ changes: [[['server'], UNREAD]] })).not.toBe('reset-timer');
+  expect(ruleWith({ changes: [], ran: code.paths.length - 1 })).not.toBe('reset-timer');
 });

@@ -44,10 +44,15 @@ test.each([
 ])('a lost value leads the hint and joins failures only if it is read: %s it', (_, keyEvents, hint, keys) => {
   const lost = describeWarning('labs warning: an RPC has lost the value of the field note of Args');
   const failure = withDiagnostics(FAILURE, [{ ...lost, node: {} as SimNode }]);
-  const full = { code: {}, explanation: { keyEvents, run: { record: {} } } };
+  const full = { code: {}, wrongStep: keyEvents[0], explanation: { keyEvents, run: { record: {} } } };
   const rootCause = rootCauseOf(failure, new SourceFiles('.'), full);
   expect(worded({ ...failure, rootCause }).hint).toMatch(hint);
   expect(rootCause.keys).toEqual(keys);
+  const withoutHints = { ...full, explanation: { ...full.explanation, keyEvents: [] } };
+  const wordless = rootCauseOf(failure, new SourceFiles('.'), withoutHints);
+  expect(wordless).toEqual({ ...rootCause, mistake: undefined });
+  const stackWith = (cause) => worded({ ...failure, stack: 'its own stack', rootCause: cause }).stack;
+  expect(stackWith(wordless)).toBe(stackWith(rootCause));
 });
 
 test('a lock whose owner has returned needs no long wait to be named, and changes no verdict', () => {

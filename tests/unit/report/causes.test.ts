@@ -4,6 +4,7 @@ import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { causeRows, reachOf } from '../../../src/report/cause-text.ts';
 import { causesOf } from '../../../src/report/causes.ts';
+import { failureRows } from '../../../src/report/failure-rows.ts';
 import { github } from '../../../src/report/formats/github.ts';
 import { reportText } from '../../../src/report/formats/text.ts';
 import { folderWith } from '../../cli/labs.ts';
@@ -131,11 +132,12 @@ test('a quoted line joins no failures', () => {
 
 test('a broken rule without a place does not join the same rule at a place, which may be another mistake', () => {
   const files = new SourceFiles(folderWith({ 'raft.go': 'vote()\n' }));
-  const explanation = { keyEvents: [{ role: 'mistake', rule: 'one-vote' }], run: { record: {} } };
+  const wrongStep = { role: 'mistake', rule: 'one-vote' };
+  const explanation = { keyEvents: [wrongStep], run: { record: {} } };
   const runs = [undefined, { file: 'raft.go', line: 1 }, undefined].map((stepPlace, place) =>
     failed(
       `2A/${place}`,
-      rootCauseOf({ kind: 'safety', stack: '' }, files, { stepPlace, explanation, stall: [] }).keys,
+      rootCauseOf({ kind: 'safety', stack: '' }, files, { stepPlace, wrongStep, explanation, stall: [] }).keys,
     ),
   );
   expect(testsOf(part('2A', runs))).toEqual([['2A/0', '2A/2'], ['2A/1']]);
@@ -155,7 +157,12 @@ test('only a run whose statements were searched counts as examined', () => {
 test('a crash stays apart from another error with the same wrong step', () => {
   const files = new SourceFiles(folderWith({ 'raft.go': 'truncate()\nsend()\n' }));
   const keyEvents = [{ role: 'mistake', rule: 'truncate-on-conflict', text: 'removes index 5' }];
-  const full = { stepPlace: { file: 'raft.go', line: 1 }, stall: [], explanation: { keyEvents, run: { record: {} } } };
+  const full = {
+    stepPlace: { file: 'raft.go', line: 1 },
+    wrongStep: keyEvents[0],
+    stall: [],
+    explanation: { keyEvents, run: { record: {} } },
+  };
   const crash = { kind: 'crash', thrown: 'panic', stack: `at send (${files.pathOf('raft.go')}:2)` };
   const runs = [{ kind: 'safety', stack: '' }, crash, crash].map((each, place) =>
     failed(`2A/${place}`, rootCauseOf(each, files, place < 2 ? full : undefined).keys),
@@ -246,4 +253,18 @@ test('general advice gives way to a hint about the run, and a long value is cut 
   expect(textWith(4)).not.toContain('Usual causes');
   expect(textWith(9)).not.toContain('fact 9');
   expect(textWith(9, { cause: 'cpu-limit' })).toContain('fact 9');
+});
+
+const IN_VOTE = { file: 'raft.go', line: 19, function: 'vote', lines: [{ line: 19, text: 'x++', isSubject: true }] };
+
+test.each([
+  ['is from an earlier release', undefined, 'where raft.go:17: in vote'],
+  ['has no room for code', [], 'where raft.go:17: in vote'],
+  ['quotes the likeliest line', [IN_VOTE], 'code raft.go:17, in vote'],
+  ['quotes a guess', [{ ...IN_VOTE, isGuess: true }], 'code raft.go:19, in vote (a guess)'],
+])('a report that %s names the proved function, or marks its line', (_, excerpts, expected) => {
+  const place = { file: 'raft.go', line: 17, column: 1, function: 'vote' };
+  const rows = failureRows(failure({ stack: [], rootCause: { keys: [], lines: [], place, excerpts } }));
+  const located = rows.filter(([name]) => name === 'where' || name === 'code');
+  expect(located.map(([name, text]) => `${name} ${text.trim().split('\n')[0]}`)).toEqual([expected]);
 });
