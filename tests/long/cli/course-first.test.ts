@@ -80,7 +80,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
   test.runIf(HAS_TERMINAL)('an error of our tests ends a terminal’s command, after the course’s verdict', async () => {
     const screen = await smallTerminal('labs test --jobs 1', lockHandout(LOCK_BUGS.missesOwnPut)).screen();
     expect(screen.join(' ')).toMatch(
-      /error: .*✗ \S+ the course’s 2 tests pass, but our .* fails\. +next: labs explain/,
+      /error: .*✗ Lab 2: the course’s 2 tests pass, but our .* fails\..* next: labs explain/,
     );
     expect(screen.join(' ')).not.toMatch(/points?\b|skipped/);
   });
@@ -122,7 +122,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
     const terminal = smallTerminal('labs test --machine wasm --jobs 1', lockHandout(LOCK_BUGS.missesOwnPut));
     const screen = (await terminal.screen()).join('\n');
     const shown = stripVTControlCharacters(terminal.raw());
-    expect(screen).toMatch(/✗ \S+ the course’s 2 tests pass, but our/);
+    expect(screen).toMatch(/✗ Lab 2: the course’s 2 tests pass, but our/);
     expect(shown.slice(0, shown.indexOf('the course’s 2 tests pass'))).toMatch(/error: .*\d+ of \d+ runs/s);
   });
 

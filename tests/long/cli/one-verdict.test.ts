@@ -100,7 +100,7 @@ describe.runIf(hasGo() && HAS_TERMINAL && MACHINES.includes('native'))('in a ter
     const screenOf = async (command) => (await smallTerminal(command, cwd).screen()).slice(-24).join('\n');
     const stopped = await screenOf('labs test');
     expect(stopped).toMatch(
-      /✗ \S+ Test\w+ fails; 1 of the course’s 2 tests did\s+not\s+run\..*^next: labs explain[^\n]*\n$/ms,
+      /✗ Lab 2: Test\w+ fails; 1 of the course’s 2 tests did\s+not\s+run\..*^next: labs explain[^\n]*\n$/ms,
     );
     expect(stopped).not.toMatch(/points?\b|skipped/);
     const whole = await screenOf('labs test --no-bail');
