@@ -2,7 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { gateStages } from '../../.ci/gate.mjs';
-import { gateFiles, isLongFile } from '../../.ci/jobs.mjs';
+import { isDue } from '../../.ci/is-due.mjs';
+import { allJobs, BUILD, GO_LIBRARIES, gateFiles, isLongFile } from '../../.ci/jobs.mjs';
+import { SWEEPS, sampleOf, sweepOf, TURNS } from '../../.ci/sweeps.mjs';
 import { readTable, storedCpuS } from '../../.ci/table.mjs';
 import { packagePath } from '../../src/base/package-path.ts';
 import { SHARD_NAME } from '../shard.ts';
@@ -18,6 +20,38 @@ test('the gate takes at most 2,000 seconds of CPU time', () => {
   const unmeasured = jobs.filter((job) => storedCpuS([job], table) === 0).map(({ name }) => name);
   expect(unmeasured, 'measure them with .ci/run --all PATH').toEqual([]);
   expect(storedCpuS(jobs, table)).toBeLessThanOrEqual(2000);
+});
+
+const JOBS = allJobs(LONG_FILES);
+const NAMES = JOBS.map(({ name }) => name);
+const VERSIONS = Array.from({ length: TURNS }, (_, minor) => `100.${minor}.0`);
+const cpuSOf = (jobs) => storedCpuS([BUILD, GO_LIBRARIES, ...jobs], table);
+
+/** The jobs of a release before which all jobs have passed, and which changes nothing but the version. */
+function jobsOf(release) {
+  const run = { release, sample: sampleOf(NAMES, release), changesSince: () => ['package.json'] };
+  return JOBS.filter((job) =>
+    isDue(job, { result: 'passed', release: 'earlier', lastFailure: table.get(job.name)?.lastFailure }, run),
+  );
+}
+
+test('a release without a changed sweep takes at most 15,000 seconds of CPU time, and everything 27,000', () => {
+  expect.soft(Math.max(...VERSIONS.map((version) => cpuSOf(jobsOf(version))))).toBeLessThanOrEqual(15_000);
+  expect.soft(cpuSOf(JOBS)).toBeLessThanOrEqual(27_000);
+});
+
+test('the ten tenths together have every file', () => {
+  expect(new Set(VERSIONS.flatMap(jobsOf))).toEqual(new Set(JOBS));
+});
+
+test('no sweep has a file of the gate, a guard against hostile code, a released token or an old run folder', () => {
+  const guards = NAMES.filter((name) => /sandbox|shortcuts|class-of-40|released|editions|\bold-|installers/.test(name));
+  expect([...gateFiles(), ...guards].filter(sweepOf)).toEqual([]);
+});
+
+test('the sweeps name only paths that exist', () => {
+  const named = SWEEPS.flatMap(({ jobs, about }) => [...jobs, ...about]);
+  expect(named.filter((path) => !existsSync(packagePath(path)))).toEqual([]);
 });
 
 test('the gate and the table of times name only long files that exist', () => {
