@@ -7,7 +7,7 @@ import type { CauseView, Status, TestView } from '../../pages/student-data.ts';
 import { asideLines } from '../../report/asides.ts';
 import { causeRows, reachOf } from '../../report/cause-text.ts';
 import { type Cause, causesOf, labelOf, sentenceOf } from '../../report/causes.ts';
-import { makeDocument, type ReportDocument } from '../../report/document.ts';
+import { type FailureReport, makeDocument, type ReportDocument } from '../../report/document.ts';
 import { firstTitleLine } from '../../report/excerpt-paragraphs.ts';
 import { judge } from '../../report/judgement.ts';
 import { sentenceAt } from '../../report/place-text.ts';
@@ -100,14 +100,25 @@ function documentOf(results: readonly FinishedRun[], { config, replay }: Project
   });
 }
 
+/** A stub has nothing to quote, but the page still needs a line that opens the editor. */
+function withSomeExcerpt(failure: FailureReport): FailureReport {
+  const { rootCause } = failure;
+  const [first] = rootCause?.lines ?? [];
+  if (rootCause === undefined || first === undefined || excerptsIn(failure).length > 0) return failure;
+  const { file, line, text, isGuess } = first;
+  const excerpt = { file, line, ...(isGuess && { isGuess }), lines: [{ line, text, isSubject: true as const }] };
+  return { ...failure, rootCause: { ...rootCause, excerpts: [excerpt] } };
+}
+
 function viewOf(cause: Cause, editor: string): CauseView {
-  const { place } = cause.failure.rootCause ?? {};
+  const failure = withSomeExcerpt(cause.failure);
+  const { place } = failure.rootCause ?? {};
   return {
     label: labelOf(cause),
     sentence: sentenceAt(place, sentenceOf(cause)),
     place: place && `${basename(place.file)}:${place.line}`,
-    code: codeText(cause.failure, CODE_COLUMNS),
-    lines: excerptsIn(cause.failure).map((excerpt, at) => {
+    code: codeText(failure, CODE_COLUMNS),
+    lines: excerptsIn(failure).map((excerpt, at) => {
       const { file } = excerpt;
       const line = at === 0 ? firstTitleLine(excerpt, place) : excerpt.line;
       return { place: `${basename(file)}:${line}`, link: `${editorLink(editor, resolve(file))}:${line}` };
