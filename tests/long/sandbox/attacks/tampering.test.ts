@@ -158,7 +158,7 @@ it.skipIf(!HAS_SANDBOX)('what lies in a folder leads nowhere else, and keeps nob
         "native code": "refused: native.node is not code",
         "text of another encoding": "refused: Unexpected "�"",
         "the URL of the module": "passed",
-        "top-level await": "refused: Top-level await is currently not supported with the "iife" output format",
+        "top-level await": "refused: a lab’s modules cannot use await at their top level",
       }
     `);
 });
