@@ -38,7 +38,6 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
     config: workspace.config,
     folder: codeFolderOf(workspace),
     language: workspace.submission.language,
-    plannedRuns: runsOf(plan),
     plannedRunsAfter: (errors) => runsOf(withStandIns(plan, errors)),
     rules,
     cacheFor: (submission) => (reuse.results ? new ResultCache(submission, workspace.config.limits) : undefined),

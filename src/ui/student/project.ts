@@ -18,9 +18,7 @@ export interface Project {
   /** The real path of the folder with all of the code. */
   folder: string;
   language: string;
-  /** All runs that the page lists. */
-  plannedRuns: readonly PlannedRun[];
-  /** The same with the course's tests that stand in for ours after these errors. */
+  /** All runs that the page lists, with the course's tests that stand in for ours after these errors. */
   plannedRunsAfter(errors: BuildErrors): readonly PlannedRun[];
   rules: ScheduleRules;
   /** The results that the page shares with `labs test`. */

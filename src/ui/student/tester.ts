@@ -50,7 +50,7 @@ export class Tester extends EventEmitter {
     super();
     this.setMaxListeners(0);
     this.project = project;
-    this.grid = new ResultGrid(project.plannedRuns, project.parts, project.rules);
+    this.grid = new ResultGrid(project.plannedRunsAfter(new Map()), project.parts, project.rules);
     // A search takes turns with the student's code and the reference.
     this.workers = new Workers(project.config.limits, Math.max(2, project.jobs));
     this.#noteStubs();
