@@ -38,7 +38,7 @@ export function limitText({ perS, isReached }: Limit): string {
   return `${isReached ? 'about' : 'at least'} ${countText(perS)} requests per second`;
 }
 
-/** Where a system's machines were, and how long it ran: `9 servers and the clients at 3 sites; 1,977 answers in 20 s`. */
+/** Where a system's machines were, and how long it ran: `9 servers and the clients at 3 sites; 1,977 answers to 20 s of load`. */
 export function settingText({ setting, operations }: ComparedSystem): string {
   const { servers, serverSites, clientSites, loadMs } = setting;
   const placeOf = (sites: readonly string[]) => (sites.length === 1 ? `in ${sites[0]}` : `at ${sites.length} sites`);
@@ -46,7 +46,7 @@ export function settingText({ setting, operations }: ComparedSystem): string {
   const who = `${servers} server${servers === 1 ? '' : 's'}`;
   const where =
     ofServers === ofClients ? `${who} and the clients ${ofServers}` : `${who} ${ofServers}, clients ${ofClients}`;
-  return `${where}; ${operations.toLocaleString('en-US')} answers in ${timeText(loadMs)}`;
+  return `${where}; ${operations.toLocaleString('en-US')} answers to ${timeText(loadMs)} of load`;
 }
 
 /**

@@ -79,11 +79,11 @@ test('the table fits 80 columns, and says what eventual consistency costs', asyn
 
     system     promise                           read    write    messages      idle
     cops       causal-plus, convergence kept   483 µs   473 µs      8 / 14         0
-        6 servers and the clients at 3 sites; 2,728 answers in 20 s
+        6 servers and the clients at 3 sites; 2,728 answers to 20 s of load
         never waits for another site, but reads may be stale
         2.63 % of the reads were stale, by up to 314 ms
     eventual   convergence kept                478 µs   459 µs      8 / 10         0
-        6 servers and the clients at 3 sites; 2,728 answers in 20 s
+        6 servers and the clients at 3 sites; 2,728 answers to 20 s of load
         the history is not even causally consistent
         2.44 % of the reads were stale, by up to 349 ms
 
