@@ -1,4 +1,4 @@
-import { isTested, TESTED_GO } from '../submission/go/go-versions.ts';
+import { howToGetGo, isTested } from '../submission/go/go-versions.ts';
 import type { PlannedRun } from './plan.ts';
 
 /**
@@ -20,11 +20,10 @@ export function seekingRaces(
   );
 }
 
-/** A sentence for the report if our tests do less with this Go. The native machine gives its own reasons. */
+/** A note for the report, with the way out, if labs does not know this Go. The native machine says itself what it cannot do. */
 export function untestedGoNote(goVersion: string | undefined, plannedRuns: readonly PlannedRun[]): string[] {
+  if (goVersion === undefined || isTested(goVersion)) return [];
   const isNative = plannedRuns.every(({ test }) => test.entry.machine === 'native');
-  if (goVersion === undefined || isTested(goVersion) || isNative) return [];
-  return [
-    `With Go ${goVersion}, labs does not look for data races, and shows no variables. It is tested with ${TESTED_GO}.`,
-  ];
+  const loss = isNative ? '' : ', so it does not look for data races, and shows no variables';
+  return [`labs does not know Go ${goVersion}${loss}. ${howToGetGo(goVersion)}`];
 }

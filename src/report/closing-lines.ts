@@ -2,7 +2,7 @@ import type { ChalkInstance } from 'chalk';
 import type { Paragraph } from '../base/fit-screen.ts';
 import { showNumber } from '../base/show-number.ts';
 import { layOut, wrapText } from '../base/wrap-text.ts';
-import type { ReportDocument, TestReport } from './document.ts';
+import type { PartReport, ReportDocument, TestReport } from './document.ts';
 import { judge } from './judgement.ts';
 import type { Terminal } from './test-line.ts';
 
@@ -12,12 +12,20 @@ export interface NextStep {
   purpose: string;
 }
 
+/** True if all points belong to tests of ours that could not run. A score of 0 would then say nothing about the code. */
+export function lacksScore(parts: readonly PartReport[]): boolean {
+  const scored = parts.flatMap(({ tests }) => tests.filter(({ points }) => points > 0));
+  return scored.length > 0 && scored.every(({ skipReason }) => skipReason === 'no-port');
+}
+
 /** The last line of a report for people. Scripts read it from a pipe, so its form never changes. */
-export function tallyLine(document: ReportDocument, paint: ChalkInstance): string {
+export function tallyLine(document: ReportDocument, paint: ChalkInstance, terminal?: Terminal): string {
   const { passed, failed, skipped } = judge(document).tally;
   const { earned, points } = document.summary;
   const sums = `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
-  return `${(failed > 0 ? paint.red : skipped > 0 ? paint.yellow : paint.green)(sums)}   ${showNumber(earned)} of ${showNumber(points)} points`;
+  const counts = (failed > 0 ? paint.red : skipped > 0 ? paint.yellow : paint.green)(sums);
+  if (terminal !== undefined && lacksScore(document.parts)) return counts;
+  return `${counts}   ${showNumber(earned)} of ${showNumber(points)} points`;
 }
 
 export function nextLines(steps: readonly NextStep[], paint: ChalkInstance, terminal: Terminal | undefined): string[] {

@@ -4,7 +4,7 @@ import { showNumber } from '../base/show-number.ts';
 import { rowsOf, wrapText } from '../base/wrap-text.ts';
 import { causeParagraphs } from './cause-text.ts';
 import type { Cause } from './causes.ts';
-import { nextLines, tallyLine, whole } from './closing-lines.ts';
+import { lacksScore, nextLines, tallyLine, whole } from './closing-lines.ts';
 import { otherPointsText, skippedPointsText } from './costs.ts';
 import type { PartReport, ReportDocument } from './document.ts';
 import { partHeading } from './formats/list.ts';
@@ -61,7 +61,7 @@ function closingParagraphs(
     blank(7),
     ...changes.map((line) => optional(line, 3)),
     ...points.map((line) => optional(line, 9)),
-    ...[...nextLines(next, paint, terminal), tallyLine(document, paint)].map(whole),
+    ...[...nextLines(next, paint, terminal), tallyLine(document, paint, terminal)].map(whole),
   ];
 }
 
@@ -74,6 +74,7 @@ export function summaryHeading(parts: readonly PartReport[], paint: ChalkInstanc
   const sum = (key: 'earned' | 'points') => showNumber(sumPoints(parts.map((part) => part[key])));
   const [first] = parts;
   const heading = first && parts.length === 1 ? partHeading(first, paint) : paint.bold('All parts together');
+  if (lacksScore(parts)) return heading;
   return `${heading}   ${paint.dim(`${sum('earned')} of ${sum('points')} points`)}`;
 }
 

@@ -128,7 +128,9 @@ describe('in a terminal', () => {
   });
 });
 
-test('the report says what an untested Go turns off', () => {
-  expect(untestedGoNote('1.99rc1', OURS)).toEqual([expect.stringContaining('does not look for data races')]);
+test('the report says what an untested Go turns off, and how to get another', () => {
+  expect(untestedGoNote('1.99rc1', OURS)).toEqual([
+    expect.stringMatching(/not look for data races.*`go env -w GOTOOLCHAIN=go1/),
+  ]);
   expect([...untestedGoNote('1.22.1', OURS), ...untestedGoNote(undefined, OURS)]).toEqual([]);
 });

@@ -1,6 +1,12 @@
+import { Chalk } from 'chalk';
 import { expect, test } from 'vitest';
 import { LabsError } from '../../../src/base/errors.ts';
 import { schedule } from '../../../src/execution/schedule/schedule.ts';
+import { makePlan } from '../../../src/plan/make-plan.ts';
+import { runContext } from '../../../src/plan/run-context.ts';
+import { tallyLine } from '../../../src/report/closing-lines.ts';
+import { makeDocument } from '../../../src/report/document.ts';
+import { summaryHeading } from '../../../src/report/last-screen.ts';
 import { noPortResult, standsInFor } from '../../../src/round/stand-ins.ts';
 import { course, OURS, originals, PIPE, playAll, runWith } from './scheduled.ts';
 
@@ -10,6 +16,15 @@ test('a test of the handout stands in only for our tests of its own part, which 
   expect(replaced).toEqual(course.tests.filter(({ id }) => id.startsWith('3A/')));
   const { run } = noPortResult(OURS[0], new LabsError('build-error', 'it does not compile:\n\n  first\n  second'));
   expect(run).toMatchObject({ status: 'skipped', whyNoPort: 'it does not compile: first' });
+});
+
+test('if none of our tests can run, only the last line of a pipe shows a score', () => {
+  const context = runContext(makePlan('list', [], { course: course.id, reporter: 'text' }));
+  const document = makeDocument([noPortResult(OURS[0], new LabsError('unknown-go', 'a new Go'))], context);
+  const plain = new Chalk({ level: 0 });
+  expect(summaryHeading(document.parts, plain)).not.toContain('points');
+  expect(tallyLine(document, plain, { columns: 80 })).toBe('0 passed, 0 failed, 1 skipped');
+  expect(tallyLine(document, plain)).toBe('0 passed, 0 failed, 1 skipped   0 of 2 points');
 });
 
 test('a failure that a worker has found beyond the budget is kept apart from the results', () => {
