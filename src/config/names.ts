@@ -17,10 +17,26 @@ export function testsCalled(course: Course, names: readonly string[]): LabTest[]
     const ofPackage = testsOfPackage(course, name);
     if (partsCalled(course, name).length > 0) whole.push(name);
     else if (ofPackage.length > 0) single.push(...ofPackage);
+    else if (SOURCE_FILE.test(name)) throw sourceFileError(course, name);
     else if (name.startsWith('Test') || name.includes('/')) single.push(...testsNamed(course, name));
     else whole.push(name);
   }
   return [...new Set([...expandParts(course, whole).flatMap((part) => testsOf(course, part)), ...single])];
+}
+
+const SOURCE_FILE = /(?<!\.scenario)\.(go|[cm]?[jt]s)$/;
+
+/** Other test runners take files. The file's name, or else its nearest folder, usually tells the lab. */
+function sourceFileError(course: Course, path: string): LabsError {
+  const lab = path
+    .split(/[/\\._]/)
+    .findLast((word) => partsCalled(course, word).length > 0 || testsOfPackage(course, word).length > 0);
+  return new LabsError('unknown-part', `expected a part, a lab or a test, but got the file '${path}'`, {
+    hint:
+      lab === undefined
+        ? '`labs test` tests all parts that you have started'
+        : `to test that lab, run \`labs test ${lab}\``,
+  });
 }
 
 /** The tests of a package of the hand-out, or of a target of its Makefile: `./raft1`, `lock1`, `mr`. */

@@ -112,7 +112,7 @@ test('the examples of --help are valid command lines', () => {
     for (const inner of command.commands) disarm(inner);
     return command.commands.length > 0 ? command : command.action(() => {});
   };
-  for (const [line] of [...FIRST_STEPS, ...EXAMPLES]) {
+  for (const [line] of [...Object.values(FIRST_STEPS).flat(), ...EXAMPLES]) {
     const words = /labs ([^)|]*)/.exec(line)?.[1].match(/'[^']*'|\S+/g) ?? [];
     const args = words[0] === 'test' ? fromGoTest(words) : words[0] === 'go' ? withRawArguments(words) : words;
     if (words[0] === 'go') expect(() => readFlags(words.slice(2), {}), line).not.toThrow();

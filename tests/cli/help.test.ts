@@ -3,6 +3,8 @@ import { pageText } from '../../src/cli/help/page-text.ts';
 import { topicsFor } from '../../src/cli/help/run-help.ts';
 import { topicsCalled } from '../../src/cli/help/topics.ts';
 import { makeProgram } from '../../src/cli/main.ts';
+import { fromGoTest } from '../../src/cli/run-tests/go-flags.ts';
+import { allCommands, wordsOf } from '../manual/commands.ts';
 import { labs } from './in-process.ts';
 import { folderWith } from './labs.ts';
 
@@ -34,6 +36,44 @@ test('labs help and labs help COMMAND show what --help shows, and labs docs show
   expect(await labs(['help'])).toEqual(await labs(['--help']));
   expect(await labs(['help', 'test'])).toEqual(await labs(['test', '--help']));
   expect(await labs(['docs'])).toEqual(await labs(['help', 'manual']));
+});
+
+test('a bare labs fits a screen, has the commands of all three users, and is still an error', async () => {
+  const { exitCode, stderr } = await labs([]);
+  expect(exitCode).toBe(2);
+  expect(stderr).toMatch(/labs test 2A .*labs grade .*labs ci /s);
+  expect(stderr.split('\n').length).toBeLessThanOrEqual(24);
+  expect(stderr).not.toMatch(/.{81}/);
+  expect(await labs(['-h'])).toMatchObject({ exitCode: 0, stdout: stderr });
+});
+
+test('-h fits a screen, and --help has every option', async () => {
+  for (const command of allCommands()) {
+    const words = wordsOf(command).split(' ').slice(1);
+    const [short, whole] = [await labs([...words, '-h']), await labs([...words, '--help'])];
+    expect.soft(short.stdout.split('\n').length, words.join(' ')).toBeLessThanOrEqual(24);
+    expect(command.options.filter(({ hidden, flags }) => !hidden && !whole.stdout.includes(flags))).toEqual([]);
+  }
+});
+
+test.each([
+  ['2B --seeds 3', '`labs test 2B --seeds 3`'],
+  ['raft/log', '`labs test raft/log`'],
+  ['TestBackup2B', '`labs test TestBackup2B`'],
+  ['run 2B', '`labs test 2B`'],
+  ['watch 2B', '`labs test 2B --watch`'],
+  ['test raft.ts', '`labs test raft`'],
+  ['test src/kvraft/server.go', '`labs test kvraft`'],
+  ['test notes.ts', '`labs test`'],
+  ['test 2B -json', "unknown option '--json'"],
+])('labs %s is refused with %s', async (line, advice) => {
+  expect(await labs(line.split(' '))).toMatchObject({ exitCode: 2, stderr: expect.stringContaining(advice) });
+});
+
+test('-w, -j and -t mean what they mean in other test runners', () => {
+  const command = makeProgram().commands.find((each) => each.name() === 'test');
+  command.parseOptions(fromGoTest(['-w', '-j4', '-t', 'backup']));
+  expect(command.opts()).toMatchObject({ watch: true, jobs: '4', test: 'backup' });
 });
 
 test('a command comes before the pages of the same name, which are listed', async () => {

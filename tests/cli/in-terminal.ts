@@ -16,6 +16,7 @@ export function inTerminal(command: string, { columns = 80, rows = 50, cwd = pac
     env: {
       HOME: folderWith({}),
       TERM: 'xterm',
+      PAGER: '',
       LABS_NO_BACKGROUND: '1',
       ...env,
       PATH: `${folderWithLabs()}:${process.env.PATH}`,

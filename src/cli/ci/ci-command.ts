@@ -26,7 +26,7 @@ export function ciCommand(): Command {
     .addOption(new Option('--referee-budget <seconds>').hideHelp())
     .option('--seed <n>', 'seed of the first run')
     .option('--seeds <k>', 'run each test with k different seeds')
-    .option('--jobs <j>', 'number of tests to run in parallel (default: one per core)');
+    .option('-j, --jobs <j>', 'number of tests to run in parallel (default: one per core)');
   return addExecutionOptions(command).action(async (parts: string[], options: CiOptions) => {
     const { runCi } = await import('./run-ci.ts');
     process.exitCode = await runCi(parts, options);

@@ -16,6 +16,7 @@ import { loadConfig } from '../../config/load-config.ts';
 import { parseSeed } from '../../execution/token.ts';
 import { parseCount } from '../../plan/parse-count.ts';
 import { printError } from '../print-error.ts';
+import { printPaged } from '../print-paged.ts';
 import { chooseSystems, findConditions, roleWarnings } from './compare-choice.ts';
 import { CompareReport } from './compare-report.ts';
 import { type ComparisonOptions, runOnSeeds } from './compare-systems.ts';
@@ -208,26 +209,25 @@ function parseRate({ rate, sweep }: CompareOptions): number | 'max' | undefined 
 }
 
 async function list(): Promise<number> {
-  const print = (what: string, all: readonly { id: string; title: string }[]) => {
-    console.log(chalk.bold(what));
-    for (const { id, title } of all) console.log(`  ${id.padEnd(18)} ${title}`);
-    console.log('');
-  };
-  print('systems', SYSTEMS);
-  print(
+  const lines: string[] = [];
+  const add = (what: string, all: readonly { id: string; title: string }[]) =>
+    lines.push(chalk.bold(what), ...all.map(({ id, title }) => `  ${id.padEnd(18)} ${title}`), '');
+  add('systems', SYSTEMS);
+  add(
     'settings of systems, with their default values',
     SYSTEMS.flatMap(({ id, settings = {} }) => {
       const values = Object.entries(settings).map((setting) => setting.join('='));
       return values.length === 0 ? [] : [{ id, title: `${id}:${values.join(',')}` }];
     }),
   );
-  print('workloads', WORKLOADS);
-  print('topologies', TOPOLOGIES);
-  print('faults, each during a part of the run', [...FAULT_PLANS, ALL_FAULTS]);
+  add('workloads', WORKLOADS);
+  add('topologies', TOPOLOGIES);
+  add('faults, each during a part of the run', [...FAULT_PLANS, ALL_FAULTS]);
   const bugs = await loadSystemBugs();
-  print(
+  add(
     'planted bugs, for --plant',
     bugs.map(({ id, system, bug }) => ({ id, title: `${system}: ${bug}` })),
   );
+  printPaged(lines.join('\n'));
   return EXIT.passed;
 }

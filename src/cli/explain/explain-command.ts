@@ -29,7 +29,7 @@ export function explainCommand(): Command {
     .option('--coverage', 'run the tests of a part, and list the lines that none of them reached')
     .option('--lcov <file>', 'like --coverage, and also write an lcov file')
     .option('--coverprofile <file>', 'like --coverage, and also write a profile for `go tool cover`')
-    .option('--jobs <n>', 'with --coverage: number of tests to run in parallel (default: one per core)');
+    .option('-j, --jobs <n>', 'with --coverage: number of tests to run in parallel (default: one per core)');
   noteIdleOptions<ExplainOptions>(command, (options) => ({
     ...(!isCoverage(options) && { ...idleSuite(options), jobs: 'only --coverage runs several tests' }),
     all: isCoverage(options) && '--coverage lists all lines anyway',
@@ -42,7 +42,7 @@ export function explainCommand(): Command {
   return addCodeOptions(addLogOptions(addReuseOptions(command))).action(
     async (token: string | undefined, options: ExplainOptions) => {
       if (!isCoverage(options)) process.exitCode = await (await import('./run-explain.ts')).runExplain(token, options);
-      else if (token === undefined) command.error('error: --coverage needs a part, such as 3B');
+      else if (token === undefined) command.error('error: --coverage needs a part, such as 2B');
       else process.exitCode = await (await import('./run-coverage.ts')).runCoverage(token, options);
     },
   );

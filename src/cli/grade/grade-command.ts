@@ -10,7 +10,7 @@ export function addGradeOptions(command: Command): Command {
       'file with the course’s secret, from which held-out seeds are derived (default: the value of LABS_COURSE_SECRET)',
     )
     .option('--solution <dir>', 'your own solution, which has to pass before any student is graded')
-    .option('--jobs <j>', 'number of tests to run in parallel (default: one per core)')
+    .option('-j, --jobs <j>', 'number of tests to run in parallel (default: one per core)')
     .option('--redis <url>', 'send the tests to `labs worker` processes through this Redis or Valkey server')
     .option('--strict-isolation', 'give each server its own sandbox, instead of one per test')
     .option(

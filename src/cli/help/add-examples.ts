@@ -1,11 +1,11 @@
 import { type Command, Help } from 'commander';
 import { windowColumns } from '../window-columns.ts';
-import { EXAMPLES, type Example, FIRST_STEPS } from './examples.ts';
+import { EXAMPLES, type Example } from './examples.ts';
 import { firstHeading } from './group-help.ts';
 
 /** Adds examples to the help of a command and its subcommands. The examples end the first screen, above the rarer options. */
-export function addExamples(command: Command, words: string = command.name()): void {
-  const own = command.parent === null ? FIRST_STEPS : EXAMPLES.filter(([line]) => `${line} `.includes(`${words} `));
+export function addExamples(command: Command, most = Infinity, words: string = `labs ${command.name()}`): void {
+  const own = EXAMPLES.filter(([line]) => `${line} `.includes(`${words} `)).slice(0, most);
   command.configureHelp({
     ...command.configureHelp(),
     formatItemList: (heading, items, helper) => [
@@ -13,7 +13,7 @@ export function addExamples(command: Command, words: string = command.name()): v
       ...(own.length > 0 && heading === firstHeading(command) ? ['Examples:', examplesText(own), ''] : []),
     ],
   });
-  for (const inner of command.commands) addExamples(inner, `${words} ${inner.name()}`);
+  for (const inner of command.commands) addExamples(inner, most, `${words} ${inner.name()}`);
 }
 
 /** Command lines with comments: beside them if there is room, else above them. */

@@ -1,22 +1,32 @@
 /** A command line, and what it is for. */
 export type Example = readonly [line: string, purpose: string];
 
-/** The first thing to type for each kind of user. */
-export const FIRST_STEPS: readonly Example[] = [
-  ['labs test raft/election', 'test the Go code in your handout'],
-  ['labs init my-labs --course 2026', 'start the labs in TypeScript'],
-  ['labs demo', 'watch labs find a bug'],
-  ['labs help manual', 'read the tutorials and the manual'],
-  ['labs grade submissions --parts raft', 'grade a class'],
-];
+/** The first things to type for each kind of user. */
+export const FIRST_STEPS: Readonly<Record<string, readonly Example[]>> = {
+  Students: [
+    ['labs demo', 'watch labs find a bug'],
+    ['labs init my-labs', 'start in TypeScript; for Go, enter your handout'],
+    ['labs help raft', 'read a lab’s instructions'],
+    ['labs test 2A', 'run the course’s tests, and stricter ones'],
+    ['labs test --watch', 'test whenever you save'],
+    ['labs explain', 'see a failure’s messages and variables'],
+    ['labs compare', 'run your store beside FaRM, Spanner and others'],
+    ['labs doctor', 'check this machine, if something does not start'],
+  ],
+  TAs: [
+    ['labs grade submissions --parts 2A', 'grade a class'],
+    ['labs export csv labs-grades', 'get the grades as a spreadsheet'],
+  ],
+  CI: [['labs ci --base main', 'fail if a pull request breaks a required part']],
+};
 
 /** Each example is shown by the command that it runs. A test checks them against the commands' options. */
 export const EXAMPLES: readonly Example[] = [
   ['labs test', 'test what you have started'],
-  ['labs test 3B', 'test one part'],
-  ['labs test 3B --seeds 100', 'look for rare bugs'],
+  ['labs test 2B', 'test one part'],
+  ['labs test 2B --seeds 100', 'look for rare bugs'],
   ['labs test raft --watch --bail', 'test on every save, until one test fails'],
-  ['labs test raft1 -run Backup -v', 'the flags of go test work, too'],
+  ['labs test raft -run Backup -v', 'the flags of go test work, too'],
   ['labs ui raft --editor cursor', 'test your Raft whenever you save'],
   ['labs ui --lecture 13', 'present a lecture’s questions'],
   ['labs ui --class run', 'watch a class being graded'],
@@ -24,7 +34,8 @@ export const EXAMPLES: readonly Example[] = [
   ['labs ci raft --seeds 10', 'a lab, with ten runs of each test'],
   ['labs ci --base origin/main', 'judge a change by the rules of main'],
   ['labs list raft/log', 'the tests of one part'],
-  ['labs init my-labs --course 2026', 'in TypeScript'],
+  ['labs init my-labs', 'in TypeScript'],
+  ['labs init my-labs --course 2026', 'with the labs of another year'],
   ['labs init my-labs --go', 'in Go, without the course’s handout'],
   ['labs init . --ci', 'test the pull requests of your Go handout'],
   ['labs init . --vscode', 'show errors in VS Code whenever you save'],
@@ -66,8 +77,8 @@ export const EXAMPLES: readonly Example[] = [
   ['labs lecture 10/dirty-read', 'answer one, and show the run'],
   ['labs lecture 10 --ask', 'press Enter to see each answer'],
   ['labs lecture 10/dirty-read --without-rule', 'see what the rule prevents'],
-  ['labs go test -run 3A', 'test the current package'],
-  ['labs go test ./raft1 -run Figure8 -count 100', 'how often does a test fail?'],
+  ['labs go test -run 2A', 'test the current package'],
+  ['labs go test ./raft -run Figure8 -count 100', 'how often does a test fail?'],
   ['labs go test -seed random', 'use a new seed every time'],
   ['labs maelstrom test -w echo --bin ~/go/bin/maelstrom-echo', 'the first challenge of Gossip Glomers'],
   ['labs help manual', 'list all pages'],

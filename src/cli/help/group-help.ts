@@ -27,7 +27,7 @@ const MACHINES: Groups = {
 const SANDBOX: Groups = { 'Untrusted code:': ['host', 'strict-isolation', 'allow-weaker-sandbox'] };
 
 const OF_RUNS: Groups = {
-  'Choosing runs:': ['test', 'seed', 'jobs'],
+  'Choosing runs:': ['run', 'seed', 'no-bail'],
   ...LOG,
   ...VERDICT,
   'Debugging:': ['inspect', 'html', 'hints', 'check-determinism'],
@@ -36,6 +36,8 @@ const OF_RUNS: Groups = {
   ...REPORTS,
   ...SANDBOX,
 };
+
+const OF_AUTOGRADERS: Groups = { ...CODE, ...SANDBOX };
 
 /** The headings for each command's less common options. The other options come first, under "Options". */
 const OPTION_GROUPS: Readonly<Record<string, Groups>> = {
@@ -70,6 +72,7 @@ const OPTION_GROUPS: Readonly<Record<string, Groups>> = {
     ...SANDBOX,
   },
   grade: {
+    'Terms, deadlines and appeals:': ['assignment', 'extensions', 'adjustments'],
     ...CODE,
     ...VERDICT,
     'Grading into an existing run folder:': ['keep-policy', 'fresh', 'forget', 'keep-time'],
@@ -77,13 +80,37 @@ const OPTION_GROUPS: Readonly<Record<string, Groups>> = {
     ...MACHINES,
     ...REPORTS,
   },
-  regrade: { ...CODE, ...VERDICT, 'Secrecy:': ['secret-file'], ...MACHINES, ...REPORTS },
-  compare: { 'Load and seeds:': ['clients', 'requests', 'rate', 'sweep', 'seed', 'seeds'], ...CODE, ...REPORTS },
+  regrade: {
+    'Terms and deadlines:': ['assignment', 'late-policy'],
+    ...CODE,
+    ...VERDICT,
+    'Secrecy:': ['secret-file'],
+    ...MACHINES,
+    ...REPORTS,
+  },
+  verify: { ...CODE, ...MACHINES, ...REPORTS },
+  'export canvas': { 'Matching students:': ['key', 'by'] },
+  'export gradescope': OF_AUTOGRADERS,
+  'export classroom50': OF_AUTOGRADERS,
+  'export autolab': OF_AUTOGRADERS,
+  lecture: { 'Teaching material:': ['questions', 'slides'] },
+  check: {
+    'Reading the history:': ['format', 'initial', 'total-amount', 'allow-negative-balances'],
+    'Limits:': ['max-steps', 'max-memory'],
+    ...REPORTS,
+  },
+  selfcheck: { 'Further seeds:': ['part-seeds', 'reference-seeds'] },
+  compare: {
+    'Experiments:': ['role', 'papers', 'plant'],
+    'Load and seeds:': ['clients', 'requests', 'rate', 'sweep', 'seed', 'seeds'],
+    ...CODE,
+    ...REPORTS,
+  },
 };
 
 /** The heading of the list that everybody needs in a command's help. */
-export function firstHeading({ commands: [first] }: Command): string {
-  return first === undefined ? 'Options:' : first.helpGroup() || 'Commands:';
+export function firstHeading({ commands }: Command): string {
+  return commands.length === 0 ? 'Options:' : 'Commands:';
 }
 
 /** Divides the long lists of `--help`, so that the few commands and options that everybody needs come first. */

@@ -6,6 +6,7 @@ import { partsCalled } from '../../config/names.ts';
 import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { findCourse, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
 import { openWorkspace } from '../../plan/workspace.ts';
+import { printPaged } from '../print-paged.ts';
 import { windowColumns } from '../window-columns.ts';
 import { pageText } from './page-text.ts';
 import { type Topic, topicsCalled, topicsMentioning, topicsOf } from './topics.ts';
@@ -34,7 +35,7 @@ export function runHelp(words: readonly string[], options: { course?: string }, 
   }
   if (page.path.startsWith('instructions/'))
     printNotes('note', [`these instructions are for ${course.name} in TypeScript. For Go, follow your course’s pages`]);
-  console.log(pageText(page, topics, Math.min(windowColumns() ?? COLUMNS_MAX, COLUMNS_MAX)));
+  printPaged(`${pageText(page, topics, Math.min(windowColumns() ?? COLUMNS_MAX, COLUMNS_MAX))}\n`);
   printOthers(others);
 }
 

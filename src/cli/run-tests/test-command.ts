@@ -83,18 +83,18 @@ export function testCommand(): Command {
     .description('test a part, a lab, or everything')
     .argument(
       '[part...]',
-      'a part (raft/log; 3B in 2026), a lab (raft), a test (TestBackup3B), or `all` (default: the parts that you have started)',
+      'a part (2B, raft/log), a lab (raft), a test (TestBackup2B), or `all` (default: the parts that you have started)',
     )
     .option('--run <pattern>', 'run only the tests that match, like go test -run')
-    .option('--test <pattern>', 'run only the tests whose names contain this text')
+    .option('-t, --test <pattern>', 'run only the tests whose names contain this text')
     .option('--seed <n>', 'seed of the first run')
     .option('--seeds <k>', 'run each test with k different seeds')
-    .option('--jobs <j>', 'number of tests to run in parallel (default: one per core)')
+    .option('-j, --jobs <j>', 'number of tests to run in parallel (default: one per core)')
     .option('--bail', 'stop at the first failure')
     .option('--no-bail', 'run all tests, even after a failure or a hang')
     .option('--check-determinism', 'run each test twice, and show the first event that differs')
     .option('--html <dir>', 'write a web page about each failure into this folder')
-    .option('--watch', 'rerun the tests whenever you save a file');
+    .option('-w, --watch', 'rerun the tests whenever you save a file');
   addReuseOptions(command);
   command.addOption(new Option('--timeout <duration>').hideHelp());
   noteIdleOptions(command, () => ({ timeout: 'each test has its own limit in virtual time' }));

@@ -12,7 +12,7 @@ export function verifyCommand(): Command {
     .option('--seed <n>', 'seed for choosing the runs to repeat (default: random)')
     .addOption(machineOption('refuse a run folder of the other machine'))
     .option('--real-clock', 'repeat the course’s tests as plain Go')
-    .option('--jobs <j>', 'number of tests to run in parallel (default: one per core)')
+    .option('-j, --jobs <j>', 'number of tests to run in parallel (default: one per core)')
     .option(
       '--allow-weaker-sandbox, --allow-weaker-jail',
       'run students’ code even if the sandbox is incomplete; `labs doctor` shows what is missing',

@@ -9,7 +9,7 @@ export function workerCommand(): Command {
     .requiredOption('--redis <url>', 'address of the Redis or Valkey server with the queue')
     .addOption(machineOption('with wasm, take no jobs for the native machine'))
     .option('--real-clock', 'take only the jobs that run as plain Go')
-    .option('--jobs <j>', 'number of tests to run in parallel (default: one per core)')
+    .option('-j, --jobs <j>', 'number of tests to run in parallel (default: one per core)')
     .option(
       '--allow-weaker-sandbox, --allow-weaker-jail',
       'run students’ code even if the sandbox is incomplete; `labs doctor` shows what is missing',

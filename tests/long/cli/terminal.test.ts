@@ -36,6 +36,14 @@ describe.skipIf(!HAS_TERMINAL)('in a terminal', () => {
     },
   );
 
+  test('a long page goes through the pager, and is printed if the pager does not start', async () => {
+    const screen = async (words, PAGER) =>
+      (await inTerminal(`labs ${words}`, { rows: 24, env: { PAGER } }).screen()).join('\n');
+    expect(await screen('help raft', 'sed s/^/paged:/')).toContain('paged:# Raft');
+    expect(await screen('test -h', 'sed s/^/paged:/')).toMatch(/^Usage: /);
+    expect(await screen('help raft', 'no-such-pager')).toMatch(/^# Raft/m);
+  });
+
   test('labs demo fits into 24 rows with the prompt, from the planted line to the stale read', async () => {
     const lines = await inTerminal('labs demo --no-open', { rows: 24, cwd: folderWith({}) }).screen();
     expect(lines.length).toBeLessThanOrEqual(24);
