@@ -1,6 +1,6 @@
 // What is being tested, and with which tools.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { TABLE } from './table.mjs';
+import { readTable, TABLE } from './table.mjs';
 
 /** @type {(...args: string[]) => string} */
 export const git = (...args) => execFileSync('git', args, { encoding: 'utf8', maxBuffer: Infinity }).trim();
@@ -13,6 +13,12 @@ export const isCommitted = () => git('status', '--porcelain', '--', '.', `:!${TA
 
 /** @type {() => string} */
 export const installedTools = () => `${process.version} ${spawnSync('go', ['env', 'GOVERSION']).stdout ?? ''}`.trim();
+
+/** The table as it was when the version was last raised. @param {string} commit */
+export function tableOfVersion(commit) {
+  const raised = git('log', '-1', '--format=%H', '-G"version":', commit, '--', 'package.json');
+  return readTable(spawnSync('git', ['show', `${raised}:${TABLE}`], { encoding: 'utf8' }).stdout);
+}
 
 /** @type {(commit: string) => import('./is-due.mjs').LongRun['changesSince']} */
 export function changesUntil(commit) {

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { changesUntil, git, installedTools, lastCommit } from './checkout.mjs';
+import { changesUntil, git, installedTools, lastCommit, tableOfVersion } from './checkout.mjs';
 import { isDue } from './is-due.mjs';
 import { allJobs, BUILD, GO_LIBRARIES, isBelow, isForRelease } from './jobs.mjs';
 import { UsageError } from './options.mjs';
@@ -63,7 +63,7 @@ export async function runLong(options, tally) {
   const tested = { commit, tools: installedTools(), release: options.mode === 'release' ? version : '' };
   const run = {
     ...tested,
-    sample: options.hasWholeSweeps ? names : sampleOf(names, version),
+    sample: options.hasWholeSweeps ? names : sampleOf(names, tableOfVersion(commit)),
     isNamed: options.paths.length > 0,
     changesSince: changesUntil(commit),
   };

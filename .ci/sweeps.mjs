@@ -46,6 +46,13 @@ export const SWEEPS = [
   {
     // Explanations of kinds of failures that the corpus lacks.
     jobs: long(
+      'failures/excerpts',
+      'failures/cut-records',
+      'failures/native-notes',
+      'failures/originals',
+      'failures/own-variables',
+      'failures/quoted-lines',
+      'failures/seen-in-originals',
       'failures/go-stalls',
       'failures/half-written',
       'failures/last-moments',
@@ -55,7 +62,7 @@ export const SWEEPS = [
       'failures/repeats',
       'failures/trail',
     ),
-    about: [...EXPLANATIONS, 'src/execution', 'src/round', 'src/report', 'src/cli/explain', 'src/sdk/go'],
+    about: [...EXPLANATIONS, 'src/execution', 'src/round', 'src/report', 'src/cli/explain', 'src/prints', 'src/sdk/go'],
   },
   {
     jobs: long('class/grade-agrees/'),
@@ -88,10 +95,12 @@ export const SWEEPS = [
       'compare/planted-system-bugs',
       'compare/trials',
       'compare/figures',
+      'manual/papers',
     ),
     about: [
       'src/lectures',
       'src/compare',
+      'src/cli/compare',
       'src/checker',
       'packages/porcupine-ts/src',
       'reference/systems',
@@ -105,14 +114,21 @@ export const SWEEPS = [
       'sdk/as-at-home',
       'sdk/randomness',
       'sdk/scheduling',
+      'sdk/holds',
       'harness/collector',
+      'harness/files',
+      'harness/processes',
+      'harness/machine-limits',
+      'execution/native-holds',
+      'execution/plain-go',
+      'cli/go-test-settings',
       'execution/mapreduce-machine',
       'submission/shorten-jumps',
       'cli/drawn-commands',
       'release/go-versions',
       'release/native-traces',
     ),
-    about: [...GO_RUNTIME, 'src/execution/go-test', 'src/cli/go', 'tests/go', '.ci/install'],
+    about: [...GO_RUNTIME, 'src/execution/go-test', 'src/execution/holds', 'src/cli/go', 'tests/go', '.ci/install'],
   },
   {
     jobs: long('sdk/library', 'sdk/races', 'submission/edits/newest-go', 'submission/edits/loop-variables'),
@@ -129,8 +145,31 @@ export const SWEEPS = [
     about: ['src/submission', 'src/config/handout', 'src/round', 'tests/long/submission'],
   },
   {
-    jobs: long('release/class-of-150', 'release/handout-class-of-10'),
-    about: ['src/class', 'src/cli/grade', 'src/cli/export'],
+    // The forms that a handout and its modules can have.
+    jobs: long(
+      'submission/handout-modules',
+      'submission/handout-faults',
+      'submission/local-modules',
+      'cli/next-handout',
+      'cli/mapreduce-mains',
+      'labs/go-reference',
+    ),
+    about: ['src/submission', 'src/config/handout', 'src/labs/courses', 'src/class/intake', 'src/sdk/go', 'tests/go'],
+  },
+  {
+    // The edits with which a change in Go may get around the base's tests. `go-journey` has the feature.
+    jobs: long('cli/pull-requests/go-rules', 'cli/pull-requests/stand-ins'),
+    about: ['src/cli/ci', 'src/plan', 'src/round', 'src/config', 'src/submission/handout', 'tests/pull-requests'],
+  },
+  {
+    jobs: ['direct', 'key-value', 'model', 'sentence'].map(
+      (name) => `packages/porcupine-ts/tests/${name}-verdicts.test.ts`,
+    ),
+    about: ['packages/porcupine-ts'],
+  },
+  {
+    jobs: long('release/class-of-150', 'release/handout-class-of-10', 'class/one-mark'),
+    about: ['src/class', 'src/execution/go-test', 'src/cli/grade', 'src/cli/export'],
   },
   {
     jobs: ['tests/platforms/wine'],
@@ -138,22 +177,31 @@ export const SWEEPS = [
   },
 ];
 
-export const TURNS = 10;
+const SAMPLED_SHARE = 0.1;
 
 /** @type {(name: string) => Sweep | undefined} */
 export const sweepOf = (name) => SWEEPS.find(({ jobs }) => jobs.some((path) => isBelow(name, path)));
 
 /**
- * The tenth of the sweeps' files that a version of labs runs although their subjects have not changed.
+ * The files of sweeps that run although their subjects have not changed: those that ran longest ago, for a tenth of the
+ * sweeps' CPU time. A file that has ever failed runs anyway.
  *
  * @param {string[]} names of all jobs.
- * @param {string} version
+ * @param {Map<string, import('./table.mjs').Row>} table
  * @returns {string[]}
  */
-export function sampleOf(names, version) {
-  const turn = (version.match(/\d+/g) ?? []).reduce((sum, number) => sum + Number(number), 0) % TURNS;
-  return names
+export function sampleOf(names, table) {
+  const rows = names
     .filter(sweepOf)
-    .sort()
-    .filter((_, index) => index % TURNS === turn);
+    .flatMap((name) => table.get(name) ?? [])
+    .filter(({ lastFailure }) => !lastFailure)
+    .sort((a, b) => `${a.date} ${a.job}`.localeCompare(`${b.date} ${b.job}`));
+  let leftS = SAMPLED_SHARE * rows.reduce((sum, { cpuS }) => sum + Number(cpuS), 0);
+  const sample = [];
+  for (const { job, cpuS } of rows) {
+    if (sample.length > 0 && Number(cpuS) > leftS) continue;
+    sample.push(job);
+    leftS -= Number(cpuS);
+  }
+  return sample;
 }

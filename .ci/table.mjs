@@ -18,9 +18,9 @@ export const TABLE = '.ci/times.tsv';
 const PATH = join(import.meta.dirname, '..', TABLE);
 const COLUMNS = ['job', 'cpuS', 'result', 'date', 'commit', 'tools', 'release', 'lastFailure'];
 
-/** @returns {Map<string, Row>} */
-export function readTable() {
-  const [, ...lines] = readFileSync(PATH, 'utf8').trimEnd().split(/\r?\n/);
+/** @type {(text?: string) => Map<string, Row>} */
+export function readTable(text = readFileSync(PATH, 'utf8')) {
+  const [, ...lines] = text.trimEnd().split(/\r?\n/);
   const rows = lines.map((line) => Object.fromEntries(line.split('\t').map((cell, at) => [COLUMNS[at], cell])));
   return new Map(rows.map((row) => [row.job, row]));
 }

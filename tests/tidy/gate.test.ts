@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { gateStages } from '../../.ci/gate.mjs';
 import { isDue } from '../../.ci/is-due.mjs';
 import { allJobs, BUILD, GO_LIBRARIES, gateFiles, isLongFile } from '../../.ci/jobs.mjs';
-import { SWEEPS, sampleOf, sweepOf, TURNS } from '../../.ci/sweeps.mjs';
+import { SWEEPS, sampleOf, sweepOf } from '../../.ci/sweeps.mjs';
 import { readTable, storedCpuS } from '../../.ci/table.mjs';
 import { packagePath } from '../../src/base/package-path.ts';
 import { SHARD_NAME } from '../shard.ts';
@@ -24,24 +24,33 @@ test('the gate takes at most 2,000 seconds of CPU time', () => {
 
 const JOBS = allJobs(LONG_FILES);
 const NAMES = JOBS.map(({ name }) => name);
-const VERSIONS = Array.from({ length: TURNS }, (_, minor) => `100.${minor}.0`);
 const cpuSOf = (jobs) => storedCpuS([BUILD, GO_LIBRARIES, ...jobs], table);
 
 /** The jobs of a release before which all jobs have passed, and which changes nothing but the version. */
-function jobsOf(release) {
-  const run = { release, sample: sampleOf(NAMES, release), changesSince: () => ['package.json'] };
+function jobsOf(sample) {
+  const run = { release: 'next', sample, changesSince: () => ['package.json'] };
   return JOBS.filter((job) =>
     isDue(job, { result: 'passed', release: 'earlier', lastFailure: table.get(job.name)?.lastFailure }, run),
   );
 }
 
+/** The samples of the next releases. Files do not fill a tenth exactly, so ten releases are too few. */
+function nextSamples() {
+  const rows = new Map(table);
+  return Array.from({ length: 12 }, (_, turn) => {
+    const sample = sampleOf(NAMES, rows);
+    for (const name of sample) rows.set(name, { ...rows.get(name), date: `${3000 + turn}` });
+    return sample;
+  });
+}
+
 test('a release without a changed sweep takes at most 15,000 seconds of CPU time, and everything 27,000', () => {
-  expect.soft(Math.max(...VERSIONS.map((version) => cpuSOf(jobsOf(version))))).toBeLessThanOrEqual(15_000);
+  expect.soft(Math.max(...nextSamples().map(jobsOf).map(cpuSOf))).toBeLessThanOrEqual(15_000);
   expect.soft(cpuSOf(JOBS)).toBeLessThanOrEqual(27_000);
 });
 
-test('the ten tenths together have every file', () => {
-  expect(new Set(VERSIONS.flatMap(jobsOf))).toEqual(new Set(JOBS));
+test('every file gets its turn within twelve releases', () => {
+  expect(nextSamples().flatMap(jobsOf)).toEqual(expect.arrayContaining(JOBS.filter(({ name }) => table.has(name))));
 });
 
 test('no sweep has a file of the gate, a guard against hostile code, a released token or an old run folder', () => {
