@@ -32,7 +32,7 @@ test.skipIf(!HAS_SANDBOX || !hasRedis())(
   async () => {
     const home = folderWith({
       'class/ann/README.md': '',
-      'grading.config.json': '{ "version": 1, "packages": "packages" }',
+      'grading.config.json': '{ "version": 1, "packages": "packages", "grade": { "seeds": [1], "heldOutSeeds": 0 } }',
     });
     const { install, succeed, type, env } = installation(home);
     install();
@@ -59,7 +59,7 @@ test.skipIf(!HAS_SANDBOX || !hasRedis())(
       left = left.filter((each) => each !== shown);
     }
     expect(succeed('labs test 2A', ann)).toContain('13 of 13 points');
-    expect(succeed('labs ci', ann)).toContain('13 of 13 points');
+    expect(succeed('labs ci --seeds 1', ann)).toContain('13 of 13 points');
 
     const scoreIn = (run) => JSON.parse(readFileSync(join(home, run, 'grades.json'), 'utf8')).submissions[0].score;
     succeed('npm install --ignore-scripts --prefix packages zod@4 debug@4');

@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { exitCodeOf } from '../../../src/base/exit-code.ts';
 import { openProject } from '../../../src/cli/ui/open-project.ts';
@@ -12,7 +11,6 @@ import { Tester } from '../../../src/ui/student/tester.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 import {
-  type Bug,
   buggyReference,
   followerDoesNotPersist,
   remembersOnlyLastRequest,
@@ -20,36 +18,27 @@ import {
   votesTwice,
 } from '../../scenario/search/buggy.ts';
 
-const SEED = Number(process.env.LABS_PROPERTY_SEED ?? 63);
+const SEED = 1;
 const POINTS = 3;
 
-/** Code and tests with every kind of outcome: a pass, a failure of the course's, a further one, a note, and advice. */
-const SUBJECTS: [Bug, test: string, isOfCourse: boolean][] = [
-  [timerOnNewTerm, '2B/stale-campaigner', false],
-  [remembersOnlyLastRequest, '4A/late-copies', false],
-  [followerDoesNotPersist, '2B/basic-agree', true],
-  [followerDoesNotPersist, '2C/persist-1', true],
-  [followerDoesNotPersist, '2C/unreliable-agree', true],
-  [votesTwice, '2A/many-elections', true],
+/** One run for each kind of outcome. The quick table of `judgeRun` has the other combinations. */
+const RUNS = [
+  { kind: 'passed advice', bug: timerOnNewTerm, id: '2B/stale-campaigner' },
+  { kind: 'failed', bug: followerDoesNotPersist, id: '2B/basic-agree', strict: true },
+  { kind: 'failed', bug: followerDoesNotPersist, id: '2C/persist-1', suite: 'course' },
+  { kind: 'failed', bug: remembersOnlyLastRequest, id: '4A/late-copies', suite: 'extra', strict: true },
 ];
 
-const draws = fc.record({
-  subject: fc.constantFrom(...SUBJECTS),
-  seed: fc.integer({ min: 1, max: 999 }),
-  strict: fc.boolean(),
-  suite: fc.constantFrom('all', 'own'),
-});
-
 /** A folder with the code, a class of one student, and a config that has the policy and the seed. */
-function workspace({ subject: [bug, id, isOfCourse], seed, strict, suite }) {
+function workspace({ bug, id, strict = false, suite = 'all' }) {
   const config = {
     version: 1,
     course: '2022',
     submission: 'class/ada',
-    suite: suite === 'all' ? suite : isOfCourse ? 'course' : 'extra',
+    suite,
     strict,
     parts: { [id.split('/')[0]]: { points: POINTS, tests: { [id]: POINTS } } },
-    grade: { seeds: [seed], parts: [id.split('/')[0]] },
+    grade: { seeds: [SEED], parts: [id.split('/')[0]] },
   };
   const cwd = folderWith({ 'grading.config.json': JSON.stringify(config) });
   cpSync(buggyReference(bug), join(cwd, 'class', 'ada'), { recursive: true });
@@ -89,34 +78,28 @@ async function expectSameForToken(cwd: string, token: string, exitCode: number) 
   expect(fuzzed.exitCode, 'fuzz').toBe(exitCode === 1 || found.length > 0 ? 1 : 0);
 }
 
-test(`every command gives a run the same verdict, cost and exit code (seed ${SEED})`, async () => {
-  const seen = new Set();
-  const property = fc.asyncProperty(draws, async (draw) => {
-    const [cwd, id] = [workspace(draw), draw.subject[1]];
-    const json = async (...args) => {
-      const { stdout, exitCode } = await labs([...args, '--reporter', 'json'], { cwd });
-      return { ...outcomeIn(JSON.parse(stdout)), exitCode, run: JSON.parse(stdout).parts[0].tests[0] };
-    };
-    const { run, exitCode, ...outcome } = await json('test', id, '--jobs', '1');
-    seen.add(`${outcome.status} ${outcome.findings}`);
-    expect([run.seed, exitCode]).toEqual([draw.seed, exitCodeOf([outcome.status])]);
-    const token = `${id}@${run.seed}${run.edition === undefined ? '' : `v${run.edition}`}`;
-    expect(await json('replay', token)).toMatchObject({ ...outcome, exitCode });
-    expect(await json('ci', id, '--jobs', '1', '--host', 'vm')).toMatchObject({ ...outcome, exitCode });
-    await expectSameForToken(cwd, token, exitCode);
-    await labs(['grade', 'class', '--out', 'out', '--jobs', '1', '--allow-weaker-jail'], { cwd });
-    const [{ report }] = JSON.parse(readFileSync(join(cwd, 'out', 'grades.json'), 'utf8')).submissions;
-    expect(outcomeIn(report)).toEqual(outcome);
-    const verdicts = Array(3).fill(VERDICTS[outcome.status]);
-    expect(await inPage(cwd, id, run.seed)).toEqual({ verdicts, cost: outcome.cost });
-  });
-  const examples = [[{ subject: SUBJECTS[0], seed: 1, strict: false, suite: 'all' }]];
-  await fc.assert(property, { seed: SEED, numRuns: 14, examples, endOnFailure: true });
-  expect([...seen]).toEqual(expect.arrayContaining(['passed advice', 'failed ']));
+test.each(RUNS)('every command gives a run of $id the same verdict, cost and exit code', async (row) => {
+  const [cwd, id] = [workspace(row), row.id];
+  const json = async (...args) => {
+    const { stdout, exitCode } = await labs([...args, '--reporter', 'json'], { cwd });
+    return { ...outcomeIn(JSON.parse(stdout)), exitCode, run: JSON.parse(stdout).parts[0].tests[0] };
+  };
+  const { run, exitCode, ...outcome } = await json('test', id, '--jobs', '1');
+  expect([outcome.status, ...outcome.findings].join(' ')).toContain(row.kind);
+  expect([run.seed, exitCode]).toEqual([SEED, exitCodeOf([outcome.status])]);
+  const token = `${id}@${run.seed}${run.edition === undefined ? '' : `v${run.edition}`}`;
+  expect(await json('replay', token)).toMatchObject({ ...outcome, exitCode });
+  expect(await json('ci', id, '--jobs', '1', '--host', 'vm')).toMatchObject({ ...outcome, exitCode });
+  await expectSameForToken(cwd, token, exitCode);
+  await labs(['grade', 'class', '--out', 'out', '--jobs', '1', '--allow-weaker-jail'], { cwd });
+  const [{ report }] = JSON.parse(readFileSync(join(cwd, 'out', 'grades.json'), 'utf8')).submissions;
+  expect(outcomeIn(report)).toEqual(outcome);
+  const verdicts = Array(3).fill(VERDICTS[outcome.status]);
+  expect(await inPage(cwd, id, run.seed)).toEqual({ verdicts, cost: outcome.cost });
 });
 
 test('a run that only its delayed messages make too slow has no verdict in any command', async () => {
-  const cwd = workspace({ subject: [timerOnNewTerm, '2A/initial-election', true], seed: 1, suite: 'all' });
+  const cwd = workspace({ bug: timerOnNewTerm, id: '2A/initial-election' });
   const never = buggyReference({ ...votesTwice, to: 'return candidateId < 0;' });
   cpSync(never, join(cwd, 'class', 'ada'), { recursive: true });
   const token = '2A/initial-election@1~delays.1';

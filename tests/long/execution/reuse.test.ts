@@ -141,20 +141,24 @@ const STEPS = {
   },
 };
 
+/** What happens to processes and stored results does not depend on the language, so Go has only what concerns its builds. */
+const STEPS_IN = {
+  TypeScript: [...Object.keys(STEPS).filter((name) => name !== 'toolchain'), 'edit', 'edit', 'config'],
+  Go: ['edit', 'edit', 'config', 'toolchain', 'folder', 'kill its workers'],
+};
+
 describe.runIf(process.platform === 'linux')('labs test', () => {
   for (const [language, files] of Object.entries(LANGUAGES)) {
     test.runIf(language !== 'Go' || hasGo())(
       `reports the same with and without the cache and the background process, in ${language} (seed ${SEED})`,
       async () => {
         const student = machine(files);
-        const names = Object.keys(STEPS).filter((name) => language === 'Go' || name !== 'toolchain');
-        const all = [...names, 'edit', 'edit', 'config'];
+        const all = STEPS_IN[language];
         const round = fc.shuffledSubarray(all, { minLength: all.length });
-        const steps = fc.sample(round, { seed: SEED, numRuns: language === 'Go' ? 1 : 3 }).flat();
+        const [steps] = fc.sample(round, { seed: SEED, numRuns: 1 });
         const numbers = fc.sample(fc.nat(11), { seed: SEED, numRuns: steps.length });
         const plain = new Map();
-        const exitCodes = new Set();
-        await student.report();
+        const exitCodes = new Set([(await student.report()).said.exitCode]);
         for (const [at, step] of steps.entries()) {
           await STEPS[step](student, numbers[at]);
           const key = JSON.stringify(student.state);

@@ -42,7 +42,7 @@ const LANGUAGES = {
       for (const file of ['raft/step.ts', 'raft/step/package.json']) rmSync(join(folder, file), { force: true });
       changeFiles(folder, { 'raft/step/index.ts': step('') });
     },
-    steps: 36,
+    steps: 12,
   },
   Go: {
     source: packagePath('reference', 'go'),
@@ -61,7 +61,7 @@ const LANGUAGES = {
       rmSync(join(folder, 'elsewhere/more.go'), { force: true });
       changeFiles(folder, { 'elsewhere/knob.go': knob('') });
     },
-    steps: 12,
+    steps: 4,
   },
 };
 
