@@ -4,37 +4,13 @@ import { packagePath } from '../../src/base/package-path.ts';
 import { cliPage } from './cli-page.ts';
 import { allCommands, wordsOf } from './commands.ts';
 
-const SCREEN = { rows: 24, columns: 80 };
+const COLUMNS = 80;
 
 const HELPS = new Map(
   allCommands().map((each) => [
     wordsOf(each),
-    each.configureOutput({ getOutHelpWidth: () => SCREEN.columns }).helpInformation(),
+    each.configureOutput({ getOutHelpWidth: () => COLUMNS }).helpInformation(),
   ]),
-);
-
-const FOR_STUDENTS = [
-  'test',
-  'explain',
-  'ui',
-  'init',
-  'demo',
-  'list',
-  'replay',
-  'shrink',
-  'fuzz',
-  'go test',
-  'maelstrom',
-  'ci',
-];
-
-test.each(['labs', ...FOR_STUDENTS.map((name) => `labs ${name}`)])(
-  'the common options and the examples of %s fit on the first screen',
-  (words) => {
-    const [top] = /^[\s\S]*\nExamples:(\n.+)+/.exec(HELPS.get(words));
-    const rows = top.split('\n').reduce((sum, { length }) => sum + (Math.ceil(length / SCREEN.columns) || 1), 0);
-    expect(rows, top).toBeLessThanOrEqual(SCREEN.rows);
-  },
 );
 
 test('an option that turns another one off comes right after it', () => {

@@ -27,7 +27,7 @@ const MACHINES: Groups = {
 const SANDBOX: Groups = { 'Untrusted code:': ['host', 'strict-isolation', 'allow-weaker-sandbox'] };
 
 const OF_RUNS: Groups = {
-  'Choosing runs:': ['run', 'seed', 'no-bail'],
+  'Choosing runs:': ['run', 'seed'],
   ...LOG,
   ...VERDICT,
   'Debugging:': ['inspect', 'html', 'hints', 'check-determinism'],
