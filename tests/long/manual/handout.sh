@@ -5,8 +5,6 @@ rm -rf 6.5840
 node "$CLONE/scripts/go-since-2025.mjs" 6.5840 --tester
 cd 6.5840/src/raft1
 case $bug in
-  vote) sed -i 's/return lastLogTerm > rf.log.lastTerm()/& || lastLogIndex > rf.log.lastIndex()/' election.go ;;
-  commit) sed -i 's/ && rf.log.term(n) == rf.currentTerm//' replication.go ;;
   race) sed -i 's/^\tfor !rf.killed() {/&\n\t\tisLeader := rf.role == leader/; s/if rf.role == leader {/if isLeader {/' election.go ;;
   gap)
     cd ../kvraft1/rsm

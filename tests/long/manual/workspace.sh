@@ -1,13 +1,14 @@
-# Puts a reader into a TypeScript workspace whose Raft has one bug: `bug=NAME; year=2026; . workspace.sh`.
+# Puts a reader into a TypeScript workspace whose Raft has one bug: `bug=NAME; . workspace.sh`.
 cd "${start:=$PWD}"
 export start
 rm -rf my-labs
 mkdir my-labs
 cd my-labs
 cp -r "$CLONE"/reference/labs/raft "$CLONE"/reference/labs/raft.ts .
-echo "{ \"version\": 1, \"course\": \"${year:-2022}\" }" > grading.config.json
+echo '{ "version": 1, "course": "2022" }' > grading.config.json
 case $bug in
   vote) sed -i 's/if (lastLogTerm !== server.log.lastTerm) return .*/if (lastLogTerm > server.log.lastTerm) return true;/' raft/request-vote.ts ;;
+  commit) sed -i 's/return server.log.termAt(index) === server.currentTerm;/return true;/' raft/leader.ts ;;
   kept-vote) sed -i '/^  server.votedFor = null;/d' raft/roles.ts ;;
   *) echo "there is no bug '$bug' in workspace.sh"; exit 2 ;;
 esac
