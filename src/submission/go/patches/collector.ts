@@ -11,7 +11,7 @@ function aside(library: GoLibrary): void {
 }
 
 /**
- * With its switch on, a collection leaves no trace in a run. docs/internals/go-runtime.md lists the traces that Go's own
+ * With its switch on, a collection leaves no trace in a run. src/submission/go/README.md lists the traces that Go's own
  * collector leaves.
  */
 export function collector(library: GoLibrary): void {
