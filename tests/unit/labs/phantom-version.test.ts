@@ -8,3 +8,18 @@ test.each([
   const history = [{ clientId: 'clerk 0', callAt: 0, returnAt: 1, ...operation }];
   expect(() => expectVersionsLinearizable(history)).toThrow(new RegExp(`^a ${name} `));
 });
+
+test.each([
+  ['finds the old value, too', { returnAt: 7, output: { value: 'a', version: 1 } }, 'an acknowledged put was lost'],
+  ['finds the new value', { returnAt: 7, output: { value: 'b', version: 2 } }, 'a get returned a stale value'],
+  ['never returns', {}, 'a get returned a stale value'],
+])('after a get of an old value, the next get %s', (_, end, message) => {
+  const get = { op: 'get', key: 'k' };
+  const history = [
+    { callAt: 0, returnAt: 1, input: { op: 'put', key: 'k', value: 'a', version: 0 }, output: 'OK' },
+    { callAt: 2, returnAt: 3, input: { op: 'put', key: 'k', value: 'b', version: 1 }, output: 'OK' },
+    { callAt: 4, returnAt: 5, input: get, output: { value: 'a', version: 1 } },
+    { callAt: 6, input: get, ...end },
+  ].map((operation) => ({ clientId: 'clerk 0', ...operation }));
+  expect(() => expectVersionsLinearizable(history)).toThrow(message);
+});

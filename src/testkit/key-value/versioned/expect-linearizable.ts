@@ -104,12 +104,15 @@ function explain(operations: readonly VersionedOperation[], { anomaly, culprits 
   return isMissing ? { ...known, message: `a ${input?.op} did not find a key that an earlier put had created` } : known;
 }
 
-/** A get found an older version than others before it. Has any later get found a newer one again? */
+/** A get found an older version than others before it. True if later gets have returned, and none with a newer one. */
 function isLostForGood(operations: readonly VersionedOperation[], place: number): boolean {
   const stale = known(operations[place], `operation ${place}`);
   const later = operations.filter(
-    ({ input, callAt }) =>
-      input.op === 'get' && input.key === stale.input.key && callAt > (stale.returnAt ?? Number.POSITIVE_INFINITY),
+    ({ input, callAt, returnAt }) =>
+      input.op === 'get' &&
+      returnAt !== undefined &&
+      input.key === stale.input.key &&
+      callAt > (stale.returnAt ?? Number.POSITIVE_INFINITY),
   );
   return later.length > 0 && later.every(({ output }) => versionOf(output) <= versionOf(stale.output));
 }
