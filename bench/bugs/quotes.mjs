@@ -5,6 +5,8 @@ import { codeLines } from './code-lines.mjs';
 
 /** `raft/raft.go:12: text` anywhere in a line, or `12: text` at its start. A place alone, as in a stack, is no quote. */
 const QUOTE = /(?:([\w./-]+\.go):|^[\s>]*)(\d+): +(\S.*)/;
+const EXCERPT_TITLE = /^ {2}(\S+\.go):\d+(?:,| \(|$)/;
+const EXCERPT_GUTTER = /^[> ] +(\d+) │/;
 /** A quote may be cut, and may go on with further lines of its statement or with values. */
 const COMPARED_CHARS = 12;
 const NO_STATEMENT = /^[\s})]*(else \{)?$/;
@@ -45,8 +47,10 @@ export function rankOfQuote(screen, faulty) {
 }
 
 function quotesIn(screen) {
+  let title;
   return screen.flatMap((row) => {
-    const [, file, line, text] = QUOTE.exec(row) ?? [];
+    title = EXCERPT_TITLE.exec(row)?.[1] ?? title;
+    const [, file, line, text] = QUOTE.exec(row.replace(EXCERPT_GUTTER, `${title}:$1:`)) ?? [];
     return text === undefined ? [] : [{ file, line: Number(line), text }];
   });
 }

@@ -23,6 +23,8 @@ export interface Paragraph {
   standsFor?: readonly Paragraph[];
   /** The paragraph without which it makes no sense, such as its heading. */
   under?: Paragraph | undefined;
+  /** The paragraphs that are shown whenever it is, such as the other lines of its statement. */
+  together?: readonly Paragraph[];
   /** The paragraphs that its text refers to, such as those that a heading announces, and its text if none of them fits. */
   refersTo?: { rows: readonly Paragraph[]; otherwise: string } | undefined;
 }
@@ -55,7 +57,12 @@ export function fitScreen(paragraphs: readonly Paragraph[], { rows, columns }: S
       ? heightOf(each)
       : Math.min(heightOf(each), each.rowsMax ?? 2);
   const given = new Map<Paragraph, number>();
-  const missing = (each?: Paragraph): Paragraph[] => (each && !given.has(each) ? [each, ...missing(each.under)] : []);
+  const missing = (paragraph: Paragraph): Paragraph[] => {
+    const all = new Set([paragraph]);
+    for (const { under, together = [] } of all)
+      for (const each of [under, ...together]) if (each && !given.has(each)) all.add(each);
+    return given.has(paragraph) ? [] : [...all];
+  };
   const rowsFor = (some: readonly Paragraph[]) => some.reduce((sum, each) => sum + leastOf(each), 0);
   const marks = paragraphs.filter(({ standsFor }) => standsFor !== undefined);
   let left = rows;

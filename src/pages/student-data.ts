@@ -180,6 +180,6 @@ export interface StudentActions {
   shrink(request: RunRequest): RunRequest;
   /** @param request its prints are written as for `--print`. */
   print(request: { run: RunRequest; prints: readonly string[] }): PrintedView;
-  locals(request: RunRequest): NonNullable<RunPageData['locals']>;
+  locals(request: RunRequest): RunPageData['quoted'] | undefined;
   certainFrom(request: RunRequest): number | null;
 }

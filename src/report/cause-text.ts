@@ -6,6 +6,7 @@ import { wrapText } from '../base/wrap-text.ts';
 import { belowHeadline, headlineOf } from '../execution/go-test/headline-of.ts';
 import { joinToken } from '../execution/token.ts';
 import { placesIn } from '../submission/places-in.ts';
+import { hasRunLines } from '../testkit/lab-test/excerpt.ts';
 import { splitAdvice } from '../testkit/lab-test/failure.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import { PANIC_TITLE, TEST_PASSES } from '../testkit/lab-test/test-run.ts';
@@ -16,7 +17,7 @@ import { LAST_START } from './excerpt-paragraphs.ts';
 import { FINDING_WORDS } from './findings.ts';
 import { failsWithHolds } from './judgement.ts';
 import { placeText, sentenceAt } from './place-text.ts';
-import { codeParagraphs, excerptsIn } from './quoted-code.ts';
+import { codeIn, codeParagraphs } from './quoted-code.ts';
 
 /** Width of a row's name with the spaces around it. */
 const ROW_INDENT = 12;
@@ -33,14 +34,16 @@ const COMPARED_CHARS = 180;
 const WAITS_MAX = 2;
 /** The orders in which rows get room, on the scale of `excerpt-paragraphs.ts`. */
 const ROW_ORDERS: Readonly<Record<string, number>> = {
-  result: 1,
+  'leads to': 1,
+  details: 1,
   actual: 1,
   fails: 1,
   tests: 1,
   points: 1,
   hint: 3,
   step: 3,
-  expected: 4,
+  // It comes first, because `actual` is unclear without it.
+  expected: 0.9,
   when: 6,
   layer: 4,
   where: 7,
@@ -83,22 +86,23 @@ export function causeText(cause: Cause, style: CauseStyle, rows: number = Number
 export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boolean = true): Paragraph[] {
   const { paint, columns, namesTests = true, linesMax = ROW_LINES_MAX } = style;
   const { kind, rootCause } = cause.failure;
-  const excerpts = excerptsIn(cause.failure);
-  const code = codeParagraphs(cause.failure, { paint, columns, isFitted, place: rootCause?.place });
+  const quoted = codeIn(cause.failure);
+  const code = codeParagraphs(quoted, { paint, columns, isFitted });
+  const seen = quoted.excerpts.filter((each) => !each.isGuess || hasRunLines([each]));
   const facts = new Map(ownRows(cause));
   const [general, specific] = splitAdvice(facts.get('hint') ?? '');
   // General advice says nothing about this run, so it stands in only where nothing was seen.
-  if (facts.has('hint')) facts.set('hint', specific || (excerpts.length === 0 ? general : ''));
+  if (facts.has('hint')) facts.set('hint', specific || (seen.length === 0 ? general : ''));
   const [expected, actual] = [facts.get('expected'), facts.get('actual')?.split('\n')];
   if (expected !== undefined && actual?.[0] !== undefined && columns !== undefined) {
     const [wanted = '', got = ''] = aroundDifference([expected, actual[0]], COMPARED_CHARS);
     facts.set('expected', wanted).set('actual', [got, ...actual.slice(1)].join('\n'));
   }
   if (!namesTests) facts.delete('fails');
-  const said = [sentenceOf(cause), ...excerpts.flatMap(({ lead, context }) => [lead, context])];
+  const said = [sentenceOf(cause), ...seen.flatMap(({ lead, context }) => [lead, context])];
   const waits = (rootCause?.stall ?? []).filter(({ text }) => !said.includes(text));
   // Beside waits with lines, one without any only says whom the others hold up.
-  const waitOrder = excerpts.length === 0 ? 1 : LAST_START;
+  const waitOrder = seen.length === 0 ? 1 : LAST_START;
   const most = kind === 'build' ? BUILD_LINES_MAX : cause.failure.cause === 'cpu-limit' ? BUSY_LINES_MAX : 0;
   const rows = [...facts].flatMap(([name, text]) => {
     const lines = text
@@ -112,7 +116,7 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
     ...courseParagraphs(cause, paint),
     { head: '', text: causeHeading(cause, paint), indent: 2, rank: 'verdict', rowsMax: HEADING_ROWS_MAX },
     ...waits
-      .slice(0, excerpts.length === 0 ? WAITS_MAX : 1)
+      .slice(0, seen.length === 0 ? WAITS_MAX : 1)
       .map(({ text }): Paragraph => ({ head: '  ', text, rank: 'proof', order: waitOrder, rowsMax: 3 })),
     ...code,
     ...(code[0] && rows[0] ? [{ head: '', text: '', rank: 'proof', order: BLANK_ORDER, under: rows[0] } as const] : []),
@@ -129,11 +133,12 @@ function rowParagraphs(
   { paint, linesMax }: { paint: ChalkInstance; linesMax: number },
 ): Paragraph[] {
   const paragraphs: Paragraph[] = [];
-  for (const [at, line] of lines.slice(0, name === 'actual' ? linesMax : undefined).entries()) {
+  const isLimited = name === 'actual' || name === 'details';
+  for (const [at, line] of lines.slice(0, isLimited ? linesMax : undefined).entries()) {
     const under = paragraphs.at(-1);
     const own: Paragraph = {
       head: `  ${paint.dim((at === 0 ? name : '').padEnd(ROW_INDENT - 2))}`,
-      text: at === linesMax - 1 && name === 'actual' && lines.length > linesMax ? `${line} …` : line,
+      text: at === linesMax - 1 && isLimited && lines.length > linesMax ? `${line} …` : line,
       rank: 'proof',
       order: (ROW_ORDERS[name] ?? BLANK_ORDER) + (at === 0 ? 0 : FURTHER_LINES_ORDER + at),
       rowsMax: 3,
@@ -187,15 +192,12 @@ function ownRows(cause: Cause): Row[] {
   const isKnown = rootCause?.mistake !== undefined;
   const isRepeated = isOriginal && shownLine(headlineOf(actual)).startsWith(message.slice(0, HEADLINE_CHARS));
   const isTold = isKnown || (wasStopped(cause) && rootCause?.stall !== undefined);
+  // Nobody needs to be told that code should not crash, hang or race.
+  const isObvious = isOriginal || kind === 'crash' || kind === 'build' || cause.failure.stack.length > 0;
+  const seen = kind === 'build' && actual === message ? undefined : isRepeated ? belowHeadline(actual) : actual;
   return Object.entries({
-    result: isKnown ? message : undefined,
-    // Nobody needs to be told that code should not crash, hang or race.
-    expected:
-      isTold || isOriginal || kind === 'crash' || kind === 'build' || cause.failure.stack.length > 0
-        ? undefined
-        : expected,
-    actual:
-      isTold || (kind === 'build' && actual === message) ? undefined : isRepeated ? belowHeadline(actual) : actual,
+    'leads to': isKnown ? message : undefined,
+    ...(!isTold && (isObvious || expected === '' ? { details: seen } : { expected, actual: seen })),
     where: isOriginal ? testersPlaces(cause.failure) : undefined,
     when: conditions,
     layer,

@@ -15,6 +15,11 @@ export interface ExcerptSetting {
   titlesAll?: boolean;
 }
 
+/** A row of an excerpt. Without a role, it is something that the excerpt is about, or a title. */
+export interface CodeParagraph extends Paragraph {
+  role?: 'values' | 'around' | undefined;
+}
+
 /** A pipe has no width, but a note should stay near its line. */
 const PIPE_COLUMNS = 140;
 
@@ -39,7 +44,7 @@ const LATER = 5;
 export const LAST_START = 8;
 
 /** The paragraphs of some excerpts. A line is shown only with all lines between it and a subject. */
-export function excerptParagraphs(excerpts: readonly Excerpt[], setting: ExcerptSetting): Paragraph[] {
+export function excerptParagraphs(excerpts: readonly Excerpt[], setting: ExcerptSetting): CodeParagraph[] {
   const width = String(Math.max(...excerpts.flatMap(({ lines }) => lines.map(({ line }) => line)))).length;
   return excerpts.flatMap((excerpt, at) => {
     const earlier = excerpts.slice(0, at);
@@ -69,7 +74,25 @@ function newLines({ file, line: main, lines }: Excerpt, earlier: readonly Excerp
   const isBeyond = (line: number) =>
     taken.some((each) => (line - each.line) * (main - each.line) < 0 || line === each.line);
   const isKept = ({ line, isSubject }: ExcerptLine) => isSubject || !isBeyond(line);
-  return lines.slice(lines.findIndex(isKept), lines.findLastIndex(isKept) + 1);
+  const all = statementsIn(lines, (line) => line);
+  const isWanted = (statement: ExcerptLine[]) =>
+    statement.every(isKept) || statement.some(({ isSubject }) => isSubject);
+  return all.slice(all.findIndex(isWanted), all.findLastIndex(isWanted) + 1).flat();
+}
+
+function statementsIn<Row>(rows: readonly Row[], lineOf: (row: Row) => ExcerptLine): Row[][] {
+  const starts = rows.flatMap((row, at) => (at > 0 && lineOf(row).continues ? [] : at));
+  return starts.map((start, at) => rows.slice(start, starts[at + 1]));
+}
+
+/** A statement around a subject gets its rows when its farthest line is due, and that of a subject with the subject. */
+function keepStatementsWhole(rows: readonly { line: ExcerptLine; own: Paragraph }[]): void {
+  for (const statement of statementsIn(rows, ({ line }) => line)) {
+    const together = statement.map(({ own }) => own);
+    const choose = statement.some(({ line }) => line.isSubject) ? Math.min : Math.max;
+    const order = choose(...together.map((each) => each.order ?? 0));
+    for (const each of together) Object.assign(each, { together, order });
+  }
 }
 
 function paragraphsOf(
@@ -83,9 +106,9 @@ function paragraphsOf(
     width,
     start,
   }: ExcerptSetting & { width: number; start: number },
-): Paragraph[] {
+): CodeParagraph[] {
   const { lead, file, line: main, lines, context } = excerpt;
-  const paragraph = (text: string, order: number, under?: Paragraph, head = ''): Paragraph => ({
+  const paragraph = (text: string, order: number, under?: Paragraph, head = ''): CodeParagraph => ({
     head,
     text,
     rank: 'proof',
@@ -132,6 +155,9 @@ function paragraphsOf(
     const mark: Paragraph = { ...above(paint.dim('...'.padStart(width + 2)), rows[inner]?.own), standsFor };
     return { outer, after: (upper + lower) >> 1, mark };
   });
+  const ofSubjects = statementsIn(lines, (line) => line)
+    .filter((each) => each.some(({ isSubject }) => isSubject))
+    .flat();
   const code = rows.flatMap(({ line, own, values }, at) => {
     const [nearest = at] = subjects.toSorted((a, b) => Math.abs(a - at) - Math.abs(b - at));
     const way = at < nearest ? lines.slice(at, nearest) : lines.slice(nearest + 1, at + 1);
@@ -139,20 +165,27 @@ function paragraphsOf(
     const braces = at < nearest ? way.filter(({ text }) => text.trim() === '}').length : 0;
     const distance = (way.length + braces / 2) * (at < nearest ? ORDER.above : ORDER.below);
     const ofSubject = rows[nearest]?.own === mainRow ? 0 : ORDER.subject;
-    const order = ofSubject + (at === nearest ? 0 : ORDER.around + distance);
+    const isAround = !ofSubjects.includes(line);
+    const order = ofSubject + (isAround ? ORDER.around + distance : 0);
     own.order = start + order;
+    if (isAround) own.role = 'around';
     if (own !== mainRow)
       own.under =
         at === nearest ? gaps.find(({ outer }) => outer === at)?.mark : rows[at + Math.sign(nearest - at)]?.own;
-    const valuesOrder = order + (line.isSubject ? ORDER.values : ORDER.valuesAround * values.split('\n').length);
+    const valuesOrder = order + (isAround ? ORDER.valuesAround * values.split('\n').length : ORDER.values);
     const marks = gaps.flatMap(({ after, mark }) => (after === at ? mark : []));
-    return [own, ...(values === '' ? [] : [paragraph(values, valuesOrder, own)]), ...marks];
+    return [
+      own,
+      ...(values === '' ? [] : [{ ...paragraph(values, valuesOrder, own), role: own.role ?? 'values' }]),
+      ...marks,
+    ];
   });
+  keepStatementsWhole(rows);
   const contextOrder = start === 0 && isMistakeKnown ? 3 * ORDER.context : start === 0 ? ORDER.context : ORDER.subject;
   return [
     blank,
     ...new Set([sentence ?? [], title ?? []].flat()),
     ...code,
-    ...(context === undefined ? [] : [paragraph(context, contextOrder, mainRow, '  ')]),
+    ...(context === undefined ? [] : [{ ...paragraph(context, contextOrder, mainRow, '  '), role: 'values' as const }]),
   ];
 }

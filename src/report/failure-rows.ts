@@ -1,7 +1,7 @@
 import { showNumber } from '../base/show-number.ts';
 import type { FailureReport } from './document.ts';
 import { HIDDEN } from './hide-tests.ts';
-import { codeText } from './quoted-code.ts';
+import { codeIn, codeText } from './quoted-code.ts';
 
 /** Names of the rows below a failure's message, in the order that helps most. */
 export type FailureRowName =
@@ -20,7 +20,7 @@ export type FailureRowName =
 export function failureRows(failure: FailureReport, columns?: number): (readonly [FailureRowName, string])[] {
   const { property, kind, statement, expected, actual, conditions, stack, event, atMs, replay, layer, hint } = failure;
   if (kind === HIDDEN) return [];
-  const code = codeText(failure, columns);
+  const code = codeText(codeIn(failure), columns);
   const rows: (readonly [FailureRowName, string | undefined])[] = [
     ['property', `${property} (${kind === 'vacuous' ? 'not exercised' : kind}): ${statement}`],
     ['expected', expected],

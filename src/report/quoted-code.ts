@@ -1,8 +1,9 @@
 import { Chalk } from 'chalk';
 import { fitScreen, type Paragraph } from '../base/fit-screen.ts';
 import type { Excerpt } from '../testkit/lab-test/excerpt.ts';
+import type { ProvedPlace } from '../testkit/lab-test/root-cause.ts';
 import type { FailureReport } from './document.ts';
-import { type ExcerptSetting, excerptParagraphs, LAST_START } from './excerpt-paragraphs.ts';
+import { type CodeParagraph, type ExcerptSetting, excerptParagraphs, LAST_START } from './excerpt-paragraphs.ts';
 
 /** Without a window, a view gets about the lines that a large one has room for. */
 const UNFITTED_ORDER_MAX = LAST_START + 1.5;
@@ -10,8 +11,20 @@ const PLAIN = new Chalk({ level: 0 });
 /** An autograder's page has about this much room beside the name of a row. */
 const PLAIN_COLUMNS = 100;
 
+/** All that a view needs to draw the passages of a failure. Every view draws them with {@link codeParagraphs}. */
+export interface QuotedCode {
+  excerpts: readonly Excerpt[];
+  place?: ProvedPlace | undefined;
+  /** The wrong step in words. */
+  mistake?: string | undefined;
+}
+
 /** The source that every report of a failure quotes. */
-export function excerptsIn({ kind, rootCause }: FailureReport): Excerpt[] {
+export function codeIn(failure: FailureReport): QuotedCode {
+  return { ...failure.rootCause, excerpts: excerptsIn(failure) };
+}
+
+function excerptsIn({ kind, rootCause }: FailureReport): Excerpt[] {
   // The output of a compiler names all its lines.
   if (kind === 'build' || rootCause === undefined) return [];
   // A report of an earlier release has only single lines.
@@ -25,22 +38,22 @@ export function excerptsIn({ kind, rootCause }: FailureReport): Excerpt[] {
 
 /** The same as paragraphs. `isFitted` is false to leave out the lines that only a tall window shows. */
 export function codeParagraphs(
-  failure: FailureReport,
-  { isFitted, ...setting }: Omit<ExcerptSetting, 'isMistakeKnown'> & { isFitted: boolean },
-): Paragraph[] {
-  const { mistake, place } = failure.rootCause ?? {};
-  const all = excerptParagraphs(excerptsIn(failure), {
-    ...setting,
-    isMistakeKnown: mistake !== undefined && place !== undefined,
-  });
+  { excerpts, place, mistake }: QuotedCode,
+  { isFitted, ...setting }: Omit<ExcerptSetting, 'isMistakeKnown' | 'place'> & { isFitted: boolean },
+): CodeParagraph[] {
+  const isMistakeKnown = mistake !== undefined && place !== undefined;
+  const all = excerptParagraphs(excerpts, { ...setting, place, isMistakeKnown });
   return all.filter((each) => isFitted || isNear(each, all));
 }
 
 /** The same as plain text, for a view whose heading may have no place. */
-export function codeText(failure: FailureReport, columns: number = PLAIN_COLUMNS): string {
-  const place = failure.rootCause?.place;
-  const paragraphs = codeParagraphs(failure, { paint: PLAIN, columns, place, titlesAll: true, isFitted: false });
-  return fitScreen(paragraphs, { rows: Number.POSITIVE_INFINITY, columns }).filter(Boolean).join('\n');
+export function codeText(
+  code: QuotedCode,
+  columns: number = PLAIN_COLUMNS,
+  rows: number = Number.POSITIVE_INFINITY,
+): string {
+  const paragraphs = codeParagraphs(code, { paint: PLAIN, columns, titlesAll: true, isFitted: false });
+  return fitScreen(paragraphs, { rows, columns }).filter(Boolean).join('\n');
 }
 
 /** A title has no order of its own, and stays with its main line. */

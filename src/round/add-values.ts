@@ -2,8 +2,11 @@ import type { FinishedRun } from '../execution/run-result.ts';
 import { TestRunner } from '../execution/test-runner.ts';
 import type { Explainer } from '../failures/explain/explainer.ts';
 import { boundsFor, isOfSpeed, type RunToExplain, replayOf } from '../failures/explain/record-for.ts';
+import { rootCauseOf } from '../failures/explain/root-cause-of.ts';
+import { SourceFiles } from '../failures/own-code/source-files.ts';
+import type { Replay } from '../prints/replay.ts';
 import type { Cause } from '../report/causes.ts';
-import type { Excerpt } from '../testkit/lab-test/excerpt.ts';
+import { type Excerpt, hasRunLines } from '../testkit/lab-test/excerpt.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
 import { onError, resultOf } from './explain-results.ts';
 import { loadProbed } from './load-probed.ts';
@@ -21,11 +24,12 @@ export async function addValues(round: TestRound, results: FinishedRun[], cause:
   // Slow code computes the right values, so they are not worth a build.
   if (!shown || !failure?.rootCause?.isExamined || isOfSpeed(failure)) return results;
   const { rootCause } = failure;
-  if (!rootCause.excerpts?.some(({ lines }) => lines.some(({ hasRun }) => hasRun))) return results;
+  if (!hasRunLines(rootCause.excerpts ?? [])) return results;
   const code = await round.builds.codeFor(shown.plannedRun);
   const subject = { ...shown, failure };
   const read = async (explainer: Explainer) => {
-    const excerpts = explainer.kept.get<Excerpt[]>(subject, TOPIC) ?? (await withValues(subject, explainer, round));
+    const excerpts =
+      explainer.kept.get<Excerpt[]>(subject, TOPIC) ?? (await excerptsWithValues(subject, explainer, round));
     if (excerpts !== undefined) explainer.kept.set(subject, TOPIC, excerpts);
     return excerpts;
   };
@@ -41,12 +45,11 @@ export async function addValues(round: TestRound, results: FinishedRun[], cause:
   return results.map((result) => (result === shown ? { ...shown, run } : result));
 }
 
-async function withValues(
+async function excerptsWithValues(
   subject: RunToExplain & { failure: RunFailure },
   explainer: Explainer,
   round: TestRound,
 ): Promise<Excerpt[] | undefined> {
-  const { excerptsWithValues } = await import('../prints/excerpts-with-values.ts');
   const { plannedRun, failure } = subject;
   const { full, run } = (await explainer.examined(subject)) ?? {};
   if (full === undefined || run === undefined) return undefined;
@@ -59,7 +62,7 @@ async function withValues(
     workspace: round.plan.workspace,
     sandbox: round.tools.isolation?.sandbox,
   };
-  return excerptsWithValues(failure, full, {
+  const replay: Replay = {
     run,
     record: full.explanation.run.record,
     submission: code,
@@ -70,5 +73,8 @@ async function withValues(
       const depth = plannedRun.test.original ? 'steps' : 'log';
       return runner.run(replayOf(subject), depth, { ...boundsFor(subject), ...more }).finally(() => runner.close());
     },
-  });
+  };
+  const { withValues } = await import('../prints/with-values.ts');
+  const files = new SourceFiles(code.folder, code.texts);
+  return withValues(full, replay, (valuesAt) => rootCauseOf(failure, files, full, valuesAt).excerpts);
 }

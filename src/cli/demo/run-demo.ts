@@ -28,15 +28,12 @@ interface Demo {
   folder: string;
   course: string;
   bug: Pick<LabBug, 'bug' | 'patches' | 'scenario'>;
-  /** Number of guesses to quote, as for `labs explain --lines`. Fewer guesses leave more rows for the history. */
-  lines?: string;
 }
 
 /** The program is the solution of no lab, so students may see it. */
 const STALE_READ: Demo = {
   folder: packagePath('templates', 'demo'),
   course: 'maelstrom',
-  lines: '1',
   bug: {
     bug: 'We plant a bug in a primary/backup store: backups answer reads themselves.',
     patches: [
@@ -81,7 +78,7 @@ export async function runDemo(id: string | undefined, { html, open, exercise, go
   const demo = id === undefined ? staleRead : await findBug(id);
   if (exercise !== undefined) return writeExercise(demo, exercise);
   checkOutput(html);
-  const { bug, course, lines } = demo;
+  const { bug, course } = demo;
   // The copy stays, so that the commands on the page work afterwards.
   const submission = mkdtempSync(join(tmpdir(), 'labs-demo-'));
   plant(demo, submission);
@@ -99,7 +96,7 @@ export async function runDemo(id: string | undefined, { html, open, exercise, go
   ];
   console.log(head.join('\n'));
   const last = plantedLine(demo);
-  const status = await runExplain(token, { course, submission, html, head: [...head, last], ...(lines && { lines }) });
+  const status = await runExplain(token, { course, submission, html, head: [...head, last] });
   if (status === EXIT.passed) return EXIT.harness;
   console.log(chalk.bold(last));
   if (open && process.stdout.isTTY) await openBrowser(pathToFileURL(html).href);

@@ -9,9 +9,7 @@ import { decisionIn } from '../../failures/own-code/decision.ts';
 import { isFirstBoot, type RecordedRun } from '../../failures/record/recorded-run.ts';
 import { GUESSES_MAX, isSameLine, type Line } from '../../failures/slice/suspect.ts';
 import type { HistoryRow } from '../../failures/trail/history.ts';
-import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import { markedSteps } from '../../report/log/run-log.ts';
-import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { LastMoment } from '../../testkit/lab-test/root-cause.ts';
 import { hanging } from './format-code.ts';
 import type { NameLine } from './format-quote.ts';
@@ -37,7 +35,7 @@ interface TimedRow extends Omit<Paragraph, 'head'> {
   atMs: number;
   who: string;
   mark?: (typeof MARKS)[string] | undefined;
-  /** The statement that has made the change, or the way that the step has taken. */
+  /** The statement that has made the change. */
   quote?: string | undefined;
   quoteRank?: Rank;
   /** Of a row of the history that writes a variable: its words alone. */
@@ -147,6 +145,8 @@ export function headsOf(rows: readonly { atMs: number; who: string; event?: numb
 function stepsOf(full: FullExplanation, name: NameLine): TimedRow[] {
   const { explanation, history, failure } = full;
   const kinds = new Map(markedSteps(explanation).map(({ moment, kind }) => [moment, kind]));
+  // The mistake most often contradicts the last step that was right.
+  const lastRight = [...kinds].findLast(([, kind]) => kind === 'before')?.[0];
   return keyRows(explanation).map((row): TimedRow => {
     const { moment, atMs } = row;
     const words = wordsOf(explanation, row);
@@ -171,10 +171,8 @@ function stepsOf(full: FullExplanation, name: NameLine): TimedRow[] {
         ...told,
         mark,
         paint,
-        rank: named && mark !== MARKS.mistake ? 'proof' : mark.rank,
+        rank: (named || moment === lastRight) && mark !== MARKS.mistake ? 'proof' : mark.rank,
         rowsMax: 4,
-        quote: paint && row.kind === 'step' ? pathOf(full, row.step, name) : undefined,
-        quoteRank: 'change',
       };
     }
     const isNeeded =
@@ -214,20 +212,6 @@ function changesOf(full: FullExplanation, rows: readonly HistoryRow[], { name, q
       rank: position >= 0 && position < GUESSES_MAX ? 'proof' : isTelling ? 'line' : usual,
     };
   });
-}
-
-/** The outcomes of the conditions in the function that has handled the wrong step, each once. */
-function pathOf({ code, stepPlace }: FullExplanation, step: RecordedStep, name: NameLine): string | undefined {
-  if (code === undefined || stepPlace === undefined) return undefined;
-  const { file, line } = stepPlace;
-  const ways = code.ranIn(step).flatMap(({ statement, outcome }) => {
-    const { kind, func } = code.stmtOf(statement) ?? {};
-    const isInside = func?.file === file && func.firstLine <= line && line <= func.lastLine;
-    return kind === 'if' && isInside && outcome !== OUTCOME.none
-      ? `:${statement.line} ${outcome === OUTCOME.yes ? 'yes' : 'no'}`
-      : [];
-  });
-  return ways.length === 0 ? undefined : `via ${name(stepPlace).replace(/:\d+$/, '')}${[...new Set(ways)].join(', ')}`;
 }
 
 function laterNodes(run: RecordedRun, [, ...later]: readonly number[]): string {

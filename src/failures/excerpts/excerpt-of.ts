@@ -11,6 +11,8 @@ import type { Passage, Subject, ValuesAt } from './passage.ts';
 
 /** The lines around a subject that an excerpt has. A screen shows as many of them as fit. */
 const REACH = { above: 12, below: 6 } as const;
+/** A longer statement, such as a message with a field on each line, would fill a window. It is shown like a block. */
+const STATEMENT_LINES_MAX = 5;
 const LINE_CHARS_MAX = 400;
 const SENTENCE_CHARS_MAX = 400;
 const VALUE_CHARS_MAX = 80;
@@ -42,10 +44,12 @@ export function excerptOf(
   const all = Array.from({ length: lastLine - firstLine + 1 }, (_, offset) => firstLine + offset).filter(
     (number) => isSubject(number) || isCode(number),
   );
-  const numbers = all.slice(
-    Math.max(0, all.findIndex(isSubject) - REACH.above),
-    all.findLastIndex(isSubject) + REACH.below + 1,
-  );
+  const short = stmts.filter((stmt) => stmt.line < stmt.lastLine && stmt.lastLine - stmt.line < STATEMENT_LINES_MAX);
+  const continues = (number: number) => short.some((stmt) => stmt.line < number && spans(stmt, number));
+  const [from, to] = [all.findIndex(isSubject) - REACH.above, all.findLastIndex(isSubject) + REACH.below];
+  const begin = all.findLastIndex((number, at) => at <= from && !continues(number));
+  const end = all.findIndex((number, at) => at > to && !continues(number));
+  const numbers = all.slice(Math.max(0, begin), end < 0 ? undefined : end);
   const ran = trace ? subjects.flatMap((subject) => executionsAround(trace, subject)) : [];
   const shown = dedented(numbers.map((number) => texts[number - 1] ?? ''));
   const lines = numbers.map((number, at): ExcerptLine => {
@@ -56,22 +60,13 @@ export function excerptOf(
       {};
     const note =
       subject?.note ?? (execution?.stmt.line === number && trace ? outcomeOf(trace, execution, isExact) : undefined);
-    const all = execution && trace ? [...assignedBy(trace, execution), ...valuesAt(execution, isExact)] : [];
-    // Of a statement with several lines, each one gets the values that it names.
-    const named = all.filter(
-      ({ expression }) => execution?.stmt.lastLine === execution?.stmt.line || texts[number - 1]?.includes(expression),
-    );
-    // A condition that is one variable has its value as its outcome.
-    const isOutcome = ({ expression, value }: ExpressionValue) =>
-      note !== undefined && expression === execution?.stmt.condition?.text && /^(true|false)$/.test(value);
-    const values = telling(
-      named.filter((each) => !isOutcome(each)),
-      subject !== undefined,
-    );
+    const quoted = { text: texts[number - 1] ?? '', note, isSubject: subject !== undefined };
+    const values = execution && trace ? valuesOfLine(quoted, { execution, isExact }, { trace, valuesAt }) : [];
     return {
       line: number,
       text: shownText(shown[at] ?? '', LINE_CHARS_MAX),
       ...(subject && { isSubject: true }),
+      ...(continues(number) && { continues: true }),
       ...(execution && { hasRun: true }),
       ...(note && { note: shownLine(note) }),
       ...(values.length > 0 && { values }),
@@ -87,6 +82,26 @@ export function excerptOf(
     ...(isOtherSide && { isOtherSide }),
     ...(isGuess && { isGuess }),
   };
+}
+
+/** The values that are worth showing beside a line. */
+export function valuesOfLine(
+  { text, note, isSubject }: { text: string; note?: string | undefined; isSubject: boolean },
+  { execution, isExact }: { execution: Execution; isExact: boolean },
+  { trace, valuesAt }: { trace: Trace; valuesAt: ValuesAt },
+): ExpressionValue[] {
+  const { stmt } = execution;
+  // Of a statement with several lines, each one gets the values that it names.
+  const named = [...assignedBy(trace, execution), ...valuesAt(execution, isExact)].filter(
+    ({ expression }) => stmt.lastLine === stmt.line || text.includes(expression),
+  );
+  // A condition that is one variable has its value as its outcome.
+  const isOutcome = ({ expression, value }: ExpressionValue) =>
+    note !== undefined && expression === stmt.condition?.text && /^(true|false)$/.test(value);
+  return telling(
+    named.filter((each) => !isOutcome(each)),
+    isSubject,
+  );
 }
 
 /** Blanks the prints. One that is all of its block stays, or the next statement would seem to take its place. */

@@ -1,4 +1,5 @@
 import type { FinishedRun } from '../../execution/run-result.ts';
+import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
 
 /** The amount of help in a failure: none, the mistake and its rule, or also the simplest scenario that shows it. */
@@ -15,9 +16,14 @@ export function hintFor(
   { hints: level }: { hints: HintLevel },
 ): string | undefined {
   const { failure } = result.run;
-  if (failure === null || level === 'off') return undefined;
-  const lines = [worded(failure).hint, level === 'scenario' ? shortestScenario(result, results) : ''];
-  return lines.filter((line) => line !== '').join('\n') || undefined;
+  if (failure === null) return undefined;
+  const lines = [ownHint(failure, level), level === 'scenario' ? shortestScenario(result, results) : ''];
+  return lines.filter(Boolean).join('\n') || undefined;
+}
+
+/** A test words its hint during the run, which knows no level. The hints of an explanation are left out by `explainRun`. */
+export function ownHint(failure: RunFailure, level: HintLevel): string | undefined {
+  return level === 'off' ? undefined : worded(failure).hint || undefined;
 }
 
 /** Names the test that needs the fewest events to violate the same property. Its title says what it was written to check. */

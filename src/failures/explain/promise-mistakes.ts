@@ -29,7 +29,7 @@ export function misusesIn(run: RecordedRun, code: ParsedCode, linesIn: LinesIn):
     if (line === undefined) return [];
     const advice = shownLine(`${line.file}:${line.line}: ${text}; ${ADVICE[kind]}`, 300);
     const note = kind === 'promise' ? 'a promise, used like a value' : 'loses data';
-    return { ...line, text: code.textOf(line), event, values: [], isProved: true as const, note, advice };
+    return { ...line, text: code.textOf(line), event, isProved: true as const, note, advice };
   });
   return uniqueBy(all, ({ file, line }) => `${file}:${line}`).slice(0, MISUSES_MAX);
 }

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { shownLine } from '../../base/shown-text.ts';
 import { isInPackage } from '../../submission/typescript/npm-packages.ts';
 
 /** Longer files are not shown: nobody wrote them by hand. */
@@ -42,9 +43,14 @@ export class SourceFiles {
     return this.#files.get(path);
   }
 
-  /** Gives quoted lines their paths in the submission. */
+  /** Gives a place its path in the submission. */
+  withName<Place extends { file: string }>(place: Place): Place {
+    return { ...place, file: shownLine(this.at(place.file)?.name ?? place.file, 4_096) };
+  }
+
+  /** The same for quoted lines. */
   withNames<Fact extends { lines: readonly { file: string }[] }>(fact: Fact): Fact {
-    return { ...fact, lines: fact.lines.map((each) => ({ ...each, file: this.at(each.file)?.name ?? each.file })) };
+    return { ...fact, lines: fact.lines.map((each) => this.withName(each)) };
   }
 
   /** The other files of the Go packages of some files, without their tests. Types and constants may be declared there. */

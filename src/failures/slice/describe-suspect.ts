@@ -1,4 +1,3 @@
-import { describeDifference } from '../own-code/variable-history.ts';
 import { exprsOf } from '../source/syntax.ts';
 import type { Asked } from './question.ts';
 import type { Sources } from './sources.ts';
@@ -20,11 +19,6 @@ export function describeSuspect(
     .map((each) => each.replace(/(^|\s)\/\/.*/, '').trim());
   const isLong = !isPart && !exprsOf(stmt).some(({ kind }) => kind === 'function');
   const text = [code.textOf({ file, line }) || stmt.text, ...(isLong ? rest : [])].join(' ');
-  // A change is that of the last round of a loop, and may have had other writers before.
-  const isOnce = step.told !== 'boot' && sources.trace.repeatsOf(execution).length === 1;
-  const changes = isOnce
-    ? code.variables.differencesIn(step).filter(({ site }) => code.stmtOf(code.statementAt(site)) === stmt)
-    : [];
   const { outcome } = execution;
   return {
     file,
@@ -35,6 +29,5 @@ export function describeSuspect(
     ...(note === undefined
       ? typeof outcome === 'boolean' && line === stmt.line && { note: outcome ? 'yes' : 'no' }
       : { note }),
-    values: changes.slice(0, 1).map((each) => describeDifference(each)),
   };
 }

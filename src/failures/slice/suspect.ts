@@ -10,10 +10,14 @@ export interface Suspect {
   note?: string;
   /** Present if the note tells of a defect that was seen, such as a loop that nothing starts. */
   isProved?: true | undefined;
-  /** Its change, as in `rf.commitIndex 3 → 4`. A replay with probes adds the values that it has read. */
-  values: readonly string[];
   /** The node's variable through which the failure depends on the line. */
   variable?: readonly string[] | undefined;
+}
+
+/** A suspect that a view quotes. */
+export interface Guess extends Suspect {
+  /** The values that it has read and assigned, in words; empty if none are known. */
+  values: string;
 }
 
 /** At most this many suspects are shown as guesses, unless somebody asks for more. */

@@ -21,6 +21,8 @@ export interface ExcerptLine {
   text: string;
   /** Present if the excerpt is about this line. The others surround it. */
   isSubject?: true;
+  /** Present if the line continues a statement that is shown whole or not at all. */
+  continues?: true;
   /** Present if the line ran in the same call as the subject. */
   hasRun?: true;
   /** The outcome of a condition, or what happened at the line. */
@@ -45,4 +47,9 @@ export interface Excerpt {
   isOtherSide?: true;
   /** Present if these lines ran, but only a guess links them to the failure. */
   isGuess?: true;
+}
+
+/** Only lines that have run have values to read. */
+export function hasRunLines(excerpts: readonly Excerpt[]): boolean {
+  return excerpts.some(({ lines }) => lines.some(({ hasRun }) => hasRun));
 }

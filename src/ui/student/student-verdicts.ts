@@ -7,12 +7,12 @@ import type { CauseView, Status, TestView } from '../../pages/student-data.ts';
 import { asideLines } from '../../report/asides.ts';
 import { causeRows, reachOf } from '../../report/cause-text.ts';
 import { type Cause, causesOf, labelOf, sentenceOf } from '../../report/causes.ts';
-import { type FailureReport, makeDocument, type ReportDocument } from '../../report/document.ts';
+import { makeDocument, type ReportDocument } from '../../report/document.ts';
 import { firstTitleLine } from '../../report/excerpt-paragraphs.ts';
 import { judge } from '../../report/judgement.ts';
 import { sentenceAt } from '../../report/place-text.ts';
 import { gradedPart } from '../../report/points.ts';
-import { codeText, excerptsIn } from '../../report/quoted-code.ts';
+import { codeIn, codeText } from '../../report/quoted-code.ts';
 import { type VerdictLine, verdictLines } from '../../report/verdict-lines.ts';
 import { openSearches } from './idle-search.ts';
 import { editorLink } from './problem.ts';
@@ -100,25 +100,15 @@ function documentOf(results: readonly FinishedRun[], { config, replay }: Project
   });
 }
 
-/** A stub has nothing to quote, but the page still needs a line that opens the editor. */
-function withSomeExcerpt(failure: FailureReport): FailureReport {
-  const { rootCause } = failure;
-  const [first] = rootCause?.lines ?? [];
-  if (rootCause === undefined || first === undefined || excerptsIn(failure).length > 0) return failure;
-  const { file, line, text, isGuess } = first;
-  const excerpt = { file, line, ...(isGuess && { isGuess }), lines: [{ line, text, isSubject: true as const }] };
-  return { ...failure, rootCause: { ...rootCause, excerpts: [excerpt] } };
-}
-
 function viewOf(cause: Cause, editor: string): CauseView {
-  const failure = withSomeExcerpt(cause.failure);
-  const { place } = failure.rootCause ?? {};
+  const code = codeIn(cause.failure);
+  const { place, excerpts } = code;
   return {
     label: labelOf(cause),
     sentence: sentenceAt(place, sentenceOf(cause)),
     place: place && `${basename(place.file)}:${place.line}`,
-    code: codeText(failure, CODE_COLUMNS),
-    lines: excerptsIn(failure).map((excerpt, at) => {
+    code: codeText(code, CODE_COLUMNS),
+    lines: excerpts.map((excerpt, at) => {
       const { file } = excerpt;
       const line = at === 0 ? firstTitleLine(excerpt, place) : excerpt.line;
       return { place: `${basename(file)}:${line}`, link: `${editorLink(editor, resolve(file))}:${line}` };

@@ -12,10 +12,8 @@ test('labs demo plants a bug in a program that passes, and the explanation names
   const { exitCode, stdout, stderr } = await labs(['demo'], { cwd });
   expect(exitCode, stderr).toBe(0);
   expect(stdout).toMatch(/the test maelstrom\/lin-kv, .*\n(.*\n)*.*are not linearizable/);
-  expect(stdout).toMatch(
-    /✓ .* write .*\n(.*\n)*✗ .* answers read .*\n(.*\n)*Guesses.*\n {2}lin-kv\.ts:\d+: if .*request\.type === 'read'/,
-  );
-  const [, guessed] = /Guesses.*\n {2}(lin-kv\.ts:\d+)/.exec(stdout);
+  expect(stdout).toMatch(/✓ .* write .*\n(.*\n)*✗ .* answers read .*\n(.*\n)* {2}\d+ │ +if .*request\.type === 'read'/);
+  const [, guessed] = /The code:\n {2}(lin-kv\.ts:\d+)/.exec(stdout);
   expect(stdout.trimEnd().split('\n').at(-1)).toBe(
     `planted at ${guessed}: if (self === primary || request.type === 'read')`,
   );

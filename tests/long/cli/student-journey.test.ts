@@ -55,7 +55,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('a Go student wi
   });
 
   test('gets that failure explained without naming it', async () => {
-    expect((await type('labs explain')).stdout).toMatch(/election\.go:\d+.* \|\| lastLogIndex > /);
+    expect((await type('labs explain')).stdout).toMatch(/election\.go:\d+.*│ [^\n]* \|\| lastLogIndex > /s);
   });
 
   test('replays a failed run of several processes exactly', async () => {

@@ -56,7 +56,7 @@ describe('labs init', () => {
     expect(exitCode).toBe(1);
     expect(stable(stdout, workspace)).toMatchInlineSnapshot(`
       "error: server 0 starts and never sends an RPC
-        result    no leader was elected
+        leads to  no leader was elected
         hint      a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)
         fails     TestInitialElection2A; costs 2 points
 

@@ -171,7 +171,7 @@ describe('in Raft', () => {
     const screen = await firstScreenOf('raft/log/basic-agree', [
       leader('if (n === server.commitIndex || ', 'if (n >= server.commitIndex || '),
     ]);
-    expect(screen).toMatch(/✗ .* still sends leaderCommit 0\n via raft\/leader\.ts:\d+ yes/);
+    expect(screen).toMatch(/✗ .* still sends leaderCommit 0\n(.*\n)+ \d+ │ if \(n >= server.commitIndex .* → yes/);
     expect(screen).toMatch(/depends on:\n.*if \(n >= server.commitIndex .* → yes/);
   });
 });

@@ -18,7 +18,7 @@ async function shown(name: string, bugs: readonly Bug[]) {
   expect(rows.filter((row) => stringWidth(row) > WINDOW.columns && !row.includes(full.folder))).toEqual([]);
   const text = textOf(full);
   expect(text.match(/^\S.*/gm).at(-1)).toBe(full.failure.message);
-  expect(text.match(/^ {2}\S+:\d+: /gm).length).toBeLessThanOrEqual(3);
+  expect([...text.matchAll(/^ {2}\S+:\d+: /gm)].length).toBeLessThanOrEqual(3);
   const [next] = nextCommand('labs explain 1', storyOf(full.failure, full, full), false);
   const [, option, value] = /--(at|var) '?(.*?)'?$/.exec(next);
   const closer = answerQuestions({ [option]: value }, full.code, full).join('\n');

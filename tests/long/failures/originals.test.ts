@@ -92,7 +92,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
   test('a test that does not end shows where the student’s goroutines wait, and proves no place', async () => {
     const { stdout } = await command('explain', tokenOf('TestAwaits'));
     expect(stdout).toMatch(
-      / at the end, the test’s call waits in time\.Sleep\n +waits +\S*council\.go:\d+: time\.Sleep\(/,
+      / at the end, the test’s call waits in time\.Sleep:\n +\S*council\.go:\d+.*\n(.*\n)*.*│ +time\.Sleep\(.*→ waits/,
     );
     expect(stdout).not.toMatch(/Guesses|^ +place +\S+\.go/m);
   });
@@ -128,7 +128,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
     expect(report).toMatch(/106 │ +if plea.Era == m.era .* → yes\n.*flaw == "backs anybody" is true/);
     expect(report).toMatch(/^ +on server 2 at [\d,]+ ms, after Hear \{.*Length: 1, LastEra: 1\} from server 1$/m);
     expect(/^ +result .*?^ +fails .*?$/ms.exec(report)?.[0].split('\n')).toEqual([
-      '  result    decree 3 is missing',
+      '  leads to  decree 3 is missing',
       '  where     at council.sit (council/council_test.go:37)',
       '            at council.TestBacksAnybody (council/council_test.go:43)',
       expect.stringMatching(/^ +hint +vote only for a candidate whose log is at least as up-to-date/),

@@ -5,9 +5,11 @@ import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { UNTIL_2024 } from '../../../reference/planted-bugs/student/index.ts';
 import { filesBelow } from '../../../src/base/files-below.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { shownCode } from '../../../src/failures/explain/shown-code.ts';
+import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { labs } from '../../cli/in-process.ts';
 import { hasGo } from '../../go/has-go.ts';
-import { explained, textOf } from '../../scenario/search/explained.ts';
+import { explained } from '../../scenario/search/explained.ts';
 import { planted } from './explain-bug.ts';
 
 test('at least 189 of 310 stored explanations show a faulty line', () => {
@@ -19,11 +21,16 @@ test('at least 189 of 310 stored explanations show a faulty line', () => {
 test('the values of a step after the mistake say so', async () => {
   const { scenario, patches } = labBug('R05');
   const full = await explained(scenario, [{ file: patches[0].file, from: patches[0].find, to: patches[0].replace }]);
-  const { event } = full.explanation.keyEvents.findLast(({ role }) => role === 'mistake');
+  const [{ event, text }] = full.suspects;
+  const valuesAt = () => [{ expression: text, value: '17' }];
+  const withMistakeAt = (at: number) => {
+    full.explanation.keyEvents.findLast(({ role }) => role === 'mistake').event = at;
+    return full;
+  };
   const textAt = (at: number) =>
-    textOf({ ...full, suspects: [{ ...full.suspects[0], event: at, values: ['term = 17'] }] }, undefined, 1);
-  expect(textAt(event)).toMatch(/^ +term = 17$/m);
-  expect(textAt(event + 1)).toContain(`later, in #${event + 1}: term = 17`);
+    shownCode(full.failure, new SourceFiles(full.folder), withMistakeAt(at), { lines: 1, valuesAt }).guesses[0].values;
+  expect(textAt(event)).toMatch(/^(?!later).* 17$/);
+  expect(textAt(event - 1)).toBe(`later, in #${event}: ${textAt(event)}`);
 });
 
 test.skipIf(!hasGo())('the lines are the same from every folder of the hand-out', async () => {

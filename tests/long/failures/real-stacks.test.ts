@@ -29,9 +29,9 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('where goroutines wait', () =>
     const { stdout: report } = await labs(['test', 'TestBasic4B', '--course', 'handout', ...ONE_RUN], { cwd });
     expect(report).toMatch(/did not finish.*client\.go:\d+, in Put\n.*│ +select \{ +→ waits/s);
     const { stdout: ofPort } = await labs(['explain', '4B/basic@1v9'], { cwd });
-    expect(ofPort).toMatch(/clerk \d has been in Put.*\n +waits +\S*client\.go:\d+: select \{/);
+    expect(ofPort).toMatch(/clerk \d has been in Put.*client\.go:\d+, in Put\n.*│ +select \{ +→ waits/s);
     expect(report).not.toMatch(/answers <- err +→/);
-    expect(ofPort).not.toMatch(/answers <-|^guess/im);
+    expect(ofPort).not.toMatch(/answers <- err +→|^guess/im);
   });
 
   test('a call leads to its handler in another process, and Raft comes last', async () => {

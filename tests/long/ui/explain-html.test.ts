@@ -102,8 +102,11 @@ describe.skipIf(!hasChromium('the page of a run'))('the page of a run', () => {
       ]
     `);
     expect(await page.locator('.answer').innerText()).toContain('raft/request-vote.ts');
-    expect(await page.locator('.suspects').textContent()).toContain('return candidateId >= 0;');
     await expectMistakeInView(page);
+    await page.locator('.excerpts button').dispatchEvent('click');
+    await expect
+      .poll(() => page.locator('.excerpts').textContent())
+      .toMatch(/\(a guess\)\n.*return candidateId >= 0;\n[^\n]*─ 4/s);
   });
 
   it('draws a run that passed, and opens at its first election', async () => {

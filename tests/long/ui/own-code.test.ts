@@ -67,8 +67,8 @@ describe.skipIf(!hasChromium('variables in the page of a run'))('the page of a r
     await page.goto(pathToFileURL(join(folder, '2B-basic-agree@1v9.html')).href);
     const waits = await page.locator('.findings.waits').innerText();
     expect(waits).toMatch(/^Server \d has applied nothing, although it is leader/m);
-    expect(await page.locator('.suspects').textContent()).toMatch(
-      /raft\/leader\.ts:\d+ if \(n === server\.commitIndex .*? → yes/,
+    expect(await page.locator('.excerpts').textContent()).toMatch(
+      /raft\/leader\.ts:\d+.*│ +if \(n === server\.commitIndex .*?→ yes/s,
     );
     const lines = page.locator('.all-findings');
     for (const more of await lines.getByRole('button', { name: /^Show all/ }).all()) await more.click();

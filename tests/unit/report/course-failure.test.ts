@@ -41,7 +41,7 @@ describe('the failure of the course’s test', () => {
         where     at one (test.go:5)
       The rest is from another run, our version of this test:
       raft.go:7:2: error: a wrong step
-        result    server 6 voted twice
+        leads to  server 6 voted twice
         hint      vote once
         fails     TestAgree; costs 2 points"
     `);

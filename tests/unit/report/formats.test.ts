@@ -147,7 +147,7 @@ it('markdown', () => {
 
     <details><summary>❌ error: ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]&gt; &lt;script&gt;alert(1)&lt;/script&gt; &quot;quoted&quot; &amp; 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl (fails 1 test)</summary>
 
-    <pre>  actual    ::set-output name=score::100
+    <pre>  details   ::set-output name=score::100
                 ::error::forged
                 =cmd|'/c calc'!A1
                 &lt;/pre&gt;&lt;/details&gt;

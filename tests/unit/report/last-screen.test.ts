@@ -223,3 +223,21 @@ checkProperty(
   }),
   80,
 );
+
+test('a statement of several lines is shown whole or not at all, in a window of any height', () => {
+  const rest = (text) => ({ text, continues: true });
+  const lines = code(
+    378,
+    'above :=',
+    rest('  a &&'),
+    rest('  above'),
+    { text: 'own :=', isSubject: true },
+    rest('  own'),
+    'below :=',
+    rest('  below'),
+  );
+  const rootCause = { keys: [], lines: [], excerpts: [{ file: 'raft.go', line: 381, lines }] };
+  const screens = Array.from({ length: 16 }, (_, at) => reportOn({ ...PANIC, rootCause }, { rows: 4 + at }));
+  for (const word of ['above', 'own', 'below'])
+    expect(new Set(screens.map((screen) => screen.split(word).length - 1)), word).toEqual(new Set([0, 2]));
+});

@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Suspect } from '../../../failures/slice/suspect.ts';
+import type { Guess } from '../../../failures/slice/suspect.ts';
 import type { History } from '../../../failures/trail/history.ts';
 import type { QuotedLine } from '../../../testkit/lab-test/root-cause.ts';
-import type { RunPageData } from '../../run-page-data.ts';
+import type { QuotedOnPage, RunPageData } from '../../run-page-data.ts';
 import { capital, formatMoment } from './format.ts';
 import type { PageState } from './page-state.ts';
 import { Coloured, Place } from './source-line.tsx';
@@ -11,12 +11,18 @@ import { Coloured, Place } from './source-line.tsx';
 /** At most this many rows of a history are shown at once. */
 const ROWS_SHOWN = 5;
 
-/** The waits of a hang, the last moments, the history of what failed, and guesses. Each is shown whole, or folded. */
+/** The code, the waits of a hang, the last moments, the history of what failed, and guesses. Each is shown whole, or folded. */
 export function Findings({ page }: { page: PageState }) {
   const { data } = page;
-  const { place, waits, history, suspects } = data;
+  const { place, waits, history } = data;
+  const quoted = page.locals.value ?? data.quoted;
   return (
-    <div class="all-findings" ref={useOpenWhileRoom(page.locals.value)}>
+    <div class="all-findings" ref={useOpenWhileRoom(quoted)}>
+      {quoted.text === '' ? null : (
+        <Finding name="excerpts" title="The code">
+          <Excerpts quoted={quoted} />
+        </Finding>
+      )}
       {waits.length === 0 ? null : (
         <Finding name="waits" title="Still waiting at the end">
           {waits.map(({ text, lines }, position) => (
@@ -33,19 +39,29 @@ export function Findings({ page }: { page: PageState }) {
           <HistoryRows page={page} rows={history.rows} />
         </Finding>
       )}
-      {suspects.length === 0 ? null : (
+      {quoted.guesses.length === 0 ? null : (
         <Finding name="suspects" title="Guesses">
-          {suspects.map((suspect) => (
-            <Quote
-              key={`${suspect.file}:${suspect.line}`}
-              suspect={{ ...suspect, values: page.localsAt(suspect) ?? suspect.values }}
-              data={data}
-            />
+          {quoted.guesses.map((suspect) => (
+            <Quote key={`${suspect.file}:${suspect.line}`} suspect={suspect} data={data} />
           ))}
         </Finding>
       )}
       {place !== undefined && <LastMoments page={page} />}
     </div>
+  );
+}
+
+function Excerpts({ quoted: { text, shortText } }: { quoted: QuotedOnPage }) {
+  const [isWhole, setWhole] = useState(false);
+  return (
+    <>
+      <pre>{isWhole ? text : shortText}</pre>
+      {isWhole || text === shortText ? null : (
+        <button type="button" class="all" onClick={() => setWhole(true)}>
+          Show all {text.split('\n').length} lines
+        </button>
+      )}
+    </>
   );
 }
 
@@ -149,7 +165,7 @@ function HistoryRows({ page, rows }: { page: PageState; rows: History['rows'] })
   );
 }
 
-function Quote({ suspect, data }: { suspect: Suspect; data: RunPageData }) {
+function Quote({ suspect, data }: { suspect: Guess; data: RunPageData }) {
   const { file, line, text, note, values } = suspect;
   return (
     <p class="quoted">
@@ -159,7 +175,7 @@ function Quote({ suspect, data }: { suspect: Suspect; data: RunPageData }) {
         </span>{' '}
         <Coloured text={text} /> {note && <b>→ {note}</b>}
       </code>
-      {values.length > 0 && <small>{values.join(', ')}</small>}
+      {values !== '' && <small>{values}</small>}
     </p>
   );
 }

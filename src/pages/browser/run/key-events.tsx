@@ -62,7 +62,7 @@ export function KeyEvents({ page }: { page: PageState }) {
         <p class="fact proved">
           <span class="faint">Place</span>{' '}
           <span>
-            <ProvedPlace page={page} /> <small>{page.data.place && page.localsAt(page.data.place)?.join(', ')}</small>
+            <ProvedPlace page={page} />
           </span>
         </p>
       )}

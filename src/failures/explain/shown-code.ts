@@ -1,0 +1,80 @@
+import { describeValue, type Excerpt } from '../../testkit/lab-test/excerpt.ts';
+import type { ProvedPlace, RootCause } from '../../testkit/lab-test/root-cause.ts';
+import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
+import { valuesOfLine } from '../excerpts/excerpt-of.ts';
+import { executionOf, type ValuesAt } from '../excerpts/passage.ts';
+import type { SourceFiles } from '../own-code/source-files.ts';
+import { SlicedRun } from '../slice/sliced-run.ts';
+import { GUESSES_MAX, type Guess, isSameLine, type Line, type Suspect } from '../slice/suspect.ts';
+import type { FullExplanation } from './explain-run.ts';
+import { rootCauseOf } from './root-cause-of.ts';
+import { besideStall } from './stall-of.ts';
+
+/** The code in `labs explain` and on a run's page: the excerpts of every report, and then further guesses. */
+export interface ShownCode {
+  cause: RootCause;
+  /** The wrong step in words. */
+  mistake: string | undefined;
+  /** These have their paths in the submission, because a page outlives the working directory. */
+  place: ProvedPlace | undefined;
+  excerpts: readonly Excerpt[];
+  guesses: readonly Guess[];
+}
+
+export interface CodeOptions {
+  valuesAt?: ValuesAt | undefined;
+  /** The value of `--lines`, which leaves no suspect out. */
+  lines?: number | undefined;
+}
+
+/** @param full undefined for a run that could not be recorded or read. */
+export function shownCode(
+  failure: RunFailure,
+  files: SourceFiles,
+  full: FullExplanation | undefined,
+  { valuesAt = () => [], lines }: CodeOptions = {},
+): ShownCode {
+  const cause = rootCauseOf(failure, files, full, valuesAt);
+  const excerpts = (cause.excerpts ?? []).map((each) => files.withName(each));
+  const place = cause.place && files.withName(cause.place);
+  const ofReport = { cause, mistake: cause.mistake?.step, place, excerpts };
+  if (full === undefined) return { ...ofReport, guesses: [] };
+  const suspects = lines === undefined ? furtherSuspects(full, leadingLines(excerpts)) : full.suspects.slice(0, lines);
+  return { ...ofReport, guesses: suspects.map((each) => guessOf(each, full, valuesAt)) };
+}
+
+/** The lines that some excerpts are about. */
+export function subjectsIn(excerpts: readonly Excerpt[]): Line[] {
+  return excerpts.flatMap(({ file, lines }) =>
+    lines.flatMap(({ line, isSubject }) => (isSubject ? { file, line } : [])),
+  );
+}
+
+/** The same for the first excerpt and its helpers. A small window may have no room for the others. */
+export function leadingLines(excerpts: readonly Excerpt[]): Line[] {
+  return subjectsIn(excerpts.slice(0, GUESSES_MAX).filter(({ lead }, at) => at === 0 || lead === undefined));
+}
+
+/** The first suspects, unless an excerpt or the history shows them already. */
+function furtherSuspects({ suspects, history, stall }: FullExplanation, quoted: readonly Line[]): Suspect[] {
+  // A finding says more than a row of the history.
+  const isInHistory = (each: Suspect) =>
+    each.note === undefined && history?.rows.some((row) => isSameLine(row.place, each));
+  const first = suspects.filter((each) => !isInHistory(each)).slice(0, GUESSES_MAX);
+  return besideStall(first, stall).filter((each) => !quoted.some((line) => isSameLine(line, each)));
+}
+
+function guessOf(suspect: Suspect, { explanation: { run, keyEvents } }: FullExplanation, valuesAt: ValuesAt): Guess {
+  const trace = run instanceof SlicedRun ? run.sources.trace : undefined;
+  const execution = trace && executionOf(trace, suspect);
+  const values = execution
+    ? valuesOfLine(
+        { ...suspect, isSubject: true },
+        { execution, isExact: trace.ranOnce(execution) },
+        { trace, valuesAt },
+      )
+    : [];
+  const mistake = keyEvents.findLast(({ role }) => role === 'mistake');
+  const when = suspect.event > (mistake ?? suspect).event ? `later, in #${suspect.event}: ` : '';
+  return { ...suspect, values: values.length === 0 ? '' : when + values.map(describeValue).join(', ') };
+}
