@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { matchesGlobs } from '../../../src/base/globs.ts';
+import { packagePath } from '../../../src/base/package-path.ts';
 import { describeLeftOut } from '../../../src/config/handout/list-tests.ts';
 import { type ConfigRequest, loadConfig, usualParts } from '../../../src/config/load-config.ts';
 import { expandParts } from '../../../src/config/names.ts';
@@ -31,6 +32,14 @@ test('inside the handout, the code to test is the handout’s own', () => {
   const top = folderWith({ 'lab/kv/kv_test.go': tests('TestBasic'), 'grading.config.json': config });
   expect(loadConfig(join(top, 'lab', 'kv')).submissionFolder).toBe(join(top, 'lab'));
   expect(loadConfig(top).submissionFolder).toBe(top);
+});
+
+test('the examples in the config of labs itself change no points, and reach no other folder', () => {
+  for (const request of [{ course: '2022' }, { course: '2026' }, { handout: folderWith(FILES) }]) {
+    const [ours, usual] = [loadConfig(packagePath(), request), loadConfig(folderWith({}), request)];
+    expect([ours.parts, ours.warnings]).toEqual([usual.parts, []]);
+    expect(usual.ci.parts).toBeUndefined();
+  }
 });
 
 describe('the tests of a handout', () => {
