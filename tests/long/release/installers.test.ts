@@ -39,7 +39,7 @@ it('the last commit installs from a git address as the manual says, without a wa
   expect(JSON.parse(readFileSync(join(installed, 'package.json'), 'utf8')).scripts).not.toHaveProperty('prepare');
   expect(type('labs test -run Initial', join(home, 'my-labs'))).toMatch(NO_LEADER);
   expect(succeed(documented('labs demo'))).toMatch(/^✗ .*^ {2}lin-kv\.ts:\d+.*│ +if /ms);
-  expect(succeed(documented('labs lecture'))).toContain('the tail says old');
+  expect(succeed('labs lecture 10/dirty-read')).toContain('the tail says old');
   if (hasSandbox) expect(succeed(documented('labs grade').replace(/#.*/, '--out from-git'))).toContain('student');
   expectReleasedRuns(type);
 });
