@@ -1,3 +1,4 @@
+import { known } from '../../base/assert.ts';
 import type { RandomStream } from '../../base/random.ts';
 import type { Rpc } from './rpc.ts';
 
@@ -19,7 +20,21 @@ export interface Interception {
   count: number;
 }
 
+/** @param json the arguments of a request, or the value of a reply. */
+export type MessagePredicate = (rpc: Rpc, direction: Direction, json: string) => boolean;
+
+/** A rule, as far as the network needs it. */
+type Fate = Pick<Interception, 'action'>;
+
+/** A rule of a user's scenario. Each is ended by itself. */
+interface Filter extends Fate {
+  catches: MessagePredicate;
+  isOn: boolean;
+}
+
 interface Waiting {
+  rule: Fate;
+  sender: number;
   receiver: number;
   deliver(): void;
 }
@@ -29,6 +44,7 @@ export class Interceptor {
   readonly #random: RandomStream;
   #rules: { rule: Interception; hits: Map<string, number> }[] = [];
   #waiting: Waiting[] = [];
+  readonly #filters: Filter[] = [];
 
   constructor(random: RandomStream) {
     this.#random = random;
@@ -43,29 +59,57 @@ export class Interceptor {
     this.#rules.push({ rule, hits: new Map() });
   }
 
-  /** The fate of a message; undefined: it travels as usual. */
-  actionFor(rpc: Rpc, direction: Direction): Interception['action'] | undefined {
+  /** Adds a filter that is switched off, and returns its id. */
+  addFilter(action: Filter['action'], catches: MessagePredicate): number {
+    return this.#filters.push({ action, catches, isOn: false }) - 1;
+  }
+
+  /** A filter that is switched off delivers its delayed messages. */
+  switchFilter(id: number, isOn: boolean): void {
+    const filter = known(this.#filters[id], `filter ${id}`);
+    filter.isOn = isOn;
+    if (!isOn) this.#deliver(({ rule }) => rule === filter);
+  }
+
+  isFiltering(id: number): boolean {
+    return this.#filters[id]?.isOn === true;
+  }
+
+  /** The rule that hits a message; undefined: it travels as usual. */
+  ruleFor(rpc: Rpc, direction: Direction, json: string): Fate | undefined {
+    for (const filter of this.#filters) if (filter.isOn && filter.catches(rpc, direction, json)) return filter;
     for (const { rule, hits } of this.#rules) {
       if (rule.direction !== direction || (rule.method ?? rpc.method) !== rpc.method) continue;
       if (!rule.callers.includes(rpc.from.id) || !rule.callees.includes(rpc.to.id)) continue;
       const count = hits.get(rpc.method) ?? 0;
       if (count === rule.count || !this.#random.chance(rule.probability ?? 1)) continue;
       hits.set(rpc.method, count + 1);
-      return rule.action;
+      return rule;
     }
     return undefined;
   }
 
-  delay(receiver: number, deliver: () => void): void {
-    this.#waiting.push({ receiver, deliver });
+  delay(rule: Fate, [sender, receiver]: readonly [number, number], deliver: () => void): void {
+    this.#waiting.push({ rule, sender, receiver, deliver });
   }
 
   /** Delivers the delayed messages for some nodes. Without a list it delivers all of them, and ends all rules. */
   release(receivers?: readonly number[]): void {
-    const isDue = ({ receiver }: Waiting) => receivers?.includes(receiver) ?? true;
+    if (receivers === undefined) {
+      this.#rules = [];
+      for (const filter of this.#filters) filter.isOn = false;
+    }
+    this.#deliver(({ receiver }) => receivers?.includes(receiver) ?? true);
+  }
+
+  /** Loses the delayed messages of a node that has ended for good. */
+  discardFrom(node: number): void {
+    this.#waiting = this.#waiting.filter(({ sender }) => sender !== node);
+  }
+
+  #deliver(isDue: (waiting: Waiting) => boolean): void {
     const due = this.#waiting.filter(isDue);
     this.#waiting = this.#waiting.filter((each) => !isDue(each));
-    if (receivers === undefined) this.#rules = [];
     for (const { deliver } of due) deliver();
   }
 }
