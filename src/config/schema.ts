@@ -220,11 +220,20 @@ export const configSchema = z.strictObject({
     .describe(
       'The staff’s solution, relative to this file. It has to pass before a class is graded or an autograder is exported.',
     ),
+  scenarios: z
+    .array(
+      z.strictObject({
+        file: z.string().min(1).describe('A `*.scenario.ts` file, relative to this file.'),
+        points: points.describe('Points for each scenario in the file, on top of its part’s points.'),
+      }),
+    )
+    .optional()
+    .describe('The staff’s scenarios, each as `{ "file": "late.scenario.ts", "points": 2 }`. Not used with `handout`.'),
   hidden: z
     .array(z.string().min(1))
     .optional()
     .describe(
-      'Tests or test files of the `handout` to hide. Students see only each test’s name and whether it passed. `*` matches any text.',
+      'Tests or test files of the `handout` or of `scenarios` to hide. Students see only each test’s name and whether it passed. `*` matches any text.',
     ),
   hiddenVisibility: z
     .enum(VISIBILITIES)

@@ -29,8 +29,8 @@ export function replayLine(
   command: 'replay' | 'explain' | 'shrink' = 'replay',
 ): string {
   const options = replayOptions({ ...plannedRun.test.variation, ...plannedRun.variation }, context);
-  const { original } = plannedRun.test;
-  const tester = original === undefined ? [] : ['--tester', original.digest];
+  const version = plannedRun.test.original ?? plannedRun.test.scenario?.script;
+  const tester = version === undefined ? [] : ['--tester', version.digest];
   return ['labs', command, shellWord(plannedRun.file ?? tokenOf(plannedRun)), ...tester, ...options].join(' ');
 }
 

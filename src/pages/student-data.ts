@@ -39,6 +39,7 @@ export interface TestView {
   title: string;
   /** True for a test of our own. */
   isExtra: boolean;
+  isScenario?: true;
   /** The name in the course's Go suite. */
   goName: string | undefined;
   /** Of a port: the id of the handout's own version of the test, which shares its row. */

@@ -18,6 +18,8 @@ import type { Plan, PlannedTest } from './plan.ts';
 import { pointToGoTest, unknownPackageNotes } from './point-to-go-test.ts';
 import { requiredParts } from './required-parts.ts';
 import { runsFor, runsOfOriginals, runsOfStandIns } from './runs-for.ts';
+import { expandScenarioFiles, untrustedNote } from './scenarios/names.ts';
+import { trustInCi } from './scenarios/trust.ts';
 import { settingsFor } from './settings.ts';
 import type { Workspace } from './workspace.ts';
 import { labTreeOf, openWorkspace } from './workspace.ts';
@@ -43,12 +45,13 @@ type Selection = Pick<Plan, 'tests'> & Partial<Pick<Plan, 'standIns' | 'notBegun
 export function makePlan(
   command: Exclude<PlanCommand, 'replay'>,
   typed: readonly string[],
-  given: TestOptions,
+  asked: TestOptions,
   told: readonly string[] = [],
 ): Plan {
+  const given = command === 'ci' ? { trustsScenario: trustInCi(asked), ...asked } : asked;
   const opened = openWorkspace(given, told);
   const ofHandouts = otherHandoutNotes(command, opened);
-  const choice = choose(command, typed, given, opened);
+  const choice = choose(command, expandScenarioFiles(typed, opened.config), given, opened);
   const { options, workspace } = choice;
   const setting = { workspace, settings: settingsFor(command, options, workspace) };
   const select = { test: forTest, ci: forCi, ui: forPage, list: forList }[command];
@@ -58,7 +61,9 @@ export function makePlan(
   const leftOut = isAll
     ? [...(setting.settings.style ? unknownPackageNotes(workspace) : []), ...describeLeftOut(workspace.config.leftOut)]
     : [];
-  return { ...setting, tests, standIns, notBegun, notes: [...ofHandouts, ...leftOut, ...notes] };
+  // The summary of `labs ci` has this note.
+  const ofScenarios = command === 'ci' ? [] : untrustedNote(workspace.config.untrustedScenarios);
+  return { ...setting, tests, standIns, notBegun, notes: [...ofHandouts, ...ofScenarios, ...leftOut, ...notes] };
 }
 
 /** The plan of `labs replay`, which makes just the run that it is given. */
@@ -129,7 +134,12 @@ function forCi({ tests, names, options }: Choice, setting: Setting): Selection {
     (gate.isNamed(run.test.id) && !isHeldOriginal(run));
   const { runs, notes } = gate.runsToMake(runsFor(tests, setting).filter(isWanted));
   const required = runs.filter(({ test }) => gate.counts(test.id));
-  const planned = (all: PlannedRun[]) => plannedTests(all.filter(isWanted), setting, ({ id }) => gate.counts(id));
+  const planned = (all: PlannedRun[]) =>
+    plannedTests(
+      all.filter(isWanted),
+      setting,
+      ({ id, scenario }) => gate.counts(id) || (scenario !== undefined && scenario.points === undefined),
+    );
   return {
     tests: planned([...runs, ...runsOfOriginals(required, setting)]),
     standIns: planned(runsOfStandIns(required, setting)),

@@ -18,6 +18,9 @@ export interface HostOptions {
   strictIsolation?: boolean;
 }
 
+/** Decides whether a file of scenarios may be loaded. `isNamed` is true if the config names it. */
+export type ScenarioTrust = (file: { path: string; isNamed: boolean }) => boolean;
+
 /** The options that decide which code runs, as commander delivers them. */
 export interface CodeOptions extends ConfigOptions, HostOptions {
   /** True in an autograder, which finds and builds the code as `labs grade` does. */
@@ -28,8 +31,10 @@ export interface CodeOptions extends ConfigOptions, HostOptions {
   with?: string[];
   /** Version of Go with which the run was seen, if it was. */
   go?: string | undefined;
-  /** The digest of the handout's test with which the run was seen. */
+  /** The digest of the handout's test or the scenario with which the run was seen. */
   tester?: string;
+  /** Absent: the other options decide. */
+  trustsScenario?: ScenarioTrust;
   /** False with `--no-originals`. */
   originals?: boolean;
   /** Does the command look at the statements and variables of runs? */

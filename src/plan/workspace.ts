@@ -1,5 +1,5 @@
 import { existsSync, realpathSync, statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { LabsError } from '../base/errors.ts';
 import { isOutside } from '../base/is-outside.ts';
 import { noteNoEffect, printNotes } from '../base/print-notes.ts';
@@ -20,6 +20,9 @@ import { machineFor } from './machine-for.ts';
 import { machineWithClock, type OpenRequest, openConfig } from './open-config.ts';
 import type { CodeOptions } from './options.ts';
 import { wantsSandbox } from './options.ts';
+import { addScenarios } from './scenarios/add-scenarios.ts';
+import { findScenarioFiles } from './scenarios/find-files.ts';
+import { trustFor } from './scenarios/trust.ts';
 
 /** The config and the submission that a command works on. */
 export interface Workspace {
@@ -83,9 +86,15 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
         );
   // The handout's own tests were unknown when the config's names were checked.
   const mayWarnWrongly = labTree !== undefined && loaded.ci.parts !== undefined && loaded.warnings.length > 0;
-  const config = mayWarnWrongly
+  const checked = mayWarnWrongly
     ? { ...whole, warnings: openConfig({ ...request, wholeCourse: whole.course }).warnings }
     : whole;
+  const config = addScenarios(checked, {
+    trusts: trustFor(options),
+    found: ownScenarioFiles({ config: checked, submission: find(loaded) }, labTree, options),
+    showFrom: process.cwd(),
+    mayLackHidden: !options.findCode,
+  });
   printNotes(
     'warning',
     config.warnings.filter((warning) => !told.includes(warning)),
@@ -94,6 +103,17 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
     config: options.hints === undefined ? config : { ...config, hints: options.hints },
     submission: find(config),
   };
+}
+
+/** An autograder ignores a student's scenarios. A folder without code may be full of downloaded submissions. */
+function ownScenarioFiles(workspace: Workspace, labTree: LabTree | undefined, options: CodeOptions): string[] {
+  if (options.findCode) return [];
+  const { config, submission } = workspace;
+  const homes = [config.path && dirname(config.path), options.submission && process.cwd()].flatMap(
+    (home) => home || [],
+  );
+  const files = findScenarioFiles(labTree ?? submission.folder, homes);
+  return files.length > 0 && lacksCode(workspace) ? [] : files;
 }
 
 /** Tells whether a workspace's folder has no code at any of the usual places. */

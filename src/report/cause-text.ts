@@ -10,6 +10,7 @@ import { hasRunLines } from '../testkit/lab-test/excerpt.ts';
 import { splitAdvice } from '../testkit/lab-test/failure.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import { PANIC_TITLE, TEST_PASSES } from '../testkit/lab-test/test-run.ts';
+import { raisedAt, showScenarioLine } from '../testkit/lab-test/user-scenario.ts';
 import { type Cause, labelOf, sentenceOf } from './causes.ts';
 import { costText } from './costs.ts';
 import type { FailureReport } from './document.ts';
@@ -36,6 +37,7 @@ const WAITS_MAX = 2;
 const ROW_ORDERS: Readonly<Record<string, number>> = {
   'leads to': 1,
   details: 1,
+  scenario: 1,
   actual: 1,
   fails: 1,
   tests: 1,
@@ -187,7 +189,7 @@ export function causeRows(cause: Cause): Row[] {
 }
 
 function ownRows(cause: Cause): Row[] {
-  const { rootCause, kind, message, expected, actual, conditions, layer, hint } = cause.failure;
+  const { rootCause, kind, message, expected, actual, conditions, layer, hint, scenario } = cause.failure;
   const isOriginal = cause.failure.property === TEST_PASSES;
   const isKnown = rootCause?.mistake !== undefined;
   const isRepeated = isOriginal && shownLine(headlineOf(actual)).startsWith(message.slice(0, HEADLINE_CHARS));
@@ -199,6 +201,7 @@ function ownRows(cause: Cause): Row[] {
     'leads to': isKnown ? message : undefined,
     ...(!isTold && (isObvious || expected === '' ? { details: seen } : { expected, actual: seen })),
     where: isOriginal ? testersPlaces(cause.failure) : undefined,
+    scenario: scenario && !(rootCause && raisedAt(cause.failure)) ? showScenarioLine(scenario) : undefined,
     when: conditions,
     layer,
     hint: isKnown ? rootCause.rule : hint,

@@ -1,4 +1,5 @@
 import { showNumber } from '../base/show-number.ts';
+import { raisedAt, showScenarioLine } from '../testkit/lab-test/user-scenario.ts';
 import type { FailureReport } from './document.ts';
 import { HIDDEN } from './hide-tests.ts';
 import { codeIn, codeText } from './quoted-code.ts';
@@ -9,6 +10,7 @@ export type FailureRowName =
   | 'expected'
   | 'actual'
   | 'conditions'
+  | 'scenario'
   | 'where'
   | 'code'
   | 'noticed'
@@ -20,13 +22,15 @@ export type FailureRowName =
 export function failureRows(failure: FailureReport, columns?: number): (readonly [FailureRowName, string])[] {
   const { property, kind, statement, expected, actual, conditions, stack, event, atMs, replay, layer, hint } = failure;
   if (kind === HIDDEN) return [];
-  const code = codeText(codeIn(failure), columns);
+  const { scenario } = failure;
+  const code = raisedAt(failure) ? '' : codeText(codeIn(failure), columns);
   const rows: (readonly [FailureRowName, string | undefined])[] = [
     ['property', `${property} (${kind === 'vacuous' ? 'not exercised' : kind}): ${statement}`],
-    ['expected', expected],
-    ['actual', actual],
+    ['expected', scenario && !expected ? undefined : expected],
+    ['actual', scenario && !actual ? undefined : actual],
     ['conditions', conditions],
-    ['where', stack.join('\n') || (code ? undefined : provedPlace(failure))],
+    ['scenario', scenario && showScenarioLine(scenario)],
+    ['where', stack.join('\n') || (code || raisedAt(failure) ? undefined : provedPlace(failure))],
     ['code', code || undefined],
     ['noticed', event > 0 ? `event ${showNumber(event)}, at ${showNumber(atMs)} ms of virtual time` : undefined],
     ['replay', replay === '' ? undefined : replay],

@@ -1,4 +1,5 @@
 import { EMPTY_RUN, type FinishedRun, type RunResult } from '../execution/run-result.ts';
+import { isHidden } from '../testkit/lab-test/lab-test.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
 import { VERDICTS } from './points.ts';
 
@@ -23,7 +24,7 @@ export function forStudent(result: FinishedRun, isOwnFile: IsOwnFile): FinishedR
   const ofBuild = run.failure?.kind === 'build' ? run.failure : undefined;
   // A program that the test starts may fail to build when the test has begun.
   const hasBegun = ofBuild === undefined || run.events > 0 || run.realClock !== undefined;
-  if (plannedRun.test.original?.isHidden && hasBegun) return { ...result, run: verdictOnly(run) };
+  if (isHidden(plannedRun.test) && hasBegun) return { ...result, run: verdictOnly(run) };
   return ofBuild === undefined ? result : { ...result, run: { ...run, failure: ownErrors(ofBuild, isOwnFile) } };
 }
 

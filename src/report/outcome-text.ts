@@ -45,7 +45,8 @@ export function plainFindingText(met: MetFinding): string {
 }
 
 /** The kind of a test in brackets, after a space: the course's name for it, `stricter` or `stricter check`. */
-export function kindOf({ shown: { suite, goName }, isFurtherFailure }: TestOutcome): string {
+export function kindOf({ shown: { suite, goName, isScenario }, isFurtherFailure }: TestOutcome): string {
+  if (isScenario) return ` [${SUITE_WORDS.scenario}]`;
   if (suite === undefined) return '';
   return ` [${isFurtherFailure ? 'stricter check' : (goName ?? SUITE_WORDS[suite])}]`;
 }

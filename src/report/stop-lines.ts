@@ -140,6 +140,7 @@ function passingText({ all, tests }: Counted): string | undefined {
 function errorText(cause: Cause, { name }: JudgedTest): string {
   const { run } = cause;
   if (labelOf(cause) === 'note') return `labs could not judge ${name}`;
+  if (run.isScenario) return `the scenario ${run.id} fails`;
   if (run.suite === 'extra') return `our stricter test ${run.id} fails`;
   if (failsWithHolds(run)) return `${name} fails if a goroutine pauses at a bad moment`;
   if (run.portOf !== undefined) return `our version of ${name} fails`;

@@ -18,7 +18,7 @@ export const LABELS: Record<TestReport['status'], string> = {
 };
 
 /** The kinds of tests as people read them. Options and JSON have the keys. */
-export const SUITE_WORDS = { course: 'ours', extra: 'stricter', handout: 'course' } as const;
+export const SUITE_WORDS = { course: 'ours', extra: 'stricter', handout: 'course', scenario: 'scenario' } as const;
 
 /** A terminal in which a person reads the report. */
 export interface Terminal {
@@ -61,7 +61,14 @@ export function testLine(outcome: TestOutcome, paint: ChalkInstance, terminal?: 
   const title = outcome.title === goName ? '' : outcome.title;
   const token = failure === null || realClock !== undefined ? id : joinToken(outcome.shown);
   const replay = terminal === undefined && failure !== null ? `  ${failure.replay}` : '';
-  const own = { status, kind: suite && SUITE_WORDS[suite], name: goName ?? token, token, title, tail: replay };
+  const own = {
+    status,
+    kind: suite && SUITE_WORDS[outcome.shown.isScenario ? 'scenario' : suite],
+    name: goName ?? token,
+    token,
+    title,
+    tail: replay,
+  };
   const lines: Line[] = [];
   if (failure === null) lines.push({ ...own, tail: figuresOf(outcome) });
   else if (outcome.isFurtherFailure) {

@@ -31,8 +31,8 @@ type CourseTest = JudgedTest & { course: CourseVerdict };
 type Counted = Pick<JudgedTest, 'verdict' | 'runs' | 'isPending' | 'isCutShort'>;
 
 /**
- * The two verdicts on some parts: that of the course's tests, and then what `labs` has found beyond them. Together they
- * account for the tally. A tick is final: a line has none while runs are pending, or after an interruption.
+ * The two verdicts on some parts: that of the course's tests, and then what `labs` has found beyond them. With a line for the
+ * users' scenarios, they account for the tally. A tick is final: a line has none while runs are pending, or after an interruption.
  *
  * @param causes those of the whole report.
  */
@@ -41,7 +41,15 @@ export function verdictLines(
   causes: readonly Cause[],
   quoting: Quoting = {},
 ): VerdictLine[] {
-  const lines = linesOf(parts, causes, quoting);
+  const only = (isScenario: true | undefined): PartReport[] =>
+    parts.map((part) => ({ ...part, tests: part.tests.filter((test) => test.isScenario === isScenario) }));
+  const ofOurs = causes.filter(
+    (cause) => cause.severity !== 'error' || cause.outcomes.some(({ shown }) => !shown.isScenario),
+  );
+  const lines = [
+    ...linesOf(only(undefined), ofOurs, quoting),
+    ...countLine('scenarios', judge({ parts: only(true) }).tests),
+  ];
   const isInterrupted = parts.some(({ tests }) => tests.some(({ skipReason }) => skipReason === 'interrupted'));
   return lines.map((line) => (isInterrupted && line.state === 'passed' ? { ...line, state: 'open' } : line));
 }

@@ -16,11 +16,18 @@ export function suiteCounts(runs: readonly TestReport[], year: number | undefine
   const ports = testsOf('course');
   // The course has no verdict on a test that has run only with holds.
   const handout = testsOf('handout').filter(({ course }) => course !== undefined);
+  const hasPassed = ({ verdict }: JudgedTest): boolean => verdict === 'passed';
+  const extra = testsOf('extra');
+  const scenarios = extra.filter((test) => test.runs[0]?.isScenario);
   return {
     course: count(ports),
     ...(year && { year }),
     ...(handout.length > 0 && { handout: count(handout) }),
-    extra: count(testsOf('extra'), ({ verdict }) => verdict === 'passed'),
+    extra: count(
+      extra.filter((test) => !scenarios.includes(test)),
+      hasPassed,
+    ),
+    ...(scenarios.length > 0 && { scenarios: count(scenarios, hasPassed) }),
     furtherFailures: ports.filter((test) => passes(test) && test.runs.some(({ failure }) => failure !== null)).length,
   };
 }
@@ -40,12 +47,16 @@ export function portsName(year: number | undefined): string {
  *
  * @param namesPorts false for a reader who knows the course's tests only through their ports.
  */
-export function verdictsText({ course, year, handout, extra, furtherFailures }: Verdicts, namesPorts = true): string {
+export function verdictsText(
+  { course, year, handout, extra, scenarios, furtherFailures }: Verdicts,
+  namesPorts = true,
+): string {
   const ports = namesPorts ? `Our ${portsName(year)}` : 'The course’s tests';
   return [
     handout && `The course’s tests: ${handout.passed} of ${handout.tests}.`,
     course.tests > 0 && `${ports}: ${course.passed} of ${course.tests}.`,
     extra.tests > 0 && `Our stricter tests: ${extra.passed} of ${extra.tests}.`,
+    scenarios && `Scenarios: ${scenarios.passed} of ${scenarios.tests}.`,
     furtherFailures > 0 &&
       `Our stricter checks fail in ${furtherFailures} of ${namesPorts ? 'our versions' : 'the course’s tests'}.`,
   ]

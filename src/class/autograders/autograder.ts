@@ -8,6 +8,8 @@ export interface AutograderParts {
   config: string;
   /** The staff's files, by their paths; absent for our own tests. */
   handout?: ReadonlyMap<string, Buffer>;
+  /** The staff's scenarios and their imports, by their paths from the config. */
+  scenarios?: ReadonlyMap<string, Buffer>;
   /** The archive of the npm packages that the course offers. */
   packages?: Buffer;
   /** Ids of the parts that the autograder runs. */
@@ -61,6 +63,7 @@ export function autolabAutograder(parts: AutograderParts): { makefile: Autograde
 function shared({
   config,
   handout,
+  scenarios = new Map(),
   packages,
   parts,
   tool,
@@ -78,6 +81,7 @@ function shared({
     { path: 'labs.tgz', content: tool, isExecutable: false },
     ...(packages ? [{ path: PACKAGES_ARCHIVE, content: packages, isExecutable: false }] : []),
     template('.', 'warm-up.sh', { isExecutable: true }),
+    ...[...scenarios].map(([path, content]) => ({ path, content, isExecutable: false })),
     ...[...(handout ?? [])].map(([path, content]) => ({
       path: `${HANDOUT_NAME}/${path}`,
       content,

@@ -50,11 +50,12 @@ function submissionLine(grade: SubmissionGrade, width: number, paint: ChalkInsta
 function talliesOf({ status, report }: SubmissionGrade): string {
   const { verdicts } = report.summary;
   if (verdicts === undefined || status !== 'graded') return '';
-  const { course, extra, furtherFailures } = verdicts;
+  const { course, extra, scenarios, furtherFailures } = verdicts;
   return [
     course.tests > 0 && `  ours ${course.passed}/${course.tests}`,
     furtherFailures > 0 && ` (stricter checks fail in ${furtherFailures} of them)`,
     extra.tests > 0 && `  stricter ${extra.passed}/${extra.tests}`,
+    scenarios && `  scenarios ${scenarios.passed}/${scenarios.tests}`,
   ]
     .filter(Boolean)
     .join('');

@@ -9,6 +9,8 @@ import { testsOfSpec } from '../record/units.ts';
 export function changedSettings(saved: GradeSpec, today: GradeSpec): string[] {
   if (saved.handout && today.handout && saved.handout.digest !== today.handout.digest)
     return ['the files of the handout have changed'];
+  const digestsOf = ({ scenarios = [] }: GradeSpec): string => scenarios.map(({ script }) => script.digest).join();
+  if (digestsOf(saved) !== digestsOf(today)) return ['the scenarios have changed'];
   if (saved.labsVersion === today.labsVersion && saved.version === today.version && saved.edition === today.edition)
     return differencesOf(saved, withRefereeOf(saved, today));
   const tests = new Set(testsOfSpec(saved).map(({ id }) => id));

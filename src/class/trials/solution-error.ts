@@ -6,6 +6,7 @@ import { realClockLine } from '../../execution/go-test/referee.ts';
 import { sumPoints } from '../../report/points.ts';
 import { STEPS_END } from '../../testkit/lab-test/failure.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
+import { showScenarioLine } from '../../testkit/lab-test/user-scenario.ts';
 import { type GradeSpec, machineOfSpec, testOfSpec } from '../record/grade-spec.ts';
 import { isAtLimitOfMachine } from '../record/unit-verdict.ts';
 import type { SolutionFailure } from './solution-trial.ts';
@@ -42,14 +43,16 @@ export function solutionError(failures: readonly SolutionFailure[], setting: Set
 function causeOf({ testId, seed, run, seeds, failedSeeds, plain }: SolutionFailure): string {
   const withSeeds = seeds === 1 ? `with seed ${seed}` : `with ${failedSeeds} of ${seeds} seeds, such as ${seed}`;
   const asPlain = plain && (plain.status === 'passed' ? ', although it passes as plain Go' : ', and as plain Go');
-  return `${testId}, ${run.realClock ? 'on the real clock' : withSeeds}${asPlain ?? ''}: ${shownLine(run.failure?.message ?? run.status)}`;
+  const line = run.failure?.scenario ? `\n    ${showScenarioLine(run.failure.scenario)}` : '';
+  return `${testId}, ${run.realClock ? 'on the real clock' : withSeeds}${asPlain ?? ''}: ${shownLine(run.failure?.message ?? run.status)}${line}`;
 }
 
 function remedies(failures: readonly SolutionFailure[], setting: Setting): string[] {
   const { spec, config } = setting;
   const atLimit = failures.filter(({ run }) => isAtLimitOfMachine(run));
   const ofSimulation = failures.filter((each) => !atLimit.includes(each) && each.plain?.status === 'passed');
-  const others = failures.filter((each) => !atLimit.includes(each) && !ofSimulation.includes(each));
+  const ofScenarios = failures.filter(({ testId }) => testOfSpec(spec, testId).scenario);
+  const others = failures.filter((each) => ![atLimit, ofSimulation, ofScenarios].some((some) => some.includes(each)));
   const packages = ofSimulation.flatMap(({ testId }) => testOfSpec(spec, testId).original?.package ?? []);
   const already = Array.isArray(config.realClock) ? config.realClock : [];
   const isLate = others.some(({ run }) => run.status === 'timeout');
@@ -68,6 +71,7 @@ function remedies(failures: readonly SolutionFailure[], setting: Setting): strin
       'if it passes `go test`, avoid WebAssembly with "machine": "native"',
     others.some(({ run, testId }) => run.courseStatus === 'passed' || testOfSpec(spec, testId).isExtra) &&
       'to count only what the course checks, set "suite": "course"',
+    ofScenarios.length > 0 && 'correct the solution or the scenario, or remove its file from "scenarios"',
     others.length > 0 && `correct the solution or the test, or give the test no points: ${pointsLine(others, setting)}`,
   ].filter((line) => typeof line === 'string');
 }
@@ -91,7 +95,9 @@ function pointsLine(failures: readonly SolutionFailure[], { spec }: Setting): st
         const { original } = testOfSpec(spec, id);
         return original ? `${original.package}/${original.name}` : id;
       };
-      const left = tests.map((test) => (ids.includes(test.id) ? { ...test, points: 0 } : test));
+      const left = tests
+        .filter(({ id }) => !testOfSpec(spec, id).scenario)
+        .map((test) => (ids.includes(test.id) ? { ...test, points: 0 } : test));
       const optional = left.filter(({ isOptional }) => isOptional).map(nameOf);
       const points = sumPoints(left.map((test) => (test.isOptional ? 0 : test.points)));
       return [

@@ -1,5 +1,6 @@
 import { makePlan } from '../../plan/make-plan.ts';
 import type { CodeOptions } from '../../plan/options.ts';
+import { TRUST_NONE } from '../../plan/scenarios/trust.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 
 /**
@@ -9,6 +10,7 @@ import { partOf } from '../../testkit/lab-test/lab-test.ts';
  */
 export function begunParts({ cwd, submission, course, handout, studentFiles }: CodeOptions): string[] {
   const { workspace, tests } = makePlan('test', [], {
+    trustsScenario: TRUST_NONE,
     ...(cwd && { cwd }),
     ...(submission && { submission }),
     ...(course && { course }),

@@ -8,10 +8,14 @@ import { makePlan } from '../../plan/make-plan.ts';
 import type { TestOptions } from '../../plan/options.ts';
 import { parseCount } from '../../plan/parse-count.ts';
 import type { Plan } from '../../plan/plan.ts';
+import { untrustedNote } from '../../plan/scenarios/names.ts';
+import { trustInCi } from '../../plan/scenarios/trust.ts';
 import { openWorkspace } from '../../plan/workspace.ts';
 import { keepTests } from '../../report/combine-documents.ts';
 import { judge } from '../../report/judgement.ts';
 import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
+import { isHidden } from '../../testkit/lab-test/lab-test.ts';
+import { requireTrusted } from '../grade/staff-scenarios.ts';
 import { checkFiles, printReport, reportFacts, writeReports } from '../reports.ts';
 import { CurrentReports, gradingPlan } from './autograder-job.ts';
 import { judgeChange } from './base/judge-change.ts';
@@ -39,10 +43,12 @@ export interface CiOptions extends Omit<TestOptions, 'inspect' | 'watch' | 'chec
  */
 export async function runCi(parts: readonly string[], typed: CiOptions): Promise<number> {
   // An autograder scores as `labs grade` does, which never runs a student's own tests.
-  const options = typed.findCode ? { ...typed, originals: false } : typed;
+  // Trust depends on the submission's own folder, which a copy replaces below.
+  const options = { ...typed, ...(typed.findCode && { originals: false }), trustsScenario: trustInCi(typed) };
   distrustWorkingDirectory();
   const base = options.base === undefined ? undefined : readBase(options.base);
   const given = options.findCode ? openWorkspace(options) : undefined;
+  if (given !== undefined) requireTrusted(given.config);
   const found = given && (await (await import('./find-code.ts')).findCode(given));
   const copy = found?.copy;
   const report = [...standardReports(options), ...(options.report ?? [])];
@@ -78,7 +84,11 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
     if (base !== undefined) return judgeChange(whole, { base, names: parts, options: { ...options, report }, run });
     // Paths are then relative to the copy, whose place means nothing to the readers of the reports.
     const { document } = await inFolder(copy ?? home, () => run(whole));
-    return { document, required: new Set(requiredIds(whole)) };
+    const unjudged = untrustedNote(config.untrustedScenarios);
+    return {
+      document: { ...document, ...(unjudged.length > 0 && { unjudged }) },
+      required: new Set(requiredIds(whole)),
+    };
   };
   const { document, required } = await withoutCommands(isText, async () => {
     const tested = await withHeartbeat(test).finally(() => current?.close());
@@ -111,8 +121,8 @@ function folderBelow(folder: string): string | undefined {
   return path === '.' || isAbsolute(path) ? undefined : path;
 }
 
-function visibilityOf({ handout, hiddenVisibility = 'visible' }: LoadedConfig): Map<string, string> {
-  return new Map(handout?.originals.filter(({ isHidden }) => isHidden).map(({ id }) => [id, hiddenVisibility]));
+function visibilityOf({ course, hiddenVisibility = 'visible' }: LoadedConfig): Map<string, string> {
+  return new Map(course.tests.filter(isHidden).map(({ id }) => [id, hiddenVisibility]));
 }
 
 function standardReports({ reports }: CiOptions): string[] {

@@ -18,6 +18,7 @@ import { makeDocument, type ReportDocument, type RunContext } from '../../report
 import type { IsOwnFile } from '../../report/hide-tests.ts';
 import { explainRound, layersOf } from '../../round/explain-round.ts';
 import { finalPlan } from '../../round/stand-ins.ts';
+import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import { isolationOf } from '../run-tests/isolation-of.ts';
 import { openRound } from '../run-tests/open-round.ts';
 import { createProgress } from '../run-tests/progress.ts';
@@ -129,8 +130,9 @@ function withOneErrorIfEmpty(results: readonly FinishedRun[], workspace: Workspa
 }
 
 /** Students read the reports of CI, so these never show more of a hidden test than its verdict. */
-function hidingIn({ config: { handout }, submission }: Workspace): IsOwnFile | undefined {
-  if (!handout?.originals.some(({ isHidden }) => isHidden)) return undefined;
+function hidingIn({ config: { handout, course }, submission }: Workspace): IsOwnFile | undefined {
+  if (!course.tests.some(isHidden)) return undefined;
+  if (handout === undefined) return () => true;
   return (file) => {
     const path = relative(submission.folder, file).replaceAll(sep, '/');
     return !path.startsWith('../') && matchesGlobs(handout.studentFiles ?? [], path);

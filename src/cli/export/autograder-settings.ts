@@ -12,6 +12,7 @@ import type { Config } from '../../config/schema.ts';
 import { type OpenRequest, openConfig } from '../../plan/open-config.ts';
 import { requiredParts } from '../../plan/required-parts.ts';
 import { gradedPart } from '../../report/points.ts';
+import { withStaffScenarios } from '../grade/staff-scenarios.ts';
 
 /** A config as its file has it, without defaults. */
 type WrittenConfig = Partial<Omit<Config, 'grade'>> & { grade?: Partial<Config['grade']> };
@@ -38,7 +39,9 @@ export function autograderSettings(names: readonly string[], request: OpenReques
   const graded = partsIn(general, assigned.length > 0 ? assigned : (listed ?? usualParts(general)));
   const assignments = differingAssignments(general, parts);
   const assignment = assignments.length === 1 ? assignments[0] : undefined;
-  const config = assignment === undefined ? general : openConfig({ ...request, choice: { assignment } });
+  const config = withStaffScenarios(
+    assignment === undefined ? general : openConfig({ ...request, choice: { assignment } }),
+  );
   const gradedParts = parts.map((id) => gradedPart(id, config));
   const runs = { ...publicSeeds(config, parts), limits: gradingLimits(config, gradedParts) };
   const { heldOutSeeds, rule, latePolicy } = config.grade;

@@ -35,6 +35,7 @@ import { describeHandout } from '../grade/try-before-class.ts';
 import { solutionPath } from '../grade/try-solution.ts';
 import { packTool } from '../pack-tool.ts';
 import { type AutograderSettings, autograderSettings } from './autograder-settings.ts';
+import { carryScenarios } from './carry-scenarios.ts';
 import { describeMachine, type GradingSystem, likelyMachine } from './describe-machine.ts';
 import { describeTimeout, limitWarnings, PLATFORMS, sizeWarnings, timeoutSOf } from './platform-limits.ts';
 import { tryInAutograder } from './try-in-autograder.ts';
@@ -78,6 +79,10 @@ export async function exportClassroom50(parts: readonly string[], options: Autog
   if (contents.handout !== undefined)
     printNotes('warning', [
       'the job runs in the student’s repository, so students can get at every file of the handout: export one without hidden tests and without your solution',
+    ]);
+  if (contents.scenarios?.size)
+    printNotes('warning', [
+      'the job runs in the student’s repository, so students can read your scenarios, even hidden ones',
     ]);
   console.log(`Wrote ${options.out}. Copy it to CLASSROOM/autograders/ASSIGNMENT of the classroom's repository.`);
 }
@@ -174,14 +179,19 @@ function describeParts(ids: readonly string[], config: LoadedConfig): string {
   return [`The autograder grades these parts of ${handout ? 'the handout' : course.name}:`, ...rows].join('\n');
 }
 
-type CourseFiles = Pick<AutograderParts, 'config' | 'handout' | 'packages'>;
+type CourseFiles = Pick<AutograderParts, 'config' | 'handout' | 'packages' | 'scenarios'>;
 
 /** The config for our own tests, with the year. A file may also leave the year to each student's handout. */
-function portsFiles({ config, written }: AutograderSettings): CourseFiles {
+function portsFiles({ config, written, parts }: AutograderSettings): CourseFiles {
   const { path, course, isCourseAssumed, packages } = config;
   const isSettled = path !== undefined && (isCourseAssumed || written.course === course.id);
   const keys = { ...(!isSettled && { course: course.id }), ...(packages && { packages: PACKAGES_ARCHIVE }) };
-  return { config: configWith(written, keys), ...(packages && { packages: packCoursePackages(packages) }) };
+  const carried = carryScenarios(config, parts);
+  return {
+    config: configWith(written, { ...keys, ...carried?.keys }),
+    ...(carried && { scenarios: carried.files }),
+    ...(packages && { packages: packCoursePackages(packages) }),
+  };
 }
 
 /** The staff's files with their modules, and a config that names their place in the autograder. */

@@ -17,8 +17,10 @@ import { writeInstructions } from './write-instructions.ts';
 /** Modules of the SDK that are copied into a workspace, so that an editor can check the code without any installation. */
 const SDK_MODULES = [
   ...['rpc', 'raft', 'mapreduce', 'kvraft', 'shardctrler', 'shardkv'],
-  ...['kvappend', 'kvsrv', 'lock', 'rsm', 'kvraft1', 'shardkv1', 'fnv1a'],
+  ...['kvappend', 'kvsrv', 'lock', 'rsm', 'kvraft1', 'shardkv1', 'fnv1a', 'scenario'],
 ];
+
+const EXAMPLE = 'example.scenario.ts';
 
 export interface InitOptions {
   /** Write the workspace in Go? */
@@ -52,6 +54,7 @@ export function runInit(folder: string, { isGo = false, course: year }: InitOpti
     addSdk(draft);
     addTool(draft);
   }
+  cpSync(packagePath('templates', EXAMPLE), join(draft, EXAMPLE));
   const kept = placeWorkspace(draft, folder);
   const [contents, stub] = layout
     ? ['a package for every lab', layout.first]

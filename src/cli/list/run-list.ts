@@ -21,6 +21,8 @@ interface ListedTest {
   extra: boolean;
   /** The name in the course's Go suite. */
   goName?: string;
+  /** Of a user's scenario: its file and line. */
+  scenario?: string;
 }
 
 /** Lists the tests of parts, by default of all parts, as text or JSON. */
@@ -41,6 +43,7 @@ export function runList(parts: readonly string[], options: ListOptions): string 
       checks: test.property.statement,
       faults: test.faults,
       extra: test.isExtra,
+      ...(test.scenario && { scenario: `${test.scenario.at.file}:${test.scenario.at.line}` }),
       ...(test.courseName !== undefined && { goName: test.courseName }),
     };
   });
@@ -64,11 +67,11 @@ function listText({ parts }: Course, tests: readonly ListedTest[]): string {
 const BESIDE_COLUMNS_MIN = 110;
 
 function testLines(
-  { id, points, title, extra, goName, checks, faults }: ListedTest,
+  { id, points, title, extra, goName, scenario, checks, faults }: ListedTest,
   columns: number | undefined,
 ): string[] {
   const text = [
-    `${title}${extra ? '  [stricter]' : ''}${goName === undefined ? '' : `  [${goName}]`}`,
+    `${title}${extra ? `  [${scenario ?? 'stricter'}]` : ''}${goName === undefined ? '' : `  [${goName}]`}`,
     `checks: ${checks}`,
     ...(faults.length > 0 ? [`faults: ${faults.join('; ')}`] : []),
   ].join('\n');

@@ -59,5 +59,7 @@ export function nextStep(
 ): NextStep[] {
   if (first === undefined) return nextSteps(document, config, options).slice(-1);
   const command = ['labs explain', ...options].join(' ');
-  return first.run.events === 0 ? [] : [{ command, purpose: `shows what led to this ${labelOf(first)}` }];
+  return first.run.events === 0 || first.failure.cause === 'broken-scenario'
+    ? []
+    : [{ command, purpose: `shows what led to this ${labelOf(first)}` }];
 }

@@ -51,7 +51,11 @@ async function runHere(plannedRun: PlannedRun, submission: LoadedSubmission): Pr
     env: submission.bundleFiles[entry]?.env,
   });
   const startMs = performance.now();
-  const run = await runTest(plannedRun.test, { seed: plannedRun.seed, variation: plannedRun.variation, host: nodes });
+  const { scenario } = plannedRun.test;
+  const test = scenario
+    ? (await import('../../scenarios/play/playable-test.ts')).playableTest(scenario)
+    : plannedRun.test;
+  const run = await runTest(test, { seed: plannedRun.seed, variation: plannedRun.variation, host: nodes });
   nodes.close();
   return {
     plannedRun,

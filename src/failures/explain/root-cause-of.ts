@@ -12,6 +12,7 @@ import {
   unsentFieldKey,
 } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
+import { raisedAt } from '../../testkit/lab-test/user-scenario.ts';
 import { describeWaiting, stuckGoroutines } from '../../testkit/lab-test/waiting-goroutines.ts';
 import { excerptsOf } from '../excerpts/excerpts-of.ts';
 import type { ValuesAt } from '../excerpts/passage.ts';
@@ -41,6 +42,13 @@ export function rootCauseOf(
   full?: FullExplanation,
   valuesAt: ValuesAt = () => [],
 ): RootCause {
+  const raised = raisedAt(failure);
+  if (raised !== undefined)
+    return {
+      keys: [keyOf(raised)],
+      place: { file: raised.file, line: raised.line, column: raised.column },
+      lines: [raised],
+    };
   const quote = (places: readonly NotedPlace[]) => places.flatMap((place) => quoted(place, files) ?? []);
   const inFolder = (places: readonly NotedPlace[]) =>
     quote(places.map((place) => ({ ...place, file: files.pathOf(place.file) })));

@@ -9,9 +9,9 @@ import { oneAtATime } from './properties.ts';
 /** A submission's clerk. Its results go into the history, which judges them. */
 export interface AppendClerk {
   readonly node: SimNode;
-  get(key: string): Promise<void>;
-  put(key: string, value: string): Promise<void>;
-  append(key: string, value: string): Promise<void>;
+  get(key: string): Promise<unknown>;
+  put(key: string, value: string): Promise<unknown>;
+  append(key: string, value: string): Promise<unknown>;
 }
 
 /** The one server, and its clients (Go: `kvsrv/config.go`). */
@@ -37,11 +37,17 @@ export class KvappendCluster extends OneServer {
     expectAppendsLinearizable(this.history.operations());
   }
 
-  async #perform(node: SimNode, input: KvInput): Promise<void> {
+  /** For a caller with a time limit of its own. Returns the value that the key had. */
+  performWithoutLimit(node: SimNode, input: KvInput): Promise<string> {
+    return this.#perform(node, input, false);
+  }
+
+  async #perform(node: SimNode, input: KvInput, hasLimit: boolean = true): Promise<string> {
     const { world, history } = this;
     const call = history.call(node.spec.name, input, world.nowMs);
     const args = input.op === 'get' ? [input.key] : [input.key, input.value];
-    const json = (await this.soon(world.call(node, input.op, args))) ?? 'null';
+    const answer = world.call(node, input.op, args);
+    const json = (await (hasLimit ? this.soon(answer) : answer)) ?? 'null';
     const output: unknown = input.op === 'put' ? undefined : JSON.parse(json);
     if (output !== undefined && typeof output !== 'string') {
       this.fail(oneAtATime, {
@@ -53,5 +59,6 @@ export class KvappendCluster extends OneServer {
     }
     const events: OperationEvents = { returned: { node, event: world.event }, answer: this.answers.takeLatest(node) };
     history.return(call, output, world.nowMs, events);
+    return output ?? '';
   }
 }

@@ -8,6 +8,7 @@ import { requireIsolation } from '../../execution/isolation.ts';
 import { TestRunner } from '../../execution/test-runner.ts';
 import { tokenOf } from '../../execution/token.ts';
 import { renderRunPage } from '../../pages/render-run-page.ts';
+import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import { shownFailure } from '../../testkit/lab-test/test-run.ts';
 import type { GradedClass } from './graded-class.ts';
 
@@ -41,9 +42,9 @@ export async function sandboxedRun(
     throw new LabsError('nothing-to-show', 'the real clock decided this run, so it cannot be repeated');
   const isolation = requireIsolation({ limits, isStrict: spec.host === 'process-per-node', allowWeaker });
   const plannedRun = plannedRunOfSpec(spec, unit);
-  const { id, title, entry, original } = plannedRun.test;
+  const { id, title, entry } = plannedRun.test;
   // A student may look at this screen in office hours.
-  if (original?.isHidden)
+  if (isHidden(plannedRun.test))
     throw new LabsError('nothing-to-show', 'this test is hidden: `labs verify --student` prints its replay line');
   const submission = await new LabCode(join(folder.codeFolder, unit.submissionDigest), entry, {
     ...spec,

@@ -71,7 +71,9 @@ export function studentSite(open: () => Project): Site {
     start(onChange) {
       tester.on('change', onChange);
       watcher = watchFolder(config.path === undefined ? [folder] : [folder, config.path], (file, atMs) => {
-        if (file === config.path || basename(file) === CONFIG_NAME || isTestFile(file)) reopen(onChange);
+        const isOfScenario = tester.project.config.scenarioFiles?.some(({ inputs }) => inputs.includes(file));
+        if (file === config.path || isOfScenario || basename(file) === CONFIG_NAME || isTestFile(file))
+          reopen(onChange);
         else tester.onSave(file, atMs);
       });
       // A save between the first build and this moment would go unnoticed.

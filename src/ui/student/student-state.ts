@@ -95,6 +95,7 @@ function testView(row: Row, { project: { config }, running, grid, building }: Te
     id: test.id,
     title: test.title,
     isExtra: test.isExtra,
+    ...(test.scenario && { isScenario: true }),
     goName: test.courseName,
     own: row.own?.test.id,
     isFurtherFailure:

@@ -1,5 +1,6 @@
 import { statfsSync, statSync } from 'node:fs';
 import { type FSWatcher, watch } from 'chokidar';
+import { SCENARIO_SUFFIX } from '../../testkit/lab-test/user-scenario.ts';
 
 /** Time without changes after which a save is complete. Editors write a file in several steps. */
 const QUIET_MS = 20;
@@ -34,7 +35,7 @@ function sendsNoEvents(path: string): boolean {
 
 /** True for a file whose change may add or remove tests. */
 export function isTestFile(path: string): boolean {
-  return path.endsWith('_test.go');
+  return path.endsWith('_test.go') || path.endsWith(SCENARIO_SUFFIX);
 }
 
 /** Calls back when a source file at or below one of the paths has been saved, created or deleted. */

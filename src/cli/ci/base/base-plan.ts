@@ -10,6 +10,7 @@ import type { Plan } from '../../../plan/plan.ts';
 import { openWorkspace } from '../../../plan/workspace.ts';
 import { begunParts } from '../begun-parts.ts';
 import { inFolder } from '../in-folder.ts';
+import { trustInBase } from './base-scenarios.ts';
 import type { Base } from './read-base.ts';
 
 /** A command line of `labs ci`. */
@@ -26,8 +27,8 @@ const UNKNOWN_NAME = ['unknown-part', 'unknown-test', 'no-points'];
  * @throws LabsError if the base's rules cannot be read, because guessing them could let a regression pass.
  */
 export async function basePlan(base: Base, change: Plan, { names, options }: Request): Promise<Plan | undefined> {
-  lendOutsideRules(base, change);
-  const { metadata: _, ...moved } = options;
+  const lent = lendOutsideRules(base, change);
+  const { metadata: _, ...moved } = { ...options, trustsScenario: trustInBase(base, change, lent) };
   for (const key of ['config', 'submission', 'handout'] as const) {
     const path = options[key];
     if (path !== undefined && isAbsolute(path)) moved[key] = base.tree.pathOf(realPath(path));
@@ -43,15 +44,21 @@ export async function basePlan(base: Base, change: Plan, { names, options }: Req
   });
 }
 
-/** A workflow may bring a config or a handout from elsewhere. They hold for both sides. */
-function lendOutsideRules({ repository, tree }: Base, { settings, workspace }: Plan): void {
-  const { path, handout } = workspace.config;
+/** A workflow may bring a config, scenarios or a handout from elsewhere. They hold for both sides. Returns the copies. */
+function lendOutsideRules({ repository, tree }: Base, { settings, workspace }: Plan): string[] {
+  const { path, handout, scenarioFiles = [] } = workspace.config;
   const lent = [
     path !== undefined && (settings.code.config !== undefined || isOutside(repository, path)) ? path : [],
     handout !== undefined && isOutside(handout.folder, workspace.submission.folder) ? handout.folder : [],
+    ...scenarioFiles.map(({ inputs }) => inputs),
   ].flat();
-  for (const each of lent.flatMap((written) => [realPath(written), written]))
-    if (!existsSync(tree.pathOf(each))) cpSync(realPath(each), tree.pathOf(each), { recursive: true });
+  const copies: string[] = [];
+  for (const each of lent.flatMap((written) => [realPath(written), written])) {
+    if (existsSync(tree.pathOf(each))) continue;
+    cpSync(realPath(each), tree.pathOf(each), { recursive: true });
+    copies.push(tree.pathOf(each));
+  }
+  return copies;
 }
 
 function planHere({ names, options: { assignment, ...given } }: Request, told: readonly string[]): Plan | undefined {

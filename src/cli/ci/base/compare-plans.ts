@@ -9,6 +9,7 @@ import type { PlannedTest } from '../../../plan/plan.ts';
 import { labTreeOf } from '../../../plan/workspace.ts';
 import { partOf } from '../../../testkit/lab-test/lab-test.ts';
 import { USUAL_TIMEOUT_MS } from '../../../testkit/lab-test/original.ts';
+import { changedScenarioFiles, keepsScenario } from './base-scenarios.ts';
 import { changedTesterFiles, isTestFile } from './tester-files.ts';
 import type { Side } from './with-code.ts';
 
@@ -64,7 +65,7 @@ export class PlanComparison {
       const tests = own.map(({ planned }) => planned);
       return `${namesOf(tests, required)}: ${loss}`;
     });
-    const ofFiles = this.testerFiles.map((path) => {
+    const ofFiles = [...this.testerFiles, ...changedScenarioFiles(this.#own)].map((path) => {
       const verb = !existsSync(tree.pathOf(path)) ? 'added' : existsSync(path) ? 'edited' : 'deleted';
       return `${shownPath(path)}: this file of the tests is ${verb}`;
     });
@@ -73,6 +74,7 @@ export class PlanComparison {
 
   #lossesOf(planned: PlannedTest): string[] {
     const twin = this.#twinOf(planned);
+    if (keepsScenario(planned.test, this.#own, this.#other)) return [];
     if (!twin?.isRequired) return ['no longer required'];
     const lost = lostRuns(planned, twin);
     const seeds = lost.flatMap(({ seed, variation }) => (variation === undefined ? String(seed) : []));

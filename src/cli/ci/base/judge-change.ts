@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { LabsError } from '../../../base/errors.ts';
 import { shownPath } from '../../../base/shown-path.ts';
 import { type Plan, withOnlyTests } from '../../../plan/plan.ts';
+import { untrustedNote } from '../../../plan/scenarios/names.ts';
 import type { ComparedTest } from '../../../report/base-schema.ts';
 import { joinDocuments, keepTests } from '../../../report/combine-documents.ts';
 import type { ReportDocument } from '../../../report/document.ts';
@@ -10,6 +11,7 @@ import { outcomesOf } from '../../../report/test-outcome.ts';
 import { inFolder } from '../in-folder.ts';
 import { type CiResult, type PlanResult, type Review, requiredIds, withNeededStandIns } from '../run-plan.ts';
 import { basePlan, type Request } from './base-plan.ts';
+import { changedScenarioFiles, scenariosOfChange } from './base-scenarios.ts';
 import { compareFailures, hasFailed } from './compare-failures.ts';
 import { PlanComparison } from './compare-plans.ts';
 import { hasOtherPackages, lendPackages } from './lend-packages.ts';
@@ -53,7 +55,7 @@ export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
   const requiredBefore = before ? requiredIds(before.plan) : [];
   const required = new Set([...requiredBefore, ...requiredIds(plan)]);
   const tests: ComparedTest[] = [];
-  const unjudged = new Set(before ? [] : [NO_RULES]);
+  const unjudged = new Set([...(before ? [] : [NO_RULES]), ...untrustedNote(scenariosOfChange(before, plan))]);
   for (const pass of passes) {
     const { language, folder } = pass.side.plan.workspace.submission;
     const compared = (await compareWithBase(pass, required, base)).map((test): typeof test => {
@@ -88,7 +90,7 @@ async function runBoth(
   job: Job,
 ): Promise<Pass[]> {
   requireFolderOf(before);
-  const ruleFiles = [...changedConfigs(before, after), ...lost.testerFiles];
+  const ruleFiles = [...changedConfigs(before, after), ...lost.testerFiles, ...changedScenarioFiles(before)];
   const first = await runSide(withCode(before, after.tree, job.base.repository), ruleFiles, job);
   const requiredBefore = requiredIds(before.plan);
   const settled = redIds(first.document).filter((id) => requiredBefore.includes(id));

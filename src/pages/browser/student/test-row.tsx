@@ -15,6 +15,7 @@ export const STATE_WORDS: Readonly<Record<SeedView['state'], string>> = {
 
 export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
   const { id, title, goName, isExtra, isFurtherFailure, points, state } = test;
+  const ofExtra = test.isScenario ? 'scenario' : 'stricter';
   const versions = page.versionsOf(test);
   const seeds = versions.flatMap((version) => version.seeds.map((seed) => ({ ...seed, test: version.id })));
   const first = page.failureOf(test) ?? seeds[0] ?? { test: id, seed: 1 };
@@ -40,7 +41,7 @@ export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
         <i class={`dot ${state} ${seeds.some(({ isOld }) => isOld) ? 'old' : ''}`} />
         <span>{name}</span>
         {isExtra || isOurs ? (
-          <em>{isExtra ? 'stricter' : isFurtherFailure ? 'stricter check' : 'our version'}</em>
+          <em>{isExtra ? ofExtra : isFurtherFailure ? 'stricter check' : 'our version'}</em>
         ) : null}
       </button>
       <span class="squares">

@@ -1,0 +1,36 @@
+import { readFileSync } from 'node:fs';
+import { dirname, relative, sep } from 'node:path';
+import type { LoadedConfig } from '../../config/load-config.ts';
+import type { Config } from '../../config/schema.ts';
+import { liesIn } from '../../plan/scenarios/trust.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
+
+interface CarriedScenarios {
+  /** By their paths from the autograder's config. */
+  files: Map<string, Buffer>;
+  /** The keys that this config needs for them. */
+  keys: Pick<Config, 'scenarios' | 'hidden'>;
+}
+
+/** The scenarios of some parts, with their imports. Undefined if the config names none. */
+export function carryScenarios(
+  { scenarioFiles, course }: LoadedConfig,
+  parts: readonly string[],
+): CarriedScenarios | undefined {
+  if (scenarioFiles === undefined) return undefined;
+  const needed = scenarioFiles.filter(({ script }) =>
+    course.tests.some(({ id, scenario }) => scenario?.script === script && parts.includes(partOf(id))),
+  );
+  const inputs = needed.flatMap((file) => file.inputs);
+  let top = dirname(inputs[0] ?? '');
+  while (top !== dirname(top) && !inputs.every((input) => liesIn(top, input))) top = dirname(top);
+  const placeOf = (path: string): string => `scenarios/${relative(top, path).replaceAll(sep, '/')}`;
+  const hidden = needed.flatMap(({ scenarios }) => scenarios.flatMap(({ name, isHidden }) => (isHidden ? name : [])));
+  return {
+    files: new Map(inputs.map((path) => [placeOf(path), readFileSync(path)])),
+    keys: {
+      scenarios: needed.map(({ path, scenarios }) => ({ file: placeOf(path), points: scenarios[0]?.points ?? 0 })),
+      hidden: hidden.length === 0 ? undefined : hidden,
+    },
+  };
+}

@@ -1,0 +1,35 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { realPath } from '../../base/real-path.ts';
+import type { LabTree } from '../../submission/go/go-target.ts';
+import { labFolders } from '../../submission/go/lab-tree.ts';
+import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
+import { orNothing } from '../../submission/or-nothing.ts';
+import { SCENARIO_SUFFIX } from '../../testkit/lab-test/user-scenario.ts';
+
+const SUBFOLDERS: readonly string[] = ['scenarios', 'src', 'test', 'tests', ...LAB_ENTRIES.map(({ name }) => name)];
+
+/**
+ * The files of scenarios at the usual places of a workspace. There is no deep search, because a TA's folder may hold a whole
+ * class's submissions.
+ *
+ * @param homes further folders, which need not have code.
+ */
+export function findScenarioFiles(code: string | LabTree, homes: readonly string[]): string[] {
+  const ofCode =
+    typeof code === 'string' ? filesIn(code, SUBFOLDERS) : filesIn(code.root, ['scenarios', ...labFolders(code)]);
+  const above = typeof code !== 'string' && basename(code.root) === 'src' ? [dirname(code.root)] : [];
+  const all = [...ofCode, ...[...above, ...homes].flatMap((home) => filesIn(home, ['scenarios']))];
+  // Other tools use the same suffix.
+  return [...new Set(all.map(realPath))]
+    .filter((path) => /['"]labs\/scenario['"]/.test(orNothing(() => readFileSync(path, 'utf8')) ?? ''))
+    .sort();
+}
+
+/** Links are not followed. */
+function filesIn(folder: string, subfolders: readonly string[] = []): string[] {
+  return (orNothing(() => readdirSync(folder, { withFileTypes: true })) ?? []).flatMap((entry) => {
+    if (entry.isDirectory() && subfolders.includes(entry.name)) return filesIn(join(folder, entry.name));
+    return entry.isFile() && entry.name.endsWith(SCENARIO_SUFFIX) ? join(folder, entry.name) : [];
+  });
+}

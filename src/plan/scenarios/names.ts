@@ -1,0 +1,39 @@
+import { existsSync } from 'node:fs';
+import { LabsError } from '../../base/errors.ts';
+import { firstNames } from '../../base/first-names.ts';
+import { realPath } from '../../base/real-path.ts';
+import { shownPath } from '../../base/shown-path.ts';
+import { shownLine } from '../../base/shown-text.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
+import { SCENARIO_SUFFIX } from '../../testkit/lab-test/user-scenario.ts';
+
+const FILES_TOLD = 5;
+
+/** Replaces each file among the names of a command by the names of its scenarios. @throws LabsError if a file has none. */
+export function expandScenarioFiles(names: readonly string[], config: LoadedConfig): string[] {
+  return names.flatMap((name) => {
+    const file = config.scenarioFiles?.find(({ path }) => path === realPath(name));
+    if (file === undefined && !name.endsWith(SCENARIO_SUFFIX)) return name;
+    const own = config.course.tests.flatMap(({ scenario }) =>
+      file && scenario?.script === file.script ? scenario.name : [],
+    );
+    if (own.length > 0) return own;
+    if (!existsSync(name)) throw new LabsError('unknown-test', `there is no file ${name}`);
+    const hint = config.untrustedScenarios?.includes(realPath(name))
+      ? 'scenarios are trusted code: run `labs test` in their folder, without --submission and without the sandbox'
+      : 'the file has to import labs/scenario and call scenario(), and must lie beside your code or in the folder scenarios';
+    throw new LabsError('unknown-test', `${name} has no scenario that this command can run`, { hint });
+  });
+}
+
+/** A sentence about the files that a command has not loaded; none if there are none. */
+export function untrustedNote(paths: readonly string[] = []): string[] {
+  if (paths.length === 0) return [];
+  const files = firstNames(
+    paths.map((path) => shownLine(shownPath(path))),
+    FILES_TOLD,
+  ).join(', ');
+  return [
+    `Scenarios not run, because they come with the code under test: ${files}. If you trust them, run \`labs test\` in their folder.`,
+  ];
+}

@@ -1,0 +1,54 @@
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { Crashes, MessageFilter, Network } from '../../sdk/scenario.ts';
+import { idsOf } from '../../testkit/servers/cluster.ts';
+import { Mistake } from '../mistake.ts';
+import type { Context } from '../play/context.ts';
+import { simulationVerbs } from './simulation-verbs.ts';
+
+export function networkVerbs(context: Context): Network {
+  const { driver, handles, filters } = context;
+  const { faults } = context.cluster;
+  const servers = context.groups.flat();
+  /** The nodes of the current partition. */
+  let divided: SimNode[] = [];
+  return {
+    ...simulationVerbs(context, () => context.lackOfMajority()),
+    drop: driver.action((filter: MessageFilter) => {
+      const { messages, end } = filters.add('drop', filter);
+      return driver.strict('the result of drop()', { messages, stop: driver.action(end) });
+    }),
+    partition: driver.action((...given: unknown[]) => {
+      const sides = allSides(
+        given.map((side) => handles.nodesOf(side)),
+        servers,
+      );
+      for (const clerk of divided.filter((node) => !sides.flat().includes(node)))
+        faults.inject({ kind: 'reconnect', node: clerk.id, to: idsOf(servers) });
+      divided = sides.flat();
+      faults.inject({ kind: 'partition', groups: sides.map(idsOf) });
+    }),
+    heal: driver.action(() => {
+      if (divided.length > 0) faults.inject({ kind: 'partition', groups: [idsOf(divided)] });
+      divided = [];
+      filters.endAll();
+    }),
+  };
+}
+
+function allSides(sides: SimNode[][], servers: readonly SimNode[]): SimNode[][] {
+  const named = sides.flat();
+  if (named.length === 0) throw new Mistake('partition() has no side', 'name one, as in partition([leader])');
+  const twice = named.find((node, at) => named.indexOf(node) !== at);
+  if (twice !== undefined) throw new Mistake(`partition() names ${twice.spec.name} twice`);
+  const rest = servers.filter((server) => !named.includes(server));
+  return rest.length === 0 ? sides : [...sides, rest];
+}
+
+/** @param servers those that have a disk. */
+export function crashVerbs({ driver, handles, cluster }: Context, servers: readonly SimNode[]): Crashes {
+  const verb = (kind: keyof Crashes) =>
+    driver.action((...given: unknown[]) => {
+      for (const { id } of handles.nodesOf(given, 'server', servers)) cluster.faults.inject({ kind, node: id });
+    });
+  return { crash: verb('crash'), restart: verb('restart') };
+}

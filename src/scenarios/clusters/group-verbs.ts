@@ -1,0 +1,60 @@
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { Group } from '../../sdk/scenario.ts';
+import { ANSWER_MS } from '../../testkit/servers/await-answer.ts';
+import { leaderElection } from '../../testkit/servers/properties.ts';
+import type { ServerGroup } from '../../testkit/servers/server-group.ts';
+import { Mistake } from '../mistake.ts';
+import type { Context } from '../play/context.ts';
+
+export const ASK_EVERY_MS = 20;
+
+export function groupVerbs(context: Context, group: ServerGroup): Group {
+  const { driver, handles } = context;
+  const memberOf = (server: unknown): SimNode => handles.nodeOf(server, 'a server of this group', group.servers);
+  return {
+    servers: Object.freeze(group.servers.map((server) => handles.of(server))),
+    others: (...servers) => group.others(...servers.map(memberOf)).map((server) => handles.of(server)),
+    leader: driver.wait('leader', async (call) => {
+      const obstacle = () => context.obstacle([], [group.servers]);
+      return handles.of(await driver.patiently(call, obstacle, () => electedLeader(context, group)));
+    }),
+    state: driver.wait('state', async (_, server: unknown) => {
+      const state = await group.state(memberOf(server));
+      if (state === undefined) throw new Mistake(`state() asks ${server}, which is down`, 'check isRunning first');
+      return { term: state.term, isLeader: state.isLeader };
+    }),
+  };
+}
+
+/** The server that leads in the latest term on the majority's side, if there is one now. */
+export async function currentLeader(
+  context: Context,
+  group: ServerGroup,
+): Promise<{ server: SimNode; term: number } | undefined> {
+  const side = context.majorityOf(group.servers);
+  const states = await Promise.all(side.map((server) => group.state(server)));
+  const termAt = (at: number): number => states[at]?.term ?? 0;
+  // A server whose messages are dropped may be in a later term without ever deposing the leader.
+  const isFiltered = context.filters.obstacle() !== undefined;
+  const server = side.find((_, at) => {
+    const followers = side.filter((_, other) => termAt(other) === termAt(at));
+    const isLatest = side.every((_, other) => termAt(other) <= termAt(at));
+    return states[at]?.isLeader && 2 * followers.length > group.servers.length && (isLatest || isFiltered);
+  });
+  return server && { server, term: termAt(side.indexOf(server)) };
+}
+
+async function electedLeader(context: Context, group: ServerGroup): Promise<SimNode> {
+  const deadlineMs = group.world.nowMs + ANSWER_MS;
+  while (group.world.nowMs < deadlineMs) {
+    const leader = await currentLeader(context, group);
+    if (leader !== undefined) return leader.server;
+    await group.elapse(ASK_EVERY_MS);
+  }
+  const names = context.majorityOf(group.servers).map(({ spec }) => spec.name);
+  return group.fail(leaderElection, {
+    message: 'no leader was elected',
+    expected: `one of ${names.join(', ')} becomes leader within ${ANSWER_MS / 1000} s`,
+    actual: 'none of them leads a majority in their latest term',
+  });
+}

@@ -1,0 +1,50 @@
+import { inspect } from 'node:util';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { Node } from '../../sdk/scenario.ts';
+import { expectValue } from '../mistake.ts';
+import type { Driver } from './driver.ts';
+
+/** The objects that stand for nodes in a scenario. Each node has one, so that `===` compares them. */
+export class Handles {
+  readonly #driver: Driver;
+  readonly #handles = new Map<SimNode, Node>();
+  readonly #nodes = new Map<unknown, SimNode>();
+
+  constructor(driver: Driver) {
+    this.#driver = driver;
+  }
+
+  of(node: SimNode): Node {
+    return this.#handles.get(node) ?? this.add(node, {});
+  }
+
+  /** Makes the handle of a new node from its own verbs. */
+  add<Verbs extends object>(node: SimNode, verbs: Verbs): Node & NoInfer<Verbs> {
+    const whole = Object.defineProperty(verbs, 'isRunning', { get: () => node.isAlive, enumerable: true });
+    const handle = this.named(node.spec.name, whole as Node & Verbs);
+    this.#handles.set(node, handle);
+    this.#nodes.set(handle, node);
+    return handle;
+  }
+
+  /** Gives an object the name by which messages show it. */
+  named<Verbs extends object>(name: string, verbs: Verbs): Verbs & { name: string } {
+    const shown = { value: () => name };
+    Object.defineProperties(verbs, { toString: shown, [inspect.custom]: shown });
+    return this.#driver.strict(name, Object.assign(verbs, { name }));
+  }
+
+  /** @throws Mistake unless the value stands for one of these nodes. */
+  nodeOf(handle: unknown, expected: string = 'a node', among: readonly SimNode[] = this.#driver.world.nodes): SimNode {
+    const node = this.#nodes.get(handle);
+    expectValue(node !== undefined && among.includes(node), expected, handle);
+    return node;
+  }
+
+  /** The same for a list, which must not be empty. */
+  nodesOf(handles: unknown, noun: string = 'node', among?: readonly SimNode[]): SimNode[] {
+    expectValue(Array.isArray(handles), `an array of ${noun}s`, handles);
+    expectValue(handles.length > 0, `at least one ${noun}`, handles);
+    return handles.map((handle) => this.nodeOf(handle, `a ${noun}`, among));
+  }
+}

@@ -1,0 +1,50 @@
+import { HarnessBug, known } from '../base/assert.ts';
+import { type Course, testsOf } from '../labs/courses/course.ts';
+import { definedTests } from '../labs/registry.ts';
+import type { Property } from '../testkit/lab-test/failure.ts';
+import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
+import type { ScenarioFile, UserScenario } from '../testkit/lab-test/user-scenario.ts';
+
+export const SCENARIO_PASSES: Property = {
+  name: 'the scenario passes',
+  kind: 'safety',
+  statement: 'the scenario’s assertions and the lab’s invariants hold',
+};
+
+/** A user's scenario as a test, outside of any course. `playableTest` adds what a worker needs to play it. */
+export function scenarioTest(scenario: UserScenario): LabTest {
+  const { name, options, points = 0 } = scenario;
+  return {
+    id: name,
+    name,
+    title: options.title ?? name.slice(partOf(name).length + 1).replaceAll('-', ' '),
+    points,
+    isExtra: true,
+    property: SCENARIO_PASSES,
+    faults: options.unreliable ? ['unreliable network'] : [],
+    entry: known(definedTests(partOf(name))[0], `test in the part of ${name}`).entry,
+    scenario,
+    prepare: () => {
+      throw new HarnessBug(`the scenario ${name} has not been made playable`);
+    },
+  };
+}
+
+/** Adds scenarios to the end of their parts. Those of a lab that our tests do not run in this course are left out. */
+export function withScenarios(course: Course, files: readonly ScenarioFile[]): Course {
+  const all = files.flatMap(({ script, scenarios }) => scenarios.map((each) => scenarioTest({ ...each, script })));
+  const tests = course.parts.flatMap(({ id, name }) => {
+    const present = testsOf(course, id);
+    const added = all.flatMap((test) => {
+      const sibling = present.find(({ entry }) => entry === test.entry);
+      if (partOf(test.name) !== name || sibling === undefined) return [];
+      return {
+        ...test,
+        id: id + test.name.slice(name.length),
+        ...(sibling.variation && { variation: sibling.variation }),
+      };
+    });
+    return [...present, ...added];
+  });
+  return { ...course, tests };
+}

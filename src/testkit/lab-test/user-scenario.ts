@@ -1,0 +1,48 @@
+import type { ScenarioOptions } from '../../sdk/scenario.ts';
+import type { QuotedLine } from './root-cause.ts';
+
+export const SCENARIO_SUFFIX = '.scenario.ts';
+
+export type ScenarioLine = Pick<QuotedLine, 'file' | 'line' | 'column' | 'text'>;
+
+/** A `*.scenario.ts` file, bundled with its imports. */
+export interface ScenarioScript {
+  code: string;
+  /** The source of each line of the code; null if it has none. */
+  lines: readonly (ScenarioLine | null)[];
+  /** Of the sources. A replay line has it, to tell whether the scenario has changed. */
+  digest: string;
+}
+
+/** A call of `scenario()`. */
+export interface DeclaredScenario {
+  /** `raft/log/deposed-leader`. */
+  name: string;
+  options: ScenarioOptions;
+  at: ScenarioLine;
+  /** Present if the config names its file. */
+  points?: number;
+  /** Present if students see only its name and verdict. */
+  isHidden?: true;
+}
+
+/** It is plain data, so that run folders and queues can carry it. */
+export interface ScenarioFile {
+  script: ScenarioScript;
+  scenarios: readonly DeclaredScenario[];
+}
+
+/** A test that a student or the staff has written. */
+export interface UserScenario extends DeclaredScenario {
+  script: ScenarioScript;
+}
+
+/** The line of a failure that the scenario itself has raised. Such a failure points to no line of the solution. */
+export function raisedAt(failure: { cause?: string | undefined; scenario?: ScenarioLine }): ScenarioLine | undefined {
+  return failure.cause === 'assertion' || failure.cause === 'broken-scenario' ? failure.scenario : undefined;
+}
+
+/** `stale.scenario.ts:12: await clerk.get('x');` */
+export function showScenarioLine({ file, line, text }: ScenarioLine): string {
+  return `${file}:${line}: ${text}`;
+}
