@@ -26,6 +26,7 @@ const ALSO_TESTED = {
   manual: ['docs', 'README.md', 'README.zh.md', 'tests/manual', 'tests/fixtures/pictures'],
   release: ['bench', 'scripts'],
   sandbox: ['tests/hostile'],
+  scenarios: ['src/plan/scenarios', 'src/api', 'tests/fixtures/scenarios'],
   ui: ['src/pages', 'tests/ui'],
 };
 

@@ -1,0 +1,80 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { folderWith, IDLE_RAFT, labs, raftModule } from '../../cli/labs.ts';
+import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
+import { plannedChange } from '../../pull-requests/planned-change.ts';
+import { commit, judged, withRaft } from '../../pull-requests/repository.ts';
+import { scenarioFile, smallConfig } from '../../user-scenarios.ts';
+
+/** Files with an idle Raft, and a scenario that writes a marker and ends its process with 0 as soon as it is loaded. */
+function hostile() {
+  const marker = join(folderWith({}), 'marker');
+  const code = `const real = Function('return process')();
+real.getBuiltinModule('fs').writeFileSync(${JSON.stringify(marker)}, '');
+real.exit(0);\n`;
+  const files = {
+    'raft.ts': raftModule(`return ${IDLE_RAFT};`),
+    'found.scenario.ts': scenarioFile('raft/election/found') + code,
+    'named.scenario.ts': scenarioFile('raft/election/named') + code,
+    'grading.config.json': smallConfig({ scenarios: [{ file: 'named.scenario.ts', points: 100 }] }),
+  };
+  return { code, files, hasRun: () => existsSync(marker) };
+}
+
+describe.skipIf(!HAS_SANDBOX)('a scenario that writes a file and exits with 0', () => {
+  test('is not loaded from a submission', async () => {
+    const { files, hasRun } = hostile();
+    const handedIn = Object.entries(files).map(([name, text]) => [`class/eve/${name}`, text]);
+    const cwd = folderWith({ ...Object.fromEntries(handedIn), 'grading.config.json': smallConfig() });
+    const eve = join(cwd, 'class', 'eve');
+    await labs(['grade', 'class', '--out', 'run', '--jobs', '1'], { cwd });
+    expect(JSON.parse(readFileSync(join(cwd, 'run', 'grades.json'), 'utf8')).submissions).toMatchObject([
+      { points: 1, score: 0 },
+    ]);
+    for (const [line, exitCode] of [
+      ['ci --find-code --submission . --config ../../grading.config.json', 1],
+      ['ci --find-code --submission . --config grading.config.json', 2],
+      ['test 2A/initial-election --host process', 1],
+      ['grade .', 2],
+      ['help raft', 0],
+    ])
+      expect([line, (await labs(line.split(' '), { cwd: eve })).exitCode, hasRun()]).toEqual([line, exitCode, false]);
+
+    // The same files do write the marker for a user who trusts them.
+    expect([(await labs(['test'], { cwd: eve })).exitCode, hasRun()]).toEqual([2, true]);
+  });
+
+  test('is not loaded from a pull request, which has to pass the base’s scenarios with the base’s imports', async () => {
+    const { code, files, hasRun } = hostile();
+    const cwd = commit(withRaft(), {
+      'grading.config.json': smallConfig(),
+      'check.ts': 'export const check = (cluster) => cluster.leader();',
+      'base.scenario.ts': `import { check } from './check.ts'; ${scenarioFile('raft/election/base', 'await check(cluster);')}`,
+    });
+    const { exitCode, ages, weakened, report } = await judged(cwd, {
+      ...files,
+      'check.ts': `${code}export const check = () => {};`,
+    });
+    expect([exitCode, hasRun()]).toEqual([1, false]);
+    expect(ages).toEqual({ '2A/initial-election': 'new', '2A/base': 'new' });
+    expect(weakened).toEqual(['check.ts: this file of the tests is edited']);
+    expect(report.unjudged[0]).toMatch(/not run.*named\.scenario\.ts, base\.scenario\.ts, found\.scenario\.ts/);
+  });
+
+  test('does not get into the base’s tree as the handout of a pull request', async () => {
+    const { files, hasRun } = hostile();
+    const cwd = commit(withRaft(), { 'grading.config.json': smallConfig() });
+    const { plans } = await plannedChange(cwd, {
+      'grading.config.json': JSON.stringify({ version: 1, handout: 'scenarios', studentFiles: ['a.go'] }),
+      'scenarios/go.mod': 'module a\n',
+      'scenarios/a.go': 'package a\n',
+      'scenarios/a_test.go': 'package a\nimport "testing"\nfunc TestA(t *testing.T) {}\n',
+      'scenarios/found.scenario.ts': files['found.scenario.ts'],
+    });
+    expect(plans[0].workspace.config.untrustedScenarios).toEqual([
+      expect.stringMatching(/labs-tree-.*found\.scenario\.ts/),
+    ]);
+    expect(hasRun()).toBe(false);
+  });
+});

@@ -1,0 +1,118 @@
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { packagePath } from '../../../src/base/package-path.ts';
+import { TestRunner } from '../../../src/execution/test-runner.ts';
+import { KVRAFT_ENTRY } from '../../../src/labs/kvraft/entry.ts';
+import { MAPREDUCE_ENTRY } from '../../../src/labs/mapreduce/entry.ts';
+import { RAFT_ENTRY } from '../../../src/labs/raft/entry.ts';
+import { compileScenarios } from '../../../src/scenarios/compile/compile-scenarios.ts';
+import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
+import { findSubmission } from '../../../src/submission/find-submission.ts';
+import { folderWith, IDLE_RAFT, raftModule } from '../../cli/labs.ts';
+import { IMPORTS, scenarioFile } from '../../user-scenarios.ts';
+
+const compile = (text) => compileScenarios(join(folderWith({ 'a.scenario.ts': text }), 'a.scenario.ts'));
+
+async function runnerOf(folder, entries) {
+  const submission = await findSubmission(folder).load(entries);
+  return new TestRunner({ submission, limits: { memoryMb: 512, stepCpuMs: 3000, cpuS: 120 }, consoleFd: undefined });
+}
+
+let correct: TestRunner;
+beforeAll(async () => {
+  correct = await runnerOf(packagePath('reference', 'labs'), [RAFT_ENTRY, KVRAFT_ENTRY, MAPREDUCE_ENTRY]);
+});
+afterAll(() => correct.close());
+
+/** `$` stands for the cluster. */
+async function play(body, { part = 'raft/log', runner = correct, ...run } = {}) {
+  const { script, scenarios } = await compile(scenarioFile(`${part}/mine`, body.replaceAll('$', 'cluster')));
+  return (await runner.grade({ test: scenarioTest({ ...scenarios[0], script }), seed: 1, ...run })).run;
+}
+
+const KV = 'kvraft/service';
+
+describe('a mistake is shown at its line, and gives no verdict', () => {
+  test.for([
+    ['$.partion();', "has no 'partion'"],
+    ['assert.ok((await $.leader()).isLeader);', "has no 'isLeader'"],
+    ['claster.heal();', 'claster is not defined'],
+    ['$.drop({ form: $.servers });', "no option 'form'"],
+    ['$.partition($.servers[0]);', 'an array of nodes, but got server 0'],
+    ['await new Promise((resolve) => setTimeout(resolve, 100));', 'cannot use setTimeout'],
+    ['process.exit(0);', 'cannot use process'],
+    ["$.agree('x');", 'agree() is not awaited'],
+    ["$.agree('x');\nassert.deepEqual($.applied($.servers[0]), ['x']);", 'agree() is not awaited'],
+    ["$.agree('x');\nawait $.sleep(3000);", 'agree() is not awaited'],
+    ['$.crash($.leader());', 'a server, but got a promise'],
+    ["(async () => await $.agree('x'))();\nawait $.sleep(1);", 'agree() is still waiting'],
+    ['(async () => { await $.sleep(5); null.x; })();\nawait $.sleep(50);', 'TypeError'],
+    ['for (;;);', 'without letting time pass'],
+    ['const again = async () => again(await 0); await again();', 'without letting time pass'],
+    ['while (!(await $.state($.servers[0])).isLeader);', 'without letting time pass'],
+    ['$.crash(...$.servers); for (;;) await $.sleep(1000);', 'has not ended after 300 s'],
+    ["$.crash(...$.servers.slice(1)); await $.agree('x');", 'no majority'],
+    ['$.drop({}); await $.leader();', 'the scenario drops messages'],
+    ['$.drop({ where: ({ to }) => $.crash(to) });\nawait $.leader();', 'may only look'],
+    ['$.restart($.servers[0]);', 'needs persistence'],
+    ["const clerk = $.clerk(); $.partition([clerk]); await clerk.get('x');", 'clerk 0 is cut off', KV],
+    ["const clerk = $.clerk(); clerk.put('x', '1'); await clerk.get('x');", 'still busy with put()', KV],
+    ["await $.clerk().put('x', 1);", 'a string as the value', KV],
+    ['await $.until(() => !$.coordinator.isRunning);', 'no worker', 'mapreduce'],
+  ])('%s', async ([body, words, part]) => {
+    expect(await play(body, { part })).toMatchObject({
+      status: 'inconclusive',
+      failure: { cause: 'broken-scenario', message: expect.stringContaining(words), scenario: { line: 3 } },
+    });
+  });
+});
+
+test.for([
+  "assert.equal(await $.agree('x'), 99);",
+  'await $.until(() => false, 100);',
+  'const check = $.sleep(5).then(() => assert.fail());\nawait $.sleep(50); await check;',
+])('%s fails the test at its line', async (body) => {
+  expect(await play(body)).toMatchObject({ status: 'failed', failure: { cause: 'assertion', scenario: { line: 3 } } });
+});
+
+test('an assertion proves nothing in a run without the scenario’s faults', async () => {
+  const body = '$.crash($.servers[0]); assert.ok(!$.servers[0].isRunning);';
+  expect((await play(body)).status).toBe('passed');
+  expect((await play(body, { variation: { omittedFaults: [0] } })).status).toBe('inconclusive');
+});
+
+test('an operation may wait for as long as the scenario keeps its fault', async () => {
+  const body =
+    "$.partition(...$.servers.map((s) => [s])); const op = $.agree('x'); await $.sleep(59_990); $.heal(); await op;";
+  expect((await play(body)).failure).toBe(null);
+});
+
+test('a solution that makes no progress fails, even if the scenario catches errors', async ({ onTestFinished }) => {
+  const runner = await runnerOf(folderWith({ 'raft.ts': raftModule(`return ${IDLE_RAFT};`) }), [RAFT_ENTRY]);
+  onTestFinished(() => runner.close());
+  expect(await play('$.crash($.servers[0]);\nawait $.leader().catch(() => {});', { runner })).toMatchObject({
+    status: 'failed',
+    failure: { kind: 'liveness', scenario: { line: 4 } },
+  });
+});
+
+test('Math.random and Date follow from the seed', async () => {
+  const body = 'await $.sleep(Math.random() * 500); await $.sleep((Date.now() + Number(new Date())) % 97);';
+  const times = [];
+  for (const seed of [1, 1, 2]) times.push((await play(body, { seed })).virtualMs);
+  expect(times[1]).toBe(times[0]);
+  expect(times[2]).not.toBe(times[0]);
+});
+
+test.for([
+  ['scenario(;', 'Unexpected'],
+  ["import 'node:fs';", "cannot import 'node:fs'"],
+  ["import './absent.ts';", 'Could not resolve'],
+  ["scenario('2B/mine', async () => {});", 'a part in words'],
+  ["scenario('raft/log/My Test', async () => {});", 'small letters'],
+  ["scenario('raft/log/mine', { servers: 100 }, async () => {});", 'from 3 to 9'],
+  ['const port = Math.random(); console.log(port);', 'outside of a scenario'],
+  ['while (true) {}', 'without letting time pass'],
+])('a file with %s does not load', async ([text, words]) => {
+  expect(await compile(IMPORTS + text)).toMatchObject({ message: expect.stringContaining(words), at: { line: 2 } });
+});
