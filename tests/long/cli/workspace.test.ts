@@ -22,6 +22,7 @@ describe('labs init', () => {
         ".gitignore",
         ".labs",
         "README.md",
+        "example.scenario.ts",
         "grading.config.json",
         "instructions",
         "kvraft.ts",
@@ -74,6 +75,7 @@ describe('labs init', () => {
     const { stdout } = await labs(['init', '--course', '2026', workspace]);
     expect(stdout).toContain(' test 3A  # shows where to start');
     expect(readdirSync(workspace).filter((name) => name.endsWith('.ts'))).toEqual([
+      'example.scenario.ts',
       'kvraft1.ts',
       'kvsrv.ts',
       'lock.ts',
