@@ -5,15 +5,15 @@ import { median } from '../median.mjs';
 import { sized } from '../sized.mjs';
 import { seconds, table } from './page.mjs';
 
-/** A part of each lab, by its number of 2026, and the file that is edited before its tests. */
+/** A part of each lab, by its number of 2022, and the file that is edited before its tests. */
 const PARTS = sized(
   [
     ['1', 'MapReduce', 'mapreduce.ts'],
-    ['3B', 'Raft’s log', 'raft.ts'],
-    ['4B', 'key/value service', 'kvraft1.ts'],
-    ['5A', 'sharded service', 'shardkv1.ts'],
+    ['2B', 'Raft’s log', 'raft.ts'],
+    ['3A', 'key/value service', 'kvraft.ts'],
+    ['4B', 'sharded service', 'shardkv.ts'],
   ],
-  [['3A', 'elections', 'raft.ts']],
+  [['2A', 'elections', 'raft.ts']],
 );
 const EDITS = sized(3, 1);
 
@@ -32,7 +32,7 @@ export async function typescript(_sample, labs) {
 /** @param {Student} student @param {string} part @param {string} file */
 async function timePart(student, part, file) {
   const test = async () => {
-    const timing = await student.test([part, '--course', '2026']);
+    const timing = await student.test([part, '--course', '2022']);
     if (timing.exitCode !== 0) throw new Error(`labs test ${part} ends with ${timing.exitCode} for the reference`);
     return timing;
   };
