@@ -42,6 +42,10 @@ describe('bad input gets a clear error and exit 2', () => {
     `);
   });
 
+  it('a kind of fault instead of a fault', async () => {
+    expect(await refusal('compare', 'cops', '--faults', 'partition')).toMatch(/faults of that kind: .*leader-cut/);
+  });
+
   it('a kind of system instead of a system', async () => {
     expect(await refusal('compare', 'raft')).toMatchInlineSnapshot(`
       "error: there is no system 'raft'

@@ -26,11 +26,22 @@ export function findConditions(names: {
   topology: string;
   faults: string;
 }): Pick<RunPlan, 'workload' | 'topology' | 'faults'> {
+  refuseFaultKind(names.faults);
   return {
     workload: find('workload', names.workload, WORKLOADS),
     topology: find('topology', names.topology, TOPOLOGIES),
     faults: find('fault plan', names.faults, [...FAULT_PLANS, ALL_FAULTS]),
   };
+}
+
+/** @throws LabsError that names the fault plans of a kind, for a word such as `partition`. */
+function refuseFaultKind(name: string): void {
+  const word = name.toLowerCase();
+  const members = FAULT_PLANS.filter(({ kind }) => kind === word);
+  if (members.length === 0 || FAULT_PLANS.some(({ id }) => id === word)) return;
+  throw new LabsError('unknown-name', `there is no fault plan '${name}'`, {
+    hint: `faults of that kind: ${members.map(({ id }) => id).join(', ')}`,
+  });
 }
 
 /**
