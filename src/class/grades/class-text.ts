@@ -21,7 +21,7 @@ export function classText(document: ClassDocument, paint: ChalkInstance): string
   return [
     ...submissions.map((grade) => submissionLine(grade, width, paint)),
     ...(verdicts?.course.tests
-      ? [paint.dim(`  ours: our ${portsName(verdicts.year)}; --handout runs the course’s tests`)]
+      ? [paint.dim(`  course: our ${portsName(verdicts.year)}; --handout runs the course’s own`)]
       : []),
     '',
     ...summaryLines(document, submissions[0]?.points ?? 0, paint),
@@ -52,7 +52,7 @@ function talliesOf({ status, report }: SubmissionGrade): string {
   if (verdicts === undefined || status !== 'graded') return '';
   const { course, extra, scenarios, furtherFailures } = verdicts;
   return [
-    course.tests > 0 && `  ours ${course.passed}/${course.tests}`,
+    course.tests > 0 && `  course ${course.passed}/${course.tests}`,
     furtherFailures > 0 && ` (stricter checks fail in ${furtherFailures} of them)`,
     extra.tests > 0 && `  stricter ${extra.passed}/${extra.tests}`,
     scenarios && `  scenarios ${scenarios.passed}/${scenarios.tests}`,

@@ -276,7 +276,7 @@ describe.skipIf(!HAS_SANDBOX)('a class with names and secrets', () => {
     expect(warnings.startsWith(passedOver) && warnings.endsWith(passedOver), stderr).toBe(true);
     expect(stdout.split('\n').filter((line) => /98766 Ann|raring/.test(line))).toMatchInlineSnapshot(`
       [
-        "  98766 Ann Lee  3 of 3         2A 3/3  ours 1/1  stricter 1/1  not graded: old.7z (an archive in an unsupported format: use .zip or .tar.gz)",
+        "  98766 Ann Lee  3 of 3         2A 3/3  course 1/1  stricter 1/1  not graded: old.7z (an archive in an unsupported format: use .zip or .tar.gz)",
         "  raring         incomplete       the submission raring.rar is an archive in an unsupported format: use .zip or .tar.gz",
         "  raring: the submission raring.rar is an archive in an unsupported format: use .zip or .tar.gz",
       ]

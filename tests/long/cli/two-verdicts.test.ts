@@ -260,7 +260,7 @@ describe('a class', () => {
     const { stdout, stderr } = await labs(['grade', 'class', '--assignment', 'lab3', '--allow-weaker-jail'], {
       cwd: folder,
     });
-    expect(stdout, stderr).toMatch(/ada +2 of 2 +3C 2\/2 {2}ours 1\/1\n/);
+    expect(stdout, stderr).toMatch(/ada +2 of 2 +3C 2\/2 {2}course 1\/1\n/);
     const table = readFileSync(join(folder, 'labs-grades', 'lab3', 'grades.csv'), 'utf8');
     expect(table).toMatch(
       /"course_passed","course_tests","extra_passed","extra_tests",.*\n.*"1","1","0","0","0","2","0"\n/,

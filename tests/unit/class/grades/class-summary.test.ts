@@ -41,8 +41,8 @@ it('the terminal counts the submissions that pass a test, not their runs', () =>
 it('a row accounts for the points that only a stricter check has cost', () => {
   const document = classOf([{ ...student('a', 're-election'), courseStatus: 'passed' }, student('b', 're-election')]);
   expect(classText(document, new Chalk({ level: 0 })).split('\n', 2)).toEqual([
-    '  a  1 of 3         2A 1/3  ours 2/2 (stricter checks fail in 1 of them)',
-    '  b  1 of 3         2A 1/3  ours 1/2',
+    '  a  1 of 3         2A 1/3  course 2/2 (stricter checks fail in 1 of them)',
+    '  b  1 of 3         2A 1/3  course 1/2',
   ]);
 });
 
