@@ -22,9 +22,8 @@ export function ofWrongStep(traced: Traced): Passage[] {
   };
   const isThere = ({ stmt }: Execution) =>
     stmt.func.file === place.file && stmt.line <= lastLine && stmt.lastLine >= firstLine;
-  const [subject] = [wrong.handledIn ?? wrong.event, wrong.event, ...full.suspects.map(({ event }) => event)].flatMap(
-    (event) => subjectIn(traced, event, isThere) ?? [],
-  );
+  const events = new Set([wrong.handledIn ?? wrong.event, wrong.event, ...full.suspects.map(({ event }) => event)]);
+  const [subject] = [...events].flatMap((event) => subjectIn(traced, event, isThere) ?? []);
   if (subject?.execution === undefined) return [{ subjects: [place] }];
   const own: Passage = { subjects: [subject], context: messageBefore(trace.run, subject.execution) };
   // A request that is never answered stands at the last statement that it has reached.
@@ -89,9 +88,10 @@ function subjectIn(
   const { trace } = sources;
   const step = trace.run.step(event);
   const ran = step ? trace.executionsIn(step).filter(isWanted) : [];
-  const [suspected] = suspectsThatRan(traced, full.suspects).filter(
-    ({ execution }) => execution.step === step && isWanted(execution),
-  );
+  const [suspected] = suspectsThatRan(
+    traced,
+    full.suspects.filter((each) => each.event === event),
+  ).filter(({ execution }) => isWanted(execution));
   const last = ran.findLast((each) => trace.writersIn(each.step).has(each.stmt)) ?? ran.at(-1);
   return suspected ?? (last && subjectOf(last));
 }

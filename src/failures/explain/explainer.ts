@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
 import type { Bounds } from '../../execution/work.ts';
 import type { RootCause } from '../../testkit/lab-test/root-cause.ts';
@@ -24,6 +25,7 @@ export class Explainer {
   readonly options: ExplainerOptions;
   readonly runner: TestRunner;
   readonly kept: KeptExplanations;
+  #lastTurn: Promise<unknown> = Promise.resolve();
 
   constructor(options: ExplainerOptions) {
     this.options = options;
@@ -43,7 +45,7 @@ export class Explainer {
   async explain(subject: RunToExplain, depth: Depth, bounds?: Bounds): Promise<FullExplanation | undefined> {
     const { submission, onExplained } = this.options;
     const { plannedRun, failure } = subject;
-    const recorded = await recordFor(subject, this.runner, { depth, bounds });
+    const recorded = await this.#inTurn(() => recordFor(subject, this.runner, { depth, bounds }));
     const record = recorded?.observations.record;
     // A run that was left to its port would be left to it again.
     if (recorded !== undefined && record === undefined && bounds?.hasFallback) this.kept.set(subject, depth, null);
@@ -71,5 +73,12 @@ export class Explainer {
 
   close(): void {
     this.runner.close();
+  }
+
+  /** The runner makes one run at a time. The next one begins before the caller goes on, because an analysis blocks this thread. */
+  async #inTurn<Result>(task: () => Promise<Result>): Promise<Result> {
+    const turn = this.#lastTurn.then(task);
+    this.#lastTurn = turn.catch(() => undefined);
+    return setImmediate(await turn);
   }
 }

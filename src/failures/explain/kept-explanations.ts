@@ -17,6 +17,8 @@ const FILES_MAX = 20;
 const FILE_CHARS_MAX = 5_000_000;
 /** A whole explanation has the run's record, which may take tens of megabytes. */
 const HELD_MAX = 3;
+/** Short runs stay beyond that number, so that the first error need not be explained again for its values. */
+const HELD_STEPS_MAX = 20_000;
 
 /** An explanation with statements, and the run that was recorded for it. That run may have ended early. */
 export interface Examined {
@@ -72,7 +74,11 @@ export class KeptExplanations {
   /** Keeps one of the latest whole explanations in memory. */
   hold(subject: RunToExplain, examined: Examined): void {
     this.#held.set(heldKeyOf(subject), examined);
-    for (const key of [...this.#held.keys()].slice(0, -HELD_MAX)) this.#held.delete(key);
+    let steps = 0;
+    for (const [age, [key, { full }]] of [...this.#held].reverse().entries()) {
+      steps += full.explanation.run.record.steps.length;
+      if (age >= HELD_MAX && steps > HELD_STEPS_MAX) this.#held.delete(key);
+    }
   }
 
   held(subject: RunToExplain): Examined | undefined {
