@@ -39,6 +39,7 @@ export async function explained(
     ...known(explainRun(known(observations.record, 'record'), failure, sources), 'explanation'),
     failure,
     folder: submission.folder,
+    sources,
   };
 }
 

@@ -1,0 +1,112 @@
+// Bugs for which a screen could easily say something false. Each test also checks that its run still invites that claim.
+
+import { expect, test } from 'vitest';
+import { ofKeyEvent } from '../../../src/failures/excerpts/wrong-step.ts';
+import { explainRun } from '../../../src/failures/explain/explain-run.ts';
+import { firstBroken } from '../../../src/failures/obligations/obligation.ts';
+import { STATE } from '../../../src/failures/obligations/raft/state.ts';
+import { hasAllStatements } from '../../../src/failures/record/completeness.ts';
+import { hasGo } from '../../go/has-go.ts';
+import { inFile } from '../../scenario/search/buggy.ts';
+import { explained, screenOf, textOf } from '../../scenario/search/explained.ts';
+import { explanationIn, planted } from './explain-bug.ts';
+
+const WHOLE = { rows: Number.POSITIVE_INFINITY, columns: undefined };
+
+test('a deposed leader without a timer is not accused of resetting it', async () => {
+  const bug = inFile('raft/roles.ts')('    server.electionTimer.restart();\n  }', '  }');
+  const screen = await screenOf('raft/persistence/figure-8-commit', [bug]);
+  expect(screen).toMatch(/starts no election after it was the leader of term \d/);
+  expect(screen).not.toMatch(/while such RPCs keep arriving|timer only/);
+});
+
+test('a refused copy of a request is not called its second application', async () => {
+  const store = inFile('kvraft/kv-store.ts');
+  const full = await explained('kvraft/service/duplicated-requests', [
+    inFile('rsm/replicated-state-machine.ts')(
+      'const { index, term, isLeader } =',
+      'this.raft.start(command); this.raft.start(command);\nconst { index, term, isLeader } =',
+    ),
+    store('export class KVStore {', 'export class KVStore {\ncopies = 0;'),
+    store(
+      'if (this.hasApplied(write)) return;',
+      'this.copies = this.hasApplied(write) ? this.copies + 1 : 1;\nif (this.copies === 2) return;',
+    ),
+    store('this.data.get(key)', "this.data.get('key' + key)"),
+    store('this.data.set(write.key,', "this.data.set('key' + write.key,"),
+  ]);
+  expect(full.failure.message).toMatch(/took effect twice/);
+  const entries = full.explanation.run.record.steps.flatMap(({ applies = [] }) => applies);
+  const refused = entries.map(({ command }) => entries.find((each) => each.command === command).index + 1);
+  const accused = textOf(full, WHOLE).match(/(?<=again, at index )\d+/g) ?? [];
+  expect(accused.filter((index) => refused.includes(Number(index)))).toEqual([]);
+});
+
+test('an entry that is executed within a gap of the record is not called skipped', async () => {
+  const controller = inFile('shardctrler/ctrler-machine.ts');
+  const push = 'this.configs.push(changed(this.latest(), change));';
+  const busyAt = (length) => `if (this.configs.length === ${length}) for (let n = 0; n < 3_000; n++) this.latest();`;
+  const full = await explained('shardctrler/unreliable-concurrent', [
+    controller('this.configs[num] ??', 'this.configs[num > 2 ? num + 2 : num] ??'),
+    controller(push, [busyAt(3), push, busyAt(4)].join('\n')),
+  ]);
+  const { run } = full.explanation;
+  expect(run.record.steps.some((step) => step.applies && !hasAllStatements(run, step))).toBe(true);
+  expect(textOf(full, WHOLE)).not.toMatch(/skips it|a single join or leave/);
+});
+
+test('a crash over the key `constructor` is not blamed on a write that was still going on', async () => {
+  const map = inFile('mapreduce/run-map.ts');
+  const screen = await screenOf('mapreduce/wc', [
+    map('await Promise.all(', 'void Promise.all('),
+    map('writeAtomically(env, ', 'env.files.write('),
+    inFile('mapreduce/run-reduce.ts')('known = values.get(key);', 'known = ({})[key] ?? values.get(key);'),
+  ]);
+  expect(screen).toMatch(/^> \d+ │ else known\.push\(value\);/m);
+  expect(screen).not.toContain('has not finished when the file is read');
+});
+
+test('an empty snapshot counts as saved only if the persister stores what it is given', async () => {
+  const bug = inFile('raft/server.ts')('saveState(this.encodeState())', "save(this.encodeState(), '')");
+  const { explanation, failure, folder, sources } = await explained('raft/snapshots/snapshot-install', [bug]);
+  const rulesWith = (body: string) => {
+    const texts = new Map([['persister.go', `package raft\nfunc (ps *Persister) Save(data []byte) { ${body} }\n`]]);
+    const record = { ...explanation.run.record, original: {} };
+    const full = explainRun(record, null, { ...sources, submission: { folder, texts } });
+    return (firstBroken(STATE, { run: full.explanation.run, code: full.code, failure }) ?? []).map(({ rule }) => rule);
+  };
+  expect(rulesWith('ps.data = data')).toContain('save-snapshot');
+  expect(rulesWith('if data != nil { ps.data = data }')).not.toContain('save-snapshot');
+});
+
+test.skipIf(!hasGo())('a sentence about one goroutine does not introduce the lines of another', async () => {
+  const bug = {
+    solution: 'go',
+    test: '2B/basic-agree',
+    patches: [
+      { file: 'src/raft/raft.go', find: 'rf.applyCh <- msg', replace: 'msg.CommandIndex++; rf.applyCh <- msg' },
+    ],
+  };
+  const full = await explanationIn(planted(bug).folder, bug);
+  const { run } = full.explanation;
+  const { trace } = run.sources;
+  // In this step, the handler of a reply commits an entry, and wakes the applier.
+  const step = run.record.steps.find(({ applies }) => applies);
+  const [, , site] = step.changes.find(([path]) => path.at(-1) === '.commitIndex');
+  const { stmt } = trace.executionsIn(step).find((each) => each.stmt.func.name === 'applier');
+  const { event } = step;
+  const explanation = { run, decisiveEvents: [event], keyEvents: [{ event, site, text: 'it commits' }] };
+  const suspects = [{ file: stmt.func.file, line: stmt.line, event }];
+  const passages = ofKeyEvent({
+    full: { ...full, explanation, suspects, failure: {} },
+    sources: run.sources,
+    cause: {},
+    valuesAt: () => [],
+  });
+  expect(
+    passages.slice(0, 2).map(({ lead, subjects }) => [lead, subjects[0].execution.stmt.func === stmt.func]),
+  ).toEqual([
+    ['it commits', false],
+    ['Another goroutine runs in the same step', true],
+  ]);
+});
