@@ -5,18 +5,23 @@ import { changeFiles } from '../../../bench/change-files.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { hasChromium, launchChromium } from '../../chromium.ts';
 import { folderWith, startLabs } from '../../cli/labs.ts';
+import { useOwnCache } from '../../own-cache.ts';
 import { expectSoundLayout } from '../../ui/layout.ts';
 import { type OpenUi, openUi, PATIENT } from '../../ui/start-ui.ts';
 
+useOwnCache();
+
 describe.skipIf(!hasChromium('prints in labs ui'))('prints in labs ui', () => {
   const cwd = folderWith({ 'grading.config.json': '{ "version": 1, "course": "2022" }' });
+  // A replay with prints must not be answered from the cache of the plain run.
+  const env = { LABS_NO_CACHE: undefined, CI: undefined };
   let browser: Browser;
   let ui: OpenUi;
   beforeAll(async () => {
     cpSync(packagePath('reference', 'labs'), cwd, { recursive: true });
     changeFiles(cwd, { 'raft/request-vote.ts': ['lastLogIndex >= server', 'lastLogIndex > server'] });
     browser = await launchChromium();
-    ui = await openUi(browser, startLabs(['ui', '2A/initial-election', '--seeds', '1', '--no-open'], { cwd }));
+    ui = await openUi(browser, startLabs(['ui', '2A/initial-election', '--seeds', '1', '--no-open'], { cwd, env }));
     await ui.page.setViewportSize({ width: 1280, height: 800 });
     await ui.page.getByRole('button', { name: 'See where it goes wrong' }).click();
   });
@@ -33,6 +38,7 @@ describe.skipIf(!hasChromium('prints in labs ui'))('prints in labs ui', () => {
   };
 
   test('a quoted line gets the operand that decided', async () => {
+    await run().locator('.excerpts button').dispatchEvent('click');
     await expect
       .poll(() => run().locator('main').textContent(), PATIENT)
       .toContain('isUpToDate(server, args) is false');
