@@ -430,7 +430,7 @@ tests.add(KVRAFT, {
 
 const SAME_TEXTS_ROUNDS = 3;
 const REPEATED = {
-  message: 'a client wrote the same string more than once, and a repeated write did not take effect',
+  message: 'a client wrote the same string more than once, and a get then returned a wrong value',
   hint: usualCauses('a duplicate is recognized by what it writes, not by client id and request number'),
 };
 const EMPTY = {
