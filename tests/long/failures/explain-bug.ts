@@ -27,8 +27,11 @@ export interface BuggySolution {
 const SEEDS = 3;
 
 /** A copy of a solution with its bug, and the places that the bug has changed. A removed line counts as its neighbours. */
-export function planted({ solution, patches }: BuggySolution): { folder: string; faults: string[] } {
-  const folder = copyOf(solution);
+export function planted(
+  { solution, patches }: BuggySolution,
+  folder = folderWith({}),
+): { folder: string; faults: string[] } {
+  cpSync(originalOf(solution), folder, { recursive: true });
   writePatched(folder, patches);
   const faults = patches.flatMap(({ file, find, replace }) => {
     const [text, original] = [folder, undefined].map((at) =>
@@ -56,12 +59,6 @@ function originalOf(solution: Solution): string {
   return known(originals.get(solution), 'solution');
 }
 
-function copyOf(solution: Solution): string {
-  const folder = folderWith({});
-  cpSync(originalOf(solution), folder, { recursive: true });
-  return folder;
-}
-
 /** The explanation of the first seed with which a test fails; undefined if there is none, or its run has no statements. */
 export async function explanationIn(folder: string, { solution, test }: BuggySolution) {
   const isOld = solution === 'go' || (solution === 'typescript' && !/^(kvraft1|shardkv1|rsm|kvsrv)\//.test(test));
@@ -85,7 +82,7 @@ export async function explanationIn(folder: string, { solution, test }: BuggySol
       const sources = { submission, map: submission.sourceMap(plannedRun.test.entry.name) };
       const record = (await recordFor({ plannedRun, run, failure }, runner, { depth: 'steps' }))?.observations.record;
       const full = record?.code && explainRun(record, failure, sources);
-      return full && { ...full, failure, folder: submission.folder };
+      return full && { ...full, failure, folder: submission.folder, plannedRun, run, workspace };
     }
     return undefined;
   } finally {

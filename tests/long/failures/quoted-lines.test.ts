@@ -12,10 +12,10 @@ import { hasGo } from '../../go/has-go.ts';
 import { explained } from '../../scenario/search/explained.ts';
 import { planted } from './explain-bug.ts';
 
-test('at least 189 of 310 stored explanations show a faulty line', () => {
-  const folder = packagePath('tests', 'fixtures', 'explanations');
+test.each([['typescript', 106]])('of the stored screens for %s, at least %i show a faulty line', (solution, least) => {
+  const folder = packagePath('tests', 'fixtures', 'explanations', solution);
   const texts = filesBelow(folder).map((path) => readFileSync(join(folder, path), 'utf8'));
-  expect(texts.filter((text) => /^> /m.test(text)).length / texts.length).toBeGreaterThanOrEqual(189 / 310);
+  expect(texts.filter((text) => /^shown: (?!none)/m.test(text)).length).toBeGreaterThanOrEqual(least);
 });
 
 test('the values of a step after the mistake say so', async () => {
