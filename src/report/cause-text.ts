@@ -50,6 +50,8 @@ const ROW_ORDERS: Readonly<Record<string, number>> = {
   layer: 4,
   where: 7,
 };
+/** A rule that is proved broken says more than a second excerpt. */
+const RULE_ORDER = 2;
 const BLANK_ORDER = 4;
 /** The further lines of a row come after the code that is nearest to the subjects. */
 const FURTHER_LINES_ORDER = 4;
@@ -112,7 +114,8 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
       .filter(
         (line) => line !== '' && !said.some((each) => each && (line.endsWith(each) || each.endsWith(`: ${line}`))),
       );
-    return rowParagraphs(name, lines, { paint, linesMax: Math.max(linesMax, most) });
+    const order = name === 'hint' && rootCause?.mistake !== undefined ? RULE_ORDER : undefined;
+    return rowParagraphs(name, lines, { paint, linesMax: Math.max(linesMax, most), order });
   });
   return [
     ...courseParagraphs(cause, paint),
@@ -132,7 +135,11 @@ type Row = [name: string, text: string];
 function rowParagraphs(
   name: string,
   lines: readonly string[],
-  { paint, linesMax }: { paint: ChalkInstance; linesMax: number },
+  {
+    paint,
+    linesMax,
+    order = ROW_ORDERS[name] ?? BLANK_ORDER,
+  }: { paint: ChalkInstance; linesMax: number; order?: number | undefined },
 ): Paragraph[] {
   const paragraphs: Paragraph[] = [];
   const isLimited = name === 'actual' || name === 'details';
@@ -142,7 +149,7 @@ function rowParagraphs(
       head: `  ${paint.dim((at === 0 ? name : '').padEnd(ROW_INDENT - 2))}`,
       text: at === linesMax - 1 && isLimited && lines.length > linesMax ? `${line} …` : line,
       rank: 'proof',
-      order: (ROW_ORDERS[name] ?? BLANK_ORDER) + (at === 0 ? 0 : FURTHER_LINES_ORDER + at),
+      order: order + (at === 0 ? 0 : FURTHER_LINES_ORDER + at),
       rowsMax: 3,
       isWhole: name === 'hint',
       under,

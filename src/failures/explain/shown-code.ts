@@ -39,7 +39,9 @@ export function shownCode(
   const place = cause.place && files.withName(cause.place);
   const ofReport = { cause, mistake: cause.mistake?.step, place, excerpts };
   if (full === undefined) return { ...ofReport, guesses: [] };
-  const suspects = lines === undefined ? furtherSuspects(full, leadingLines(excerpts)) : full.suspects.slice(0, lines);
+  // Without a known mistake, a window has room for the second excerpt, too.
+  const quoted = [...leadingLines(excerpts), ...subjectsIn(cause.mistake ? [] : excerpts.slice(1, 2))];
+  const suspects = lines === undefined ? furtherSuspects(full, quoted) : full.suspects.slice(0, lines);
   return { ...ofReport, guesses: suspects.map((each) => guessOf(each, full, valuesAt)) };
 }
 

@@ -57,6 +57,12 @@ describe('labs init', () => {
     expect(exitCode).toBe(1);
     expect(stable(stdout, workspace)).toMatchInlineSnapshot(`
       "error: server 0 starts and never sends an RPC
+
+        raft.ts:32, in MyRaft (a guess)
+        31 │ constructor(env: RaftEnv) {
+        32 │   this.env = env;
+        34 │ }
+
         leads to  no leader was elected
         hint      a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)
         fails     TestInitialElection2A; costs 2 points

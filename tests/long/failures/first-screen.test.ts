@@ -172,7 +172,6 @@ describe('in Raft', () => {
       leader('if (n === server.commitIndex || ', 'if (n >= server.commitIndex || '),
     ]);
     expect(screen).toMatch(/✗ .* still sends leaderCommit 0\n(.*\n)+ \d+ │ if \(n >= server.commitIndex .* → yes/);
-    expect(screen).toMatch(/depends on:\n.*if \(n >= server.commitIndex .* → yes/);
   });
 });
 

@@ -179,7 +179,7 @@ describe('the explanation of a sharded service follows the shard', () => {
 test('a crash names the last writer of the variable that its line uses', async () => {
   const drops = inFile('mapreduce/task-table.ts')('this.completed++;', 'this.tasks = null as never;');
   expect(await firstScreenOf('mapreduce/wc', [drops])).toMatch(
-    /tasks .* → null\n task-table\.ts:\d+: this\.tasks = null as never;\n(.*\n)* place .* fails here/,
+    /tasks .* → null\n task-table\.ts:\d+: this\.tasks = null as never;\n(.*\n)*> \d+ │ .*this\.tasks/,
   );
 });
 

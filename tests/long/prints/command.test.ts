@@ -1,4 +1,4 @@
-import { readdirSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { labs } from '../../cli/in-process.ts';
@@ -123,5 +123,8 @@ test('--var follows a local variable of TypeScript', async () => {
 });
 
 test('a quoted condition of TypeScript names the operand that decided', async () => {
-  expect(await shown()).toContain('isLate = true');
+  const source = readFileSync(join(cwd, 'raft.ts'), 'utf8').replace('isLate) log', 'isLate)\n    log');
+  const { stdout } = await labs(['explain', '2A/initial-election@1v9'], { cwd: folderWith({ 'raft.ts': source }) });
+  expect(stdout).toContain('isLate = true');
+  expect(stdout.match(/tick\(new Log/g)).toHaveLength(1);
 });

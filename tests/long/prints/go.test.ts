@@ -26,7 +26,7 @@ describe.skipIf(!hasGo())('a panic at an index that is in a local variable', () 
   const explain = (...args: string[]) => labs(['explain', '2B/basic-agree@1v9', ...args], { cwd });
 
   test('is quoted with that variable and the length', async () => {
-    expect((await explain()).stdout).toMatch(/prev = 5, len\(rf\.log\.entries\) = \d/);
+    expect((await explain()).stdout).toMatch(/\[prev:\].*\n.* \^{4} 5, with len\(rf\.log\.entries\) = \d/);
   });
 
   test('--var follows the variable', async () => {
@@ -59,7 +59,7 @@ describe.skipIf(!hasGo())('a quoted condition', () => {
       ],
     });
     const { stdout } = await labs(['explain', '2B/fail-agree@1v9'], { cwd });
-    expect(stdout).toContain('count > len(rf.peers)/2 is false, count = 1');
+    expect(stdout).toMatch(/if count > len\(rf\.peers\)\/2 .*\n.* ─{23} false, with count = 1/);
   });
 
   test('names the operand that has denied a vote', async () => {
@@ -69,7 +69,9 @@ describe.skipIf(!hasGo())('a quoted condition', () => {
         'upToDate := args.LastLogIndex > rf.log.lastIndex()\n\tif !(args.Term == rf.currentTerm && isFree && upToDate) {',
       ],
     });
-    expect((await labs(['explain', '2A/initial-election@1v9'], { cwd })).stdout).toContain('upToDate = false');
+    expect((await labs(['explain', '2A/initial-election@1v9'], { cwd })).stdout).toMatch(
+      /&& upToDate\).*\n.* ─{8} false/,
+    );
   });
 });
 
