@@ -5,6 +5,7 @@ import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
 import { tests as anyFaults } from './any-faults.ts';
 import { tests as edition1 } from './edition-1.ts';
 import { tests as edition7 } from './edition-7.ts';
+import { tests as edition8 } from './edition-8.ts';
 import { tests as kvappend } from './kvappend.ts';
 import { tests as kvraft } from './kvraft.ts';
 import { tests as kvraft1 } from './kvraft1.ts';
@@ -22,6 +23,7 @@ const RELEASES = [
   // Runs with holds would miss the time limits and exact counts that these tests have had since.
   { files: [mapreduce, kvsrv, rsm, kvraft1, shardkv1], until: 3, holdsUntil: 4 },
   { files: [edition7], until: 7 },
+  { files: [edition8], until: 8 },
 ].flatMap(({ files, ...editions }) => files.flatMap(({ all }) => all.map((test) => ({ test, ...editions }))));
 
 /** The test with the scenarios that it had in released versions. */

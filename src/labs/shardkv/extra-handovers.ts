@@ -5,6 +5,7 @@ import {
   durableWrites,
   EVERYDAY_TEXTS,
   exactlyOnce,
+  type FinalPhase,
   freshReads,
   type LinkQuality,
   linearizability,
@@ -12,7 +13,7 @@ import {
   within,
 } from '../../testkit/verbs.ts';
 import { appendToOwnKey, ClientLoad } from './client-load.ts';
-import { GIDS, type Gid } from './cluster.ts';
+import { GIDS, type Gid, type ShardKvCluster } from './cluster.ts';
 import { KnownKeys } from './known-keys.ts';
 import { SHARDKV } from './lab.ts';
 import { moveOddTexts } from './move-odd-texts.ts';
@@ -140,7 +141,41 @@ tests.add(SHARDKV, {
       await cluster.soon(writer.get(KEY));
     }
   },
+  end: writeBehindConfig,
 });
+
+/** A round trip within the old owner, in each round. A Raft that gives up its calls after 100 ms commits only with the short ones. */
+const ROUND_TRIPS_MS = [240, 80, 320, 80, 240];
+
+/**
+ * While a slow group commits the configuration that takes a shard away, appends enter its log behind that entry. The new owner is
+ * quick, so even one that has to ask for the shard has it before these appends are applied.
+ */
+async function writeBehindConfig(cluster: ShardKvCluster, phase: FinalPhase): Promise<void> {
+  const CLIENTS = 8;
+  phase.stage('clients append to a key while its shard leaves a group that commits slowly');
+  const clerks = Array.from({ length: CLIENTS }, () => cluster.newClerk());
+  // These gets also let each clerk find the owner's leader.
+  const readBack = async () => {
+    await cluster.soon(Promise.all(clerks.map((clerk) => clerk.get(KEY))));
+    cluster.expectLinearizable();
+  };
+  await readBack();
+  for (const [round, tripMs] of ROUND_TRIPS_MS.entries()) {
+    const [from, to]: [Gid, Gid] = round % 2 === 0 ? [100, 101] : [101, 100];
+    cluster.group(from).changeLinks({ latencyMs: [tripMs / 2, tripMs / 2] });
+    await cluster.move(key2shard(KEY), to);
+    const appends: Promise<unknown>[] = [];
+    for (const [client, clerk] of clerks.entries()) {
+      await cluster.elapse((CONFIG_MS + tripMs) / CLIENTS);
+      appends.push(background(clerk.append(KEY, `x ${client} ${round} y`)));
+    }
+    await cluster.elapse(2 * tripMs);
+    cluster.group(from).changeLinks({ latencyMs: undefined });
+    await cluster.soon(Promise.all(appends));
+    await readBack();
+  }
+}
 
 const CROSSING_MOVES_ROUNDS = 4;
 

@@ -32,6 +32,7 @@ func (e *editor) forGoTest(file *ast.File, module string, isNative bool) {
 	e.announceLimit(file)
 	e.disableDetector(file)
 	if isNative {
+		e.chargeSaves(file)
 		return
 	}
 	for _, spec := range file.Imports {
@@ -43,4 +44,19 @@ func (e *editor) forGoTest(file *ast.File, module string, isNative bool) {
 		}
 	}
 	e.supplyShutdown(file, module)
+}
+
+// chargeSaves lets the course's persister take time, before it takes its lock and before the save is noted.
+func (e *editor) chargeSaves(file *ast.File) {
+	for _, decl := range file.Decls {
+		method, ok := decl.(*ast.FuncDecl)
+		if !ok || kindOf(method) != "save" || !isIn(method.Name.Name, "Save SaveRaftState SaveStateAndSnapshot") {
+			continue
+		}
+		receiver, names := method.Recv.List[0].Type.(*ast.StarExpr), parameters(method)
+		if lastName(receiver.X) == "Persister" && len(names) > 0 && names[0] != "_" {
+			e.insert(method.Body.Lbrace+1, fmt.Sprintf(" labsnode.Saving(%s); ", names[0]))
+			e.callsNode = true
+		}
+	}
 }

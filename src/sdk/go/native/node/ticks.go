@@ -19,6 +19,9 @@ func CalledBack() { runtime.LabsCalledBack() }
 // LimitTime says that the tester fails the test if it takes so many more seconds. 0: it no longer does.
 func LimitTime(seconds int) { runtime.LabsLimitTime(seconds) }
 
+// Saving is put at the beginning of the persister's methods that save Raft's state.
+func Saving(state []byte) { runtime.LabsSaving(len(state)) }
+
 // Begin is put at the beginning of every function literal that is started as a goroutine.
 func Begin() {
 	if runtime.LabsBegin() {
