@@ -46,6 +46,11 @@ export function isHeldOriginal({ test, variation }: PlannedRun): boolean {
   return test.original !== undefined && variation?.strategy !== undefined;
 }
 
+/** A test of the handout is long if our version of it is. */
+export function isLong({ test }: PlannedRun): boolean {
+  return [test, ...(test.ports ?? [])].some((each) => each.isLong);
+}
+
 export interface PlanRequest {
   course: Course;
   /** Names of parts, as for `expandParts`, and ids of tests. */

@@ -14,6 +14,8 @@ export class PartRuns {
   /** The runs with holds of the handout's tests. Their results decide about no other runs. */
   readonly held: PlannedRun[];
   readonly search: PlannedRun[];
+  /** The work of the stages so far, by the function that chooses their runs. */
+  readonly spentOn = new Map<object, number>();
   readonly #results = new Map<LabTest, FinishedRun[]>();
   readonly #originalOf: ReadonlyMap<LabTest, PlannedRun | undefined>;
 

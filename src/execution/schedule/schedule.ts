@@ -45,7 +45,7 @@ export function schedule(
 
   function decide(stage: Stage, part: PartRuns): void {
     const budget = stage.budget?.(part, rules);
-    let spent = 0;
+    let spent = part.spentOn.get(stage.runs) ?? 0;
     for (const plannedRun of stage.runs(part, rules)) {
       if (decided.has(plannedRun)) continue;
       // A further seed costs about as much as the first one, which the budget can know in advance.
@@ -53,7 +53,7 @@ export function schedule(
       const estimate = isOptional ? part.workOf(plannedRun) : undefined;
       const stopped = stop.reasonFor(plannedRun, { stage, part, spent, hasEnded: ended.has(plannedRun) });
       const reason = whySkipped(stopped, spent + (estimate || 1), budget);
-      if (reason !== undefined && isOptional) continue;
+      if (reason !== undefined && (isOptional || stage.bringsForward?.(plannedRun, part))) continue;
       const result = (reason ? undefined : ended.get(plannedRun)) ?? skippedResult(plannedRun, reason ?? 'pending');
       const work = LIMITS.includes(result.run.status) && !plannedRun.test.original ? WORK_OF_DEATH : (result.work ?? 0);
       spent += work >= WORK_OF_DEATH ? work : (estimate ?? work);
@@ -67,6 +67,7 @@ export function schedule(
       const scope = rules.skipsStalls || budget !== undefined ? part : plannedRun.test;
       if (rules.stopsAt ? due.length > 0 : waiting.has(scope)) unsettled.add(plannedRun);
     }
+    part.spentOn.set(stage.runs, spent);
   }
 
   for (const stage of stages) for (const part of parts) decide(stage, part);

@@ -1,5 +1,5 @@
 import { Conditions } from '../../base/conditions.ts';
-import type { PlannedRun } from '../plan.ts';
+import { isLong, type PlannedRun } from '../plan.ts';
 import type { FinishedRun } from '../run-result.ts';
 import { PlannedSearches } from '../search/planned-searches.ts';
 import { TestRunner, type TestRunnerOptions } from '../test-runner.ts';
@@ -22,8 +22,9 @@ interface Options {
 const SCHEDULES_MAX = 500;
 /** Early failures must show at once, so a batch is at most this share of the runs so far. */
 const BATCH_SHARE_MAX = 0.05;
-/** Few correct native runs take this long. */
-const OVERDUE_MS = 5_000;
+/** Few correct runs of the handout's tests take this long. */
+const OVERDUE_MS = { native: 5_000, wasm: 15_000 } as const;
+const LONG_TEST_FACTOR = 4;
 /**
  * The time for the last runs of a command that is stopping. A budget of work would not do, because one run may take a minute, and
  * its work is known only afterwards.
@@ -116,7 +117,7 @@ export class ScheduledRuns {
       const runner = this.#takeRunner(code);
       const mayBeOverdue =
         stopsAt === 'course' && planned.test.ports?.length && !planned.variation && code.consoleFd === undefined;
-      const timer = mayBeOverdue ? setTimeout(() => this.#noteOverdue(planned), OVERDUE_MS) : undefined;
+      const timer = mayBeOverdue ? setTimeout(() => this.#noteOverdue(planned), overdueMsOf(planned)) : undefined;
       stop.signal.addEventListener('abort', () => runner.close());
       this.#playing++;
       release = () => {
@@ -167,4 +168,8 @@ export class ScheduledRuns {
     this.#changeCount++;
     this.#changes.signal();
   }
+}
+
+function overdueMsOf(planned: PlannedRun): number {
+  return OVERDUE_MS[planned.test.entry.machine ?? 'wasm'] * (isLong(planned) ? LONG_TEST_FACTOR : 1);
 }

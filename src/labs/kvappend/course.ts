@@ -32,6 +32,7 @@ function workloadTest({ clients, keys, ...definition }: Workload): TestDefinitio
   return {
     ...definition,
     property: oneAtATime,
+    isLong: true,
     isHistoryBeyondCourse: isOneKey,
     minimum: { operations: 2 * ROUNDS * clients },
     async run({ cluster }) {
@@ -200,12 +201,14 @@ tests.add(KVAPPEND, {
 tests.add(KVAPPEND, {
   name: 'kvappend/mem-put-many-clients',
   goName: 'TestMemPutManyClients',
+  isLong: true,
   ...memoryTest({ title: 'memory use many put clients: the server keeps little state per client', ...crowdOfWriters }),
 });
 
 tests.add(KVAPPEND, {
   name: 'kvappend/mem-get-many-clients',
   goName: 'TestMemGetManyClients',
+  isLong: true,
   ...memoryTest({ title: 'memory use many get clients: the server keeps no state for readers', ...crowdOfReaders }),
 });
 

@@ -4,4 +4,5 @@ export const RAFT_ENTRY: LabEntry = {
   name: 'raft',
   exports: ['makeRaft'],
   programs: { raft: { module: 'raft', factory: 'raftProgram' } },
+  hasCheapPorts: true,
 };

@@ -208,6 +208,7 @@ tests.add(SHARDKV_COURSE, {
 
 tests.add(SHARDKV_COURSE, {
   name: 'shardkv/concurrent-1',
+  isLong: true,
   title: 'concurrent puts and configuration changes',
   goName: 'TestConcurrent1',
   goNameIn: { 2024: 'TestConcurrent1_5B' },
@@ -248,6 +249,7 @@ tests.add(SHARDKV_COURSE, {
 
 tests.add(SHARDKV_COURSE, {
   name: 'shardkv/concurrent-2',
+  isLong: true,
   title: 'more concurrent puts and configuration changes',
   goName: 'TestConcurrent2',
   goNameIn: { 2024: 'TestConcurrent2_5B' },
@@ -289,6 +291,7 @@ const DURATION_MS = 12_000;
 
 tests.add(SHARDKV_COURSE, {
   name: 'shardkv/concurrent-3',
+  isLong: true,
   title: 'concurrent configuration change and restart',
   goName: 'TestConcurrent3',
   goNameIn: { 2020: 'TestChallenge1Concurrent', 2024: 'TestConcurrent3_5B' },
@@ -349,6 +352,7 @@ tests.add(SHARDKV_COURSE, {
 
 tests.add(SHARDKV_COURSE, {
   name: 'shardkv/unreliable-2',
+  isLong: true,
   title: 'unreliable 2: concurrent appends survive shard moves on a lossy network',
   goName: 'TestUnreliable2',
   goNameIn: { 2024: 'TestUnreliable2_5B' },
@@ -385,6 +389,7 @@ async function changeOnTheWay(cluster: ShardKvCluster): Promise<void> {
 
 tests.add(SHARDKV_COURSE, {
   name: 'shardkv/unreliable-3',
+  isLong: true,
   title: 'unreliable 3: operations are linearizable as shards move on a lossy network',
   goName: 'TestUnreliable3',
   goNameIn: { 2024: 'TestUnreliable3_5B' },

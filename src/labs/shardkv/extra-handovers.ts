@@ -68,6 +68,7 @@ const CHANGES = 14;
 
 tests.add(SHARDKV, {
   name: 'shardkv/writes-during-handover',
+  isLong: true,
   title: 'reads and writes are linearizable while their shard is migrating',
   property: linearizability,
   maxRaftState: 1000,

@@ -36,6 +36,7 @@ export function genericDefinition(options: GenericOptions, { restarts, hasRandom
   return {
     title: genericTitle(options, { restarts: restarts.map(({ title }) => title), hasRandomKeys }),
     property: linearizability,
+    isLong: true,
     servers,
     isUnreliable,
     isExtra,

@@ -41,6 +41,7 @@ export function defineTest<LabScenario>(lab: Lab<LabScenario>, definition: Named
     ...(goNameIn && { goNameIn }),
     ...(since !== undefined && { since }),
     ...(holdRuns !== undefined && { holdRuns }),
+    ...(definition.isLong && { isLong: true }),
     ...(withHolds && { withHolds }),
     ...(limits && { limits }),
     entry: lab.entry,

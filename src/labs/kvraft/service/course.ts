@@ -27,6 +27,7 @@ tests.add(KVRAFT, {
 tests.add(KVRAFT, {
   name: 'kvraft/service/speed',
   goName: 'TestSpeed<part>',
+  isLong: true,
   since: 2021,
   ...speedTest(),
 });

@@ -101,6 +101,7 @@ tests.add(KVRAFT, {
 tests.add(KVRAFT, {
   name: 'kvraft/snapshots/speed',
   goName: 'TestSpeed<part>',
+  isLong: true,
   since: 2021,
   ...speedTest({ maxRaftState: 1000 }),
 });

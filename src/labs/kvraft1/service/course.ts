@@ -25,6 +25,7 @@ tests.add(KVRAFT1_COURSE, {
 tests.add(KVRAFT1_COURSE, {
   name: 'kvraft1/service/speed',
   goName: 'TestSpeed<part>',
+  isLong: true,
   ...speedTest(),
 });
 

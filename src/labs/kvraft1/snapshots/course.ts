@@ -127,6 +127,7 @@ tests.add(KVRAFT1_COURSE, {
 tests.add(KVRAFT1_COURSE, {
   name: 'kvraft1/snapshots/speed',
   goName: 'TestSpeed<part>',
+  isLong: true,
   ...speedTest({ maxRaftState: 1_000 }),
 });
 

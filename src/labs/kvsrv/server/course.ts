@@ -54,6 +54,7 @@ const WORK_MS = 400;
 
 tests.add(KVSRV_COURSE, {
   name: 'kvsrv/put-concurrent-reliable',
+  isLong: true,
   title: 'many clients racing to put values to the same key',
   goName: 'TestPutConcurrentReliable',
   holdRuns: 1,
@@ -106,6 +107,7 @@ const ENTRIES_PER_CLERK_IN_2025 = 2;
 
 tests.add(KVSRV_COURSE, {
   name: 'kvsrv/mem-put-many-clients-reliable',
+  isLong: true,
   title: 'memory use many put clients: the server keeps no state per client',
   goName: 'TestMemPutManyClientsReliable',
   property: memoryless,

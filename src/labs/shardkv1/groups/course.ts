@@ -296,6 +296,7 @@ const CHANGES_MS = 4_000;
 
 tests.add(SHARDKV1_COURSE, {
   name: 'shardkv1/groups/progress-join',
+  isLong: true,
   title: 'progress during a configuration change',
   goName: 'TestProgressJoin<part>',
   property: unaffectedShards,
@@ -468,6 +469,7 @@ function concurrentClerksTest(options: ConcurrentClerksOptions): TestDefinition<
   return {
     title: options.title,
     property: linearizability,
+    isLong: true,
     isUnreliable,
     groups: 1 + JOINING + FINAL_JOINING,
     faults: ['groups shut down when they have left'],
