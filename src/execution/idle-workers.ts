@@ -1,7 +1,7 @@
 import type { Answer as ScriptAnswer } from '../sandbox/sandboxed-script.ts';
 import type { FromGoWorker } from './go-test/messages.ts';
 import type { FromWorker } from './messages.ts';
-import { type Exchange, type Worker, WorkerProcess } from './worker-process.ts';
+import { type Exchange, type OnProgress, type Worker, WorkerProcess } from './worker-process.ts';
 
 /** The worker that somebody needs. */
 export interface WorkerRequest {
@@ -68,9 +68,9 @@ export class IdleWorkers implements WorkerSource {
     let last: Promise<Exchange<unknown>> = Promise.resolve(GIVEN_BACK);
     let isLent = true;
     return {
-      exchange: <Answer>(message: object): Promise<Exchange<Answer>> => {
+      exchange: <Answer>(message: object, onProgress?: OnProgress): Promise<Exchange<Answer>> => {
         if (!isLent) return Promise.resolve(GIVEN_BACK);
-        const answer = process.exchange<Answer>(message);
+        const answer = process.exchange<Answer>(message, onProgress);
         last = answer;
         return answer;
       },

@@ -2,6 +2,7 @@ import chalk from 'chalk';
 import { groupsOf, uniqueBy } from '../../base/group-by.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
+import type { RunningTest } from '../../execution/run-progress.ts';
 import { type FinishedRun, isFailure, isPending } from '../../execution/run-result.ts';
 import type { Schedule } from '../../execution/schedule/schedule.ts';
 import { tokenOf } from '../../execution/token.ts';
@@ -19,9 +20,11 @@ import { labsCommand } from '../labs-command.ts';
 import { terminalSpinner } from '../spinner.ts';
 import { windowColumns } from '../window-columns.ts';
 import { earlyVerdicts } from './early-verdicts.ts';
+import { runningText } from './running-text.ts';
 
 /** The height of a window that does not tell it. */
 const ROWS = 24;
+const NAMING_MS = 250;
 
 export interface Progress {
   onSchedule(this: void, schedule: Schedule): void;
@@ -43,6 +46,8 @@ export interface ProgressOptions {
   title?: string | undefined;
   /** True if logs are printed. They get no spinner, which would also run into a pipe's reader, such as `grep`. */
   hasLog?: boolean | undefined;
+  /** Tells which run has been going on for the longest time. */
+  oldestRun?: () => RunningTest | undefined;
 }
 
 /**
@@ -55,6 +60,7 @@ export async function createProgress({
   style,
   title,
   hasLog,
+  oldestRun,
   startedAtMs = Date.now(),
 }: ProgressOptions): Promise<Progress> {
   /** The number of tests whose lines the list has printed. */
@@ -69,6 +75,17 @@ export async function createProgress({
   );
   const terminal = terminalFor(plannedRuns);
   const spinner = hasLog ? undefined : (await terminalSpinner())?.start(`0 of ${plannedRuns.length} runs`);
+  const nameRun = () => {
+    if (spinner === undefined) return;
+    // The text above the spinner leaves it one row.
+    const room = (windowColumns(process.stderr) ?? Number.POSITIVE_INFINITY) - `- ${spinner.text} `.length - 1;
+    spinner.suffixText = runningText(oldestRun?.(), room);
+  };
+  const naming = spinner && setInterval(nameRun, NAMING_MS).unref();
+  const stop = () => {
+    clearInterval(naming);
+    spinner?.stop();
+  };
   const tellVerdicts = earlyVerdicts(context, (line) => console.error(`note: ${line}`));
 
   function printReady({ results, unsettled, due }: Schedule): void {
@@ -141,10 +158,10 @@ export async function createProgress({
             spinner.render();
           }
         : undefined,
-    stop: () => spinner?.stop(),
+    stop,
     finish(document, surroundings = {}) {
       const { notes = [], next = [], hasStopped = false } = surroundings;
-      spinner?.stop();
+      stop();
       const seconds = ((Date.now() - startedAtMs) / 1000).toFixed(1);
       // The time belongs to the tally, which an early stop leaves out.
       const time = hasStopped ? '' : `   ${chalk.dim(`${seconds} s`)}`;

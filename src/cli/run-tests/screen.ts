@@ -50,6 +50,7 @@ export async function openScreen(
     startedAtMs,
     title: hasLog ? undefined : title,
     hasLog,
+    oldestRun: () => round.running.oldest,
   });
   const answers = progress.showSoFar && new AnswersSoFar(round, context, progress.showSoFar);
   let latest: Schedule | undefined;

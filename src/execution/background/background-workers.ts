@@ -5,7 +5,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { childEnvironment } from '../../base/child-environment.ts';
 import { packagePath } from '../../base/package-path.ts';
 import type { WorkerRequest, WorkerSource } from '../idle-workers.ts';
-import type { Exchange, Worker } from '../worker-process.ts';
+import type { ProgressMessage } from '../messages.ts';
+import type { Exchange, OnProgress, Worker } from '../worker-process.ts';
 import { HEARTBEAT_MS, onLines, sendLine } from './protocol.ts';
 
 /** The background process hangs if so many heartbeats in a row are missing. A clock would go on after Ctrl-Z. */
@@ -34,7 +35,8 @@ export class BackgroundWorkers implements WorkerSource {
     if (this.#hasFailed) return this.#fallback.take(request);
     const borrowed = this.#connect().then((socket) => socket && this.#borrow(socket, request));
     return {
-      exchange: async <Answer>(message: object) => (await borrowed)?.exchange<Answer>(message) ?? GONE,
+      exchange: async <Answer>(message: object, onProgress?: OnProgress) =>
+        (await borrowed)?.exchange<Answer>(message, onProgress) ?? GONE,
       close: () => void borrowed.then((worker) => worker?.close()),
     };
   }
@@ -69,10 +71,11 @@ export class BackgroundWorkers implements WorkerSource {
     });
     sendLine(socket, request);
     return {
-      exchange: <Answer>(message: object) =>
+      exchange: <Answer>(message: object, onProgress?: OnProgress) =>
         new Promise<Exchange<Answer>>((resolve) => {
           if (socket.destroyed) return resolve(GONE);
-          answer = (value) => resolve(value as Exchange<Answer>);
+          answer = (value) =>
+            'progress' in value ? onProgress?.(value as ProgressMessage) : resolve(value as Exchange<Answer>);
           sendLine(socket, message);
         }),
       close: () => socket.destroy(),

@@ -42,9 +42,10 @@ export async function serveWorkers(path: string, workers: IdleWorkers, restMs: n
 
 function lend(socket: Socket, workers: IdleWorkers): void {
   let worker: Worker | undefined;
+  const send = (value: object) => sendLine(socket, value);
   onLines(socket, (value) => {
     if (worker === undefined) worker = workers.take(value as WorkerRequest);
-    else void worker.exchange(value).then((answer) => sendLine(socket, answer));
+    else void worker.exchange(value, send).then(send);
   });
   socket.on('close', () => worker?.close());
 }

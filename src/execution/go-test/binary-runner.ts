@@ -69,19 +69,30 @@ export class BinaryRunner {
     }
   }
 
-  async #attempt({ run, findProgram, onPrint }: BinaryTask): Promise<BinaryEnd | Death> {
+  async #attempt({ run, findProgram, onPrint, onProgress }: BinaryTask): Promise<BinaryEnd | Death> {
     const worker = (this.#worker ??=
       this.#source?.take({ ...TRUSTED, key: '', code: run.folder }) ?? this.#startWorker());
     let next: ToGoWorker = { type: 'run', run };
     let failed: TestReport | undefined;
+    let tellGoroutines: ((dump: string) => void) | undefined;
+    const askGoroutines = () =>
+      new Promise<string>((resolve) => {
+        tellGoroutines = resolve;
+      });
     for (;;) {
       const outcome: Exchange<FromGoWorker> = await worker.exchange<FromGoWorker>(next);
       if ('death' in outcome) return { ...outcome.death, failed };
-      const { prints, needs, end }: FromGoWorker = outcome.message;
+      const { prints, needs, end, virtualMs, goroutines }: FromGoWorker = outcome.message;
       for (const print of prints) onPrint(print);
       failed ??= outcome.message.failed;
       if (end !== undefined) return end;
-      next = { type: 'go-on', ...(needs !== undefined && { program: await findProgram(needs) }) };
+      if (goroutines !== undefined) tellGoroutines?.(goroutines);
+      if (virtualMs !== undefined) onProgress?.(virtualMs, askGoroutines);
+      next = {
+        type: 'go-on',
+        wantsGoroutines: tellGoroutines !== undefined,
+        ...(needs !== undefined && { program: await findProgram(needs) }),
+      };
     }
   }
 

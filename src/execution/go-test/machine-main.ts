@@ -28,7 +28,7 @@ async function serve(): Promise<void> {
     await runBinary(next.run, {
       async tell(message) {
         next = ask(message);
-        return next.type === 'go-on' ? next.program : undefined;
+        return next.type === 'go-on' ? next : undefined;
       },
       readReal(file) {
         const content = ask<string | string[] | null>({ file });

@@ -9,12 +9,12 @@ import { type Print, TestReports } from '../../harness/nodes/go/machine/test-rep
 import { patternOf } from '../../submission/go/go-test/test-arguments.ts';
 import type { FoundProgram } from '../../submission/go/go-test/test-programs.ts';
 import { MachineRecorder } from '../../testkit/servers/noted-run/machine-recorder.ts';
-import type { BinaryRun, FromGoWorker } from './messages.ts';
+import type { BinaryRun, FromGoWorker, GoOn } from './messages.ts';
 
 /** The ways out of the process that runs a binary. */
 export interface BinaryHost {
-  /** Sends a message to the parent, and resolves to the program in its answer. */
-  tell(message: FromGoWorker): Promise<FoundProgram | undefined>;
+  /** Sends a message to the parent, and resolves to its answer. */
+  tell(message: FromGoWorker): Promise<GoOn | undefined>;
   readReal: ReadReal;
   readCode(codePath: string): Buffer;
   onEvent(): void;
@@ -50,7 +50,8 @@ export async function runBinary(run: BinaryRun, host: BinaryHost): Promise<void>
     limitMs: limitMs || Number.POSITIVE_INFINITY,
     extraBytesMax: limits && 2 * limits.memoryMb * 2 ** 20,
     async load(path) {
-      const program = programs.get(path) ?? (await tell({ needs: path })) ?? { refusal: 'no such file or directory' };
+      const program = programs.get(path) ??
+        (await tell({ needs: path }))?.program ?? { refusal: 'no such file or directory' };
       programs.set(path, program);
       if ('codePath' in program) return executableOf(program.codePath, host);
       reports.hear(machine.moment, ['lacks', `the program ${path.slice(path.lastIndexOf('/') + 1)}`]);
@@ -66,7 +67,9 @@ export async function runBinary(run: BinaryRun, host: BinaryHost): Promise<void>
       if (performance.now() - toldAtMs < MESSAGE_EVERY_MS) return undefined;
       const { user, system } = process.cpuUsage(startCpu);
       if (limits !== undefined && user + system > 1e6 * limits.cpuS) machine.stop('out-of-cpu-time');
-      return tell(reports.report.failure ? { failed: reports.report } : {}).then(() => {
+      const failed = reports.report.failure && { failed: reports.report };
+      return tell({ ...failed, virtualMs: machine.moment.atMs }).then(async (answer) => {
+        if (answer?.wantsGoroutines) await tell({ goroutines: machine.firstGoroutines() });
         toldAtMs = performance.now();
       });
     },

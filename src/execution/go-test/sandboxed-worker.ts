@@ -45,6 +45,8 @@ const endSchema = z.looseObject({
 const lineSchema = z.union([
   z.object({
     prints: z.array(z.object({ ...moment, text: z.string(), isFramework: z.boolean() })),
+    virtualMs: z.number().optional(),
+    goroutines: z.string().optional(),
     needs: z.string().optional(),
     failed: reportSchema.optional(),
     end: endSchema.optional(),

@@ -1,5 +1,6 @@
 import { Conditions } from '../../base/conditions.ts';
 import { isLong, type PlannedRun } from '../plan.ts';
+import type { RunningTest } from '../run-progress.ts';
 import type { FinishedRun } from '../run-result.ts';
 import { PlannedSearches } from '../search/planned-searches.ts';
 import { TestRunner, type TestRunnerOptions } from '../test-runner.ts';
@@ -43,8 +44,9 @@ export class ScheduledRuns {
   readonly #errors: unknown[] = [];
   readonly #changes = new Conditions();
   #changeCount = 0;
-  /** The number of runs that have a runner. The others wait for a build or an explanation. */
-  #playing = 0;
+  /** The runs that have a runner, the oldest first. The others wait for a build or an explanation. */
+  readonly #playing = new Map<TestRunner, { name: string; sinceMs: number }>();
+  #isInterrupted = false;
   /** The time for which runs have played since the command began to stop; undefined before that. */
   #stoppingMs: number | undefined;
 
@@ -79,6 +81,23 @@ export class ScheduledRuns {
       await this.#changes.until(() => this.#running.size === 0);
       for (const { runner } of this.#idle.splice(0)) runner.close();
     }
+  }
+
+  /** The run that has been going on for the longest time. */
+  get oldest(): RunningTest | undefined {
+    const [first] = this.#playing;
+    if (first === undefined) return undefined;
+    const [{ virtualMs }, { name, sinceMs }] = first;
+    return { name, realMs: performance.now() - sinceMs, virtualMs };
+  }
+
+  /** Ends all runs, and tells where the oldest one stood. It is for a process that is about to end: `run` never returns. */
+  async interrupt(): Promise<RunningTest | undefined> {
+    this.#isInterrupted = true;
+    const { oldest } = this;
+    const [runner, ...others] = this.#playing.keys();
+    for (const other of others) other.close();
+    return oldest && { ...oldest, openCall: await runner?.interrupt() };
   }
 
   /** Works on a schedule until it is time for the next one. */
@@ -119,9 +138,9 @@ export class ScheduledRuns {
         stopsAt === 'course' && planned.test.ports?.length && !planned.variation && code.consoleFd === undefined;
       const timer = mayBeOverdue ? setTimeout(() => this.#noteOverdue(planned), overdueMsOf(planned)) : undefined;
       stop.signal.addEventListener('abort', () => runner.close());
-      this.#playing++;
+      this.#playing.set(runner, { name: planned.test.id, sinceMs: performance.now() });
       release = () => {
-        this.#playing--;
+        this.#playing.delete(runner);
         clearTimeout(timer);
         if (!stop.signal.aborted) this.#idle.push({ code, runner });
       };
@@ -154,7 +173,7 @@ export class ScheduledRuns {
   }
 
   #tick(): void {
-    if (this.#stoppingMs === undefined || this.#playing === 0 || this.#isOutOfTime) return;
+    if (this.#stoppingMs === undefined || this.#playing.size === 0 || this.#isOutOfTime) return;
     this.#stoppingMs += TICK_MS;
     if (this.#isOutOfTime) this.#noteChange();
   }
@@ -165,6 +184,7 @@ export class ScheduledRuns {
   }
 
   #noteChange(): void {
+    if (this.#isInterrupted) return;
     this.#changeCount++;
     this.#changes.signal();
   }

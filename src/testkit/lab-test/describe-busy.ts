@@ -58,7 +58,7 @@ function describeTraffic({ atMs, rpcs, commonest }: Activity): string[] {
   return [`${reached}, with ${showNumber(rpcs)} RPCs, ${percent(commonest.rpcs / rpcs)} of them ${method}${last}`];
 }
 
-function describeWaiting({ node, method, args, sinceMs, reply }: WaitingCall): string {
+export function describeWaiting({ node, method, args, sinceMs, reply }: WaitingCall): string {
   return `${node} has been in ${method}(${args}) since ${time(sinceMs)}${reply === undefined ? '' : lastReply(reply)}`;
 }
 
