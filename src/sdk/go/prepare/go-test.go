@@ -31,8 +31,8 @@ func (e *editor) forGoTest(file *ast.File, module string, isNative bool) {
 	})
 	e.announceLimit(file)
 	e.disableDetector(file)
+	e.chargeSaves(file)
 	if isNative {
-		e.chargeSaves(file)
 		return
 	}
 	for _, spec := range file.Imports {

@@ -127,4 +127,15 @@ func encoded(bytes int) {
 		ms = encodeMsMax
 	}
 	time.Sleep(time.Duration(ms) * time.Millisecond)
+	paidBytes += bytes
+}
+
+// The bytes whose encoding has taken time since the last save.
+var paidBytes int
+
+// Saving lets a long log take as much time as if gob had encoded it in one piece, as on the native machine.
+func Saving(state []byte) {
+	const freeBytes = 16 << 10
+	encoded(len(state) - paidBytes - freeBytes)
+	paidBytes = 0
 }
