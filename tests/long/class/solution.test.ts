@@ -116,7 +116,7 @@ func TestSum(t *testing.T) {
     });
     await followHint(desk, 'Go finds no test TestSum/typo');
     expect(desk.scores()).toEqual({ ann: 2 });
-    expect((await desk.labs('replay box/TestSum.1+1@1v8 --submission class/ann')).exitCode).toBe(1);
+    expect((await desk.labs('replay box/TestSum.1+1@1v9 --submission class/ann')).exitCode).toBe(1);
   });
 
   test('is tried for an export, and stays out of it even if the handout has it', async () => {

@@ -316,7 +316,7 @@ func TestB(t *testing.T) {}`;
           at counter.(*Counter).Add (counter.go:20)
           at counter.(*Counter).Serve (counter.go:40)
           hint: unlock before every return, or write \`defer mu.Unlock()\` right after the Lock
-      labs: replay: labs go test -run '^TestHang$' -seed 1 -machine wasm -edition 8 -timeout 1h
+      labs: replay: labs go test -run '^TestHang$' -seed 1 -machine wasm -edition 9 -timeout 1h
       FAIL
       exit status 1
       FAIL	school/counter	Ns
@@ -342,7 +342,7 @@ func TestB(t *testing.T) {}`;
       labs: hint: neither goroutine holds a lock. Guard the variable with one, or give each goroutine a copy and send the result over a channel. A variable that a closure captures is shared
       ==================
       --- FAIL: TestRace (Ns)
-      labs: replay: labs go test -run '^TestRace$' -seed 1 -machine wasm -edition 8 -race
+      labs: replay: labs go test -run '^TestRace$' -seed 1 -machine wasm -edition 9 -race
       labs: TestProcesses: the test used the program sort, which the WebAssembly machine lacks, so \`go test\` may give another result
       FAIL
       exit status 1

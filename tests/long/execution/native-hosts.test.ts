@@ -94,7 +94,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('on a user’s
     expect(type(`./no-memfd ${GO_TEST} -machine native`)).toMatch(/^2: error: .*memfd_create.*--machine wasm/s);
     const report = type('./no-memfd labs test --reporter json');
     expect(report).toMatch(/^0: .*memfd_create.*"machine": "wasm"/s);
-    expect(report).toContain('"edition": 8');
+    expect(report).toContain('"edition": 9');
     expect(type('./no-memfd labs doctor')).toMatch(/poor +go tests .*memfd_create/s);
   });
 

@@ -18,6 +18,7 @@ const released = join(oldData('ef122b86'), 'reference', 'labs');
 
 /** The tests that have changed since 0.3.0, with their digests for seed 1 and the reference of that release. */
 const CHANGED = [
+  ['raft/election/later-term', '6d6bb0948852'],
   ['raft/election/late-requests', '2277a4a60cb3'],
   ['raft/log/leader-again', 'f130261a8536'],
   ['raft/log/overtaken-append', '65df1a96836c'],
@@ -27,6 +28,7 @@ const CHANGED = [
   ['raft/snapshots/snapshot-in-turn', '1b696fb8d179'],
   ['raft/snapshots/overtaken-snapshot', '53cc0b10d510'],
   ['raft/snapshots/crash-between-effects', 'c324c76ec6c9'],
+  ['shardkv/old-owner', '6afbdd76736a'],
   ['shardkv/restart-after-handover', 'dbb5dad82000'],
   ['shardkv/retry-after-restore', '04bdd0650728'],
   ['shardkv1/groups/late-steps', '8165d0489c02'],

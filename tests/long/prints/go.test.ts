@@ -75,7 +75,7 @@ describe.skipIf(!hasGo())('a quoted condition', () => {
   });
 });
 
-test.skipIf(!hasGo()).each(whyNoNativeMachine() ? ['v5'] : ['v5', 'v6', 'v7', 'v8'])(
+test.skipIf(!hasGo()).each(whyNoNativeMachine() ? ['v5'] : ['v5', 'v6', 'v7', 'v8', 'v9'])(
   'a test of the course takes prints, too: %s',
   async (edition) => {
     const cwd = folderWith({});

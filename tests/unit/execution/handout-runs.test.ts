@@ -45,7 +45,7 @@ test('a passing test gets more seeds if its port fails the course’s checks, al
   expect([runWith('crashed'), { ...runWith('failed'), courseStatus: 'passed' }].map(seedsIf)).toEqual([20, 1]);
 });
 
-test('in WebAssembly, each test of the handout follows its port, before any stricter test', () => {
+test('in WebAssembly, each of Raft’s tests follows its port, before any stricter test', () => {
   const ports = ['initial-election 1', 're-election 1', 'many-elections 1'];
   const made = madeWith({}, PIPE, originals(COURSE_NAMES, 'wasm'));
   expect(made.slice(0, 6)).toEqual(ports.flatMap((port, at) => [port, FIRST_ROUND[at]]));

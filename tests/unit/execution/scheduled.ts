@@ -32,7 +32,7 @@ export const COURSE_NAMES = ['TestInitialElection3A', 'TestReElection3A', 'TestM
 export function originals(names = COURSE_NAMES, machine = 'native') {
   const entry = { name: 'raft1', machine };
   return names.map((name) => {
-    const id = `3A/${name}`;
+    const id = `${/\d[A-D]$/.exec(name)?.[0] ?? '3A'}/${name}`;
     const test = { id, name: id, title: name, courseName: name, isExtra: false, entry, original: { name, machine } };
     const ports = course.tests.filter(({ courseName }) => courseName === name);
     return { test: { ...test, ports, lab: OURS[0].test.entry }, seed: 1 };

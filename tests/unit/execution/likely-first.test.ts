@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import { planRuns } from '../../../src/execution/plan.ts';
+import { withSearchRuns } from '../../../src/execution/search/search-runs.ts';
+import { course, nameOf, originals, PIPE, playAll, runWith, TERMINAL } from './scheduled.ts';
+
+const NAMES = {
+  '3A': ['TestInitialElection3A', 'TestReElection3A', 'TestManyElections3A'],
+  '4B': ['TestBasic4B', 'TestConcurrent4B', 'TestOnePartition4B', 'TestPersistOneClient4B'],
+};
+
+/** The runs of a part in their order. Without a machine, there are only our tests. */
+function made({ part = '4B', machine = '', rules = TERMINAL, runs = {}, work = 3_000 }) {
+  const tests = planRuns({ course, parts: [part], pattern: undefined, seed: 1, seeds: 3 });
+  const plan = [...withSearchRuns(tests, course, undefined, true), ...(machine ? originals(NAMES[part], machine) : [])];
+  return playAll(plan, rules, (each) => runs[nameOf(each)] ?? runWith('passed', work)).made.map(nameOf);
+}
+
+const firstRuns = (names: string) => names.split(' ').map((name) => `${name} 1`);
+
+test.each([
+  ['a terminal', 'native', TERMINAL, 'TestBasic4B TestOnePartition4B TestConcurrent4B TestPersistOneClient4B'],
+  ['a terminal', 'wasm', TERMINAL, 'TestBasic4B TestOnePartition4B TestConcurrent4B TestPersistOneClient4B'],
+  ['a terminal', '', TERMINAL, 'basic one-partition speed concurrent'],
+  ['a pipe', 'wasm', PIPE, NAMES['4B'].join(' ')],
+])('in %s, a service on the machine "%s" begins with the course’s tests', (_, machine, rules, names) => {
+  expect(made({ machine, rules }).slice(0, 4)).toEqual(firstRuns(names));
+});
+
+test('a long test does not replace the error of a short one that has overtaken it', () => {
+  expect(made({ machine: 'native', runs: { 'TestOnePartition4B 1': runWith('failed') } })).toEqual(
+    firstRuns('TestBasic4B TestOnePartition4B TestPersistOneClient4B'),
+  );
+});
+
+test.each([
+  ['4B', 'native', 'basic 1', true],
+  ['4B', 'wasm', 'basic 1', true],
+  ['3A', 'native', 're-election 1', false],
+])('the search of %s (%s) begins before the port %s: %s', (part, machine, port, isEarly) => {
+  const both = made({ part, machine }).filter((name) => name === port || name === 'search 1000');
+  expect(both).toEqual(isEarly ? ['search 1000', port] : [port, 'search 1000']);
+});
+
+test.each([100, 3_000, 7_000, 50_000])('a service whose runs pass after %i events gets the runs of a pipe', (work) => {
+  expect(made({ machine: 'native', work }).sort()).toEqual(made({ machine: 'native', work, rules: PIPE }).sort());
+});
+
+test('no port follows a find of the early search', () => {
+  const runs = made({ machine: 'wasm', runs: { 'search 1001': runWith('failed') } });
+  expect(runs.at(-1)).toBe('search 1001');
+  expect(runs).not.toContain('basic 1');
+});
+
+test('after an error of a cheap port, only a failing test gets its port', () => {
+  const runs = { 'initial-election 1': { ...runWith('failed'), courseStatus: 'passed' } };
+  const untilVerdict = firstRuns(`initial-election ${NAMES['3A'].join(' ')}`);
+  expect(made({ part: '3A', machine: 'wasm', runs })).toEqual(untilVerdict);
+  const both = { ...runs, 'TestReElection3A 1': runWith('failed') };
+  const rules = { ...TERMINAL, seeksPlace: true };
+  expect(made({ part: '3A', machine: 'wasm', runs: both, rules })).toEqual([...untilVerdict, 're-election 1']);
+});
