@@ -79,7 +79,7 @@ export interface Network extends Simulation {
   drop(filter: MessageFilter): Dropped;
   /**
    * Splits the network, in place of any earlier partition. The servers that are not named form one more side. A clerk that is
-   * not named reaches all sides.
+   * not named, or that starts later, is on the side with the most servers.
    */
   partition(...sides: (readonly Node[])[]): void;
   /** Ends the partition and every `drop`, and releases all held messages. Crashed servers stay down. */

@@ -9,8 +9,16 @@ export function networkVerbs(context: Context): Network {
   const { driver, handles, filters } = context;
   const { faults } = context.cluster;
   const servers = context.groups.flat();
-  /** The nodes of the current partition. */
-  let divided: SimNode[] = [];
+  const { nodes, observers } = driver.world;
+  /** The sides of the current partition, the largest one last. */
+  let sides: SimNode[][] = [];
+  // The labs let a deposed leader keep a clerk waiting until the partition heals, so no clerk meets one unless it is named.
+  observers.add({
+    onBoot(node) {
+      if (sides.length < 2 || sides.flat().includes(node)) return;
+      faults.inject({ kind: 'isolate', node: node.id, from: idsOf(sides.slice(0, -1).flat()) });
+    },
+  });
   return {
     ...simulationVerbs(context, () => context.lackOfMajority()),
     drop: driver.action((filter: MessageFilter) => {
@@ -18,18 +26,16 @@ export function networkVerbs(context: Context): Network {
       return driver.strict('the result of drop()', { messages, stop: driver.action(end) });
     }),
     partition: driver.action((...given: unknown[]) => {
-      const sides = allSides(
+      sides = allSides(
         given.map((side) => handles.nodesOf(side)),
         servers,
       );
-      for (const clerk of divided.filter((node) => !sides.flat().includes(node)))
-        faults.inject({ kind: 'reconnect', node: clerk.id, to: idsOf(servers) });
-      divided = sides.flat();
+      sides.at(-1)?.push(...nodes.filter((node) => !sides.flat().includes(node)));
       faults.inject({ kind: 'partition', groups: sides.map(idsOf) });
     }),
     heal: driver.action(() => {
-      if (divided.length > 0) faults.inject({ kind: 'partition', groups: [idsOf(divided)] });
-      divided = [];
+      if (sides.length > 0) faults.inject({ kind: 'partition', groups: [idsOf(nodes)] });
+      sides = [];
       filters.endAll();
     }),
   };
@@ -41,7 +47,8 @@ function allSides(sides: SimNode[][], servers: readonly SimNode[]): SimNode[][] 
   const twice = named.find((node, at) => named.indexOf(node) !== at);
   if (twice !== undefined) throw new Mistake(`partition() names ${twice.spec.name} twice`);
   const rest = servers.filter((server) => !named.includes(server));
-  return rest.length === 0 ? sides : [...sides, rest];
+  const sizeOf = (side: readonly SimNode[]): number => side.filter((node) => servers.includes(node)).length;
+  return (rest.length === 0 ? sides : [...sides, rest]).toSorted((a, b) => sizeOf(a) - sizeOf(b));
 }
 
 /** @param servers those that have a disk. */

@@ -87,6 +87,18 @@ test('an operation may wait for as long as the scenario keeps its fault', async 
   expect((await play(body)).failure).toBe(null);
 });
 
+test('unnamed clerks reach only the largest side, since a correct deposed leader may keep them waiting', async () => {
+  const body = `const early = $.clerk();
+    await early.put('x', '1');
+    const deposed = await $.leader();
+    $.partition($.others(deposed));
+    const clerks = [early, $.clerk(), $.clerk()];
+    const asked = $.drop({ from: clerks, to: deposed });
+    await Promise.all(clerks.map((clerk) => clerk.get('x')));
+    assert.equal(asked.messages.length, 0);`;
+  expect((await play(body, { part: KV })).failure).toBe(null);
+});
+
 test('a solution that makes no progress fails, even if the scenario catches errors', async ({ onTestFinished }) => {
   const runner = await runnerOf(folderWith({ 'raft.ts': raftModule(`return ${IDLE_RAFT};`) }), [RAFT_ENTRY]);
   onTestFinished(() => runner.close());
