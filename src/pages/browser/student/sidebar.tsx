@@ -110,6 +110,7 @@ function Part({ page, part, isListed, isSearched }: PartProps) {
   const plannedRun = page.plannedRun.value;
   const isAwake = isWatched && waits === undefined;
   const isOpen = isSearched || (choice ?? (isAwake || (plannedRun?.test.startsWith(`${id}/`) ?? false)));
+  const hasRun = tests.some(({ seeds }) => seeds.some(({ state }) => state !== 'open'));
   if (!tests.some(isListed)) return null;
   return (
     <section class={`part ${isAwake ? '' : 'asleep'}`}>
@@ -131,7 +132,7 @@ function Part({ page, part, isListed, isSearched }: PartProps) {
           <i />
         </button>
         <small>
-          {sumOf(tests, 'earned')}/{sumOf(tests, 'points')} <span class="hidden">points</span>
+          {hasRun ? sumOf(tests, 'earned') : '–'}/{sumOf(tests, 'points')} <span class="hidden">points</span>
         </small>
       </div>
       <div class="verdicts" aria-live="polite">
