@@ -6,6 +6,7 @@ import { describeLeftOut } from '../../../src/config/handout/list-tests.ts';
 import { type ConfigRequest, loadConfig, usualParts } from '../../../src/config/load-config.ts';
 import { expandParts } from '../../../src/config/names.ts';
 import { parseToken, tokenOf } from '../../../src/execution/token.ts';
+import { COURSES } from '../../../src/labs/courses/registry.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 const tests = (...names: string[]) =>
@@ -35,7 +36,7 @@ test('inside the handout, the code to test is the handout’s own', () => {
 });
 
 test('the examples in the config of labs itself change no points, and reach no other folder', () => {
-  for (const request of [{ course: '2022' }, { course: '2026' }, { handout: folderWith(FILES) }]) {
+  for (const request of [...COURSES.map(({ id }) => ({ course: id })), { handout: folderWith(FILES) }]) {
     const [ours, usual] = [loadConfig(packagePath(), request), loadConfig(folderWith({}), request)];
     expect([ours.parts, ours.warnings]).toEqual([usual.parts, []]);
     expect(usual.ci.parts).toBeUndefined();
