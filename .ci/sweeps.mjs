@@ -120,7 +120,6 @@ export const SWEEPS = [
       'harness/processes',
       'harness/machine-limits',
       'execution/native-holds',
-      'execution/plain-go',
       'cli/go-test-settings',
       'execution/mapreduce-machine',
       'submission/shorten-jumps',
@@ -145,15 +144,8 @@ export const SWEEPS = [
     about: ['src/submission', 'src/config/handout', 'src/round', 'tests/long/submission'],
   },
   {
-    // The forms that a handout and its modules can have.
-    jobs: long(
-      'submission/handout-modules',
-      'submission/handout-faults',
-      'submission/local-modules',
-      'cli/next-handout',
-      'cli/mapreduce-mains',
-      'labs/go-reference',
-    ),
+    // The forms that a handout can have.
+    jobs: long('submission/handout-faults', 'cli/next-handout', 'cli/mapreduce-mains', 'labs/go-reference'),
     about: ['src/submission', 'src/config/handout', 'src/labs/courses', 'src/class/intake', 'src/sdk/go', 'tests/go'],
   },
   {

@@ -54,7 +54,9 @@ test('every file gets its turn within twelve releases', () => {
 });
 
 test('no sweep has a file of the gate, a guard against hostile code, a released token or an old run folder', () => {
-  const guards = NAMES.filter((name) => /sandbox|shortcuts|class-of-40|released|editions|\bold-|installers/.test(name));
+  const guards = NAMES.filter((name) =>
+    /sandbox|shortcuts|class-of-40|released|editions|\bold-|installers|-modules|plain-go/.test(name),
+  );
   expect([...gateFiles(), ...guards].filter(sweepOf)).toEqual([]);
 });
 
