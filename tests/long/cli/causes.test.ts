@@ -39,9 +39,6 @@ test('two mistakes are two entries, and the one to fix first comes last', async 
 
     mapreduce/run-reduce.ts:14:9: error: worker 1 crashed: Error: not written yet
 
-       6 │   env: WorkerEnv,
-       7 │   { number, nMap }: Extract<Assignment, { task: 'reduce' }>,
-       8 │ ): Promise<void> {
        9 │   const values = await readValues(env, number, nMap);
       10 │   let output = '';
       11 │   for (const key of [...values.keys()].sort()) {
