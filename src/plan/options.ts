@@ -18,7 +18,7 @@ export interface HostOptions {
   strictIsolation?: boolean;
 }
 
-/** Decides whether a file of scenarios may be loaded. `isNamed` is true if the config names it. */
+/** Decides whether a file of scenarios, or one of its imports, may be loaded. `isNamed` is true if the config names the former. */
 export type ScenarioTrust = (file: { path: string; isNamed: boolean }) => boolean;
 
 /** The options that decide which code runs, as commander delivers them. */
@@ -35,6 +35,8 @@ export interface CodeOptions extends ConfigOptions, HostOptions {
   tester?: string;
   /** Absent: the other options decide. */
   trustsScenario?: ScenarioTrust;
+  /** True if a file of scenarios that does not load is only reported. */
+  skipsBrokenScenarios?: boolean;
   /** False with `--no-originals`. */
   originals?: boolean;
   /** Does the command look at the statements and variables of runs? */

@@ -64,8 +64,10 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
       : [];
   if (only !== undefined && other === undefined && only !== find(loaded).folder) {
     printNotes('note', [`using the handout in ${shownPath(only)}`]);
+    // A folder that we have found must not earn the trust of one that the user has named.
+    const kept = isSandboxed ? { ...options, trustsScenario: trustFor(options) } : options;
     // The handout may have a config of its own.
-    return openWorkspace({ ...options, submission: only, ...(loaded.path === undefined && { cwd: only }) }, told);
+    return openWorkspace({ ...kept, submission: only, ...(loaded.path === undefined && { cwd: only }) }, told);
   }
   const { handout, submissionFolder } = loaded;
   if (handout !== undefined)
@@ -94,6 +96,8 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
     found: ownScenarioFiles({ config: checked, submission: find(loaded) }, labTree, options),
     showFrom: process.cwd(),
     mayLackHidden: !options.findCode,
+    checksHidden: options.config !== undefined,
+    skipsBroken: options.skipsBrokenScenarios === true,
   });
   printNotes(
     'warning',

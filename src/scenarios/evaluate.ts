@@ -10,6 +10,8 @@ import { Mistake } from './mistake.ts';
 export const SCRIPT_NAME = 'labs-scenario';
 /** The function that a compiled script calls in each turn of a loop. */
 export const COUNT_TURN = '__labsTurn';
+/** The function to which a compiled script passes each result that it does not use. */
+export const DISCARD = '__labsDiscard';
 /** The most turns at one instant of virtual time. A count ends an endless loop in the same way on every machine. */
 const TURNS_MAX = 1_000_000;
 
@@ -20,6 +22,7 @@ export interface Surroundings {
   nowMs(): number;
   random(): number;
   log(level: string, text: string): void;
+  onDiscarded(result: unknown): void;
 }
 
 /**
@@ -83,6 +86,7 @@ function globalsFor(currentRun: () => Surroundings | undefined): Record<string, 
         (...values: unknown[]) =>
           currentRun()?.log(level, format(...values)),
     ),
+    [DISCARD]: (result: unknown) => currentRun()?.onDiscarded(result),
     [COUNT_TURN]: loopGuard(TURNS_MAX, 'turns', () => currentRun()?.nowMs() ?? 0),
   };
 }

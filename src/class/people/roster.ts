@@ -56,6 +56,13 @@ export function readRoster(file: string, policy: TimeContext['policy'], term?: T
   return { file, entries, notes: table.describe([...PERSON_COLUMNS, 'submitted_at']) };
 }
 
+/** The absolute paths of all submissions in a roster, for any assignment. */
+export function pathsInRoster(file: string): string[] {
+  const table = Table.read(file);
+  const paths = peopleIn(table).flatMap(({ row }) => valueIn(table, row, 'path') || []);
+  return paths.map((path) => resolve(dirname(file), path));
+}
+
 /**
  * The time in a row. Under another header than `submitted_at` the cell may be a remark, so one that cannot be read becomes
  * a question about its student alone.

@@ -8,7 +8,7 @@ import { makePlan } from '../../plan/make-plan.ts';
 import type { TestOptions } from '../../plan/options.ts';
 import { parseCount } from '../../plan/parse-count.ts';
 import type { Plan } from '../../plan/plan.ts';
-import { untrustedNote } from '../../plan/scenarios/names.ts';
+import { skippedNotes, untrustedNote } from '../../plan/scenarios/names.ts';
 import { trustInCi } from '../../plan/scenarios/trust.ts';
 import { openWorkspace } from '../../plan/workspace.ts';
 import { keepTests } from '../../report/combine-documents.ts';
@@ -84,7 +84,7 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
     if (base !== undefined) return judgeChange(whole, { base, names: parts, options: { ...options, report }, run });
     // Paths are then relative to the copy, whose place means nothing to the readers of the reports.
     const { document } = await inFolder(copy ?? home, () => run(whole));
-    const unjudged = untrustedNote(config.untrustedScenarios);
+    const unjudged = [...untrustedNote(config.untrustedScenarios), ...skippedNotes(config)];
     return {
       document: { ...document, ...(unjudged.length > 0 && { unjudged }) },
       required: new Set(requiredIds(whole)),

@@ -2,7 +2,7 @@ import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { addScenarios, withScenarioTests } from '../../plan/scenarios/add-scenarios.ts';
-import { liesIn } from '../../plan/scenarios/trust.ts';
+import { trustOutside } from '../../plan/scenarios/trust.ts';
 import type { ScenarioFile } from '../../testkit/lab-test/user-scenario.ts';
 
 interface Grading {
@@ -15,8 +15,7 @@ interface Grading {
 /** The config with the scenarios that it names. @throws LabsError if a student could have written one of them. */
 export function withStaffScenarios(config: LoadedConfig, { saved, submissions = [] }: Grading = {}): LoadedConfig {
   if (config.scenarios === undefined) return saved === undefined ? config : withScenarioTests(config, saved);
-  const isSubmitted = (path: string): boolean => submissions.some((place) => liesIn(place, path));
-  const added = addScenarios(config, { trusts: ({ path }) => !isSubmitted(path) && !isSubmitted(config.path ?? path) });
+  const added = addScenarios(config, { trusts: trustOutside(submissions, config.path) });
   requireTrusted(added);
   return added;
 }

@@ -6,6 +6,7 @@ import type { RunResult } from '../../execution/run-result.ts';
 import { CachedTable, digestOf, keepLatest, writableFolder } from '../../submission/cache.ts';
 import { stateOf } from '../../submission/cached-build.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
+import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { FullExplanation } from './explain-run.ts';
 import type { HintLevel } from './hint-for.ts';
@@ -87,7 +88,7 @@ export class KeptExplanations {
 
   /** A run that had to be stopped has no digest, and a hidden test must leave no trace. */
   #stores({ run, plannedRun }: RunToExplain): boolean {
-    return this.isStored && run.digest !== '' && !plannedRun.test.original?.isHidden;
+    return this.isStored && run.digest !== '' && !isHidden(plannedRun.test);
   }
 
   #nameFor(entry: string): string {

@@ -22,38 +22,80 @@ export interface ScenarioRequest {
   showFrom?: string;
   /** True for a student's copy of the config, which comes without the hidden files. */
   mayLackHidden?: boolean;
+  /** False if a pattern of `hidden` may match nothing. */
+  checksHidden?: boolean;
+  /** True if a file that is missing or does not load is only reported. */
+  skipsBroken?: boolean;
 }
 
 /** The config with the trusted scenarios among its tests. @throws LabsError for a file that is missing or does not load. */
 export function addScenarios(config: LoadedConfig, request: ScenarioRequest): LoadedConfig {
-  const { trusts, found = [], showFrom = homeOf(config), mayLackHidden = false } = request;
+  const { trusts, found = [], showFrom = homeOf(config), mayLackHidden, checksHidden = true, skipsBroken } = request;
   if (found.length === 0 && !config.scenarios?.length) return config;
-  const points = new Map(
-    config.scenarios?.map(({ file, points }) => [realPath(resolve(homeOf(config), file)), points]),
-  );
+  const points = pointsByFile(config);
   if (points.size > 0 && config.handout !== undefined) {
     throw new LabsError('bad-config', 'the config names "scenarios", but only the Go tests of a handout are graded', {
       hint: 'scenarios run beside our versions of the tests: remove either "scenarios" or the handout',
     });
   }
-  const isWithheld = (path: string): boolean =>
-    mayLackHidden && !existsSync(path) && hides(config, config.hidden, path);
-  const all = [...new Set([...points.keys(), ...found])].filter((path) => !isWithheld(path));
-  const trusted = all.filter((path) => trusts({ path, isNamed: points.has(path) }));
-  const missing = trusted.find((path) => !existsSync(path));
-  if (missing !== undefined) {
-    throw new LabsError(
-      'bad-config',
-      `the config names the scenarios in ${shownPath(missing)}, but there is no such file`,
-      {
-        hint: 'each "file" under "scenarios" is one path, relative to the config',
-      },
+  const all = [...new Set([...points.keys(), ...found])];
+  const isTrusted = (path: string, file: string = path): boolean => trusts({ path, isNamed: points.has(file) });
+  const load = (paths: readonly string[]): LoadedScenarios[] => {
+    const loaded = loadScenarioFiles(paths, showFrom, isTrusted).map((file) =>
+      graded(config, file, points.get(file.path)),
     );
+    requireNewNames(
+      config.course,
+      loaded.flatMap(({ scenarios }) => scenarios),
+    );
+    return loaded;
+  };
+  const present = all.filter((path) => existsSync(path) && isTrusted(path));
+  const { files, problems } = skipsBroken ? loadWorking(present, load) : { files: load(present), problems: [] };
+
+  const idle = idlePatterns(config, files);
+  const missing = all.filter((path) => !existsSync(path));
+  const unmatched = missing.filter((path) => !hides(config, config.hidden, path));
+  // A pattern that matches nothing here may name a scenario in a missing file.
+  const withheld = missing.filter((path) => mayLackHidden && (idle.length > 0 || !unmatched.includes(path)));
+  const untrustedScenarios = all.filter((path) => !isTrusted(path) && !withheld.includes(path));
+  const skipped = missing.filter((path) => !untrustedScenarios.includes(path));
+  const lost = skipped.find((path) => !withheld.includes(path));
+  if (lost !== undefined && !skipsBroken) {
+    throw new LabsError('bad-config', noSuchFile(lost), {
+      hint: 'each "file" under "scenarios" is one path, relative to the config',
+    });
   }
-  const files = loadScenarioFiles(trusted, showFrom).map((file) => graded(config, file, points.get(file.path)));
-  if (!mayLackHidden && trusted.length === all.length) requireHidden(config, files);
-  const untrustedScenarios = all.filter((path) => !trusted.includes(path));
-  return { ...withScenarioTests(config, files), scenarioFiles: files, untrustedScenarios };
+  const knowsNames = points.size > 0 && unmatched.length === 0 && [...points.keys()].every((path) => isTrusted(path));
+  if (checksHidden && !skipsBroken && knowsNames) refuseIdle(idle, files);
+  const skippedScenarios = [...problems, ...skipped.map(noSuchFile)];
+  return { ...withScenarioTests(config, files), scenarioFiles: files, untrustedScenarios, skippedScenarios };
+}
+
+/** The real path of each file that a config names → the points of each of its scenarios. */
+export function pointsByFile(config: LoadedConfig): Map<string, number> {
+  return new Map(config.scenarios?.map(({ file, points }) => [realPath(resolve(homeOf(config), file)), points]));
+}
+
+/** Leaves out each file that does not load together with those before it. */
+function loadWorking(
+  paths: readonly string[],
+  load: (paths: readonly string[]) => LoadedScenarios[],
+): { files: LoadedScenarios[]; problems: string[] } {
+  const all = orError(() => load(paths));
+  if (!(all instanceof LabsError)) return { files: all, problems: [] };
+  let files: LoadedScenarios[] = [];
+  const problems: string[] = [];
+  for (const path of paths) {
+    const more = orError(() => load([...files.map((file) => file.path), path]));
+    if (more instanceof LabsError) problems.push(`${shownPath(path)} does not load (${more.message.split('\n')[0]})`);
+    else files = more;
+  }
+  return { files, problems };
+}
+
+function noSuchFile(path: string): string {
+  return `the config names the scenarios in ${shownPath(path)}, but there is no such file`;
 }
 
 /** Adds compiled scenarios to the course, and their points to those of their parts. */
@@ -109,12 +151,18 @@ function hides(
   return [...ofFile, ...ofTest].some((each) => matchesGlobs(patterns ?? [], each));
 }
 
-/** A misspelled pattern would show students a test that the staff believe to be hidden. */
-function requireHidden(config: LoadedConfig, files: readonly LoadedScenarios[]): void {
-  const idle = config.hidden?.find(
-    (pattern) =>
-      !files.some(({ path, scenarios }) => scenarios.some(({ name }) => hides(config, [pattern], path, name))),
+/** The patterns of `hidden` that match neither a file of the config nor a loaded scenario of such a file. */
+function idlePatterns(config: LoadedConfig, files: readonly LoadedScenarios[]): string[] {
+  const paths = [...pointsByFile(config).keys()];
+  const namesIn = (path: string): string[] =>
+    files.find((file) => file.path === path)?.scenarios.map(({ name }) => name) ?? [''];
+  return (config.hidden ?? []).filter(
+    (pattern) => !paths.some((path) => namesIn(path).some((name) => hides(config, [pattern], path, name))),
   );
+}
+
+/** A misspelled pattern would show students a test that the staff believe to be hidden. */
+function refuseIdle([idle]: readonly string[], files: readonly LoadedScenarios[]): void {
   if (idle === undefined) return;
   throw new LabsError('bad-config', `"hidden" has '${idle}', which matches no scenario of the config`, {
     hint: `name a file, or one of ${files.flatMap(({ scenarios }) => scenarios.map(({ name }) => name)).join(', ')}`,

@@ -26,6 +26,14 @@ export function expandScenarioFiles(names: readonly string[], config: LoadedConf
   });
 }
 
+/** A sentence for each file that is missing or broken. */
+export function skippedNotes(
+  { skippedScenarios = [] }: Pick<LoadedConfig, 'skippedScenarios'>,
+  subject: string = 'Scenarios',
+): string[] {
+  return skippedScenarios.map((reason) => `${subject} not run: ${shownLine(reason)}.`);
+}
+
 /** A sentence about the files that a command has not loaded; none if there are none. */
 export function untrustedNote(paths: readonly string[] = []): string[] {
   if (paths.length === 0) return [];
@@ -34,6 +42,6 @@ export function untrustedNote(paths: readonly string[] = []): string[] {
     FILES_TOLD,
   ).join(', ');
   return [
-    `Scenarios not run, because they come with the code under test: ${files}. If you trust them, run \`labs test\` in their folder.`,
+    `Scenarios not run, because they come with the code under test: ${files}. If you trust them, run \`labs test\` in their folder. The staff’s need both --config and --submission.`,
   ];
 }

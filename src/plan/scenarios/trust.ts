@@ -1,11 +1,12 @@
 import { existsSync } from 'node:fs';
-import { join, resolve, sep } from 'node:path';
+import { basename, dirname, join, resolve, sep } from 'node:path';
 import { realPath } from '../../base/real-path.ts';
+import { findLabTree } from '../../submission/go/lab-tree.ts';
 import { foldersAbove } from '../../submission/typescript/folders-above.ts';
 import { type CodeOptions, type ScenarioTrust, wantsSandbox } from '../options.ts';
 
-// A scenario runs beside the judge, outside of any sandbox. So these rules read only the command line, and never a config or
-// another file that a submission could have brought.
+// A scenario runs beside the judge, outside of any sandbox. So trust comes only from the command line, and never from a
+// config or another file that a submission could have brought.
 
 export const TRUST_NONE: ScenarioTrust = () => false;
 
@@ -14,7 +15,10 @@ export function trustFor(options: CodeOptions): ScenarioTrust {
   if (options.trustsScenario !== undefined) return options.trustsScenario;
   const code = resolve(options.submission ?? '');
   if (wantsSandbox(options) || options.findCode) return trustOnlyStaff(options, [code]);
-  return ({ path }) => liesIn(code, process.cwd()) || !liesIn(code, path);
+  return trustOutside(
+    options.submission === undefined || liesIn(topOfCode(code), process.cwd()) ? [] : [code],
+    options.config,
+  );
 }
 
 /** `labs ci` uses the sandbox unless it is told not to. A change can edit every file of the repository. */
@@ -27,11 +31,27 @@ export function trustInCi(options: CodeOptions & { base?: string }): ScenarioTru
   return trustOnlyStaff(options, checkouts);
 }
 
-/** Trusts the files that `--config` names, if that config and these files lie outside of the code's folders. */
-function trustOnlyStaff({ config }: CodeOptions, folders: readonly string[]): ScenarioTrust {
-  if (config === undefined) return TRUST_NONE;
-  const file = resolve(config);
-  return ({ path, isNamed }) => isNamed && !folders.some((folder) => liesIn(folder, file) || liesIn(folder, path));
+/** Trusts only files that `--config` names. Without `--submission`, that config has come with the code, wherever it points. */
+function trustOnlyStaff({ config, submission }: CodeOptions, places: readonly string[]): ScenarioTrust {
+  if (config === undefined || submission === undefined) return TRUST_NONE;
+  const trusts = trustOutside(places, config);
+  return (file) => file.isNamed && trusts(file);
+}
+
+/** Trusts a file unless it, or the config that names it, has come with the code at one of these places. */
+export function trustOutside(places: readonly string[], config: string | undefined): ScenarioTrust {
+  const folders = places.flatMap((place) => [resolve(place), topOfCode(place)]);
+  const isSubmitted = (path: string): boolean => folders.some((folder) => liesIn(folder, path));
+  const isConfigSubmitted = config !== undefined && isSubmitted(config);
+  return ({ path, isNamed }) => !isSubmitted(path) && !(isNamed && isConfigSubmitted);
+}
+
+/** Whoever wrote a package has the whole handout, and whoever wrote `src` has the folder around it. */
+function topOfCode(place: string): string {
+  const root = findLabTree(place)?.root;
+  // The search also finds the staff's own handout beside a folder of submissions.
+  const code = root !== undefined && liesIn(root, place) ? root : resolve(place);
+  return basename(code) === 'src' ? dirname(code) : code;
 }
 
 /** Tells whether a path lies in a folder as it is written, or after following links. */

@@ -47,7 +47,7 @@ export function versionedClerk(context: Context, service: Service, clerk: Inner<
     get: driver.wait('get', async (call, key: string) => {
       expectTexts({ key });
       // The history has the original, which the scenario must not change.
-      return { ...(await perform(call, () => clerk.get(key))) };
+      return driver.strict('the result of get()', { ...(await perform(call, () => clerk.get(key))) });
     }),
     put: driver.wait('put', (call, key: string, value: string, version: number) => {
       expectTexts({ key, value });
@@ -58,6 +58,7 @@ export function versionedClerk(context: Context, service: Service, clerk: Inner<
 }
 
 function performer(context: Context, service: Service, node: SimNode): Perform {
+  context.clerks.add(node);
   const exclusively = oneAtATime(node.spec.name);
   return (call, operation) =>
     exclusively(call, async () => {

@@ -19,8 +19,10 @@ export function networkVerbs(context: Context): Network {
       faults.inject({ kind: 'isolate', node: node.id, from: idsOf(sides.slice(0, -1).flat()) });
     },
   });
+  const obstacle = (): string | undefined =>
+    context.lackOfMajority() ?? context.groups.map((group) => context.obstacleInGroup(group)).find(Boolean);
   return {
-    ...simulationVerbs(context, () => context.lackOfMajority()),
+    ...simulationVerbs(context, obstacle),
     drop: driver.action((filter: MessageFilter) => {
       const { messages, end } = filters.add('drop', filter);
       return driver.strict('the result of drop()', { messages, stop: driver.action(end) });

@@ -15,13 +15,13 @@ export function groupVerbs(context: Context, group: ServerGroup): Group {
     servers: Object.freeze(group.servers.map((server) => handles.of(server))),
     others: (...servers) => group.others(...servers.map(memberOf)).map((server) => handles.of(server)),
     leader: driver.wait('leader', async (call) => {
-      const obstacle = () => context.obstacle([], [group.servers]);
+      const obstacle = () => context.obstacleInGroup(group.servers);
       return handles.of(await driver.patiently(call, obstacle, () => electedLeader(context, group)));
     }),
     state: driver.wait('state', async (_, server: unknown) => {
       const state = await group.state(memberOf(server));
       if (state === undefined) throw new Mistake(`state() asks ${server}, which is down`, 'check isRunning first');
-      return { term: state.term, isLeader: state.isLeader };
+      return driver.strict('the result of state()', { term: state.term, isLeader: state.isLeader });
     }),
   };
 }

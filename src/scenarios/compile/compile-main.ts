@@ -1,4 +1,10 @@
-// Compiles the files in its arguments, and prints the results as JSON. Planning is synchronous, and the bundler's plugins are not.
-import { compileScenarios } from './compile-scenarios.ts';
+// Applies one step of compiling to each item of a JSON array. Planning is synchronous, and the bundler's plugins are not.
+import { json } from 'node:stream/consumers';
+import { type BundledFile, bundleScenarios, listScenarios } from './compile-scenarios.ts';
 
-process.stdout.write(JSON.stringify(await Promise.all(process.argv.slice(2).map(compileScenarios))));
+const items = await json(process.stdin);
+const results =
+  process.argv[2] === 'bundle'
+    ? await Promise.all((items as string[]).map(bundleScenarios))
+    : (items as BundledFile[]).map(listScenarios);
+process.stdout.write(JSON.stringify(results));

@@ -7,13 +7,15 @@ import { quoteLine } from '../../testkit/lab-test/root-cause.ts';
 import type { ScenarioFile, ScenarioLine, ScenarioScript } from '../../testkit/lab-test/user-scenario.ts';
 import { evaluate, lineOf } from '../evaluate.ts';
 import { asMistake } from '../mistake.ts';
-import { countTurns } from './count-turns.ts';
+import { instrument } from './instrument.ts';
 
 /** The paths of its lines are relative to the file's folder. */
 export interface CompiledFile extends ScenarioFile {
   /** The file and its imports, absolute. */
   inputs: string[];
 }
+
+export type BundledFile = Omit<CompiledFile, 'scenarios'>;
 
 export interface LoadProblem {
   message: string;
@@ -35,10 +37,13 @@ const IMPORT_RULES: Plugin = {
   },
 };
 
-/** Bundles a file, and runs its top level to list its scenarios. */
-export async function compileScenarios(path: string): Promise<CompiledFile | LoadProblem> {
-  const bundled = await bundle(path).catch(buildProblem);
-  if ('message' in bundled) return bundled;
+/** Bundles a file with its imports, and runs none of them. */
+export function bundleScenarios(path: string): Promise<BundledFile | LoadProblem> {
+  return bundle(path).catch(buildProblem);
+}
+
+/** Runs the top level of a file to list its scenarios. */
+export function listScenarios(bundled: BundledFile): CompiledFile | LoadProblem {
   try {
     return { ...bundled, scenarios: evaluate(bundled.script).map(({ name, options, at }) => ({ name, options, at })) };
   } catch (error) {
@@ -47,7 +52,7 @@ export async function compileScenarios(path: string): Promise<CompiledFile | Loa
   }
 }
 
-async function bundle(path: string): Promise<Omit<CompiledFile, 'scenarios'>> {
+async function bundle(path: string): Promise<BundledFile> {
   const { outputFiles, metafile } = await build({
     absWorkingDir: dirname(path),
     entryPoints: [`./${basename(path)}`],
@@ -78,7 +83,7 @@ async function bundle(path: string): Promise<Omit<CompiledFile, 'scenarios'>> {
   const sources = map.sourcesContent.join('\0').replaceAll('\r', '');
   const digest = createHash('sha256').update(sources).digest('hex').slice(0, 8);
   return {
-    script: { code: countTurns(code), lines, digest },
+    script: { code: instrument(code), lines, digest },
     inputs: Object.keys(metafile.inputs).map((input) => resolve(dirname(path), input)),
   };
 }

@@ -13,6 +13,8 @@ export class Context {
   readonly filters: MessageFilters;
   /** The servers of each group. A single server is a group, too. */
   readonly groups: readonly (readonly SimNode[])[];
+  /** The clerks that the scenario has started. */
+  readonly clerks = new Set<SimNode>();
 
   constructor(driver: Driver, cluster: Cluster, groups: Context['groups']) {
     this.driver = driver;
@@ -43,9 +45,23 @@ export class Context {
     return undefined;
   }
 
-  /** The same, or else the messages that the scenario keeps from arriving. */
-  obstacle(nodes?: readonly SimNode[], groups?: Context['groups']): string | undefined {
-    return this.lackOfMajority(nodes, groups) ?? this.filters.obstacle();
+  /** The same, or else a filter in the way of these clients. Any server may keep a client waiting, but no other clerk can. */
+  obstacle(clients: readonly SimNode[], groups?: Context['groups']): string | undefined {
+    const involved = this.driver.world.nodes.filter((node) => clients.includes(node) || !this.clerks.has(node));
+    return this.lackOfMajority(clients, groups) ?? this.filters.obstacle(involved);
+  }
+
+  /**
+   * Tells why a group may be unable to elect a leader and to commit. An untouched majority is not enough: a leader that hears
+   * nothing keeps its followers for ever. Only a muted server is as harmless as a crashed one.
+   *
+   * @param awaited the servers that have yet to make progress.
+   */
+  obstacleInGroup(servers: readonly SimNode[], awaited: readonly SimNode[] = servers): string | undefined {
+    const side = this.majorityOf(servers);
+    const working = side.filter((server) => !this.filters.isMuted(server, side));
+    const isEnough = 2 * working.length > servers.length && awaited.some((server) => working.includes(server));
+    return this.lackOfMajority([], [servers]) ?? this.filters.obstacle(isEnough ? working : side);
   }
 
   #reaches(from: SimNode, to: SimNode): boolean {

@@ -19,6 +19,8 @@ export class Driver {
   readonly #scenario: UserScenario;
   readonly #pending = new Set<Call<unknown>>();
   readonly #calls: Call<unknown>[] = [];
+  /** The calls of the scenario's own async functions that are still running, and that nothing can await. */
+  readonly #floating = new Set<Error>();
   readonly #countCall: () => void;
   #returns = 0;
   #faults = 0;
@@ -171,10 +173,30 @@ export class Driver {
     });
   }
 
+  /** Notes the promises in a result that the scenario does not use. */
+  onDiscarded(result: unknown): void {
+    for (const promise of [result].flat()) {
+      if (!(promise instanceof Promise) || promise instanceof Call) continue;
+      const site = new Error();
+      this.#floating.add(site);
+      void promise.finally(() => this.#floating.delete(site));
+    }
+  }
+
   /** Ends the run with an error that the scenario's own code has thrown. */
   onThrown(error: unknown): void {
     if (!(error instanceof AssertionError)) {
       this.#end(asMistake(error), error);
+      return;
+    }
+    const [floating] = this.#floating;
+    if (floating !== undefined) {
+      const hint =
+        'add `await`, and use `for … of` instead of forEach(); for work in the background, await its promise later';
+      this.#end(
+        new Mistake('an assertion fails while this call, which is not awaited, is still running', hint),
+        floating,
+      );
       return;
     }
     const loose = this.#calls.findLast(({ isAwaited }) => !isAwaited);

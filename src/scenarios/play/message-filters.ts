@@ -25,7 +25,8 @@ interface Ends {
 interface AddedFilter {
   messages: Message[];
   end(): void;
-  obstacle(): string | undefined;
+  obstacle(among: readonly SimNode[]): string | undefined;
+  stopsAllRequests(sender: SimNode, receiver: SimNode): boolean;
 }
 
 /** The calls of `drop` and `hold` in a run. */
@@ -53,6 +54,12 @@ export class MessageFilters {
     const words = describe(filter, { from, to });
     const fault = { kind: 'filter', id, action, messages: words, nodes: idsOf(from ?? to ?? []) } as const;
     this.#faults.inject({ ...fault, isOn: true });
+    const covers = (sender: SimNode, receiver: SimNode): boolean =>
+      interceptor.isFiltering(id) &&
+      sender !== receiver &&
+      (from?.includes(sender) ?? true) &&
+      (to?.includes(receiver) ?? true);
+    const isSelective = (filter.method ?? filter.containing ?? filter.where ?? filter.count) !== undefined;
     let hasEnded = false;
     const added: AddedFilter = {
       messages,
@@ -60,11 +67,11 @@ export class MessageFilters {
         if (!hasEnded) this.#faults.inject({ ...fault, isOn: false });
         hasEnded = true;
       },
-      obstacle: () => {
+      stopsAllRequests: (sender, receiver) => !isSelective && filter.kind !== 'reply' && covers(sender, receiver),
+      obstacle: (among) => {
         const isSpent = action === 'drop' && messages.length === filter.count;
-        return interceptor.isFiltering(id) && messages.length > 0 && !isSpent
-          ? `the scenario ${action}s ${words}`
-          : undefined;
+        const isInTheWay = among.some((sender) => among.some((receiver) => covers(sender, receiver)));
+        return isInTheWay && messages.length > 0 && !isSpent ? `the scenario ${action}s ${words}` : undefined;
       },
     };
     this.#added.push(added);
@@ -75,8 +82,14 @@ export class MessageFilters {
     for (const { end } of this.#added) end();
   }
 
-  obstacle(): string | undefined {
-    return this.#added.map(({ obstacle }) => obstacle()).find(Boolean);
+  /** Names a filter that has caught something, and may catch messages between these nodes. */
+  obstacle(among: readonly SimNode[] = this.#driver.world.nodes): string | undefined {
+    return this.#added.map(({ obstacle }) => obstacle(among)).find(Boolean);
+  }
+
+  /** Tells whether no request of a server reaches any of its peers. */
+  isMuted(server: SimNode, peers: readonly SimNode[]): boolean {
+    return peers.every((peer) => peer === server || this.#added.some((each) => each.stopsAllRequests(server, peer)));
   }
 
   #catcher(filter: MessageFilter, ends: Ends, caught: Message[]): MessagePredicate {

@@ -43,16 +43,17 @@ export function playableTest(scenario: UserScenario): LabTest {
 
 function prepare(world: World, scenario: UserScenario): PreparedTest {
   const random = world.stream('scenario/Math.random');
+  const driver = new Driver(world, scenario);
   const declared = evaluate(scenario.script, {
     nowMs: () => world.nowMs,
     random: () => random.float(),
     log: (level, text) => world.log('scenario', level, text),
+    onDiscarded: (result) => driver.onDiscarded(result),
   });
   const { part, body, options } = known(
     declared.find(({ name }) => name === scenario.name),
     `scenario ${scenario.name}`,
   );
-  const driver = new Driver(world, scenario);
   const shape = { servers: options.servers ?? 3, isReliable: !options.unreliable };
   const { verbs, before, after, limitMs = SCENARIO_MS, ...checks } = SETUPS[part](driver, shape);
   return {

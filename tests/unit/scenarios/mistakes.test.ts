@@ -1,17 +1,24 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { changeFiles } from '../../../bench/change-files.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { TestRunner } from '../../../src/execution/test-runner.ts';
+import { KeptExplanations } from '../../../src/failures/explain/kept-explanations.ts';
 import { KVRAFT_ENTRY } from '../../../src/labs/kvraft/entry.ts';
+import { KVSRV_ENTRY } from '../../../src/labs/kvsrv/entry.ts';
 import { MAPREDUCE_ENTRY } from '../../../src/labs/mapreduce/entry.ts';
 import { RAFT_ENTRY } from '../../../src/labs/raft/entry.ts';
-import { compileScenarios } from '../../../src/scenarios/compile/compile-scenarios.ts';
+import { bundleScenarios, listScenarios } from '../../../src/scenarios/compile/compile-scenarios.ts';
 import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { folderWith, IDLE_RAFT, raftModule } from '../../cli/labs.ts';
+import { withRaft } from '../../pull-requests/repository.ts';
 import { IMPORTS, scenarioFile } from '../../user-scenarios.ts';
 
-const compile = (text) => compileScenarios(join(folderWith({ 'a.scenario.ts': text }), 'a.scenario.ts'));
+async function compile(text) {
+  const bundled = await bundleScenarios(join(folderWith({ 'a.scenario.ts': text }), 'a.scenario.ts'));
+  return 'message' in bundled ? bundled : listScenarios(bundled);
+}
 
 async function runnerOf(folder, entries) {
   const submission = await findSubmission(folder).load(entries);
@@ -20,7 +27,7 @@ async function runnerOf(folder, entries) {
 
 let correct: TestRunner;
 beforeAll(async () => {
-  correct = await runnerOf(packagePath('reference', 'labs'), [RAFT_ENTRY, KVRAFT_ENTRY, MAPREDUCE_ENTRY]);
+  correct = await runnerOf(packagePath('reference', 'labs'), [RAFT_ENTRY, KVRAFT_ENTRY, KVSRV_ENTRY, MAPREDUCE_ENTRY]);
 });
 afterAll(() => correct.close());
 
@@ -54,6 +61,14 @@ describe('a mistake is shown at its line, and gives no verdict', () => {
     ["$.crash(...$.servers.slice(1)); await $.agree('x');", 'no majority'],
     ['$.drop({}); await $.leader();', 'the scenario drops messages'],
     ['$.drop({ where: ({ to }) => $.crash(to) });\nawait $.leader();', 'may only look'],
+    ['$.drop({}); await $.until(async () => (await $.state($.servers[0])).isLeader, 3000);', 'drops messages'],
+    ["$.drop({ kind: 'reply', to: await $.leader() }); await $.agree('x');", 'drops replies'],
+    ["const [s] = $.servers; $.drop({ from: s }); $.drop({ to: s }); await $.agree('x');", 'drops messages'],
+    ["const fill = async () => { await $.agree('x'); }; fill();\nawait $.sleep(1); assert.fail();", 'not awaited'],
+    ["['x'].forEach(async (x) => { await $.agree(x); });\nassert.fail();", 'not awaited'],
+    ['assert.ok((await $.state($.servers[0])).leader);', "has no 'leader'"],
+    ["assert.equal((await $.clerk().get('x')).verison, 0);", "has no 'verison'", 'kvsrv'],
+    ["const clerk = $.clerk(); $.drop({ to: clerk }); await clerk.get('x');", 'drops messages', 'kvsrv'],
     ['$.restart($.servers[0]);', 'needs persistence'],
     ["const clerk = $.clerk(); $.partition([clerk]); await clerk.get('x');", 'clerk 0 is cut off', KV],
     ["const clerk = $.clerk(); clerk.put('x', '1'); await clerk.get('x');", 'still busy with put()', KV],
@@ -70,6 +85,8 @@ describe('a mistake is shown at its line, and gives no verdict', () => {
 test.for([
   "assert.equal(await $.agree('x'), 99);",
   'await $.until(() => false, 100);',
+  '$.drop({ from: await $.leader() }); await $.until(() => false, 1000);',
+  "const work = (async () => { await $.agree('x'); })(); assert.fail(); await work;",
   'const check = $.sleep(5).then(() => assert.fail());\nawait $.sleep(50); await check;',
 ])('%s fails the test at its line', async (body) => {
   expect(await play(body)).toMatchObject({ status: 'failed', failure: { cause: 'assertion', scenario: { line: 3 } } });
@@ -79,6 +96,22 @@ test('an assertion proves nothing in a run without the scenario’s faults', asy
   const body = '$.crash($.servers[0]); assert.ok(!$.servers[0].isRunning);';
   expect((await play(body)).status).toBe('passed');
   expect((await play(body, { variation: { omittedFaults: [0] } })).status).toBe('inconclusive');
+});
+
+test.for([
+  'assert.deepEqual(await $.state($.servers[0]), { term: 0, isLeader: false });',
+  "$.drop({ from: await $.leader(), kind: 'request' }); await $.agree('x');",
+])('a correct solution passes %s', async (body) => {
+  expect((await play(body)).failure).toBe(null);
+});
+
+test('a muted server does not excuse a Raft that never commits', async ({ onTestFinished }) => {
+  const folder = withRaft();
+  changeFiles(folder, { 'raft/leader.ts': ['server.commitIndex = n;', ''] });
+  const runner = await runnerOf(folder, [RAFT_ENTRY]);
+  onTestFinished(() => runner.close());
+  const body = "$.drop({ from: await $.leader(), kind: 'request' }); await $.agree('x');";
+  expect(await play(body, { runner })).toMatchObject({ status: 'failed', failure: { kind: 'liveness' } });
 });
 
 test('an operation may wait for as long as the scenario keeps its fault', async () => {
@@ -106,6 +139,17 @@ test('a solution that makes no progress fails, even if the scenario catches erro
     status: 'failed',
     failure: { kind: 'liveness', scenario: { line: 4 } },
   });
+});
+
+test.for([
+  [undefined, 'answer'],
+  [true, undefined],
+])('with isHidden %s, a later command finds the explanation %s', async ([isHidden, expected]) => {
+  const submission = await findSubmission(withRaft()).load([RAFT_ENTRY]);
+  const plannedRun = { test: scenarioTest({ name: 'raft/log/mine', options: {}, isHidden }) };
+  const subject = { plannedRun, run: { digest: 'abc' } };
+  new KeptExplanations(submission, true).set(subject, 'topic', 'answer');
+  expect(new KeptExplanations(submission, true).get(subject, 'topic')).toBe(expected);
 });
 
 test('Math.random and Date follow from the seed', async () => {

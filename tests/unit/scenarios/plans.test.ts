@@ -2,17 +2,30 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runTests } from '../../../src/api/run-tests.ts';
 import { inFolder } from '../../../src/cli/ci/in-folder.ts';
+import { gradeSpecFor } from '../../../src/cli/grade/grade-spec-for.ts';
 import { withKeptScenarios, withStaffScenarios } from '../../../src/cli/grade/staff-scenarios.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { makePlan } from '../../../src/plan/make-plan.ts';
 import { folderWith } from '../../cli/labs.ts';
-import { scenarioFile } from '../../user-scenarios.ts';
+import { plannedChange } from '../../pull-requests/planned-change.ts';
+import { commit } from '../../pull-requests/repository.ts';
+import { scenarioFile, smallConfig } from '../../user-scenarios.ts';
 
 const naming = (file, more = {}) => JSON.stringify({ version: 1, scenarios: [{ file, points: 2 }], ...more });
 
 const top = folderWith({
   'staff/grading.config.json': naming('staff.scenario.ts'),
   'staff/staff.scenario.ts': scenarioFile('raft/log/staff'),
+  'staff/typo.json': naming('staff.scenario.ts', { hidden: ['2B/staf'] }),
+  'staff/withheld.json': naming('absent.scenario.ts', { hidden: ['raft/log/secret'] }),
+  'staff/roster.csv': 'id,path\ngus,../gus\n',
+  'gus/grading.config.json': naming('named.scenario.ts'),
+  'gus/named.scenario.ts': scenarioFile('raft/log/named'),
+  'gus/src/go.mod': 'module 6.824\n',
+  'gus/src/raft/raft.go': 'package raft\n',
+  // A single handout would be taken for the code of the folder above it.
+  'hal/src/go.mod': 'module 6.824\n',
+  'hal/src/raft/raft.go': 'package raft\n',
   'ann/.git/HEAD': '',
   'ann/grading.config.json': naming('named.scenario.ts', { submission: 'code' }),
   'ann/named.scenario.ts': scenarioFile('raft/log/named'),
@@ -25,13 +38,19 @@ const config = join(top, 'staff', 'grading.config.json');
 
 test.for([
   ['list', 'ann', {}, { '2B/named': 2, '2B/own': 0 }],
-  ['list', 'ann', { suite: 'course' }, { '2B/named': 2 }],
+  ['list', 'ann', { suite: 'course' }, { '2B/named': 2, '2B/own': 0 }],
   ['list', 'ann', { host: 'process' }, {}],
   ['list', 'ann', { strictIsolation: true, submission: 'code' }, {}],
   ['list', '.', {}, {}],
   ['list', '.', { submission: 'ann/code' }, {}],
   ['list', 'staff', { submission: '../ann/code' }, { '2B/staff': 2 }],
   ['list', 'ann', { host: 'process', submission: 'code', config }, { '2B/staff': 2 }],
+  ['list', 'staff', { host: 'process', config: '../ann/grading.config.json' }, {}],
+  ['list', '.', { host: 'process', submission: 'gus/src/raft', config: 'gus/grading.config.json' }, {}],
+  ['list', '.', { submission: 'gus/src' }, {}],
+  ['list', 'gus', { submission: 'src' }, { '2B/named': 2 }],
+  ['list', 'staff', { submission: '../ann/code', config: 'withheld.json' }, { '2B/staff': 0 }],
+  ['ci', 'staff', { config: '../gus/grading.config.json' }, {}],
   ['ci', 'ann', {}, {}],
   ['ci', 'ann', { host: 'vm' }, { '2B/named': 2, '2B/own': 0 }],
   ['ci', 'ann', { host: 'vm', base: 'main' }, {}],
@@ -55,6 +74,63 @@ test.for([
   ['matches no scenario', scenarioFile('raft/log/mine'), { hidden: ['2B/mien'] }],
 ])('grading is refused with "%s"', ([words, text, more]) => {
   expect(() => withStaffScenarios(staffConfig(text, more))).toThrow(words);
+});
+
+test.for([
+  [['src'], undefined],
+  [[], ['../staff/roster.csv']],
+])('grading %j with the rosters %j refuses a student’s config', async ([submissions, roster]) => {
+  const grading = inFolder(join(top, 'gus'), async () =>
+    gradeSpecFor([undefined], { options: { roster }, submissions }),
+  );
+  await expect(grading).rejects.toThrow('lies among the submitted files');
+});
+
+test('an import from a submission is refused before it runs, and also once it is cached', () => {
+  const importing = (code) => {
+    const folder = folderWith({
+      'grading.config.json': naming('a.scenario.ts'),
+      'a.scenario.ts': `import './ann/constants.ts'; ${scenarioFile('raft/log/mine')}`,
+      'ann/constants.ts': code,
+    });
+    return (...names) =>
+      withStaffScenarios(loadConfig(folder), { submissions: names.map((name) => join(folder, name)) });
+  };
+  const [throwing, harmless] = [importing('throw 1;'), importing('')];
+  expect(() => throwing('ann')).toThrow('comes with the code under test');
+  expect(harmless().scenarioFiles).toHaveLength(1);
+  expect(() => harmless('ann')).toThrow('comes with the code under test');
+});
+
+test('labs ci refuses a misspelled pattern in the staff’s config', async () => {
+  const options = { submission: 'code', config: '../staff/typo.json' };
+  await expect(inFolder(join(top, 'ann'), async () => makePlan('ci', [], options))).rejects.toThrow(
+    'matches no scenario',
+  );
+});
+
+const configWith = (file, more) => ({
+  'grading.config.json': smallConfig({ scenarios: file && [{ file, points: 2 }], ...more }),
+});
+const second = (name, body) => ({ 'b.scenario.ts': scenarioFile(`raft/election/${name}`, body) });
+
+test.for([
+  ['corrects a syntax error', second('b', '('), second('b'), /base not run: b.scenario.ts does not load/],
+  ['corrects a repeated name', second('a'), second('b'), /base not run: .*already the name/],
+  ['adds a forgotten file', configWith('b.scenario.ts'), second('b'), /base not run: .*no such file/],
+  [
+    'lacks a hidden file',
+    configWith('b.scenario.ts', { hidden: ['2A/b'] }),
+    {},
+    /^Scenarios not run: .*no such file.$/,
+  ],
+  ['removes an entry', configWith('a.scenario.ts'), configWith(), /^2A.a: no longer named/],
+  ['keeps the suite course', configWith(undefined, { suite: 'course' }), {}, /^$/],
+])('a change that %s has to pass the base’s working scenarios', async ([, before, after, words]) => {
+  const files = { 'raft.ts': '', 'a.scenario.ts': scenarioFile('raft/election/a'), ...configWith(), ...before };
+  const { required, weakened, document } = await plannedChange(commit(folderWith(files)), after);
+  expect(required).toContain('2A/a');
+  expect([...weakened, ...(document.unjudged ?? [])].join('\n')).toMatch(words);
 });
 
 test('a recount keeps the code of the run’s scenarios, and takes their points and hiding from the config', () => {

@@ -28,7 +28,12 @@ const UNKNOWN_NAME = ['unknown-part', 'unknown-test', 'no-points'];
  */
 export async function basePlan(base: Base, change: Plan, { names, options }: Request): Promise<Plan | undefined> {
   const lent = lendOutsideRules(base, change);
-  const { metadata: _, ...moved } = { ...options, trustsScenario: trustInBase(base, change, lent) };
+  // A change's scenarios are merged without being loaded, so a broken one must not keep its own correction out.
+  const { metadata: _, ...moved } = {
+    ...options,
+    trustsScenario: trustInBase(base, change, lent),
+    skipsBrokenScenarios: true,
+  };
   for (const key of ['config', 'submission', 'handout'] as const) {
     const path = options[key];
     if (path !== undefined && isAbsolute(path)) moved[key] = base.tree.pathOf(realPath(path));

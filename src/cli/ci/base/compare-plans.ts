@@ -9,7 +9,7 @@ import type { PlannedTest } from '../../../plan/plan.ts';
 import { labTreeOf } from '../../../plan/workspace.ts';
 import { partOf } from '../../../testkit/lab-test/lab-test.ts';
 import { USUAL_TIMEOUT_MS } from '../../../testkit/lab-test/original.ts';
-import { changedScenarioFiles, keepsScenario } from './base-scenarios.ts';
+import { changedScenarioFiles, lossesOfUnloaded } from './base-scenarios.ts';
 import { changedTesterFiles, isTestFile } from './tester-files.ts';
 import type { Side } from './with-code.ts';
 
@@ -74,7 +74,8 @@ export class PlanComparison {
 
   #lossesOf(planned: PlannedTest): string[] {
     const twin = this.#twinOf(planned);
-    if (keepsScenario(planned.test, this.#own, this.#other)) return [];
+    const ofUnloaded = lossesOfUnloaded(planned.test, this.#own, this.#other);
+    if (ofUnloaded !== undefined) return ofUnloaded;
     if (!twin?.isRequired) return ['no longer required'];
     const lost = lostRuns(planned, twin);
     const seeds = lost.flatMap(({ seed, variation }) => (variation === undefined ? String(seed) : []));

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { LabsError } from '../../../base/errors.ts';
 import { shownPath } from '../../../base/shown-path.ts';
 import { type Plan, withOnlyTests } from '../../../plan/plan.ts';
-import { untrustedNote } from '../../../plan/scenarios/names.ts';
+import { skippedNotes, untrustedNote } from '../../../plan/scenarios/names.ts';
 import type { ComparedTest } from '../../../report/base-schema.ts';
 import { joinDocuments, keepTests } from '../../../report/combine-documents.ts';
 import type { ReportDocument } from '../../../report/document.ts';
@@ -11,7 +11,7 @@ import { outcomesOf } from '../../../report/test-outcome.ts';
 import { inFolder } from '../in-folder.ts';
 import { type CiResult, type PlanResult, type Review, requiredIds, withNeededStandIns } from '../run-plan.ts';
 import { basePlan, type Request } from './base-plan.ts';
-import { changedScenarioFiles, scenariosOfChange } from './base-scenarios.ts';
+import { changedScenarioFiles, scenariosOfChange, skippedInBase } from './base-scenarios.ts';
 import { compareFailures, hasFailed } from './compare-failures.ts';
 import { PlanComparison } from './compare-plans.ts';
 import { hasOtherPackages, lendPackages } from './lend-packages.ts';
@@ -55,7 +55,11 @@ export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
   const requiredBefore = before ? requiredIds(before.plan) : [];
   const required = new Set([...requiredBefore, ...requiredIds(plan)]);
   const tests: ComparedTest[] = [];
-  const unjudged = new Set([...(before ? [] : [NO_RULES]), ...untrustedNote(scenariosOfChange(before, plan))]);
+  const unjudged = new Set([
+    ...(before ? skippedInBase(before, plan) : [NO_RULES]),
+    ...skippedNotes(plan.workspace.config),
+    ...untrustedNote(scenariosOfChange(before, plan)),
+  ]);
   for (const pass of passes) {
     const { language, folder } = pass.side.plan.workspace.submission;
     const compared = (await compareWithBase(pass, required, base)).map((test): typeof test => {

@@ -1,0 +1,55 @@
+import { type AnyNode, parse } from 'acorn';
+import { COUNT_TURN, DISCARD } from '../evaluate.ts';
+
+type Wrapping = [inner: AnyNode, before: string, after: string];
+
+/** Makes loops count their turns, async functions count their calls, and calls report unused results. All code stays on its line. */
+export function instrument(code: string): string {
+  const insertions: [offset: number, text: string][] = [];
+  const visit = (value: unknown): void => {
+    if (typeof value !== 'object' || value === null) return;
+    const [inner, before = '', after = ''] = countedTurn(value as AnyNode) ?? discardedResult(value as AnyNode) ?? [];
+    if (inner) insertions.push([inner.start, before]);
+    for (const child of Object.values(value)) visit(child);
+    if (inner) insertions.push([inner.end, after]);
+  };
+  visit(parse(code, { ecmaVersion: 'latest' }));
+  insertions.sort(([a], [b]) => a - b);
+  const pieces = insertions.map(([offset, text], at) => code.slice(insertions[at - 1]?.[0], offset) + text);
+  return pieces.join('') + code.slice(insertions.at(-1)?.[0]);
+}
+
+function countedTurn(node: AnyNode): Wrapping | undefined {
+  const body = repeatedBody(node);
+  if (body === undefined) return undefined;
+  return body.type.endsWith('Statement') ? [body, `{${COUNT_TURN}();`, '}'] : [body, `(${COUNT_TURN}(),`, ')'];
+}
+
+function discardedResult(node: AnyNode): Wrapping | undefined {
+  if (node.type !== 'ExpressionStatement' || node.expression.type !== 'CallExpression') return undefined;
+  const { callee, arguments: args } = node.expression;
+  const method =
+    callee.type === 'MemberExpression' && callee.property.type === 'Identifier' ? callee.property.name : '';
+  // Whoever attaches a handler means the work to go on in the background.
+  if (['then', 'catch', 'finally'].includes(method)) return undefined;
+  if (method === 'forEach' && args[0] && args.length === 1)
+    return [args[0], `((each) => (...args) => ${DISCARD}(each(...args)))(`, ')'];
+  return [node.expression, `${DISCARD}(`, ')'];
+}
+
+function repeatedBody(node: AnyNode): AnyNode | undefined {
+  switch (node.type) {
+    case 'ForStatement':
+    case 'ForOfStatement':
+    case 'WhileStatement':
+    case 'DoWhileStatement':
+      return node.body;
+    // Any other endless recursion overflows the stack.
+    case 'FunctionDeclaration':
+    case 'FunctionExpression':
+    case 'ArrowFunctionExpression':
+      return node.async ? node.body : undefined;
+    default:
+      return undefined;
+  }
+}
