@@ -12,10 +12,10 @@ export interface NextStep {
   purpose: string;
 }
 
-/** True if all points belong to tests of ours that could not run. A score of 0 would then say nothing about the code. */
+/** True if there are no points, or all belong to tests of ours that could not run. A score of 0 would then say nothing about the code. */
 export function lacksScore(parts: readonly PartReport[]): boolean {
   const scored = parts.flatMap(({ tests }) => tests.filter(({ points }) => points > 0));
-  return scored.length > 0 && scored.every(({ skipReason }) => skipReason === 'no-port');
+  return scored.every(({ skipReason }) => skipReason === 'no-port');
 }
 
 /** The last line of a report for people. Scripts read it from a pipe, so its form never changes. */

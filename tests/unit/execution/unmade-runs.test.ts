@@ -18,13 +18,26 @@ test('a test of the handout stands in only for our tests of its own part, which 
   expect(run).toMatchObject({ status: 'skipped', whyNoPort: 'it does not compile: first' });
 });
 
-test('if none of our tests can run, only the last line of a pipe shows a score', () => {
+test.for([
+  [
+    'none of our tests can run',
+    noPortResult(OURS[0], new LabsError('unknown-go', 'a new Go')),
+    '0 passed, 0 failed, 1 skipped',
+    2,
+  ],
+  [
+    'no test has points',
+    { plannedRun: { test: { ...OURS[0].test, id: '3A/mine', points: 0 }, seed: 1 }, run: runWith('passed') },
+    '1 passed, 0 failed',
+    0,
+  ],
+])('if %s, only the last line of a pipe shows a score', ([, result, counts, points]) => {
   const context = runContext(makePlan('list', [], { course: course.id, reporter: 'text' }));
-  const document = makeDocument([noPortResult(OURS[0], new LabsError('unknown-go', 'a new Go'))], context);
+  const document = makeDocument([result], context);
   const plain = new Chalk({ level: 0 });
   expect(summaryHeading(document.parts, plain)).not.toContain('points');
-  expect(tallyLine(document, plain, { columns: 80 })).toBe('0 passed, 0 failed, 1 skipped');
-  expect(tallyLine(document, plain)).toBe('0 passed, 0 failed, 1 skipped   0 of 2 points');
+  expect(tallyLine(document, plain, { columns: 80 })).toBe(counts);
+  expect(tallyLine(document, plain)).toBe(`${counts}   0 of ${points} points`);
 });
 
 test('a failure that a worker has found beyond the budget is kept apart from the results', () => {
