@@ -1,3 +1,4 @@
+import { uniqueBy } from '../base/group-by.ts';
 import { shownLine } from '../base/shown-text.ts';
 import { isHeldOriginal } from '../execution/plan.ts';
 import type { FinishedRun } from '../execution/run-result.ts';
@@ -12,11 +13,13 @@ import { type Cause, causesOf } from '../report/causes.ts';
 import { makeDocument, type RunContext } from '../report/document.ts';
 import type { Snapshot } from '../submission/snapshot.ts';
 import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
+import { signatureOf } from '../testkit/lab-test/signature.ts';
+import { endOf } from '../testkit/lab-test/test-run.ts';
 
 /** A refined run may turn out to have another cause, so that another run leads the report. At most this many are refined. */
 const REFINED_MAX = 3;
 
-/** Gives all failures and findings their causes, for a report that shows each of them in full. */
+/** Gives all failures and findings their causes, for a report that shows each of them in full. Each kind is bisected once. */
 export async function explainAll(
   results: readonly FinishedRun[],
   explainer: Explainer,
@@ -26,6 +29,9 @@ export async function explainAll(
   const shown: FinishedRun[] = [];
   for (const result of results)
     shown.push(shrinksFinds && result.isFind ? { ...result, ...(await shrinkFind(result, explainer.runner)) } : result);
+  const held = shown.filter((each) => results.includes(each) && hasHolds(each) && endOf(each.run) !== undefined);
+  for (const first of uniqueBy(held, ({ run }) => signatureOf(endOf(run)!)))
+    shown[shown.indexOf(first)] = await bisected(first, explainer);
   const explained = await addCauses(shown, explainer, { onError });
   return context.course.hints === 'off' ? explained : addHarm(explained, explainer.runner);
 }
@@ -71,10 +77,17 @@ export function resultOf({ run: shown }: Cause, results: readonly FinishedRun[])
   return results.find(({ plannedRun, run }) => run.status === shown.status && tokenOf(plannedRun) === joinToken(shown));
 }
 
-async function refined(result: FinishedRun, { runner }: Explainer): Promise<FinishedRun> {
-  const smaller = result.isFind ? await shrinkFind(result, runner) : result;
-  const hasHolds = result.run.holds !== undefined || isHeldOriginal(result.plannedRun);
-  if (smaller !== result || !hasHolds) return { ...result, ...smaller };
+async function refined(result: FinishedRun, explainer: Explainer): Promise<FinishedRun> {
+  const smaller = result.isFind ? await shrinkFind(result, explainer.runner) : result;
+  return smaller === result && hasHolds(result) ? bisected(result, explainer) : { ...result, ...smaller };
+}
+
+function hasHolds({ plannedRun, run }: FinishedRun): boolean {
+  return run.holds !== undefined || isHeldOriginal(plannedRun);
+}
+
+/** The same run with its decisive hold, which takes many replays to find. */
+async function bisected(result: FinishedRun, { runner }: Explainer): Promise<FinishedRun> {
   return { ...result, run: (await runner.grade(result.plannedRun)).run };
 }
 
