@@ -26,7 +26,7 @@ export interface Replay {
    *
    * @throws LabsError if the code does not build.
    */
-  play(probed: readonly ProbedFile[], bounds?: Pick<Bounds, 'onlyReadings'>): Promise<Observed>;
+  play(probed: readonly ProbedFile[], bounds?: Pick<Bounds, 'onlyReadings' | 'limitMs'>): Promise<Observed>;
 }
 
 /** Name → text, for the student's source files. A test may be hidden, so its file is not among them. */
@@ -49,14 +49,16 @@ export async function playProbes(
   );
   // Code that was ended for its CPU time would use it up again.
   if (probes.every(({ kind }) => kind === 'begin') || replay.run.status === 'livelock') return undefined;
+  const { window } = replay.record.original ?? {};
   const again = await replay
-    .play(files, replay.record.code?.turns && { onlyReadings: true })
+    .play(files, replay.record.code?.turns && { onlyReadings: true, limitMs: window?.limitMs })
     .catch((error: unknown) => {
       // Probes are chosen without types, so one may not compile.
       if (!(error instanceof LabsError)) throw error;
     });
   const record = again?.observations.record;
-  if (!again || !record || !isSameRun(replay.run, again.run)) return undefined;
+  if (!again || !record) return undefined;
+  if (window ? again.run.digest !== window.digest : !isSameRun(replay.run, again.run)) return undefined;
   const { readings } = record.original ?? {};
   return { probes, record: readings ? withReadings(replay.record, readings) : record };
 }

@@ -1,5 +1,6 @@
 import type { FinishedRun } from '../execution/run-result.ts';
 import { TestRunner } from '../execution/test-runner.ts';
+import { courseRunOf, recordedAs } from '../failures/explain/add-causes.ts';
 import type { Explainer } from '../failures/explain/explainer.ts';
 import { boundsFor, isOfSpeed, type RunToExplain, replayOf } from '../failures/explain/record-for.ts';
 import { rootCauseOf } from '../failures/explain/root-cause-of.ts';
@@ -17,8 +18,8 @@ const TOPIC = 'values';
 /** Gives the excerpts of one cause the values of their operands. That takes another build, so only the first cause gets them. */
 export async function addValues(round: TestRound, results: FinishedRun[], cause: Cause): Promise<FinishedRun[]> {
   const shown = resultOf(cause, results);
-  const { failure: own, findings = [] } = shown?.run ?? {};
-  const failure = [own, ...findings].find(
+  const { failure: own, courseFailure, findings = [] } = shown?.run ?? {};
+  const failure = [own, courseFailure, ...findings].find(
     (each) => each?.event === cause.failure.event && each.property === cause.failure.property,
   );
   // Slow code computes the right values, so they are not worth a build.
@@ -26,7 +27,8 @@ export async function addValues(round: TestRound, results: FinishedRun[], cause:
   const { rootCause } = failure;
   if (!hasRunLines(rootCause.excerpts ?? [])) return results;
   const code = await round.builds.codeFor(shown.plannedRun);
-  const subject = { ...shown, failure };
+  const [ofFailure = shown] = failure === courseFailure ? courseRunOf(shown) : [];
+  const subject = recordedAs({ ...ofFailure, failure });
   const read = async (explainer: Explainer) => {
     const excerpts =
       explainer.kept.get<Excerpt[]>(subject, TOPIC) ?? (await excerptsWithValues(subject, explainer, round));
@@ -40,6 +42,7 @@ export async function addValues(round: TestRound, results: FinishedRun[], cause:
   const run = {
     ...shown.run,
     failure: own ? change(own) : null,
+    ...(courseFailure && { courseFailure: change(courseFailure) }),
     ...(shown.run.findings && { findings: findings.map(change) }),
   };
   return results.map((result) => (result === shown ? { ...shown, run } : result));
@@ -53,8 +56,6 @@ async function excerptsWithValues(
   const { plannedRun, failure } = subject;
   const { full, run } = (await explainer.examined(subject)) ?? {};
   if (full === undefined || run === undefined) return undefined;
-  // A replay has to go to the end, and that of a long hang would cost several times as much as its explanation.
-  if (failure.kind === 'liveness' && full.explanation.run.record.original?.runEndMs !== undefined) return undefined;
   const { submission: code } = explainer.options;
   const build = {
     code,

@@ -58,7 +58,7 @@ export async function answerPrints(
   );
   const subject = isSame ? 'The run' : 'With the prints, the run';
   const verdict = failure && `${subject} ${run.failure ? 'fails' : 'has a warning'}: ${failure.message}`;
-  const { runEndMs } = record.original ?? {};
+  const { runEndMs } = record;
   const foot = [
     '',
     ...(step !== undefined && log.length === 0 ? [`Nothing is printed in event ${step.event}.`] : []),

@@ -3,6 +3,7 @@
 import { optimiseEarly } from '../../base/engine-options.ts';
 import type { Originals } from '../../submission/go/go-test/originals.ts';
 import { wrongResultIn } from '../../testkit/key-value/wrong-result.ts';
+import { endOfHangWindow } from '../../testkit/lab-test/hang-window.ts';
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { clientOperations } from '../../testkit/servers/noted-run/client-operations.ts';
 import type { BinaryRun } from './messages.ts';
@@ -17,21 +18,14 @@ type KnownRun = Pick<OriginalRun, 'digest' | 'events'>;
 /** The beginning of a run that has all the reasons of its failure. */
 interface Window {
   endMs: number;
-  hasWrongResult?: true;
   isShownIn(record: RunRecord): boolean;
 }
 
 /** A shorter run is traced whole, in about a second. */
 const LONG_RUN_EVENTS = 10_000;
-/** Tracing a service for longer costs more than building its port, whose checks also notice a wrong result sooner. */
-const LATE_RESULT_EVENTS = 15_000;
 const AFTER_FAILURE_MS = 1;
 /** After a wrong result, the operations that were concurrent with it get so long to end. */
 const AFTER_WRONG_MS = 200;
-/** After the last progress, the window has room for the period in which a hang's RPCs are looked at (`call-waits.ts`). */
-const AFTER_PROGRESS_MS = 16_000;
-/** A call that takes longer could pass for one that hangs (`PATIENCE_MS`). */
-const SLOW_CALL_MS = 1_000;
 
 /**
  * A trace takes about thirty times as long as the run. So a long run is first surveyed for the calls of its clients, which is
@@ -41,7 +35,11 @@ const SLOW_CALL_MS = 1_000;
  */
 export async function traceNatively(
   { usual, traced }: Record<'usual' | 'traced', Originals>,
-  { known, mayEndEarly, hasFallback }: { known: KnownRun; mayEndEarly: boolean; hasFallback: boolean | undefined },
+  {
+    known,
+    mayEndEarly,
+    tracedEventsMax = Number.POSITIVE_INFINITY,
+  }: { known: KnownRun; mayEndEarly: boolean; tracedEventsMax: number | undefined },
   runOnce: RunOnce,
 ): Promise<OriginalRun | undefined> {
   // A build with added prints is traced itself. Whoever has added them compares the digests.
@@ -56,15 +54,17 @@ export async function traceNatively(
     const endsEarly = window !== undefined && window.endMs < failedAtMs;
     const trial = { listsHolds: false, limitMs: endsEarly ? window.endMs : failedAtMs + AFTER_FAILURE_MS };
     const events = known.events * Math.min(1, trial.limitMs / survey.virtualMs);
-    if (hasFallback && window?.hasWrongResult && events > LATE_RESULT_EVENTS)
-      return { ...survey, end: { ...survey.end, record: undefined } };
+    const unrecorded = { ...survey, end: { ...survey.end, record: undefined } };
+    if (events > tracedEventsMax) return unrecorded;
     if (trial.limitMs < survey.virtualMs) {
       const part = await runOnce(traced, { records: 'steps', trial });
       if (usual !== traced && !isSame(part, await runOnce(usual, { records: undefined, trial }))) return undefined;
       const { record } = part.end;
+      const stop = { limitMs: trial.limitMs, digest: part.digest };
       if (record !== undefined && (!endsEarly || window.isShownIn(record)))
-        return { ...survey, end: { ...survey.end, record: endsEarly ? endingEarly(record, survey) : record } };
+        return { ...survey, end: { ...survey.end, record: endsEarly ? endingEarly(record, survey, stop) : record } };
     }
+    if (known.events > tracedEventsMax) return unrecorded;
   }
   const whole = await runOnce(traced, { records: 'steps' });
   return isSame(whole, known) ? whole : undefined;
@@ -80,17 +80,16 @@ function windowOf({ failure, end: { record } }: OriginalRun): Window | undefined
     const wrongAtMs = record.steps.findLast(({ event }) => event <= last)?.atMs ?? record.endMs;
     return {
       endMs: wrongAtMs + AFTER_WRONG_MS,
-      hasWrongResult: true,
       isShownIn: (part) => wrongResultIn(part) !== undefined,
     };
   }
-  if (failure.kind !== 'liveness' || !hasPendingCall(record)) return undefined;
-  // From then on, every call that takes long is known never to return.
-  const lastProgressMs = clientOperations(record).reduce((latest, { called, returned }) => {
-    const isQuick = returned !== undefined && returned.atMs - called.atMs < SLOW_CALL_MS;
-    return isQuick ? latest : Math.max(latest, (returned ?? called).atMs);
-  }, 0);
-  return { endMs: lastProgressMs + AFTER_PROGRESS_MS, isShownIn: hasPendingCall };
+  const calls = clientOperations(record).map(({ called, returned }) => ({
+    calledMs: called.atMs,
+    returnedMs: returned?.atMs,
+  }));
+  const endMs =
+    failure.kind === 'liveness' ? endOfHangWindow(calls, record.faults.at(-1)?.atMs ?? 0, record.endMs) : undefined;
+  return endMs === undefined ? undefined : { endMs, isShownIn: hasPendingCall };
 }
 
 function hasPendingCall(record: RunRecord): boolean {
@@ -98,7 +97,11 @@ function hasPendingCall(record: RunRecord): boolean {
 }
 
 /** Goroutines stand anywhere at the end of a window, which matters only if the run hangs. */
-function endingEarly(record: RunRecord, { failure, virtualMs }: OriginalRun): RunRecord {
-  if (failure?.kind === 'liveness') return { ...record, original: { ...record.original, runEndMs: virtualMs } };
-  return { ...record, goroutines: [], original: { runEndMs: virtualMs } };
+function endingEarly(
+  record: RunRecord,
+  { failure, virtualMs: runEndMs }: OriginalRun,
+  window: { limitMs: number; digest: string },
+): RunRecord {
+  if (failure?.kind === 'liveness') return { ...record, runEndMs, original: { ...record.original, window } };
+  return { ...record, runEndMs, goroutines: [], original: { window } };
 }

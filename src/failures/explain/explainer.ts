@@ -5,7 +5,10 @@ import type { RootCause } from '../../testkit/lab-test/root-cause.ts';
 import { SourceFiles } from '../own-code/source-files.ts';
 import type { FullExplanation } from './explain-run.ts';
 import { type Examined, KeptExplanations } from './kept-explanations.ts';
-import { boundsFor, type Depth, type RunToExplain, recordFor } from './record-for.ts';
+import { boundsFor, type Depth, isTraceable, type RunToExplain, recordFor } from './record-for.ts';
+
+/** Tracing so many events of a native run takes about a minute. A port may explain the failure instead, but it may also pass. */
+const TRACED_EVENTS_MAX = { withPort: 150_000, alone: 300_000 } as const;
 
 /** The part of an explanation that a report shows. */
 export interface ExplainedCause {
@@ -36,7 +39,8 @@ export class Explainer {
   /** Undefined if the run cannot be repeated or read. */
   async causeOf(subject: RunToExplain, depth: Depth): Promise<ExplainedCause | undefined> {
     const { ports = [] } = subject.plannedRun.test;
-    const bounds = { ...boundsFor(subject), ...(ports.length > 0 && { hasFallback: true }) };
+    const tracedEventsMax = TRACED_EVENTS_MAX[ports.length > 0 ? 'withPort' : 'alone'];
+    const bounds = { ...boundsFor(subject), ...(isTraceable(subject) && { tracedEventsMax }) };
     if (this.kept.get(subject, depth) === undefined) await this.explain(subject, depth, bounds);
     return this.kept.get<ExplainedCause | null>(subject, depth) ?? undefined;
   }
@@ -47,8 +51,8 @@ export class Explainer {
     const { plannedRun, failure } = subject;
     const recorded = await this.#inTurn(() => recordFor(subject, this.runner, { depth, bounds }));
     const record = recorded?.observations.record;
-    // A run that was left to its port would be left to it again.
-    if (recorded !== undefined && record === undefined && bounds?.hasFallback) this.kept.set(subject, depth, null);
+    // A run that was too long to trace would be so again.
+    if (recorded !== undefined && record === undefined && bounds?.tracedEventsMax) this.kept.set(subject, depth, null);
     if (recorded === undefined || record === undefined) return undefined;
     // A command that finds all its explanations in the cache does without the parser.
     const [{ explainRun }, { rootCauseOf }] = [await import('./explain-run.ts'), await import('./root-cause-of.ts')];

@@ -83,7 +83,7 @@ describe.skipIf(lacksMachine)('the trace of a native service', () => {
 
   test('ends soon after a wrong result that the test notices late', async () => {
     const { plain, record, full } = await traced(built, top, { name: 'TestLateComplaint' });
-    expect(record.original?.runEndMs).toBe(plain.virtualMs);
+    expect(record.runEndMs).toBe(plain.virtualMs);
     expect(record.endMs).toBeLessThan(plain.virtualMs / 10);
     expect(full.explanation.keyEvents.map(({ text }) => text)).toMatchInlineSnapshot(`
       [
@@ -93,10 +93,10 @@ describe.skipIf(lacksMachine)('the trace of a native service', () => {
     `);
   });
 
-  test('is left out if a port can explain a wrong result that comes late', async () => {
+  test('is left out if its wrong result comes too late', async () => {
     const recordOf = async (name: string) => {
       const known = await runner.run(built, { seed: 1, name });
-      const bounds = { known, mayEndEarly: true, hasFallback: true };
+      const bounds = { known, mayEndEarly: true, tracedEventsMax: 15_000 };
       return (await runner.run(built, { seed: 1, name, records: 'steps', bounds })).end.record;
     };
     expect((await recordOf('TestLateComplaint'))?.code).toBeDefined();
@@ -110,11 +110,11 @@ describe.skipIf(lacksMachine)('the trace of a native service', () => {
 
   test('of a hang names the call that never returns, and not a slow one before it', async () => {
     const { plain, record, full } = await traced(built, top, { name: 'TestSlowThenStuck' });
-    expect([plain.virtualMs, Math.round(record.endMs / 1_000)]).toEqual([600_000, 56]);
+    expect([plain.virtualMs, Math.round(record.endMs / 1_000)]).toEqual([600_000, 48]);
     expect(full.stall.map(({ text }) => text)).toMatchInlineSnapshot(`
       [
-        "at 56 s, client 0 has been in Get("never") since 40,003 ms; in the last 15 s: Get to kv server got {Value: "", IsBusy: true} (147 times)",
-        "at 56 s, kv server answers the request Get {Key: "never", Value: ""}",
+        "at 48 s, client 0 has been in Get("never") since 40,003 ms: Get to kv server got {Value: "", IsBusy: true} (79 times)",
+        "at 48 s, kv server answers the request Get {Key: "never", Value: ""}",
       ]
     `);
   });

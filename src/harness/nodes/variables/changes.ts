@@ -86,6 +86,14 @@ export function changesBetween(before: Compound, after: Compound, writerOf: Writ
   return changes;
 }
 
+/** The changes between the successive readings of a step, if the step's net changes hide any of them. Raft's own do not count. */
+export function unlessNet(writes: readonly Change[]): readonly Change[] | undefined {
+  const own = writes.filter(([[root]]) => root !== '.rf');
+  // In this order, the parts of a variable follow it directly.
+  const paths = own.map(([path]) => `${path.join('\n')}\n`).sort();
+  return paths.some((path, at) => at > 0 && path.startsWith(paths[at - 1]!)) ? own : undefined;
+}
+
 function isStruct(value: Value): value is Compound {
   return typeof value === 'object' && value.kind === 'struct';
 }

@@ -24,6 +24,8 @@ export interface CodeNote {
   /** The sites that the node has reached for the first time. */
   firsts: string;
   changes: readonly Change[];
+  /** The same in their order, if a variable has changed more than once. */
+  writes?: readonly Change[] | undefined;
   /** In Go: a number for the goroutine that begins the entries, and one for that after each switch. */
   goroutines?: readonly number[];
   promises?: PromiseNote | undefined;
@@ -59,7 +61,15 @@ export function readCodeNote(notes: string): (CodeNote & { chars: number }) | un
 }
 
 function isNote(note: unknown): note is CodeNote {
-  const { sites = [], ran, firsts, changes, goroutines = [], promises } = (note ?? {}) as Record<string, unknown>;
+  const {
+    sites = [],
+    ran,
+    firsts,
+    changes,
+    writes = [],
+    goroutines = [],
+    promises,
+  } = (note ?? {}) as Record<string, unknown>;
   return (
     isListOf(sites, isSite) &&
     sites.length <= SITES_MAX &&
@@ -67,6 +77,7 @@ function isNote(note: unknown): note is CodeNote {
     ran.length <= RAN_CHARS_MAX &&
     typeof firsts === 'string' &&
     isListOf(changes, isChange) &&
+    isListOf(writes, isChange) &&
     isListOf(goroutines, Number.isInteger) &&
     goroutines.length <= ENTRIES_MAX &&
     (promises === undefined || isPromiseNote(promises))

@@ -1,7 +1,8 @@
 import type { Look } from '../../protocol.ts';
-import { type Change, changesBetween } from '../../variables/changes.ts';
+import { type Change, changesBetween, unlessNet } from '../../variables/changes.ts';
 import type { CodeNote, Site } from '../../variables/code-note.ts';
 import { ENTRIES_MAX, entryOf, LineLog, MARK, OUTCOME } from '../../variables/line-log.ts';
+import { Rounds } from '../../variables/rounds.ts';
 import type { Compound } from '../../variables/value.ts';
 import type { GoInstance } from '../go-instance.ts';
 import type { CodeMap } from '../hooks/code-map.ts';
@@ -13,6 +14,8 @@ import { LineBudget } from './line-budget.ts';
 const STORES_MAX = 32_768;
 /** Stores that are looked at for all changes of one step. Further changes have no writer. */
 const SEARCHED_MAX = 5_000_000;
+/** The packages that keep keys on top of Raft. */
+const OF_STORE = /(^|\/)(kvraft|shardkv)\d?\//;
 const NOTHING: Compound = { kind: 'struct', keys: [], items: [] };
 
 /** A program, as far as looking at it needs. */
@@ -25,6 +28,8 @@ export interface WatchedProgram {
 interface WatchedNode {
   variables: Pick<GoVariables, 'read'>;
   before: Compound;
+  /** The last reading within this step, and the changes that have led to it. */
+  interim?: { reading: Compound; changes: Change[] } | undefined;
 }
 
 /** Follows the nodes of an instrumented module: the lines of each step, and what they have changed. */
@@ -38,6 +43,9 @@ export class GoWatcher {
   /** By site of the map: the number of its line; −1: it is not the student's. */
   readonly #lineOf: Int32Array;
   readonly #log: LineLog;
+  readonly #rounds: Rounds;
+  /** By line. */
+  readonly #isOfStore: readonly boolean[];
   readonly #nodes = new Map<number, WatchedNode>();
   /** The goroutine of each turn of the step. */
   readonly #goroutines: number[] = [];
@@ -63,6 +71,8 @@ export class GoWatcher {
     this.#sites = sites;
     this.#lineOf = Int32Array.from(map.sites, (site) => numbers.get(keyOf(site)) ?? -1);
     this.#log = new LineLog(sites.length);
+    this.#rounds = new Rounds(sites.length);
+    this.#isOfStore = sites.map(({ frame }) => OF_STORE.test(frame));
   }
 
   /** Listens to the hooks of the program in which a node runs from now on. */
@@ -76,7 +86,10 @@ export class GoWatcher {
       }
       if (this.isSampling) sampler ??= g;
       if (g === sampler || this.#look === 'coverage') this.#log.reach(this.#lineOf[site] ?? -1);
-      else if (this.#budget.spend()) this.onLine(g, site);
+      else if (this.#budget.spend()) {
+        this.#readBetweenRounds(nodeId, this.#lineOf[site] ?? -1);
+        this.onLine(g, site);
+      }
     });
     if (this.#look === 'coverage') return;
     instance.listen('store', (address, _g, sp, site) => this.onWrite(instance, { address, sp, site }));
@@ -111,7 +124,10 @@ export class GoWatcher {
     const goroutines = this.#goroutines.splice(0);
     [this.#sites, this.#goroutine, this.#line, this.#storeCount] = [undefined, 0, -1, 0];
     this.#budget.nextStep();
-    return { sites, ran, firsts, changes, goroutines, ...(this.#budget.isExhausted && { isLast: true }) };
+    this.#rounds.endStep();
+    const writes = node?.interim && unlessNet(node.interim.changes);
+    if (node !== undefined) node.interim = undefined;
+    return { sites, ran, firsts, changes, writes, goroutines, ...(this.#budget.isExhausted && { isLast: true }) };
   }
 
   /** Takes a call of the hook `line`. */
@@ -140,12 +156,30 @@ export class GoWatcher {
     const own = this.#lineOf[site]!;
     this.#stores[at] = address;
     this.#stores[at + 1] = size;
-    this.#stores[at + 2] = (own < 0 ? this.#line : own) + 1;
+    const line = own < 0 ? this.#line : own;
+    this.#stores[at + 2] = line + 1;
+    if (this.#isOfStore[line]) this.#rounds.onWrite(line);
+  }
+
+  #readBetweenRounds(nodeId: number, line: number): void {
+    if (line === this.#line || !this.#isOfStore[line] || !this.#rounds.onStatement(line)) return;
+    const node = this.#nodes.get(nodeId);
+    if (node !== undefined && node.before !== NOTHING) this.#advance(node, node.variables.read());
+  }
+
+  #advance(node: WatchedNode, reading: Compound): void {
+    const { reading: last = node.before, changes = [] } = node.interim ?? {};
+    node.interim = { reading, changes: changes.concat(this.#between(last, reading)) };
   }
 
   #changesOf(node: WatchedNode): Change[] {
     const [before, after] = [node.before, node.variables.read()];
+    if (node.interim !== undefined) this.#advance(node, after);
     node.before = after;
+    return this.#between(before, after);
+  }
+
+  #between(before: Compound, after: Compound): Change[] {
     this.#searched = 0;
     return changesBetween(before, after, (container, index, isAround) => {
       const [at, size] = (container as GoCompound).placeOf(index);

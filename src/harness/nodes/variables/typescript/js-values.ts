@@ -67,6 +67,9 @@ export class JsValues {
   begin(named: ReadonlyMap<unknown, string>): void {
     this.#foreign.forEach(markWritten);
     this.#foreign.clear();
+    // The last reading may have overflowed the stack halfway.
+    if (this.#open.splice(0).length > 0) this.onWritten(undefined);
+    this.#current = undefined;
     this.#named = named;
     this.#valuesLeft = READ_MAX.values;
   }
