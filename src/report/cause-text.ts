@@ -52,6 +52,10 @@ const ROW_ORDERS: Readonly<Record<string, number>> = {
 };
 /** A rule that is proved broken says more than a second excerpt. */
 const RULE_ORDER = 2;
+/** A table tells what the clients have seen, so a window has better uses for these rows. */
+const TOLD_BY_TABLE = ['expected', 'actual', 'where'];
+/** A test's advice comes right after the first line of code, and a step that a table has comes last. */
+const HINT_ORDERS = { advice: 0.4, step: 9 } as const;
 const BLANK_ORDER = 4;
 /** The further lines of a row come after the code that is nearest to the subjects. */
 const FURTHER_LINES_ORDER = 4;
@@ -95,26 +99,32 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
   const seen = quoted.excerpts.filter((each) => !each.isGuess || hasRunLines([each]));
   const facts = new Map(ownRows(cause));
   const [general, specific] = splitAdvice(facts.get('hint') ?? '');
-  // General advice says nothing about this run, so it stands in only where nothing was seen.
-  if (facts.has('hint')) facts.set('hint', specific || (seen.length === 0 ? general : ''));
+  // General advice says nothing about this run, so it stands in only where nothing was seen. But a stricter test was
+  // written for the very mistakes that it names.
+  const keepsAdvice = seen.length === 0 || (cause.run.suite === 'extra' && rootCause?.place === undefined);
+  if (facts.has('hint')) facts.set('hint', specific || (keepsAdvice ? general : ''));
   const [expected, actual] = [facts.get('expected'), facts.get('actual')?.split('\n')];
   if (expected !== undefined && actual?.[0] !== undefined && columns !== undefined) {
     const [wanted = '', got = ''] = aroundDifference([expected, actual[0]], COMPARED_CHARS);
     facts.set('expected', wanted).set('actual', [got, ...actual.slice(1)].join('\n'));
   }
+  const hasTableFirst = quoted.table !== undefined && quoted.mistake === undefined;
+  if (hasTableFirst && isFitted) for (const name of TOLD_BY_TABLE) facts.delete(name);
   if (!namesTests) facts.delete('fails');
   const said = [sentenceOf(cause), ...seen.flatMap(({ lead, context }) => [lead, context])];
-  const waits = (rootCause?.stall ?? []).filter(({ text }) => !said.includes(text));
+  const waits = (quoted.table ? [] : (rootCause?.stall ?? [])).filter(({ text }) => !said.includes(text));
   // Beside waits with lines, one without any only says whom the others hold up.
   const waitOrder = seen.length === 0 ? 1 : LAST_START;
   const most = kind === 'build' ? BUILD_LINES_MAX : cause.failure.cause === 'cpu-limit' ? BUSY_LINES_MAX : 0;
+  const besideTable = quoted.table && HINT_ORDERS[quoted.place && quoted.table.position === 0 ? 'step' : 'advice'];
+  const hintOrder = quoted.mistake === undefined ? besideTable : RULE_ORDER;
   const rows = [...facts].flatMap(([name, text]) => {
     const lines = text
       .split('\n')
       .filter(
         (line) => line !== '' && !said.some((each) => each && (line.endsWith(each) || each.endsWith(`: ${line}`))),
       );
-    const order = name === 'hint' && rootCause?.mistake !== undefined ? RULE_ORDER : undefined;
+    const order = name === 'hint' ? hintOrder : undefined;
     return rowParagraphs(name, lines, { paint, linesMax: Math.max(linesMax, most), order });
   });
   return [

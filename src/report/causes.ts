@@ -189,9 +189,9 @@ function grouped<Each extends Member>(all: readonly Each[]): Each[][] {
   return [...new Set(groupOf)].map((group) => all.filter((_, place) => groupOf[place] === group));
 }
 
-/** One key for failures that a reader cannot tell apart, because they have the same words and the same stacks. */
+/** One key for failures that a reader cannot tell apart, because they have the same words and the same stacks or table. */
 function appearanceOf({ property, message, stack, layer, rootCause }: FailureReport): string[] {
-  if (stack.length === 0) return [];
+  if (stack.length === 0) return rootCause?.table ? [JSON.stringify([message, rootCause.table])] : [];
   const frames = stack.map((frame) => frame.replace(/^goroutine \d+/, ''));
   return [JSON.stringify([property, message, frames, layer, rootCause?.mistake, rootCause?.place])];
 }

@@ -1,7 +1,7 @@
 import type { ChalkInstance } from 'chalk';
 import type { Paragraph } from '../base/fit-screen.ts';
 import type { Excerpt, ExcerptLine } from '../testkit/lab-test/excerpt.ts';
-import type { ProvedPlace } from '../testkit/lab-test/root-cause.ts';
+import type { FactTable, ProvedPlace } from '../testkit/lab-test/root-cause.ts';
 import { codeRows } from './code-rows.ts';
 
 export interface ExcerptSetting {
@@ -17,7 +17,9 @@ export interface ExcerptSetting {
 
 /** A row of an excerpt. Without a role, it is something that the excerpt is about, or a title. */
 export interface CodeParagraph extends Paragraph {
-  role?: 'values' | 'around' | undefined;
+  role?: 'values' | 'around' | 'table' | undefined;
+  /** True for the main line of an excerpt. */
+  isMain?: boolean;
 }
 
 /** A pipe has no width, but a note should stay near its line. */
@@ -28,6 +30,8 @@ const PIPE_COLUMNS = 140;
  * distance. What led to a subject is above it, so those lines come first.
  */
 const ORDER = {
+  table: 0.25,
+  laterTable: 1.5,
   values: 0.5,
   subject: 1,
   context: 3,
@@ -44,16 +48,48 @@ const LATER = 5;
 export const LAST_START = 8;
 
 /** The paragraphs of some excerpts. A line is shown only with all lines between it and a subject. */
-export function excerptParagraphs(excerpts: readonly Excerpt[], setting: ExcerptSetting): CodeParagraph[] {
+export function excerptParagraphs(
+  excerpts: readonly Excerpt[],
+  setting: ExcerptSetting,
+  table?: FactTable,
+): CodeParagraph[] {
   const width = String(Math.max(...excerpts.flatMap(({ lines }) => lines.map(({ line }) => line)))).length;
-  return excerpts.flatMap((excerpt, at) => {
+  const isCompact = table !== undefined && !setting.isMistakeKnown;
+  const quoted = excerpts.map((excerpt, at) => {
     const earlier = excerpts.slice(0, at);
     // An excerpt without a sentence goes on with the same step.
     const isLater = setting.isMistakeKnown && at > 0 && excerpt.lead !== undefined && !excerpt.isOtherSide;
-    const start = Math.min(2 * at + (isLater ? LATER : 0), LAST_START + at / 100);
+    const start = Math.min((isCompact ? 1.4 : 2) * at + (isLater ? LATER : 0), LAST_START + at / 100);
     const context = earlier.some((each) => each.context === excerpt.context) ? undefined : excerpt.context;
-    return paragraphsOf({ ...excerpt, context, lines: newLines(excerpt, earlier) }, { ...setting, width, start });
+    return paragraphsOf(
+      { ...excerpt, context, lines: newLines(excerpt, earlier) },
+      { ...setting, width, start, isCompact },
+    );
   });
+  if (table === undefined) return quoted.flat();
+  const order = setting.isMistakeKnown ? LAST_START : table.position === 0 ? ORDER.table : ORDER.laterTable;
+  return quoted.toSpliced(table.position, 0, tableParagraphs(table, order)).flat();
+}
+
+/** A history with a gap would mislead, so a table is shown whole or not at all. */
+function tableParagraphs({ title, rows }: FactTable, order: number): CodeParagraph[] {
+  const width = Math.max(...rows.map(({ who }) => who.length));
+  const together: CodeParagraph[] = [];
+  const paragraph = (head: string, text: string): CodeParagraph => ({
+    head,
+    text,
+    indent: 4,
+    rank: 'proof',
+    order,
+    rowsMax: 3,
+    role: 'table',
+    together,
+  });
+  together.push(
+    paragraph('', `${title}:`),
+    ...rows.map(({ who, text }) => paragraph('  ', `${who.padEnd(width)}  ${text}`)),
+  );
+  return [{ head: '', text: '', rank: 'proof', order: LAST_START, under: together[0] }, ...together];
 }
 
 /** The line that names a failure's first excerpt. If only its function is proved, its main line is just the likeliest one. */
@@ -105,7 +141,8 @@ function paragraphsOf(
     titlesAll,
     width,
     start,
-  }: ExcerptSetting & { width: number; start: number },
+    isCompact,
+  }: ExcerptSetting & { width: number; start: number; isCompact: boolean },
 ): CodeParagraph[] {
   const { lead, file, line: main, lines, context } = excerpt;
   const paragraph = (text: string, order: number, under?: Paragraph, head = ''): CodeParagraph => ({
@@ -126,13 +163,16 @@ function paragraphsOf(
     rowsMax: 3,
     under,
   });
-  const blank = start === 0 ? paragraph('', ORDER.blank) : above('');
-  const sentence = lead === undefined ? undefined : above(`${lead}:`, blank);
-  const titleLine = start === 0 ? firstTitleLine(excerpt, place) : main;
-  const title =
-    isOfHeading && !titlesAll && !excerpt.isGuess
-      ? sentence
-      : above(paint.dim(excerptTitle({ ...excerpt, line: titleLine })), sentence ?? blank, '  ');
+  const blank = isCompact ? paragraph('', LAST_START) : start === 0 ? paragraph('', ORDER.blank) : above('');
+  const sentence = lead === undefined || isCompact ? undefined : above(`${lead}:`, blank);
+  const name = paint.dim(
+    excerptTitle({ ...excerpt, line: start === 0 && !isCompact ? firstTitleLine(excerpt, place) : main }),
+  );
+  const usualTitle = isOfHeading && !titlesAll && !excerpt.isGuess ? sentence : above(name, sentence ?? blank, '  ');
+  // A table leaves few rows, so the sentence then shares that of the title.
+  const title = isCompact
+    ? above(lead === undefined ? name : `${name}: ${lead.replace(/^[A-Z](?=[a-z]* )/, (first) => first.toLowerCase())}`)
+    : usualTitle;
   const gutter = (mark: string, number: number | '') => paint.dim(`${mark} ${String(number).padStart(width)} │ `);
   const rows = lines.map((line) => {
     const isPlace = isOfHeading && line.line === place.line && place.function === undefined;
@@ -181,6 +221,8 @@ function paragraphsOf(
     ];
   });
   keepStatementsWhole(rows);
+  if (mainRow) mainRow.isMain = true;
+  if (isCompact) blank.under = mainRow;
   const contextOrder = start === 0 && isMistakeKnown ? 3 * ORDER.context : start === 0 ? ORDER.context : ORDER.subject;
   return [
     blank,

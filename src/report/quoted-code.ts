@@ -1,7 +1,7 @@
 import { Chalk } from 'chalk';
 import { fitScreen, type Paragraph } from '../base/fit-screen.ts';
 import type { Excerpt } from '../testkit/lab-test/excerpt.ts';
-import type { ProvedPlace } from '../testkit/lab-test/root-cause.ts';
+import type { FactTable, ProvedPlace } from '../testkit/lab-test/root-cause.ts';
 import type { FailureReport } from './document.ts';
 import { type CodeParagraph, type ExcerptSetting, excerptParagraphs, LAST_START } from './excerpt-paragraphs.ts';
 
@@ -14,6 +14,7 @@ const PLAIN_COLUMNS = 100;
 /** All that a view needs to draw the passages of a failure. Every view draws them with {@link codeParagraphs}. */
 export interface QuotedCode {
   excerpts: readonly Excerpt[];
+  table?: FactTable | undefined;
   place?: ProvedPlace | undefined;
   /** The wrong step in words. */
   mistake?: string | undefined;
@@ -38,11 +39,11 @@ function excerptsIn({ kind, rootCause }: FailureReport): Excerpt[] {
 
 /** The same as paragraphs. `isFitted` is false to leave out the lines that only a tall window shows. */
 export function codeParagraphs(
-  { excerpts, place, mistake }: QuotedCode,
+  { excerpts, table, place, mistake }: QuotedCode,
   { isFitted, ...setting }: Omit<ExcerptSetting, 'isMistakeKnown' | 'place'> & { isFitted: boolean },
 ): CodeParagraph[] {
   const isMistakeKnown = mistake !== undefined && place !== undefined;
-  const all = excerptParagraphs(excerpts, { ...setting, place, isMistakeKnown });
+  const all = excerptParagraphs(excerpts, { ...setting, place, isMistakeKnown }, table);
   return all.filter((each) => isFitted || isNear(each, all));
 }
 

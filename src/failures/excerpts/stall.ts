@@ -12,8 +12,12 @@ const ASIDES: Partial<Record<LineRole, string>> = {
 };
 
 /** The lines of the first waits, and the last write behind the conditions at which they have turned back. */
-export function ofStall(known: Known, traced: Traced | undefined): Passage[] {
-  const facts = (known.cause.stall ?? []).filter(({ lines }) => lines.length > 0).slice(0, FACTS_MAX);
+export function ofStall(
+  known: Known,
+  traced: Traced | undefined,
+  all: readonly StallFact[] = known.cause.stall ?? [],
+): Passage[] {
+  const facts = all.filter(({ lines }) => lines.length > 0).slice(0, FACTS_MAX);
   const passages = facts.flatMap((fact) => ofFact(fact, known, traced));
   const decisions = passages.flatMap(({ lead, subjects: [{ execution }] }) =>
     lead && execution?.outcome !== undefined ? execution : [],

@@ -118,8 +118,8 @@ export function rootCauseOf(
   };
   const found = withPause(cause, remarks, (line) => quoted(line, files));
   const stack = rule === 'export-fields' ? remarkedAt : callers;
-  const excerpts = excerptsOf({ failure, cause: found, stack, files, full, valuesAt });
-  return excerpts.length > 0 ? { ...found, excerpts } : found;
+  const { excerpts, table } = excerptsOf({ failure, cause: found, stack, files, full, valuesAt });
+  return { ...found, ...(excerpts.length > 0 && { excerpts }), ...(table && { table }) };
 }
 
 /** The call in which a test of the handout hangs, and the recorded waits. Without these, all stacks that are known. */

@@ -1,5 +1,5 @@
 import { describeValue, type Excerpt } from '../../testkit/lab-test/excerpt.ts';
-import type { ProvedPlace, RootCause } from '../../testkit/lab-test/root-cause.ts';
+import type { FactTable, ProvedPlace, RootCause } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { valuesOfLine } from '../excerpts/excerpt-of.ts';
 import { executionOf, type ValuesAt } from '../excerpts/passage.ts';
@@ -18,6 +18,7 @@ export interface ShownCode {
   /** These have their paths in the submission, because a page outlives the working directory. */
   place: ProvedPlace | undefined;
   excerpts: readonly Excerpt[];
+  table?: FactTable | undefined;
   guesses: readonly Guess[];
 }
 
@@ -37,8 +38,11 @@ export function shownCode(
   const cause = rootCauseOf(failure, files, full, valuesAt);
   const excerpts = (cause.excerpts ?? []).map((each) => files.withName(each));
   const place = cause.place && files.withName(cause.place);
-  const ofReport = { cause, mistake: cause.mistake?.step, place, excerpts };
+  const ofReport = { cause, mistake: cause.mistake?.step, place, excerpts, table: cause.table };
   if (full === undefined) return { ...ofReport, guesses: [] };
+  // A table and its lines were seen, and need the room.
+  if (cause.table?.position === 0 && excerpts.length > 1 && !excerpts[0]?.isGuess && lines === undefined)
+    return { ...ofReport, guesses: [] };
   // Without a known mistake, a window has room for the second excerpt, too.
   const quoted = [...leadingLines(excerpts), ...subjectsIn(cause.mistake ? [] : excerpts.slice(1, 2))];
   const suspects = lines === undefined ? furtherSuspects(full, quoted) : full.suspects.slice(0, lines);

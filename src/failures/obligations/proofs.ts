@@ -69,7 +69,7 @@ import {
   shardHasOneOwner,
 } from './services/shards.ts';
 import { executesEveryEntry, submitReturnsOwnResult } from './services/submit.ts';
-import { changesAreExecuted, takesEffectOnce, valuesNeverGoBack, writesAreStored } from './services/values.ts';
+import { changesAreExecuted, takesEffectOnce } from './services/values.ts';
 
 /** Raft gets on if its calls return, if it has a leader that stays, and if that one's entries get on. */
 const PROGRESS: Proof = [
@@ -119,8 +119,6 @@ const RESULTS: Proof<Trail> = [
     retryKeepsNumber,
     writesHaveOwnIds,
     takesEffectOnce,
-    valuesNeverGoBack,
-    writesAreStored,
     ...SAME_STATE,
   ],
   ...WITHOUT_KEY,

@@ -38,11 +38,6 @@ export function hasAllStatements(run: RecordedRun, { event, ran = -1 }: Recorded
   return isTraced(run, event) && !` ${run.record.code?.paths[ran]} `.includes(` ${MARK.gap} `);
 }
 
-/** Does the text of a value lack a part, such as the middle of a long string? */
-export function isCut(text: string | undefined): boolean {
-  return text?.includes(UNREAD) === true;
-}
-
 /** False if the record has only the arguments of each save, and the persister may have stored something else. */
 export function hasDisks({ record }: RecordedRun): boolean {
   return !record.original?.hasOwnPersister;

@@ -23,6 +23,8 @@ interface Known extends Facts {
   code: ParsedCode;
   keyEvents: readonly KeyEvent[];
   trail: Trail | undefined;
+  /** The history of a key, whose replicas are joined already. */
+  ofKey?: History | undefined;
 }
 
 /** Of a longer history, the rows nearest to a key event are kept. */
@@ -30,7 +32,12 @@ const ROWS_MAX = 60;
 
 /** The history of the file, task, key, configuration, request or log index that a failure names. */
 export function historyOf(known: Known): History | undefined {
-  const { failure, trail } = known;
+  const { failure, trail, ofKey } = known;
+  if (ofKey !== undefined)
+    return nearestRows(
+      ofKey,
+      ofKey.rows.filter(({ isInShort }) => isInShort),
+    );
   if (trail !== undefined) return inShort(known, trail.isJob ? (ofFile(known) ?? ofTask(known)) : ofService(known));
   return failure.kind === 'crash' || failure.evidence.some(({ place }) => place)
     ? undefined
@@ -39,9 +46,13 @@ export function historyOf(known: Known): History | undefined {
 
 function inShort({ keyEvents, failure }: Known, history: History | undefined): History | undefined {
   if (!history?.rows.length) return undefined;
-  const events = [failure, ...keyEvents].map(({ event }) => event);
+  return nearestRows({ ...history, rows: folded(history.rows, keyEvents) }, [failure, ...keyEvents]);
+}
+
+function nearestRows(history: History, moments: readonly { event: number }[]): History {
+  const events = moments.map(({ event }) => event);
   const distance = ({ event }: HistoryRow) => Math.min(...events.map((each) => Math.abs(each - event)));
-  const rows = folded(history.rows, keyEvents);
+  const { rows } = history;
   const kept = new Set(rows.toSorted((a, b) => distance(a) - distance(b)).slice(0, ROWS_MAX));
   return { ...history, rows: rows.filter((row) => kept.has(row)) };
 }
@@ -99,10 +110,10 @@ function ofIndex(known: Known): History | undefined {
   return { ...ofChanges(known, `index ${index}`, changes, applies), index };
 }
 
-/** The variables that hold a key or a configuration, and each copy of the request that has failed. */
+/** The variables that hold a configuration, or else each copy of the request that has failed. */
 function ofService(known: Known): History | undefined {
   const { run, code, failure, trail } = known;
-  const { operation, answer, key, holdings = [] } = trail ?? {};
+  const { operation, answer, key } = trail ?? {};
   if (operation === undefined) return undefined;
   const { requests, method, args, end = failure.event } = operation;
   const heard = requests.filter(({ err }) => err !== 'ErrWrongLeader');
@@ -114,8 +125,7 @@ function ofService(known: Known): History | undefined {
   const configs = list && holdingsOf(run, code, [[...list, `[${failure.subject}]`]]);
   if (configs) return ofChanges(known, `configuration ${failure.subject}`, configs);
   const subject = key === undefined ? showCall(run.method(method), run.value(args)) : `key ${shorten(key)}`;
-  const changes = holdings.filter(({ step }) => step.event <= end);
-  return ofChanges(known, subject, changes, copies);
+  return { subject, rows: copies };
 }
 
 /** The variable that a wrong step names, or from which that step or a crash has its value. Without either it would be a guess. */

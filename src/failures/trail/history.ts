@@ -21,4 +21,6 @@ export interface HistoryRow {
   site?: number;
   /** True if something is taken back: an entry or a file is removed or replaced, or a number falls. Correct code does that, too. */
   isLoss?: boolean;
+  /** True for the few rows that every report shows. */
+  isInShort?: boolean;
 }

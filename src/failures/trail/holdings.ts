@@ -1,3 +1,4 @@
+import { groupsOf } from '../../base/group-by.ts';
 import type { Change } from '../../harness/nodes/variables/changes.ts';
 import { segmentOf, showChange, showPath, type Value } from '../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
@@ -10,14 +11,20 @@ import { isOfRaft } from '../source/is-of-raft.ts';
 
 type Path = readonly string[];
 
-/** A step after which a variable that holds the thing has another value, also compared with the time before a crash. */
+/** A change after which a variable that holds the thing has another value, also compared with the time before a crash. */
 export interface Holding extends Difference {
   /** The whole value, for comparisons; undefined: there is none. */
   whole: string | undefined;
+  old: Value | undefined;
+  value: Value | undefined;
+  /** True if the server has restarted or taken a snapshot in this step. */
+  isRestore: boolean;
 }
 
 /** A solution may keep a copy for each configuration. */
 const PATHS_MAX = 24;
+/** A service takes a message from its own queue within this time. */
+export const QUEUED_MS_MAX = 200;
 const VALUE_CHARS = 48;
 /** A long value keeps so much of its end in a variable. */
 export const VALUE_END_CHARS = 20;
@@ -40,31 +47,73 @@ export function pathsMarked(code: ParsedCode, steps: readonly RecordedStep[], ma
   return [...found.values()].slice(-PATHS_MAX);
 }
 
+/** `k` of `["k"]`, `[k]` and `.k`. A plain object spells a key in any of these ways, depending on its other keys. */
+export function nameIn(segment: string): string {
+  return segment.startsWith('.') ? segment.slice(1) : segment.slice(1, -1).replace(/^"(.*)"$/s, '$1');
+}
+
 /** Follows variables on all nodes, in the order of time. */
 export function holdingsOf(run: RecordedRun, code: ParsedCode, paths: readonly Path[]): Holding[] {
+  if (paths.length === 0) return [];
+  const variables = groupsOf(paths, (path) => path.map(nameIn).join('\n'));
+  const restores = restoresIn(run, code);
   const holdings: Holding[] = [];
   const roots = run.record.nodes.map(noVariables);
-  const last = new Map<string, { value: Value | undefined; whole: string | undefined }>();
-  for (const step of paths.length === 0 ? [] : run.record.steps) {
+  const last = run.record.nodes.map(() => new Map<Path, Value | undefined>());
+  for (const step of run.record.steps) {
     if (!hasVariables(run, step.node, step.event)) continue;
     if (step.told === 'boot') roots[step.node] = noVariables();
-    const sites = new Map<Path, number>(step.isRestart ? paths.map((path) => [path, -1]) : []);
-    for (const change of step.changes?.flatMap((each) => withLaterElements(roots[step.node]!, each, paths)) ?? []) {
-      const changed = paths.filter((path) => overlaps(change[0], path));
-      if (changed.length > 0) applyChange(roots[step.node]!, code.variables.shown(change), step.event);
-      for (const path of changed) sites.set(path, change[2]);
+    const root = roots[step.node]!;
+    const isRestore = restores.has(step);
+    /** The changes of each variable since it was last read. */
+    const unread = new Map<(typeof variables)[number], Change[]>(step.isRestart && variables.map((each) => [each, []]));
+    const read = () => {
+      for (const [spellings, changes] of unread) {
+        const [path] = spellings;
+        const [value] = spellings.flatMap((each) => variableAt(root, each) ?? []).map(asValue);
+        const old = last[step.node]!.get(path);
+        const whole = value && JSON.stringify(value);
+        if (whole === JSON.stringify(old)) continue;
+        const [before, after] = showChange(old, value, VALUE_CHARS);
+        last[step.node]!.set(path, value);
+        holdings.push({ step, path, site: changes.at(-1)?.[2] ?? -1, before, after, whole, old, value, isRestore });
+      }
+      unread.clear();
+    };
+    // A restore may empty a variable before it fills it.
+    const writes = isRestore ? undefined : step.writes;
+    for (const change of (writes ?? step.changes ?? []).flatMap((each) => withLaterElements(root, each, paths))) {
+      const isChanged = (path: Path) => overlaps(change[0], path);
+      const changed = variables.filter((spellings) => spellings.some(isChanged));
+      if (writes && changed.some((each) => unread.get(each)?.some(([path]) => isChanged(path)))) read();
+      if (changed.length > 0) applyChange(root, code.variables.shown(change), step.event);
+      for (const each of changed) unread.set(each, [...(unread.get(each) ?? []), change]);
     }
-    for (const [path, site] of sites) {
-      const variable = variableAt(roots[step.node]!, path);
-      const value = variable && asValue(variable);
-      const [name, whole] = [`${step.node} ${showPath(path)}`, value && JSON.stringify(value)];
-      if (whole === last.get(name)?.whole) continue;
-      const [before, after] = showChange(last.get(name)?.value, value, VALUE_CHARS);
-      last.set(name, { value, whole });
-      holdings.push({ step, path, site, before, after, whole });
-    }
+    read();
   }
   return holdings;
+}
+
+/** The steps that restart a service or hand it a snapshot, and those in which a service with a queue then decodes that. */
+export function restoresIn(run: RecordedRun, code: ParsedCode): Set<RecordedStep> {
+  const restores = new Set<RecordedStep>();
+  const waiting = new Map<number, RecordedStep>();
+  const decodes = (step: RecordedStep) =>
+    code.ranIn(step).some(({ statement }) => {
+      const stmt = isOfRaft(statement) ? undefined : code.stmtOf(statement);
+      return stmt !== undefined && code.program.effectsOf(stmt).includes('decode');
+    });
+  for (const step of run.record.steps) {
+    if (step.isRestart || step.installs) waiting.set(step.node, step);
+    // After a restart, the snapshot comes before any entry. An entry with a shard may be decoded, too.
+    else if (step.applies && waiting.get(step.node)?.isRestart) waiting.delete(step.node);
+    const given = waiting.get(step.node);
+    if (given === undefined || step.atMs > given.atMs + QUEUED_MS_MAX) continue;
+    const isDone = decodes(step);
+    if (isDone || given === step) restores.add(step);
+    if (isDone) waiting.delete(step.node);
+  }
+  return restores;
 }
 
 /** The end of a list takes all later elements with it. Those on one of the paths get a change of their own. */

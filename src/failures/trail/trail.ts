@@ -1,4 +1,3 @@
-import { groupBy } from '../../base/group-by.ts';
 import { key2shard as olderKey2shard } from '../../sdk/shardkv.ts';
 import { key2shard } from '../../sdk/shardkv1.ts';
 import type { TextId } from '../../testkit/lab-test/observed-run/run-record.ts';
@@ -19,7 +18,8 @@ import {
 } from '../record/requests.ts';
 import type { TaskAttempt } from '../record/task-attempts.ts';
 import type { Focus } from '../slice/focus.ts';
-import { type Holding, holdingsOf, pathsMarked } from './holdings.ts';
+import { pathsOfKey } from '../store/find-variables.ts';
+import { type Holding, holdingsOf } from './holdings.ts';
 import { failedAttempt } from './job-trail.ts';
 import { type Divergence, divergencesOf, replicatedVariables } from './replicas.ts';
 
@@ -57,8 +57,6 @@ export interface Entry {
 /** Names of operations that change nothing. */
 export const READ = /^(get|query|read)/i;
 const CONFIG_SERVER = 'config server';
-/** A value is recognized in a variable by so many of its first characters. */
-const VALUE_CHARS = 20;
 
 /** Finds the thing that failed; undefined for a failure of Raft itself, the crash of a server, and a run of Gossip Glomers. */
 export function trailOf(run: RecordedRun, failure: ToldFailure, code: ParsedCode | undefined): Trail | undefined {
@@ -145,7 +143,7 @@ function failedOperation(run: RecordedRun, { kind, evidence }: ToldFailure): Att
 
 function ofKey(trail: Trail, operation: Attempts | undefined): Trail {
   const { run, code } = trail;
-  const { texts, steps } = run.record;
+  const { texts } = run.record;
   const all = requestsOf(run);
   const args = run.value(operation?.args);
   const keys = [...(operation?.requests.map(({ key }) => key) ?? []), Array.isArray(args) ? args[0] : undefined];
@@ -165,10 +163,10 @@ function ofKey(trail: Trail, operation: Attempts | undefined): Trail {
   const answered = own?.filter(({ returned }) => returned !== undefined);
   const answer = answered?.findLast(({ err }) => err !== 'ErrWrongLeader') ?? answered?.at(-1);
   const marks = key === undefined && shard !== undefined ? [`[${shard}]`] : marksOf(run, key);
-  const followed = code && key !== undefined ? holdingsOf(run, code, pathsMarked(code, steps, [`[${text}]`])) : [];
+  const holdings = code && key !== undefined ? holdingsOf(run, code, pathsOfKey(run, code, key)) : [];
   const entries = operation === undefined ? [] : entriesOf(run, key);
   const state = code ? replicatedVariables(run, code) : [];
-  const [holdings, divergences] = [ofValues(followed, requests), divergencesOf(run, state)];
+  const divergences = divergencesOf(run, state);
   return { ...trail, operation, answer, key, marks, requests, entries, holdings, state, divergences };
 }
 
@@ -183,17 +181,6 @@ export function marksOf(run: RecordedRun, key: string | undefined): string[] {
   const hasGroups = run.record.nodes.some(({ name }) => name.startsWith('controller'));
   const shards = isSharded(run) ? [key2shard(key)] : hasGroups ? [olderKey2shard(key)] : [];
   return [JSON.stringify(key), ...shards].map((segment) => `[${segment}]`);
-}
-
-/** Leaves out variables that have the key for another purpose, such as a table of waiting requests. */
-function ofValues(holdings: readonly Holding[], requests: readonly Request[]): Holding[] {
-  const written = requests.flatMap(({ written }) => (typeof written === 'string' && written !== '' ? written : []));
-  const some = [...written.slice(0, 3), ...written.slice(-3)].map((text) => text.slice(0, VALUE_CHARS));
-  const paths = [...groupBy(holdings, ({ path }) => path)].filter(
-    ([path, own]) =>
-      /version/i.test(path.join('')) || own.some(({ whole }) => some.some((text) => whole?.includes(text))),
-  );
-  return holdings.filter((holding) => paths.some(([path]) => path === holding.path));
 }
 
 function entriesOf(run: RecordedRun, key: string | undefined): Entry[] {

@@ -1,4 +1,3 @@
-import { uniqueBy } from '../../base/group-by.ts';
 import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { LineRole } from '../../testkit/lab-test/root-cause.ts';
 import { missingStmts } from '../slice/criteria.ts';
@@ -8,12 +7,11 @@ import { isSameField } from '../slice/sources.ts';
 import { byTime, type Execution, endOf, lastOfEach, type Trace } from '../slice/trace.ts';
 import { isHandouts } from '../source/is-handouts.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
-import { lastName, parentsOf, type Stmt, subtreeOf } from '../source/syntax.ts';
+import { lastName, parentsOf, type Stmt } from '../source/syntax.ts';
 import type { SeenLine, Wait } from './wait.ts';
 
 const FRAMES_MAX = 4;
 const CONDITIONS_MAX = 2;
-const BACKGROUND_CONDITIONS_MAX = 3;
 /** The goroutine that should act is looked for in at most this many levels of callers. */
 const CALLS_MAX = 4;
 
@@ -30,8 +28,6 @@ function ofCriterion(trace: Trace, criterion: Criterion): SeenLine[] {
   const { event, missing, method, isUnchecked, effect } = criterion;
   const step = trace.run.step(event);
   if (step === undefined) return [];
-  // A service sends all its RPCs through one helper, which says nothing about the one that is missing.
-  if (missing && effect === 'send' && missing.like === undefined) return ofBackground(trace, step, missing.since);
   if (missing) {
     const wanted = missingStmts(trace, step, criterion).filter(({ func }) => effect !== 'propose' || !isOfRaft(func));
     return ofIdle(trace, wanted, step, missing.since);
@@ -125,22 +121,6 @@ function ofIdle(trace: Trace, wanted: readonly Stmt[], until: RecordedStep, sinc
   return [];
 }
 
-/** The conditions at which the background loops of a service have last turned back. Only timers wake these loops. */
-function ofBackground(trace: Trace, { node, event }: RecordedStep, since: number): SeenLine[] {
-  const woken = trace
-    .stepsOf(node)
-    .filter((each) => each.event > since && each.event <= event && each.told === 'timer');
-  const own = uniqueBy(woken.toReversed(), ({ ran }) => ran)
-    .toReversed()
-    .map((each) => trace.executionsIn(each).filter(({ stmt }) => !isOfRaft(stmt.func)))
-    .filter((all) => all.every(({ stmt }) => !trace.program.effectsOf(stmt).includes('propose')));
-  const turnsBack = (each: Execution) =>
-    each.outcome === true
-      ? ['return', 'jump'].includes(each.stmt.children.at(-1)?.kind ?? '')
-      : each.stmt.children.flatMap(subtreeOf).some((stmt) => trace.program.callsIn(stmt).length > 0);
-  return lastConditions(own.flat().filter(turnsBack), BACKGROUND_CONDITIONS_MAX).map((each) => lineOf('checks', each));
-}
-
 /** The sleep that a step has ended. */
 function ofSleeper(trace: Trace, step: RecordedStep): SeenLine[] {
   const isSleep = (stmt: Stmt) => trace.program.effectsOf(stmt).includes('sleep');
@@ -154,7 +134,7 @@ function ofSleeper(trace: Trace, step: RecordedStep): SeenLine[] {
 }
 
 /** An execution and its callers, up to the statement that has started their goroutine. */
-function framesOf(trace: Trace, innermost: Execution | undefined): Execution[] {
+export function framesOf(trace: Trace, innermost: Execution | undefined): Execution[] {
   const frames: Execution[] = [];
   for (let frame = innermost; frame !== undefined; frame = callerOf(trace, frame)) {
     const { stmt } = frame;
@@ -187,10 +167,10 @@ function stackOf(role: LineRole, frames: readonly Execution[]): SeenLine[] {
 }
 
 /** The last conditions among some executions. A function of a single `if`, such as `DPrintf`, decides nothing for its caller. */
-function lastConditions(executions: readonly Execution[], most = CONDITIONS_MAX): Execution[] {
+function lastConditions(executions: readonly Execution[]): Execution[] {
   const isDeciding = ({ stmt, outcome }: Execution) =>
     stmt.kind === 'if' && outcome !== undefined && !isOnlyGuard(stmt);
-  return lastOfEach(executions.filter(isDeciding)).sort(byTime).slice(-most);
+  return lastOfEach(executions.filter(isDeciding)).sort(byTime).slice(-CONDITIONS_MAX);
 }
 
 function isOnlyGuard({ func, children }: Stmt): boolean {

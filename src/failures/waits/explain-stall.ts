@@ -1,9 +1,6 @@
-import { groupBy } from '../../base/group-by.ts';
-import { showPath } from '../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { hasOwnPlace, type RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { fieldsOf } from '../own-code/variable.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { groupName, requestsOf } from '../record/requests.ts';
@@ -20,10 +17,7 @@ import {
 import { needlessElections } from './election-waits.ts';
 import { type Group, liveGroups, reachedAt } from './group.ts';
 import { raftWaits } from './raft-waits.ts';
-import { eventBeforeEnd, lastEventOf, lastFault, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
-
-/** The number of the configuration that a group of the older lab is in. */
-const CONFIGURATION_NUMBER = /^[^[]*\.(?!\w*(prev|last|old|pre))\w*(conf|cfg)\w*\.?num$/i;
+import { eventBeforeEnd, lastEventOf, lastFault, PATIENCE_MS, type Wait } from './wait.ts';
 
 const WAITS_MAX = 3;
 const GROUPS_MAX = 3;
@@ -75,40 +69,22 @@ function waitsOf(run: RecordedRun, code: ParsedCode | undefined, evidence: RunFa
     (isFaultFree && ofRaft.length > 0 && liveGroups(run).every(({ leader }) => leader !== undefined))
       ? needlessElections(run).map(asOfRaft)
       : [];
-  const ofGroups = ofRaft.length > 0 || waits.length === 0 || !code ? [] : groupWaits(run, code).slice(0, GROUPS_MAX);
+  const ofGroups = ofRaft.length > 0 || waits.length === 0 || !code ? [] : groupWaits(run).slice(0, GROUPS_MAX);
   return [...[...elections, ...waits].slice(0, WAITS_MAX), ...ofGroups];
 }
 
-/**
- * The leaders of groups that move shards by themselves, each with the conditions at which its background loops turn back. A leader
- * that sits on entries of an earlier term comes first, and then the one that is furthest behind.
- */
-function groupWaits(run: RecordedRun, code: ParsedCode): Wait[] {
-  const callers = groupBy(requestsOf(run), ({ from }) => groupName(run, from));
-  const leaders = liveGroups(run).flatMap((group) => {
+/** The leaders of groups that move shards by themselves, and sit on entries of an earlier term. */
+function groupWaits(run: RecordedRun): Wait[] {
+  const callers = new Set(requestsOf(run).map(({ from }) => groupName(run, from)));
+  return liveGroups(run).flatMap((group): Wait[] => {
     const { leader } = group;
     if (leader === undefined || !callers.has(groupName(run, leader))) return [];
-    const numbers = fieldsOf(code.variables.at(leader, END))
-      .filter(([path]) => CONFIGURATION_NUMBER.test(showPath(path)))
-      .map(([, variable]) => variable);
-    const [number] = numbers.sort((a, b) => Number(b.text) - Number(a.text));
-    return {
-      leader,
-      num: Number(number?.text ?? 0),
-      since: number?.writer.event,
-      leftOver: leftOverOf(group, leader),
-    };
-  });
-  leaders.sort((a, b) => Number(!a.leftOver) - Number(!b.leftOver) || a.num - b.num);
-  return leaders.map(({ leader, num, since, leftOver }) => {
-    const stays = since === undefined ? '' : `, which has been in configuration ${num} since ${timeOf(run, since)}`;
+    const leftOver = leftOverOf(group, leader);
+    if (leftOver === undefined) return [];
     const { term } = run.knownRoleAt(leader, END);
-    const sits =
-      leftOver &&
-      `is leader of term ${term} and has appended no entry, so index ${leftOver.index} of term ${leftOver.term} cannot commit (Raft §5.4.2)`;
-    const [event, missing] = [lastEventOf(run, leader), { since: eventBeforeEnd(run, PATIENCE_MS) }];
-    const criteria = (['propose', 'send'] as const).map((effect) => ({ event, effect, missing }));
-    return { node: leader, text: sits ?? `leads its group${stays}`, criteria };
+    const text = `is leader of term ${term} and has appended no entry, so index ${leftOver.index} of term ${leftOver.term} cannot commit (Raft §5.4.2)`;
+    const missing = { since: eventBeforeEnd(run, PATIENCE_MS) };
+    return [{ node: leader, text, criteria: [{ event: lastEventOf(run, leader), effect: 'propose', missing }] }];
   });
 }
 
@@ -116,7 +92,7 @@ function groupWaits(run: RecordedRun, code: ParsedCode): Wait[] {
  * A leader's last entry, if it is of an earlier term and not committed. Its index is taken from the leader's requests, because the saved
  * state need not tell where the log begins after a snapshot.
  */
-function leftOverOf({ run, calls }: Group, leader: number): { index: number; term: number } | undefined {
+export function leftOverOf({ run, calls }: Group, leader: number): { index: number; term: number } | undefined {
   const { term } = run.knownRoleAt(leader, END);
   const last = stateAt(run, leader, END).log.at(-1);
   const sent = calls.filter((call) => call.from === leader && call.kind === 'append' && call.term === term);

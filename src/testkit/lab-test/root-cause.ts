@@ -44,6 +44,22 @@ export interface LastMoment<Line = QuotedLine> {
   lines: Line[];
 }
 
+export interface TableRow {
+  /** The number that `--at` takes. */
+  event: number;
+  /** The subject of `text`. In a history, the time comes first. */
+  who: string;
+  text: string;
+}
+
+/** The short history of a wrong value, or the groups of a sharded store that hangs. */
+export interface FactTable {
+  title: string;
+  rows: TableRow[];
+  /** The number of excerpts that come before it. */
+  position: number;
+}
+
 /** The mistake behind a failure, as far as a repetition of its run shows it. */
 export interface RootCause {
   /** Two failures have one cause if they share a key. Empty if nothing is known. */
@@ -58,6 +74,7 @@ export interface RootCause {
   lines: QuotedLine[];
   /** The source that a report quotes, the most important first. */
   excerpts?: Excerpt[];
+  table?: FactTable;
   /** Where the code is in a run that hangs. It takes the place of the guesses. */
   stall?: StallFact[];
   /** In the order of time. */

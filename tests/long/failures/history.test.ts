@@ -71,7 +71,7 @@ describe('the screen has the history of', () => {
   test('a key, on each server', async () => {
     const { history, screen } = await shown('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
     expect(screen).toMatch(/^The history of key "k".*kv-store\.ts:\d+: this\.data\.set/s);
-    const doubled = history.rows.filter(({ text }) => text.endsWith('→ "x start yx once yx once y"'));
+    const doubled = history.rows.filter(({ text }) => text.endsWith('" (length 25)'));
     expect(doubled.flatMap(({ nodes }) => nodes).sort()).toEqual([0, 1, 2]);
   });
 

@@ -7,7 +7,8 @@ import { attemptsOf } from '../../../src/failures/record/requests.ts';
 import { taskAttemptsOf } from '../../../src/failures/record/task-attempts.ts';
 import { trailOf } from '../../../src/failures/trail/trail.ts';
 import type { Evidence } from '../../../src/testkit/lab-test/evidence.ts';
-import { forgetsSessions, inFile } from '../../scenario/search/buggy.ts';
+import { labs } from '../../cli/in-process.ts';
+import { buggyReference, forgetsSessions, inFile } from '../../scenario/search/buggy.ts';
 import { explained, firstScreenOf, screenOf } from '../../scenario/search/explained.ts';
 
 const WRONG = { kind: 'safety', property: 'linearizability', event: 0, expected: '', actual: '' } as const;
@@ -85,7 +86,7 @@ describe('the explanation of a service follows its key', () => {
   test('to the snapshot that lacks the duplicate table, with none of the lines of Raft', async () => {
     const screen = await screenOf('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
     expect(screen).toMatch(
-      /✗ .* saves a snapshot without \S+sessions\.latest.*data\["k"\] "x start yx once y" → "x start yx once yx once y".*sessions: \{\} \}/s,
+      /✗ .* saves a snapshot without \S+sessions\.latest.*data\["k"\] "… yx once y" \(length 17\) → "… yx once y" \(length 25\).*sessions: \{\} \}/s,
     );
     expect(screen).not.toMatch(/\braft\//);
   });
@@ -103,12 +104,36 @@ describe('a write that is lost or repeated leads to the step that has made it so
     ['K26', /mistake: .* installs a snapshot; at index \d+, \S+sessions\.latest is \{\} instead of/],
     ['K08', /mistake: clerk 0 retries its append with seq \d+ instead of \d+/],
     ['C01', /mistake: .* applies join.*makes another configuration 1 than controller/],
-    ['S13', /mistake: .* replaces the value of "\w+" by an older one/],
     ['H08', /cause: controller.* stores configuration \d+, although .* has not confirmed/],
   ])('%s', async (id, expected) => expect(await keyEventsOf(id)).toMatch(expected));
 });
 
 describe('the explanation of a sharded service follows the shard', () => {
+  test('labs test shows the groups early in a hang, and the refusal with its values', async () => {
+    const folder = buggyReference(
+      inFile('shardkv/handover.ts')(
+        'cargo.configNum > this.machine.configNum',
+        'cargo.configNum >= this.machine.configNum',
+      ),
+    );
+    const { stdout } = await labs(['test', '4B/join-leave', '--submission', folder, '--seeds', '1']);
+    expect(stdout).toMatch(/The groups at \d s:\n +controller +config 2 gives/);
+    expect(stdout).toMatch(/group 100 .*repeats InstallShard\{configNum: 2, shard: \d\} to group 101: ErrNotReady/);
+    expect(stdout).toMatch(/group 101 answers InstallShard here.*this\.machine\.configNum = 2/s);
+    expect(stdout).not.toContain('clerk.ts');
+  });
+
+  test('a late copy of a shard overwrites a write', async () => {
+    const { scenario, patches } = labBug('S13');
+    const screen = await firstScreenOf(
+      scenario,
+      patches.map(({ file, find, replace }) => inFile(file)(find, replace)),
+    );
+    expect(screen.replaceAll(/\s+/g, ' ')).toMatch(
+      /^The history of key .*\[kv-store\.ts:\d+\].*" → "[^"]*", as sent by group \d+ at [\d,]+ ms in InstallShard.*in install: the change at/,
+    );
+  });
+
   test('a group that refuses a repeated InstallShard is shown, and nobody is accused', async () => {
     const screen = await screenOf('shardkv1/groups/many-join-leave-unreliable', [
       table(

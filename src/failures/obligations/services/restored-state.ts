@@ -168,7 +168,7 @@ function restoring({ isRestart }: RecordedStep): string {
 }
 
 /** The step in which the snapshot was made that a server restarts from, or gets from another server. */
-function savingOf(run: RecordedRun, { event, node, installs }: RecordedStep): RecordedStep | undefined {
+export function savingOf(run: RecordedRun, { event, node, installs }: RecordedStep): RecordedStep | undefined {
   const installed = installs?.at(-1)?.snapshot;
   if (installed !== undefined)
     return run.record.steps.find(({ persists }) => persists?.some(({ snapshot }) => snapshot === installed));

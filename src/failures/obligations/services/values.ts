@@ -1,16 +1,15 @@
 import { groupBy, groupsOf, uniqueBy } from '../../../base/group-by.ts';
-import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { exactlyOnce } from '../../../testkit/key-value/properties.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
-import { hasAllChanges, hasAllStatements, isCut } from '../../record/completeness.ts';
-import { field, operationIn, shorten, showCommand } from '../../record/describe-step.ts';
+import { hasAllStatements } from '../../record/completeness.ts';
+import { field, operationIn, showCommand } from '../../record/describe-step.ts';
 import { groupOf } from '../../record/raft-calls.ts';
 import { groupName, showRequest } from '../../record/requests.ts';
 import type { Focus } from '../../slice/focus.ts';
 import { handoversOf } from '../../trail/handovers.ts';
 import { type Holding, serviceChanges, VALUE_END_CHARS } from '../../trail/holdings.ts';
 import { mismatchOf } from '../../trail/replicas.ts';
-import { type Entry, mainWriteIn, missedWrites, overwritesOf, type Trail } from '../../trail/trail.ts';
+import { type Entry, mainWriteIn, overwritesOf, type Trail } from '../../trail/trail.ts';
 import type { KeyEvent } from '../key-event.ts';
 import type { Obligation } from '../obligation.ts';
 import { cause, firstOf, mistake, seen, stepsOf } from '../obligation.ts';
@@ -146,28 +145,6 @@ function forgottenInMove(trail: Trail, first: Entry, twice: KeyEvent): KeyEvent[
     : undefined;
 }
 
-/** Only a write of a key replaces its value. */
-export const valuesNeverGoBack: Obligation<Trail> = (trail) => {
-  const { run, holdings, key = '', failure } = trail;
-  const ages = new Map<string | undefined, number>();
-  for (const [place, { whole }] of holdings.entries()) if (!ages.has(whole)) ages.set(whole, place);
-  const overwrites = new Set(overwritesOf(trail));
-  const last = new Map<string, Holding>();
-  const missed = missedWrites(trail).at(-1)?.call ?? 0;
-  return firstOf(failure.kind === 'safety' ? holdings : [], (holding) => {
-    const { step, path, whole, site } = holding;
-    const name = `${step.node} ${showPath(path)}`;
-    const old = last.get(name);
-    last.set(name, holding);
-    // Copies that wait for a handover may be older. The variable in question is the one that writes go to.
-    const isWritten = old?.step.applies?.some((each) => trail.entries.some(({ command }) => command === each.command));
-    if (!overwrites.has(holding) || !isWritten || step.event < missed) return undefined;
-    if ((ages.get(whole) ?? 0) >= (ages.get(old?.whole) ?? 0)) return undefined;
-    const what = `replaces the value of ${shorten(key)} by an older one, although it applies no write of that key`;
-    return [{ ...mistake(run, step.event, what), site, isUnchecked: true }];
-  });
-};
-
 /** Has a step that applies this write, and no other one of the key, changed the key's variable? */
 function changesAlone({ run, key, holdings, entries }: Trail, entry: Entry): boolean {
   const { args = [] } = operationIn(run.value(entry.command)) ?? {};
@@ -213,28 +190,3 @@ function handledTwice({ run, requests, holdings }: Trail): KeyEvent[] | undefine
     ];
   });
 }
-
-/** An acknowledged write changes the key’s variable on some server. */
-export const writesAreStored: Obligation<Trail> = (trail) =>
-  firstOf(trail.holdings.length === 0 ? [] : missedWrites(trail), ({ call, end = 0, requests }) => {
-    const acknowledged = requests.findLast(({ err, returned }) => err === 'OK' && returned !== undefined);
-    // An empty append changes nothing, and neither does a put of the value that is there.
-    const text = String(acknowledged?.written);
-    if (!/^[\w ]{1,40}$/.test(text) || trail.holdings.some(({ whole }) => whole?.includes(text))) return undefined;
-    if (!hasAllChanges(trail.run, end)) return undefined;
-    // Several writes in one step leave only the last value to be seen, and a long value lacks its middle.
-    const isHidden = ({ whole, step: { event, applies, installs } }: Holding) =>
-      event > call &&
-      event <= end &&
-      (applies === undefined ||
-        installs ||
-        isCut(whole) ||
-        applies.filter(({ command }) => commands.has(command)).length > 1);
-    const commands = new Set(trail.entries.map(({ command }) => command));
-    if (acknowledged?.replied === undefined || trail.holdings.some(isHidden)) return undefined;
-    const what = `replies OK to ${showRequest(trail.run, acknowledged)}, but ${showPath(trail.holdings[0]!.path)} gets that value on no server`;
-    const { event, index } =
-      trail.entries.find(({ event, command }) => event > call && trail.run.record.texts[command]?.includes(text)) ?? {};
-    const skipped = { ...storing(trail), ...(event === acknowledged.replied && index !== undefined && { index }) };
-    return [{ ...mistake(trail.run, acknowledged.replied, what), ...skipped }];
-  });

@@ -140,9 +140,10 @@ function HistoryRows({ page, rows }: { page: PageState; rows: History['rows'] })
   const [isWhole, setWhole] = useState(rows.length <= ROWS_SHOWN + 1);
   const decisive = rows.findLastIndex(({ event }) => event <= explanation.decisiveEvent);
   const from = Math.max(0, Math.min(decisive - 2, rows.length - ROWS_SHOWN));
+  const short = rows.filter(({ isInShort }) => isInShort);
   return (
     <>
-      {(isWhole ? rows : rows.slice(from, from + ROWS_SHOWN)).map(
+      {(isWhole ? rows : short.length > 0 ? short : rows.slice(from, from + ROWS_SHOWN)).map(
         ({ event, nodes: [node = 0, ...later], text, place }, position) => (
           <p key={position}>
             <button type="button" class="all" title="Go to this event" onClick={() => page.select(event)}>

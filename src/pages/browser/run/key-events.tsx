@@ -2,10 +2,13 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { showNumber } from '../../../base/show-number.ts';
 import { summarise } from '../../../failures/explain/summarise.ts';
 import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
+import type { CodeOfRun } from '../../../failures/own-code/code-of-run.ts';
 import { describeStep, field, nameOf } from '../../../failures/record/describe-step.ts';
 import type { RecordedRun } from '../../../failures/record/recorded-run.ts';
 import type { Repetition } from '../../../failures/record/repetitions.ts';
 import { type LogEntry, stateAt } from '../../../failures/record/saved-state.ts';
+import { isOfRaft } from '../../../failures/source/is-of-raft.ts';
+import { showPath, showValue } from '../../../harness/nodes/variables/value.ts';
 import { NO_PLACE } from '../../../report/place-text.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { Certainty } from './certainty.tsx';
@@ -133,6 +136,8 @@ function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEven
         <strong>{capital(text)}</strong>
         {isRepeated && role === 'consequence' ? (
           <RepetitionRate run={run} repetition={explanation.repetitions[0]!} />
+        ) : explanation.followed?.trail.isJob === false && page.code ? (
+          <ServiceFigure code={page.code} step={step} />
         ) : (
           <Figure page={page} step={step} named={keyEvent.index} />
         )}
@@ -142,6 +147,22 @@ function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEven
 }
 
 const CHANGES_MAX = 2;
+
+/** Raft has kept its rules, so a card shows what the step has changed in the service. Tables say more than counters. */
+function ServiceFigure({ code, step }: { code: CodeOfRun; step: RecordedStep }) {
+  const own = (step.told === 'boot' ? [] : code.variables.differencesIn(step))
+    .filter(({ path, site, after }) => path[0] !== '.rf' && !isOfRaft(code.statementAt(site)) && after !== undefined)
+    .sort((a, b) => b.path.length - a.path.length);
+  return (
+    <span class="figure">
+      {own.slice(0, CHANGES_MAX).map(({ path, before = 'none', after = '' }) => (
+        <span key={showPath(path)} class="change">
+          {showValue(showPath(path), 32)} <del>{showValue(before, 20)}</del> → <ins>{showValue(after, 20)}</ins>
+        </span>
+      ))}
+    </span>
+  );
+}
 
 /** The server's state around the step: what changed, and the ends of the logs that the step compares. */
 function Figure({ page: { run }, step, named }: { page: PageState; step: RecordedStep; named: number | undefined }) {

@@ -1,0 +1,42 @@
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import { savingOf } from '../obligations/services/restored-state.ts';
+import { fieldsIn } from '../slice/state.ts';
+import type { Trace } from '../slice/trace.ts';
+import type { Effect } from '../source/effects.ts';
+import { describeMismatch, mismatchOf } from '../trail/replicas.ts';
+import type { Trail } from '../trail/trail.ts';
+import { timeOf } from '../waits/wait.ts';
+import { type Passage, subjectOf } from './passage.ts';
+import { mentions, serviceLinesIn } from './service-lines.ts';
+
+/** The first variable that differs after a restore, with the lines that have read and written the snapshot. */
+export function ofRestore(trace: Trace, { divergences, marks, operation }: Trail): Passage[] {
+  const { run, code, program } = trace;
+  const end = operation?.end ?? Number.POSITIVE_INFINITY;
+  const divergence = divergences.find(({ odd: { restore } }) => restore !== undefined && restore.event < end);
+  const restore = divergence?.odd.restore;
+  if (divergence === undefined || restore === undefined) return [];
+  const mismatch = mismatchOf(code, divergence, marks);
+  const names = fieldsIn(divergence.variable.slice(divergence.variable.length > 1 ? 1 : 0)).map((each) =>
+    each.slice(1),
+  );
+  const lineIn = (step: RecordedStep | undefined, effect: Effect) => {
+    const all = serviceLinesIn(trace, step);
+    const coder = all.findLast(({ stmt }) => program.effectsOf(stmt).includes(effect));
+    const own = all.filter(({ stmt }) => stmt.func === coder?.stmt.func);
+    const naming = own.findLast(({ stmt }) => names.some((name) => mentions(stmt, name)));
+    return { line: naming ?? coder, isNamed: naming !== undefined };
+  };
+  const [read, saved] = [lineIn(restore, 'decode'), lineIn(savingOf(run, restore), 'encode')];
+  const what = `${run.name(restore.node)} ${restore.isRestart ? 'restarts' : 'gets a snapshot'} at ${timeOf(run, restore.event)}`;
+  return (saved.isNamed ? [read, saved] : [saved, read])
+    .flatMap(({ line }) => line ?? [])
+    .map((line, at) => {
+      const here = `The snapshot is ${line === read.line ? 'read' : 'written'} here`;
+      return {
+        lead: at === 0 ? `${what}; ${describeMismatch(divergence, mismatch)}. ${here}` : here,
+        // The values of these lines are whole snapshots.
+        subjects: [{ ...subjectOf(line), execution: undefined }],
+      };
+    });
+}

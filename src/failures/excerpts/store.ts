@@ -1,0 +1,80 @@
+import type { RecordedNode } from '../../testkit/lab-test/observed-run/run-record.ts';
+import { isOfSpeed } from '../explain/record-for.ts';
+import { hasHangingCall, type Standstill } from '../store/standstill.ts';
+import type { Trail } from '../trail/trail.ts';
+import { ofLongestWait } from './longest-wait.ts';
+import type { Passage, Traced } from './passage.ts';
+import { ofRestore } from './restore.ts';
+import { refusalOf } from './service-lines.ts';
+import { ofStall } from './stall.ts';
+import { FINAL, ofStandstill, onlyRetries } from './standstill.ts';
+import { ofKeyStory } from './wrong-value.ts';
+
+/** The passages that come before the table of a store, and those after it. */
+type AroundTable = [before: Passage[], after: Passage[]];
+
+/** Adds what was seen in a store to the passages that any failure has. A broken rule, a stack and a pause know more. */
+export function withStore(usual: Passage[], traced: Traced): AroundTable {
+  const { full, cause, stack, failure, sources } = traced;
+  const { trace } = sources;
+  const { trail, story, standstill } = full.store ?? {};
+  const restore = trail && trail.failure.kind !== 'performance' ? ofRestore(trace, trail) : [];
+  // The run does not show whether the saving or the restoring has lost something.
+  if (full.wrongStep?.rule === 'restore-snapshot')
+    return [usual.toSpliced(2, 0, ...restore.map(({ subjects }) => ({ subjects }))), []];
+  const hasOwnLines = failure.holds ?? (stack[0] && cause.place) ?? full.suspects.find(({ isProved }) => isProved);
+  if (full.wrongStep?.rule !== undefined || hasOwnLines) return [usual, []];
+  const wait = mayBeSlow(traced) ? ofLongestWait(trace) : undefined;
+  if (wait) return [wait.isSleep ? [wait, ...usual] : [...usual, wait], []];
+  const own = story ? ofKeyStory(trace, story) : [];
+  const asides = own.filter(({ isAside }) => isAside);
+  if (own.length > 0)
+    return [
+      restore,
+      [...own.filter((each) => !asides.includes(each)), ...usual.slice(0, cause.place ? 1 : 0), ...asides],
+    ];
+  if (cause.place !== undefined) return [[...usual, ...restore], []];
+  const ofHang = standstill ? ofGroups(traced, standstill) : trail ? ofOneGroup(traced, trail) : [];
+  return [restore, ofHang.length > 0 ? ofHang : usual];
+}
+
+/** The rows tell of every RPC that is answered. They do not tell of Raft, or of the line at which a handler is stuck. */
+function ofGroups(traced: Traced, standstill: Standstill): Passage[] {
+  const { trace } = traced.sources;
+  const { clients, groups } = standstill;
+  const isStuck = traced.full.waits.some(({ isOfRaft, criteria, answers }) =>
+    isOfRaft ? groups.every(({ leftOver }) => !leftOver) : !answers && criteria.some(({ isBlocked }) => isBlocked),
+  );
+  const ofServers = [...(isStuck ? ofWaits(traced, 'server') : []), ...ofStandstill(trace, standstill)];
+  const others = clients.filter((each) => !onlyRetries(trace, standstill, each));
+  const [first, ...rest] = others.length > 0 ? ofWaits(traced, 'client') : [];
+  const ofClients = first ? [{ ...first, lead: 'A waiting client is here' }, ...rest] : [];
+  const isClerkFirst = !isStuck && others.some(({ shard }) => shard !== undefined);
+  return isClerkFirst ? [...ofClients, ...ofServers] : [...ofServers, ...ofClients];
+}
+
+/** Without shards: the condition under which the leader refuses a clerk that only retries. */
+function ofOneGroup(traced: Traced, { run, operation }: Trail): Passage[] {
+  const { waits } = traced.full;
+  const { answers, text } = waits.find((each) => each.answers !== undefined) ?? {};
+  const request = operation?.requests.find(({ sent, to }) => sent === answers?.sent && to === answers.to);
+  if (!request?.err || FINAL.test(String(request.err)) || waits.some(({ isOfRaft }) => isOfRaft)) return [];
+  if (!run.statusAt(request.to, request.replied ?? 0).role?.isLeader) return [];
+  const rest = ofWaits(traced, 'server').map((each, at) => (at === 0 ? { subjects: each.subjects } : each));
+  return [...refusalOf(traced.sources.trace, request, `${run.name(request.to)} ${text}`), ...rest];
+}
+
+function ofWaits(traced: Traced, kind: RecordedNode['kind']): Passage[] {
+  const { stall, explanation } = traced.full;
+  // The recorded waits are the last facts. A stack before them is that of the test's own call.
+  const facts = traced.cause.stall?.slice(-stall.length) ?? [];
+  const isOwn = (_: unknown, at: number) => explanation.run.record.nodes[stall[at]?.node ?? -1]?.kind === kind;
+  return ofStall(traced, traced, facts.filter(isOwn));
+}
+
+/** A course's test says only in words that it was too slow, so any failure without a wrong result or a hanging call may be that. */
+function mayBeSlow({ failure, full }: Traced): boolean {
+  const { run } = full.explanation;
+  if (run.record.original === undefined) return isOfSpeed(failure);
+  return !hasHangingCall(run) && (full.failure?.kind === 'performance' || failure.kind === 'liveness');
+}

@@ -1,0 +1,114 @@
+import { nameOf, showCall } from '../record/describe-step.ts';
+import { groupName } from '../record/requests.ts';
+import { replierOf, senderOf } from '../slice/messages.ts';
+import type { Execution, Trace } from '../slice/trace.ts';
+import { type Expr, exprsOf } from '../source/syntax.ts';
+import type { Carrier } from '../store/carrier.ts';
+import type { Path, Write } from '../store/find-variables.ts';
+import type { GroupChange } from '../store/group-changes.ts';
+import type { KeyStory } from '../store/key-story.ts';
+import { fieldOf } from '../store/shard-states.ts';
+import { framesOf } from '../waits/executed-lines.ts';
+import { timeOf } from '../waits/wait.ts';
+import { type Passage, subjectOf } from './passage.ts';
+import { mentions, refusalOf, serviceLinesIn, stepsFor, withGuards, withPredicate, writerOf } from './service-lines.ts';
+
+/** The lines behind the rows of a key's short history. */
+export function ofKeyStory(trace: Trace, story: KeyStory): Passage[] {
+  const { write, operation, stores, turn } = story;
+  const [first, again] = stores;
+  if (write === undefined || write.call === operation.call) return [];
+  if (first === undefined) return ofUnstored(trace, story, write);
+  if (again !== undefined) return ofRepeated(trace, story, first, again);
+  if (turn === undefined) return [];
+  const sender = ofSender(trace, turn.carrier, first.path);
+  const [stored, changed] = [ofChange(trace, first), ofChange(trace, turn)];
+  if (turn.carrier === undefined || isOneGroup(trace, first, turn)) return [...changed, ...stored, ...sender];
+  return turn.carrier.left < first.step.event ? [...stored, ...sender, ...changed] : [...sender, ...changed, ...stored];
+}
+
+function isOneGroup({ run }: Trace, one: GroupChange, other: GroupChange): boolean {
+  return groupName(run, one.step.node) === groupName(run, other.step.node);
+}
+
+function ofChange(trace: Trace, { replicas, step }: GroupChange): Passage[] {
+  return withGuards(trace, writerOf(trace, replicas), `The change at ${timeOf(trace.run, step.event)}`);
+}
+
+/** Between two stores of one write, the clerk's entry has been changed, or has stayed behind in a move, or has been ignored. */
+function ofRepeated(
+  trace: Trace,
+  { ofClerk, remembered, turn }: KeyStory,
+  first: GroupChange,
+  again: GroupChange,
+): Passage[] {
+  const noted = ofClerk.findLast(({ step }) => step === first.step);
+  const second = ofChange(trace, again);
+  if (noted === undefined || remembered?.whole === noted.whole) return second;
+  const isLater = remembered !== undefined && remembered.step.event > first.step.event;
+  const sender = ofSender(trace, turn?.carrier, noted.path, first.path);
+  if (isLater && remembered.site === noted.site) return [...second, ...ofChange(trace, remembered)];
+  if (isLater) return [...ofChange(trace, remembered), ...sender, ...second];
+  if (turn === undefined) return second;
+  // The move has left the clerk's entry as it was, so its lines about that table matter more than those about the key.
+  const writer = writerOf(trace, turn.replicas);
+  const table = serviceLinesIn(trace, writer?.step).findLast(
+    ({ stmt }) => stmt.func === writer?.stmt.func && mentions(stmt, tableOf(noted.path)),
+  );
+  const arrival = withGuards(trace, table ?? writer, `The shard arrives at ${timeOf(trace.run, turn.step.event)}`);
+  return [...arrival, ...sender, ...second];
+}
+
+function isFilled(expr: Expr): boolean {
+  return expr.kind === 'composite' && expr.items.length > 1 && (expr.type ?? expr.items[0]?.key) !== undefined;
+}
+
+function tableOf(path: Path): string {
+  return fieldOf(path.slice(0, -1));
+}
+
+/** The lines that have read one of some variables for a message, and the one that has put the message together. */
+function ofSender(trace: Trace, carrier: Carrier | undefined, ...paths: Path[]): Passage[] {
+  if (carrier === undefined) return [];
+  const { request, isReply, from } = carrier;
+  const frames = framesOf(trace, (isReply ? replierOf : senderOf)(trace, request));
+  // A helper may send all of a server's RPCs.
+  const fills = ({ stmt }: Execution) => stmt.func.stmts.some((each) => exprsOf(each).some(isFilled));
+  const last = (isReply ? undefined : frames.find(fills)) ?? frames[0];
+  if (last === undefined) return [];
+  const readerOf = (path: Path) => {
+    const readers = last.stmt.func.stmts.filter((stmt) => mentions(stmt, tableOf(path)));
+    return trace.lastBefore(last, readers, { isOwn: true }) ?? [];
+  };
+  const builders = isReply ? [] : last.stmt.func.stmts.filter((stmt) => exprsOf(stmt).some(isFilled));
+  const built = trace.lastBefore(last, builders, { isOwn: true }) ?? last;
+  const [main = built] = paths.flatMap(readerOf);
+  const lead = `${trace.run.name(from)} ${isReply ? 'answers' : 'sends'} ${nameOf(request)}`;
+  return [{ lead, subjects: [subjectOf(main), subjectOf(built)] }];
+}
+
+/** No change shows the write. So this is the last condition on the clerk's table, or in the function that stores other writes. */
+function ofUnstored(trace: Trace, { ofKey, ofClerk, remembered }: KeyStory, write: Write): Passage[] {
+  const { run, code } = trace;
+  const request = write.requests.findLast(({ returned }) => returned !== undefined);
+  if (request === undefined) return [];
+  const lead = `${run.name(request.to)} runs this before it answers ${showCall(run.method(write.method), run.value(write.args))}`;
+  const writers = [...ofKey.filter((each) => each.write), ...ofClerk];
+  const funcs = new Set(writers.map(({ site }) => trace.stmtOf(code.statementAt(site))?.func));
+  const steps = stepsFor(trace, request);
+  const applying = steps.findLast(({ applies }) =>
+    applies?.some(({ command }) => run.record.texts[command]?.includes(write.text)),
+  );
+  const conditions = [steps.at(-1), applying]
+    .flatMap((step) => serviceLinesIn(trace, step))
+    .filter(({ stmt }) => stmt.kind === 'if');
+  const isOnTable = ({ stmt }: Execution) => ofClerk[0] !== undefined && mentions(stmt, tableOf(ofClerk[0].path));
+  const condition = conditions.findLast(isOnTable) ?? conditions.findLast(({ stmt }) => funcs.has(stmt.func));
+  const skipped = condition ? withPredicate(trace, condition, { lead, isGuess: !trace.ranOnce(condition) }) : [];
+  const noted = remembered && remembered.step.event > write.call ? ofChange(trace, remembered) : [];
+  const answer = refusalOf(trace, request, condition ? 'It answers here' : lead);
+  const returned = serviceLinesIn(trace, run.step(write.end)).findLast(({ stmt }) => stmt.kind === 'if');
+  const clerk = returned ? withPredicate(trace, returned, { lead: `${run.name(write.node)} gets the reply` }) : [];
+  const isRefused = Boolean(request.err) && request.err !== 'OK';
+  return isRefused ? [...clerk, ...answer] : [...noted, ...skipped, ...answer, ...clerk];
+}

@@ -1,0 +1,107 @@
+import { showPath, showValue, type Value } from '../../harness/nodes/variables/value.ts';
+import type { ParsedCode } from '../own-code/parsed-code.ts';
+import { nameOf, shorten, showCall } from '../record/describe-step.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import type { Attempts } from '../record/requests.ts';
+import type { History, HistoryRow } from '../trail/history.ts';
+import { fatesOf } from '../trail/touches.ts';
+import { timeOf } from '../waits/wait.ts';
+import { type Path, stringsIn } from './find-variables.ts';
+import type { KeyChange, KeyStory } from './key-story.ts';
+import { groupLabel } from './shard-groups.ts';
+
+const END_CHARS = 10;
+const VALUE_CHARS = 34;
+/** Without a write to follow, the short history has so many of the last changes. */
+const LAST_CHANGES = 3;
+
+/** The changes of a key and of its clerk's entry, with the two operations that conflict and each copy of the last one. */
+export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory): History {
+  const { key, operation, write, ofKey, ofClerk, stores, turn, remembered } = story;
+  const [first, again] = stores;
+  const isBeside = ({ step }: KeyChange) => again !== undefined && [first?.step, again.step].includes(step);
+  const next = first ? undefined : ofKey.find(({ step }) => step.event > (write?.end ?? Number.NaN));
+  const since = first ? ofKey.slice(ofKey.indexOf(first)) : ofKey;
+  const last = again || turn || next ? [] : since.slice(-LAST_CHANGES);
+  // A move that repeats an earlier one is told with that one.
+  const twin = ofKey.findLast((each) => each !== turn && each.carrier && each.carrier.left === turn?.carrier?.left);
+  // The row of a second store has the old value of the clerk's entry.
+  const isNews =
+    !first || (remembered?.step.event ?? 0) > first.step.event || !ofClerk.some(({ step }) => step === again?.step);
+  const short = new Set([
+    first,
+    again,
+    turn,
+    twin,
+    isNews ? remembered : undefined,
+    next,
+    ...last,
+    ...ofClerk.filter(isBeside),
+  ]);
+  const changes = [...ofKey, ...ofClerk].map((change): HistoryRow => {
+    const statement = code.statementAt(change.site);
+    return {
+      event: change.step.event,
+      nodes: [...new Set(change.replicas.map(({ step }) => step.node))],
+      text: describeChange(run, change),
+      place: statement && { file: statement.file, line: statement.line },
+      site: change.site,
+      isLoss: change === turn && !again,
+      ...(short.has(change) && { isInShort: true }),
+    };
+  });
+  const heard = operation.requests.filter(({ err }) => err !== 'ErrWrongLeader');
+  const copies = fatesOf(run, heard).map((each) => ({
+    ...each,
+    nodes: [run.step(each.event)?.node ?? operation.node],
+  }));
+  const ends = [...(write && write.call !== operation.call ? [write] : []), operation].flatMap((each) => {
+    const isInShort = each === operation ? !again && !turn?.value : first === undefined;
+    return each.end === undefined
+      ? []
+      : { event: each.end, nodes: [each.node], text: describeEnd(run, each), isInShort };
+  });
+  return { subject: `key ${shorten(key)}`, rows: [...changes, ...copies, ...ends].sort((a, b) => a.event - b.event) };
+}
+
+function describeEnd(run: RecordedRun, { method, args, value }: Attempts): string {
+  const result = run.value(value);
+  const call = showCall(run.method(method), run.value(args));
+  return result === null ? `returns from ${call}` : `gets ${shorten(result, 44)} from ${call}`;
+}
+
+function describeChange(run: RecordedRun, { step, path, old, value, isRestore, carrier }: KeyChange): string {
+  const change = `${shortPath(path)} ${showEnds(old, value).join(' → ')}`;
+  if (isRestore) return `${step.isRestart ? 'restarts' : 'gets a snapshot'}: ${change}`;
+  if (carrier === undefined) return change;
+  const { request, isReply, from, left } = carrier;
+  const sender = run.isClient(from) ? run.name(from) : groupLabel(run, from);
+  return `${change}, ${typeof value === 'string' ? 'as' : 'a text'} sent by ${sender} at ${timeOf(run, left)} in ${isReply ? 'its reply to ' : ''}${nameOf(request)}`;
+}
+
+/** A variable from its last field on, with only the beginning of a long id. */
+export function shortPath(path: Path): string {
+  const last = path.slice(0, -1).findLastIndex((segment) => segment.startsWith('.'));
+  return showPath(path.slice(Math.max(0, last)).map((each) => each.replace(/^(\[("?).{4}).{9,}\2\]$/s, '$1…$2]')));
+}
+
+/** Two values in few characters. Appends change the end of a string, so that stays. */
+export function showEnds(old: Value | undefined, value: Value | undefined): string[] {
+  const lengthOf = (text: string) => Number(/\(length (\d+)\)$/.exec(text)?.[1] ?? text.length - 2);
+  const show = (each: Value | undefined): string => {
+    if (typeof each !== 'string') return each === undefined ? 'none' : showValue(withEnds(each), VALUE_CHARS);
+    const [text = ''] = stringsIn(each);
+    return text.length > END_CHARS + 2 ? `"…${text.slice(-END_CHARS)}"` : each;
+  };
+  const withEnds = (whole: Exclude<Value, string>): Value => {
+    const other = whole === old ? value : old;
+    const items = whole.items.map(show);
+    if (whole.kind !== 'struct') return { ...whole, items };
+    const isShown = (_: unknown, at: number) =>
+      whole.items[at] !== (typeof other === 'object' ? other.items[at] : '""');
+    return { ...whole, keys: whole.keys.filter(isShown), items: items.filter(isShown) };
+  };
+  const texts = [old, value].map(show);
+  if (texts[0] !== texts[1] || typeof old !== 'string' || typeof value !== 'string') return texts;
+  return [old, value].map((each) => `${show(each)} (length ${lengthOf(each)})`);
+}

@@ -1,0 +1,106 @@
+import { groupsOf, uniqueBy } from '../../base/group-by.ts';
+import { showPath } from '../../harness/nodes/variables/value.ts';
+import { partsOf, type Variable } from '../own-code/variable.ts';
+import { nameIn } from '../trail/holdings.ts';
+import type { Path } from './find-variables.ts';
+
+/** A configuration, which has the fields of the handouts' type. */
+export interface Configuration {
+  path: Path;
+  num: Variable;
+  /** The group of each shard. */
+  owners: readonly string[];
+}
+
+/** A variable with a number, flag or word for each shard, or one that only has an element for some of the shards. */
+export interface ShardStates {
+  /** With `[]` for the shard. */
+  path: Path;
+  states: ReadonlyMap<number, Variable>;
+}
+
+const DEPTH_MAX = 6;
+const STATE = /^(-?\d{1,4}( \(\w+\))?|true|false|"[\w -]{0,24}")$/;
+
+/** The configurations and the states of shards among a server's variables. @param isOwn tells the paths that the service writes. */
+export function shardVariablesIn(
+  root: Variable,
+  shards: number,
+  isOwn: (path: Path) => boolean,
+): { configurations: Configuration[]; tables: ShardStates[] } {
+  const configurations: Configuration[] = [];
+  const tables: ShardStates[] = [];
+  const look = (variable: Variable, path: Path) => {
+    const parts = partsOf(variable);
+    if (path.length > DEPTH_MAX || (path.length > 0 && !isOwn(path))) return;
+    const own = configurationIn(variable, path);
+    const listed = parts.flatMap(
+      ([segment, part]) => (segment[0] === '[' && configurationIn(part, [...path, segment])) || [],
+    );
+    if (own || listed.length > 0) configurations.push(...(own ? [own] : listed.slice(-1)));
+    else if (variable.text === 'struct') for (const [segment, part] of parts) look(part, [...path, segment]);
+    else tables.push(...tablesIn(variable, path, shards).filter((table) => isOwn(table.path)));
+  };
+  look(root, []);
+  // Several paths may lead to one object.
+  configurations.sort((a, b) => Number(b.num.text) - Number(a.num.text));
+  return {
+    configurations: uniqueBy(configurations, ({ path }) => fieldOf(path)),
+    tables: uniqueBy(tables, (table) => describeStates(table, new Map())),
+  };
+}
+
+function configurationIn({ parts }: Variable, path: Path): Configuration | undefined {
+  const num = parts?.get('.Num') ?? parts?.get('.num');
+  const owners = [...((parts?.get('.Shards') ?? parts?.get('.shards'))?.parts?.values() ?? [])].map(({ text }) => text);
+  return num && (parts?.has('.Groups') || parts?.has('.groups')) ? { path, num, owners } : undefined;
+}
+
+function tablesIn(variable: Variable, path: Path, shards: number): ShardStates[] {
+  const isShard = (text: string) => /^\d+$/.test(text) && Number(text) < shards;
+  const parts = partsOf(variable);
+  if (parts.length === 0 || !parts.every(([segment]) => isShard(nameIn(segment)) && !segment.includes('"'))) return [];
+  if (variable.text === 'list' && parts.length < shards) {
+    const members = parts.map(([, part]) => [Number(part.text), { ...part, text: '' }] as const);
+    return parts.every(([, { text }]) => isShard(text)) ? [{ path: [...path, '[]'], states: new Map(members) }] : [];
+  }
+  const items = parts.map(([segment, part]) => [Number(nameIn(segment)), part] as const);
+  const tableOf = (rest: Path, read: (item: Variable) => Variable | undefined): ShardStates[] => {
+    const states = new Map(items.flatMap(([shard, item]) => [read(item) ?? []].flat().map((state) => [shard, state])));
+    const isOfAll = states.size >= items.filter(([, item]) => item.parts).length;
+    return isOfAll && [...states.values()].every(({ text }) => STATE.test(text))
+      ? [{ path: [...path, '[]', ...rest], states }]
+      : [];
+  };
+  const struct = items.find(([, { text }]) => text === 'struct')?.[1];
+  const tables = struct
+    ? partsOf(struct).flatMap(([field]) => tableOf([field], (item) => item.parts?.get(field)))
+    : tableOf([], (item) => item);
+  const present = items.flatMap(([shard, item]) => (item.parts ? [[shard, { ...item, text: '' }] as const] : []));
+  if (tables.length > 0 || present.length === 0 || present.length === shards) return tables;
+  return [{ path: [...path, '[]'], states: new Map(present) }];
+}
+
+/** The last field of a path. */
+export function fieldOf(path: Path): string {
+  return showPath([path.findLast((segment) => segment.startsWith('.')) ?? '']);
+}
+
+/** `status[0-3,7] = "serving", [4] = "awaited"`. @param names those of numbers. */
+export function describeStates({ path, states }: ShardStates, names: ReadonlyMap<string, string>): string {
+  const textOf = ({ text }: Variable) => text.replace(/ \(\w+\)$/, '');
+  const clauses = groupsOf([...states], ([, state]) => textOf(state)).map((alike) => {
+    const text = textOf(alike[0][1]);
+    const shards = showRanges(alike.map(([shard]) => shard));
+    return text === '' ? ` has ${shards}` : `[${shards}] = ${names.get(text) ?? text}`;
+  });
+  return fieldOf(path) + clauses.join(', ');
+}
+
+/** `0-3,7` */
+export function showRanges(numbers: readonly number[]): string {
+  const sorted = numbers.toSorted((a, b) => a - b);
+  return groupsOf(sorted, (number) => number - sorted.indexOf(number))
+    .map((range) => (range.length > 2 ? `${range[0]}-${range.at(-1)}` : range.join()))
+    .join();
+}
