@@ -29,7 +29,10 @@ export async function explainAll(
   const shown: FinishedRun[] = [];
   for (const result of results)
     shown.push(shrinksFinds && result.isFind ? { ...result, ...(await shrinkFind(result, explainer.runner)) } : result);
-  const held = shown.filter((each) => results.includes(each) && hasHolds(each) && endOf(each.run) !== undefined);
+  // A run that was shrunk has been bisected with that.
+  const held = shown.filter(
+    (each, at) => each.run === results[at]?.run && hasHolds(each) && endOf(each.run) !== undefined,
+  );
   for (const first of uniqueBy(held, ({ run }) => signatureOf(endOf(run)!)))
     shown[shown.indexOf(first)] = await bisected(first, explainer);
   const explained = await addCauses(shown, explainer, { onError });
