@@ -5,6 +5,7 @@ import { describeStep, field } from '../record/describe-step.ts';
 import type { Json } from '../record/recorded-run.ts';
 import type { Request } from '../record/requests.ts';
 import type { Focus } from '../slice/focus.ts';
+import { keyStoryOf } from '../store/key-story.ts';
 import { changeOutOfOrder } from './config-changes.ts';
 import { costlyStep } from './costly-step.ts';
 import { type Holding, VALUE_END_CHARS } from './holdings.ts';
@@ -77,6 +78,10 @@ function ofResult(trail: Trail): KeyEvent[] {
   );
   if (answer === undefined || !isPassedOn(trail) || /^(acquire|release)$/.test(operation.method))
     return [...told(trail, operation.end, { effect: 'return' }), ...reply];
+  // The key's last writer is of interest only if the write that has gone wrong cannot be followed.
+  const { stores: [first, again] = [], turn } = (isRead && trail.code && keyStoryOf(trail, trail.code)) || {};
+  const last = again ?? turn;
+  if (first && last) return [last, first].flatMap(({ step, site }) => told(trail, step.event, { site }));
   const held = holdings.findLast(({ step }) => step.node === answer.to && step.event <= until);
   const entry = held === undefined ? entries.findLast(({ event }) => event <= until) : undefined;
   const writer =

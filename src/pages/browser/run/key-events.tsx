@@ -157,11 +157,16 @@ function ServiceFigure({ code, step }: { code: CodeOfRun; step: RecordedStep }) 
     <span class="figure">
       {own.slice(0, CHANGES_MAX).map(({ path, before = 'none', after = '' }) => (
         <span key={showPath(path)} class="change">
-          {showValue(showPath(path), 32)} <del>{showValue(before, 20)}</del> → <ins>{showValue(after, 20)}</ins>
+          {showValue(showPath(path.slice(-2)), 16)} <del>{endOf(before)}</del> → <ins>{endOf(after)}</ins>
         </span>
       ))}
     </span>
   );
+}
+
+/** A card is narrow, and appends change the end of a string. */
+function endOf(text: string): string {
+  return showValue(text.replace(/^".{3,}(.{7}")( \(length \d+\))?$/s, '"…$1'), 16);
 }
 
 /** The server's state around the step: what changed, and the ends of the logs that the step compares. */
