@@ -55,7 +55,7 @@ describe.skipIf(!hasGo())('holds of goroutines', () => {
 
     const token = `2B/swarm@${failed.seed}v9~holds.1`;
     const screen = await labs(['explain', token], { cwd });
-    expect(codeAt(cwd, /fails if a goroutine pauses .*/.exec(screen.stdout)?.[0] ?? '')).toContain('// the gap');
+    expect(codeAt(cwd, /pauses goroutine .*/.exec(screen.stdout)?.[0] ?? '')).toContain('// the gap');
     const explained = await labs(['explain', token, '--all'], { cwd });
     expect(codeAt(cwd, /ms #\d+ +server \d {2}pauses goroutine .*/s.exec(explained.stdout)?.[0] ?? '')).toContain(
       '// the gap',
