@@ -11,6 +11,7 @@ import { isOfRaft } from '../../../failures/source/is-of-raft.ts';
 import { showPath, showValue } from '../../../harness/nodes/variables/value.ts';
 import { NO_PLACE } from '../../../report/place-text.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
+import { showScenarioLine } from '../../../testkit/lab-test/user-scenario.ts';
 import { Certainty } from './certainty.tsx';
 import { Findings } from './findings.tsx';
 import { asSentences, capital, formatMoment, formatSpan, letterOf, termClass, titleBeside } from './format.ts';
@@ -43,18 +44,21 @@ export function KeyEvents({ page }: { page: PageState }) {
       </h1>
       <Lead page={page} />
       <dl class="verdict">
-        <div>
-          <dt>Expected</dt>
-          <dd>
-            <Clamped text={failure.expected} />
-          </dd>
-        </div>
-        <div>
-          <dt>Actual</dt>
-          <dd>
-            <Clamped text={failure.actual} />
-          </dd>
-        </div>
+        {Object.entries({
+          Expected: failure.expected,
+          Actual: failure.actual,
+          Scenario: failure.scenario && showScenarioLine(failure.scenario),
+        }).map(
+          ([name, text]) =>
+            text && (
+              <div key={name}>
+                <dt>{name}</dt>
+                <dd>
+                  <Clamped text={text} />
+                </dd>
+              </div>
+            ),
+        )}
       </dl>
       <ol class="key-events">
         {keyEvents.map((keyEvent, position) => (
