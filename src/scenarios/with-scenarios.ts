@@ -1,15 +1,9 @@
 import { HarnessBug, known } from '../base/assert.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
 import { definedTests } from '../labs/registry.ts';
-import type { Property } from '../testkit/lab-test/failure.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import type { ScenarioFile, UserScenario } from '../testkit/lab-test/user-scenario.ts';
-
-export const SCENARIO_PASSES: Property = {
-  name: 'the scenario passes',
-  kind: 'safety',
-  statement: 'the scenario’s assertions and the lab’s invariants hold',
-};
+import { SCENARIO_PASSES } from '../testkit/lab-test/user-scenario.ts';
 
 /** A user's scenario as a test, outside of any course. `playableTest` adds what a worker needs to play it. */
 export function scenarioTest(scenario: UserScenario): LabTest {

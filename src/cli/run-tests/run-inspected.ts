@@ -8,6 +8,7 @@ import { ScheduledRuns } from '../../execution/schedule/scheduled-runs.ts';
 import { VmHost } from '../../harness/nodes/vm-host.ts';
 import { runsOf } from '../../plan/plan.ts';
 import type { RoundListener, TestRound } from '../../round/test-round.ts';
+import { playableTest } from '../../scenarios/play/playable-test.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { readBundle } from '../../submission/read-bundle.ts';
 import { BUNDLE_NAME } from '../../submission/typescript/bundle-source-map.ts';
@@ -51,10 +52,7 @@ async function runHere(plannedRun: PlannedRun, submission: LoadedSubmission): Pr
     env: submission.bundleFiles[entry]?.env,
   });
   const startMs = performance.now();
-  const { scenario } = plannedRun.test;
-  const test = scenario
-    ? (await import('../../scenarios/play/playable-test.ts')).playableTest(scenario)
-    : plannedRun.test;
+  const test = playableTest(plannedRun.test);
   const run = await runTest(test, { seed: plannedRun.seed, variation: plannedRun.variation, host: nodes });
   nodes.close();
   return {

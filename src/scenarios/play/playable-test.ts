@@ -4,12 +4,12 @@ import type { Parts } from '../../sdk/scenario.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { LabTest, PreparedTest } from '../../testkit/lab-test/lab-test.ts';
 import type { UserScenario } from '../../testkit/lab-test/user-scenario.ts';
+import { SCENARIO_PASSES } from '../../testkit/lab-test/user-scenario.ts';
 import { kvappend, kvraft, kvraft1, kvsrv } from '../clusters/key-value.ts';
 import { mapReduce } from '../clusters/mapreduce.ts';
 import { raft } from '../clusters/raft.ts';
 import { shardkv, shardkv1 } from '../clusters/sharded.ts';
 import { evaluate } from '../evaluate.ts';
-import { SCENARIO_PASSES, scenarioTest } from '../with-scenarios.ts';
 import type { Setup, Shape } from './context.ts';
 import { Driver } from './driver.ts';
 
@@ -34,11 +34,13 @@ const SETUPS: { [Part in keyof Parts]: (driver: Driver, shape: Shape) => Setup<P
   'shardkv1/groups': (driver, shape) => shardkv1(driver, { ...shape, ...SNAPSHOTS }),
 };
 
-/** A user's scenario as a test that `runTest` plays like any other. */
-export function playableTest(scenario: UserScenario): LabTest {
+/** Lets `runTest` play a user's scenario. Any other test stays as it is. */
+export function playableTest(test: LabTest): LabTest {
+  const { scenario } = test;
+  if (scenario === undefined) return test;
   // The driver's limit comes first, because the world's would blame the servers.
   const limits = { virtualMs: 2 * SCENARIO_MS };
-  return { ...scenarioTest(scenario), limits, prepare: (world) => prepare(world, scenario) };
+  return { ...test, limits, prepare: (world) => prepare(world, scenario) };
 }
 
 function prepare(world: World, scenario: UserScenario): PreparedTest {

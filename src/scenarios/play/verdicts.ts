@@ -2,8 +2,8 @@ import type { AssertionError } from 'node:assert';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { World } from '../../harness/world.ts';
 import { type FailureDetails, Inconclusive, type Property, PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { SCENARIO_PASSES } from '../../testkit/lab-test/user-scenario.ts';
 import { Mistake, showValue } from '../mistake.ts';
-import { SCENARIO_PASSES } from '../with-scenarios.ts';
 
 const SCENARIO_WORKS: Property = {
   name: 'the scenario works',
