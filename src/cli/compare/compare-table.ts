@@ -66,12 +66,9 @@ export function tableLegend({
           'per s        requests answered per second',
           '99 %         latency within which 99 % of the reads or writes were answered',
         ];
-  return [
-    '',
-    ...(hasOwn ? ['*            your code'] : []),
-    'read, write  median latency, in virtual time',
-    ...costs,
-  ].join('\n');
+  return ['', `read, write  median latency, in virtual time${hasOwn ? ' (* marks your code)' : ''}`, ...costs].join(
+    '\n',
+  );
 }
 
 /** A system's row. In a table of faults, a run that none has touched has no figures about them. */
