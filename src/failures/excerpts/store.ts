@@ -1,5 +1,6 @@
 import type { RecordedNode } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { isOfSpeed } from '../explain/record-for.ts';
+import { onlyAsks } from '../store/shard-groups.ts';
 import { hasHangingCall, type Standstill } from '../store/standstill.ts';
 import type { Trail } from '../trail/trail.ts';
 import { ofLongestWait } from './longest-wait.ts';
@@ -68,7 +69,7 @@ function ofWaits(traced: Traced, kind: RecordedNode['kind']): Passage[] {
   const { stall, explanation } = traced.full;
   // The recorded waits are the last facts. A stack before them is that of the test's own call.
   const facts = traced.cause.stall?.slice(-stall.length) ?? [];
-  const isOwn = (_: unknown, at: number) => explanation.run.record.nodes[stall[at]?.node ?? -1]?.kind === kind;
+  const isOwn = (_: unknown, at: number) => onlyAsks(explanation.run, stall[at]?.node ?? -1) === (kind === 'client');
   return ofStall(traced, traced, facts.filter(isOwn));
 }
 

@@ -75,7 +75,7 @@ function describeChange(run: RecordedRun, { step, path, old, value, isRestore, c
   if (isRestore) return `${step.isRestart ? 'restarts' : 'gets a snapshot'}: ${change}`;
   if (carrier === undefined) return change;
   const { request, isReply, from, left } = carrier;
-  const sender = run.isClient(from) ? run.name(from) : groupLabel(run, from);
+  const sender = groupLabel(run, from);
   return `${change}, ${typeof value === 'string' ? 'as' : 'a text'} sent by ${sender} at ${timeOf(run, left)} in ${isReply ? 'its reply to ' : ''}${nameOf(request)}`;
 }
 

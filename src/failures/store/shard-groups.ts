@@ -6,14 +6,20 @@ import { groupName, requestsOf } from '../record/requests.ts';
 
 /** The servers of each group, and each server that has none. */
 export const serverGroupsOf = oncePerRun((run): readonly (readonly number[])[] => {
-  const started = new Set(
-    run.record.steps.flatMap(({ told, node }) => (told === 'boot' && !run.isClient(node) ? node : [])),
-  );
-  return groupsOf([...started], (node) => groupName(run, node));
+  const asked = new Set(run.record.messages.map(({ to }) => groupName(run, to)));
+  const started = new Set(run.record.steps.flatMap(({ told, node }) => (told === 'boot' ? node : [])));
+  const servers = [...started].filter((node) => !run.isClient(node) && asked.has(groupName(run, node)));
+  return groupsOf(servers, (node) => groupName(run, node));
 });
+
+/** True for a clerk, and for a controller that moves shards. Nobody sends either of them a request. */
+export function onlyAsks(run: RecordedRun, node: number): boolean {
+  return !serverGroupsOf(run).some((servers) => servers.includes(node));
+}
 
 /** `group 101` for `server-101-2`, and `group 3` for `group 3 server 0`. The first group of a course's test has no prefix. */
 export function groupLabel(run: RecordedRun, node: number): string {
+  if (onlyAsks(run, node)) return run.name(node);
   const name = groupName(run, node);
   const number = /\d+/.exec(name)?.[0] ?? (name === 'server ' && serverGroupsOf(run).length > 1 ? 1 : undefined);
   return number === undefined ? name.replace(/ $/, 's') : `group ${number}`;

@@ -7,11 +7,12 @@ import { hasVariables } from '../record/completeness.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { type Attempts, attemptsOf, groupName, pendingOf, type Request, requestsOf } from '../record/requests.ts';
 import { serviceChanges } from '../trail/holdings.ts';
+import { isHeard, pendingCalls } from '../waits/call-waits.ts';
 import { leftOverOf } from '../waits/explain-stall.ts';
 import { liveGroups } from '../waits/group.ts';
 import { eventBeforeEnd, lastFault, msAt, PATIENCE_MS } from '../waits/wait.ts';
 import { type Path, shapeOf } from './find-variables.ts';
-import { type Announced, announcedIn, serverGroupsOf } from './shard-groups.ts';
+import { type Announced, announcedIn, onlyAsks, serverGroupsOf } from './shard-groups.ts';
 import { type Configuration, type ShardStates, shardVariablesIn } from './shard-states.ts';
 
 /** RPCs of one method to one group. `last` is the last one that has got a real answer, or else the last one. */
@@ -63,7 +64,21 @@ export function standstillOf(run: RecordedRun, code: ParsedCode, named: Attempts
   const announced = announcedIn(run);
   const [first] = announced;
   const recent = eventBeforeEnd(run, PATIENCE_MS);
-  const pending = pendingOf(run).filter(({ call }) => call <= recent);
+  // In our own tests, a controller is no client. One that the test has cut off waits rightly.
+  const ofControllers = pendingCalls(run)
+    .flatMap(({ node, event, call }): Attempts[] => {
+      if (call === undefined || run.isClient(node) || !onlyAsks(run, node)) return [];
+      return [
+        {
+          node,
+          ...call,
+          call: event,
+          requests: requestsOf(run).filter(({ from, sent }) => from === node && sent >= event),
+        },
+      ];
+    })
+    .sort((a, b) => Number(isHeard(run, b.node)) - Number(isHeard(run, a.node)));
+  const pending = [...pendingOf(run).filter(({ call }) => call <= recent), ...ofControllers];
   if (first === undefined || pending.length === 0) return undefined;
   const isController = (node: number) => groupName(run, node) === groupName(run, first.node);
   const isOwn = writtenByService(run, code);
