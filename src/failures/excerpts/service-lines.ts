@@ -124,6 +124,16 @@ export function refusalOf(trace: Trace, request: Request, lead: string): Passage
     const { kind } = named[0]?.stmt.parent ?? {};
     const found = kind === 'case' || (err === 'OK' && kind !== 'if') ? named[0] : (guard ?? named[0]);
     if (found !== undefined) return withPredicate(trace, found, { lead, isGuess });
+    // Go's optimizer may leave no trace of a statement that only returns a constant.
+    const around = serviceLinesIn(trace, step).findLast(
+      ({ stmt, outcome }) =>
+        stmt.kind === 'if' &&
+        stmt.children.some(
+          (each) =>
+            each.kind === 'return' && outcome !== each.isElse && trace.isSilent(each) && mentions(each, String(err)),
+        ),
+    );
+    if (around) return withPredicate(trace, around, { lead, isGuess: isGuess || around.outcome === undefined });
   }
   const branch = executionOf(
     trace,
