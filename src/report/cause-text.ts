@@ -52,7 +52,7 @@ const ROW_ORDERS: Readonly<Record<string, number>> = {
 };
 /** A rule that is proved broken says more than a second excerpt. */
 const RULE_ORDER = 2;
-/** A table tells what the clients have seen, so a window has better uses for these rows. */
+/** If a table shows the call that has failed, a window has better uses for these rows. */
 const TOLD_BY_TABLE = ['expected', 'actual', 'where'];
 /** A test's advice comes right after the first line of code, and a step that a table has comes last. */
 const HINT_ORDERS = { advice: 0.4, step: 9 } as const;
@@ -108,8 +108,8 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
     const [wanted = '', got = ''] = aroundDifference([expected, actual[0]], COMPARED_CHARS);
     facts.set('expected', wanted).set('actual', [got, ...actual.slice(1)].join('\n'));
   }
-  const hasTableFirst = quoted.table !== undefined && quoted.mistake === undefined;
-  if (hasTableFirst && isFitted) for (const name of TOLD_BY_TABLE) facts.delete(name);
+  const isToldByTable = quoted.table?.showsFailure && quoted.mistake === undefined;
+  if (isToldByTable && isFitted) for (const name of TOLD_BY_TABLE) facts.delete(name);
   if (!namesTests) facts.delete('fails');
   const said = [sentenceOf(cause), ...seen.flatMap(({ lead, context }) => [lead, context])];
   const waits = (quoted.table ? [] : (rootCause?.stall ?? [])).filter(({ text }) => !said.includes(text));

@@ -13,6 +13,7 @@ import { type Cause, causesOf } from '../report/causes.ts';
 import { makeDocument, type RunContext } from '../report/document.ts';
 import type { Snapshot } from '../submission/snapshot.ts';
 import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
+import { isHidden } from '../testkit/lab-test/lab-test.ts';
 import { signatureOf } from '../testkit/lab-test/signature.ts';
 import { endOf } from '../testkit/lab-test/test-run.ts';
 
@@ -33,8 +34,9 @@ export async function explainAll(
   const held = shown.filter(
     (each, at) => each.run === results[at]?.run && hasHolds(each) && endOf(each.run) !== undefined,
   );
-  for (const first of uniqueBy(held, ({ run }) => signatureOf(endOf(run)!)))
-    shown[shown.indexOf(first)] = await bisected(first, explainer);
+  // Students do not see the hold of a hidden test.
+  const kindOf = ({ plannedRun, run }: FinishedRun) => `${isHidden(plannedRun.test)} ${signatureOf(endOf(run)!)}`;
+  for (const first of uniqueBy(held, kindOf)) shown[shown.indexOf(first)] = await bisected(first, explainer);
   const explained = await addCauses(shown, explainer, { onError });
   return context.course.hints === 'off' ? explained : addHarm(explained, explainer.runner);
 }
@@ -91,7 +93,10 @@ function hasHolds({ plannedRun, run }: FinishedRun): boolean {
 
 /** The same run with its decisive hold, which takes many replays to find. */
 async function bisected(result: FinishedRun, { runner }: Explainer): Promise<FinishedRun> {
-  return { ...result, run: (await runner.grade(result.plannedRun)).run };
+  const { run } = await runner.grade(result.plannedRun);
+  // The first run may have been made with an aspect, or have been stopped. An explanation must not change its verdict.
+  const isSame = (['status', 'courseStatus', 'digest'] as const).every((name) => run[name] === result.run[name]);
+  return isSame ? { ...result, run } : result;
 }
 
 export function onError(error: unknown): undefined {

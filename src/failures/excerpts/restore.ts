@@ -29,12 +29,16 @@ export function ofRestore(trace: Trace, { divergences, marks, operation }: Trail
   };
   const [read, saved] = [lineIn(restore, 'decode'), lineIn(savingOf(run, restore), 'encode')];
   const what = `${run.name(restore.node)} ${restore.isRestart ? 'restarts' : 'gets a snapshot'} at ${timeOf(run, restore.event)}`;
+  const sentence = `${what}; ${describeMismatch(divergence, mismatch)}`;
+  // A service may ignore the snapshot, or have an encoding of its own.
+  const other = (read.line ?? saved.line) ? undefined : serviceLinesIn(trace, restore).at(-1);
+  if (other) return [{ lead: `${sentence}. That step runs this line`, subjects: [subjectOf(other)], isAside: true }];
   return (saved.isNamed ? [read, saved] : [saved, read])
     .flatMap(({ line }) => line ?? [])
     .map((line, at) => {
       const here = `The snapshot is ${line === read.line ? 'read' : 'written'} here`;
       return {
-        lead: at === 0 ? `${what}; ${describeMismatch(divergence, mismatch)}. ${here}` : here,
+        lead: at === 0 ? `${sentence}. ${here}` : here,
         // The values of these lines are whole snapshots.
         subjects: [{ ...subjectOf(line), execution: undefined }],
       };

@@ -162,7 +162,10 @@ function ofLastChanges(trace: Trace, { node, tables, configurations }: StandingG
   const { run } = trace;
   const variables: { name: string; variable: Variable | undefined }[] = [
     ...tables.map(({ path, states }) => ({ name: `${fieldOf(path)}[${shard}]`, variable: states.get(shard) })),
-    { name: 'its configuration', variable: configurations[0]?.num },
+    ...configurations.slice(0, 1).map(({ path, num }) => ({
+      name: configurations.length > 1 ? fieldOf(path) : 'its configuration',
+      variable: num,
+    })),
   ];
   return variables
     .flatMap(({ name, variable }) =>

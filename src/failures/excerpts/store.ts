@@ -22,7 +22,7 @@ export function withStore(usual: Passage[], traced: Traced): AroundTable {
   const restore = trail && trail.failure.kind !== 'performance' ? ofRestore(trace, trail) : [];
   // The run does not show whether the saving or the restoring has lost something.
   if (full.wrongStep?.rule === 'restore-snapshot')
-    return [usual.toSpliced(2, 0, ...restore.map(({ subjects }) => ({ subjects }))), []];
+    return [usual.toSpliced(2, 0, ...restore.flatMap(({ subjects, isAside }) => (isAside ? [] : { subjects }))), []];
   const hasOwnLines = failure.holds ?? (stack[0] && cause.place) ?? full.suspects.find(({ isProved }) => isProved);
   if (full.wrongStep?.rule !== undefined || hasOwnLines) return [usual, []];
   const wait = mayBeSlow(traced) ? ofLongestWait(trace) : undefined;
@@ -34,7 +34,7 @@ export function withStore(usual: Passage[], traced: Traced): AroundTable {
       restore,
       [...own.filter((each) => !asides.includes(each)), ...usual.slice(0, cause.place ? 1 : 0), ...asides],
     ];
-  if (cause.place !== undefined) return [[...usual, ...restore], []];
+  if (cause.place !== undefined) return [[...restore, ...usual], []];
   const ofHang = standstill ? ofGroups(traced, standstill) : trail ? ofOneGroup(traced, trail) : [];
   return [restore, ofHang.length > 0 ? ofHang : usual];
 }

@@ -37,6 +37,8 @@ export function carrierOf(
       ? { from: request.to, left: request.replied, came: request.returned, text: request.value }
       : { from: request.from, left: request.sent, came: request.arrived, text: request.args };
     if (left === undefined || came === undefined || came <= since || came > step.event) continue;
+    const isRefused = Boolean(request.err) && !/^ok$/i.test(String(request.err));
+    if (!isReply && isRefused && (request.replied ?? step.event) < step.event) continue;
     const content = run.record.texts[text ?? -1] ?? '';
     const seen = content.includes('"unread"') ? JSON.stringify(run.step(came)?.changes ?? []) : '';
     if (content.includes(end) || seen.includes(end)) return { request, isReply, from, left };

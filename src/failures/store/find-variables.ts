@@ -58,8 +58,10 @@ export function pathsOfKey(run: RecordedRun, code: ParsedCode, key: string): Pat
   const isAround = (path: Path) => candidates.some((other) => other.slice(0, -1).join() === path.join());
   const ofValue = candidates.filter((path) => !isAround(path));
   // Versions may have a table of their own.
+  const names = [spelled, ...ofValue.map((path) => nameIn(path.at(-1) ?? ''))];
   const ofVersion = found.filter(
-    ({ path, values }) => path.at(-1)?.startsWith('["') && values.every((value) => /^\d+$/.test(String(value))),
+    ({ path, values }) =>
+      names.some((name) => path.at(-1) === `["${name}"]`) && values.every((value) => /^\d+$/.test(String(value))),
   );
   return [...new Set([...ofValue, ...ofVersion.map(({ path }) => path)])].slice(-PATHS_MAX);
 }
@@ -76,7 +78,7 @@ export function pathsOfClerk(run: RecordedRun, code: ParsedCode, operation: Atte
     .filter(([, id]) => !given.includes(id) && /\d/.test(id))
     .flatMap(([field, id]) => {
       if (sent.some(({ isOwn, fields }) => !isOwn && fields.get(field) === id)) return [];
-      if (id.length >= LONG_ID_CHARS) return elementsOf(run, code, (name) => name.includes(id));
+      if (id.length >= LONG_ID_CHARS) return elementsOf(run, code, (name) => hasId(name, id));
       // A small number is an id if the clerk always sends it, and its table is one that has no other keys than such ids.
       if (sent.some(({ isOwn, fields }) => isOwn && (fields.get(field) ?? id) !== id)) return [];
       const ids = new Set(requestsOf(run).map((each) => fieldsOf(each).get(field)));
@@ -88,6 +90,13 @@ export function pathsOfClerk(run: RecordedRun, code: ParsedCode, operation: Atte
     .filter(({ values, nodes }) => (nodes.size > 1 || !run.hasRoles) && !values.some(isWaiter))
     .map(({ path }) => path)
     .slice(-PATHS_MAX);
+}
+
+/** `clerk-1:4` has the id `clerk-1`, and `clerk-10` does not. */
+function hasId(name: string, id: string): boolean {
+  const at = name.indexOf(id);
+  const splitsNumber = (place: number) => /\d\d/.test(name.charAt(place - 1) + name.charAt(place));
+  return at >= 0 && !splitsNumber(at) && !splitsNumber(at + id.length);
 }
 
 function isWaiter(value: Value): boolean {

@@ -36,6 +36,8 @@ function ofVariable(holdings: readonly Holding[], reader: number | undefined): G
   /** By node: the position of the last change that it has made, and the restore that it has had since. */
   const positions = new Map<number, number>();
   const restores = new Map<number, Holding>();
+  /** The nodes that have ever gone back. They repeat a change only if they make it with the same statement. */
+  const restored = new Set<number>();
   const add = (holding: Holding) => changes.push({ ...holding, replicas: [holding] }) - 1;
   const addRestore = (node: number) => {
     const restore = restores.get(node);
@@ -44,7 +46,10 @@ function ofVariable(holdings: readonly Holding[], reader: number | undefined): G
   for (const holding of holdings) {
     const { step, whole, isRestore } = holding;
     const since = isRestore ? -1 : (positions.get(step.node) ?? -1);
-    const known = changes.findIndex((each, position) => position > since && each.whole === whole);
+    const mayRepeat = (each: Holding) =>
+      isRestore || each.isRestore || !restored.has(step.node) || each.site === holding.site;
+    const known = changes.findIndex((each, position) => position > since && each.whole === whole && mayRepeat(each));
+    if (isRestore) restored.add(step.node);
     if (isRestore && (known >= 0 || whole === undefined)) {
       positions.set(step.node, whole === undefined ? -1 : known);
       restores.set(step.node, holding);

@@ -1,3 +1,4 @@
+import { remembered as remember } from '../../base/remembered.ts';
 import { showPath, showValue, type Value } from '../../harness/nodes/variables/value.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { nameOf, shorten, showCall } from '../record/describe-step.ts';
@@ -38,12 +39,14 @@ export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory
     ...last,
     ...ofClerk.filter(isBeside),
   ]);
+  const paths = [...new Set([...ofKey, ...ofClerk].map(({ path }) => path))];
+  const labelOf = remember((path: Path) => shortPath(path, paths));
   const changes = [...ofKey, ...ofClerk].map((change): HistoryRow => {
     const statement = code.statementAt(change.site);
     return {
       event: change.step.event,
       nodes: [...new Set(change.replicas.map(({ step }) => step.node))],
-      text: describeChange(run, change),
+      text: describeChange(run, change, labelOf(change.path)),
       place: statement && { file: statement.file, line: statement.line },
       site: change.site,
       isLoss: change === turn && !again,
@@ -56,7 +59,8 @@ export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory
     nodes: [run.step(each.event)?.node ?? operation.node],
   }));
   const ends = [...(write && write.call !== operation.call ? [write] : []), operation].flatMap((each) => {
-    const isInShort = each === operation ? !again && !turn?.value : first === undefined;
+    // The rows of a second store leave no room for the result.
+    const isInShort = each === operation ? !again : first === undefined;
     return each.end === undefined
       ? []
       : { event: each.end, nodes: [each.node], text: describeEnd(run, each), isInShort };
@@ -70,8 +74,8 @@ function describeEnd(run: RecordedRun, { method, args, value }: Attempts): strin
   return result === null ? `returns from ${call}` : `gets ${shorten(result, 44)} from ${call}`;
 }
 
-function describeChange(run: RecordedRun, { step, path, old, value, isRestore, carrier }: KeyChange): string {
-  const change = `${shortPath(path)} ${showEnds(old, value).join(' → ')}`;
+function describeChange(run: RecordedRun, { step, old, value, isRestore, carrier }: KeyChange, name: string): string {
+  const change = `${name} ${showEnds(old, value).join(' → ')}`;
   if (isRestore) return `${step.isRestart ? 'restarts' : 'gets a snapshot'}: ${change}`;
   if (carrier === undefined) return change;
   const { request, isReply, from, left } = carrier;
@@ -79,10 +83,14 @@ function describeChange(run: RecordedRun, { step, path, old, value, isRestore, c
   return `${change}, ${typeof value === 'string' ? 'as' : 'a text'} sent by ${sender} at ${timeOf(run, left)} in ${isReply ? 'its reply to ' : ''}${nameOf(request)}`;
 }
 
-/** A variable from its last field on, with only the beginning of a long id. */
-export function shortPath(path: Path): string {
-  const last = path.slice(0, -1).findLastIndex((segment) => segment.startsWith('.'));
-  return showPath(path.slice(Math.max(0, last)).map((each) => each.replace(/^(\[("?).{4}).{9,}\2\]$/s, '$1…$2]')));
+/** A variable from the last field on that tells it from the others. A long id keeps its beginning, and a number after it. */
+export function shortPath(path: Path, all: readonly Path[]): string {
+  const cut = (segment: string) => segment.replace(/^(\[("?).{4}).{9,}?([\W_]\d{1,6})?\2\]$/s, '$1…$3$2]');
+  const endOf = (whole: Path, length: number) => showPath(whole.slice(-length).map(cut));
+  const others = all.filter((other) => other.join('') !== path.join(''));
+  const isClear = (length: number) => others.every((other) => endOf(other, length) !== endOf(path, length));
+  const start = path.slice(0, -1).findLastIndex((segment, at) => segment.startsWith('.') && isClear(path.length - at));
+  return start < 0 ? showPath(path) : endOf(path, path.length - start);
 }
 
 /** Two values in few characters. Appends change the end of a string, so that stays. */

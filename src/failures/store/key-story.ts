@@ -1,10 +1,11 @@
 import { uniqueBy } from '../../base/group-by.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
+import { hasAllChanges } from '../record/completeness.ts';
 import { type Attempts, attemptsOf, groupName, type Request } from '../record/requests.ts';
 import { holdingsOf } from '../trail/holdings.ts';
 import type { Trail } from '../trail/trail.ts';
 import { type Carrier, carrierOf } from './carrier.ts';
-import { endOfText, pathsOfClerk, shapeOf, stringsIn, type Write, writesOf } from './find-variables.ts';
+import { endOfText, pathsOfClerk, pathsOfKey, shapeOf, stringsIn, type Write, writesOf } from './find-variables.ts';
 import { type GroupChange, groupChangesOf } from './group-changes.ts';
 
 export interface KeyChange extends GroupChange {
@@ -30,6 +31,9 @@ export interface KeyStory {
   remembered: GroupChange | undefined;
 }
 
+/** So many other keys are looked for, to see whether the record shows a store's values at all. */
+const OTHER_KEYS_MAX = 3;
+
 /** Undefined unless an operation on a key has returned, and the servers' variables show that key. */
 export function keyStoryOf(trail: Trail, code: ParsedCode): KeyStory | undefined {
   const { run, key, operation, answer, failure } = trail;
@@ -45,6 +49,8 @@ export function keyStoryOf(trail: Trail, code: ParsedCode): KeyStory | undefined
   if (ofKey.length + ofClerk.length === 0 && write === undefined) return undefined;
   const stores = ofKey.filter((each) => write !== undefined && each.write === write);
   const [first, again] = stores;
+  // Every story but that of a second store rests on the absence of a change.
+  if (!again && !(hasAllChanges(run, end) && showsValues(trail, code))) return undefined;
   const acknowledged = write?.requests.findLast(({ returned }) => returned !== undefined);
   const { node = -1, event = 0 } = (first ? again?.step : run.step(acknowledged?.replied)) ?? {};
   const isThere = ({ step }: GroupChange) =>
@@ -59,6 +65,18 @@ export function keyStoryOf(trail: Trail, code: ParsedCode): KeyStory | undefined
     ({ step, whole }) => !first && whole !== undefined && step.event > (write?.call ?? 0) && step.event <= event,
   );
   return { key, operation, write, ofKey, ofClerk, stores, turn, remembered: made ?? ofClerk.findLast(isThere) };
+}
+
+/** A key without a variable was never stored only if the values of other keys can be found. */
+function showsValues({ run, key, holdings }: Trail, code: ParsedCode): boolean {
+  const hasText = (all: Trail['holdings']) => all.some(({ value }) => stringsIn(value).length > 0);
+  if (hasText(holdings)) return true;
+  const keys = attemptsOf(run).flatMap(({ args }) => {
+    const [other, text] = [run.value(args)].flat();
+    return typeof other === 'string' && other !== key && text ? other : [];
+  });
+  const others = [...new Set(keys)].slice(0, OTHER_KEYS_MAX);
+  return others.some((other) => hasText(holdingsOf(run, code, pathsOfKey(run, code, other))));
 }
 
 /** The write that the checker names. If it names only gets, it is one that the result has twice, or the first that it lacks. */
@@ -106,6 +124,9 @@ function withOrigins({ run, key }: Trail, changes: readonly GroupChange[], write
     const source = changes.findLast((each, place) => place < at && each.whole === change.whole && !isOwn(each));
     if (sites.has(change.site) && write && !(source && change.old === undefined)) return { ...change, write };
     if (change.isRestore || stringsIn(change.old)[0] === stringsIn(change.value)[0]) return change;
+    // A value that was last seen in another of the group's own variables needs no message.
+    const previous = changes.findLast(({ step, whole }) => step.event < change.step.event && whole === change.whole);
+    if (previous && isOwn(previous) && previous.path.join('') !== change.path.join('')) return change;
     return { ...change, carrier: carrierOf(run, change, { since: source?.step.event ?? 0, isOfClerk }) };
   });
 }

@@ -36,16 +36,23 @@ export interface Announced {
   key: Json | undefined;
 }
 
-/** The latest configuration that the controller has given out, or the latest one under each key. Empty without shards. */
+/** The latest configuration that the controller has given out, or the one that each key holds. Empty without shards. */
 export function announcedIn(run: RecordedRun): Announced[] {
-  const all = requestsOf(run).flatMap(({ to: node, replied: event, value, written, err, key }): Announced[] => {
+  const all = requestsOf(run).flatMap(({ to: node, replied: event, value, written, err, key }) => {
+    if (event === undefined || (key !== undefined && err !== 'OK')) return [];
     const isInReply = /shards/i.test(run.record.texts[value ?? -1] ?? '') || (key !== undefined && !written);
     const config = configurationIn(isInReply ? run.value(value) : err === 'OK' ? written : undefined);
-    return config && event !== undefined ? [{ ...config, node, event, key }] : [];
+    return config || key !== undefined ? { config, node, event, key } : [];
   });
   // A group may pass a configuration on, but only one that it has from the controller.
-  const own = all.filter(({ node }) => groupName(run, node) === groupName(run, all[0]!.node));
-  return groupsOf(own, ({ key }) => key).map((alike) => alike.reduce((a, b) => (b.num > a.num ? b : a)));
+  const first = all.find(({ config }) => config);
+  const own = all.filter(({ node }) => first && groupName(run, node) === groupName(run, first.node));
+  // A query may ask for an old configuration. A key has only its last value, which may be an older one or none.
+  const rankOf = ({ key, config, event }: (typeof all)[number]) => (key === undefined ? (config?.num ?? 0) : event);
+  return groupsOf(own, ({ key }) => key).flatMap((alike) => {
+    const { config, ...message } = alike.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a));
+    return config ? { ...config, ...message } : [];
+  });
 }
 
 function configurationIn(value: Json | undefined): Pick<Announced, 'num' | 'owners'> | undefined {

@@ -20,6 +20,8 @@ export interface ShardStates {
 }
 
 const DEPTH_MAX = 6;
+/** The next one, the current one and the previous one. */
+const CONFIGURATIONS_MAX = 3;
 const STATE = /^(-?\d{1,4}( \(\w+\))?|true|false|"[\w -]{0,24}")$/;
 
 /** The configurations and the states of shards among a server's variables. @param isOwn tells the paths that the service writes. */
@@ -84,6 +86,12 @@ function tablesIn(variable: Variable, path: Path, shards: number): ShardStates[]
 /** The last field of a path. */
 export function fieldOf(path: Path): string {
   return showPath([path.findLast((segment) => segment.startsWith('.')) ?? '']);
+}
+
+/** `config 4`, or `pending 5, current 4`: their numbers do not tell which of several is in force. */
+export function describeConfigurations(all: readonly Configuration[]): string {
+  const shown = all.slice(0, CONFIGURATIONS_MAX);
+  return shown.map(({ path, num }) => `${all.length > 1 ? fieldOf(path) : 'config'} ${num.text}`).join(', ');
 }
 
 /** `status[0-3,7] = "serving", [4] = "awaited"`. @param names those of numbers. */

@@ -9,7 +9,7 @@ import { isOfRaft } from '../source/is-of-raft.ts';
 import { lastEventOf, timeOf } from '../waits/wait.ts';
 import { constantNames } from './constant-names.ts';
 import { groupLabel } from './shard-groups.ts';
-import { describeStates, fieldOf, type ShardStates, showRanges } from './shard-states.ts';
+import { describeConfigurations, describeStates, fieldOf, type ShardStates, showRanges } from './shard-states.ts';
 import type { Repeated, StandingClient, StandingGroup, Standstill } from './standstill.ts';
 
 const TABLES_MAX = 2;
@@ -58,10 +58,6 @@ function describeGroup(
   { node, gid, status, configurations, tables, repeats, leftOver }: StandingGroup,
   namesOf: (field: string) => ReadonlyMap<string, string>,
 ): string {
-  // A copy of the previous configuration is news only if it is not the previous one.
-  const numbers = configurations
-    .slice(0, 2)
-    .filter(({ num }, at) => at === 0 || Number(num.text) !== Math.max(0, Number(configurations[0]?.num.text) - 1));
   const textsOf = ({ states }: ShardStates) => [...new Set([...states.values()].map(({ text }) => text))];
   const isWorded = (table: ShardStates) =>
     namesOf(fieldOf(table.path)).size > 0 || textsOf(table).some((text) => !/^-?\d/.test(text));
@@ -70,7 +66,7 @@ function describeGroup(
   const facts = [
     gid !== undefined && groupLabel(run, node) !== `group ${gid}` && `gid ${gid}`,
     { led: '', leaderless: run.hasRoles ? 'no leader' : '', down: 'down' }[status],
-    numbers.map(({ path, num }) => `${numbers.length > 1 ? fieldOf(path) : 'config'} ${num.text}`).join(', '),
+    describeConfigurations(configurations),
     ...shown.slice(0, TABLES_MAX).map((table) => describeStates(table, namesOf(fieldOf(table.path)))),
     leftOver && `its leader has no entry of its own term, so index ${leftOver.index} cannot commit (Raft §5.4.2)`,
     repeats && describeRepeated(run, repeats, status === 'down' ? 'was repeating' : 'repeats'),

@@ -31,7 +31,9 @@ export function storeFactsOf(trail: Trail, code: ParsedCode): StoreFacts {
   if (story !== undefined) {
     const history = keyHistoryOf(run, code, story);
     const table = tableOf(`The history of ${history.subject}, in short`, shortRows(run, history));
-    return { trail, story, history, table };
+    // Without evidence, the operation is only the last one that has returned.
+    const showsFailure = failure.evidence.length > 0 && table.rows.some(({ event }) => event === story.operation.end);
+    return { trail, story, history, table: { ...table, showsFailure } };
   }
   const hangs =
     failure.kind === 'liveness' ||
@@ -39,7 +41,9 @@ export function storeFactsOf(trail: Trail, code: ParsedCode): StoreFacts {
   const standstill = hangs ? standstillOf(run, code, operation) : undefined;
   if (standstill === undefined) return { trail };
   const title = `The groups at ${showNumber(run.record.endMs / 1_000, 1)} s`;
-  return { trail, standstill, table: tableOf(title, standstillRows(run, code, standstill)) };
+  const table = tableOf(title, standstillRows(run, code, standstill));
+  const showsFailure = standstill.clients.some((each) => each.operation === operation);
+  return { trail, standstill, table: { ...table, showsFailure } };
 }
 
 function shortRows(run: RecordedRun, { rows }: History): TableRow[] {

@@ -12,6 +12,7 @@ import {
   lastEnded,
   reactionTo,
   receiverOf,
+  type Series,
   seriesOf,
 } from './exchange.ts';
 import { eventBeforeEnd, lastEventOf, lastFault, msAt, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
@@ -23,6 +24,8 @@ const DEPOSED_MS = 750;
 const WINDOW_MS = 15_000;
 /** Fewer refusals belong to every change of leader or configuration. */
 const TIMES_MIN = 3;
+/** The record of a hang may end this soon after the last progress, so earlier refusals may belong to finished work. */
+const REFUSED_MS = 5_000;
 
 /** The calls of the test that have not returned for a long time, on nodes that still run. The oldest comes first. */
 export function pendingCalls(run: RecordedRun): RecordedStep[] {
@@ -116,9 +119,11 @@ export function serverWaits(run: RecordedRun): Wait[] {
   );
   // Groups ask their controller all the time. In MapReduce, the polling is the wait.
   const isPollingIdle = run.record.steps.some(({ node, role }) => role !== undefined || run.isClient(node));
-  const series = seriesOf(run, messages).find(
-    ({ end, messages: { length } }) =>
-      end === 'unanswered' || (length >= TIMES_MIN && (end === 'refused' || !isPollingIdle)),
+  const all = seriesOf(run, messages);
+  const series = all.find(
+    ({ end, last, messages: { length } }) =>
+      end === 'unanswered' ||
+      (length >= TIMES_MIN && (!isPollingIdle || (end === 'refused' && stillStands(run, last, all)))),
   );
   if (series === undefined) return isPollingIdle ? [] : endedWaits(run);
   const text = `keeps waiting: ${describeSeries(run, [series])}`;
@@ -131,6 +136,15 @@ export function serverWaits(run: RecordedRun): Wait[] {
     },
     ...receiverOf(run, series),
   ];
+}
+
+/** Is a refusal recent, and has the same request not been granted since? */
+function stillStands(run: RecordedRun, refused: Series['last'], all: readonly Series[]): boolean {
+  const granted = all.flatMap(({ end, messages }) => (end === 'answered' ? messages : []));
+  return (
+    refused.sent >= eventBeforeEnd(run, REFUSED_MS) &&
+    !granted.some(({ method, args, sent }) => method === refused.method && args === refused.args && sent > refused.sent)
+  );
 }
 
 /** The exchange for which a run was stopped. The failure names the step of its last reply. */

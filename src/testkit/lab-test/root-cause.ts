@@ -58,6 +58,8 @@ export interface FactTable {
   rows: TableRow[];
   /** The number of excerpts that come before it. */
   position: number;
+  /** True if a row shows the very call for which the test has failed. */
+  showsFailure?: boolean;
 }
 
 /** The mistake behind a failure, as far as a repetition of its run shows it. */

@@ -2,11 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { applyChange, noVariables } from '../../../src/failures/own-code/variable.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { attemptsOf } from '../../../src/failures/record/requests.ts';
+import { carrierOf } from '../../../src/failures/store/carrier.ts';
 import { constantNames } from '../../../src/failures/store/constant-names.ts';
 import { pathsOfClerk, pathsOfKey } from '../../../src/failures/store/find-variables.ts';
 import { groupChangesOf } from '../../../src/failures/store/group-changes.ts';
-import { showEnds } from '../../../src/failures/store/key-history.ts';
-import { describeStates, shardVariablesIn } from '../../../src/failures/store/shard-states.ts';
+import { shortPath, showEnds } from '../../../src/failures/store/key-history.ts';
+import { announcedIn } from '../../../src/failures/store/shard-groups.ts';
+import { describeConfigurations, describeStates, shardVariablesIn } from '../../../src/failures/store/shard-states.ts';
 import { holdingsOf } from '../../../src/failures/trail/holdings.ts';
 import { unlessNet } from '../../../src/harness/nodes/variables/changes.ts';
 import { endOfHangWindow } from '../../../src/testkit/lab-test/hang-window.ts';
@@ -44,6 +46,7 @@ describe('variables are found by their content', () => {
     ['a shard with the same number', { 'a[3]': map({ 3: '"text"' }) }, ['a[3][3]']],
     ['a field of an entry', { 'a["3"].Value': '"text"' }, ['a["3"]']],
     ['no other element', { 'status[3]': '"serving"' }, []],
+    ['a table of versions, but none of clerks', { 'a["3"]': '1', 'b["clerk-3"]': '1' }, ['a["3"]']],
     ['no queue', { 'q[0].Command.Data["3"]': '"text"' }, []],
   ])('a key in %s', (_, values, paths) => {
     expect(pathsOfKey(runWith(writing(values)), CODE, '3')).toEqual(paths.map(pathOf));
@@ -52,6 +55,7 @@ describe('variables are found by their content', () => {
   test.each([
     ['a long id', 12345678, { 'a[12345678]': '1', 'a[87654321]': '1' }, ['a[12345678]']],
     ['an id within a key', 'abc123', { 'a["abc123:4"]': 'true' }, ['a["abc123:4"]']],
+    ['no longer id', 'clerk-1', { 'a["clerk-1"]': '1', 'a["clerk-10"]': '1' }, ['a["clerk-1"]']],
     ['a small id', 7, { 'a[7]': '1', 'status[7]': '1', 'status[8]': '1' }, ['a[7]']],
     ['no table of waiting handlers', 12345678, { 'a[12345678]': 'chan' }, []],
   ])('a clerk by %s', (_, id, values, paths) => {
@@ -78,6 +82,11 @@ test('a step that stores a value and takes it back has two changes', () => {
 test.each([
   ['replicas that agree are one row', '0 gets a, 1 gets a, 0 gets b, 1 gets b', 'a on 0,1; b on 0,1'],
   ['a value that comes back is another row', '0 gets a, 0 gets b, 0 gets a, 1 gets a', 'a on 0,1; b on 0; a on 0'],
+  [
+    'another statement makes no replay',
+    '1 gets a, 1 gets b, 1 restores a, 1 copies b',
+    'a on 1; b on 1; a on 1; b on 1',
+  ],
   ['a restart with a replay is no row', '1 gets a, 1 gets b, 1 restores a, 1 gets b', 'a on 1; b on 1,1'],
   [
     'a restore after which a server goes another way is a row',
@@ -95,7 +104,14 @@ test.each([
     const [node, verb, whole] = change.split(' ');
     const before = last[node];
     last[node] = whole;
-    return { step: { event, node: Number(node) }, path: ['.a'], before, whole, isRestore: verb === 'restores' };
+    return {
+      step: { event, node: Number(node) },
+      path: ['.a'],
+      site: verb,
+      before,
+      whole,
+      isRestore: verb === 'restores',
+    };
   });
   const joined = groupChangesOf(holdings, () => 'group', 0);
   expect(
@@ -135,6 +151,56 @@ test.each([
   ['const (\n A = iota\n)\nconst (\n B = iota\n)\ns.state = A\nt.state = B', {}],
 ])('a number has a name only if the source is clear: %j', (source, names) => {
   expect(Object.fromEntries(constantNames([source], 'state'))).toEqual(names);
+});
+
+test.each([
+  [['kv.shards[3].Data["k"]'], 'Data["k"]'],
+  [['kv.shards[3].Data["k"]', 'kv.out[7][3].Data["k"]'], 'shards[3].Data["k"]'],
+  [['kv.seen["1234567890123456:17"]'], 'seen["1234…:17"]'],
+  [['seen[1234567890123456]', 'seen[1234567890123457]'], 'seen[1234567890123456]'],
+])('the first of %j is called %s', (paths, name) => {
+  expect(shortPath(pathOf(paths[0]), paths.map(pathOf))).toBe(name);
+});
+
+test.each([
+  [{ current: 4 }, 'config 4'],
+  [{ pending: 5, config: 4 }, 'pending 5, config 4'],
+])('the configurations %j are told as %s', (numbers, told) => {
+  const all = Object.entries(numbers).map(([name, text]) => ({ path: pathOf(name), num: { text } }));
+  expect(describeConfigurations(all)).toBe(told);
+});
+
+/** In each event, the server gets one of these values and answers at once. */
+function runOfPuts(puts): RecordedRun {
+  return new RecordedRun({
+    ...runWith([]).record,
+    messages: puts.map((_, at) => ({
+      from: 1,
+      to: 0,
+      method: 'Put',
+      args: 2 * at,
+      value: 2 * at + 1,
+      sent: at,
+      arrived: at,
+      replied: at,
+    })),
+    texts: puts.flatMap(([value, err = 'OK']) => [JSON.stringify({ key: 'next', value }), JSON.stringify({ err })]),
+  });
+}
+const config = (num: number) => JSON.stringify({ num, shards: [1] });
+
+test.each([
+  ['a stale overwrite', [config(4)], [4]],
+  ['a refused put', [config(6), 'ErrVersion'], [5]],
+  ['a put that clears it', [''], []],
+])('a key has the stored configuration after %s', (_, put, numbers) => {
+  expect(announcedIn(runOfPuts([[config(5)], put])).map(({ num }) => num)).toEqual(numbers);
+});
+
+test('a push that was refused has not brought a value', () => {
+  const run = runOfPuts([['text', 'ErrNotReady'], ['text']]);
+  const change = { step: { node: 0, event: 1 }, value: '"text"' };
+  expect(carrierOf(run, change, { since: -1, isOfClerk: () => false }).left).toBe(1);
 });
 
 const everyMs = (ms: number) => Array.from({ length: 120_000 / ms }, (_, at) => at * ms);
