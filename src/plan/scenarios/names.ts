@@ -1,21 +1,23 @@
 import { existsSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
 import { realPath } from '../../base/real-path.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
+import { partsCalled, testsOfPackage } from '../../config/names.ts';
 import { SCENARIO_SUFFIX } from '../../testkit/lab-test/user-scenario.ts';
 
 const FILES_TOLD = 5;
 
-/** Replaces each file among the names of a command by the names of its scenarios. @throws LabsError if a file has none. */
+/** Replaces each file or folder among the names of a command by the names of its scenarios. @throws LabsError if a file has none. */
 export function expandScenarioFiles(names: readonly string[], config: LoadedConfig): string[] {
   return names.flatMap((name) => {
-    const file = config.scenarioFiles?.find(({ path }) => path === realPath(name));
-    if (file === undefined && !name.endsWith(SCENARIO_SUFFIX)) return name;
+    const files = config.scenarioFiles?.filter(({ path }) => isNamedBy(name, path, config)) ?? [];
+    if (files.length === 0 && !name.endsWith(SCENARIO_SUFFIX)) return name;
     const own = config.course.tests.flatMap(({ scenario }) =>
-      file && scenario?.script === file.script ? scenario.name : [],
+      scenario && files.some(({ script }) => script === scenario.script) ? scenario.name : [],
     );
     if (own.length > 0) return own;
     if (!existsSync(name)) throw new LabsError('unknown-test', `there is no file ${name}`);
@@ -24,6 +26,13 @@ export function expandScenarioFiles(names: readonly string[], config: LoadedConf
       : 'the file has to import labs/scenario and call scenario(), and must lie beside your code or in the folder scenarios';
     throw new LabsError('unknown-test', `${name} has no scenario that this command can run`, { hint });
   });
+}
+
+/** A folder such as `raft` means the lab, and `.` is too vague. */
+function isNamedBy(name: string, file: string, { course }: LoadedConfig): boolean {
+  if (file === realPath(name)) return true;
+  if (dirname(file) !== realPath(name) || realPath(name) === realPath('.')) return false;
+  return partsCalled(course, name).length + testsOfPackage(course, name).length === 0;
 }
 
 /** A sentence for each file that is missing or broken. */

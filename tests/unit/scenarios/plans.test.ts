@@ -36,6 +36,11 @@ const top = folderWith({
 });
 const config = join(top, 'staff', 'grading.config.json');
 
+test('a folder stands for the scenarios in it', async () => {
+  const { tests } = await inFolder(join(top, 'ann'), () => makePlan('list', ['code'], {}));
+  expect(tests.map(({ test }) => test.id)).toEqual(['2B/own']);
+});
+
 test.for([
   ['list', 'ann', {}, { '2B/named': 2, '2B/own': 0 }],
   ['list', 'ann', { suite: 'course' }, { '2B/named': 2, '2B/own': 0 }],
