@@ -39,10 +39,23 @@ export function variablesFor(inputs: readonly string[]): Record<string, string> 
     .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
   if (!sources.some(({ text }) => /\b(Getenv|LookupEnv|Environ|ExpandEnv)\b|\b(process|Deno|Bun)\b/.test(text)))
     return undefined;
+  const names = literalNames(sources) ?? sources.flatMap(({ path, text }) => namesIn(path, text));
   let bytes = 0;
-  const fitting = Object.entries(ownVariables(new Set(sources.flatMap(({ path, text }) => namesIn(path, text)))))
+  const fitting = Object.entries(ownVariables(new Set(names)))
     .map((variable) => ({ variable, size: Buffer.byteLength(variable.join('=')) + 16 }))
     .sort((a, b) => a.size - b.size)
     .filter(({ size }) => (bytes += size) <= ENVIRONMENT_BYTES_MAX);
   return fitting.length === 0 ? undefined : Object.fromEntries(fitting.map(({ variable }) => variable));
+}
+
+/**
+ * The names that Go code asks for, if each call spells its name out. Other words in quotes then do not count: many Rafts
+ * read VERBOSE and have a log topic "TERM", and that variable would change every replay in a terminal.
+ */
+function literalNames(sources: readonly { path: string; text: string }[]): string[] | undefined {
+  if (!sources.every(({ path }) => path.endsWith('.go'))) return undefined;
+  const names = sources.flatMap(({ text }) =>
+    [...text.matchAll(/\b(?:Getenv|LookupEnv|Environ|ExpandEnv)\b(?:\("(\w+)"\))?/g)].map(([, name]) => name),
+  );
+  return names.every((name) => name !== undefined) ? names : undefined;
 }
