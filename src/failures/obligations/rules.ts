@@ -120,6 +120,8 @@ export const RULES = {
   // MapReduce
   'rpc-name':
     'an RPC is named after the registered type and its exported method, such as Coordinator.GetTask, which takes the arguments and a pointer to the reply, and returns an error',
+  'report-task':
+    'a worker reports every task that it finishes, even one without any input, before it asks for the next',
   'count-report':
     'a task is finished when its worker reports it: compare what the report contains with what the coordinator checks, and let no timeout reopen the task',
   'read-intermediate':

@@ -120,7 +120,7 @@ function uncounted({ run }: Trail, first: TaskAttempt, second: TaskAttempt): Key
   const isSilent = ({ node, report: own }: TaskAttempt) =>
     own === undefined || run.record.messages.find(({ from }) => from === node)?.args === own.args;
   if (asks(first) && (!attempts.every(asks) || (isSilent(first) && !attempts.every(isSilent))))
-    return [mistake(run, report.sent, `calls ${call} without having reported its task`, 'count-report')];
+    return [mistake(run, report.sent, `calls ${call} without having reported its task`, 'report-task')];
   const twin = attempts.find((each) => each.task !== first.task && each.report?.args === report.args);
   const isSame = given.value === second.given.value;
   const again = isSame ? 'reassigns the task' : `gives out ${showReply(run, second.given)}`;
