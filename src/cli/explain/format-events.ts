@@ -129,7 +129,7 @@ function rankOfMoment(
   const { run, isHang, keyEvents } = explanation;
   const wrong = run.step(keyEvents.find(({ role }) => role === 'mistake')?.event);
   // The reply on which a wrong step has acted may be wrong itself.
-  if (wrong?.told === 'reply' && event !== undefined && event === run.causeOf(wrong)) return 'value';
+  if (wrong?.told === 'reply' && event !== undefined && event === run.causeOf(wrong)) return 'proof';
   if (isHang || stall.length > 0) return code ? 'detail' : 'context';
   if (hasPlace && code) return 'detail';
   return wrong || (hasPlace && who !== '') ? 'change' : 'seen';
