@@ -79,10 +79,12 @@ function stopVerdict(tests: readonly JudgedTest[], first: Cause | undefined): St
   const shown = first?.severity === 'error' ? tests.find(({ runs }) => runs.includes(first.run)) : undefined;
   if (first === undefined || shown === undefined)
     return { state: 'open', wordings: [`${passing ?? 'no test has ended'}.`] };
-  const error = errorText(first, shown);
+  const error = errorText(first, shown.name);
+  const isNamed = counted.tests.length === 1 && counted.tests[0]?.name === shown.name;
+  const contrast = isNamed ? errorText(first, 'it') : error;
   return {
     state: labelOf(first) === 'error' ? 'failed' : 'open',
-    wordings: passing === undefined ? [`${error}.`] : [`${passing}, but ${error}.`, `${error}.`],
+    wordings: passing === undefined ? [`${error}.`] : [`${passing}, but ${contrast}.`, `${error}.`],
   };
 }
 
@@ -137,7 +139,7 @@ function passingText({ all, tests }: Counted): string | undefined {
 }
 
 /** What has become of the run that an error shows, although none of the course's tests fails. */
-function errorText(cause: Cause, { name }: JudgedTest): string {
+function errorText(cause: Cause, name: string): string {
   const { run } = cause;
   if (labelOf(cause) === 'note') return `labs could not judge ${name}`;
   if (run.isScenario) return `the scenario ${run.id} fails`;

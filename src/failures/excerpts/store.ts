@@ -5,7 +5,7 @@ import { hasHangingCall, type Standstill } from '../store/standstill.ts';
 import type { Trail } from '../trail/trail.ts';
 import { ofLongestWait } from './longest-wait.ts';
 import type { Passage, Traced } from './passage.ts';
-import { ofRestore } from './restore.ts';
+import { ofRestore, ofSaving } from './restore.ts';
 import { refusalOf } from './service-lines.ts';
 import { ofStall } from './stall.ts';
 import { FINAL, ofStandstill, onlyRetries } from './standstill.ts';
@@ -20,14 +20,17 @@ export function withStore(usual: Passage[], traced: Traced): AroundTable {
   const { trace } = sources;
   const { trail, story, standstill } = full.store ?? {};
   const restore = trail && trail.failure.kind !== 'performance' ? ofRestore(trace, trail) : [];
+  const { rule, handledIn, event } = full.wrongStep ?? {};
+  const saving = trail && rule === 'restore-snapshot' && handledIn === null ? ofSaving(trace, trail, event) : [];
+  if (saving.length > 0) return [saving, []];
   // The run does not show whether the saving or the restoring has lost something.
-  if (full.wrongStep?.rule === 'restore-snapshot')
+  if (rule === 'restore-snapshot')
     return [usual.toSpliced(2, 0, ...restore.flatMap(({ subjects, isAside }) => (isAside ? [] : { subjects }))), []];
   const hasOwnLines = failure.holds ?? (stack[0] && cause.place) ?? full.suspects.find(({ isProved }) => isProved);
-  if (full.wrongStep?.rule !== undefined || hasOwnLines) return [usual, []];
+  if (rule !== undefined || hasOwnLines) return [usual, []];
   const wait = mayBeSlow(traced) ? ofLongestWait(trace) : undefined;
   if (wait) return [wait.isSleep ? [wait, ...usual] : [...usual, wait], []];
-  const own = story ? ofKeyStory(trace, story) : [];
+  const own = story ? ofKeyStory(trace, story, trail?.answer) : [];
   const asides = own.filter(({ isAside }) => isAside);
   if (own.length > 0)
     return [

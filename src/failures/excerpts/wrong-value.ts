@@ -1,5 +1,5 @@
 import { nameOf, showCall } from '../record/describe-step.ts';
-import { groupName } from '../record/requests.ts';
+import { groupName, type Request } from '../record/requests.ts';
 import { replierOf, senderOf } from '../slice/messages.ts';
 import type { Execution, Trace } from '../slice/trace.ts';
 import { type Expr, exprsOf } from '../source/syntax.ts';
@@ -7,24 +7,82 @@ import type { Carrier } from '../store/carrier.ts';
 import type { Path, Write } from '../store/find-variables.ts';
 import type { GroupChange } from '../store/group-changes.ts';
 import type { KeyStory } from '../store/key-story.ts';
+import { isInReply, isOverwrite } from '../store/missing-value.ts';
 import { fieldOf } from '../store/shard-states.ts';
+import type { Holding } from '../trail/holdings.ts';
 import { framesOf } from '../waits/executed-lines.ts';
 import { timeOf } from '../waits/wait.ts';
 import { type Passage, subjectOf } from './passage.ts';
 import { mentions, refusalOf, serviceLinesIn, stepsFor, withGuards, withPredicate, writerOf } from './service-lines.ts';
 
 /** The lines behind the rows of a key's short history. */
-export function ofKeyStory(trace: Trace, story: KeyStory): Passage[] {
-  const { write, operation, stores, turn } = story;
+export function ofKeyStory(trace: Trace, story: KeyStory, answer: Request | undefined): Passage[] {
+  const { write, operation, stores, turn, leftBehind, unread } = story;
   const [first, again] = stores;
   if (write === undefined || write.call === operation.call) return [];
   if (first === undefined) return ofUnstored(trace, story, write);
   if (again !== undefined) return ofRepeated(trace, story, first, again);
+  if (unread && answer) return ofUnread(trace, answer, unread);
+  if (leftBehind) return ofEmptyTransfer(trace, leftBehind.transfer, first.path);
   if (turn === undefined) return [];
+  if (turn.write && isOverwrite(turn)) return ofOverwrite(trace, turn, turn.write);
   const sender = ofSender(trace, turn.carrier, first.path);
   const [stored, changed] = [ofChange(trace, first), ofChange(trace, turn)];
   if (turn.carrier === undefined || isOneGroup(trace, first, turn)) return [...changed, ...stored, ...sender];
   return turn.carrier.left < first.step.event ? [...stored, ...sender, ...changed] : [...sender, ...changed, ...stored];
+}
+
+/** The change, and the clerk's line that has a word of the request. The clerk comes first unless that is the name of the call. */
+function ofOverwrite(trace: Trace, change: GroupChange, write: Write): Passage[] {
+  const { run } = trace;
+  const changed = ofChange(trace, change);
+  const request = write.requests.findLast(({ key }) => key !== undefined);
+  if (request === undefined) return changed;
+  const words = Object.values(run.value(request.args) ?? {}).filter((each) => typeof each === 'string');
+  const naming = serviceLinesIn(trace, run.step(write.call)).findLast(({ stmt }) =>
+    words.some((word) => word !== '' && mentions(stmt, word)),
+  );
+  const line = naming ?? senderOf(trace, request);
+  if (line === undefined) return changed;
+  const sent: Passage = {
+    lead: `${run.name(write.node)} runs this for that ${write.method}`,
+    subjects: [subjectOf(line)],
+  };
+  const isFaithful = [request.name, ...words].some((word) => word.toLowerCase() === write.method);
+  return changed.toSpliced(naming && !isFaithful ? 0 : 1, 0, sent);
+}
+
+function ofEmptyTransfer(trace: Trace, transfer: Carrier, path: Path): Passage[] {
+  const [{ lead = '', subjects = [] } = {}] = ofSender(trace, transfer, path);
+  return withGuards(trace, subjects[0]?.execution, `${lead} at ${timeOf(trace.run, transfer.left)}`);
+}
+
+/** The server's last line that reads the key's table, or the condition that skips such a line, and then the handler. */
+function ofUnread(trace: Trace, request: Request, held: Holding): Passage[] {
+  const { run, program } = trace;
+  if (isInReply(run, request, held)) return [];
+  const isOnTable = ({ stmt }: Execution) =>
+    [stmt, ...(stmt.kind === 'if' ? stmt.children : [])].some((each) => mentions(each, tableOf(held.path))) &&
+    !stmt.func.stmts.some((each) => program.effectsOf(each).includes('encode'));
+  const read = stepsFor(trace, request)
+    .flatMap((step) => serviceLinesIn(trace, step))
+    .findLast(isOnTable);
+  const line = read ?? answererOf(trace, request);
+  // A step may apply the entries of several clerks.
+  const isGuess = line && (line.step.event !== request.replied || (line.step.applies?.length ?? 0) > 1);
+  const [main, ...others] = withGuards(trace, line, `${run.name(request.to)} runs this before it answers`);
+  const [handler] = serviceLinesIn(trace, run.step(request.arrived));
+  const arrival: Passage[] = handler ? [{ lead: 'The request arrives here', subjects: [subjectOf(handler)] }] : [];
+  return main ? [{ ...main, isGuess }, ...arrival, ...others] : [];
+}
+
+/** The last statement of a handler, or of the function to which it only passes its request on. */
+function answererOf(trace: Trace, request: Request): Execution | undefined {
+  const last = replierOf(trace, request);
+  if (last === undefined || last.stmt.func.stmts.length > 1) return last;
+  const callees = trace.program.callsIn(last.stmt).flatMap((call) => trace.program.calleesOf(last.stmt, call));
+  const ran = serviceLinesIn(trace, trace.run.step(request.replied));
+  return ran.findLast(({ stmt }) => callees.includes(stmt.func)) ?? last;
 }
 
 function isOneGroup({ run }: Trace, one: GroupChange, other: GroupChange): boolean {
@@ -71,7 +129,7 @@ function tableOf(path: Path): string {
 function ofSender(trace: Trace, carrier: Carrier | undefined, ...paths: Path[]): Passage[] {
   if (carrier === undefined) return [];
   const { request, isReply, from } = carrier;
-  const frames = framesOf(trace, (isReply ? replierOf : senderOf)(trace, request));
+  const frames = framesOf(trace, (isReply ? answererOf : senderOf)(trace, request));
   // A helper may send all of a server's RPCs.
   const fills = ({ stmt }: Execution) => stmt.func.stmts.some((each) => exprsOf(each).some(isFilled));
   const last = (isReply ? undefined : frames.find(fills)) ?? frames[0];

@@ -13,7 +13,7 @@ export interface Carrier {
 }
 
 /** A shorter text may be in a message by chance. */
-const TEXT_CHARS_MIN = 3;
+export const TEXT_CHARS_MIN = 3;
 
 /**
  * The first message that has brought a key's new value to its group. The record of a course's test lacks the maps in messages,

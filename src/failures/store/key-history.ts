@@ -7,23 +7,26 @@ import type { Attempts } from '../record/requests.ts';
 import type { History, HistoryRow } from '../trail/history.ts';
 import { fatesOf } from '../trail/touches.ts';
 import { timeOf } from '../waits/wait.ts';
+import type { Carrier } from './carrier.ts';
 import { type Path, stringsIn } from './find-variables.ts';
 import type { KeyChange, KeyStory } from './key-story.ts';
+import { isOverwrite } from './missing-value.ts';
 import { groupLabel } from './shard-groups.ts';
 
 const END_CHARS = 10;
 const VALUE_CHARS = 34;
+const MESSAGE_CHARS = 64;
 /** Without a write to follow, the short history has so many of the last changes. */
 const LAST_CHANGES = 3;
 
 /** The changes of a key and of its clerk's entry, with the two operations that conflict and each copy of the last one. */
 export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory): History {
-  const { key, operation, write, ofKey, ofClerk, stores, turn, remembered } = story;
+  const { key, operation, write, ofKey, ofClerk, stores, turn, remembered, leftBehind } = story;
   const [first, again] = stores;
   const isBeside = ({ step }: KeyChange) => again !== undefined && [first?.step, again.step].includes(step);
   const next = first ? undefined : ofKey.find(({ step }) => step.event > (write?.end ?? Number.NaN));
   const since = first ? ofKey.slice(ofKey.indexOf(first)) : ofKey;
-  const last = again || turn || next ? [] : since.slice(-LAST_CHANGES);
+  const last = again || turn || next || leftBehind ? [] : since.slice(-LAST_CHANGES);
   // A move that repeats an earlier one is told with that one.
   const twin = ofKey.findLast((each) => each !== turn && each.carrier && each.carrier.left === turn?.carrier?.left);
   // The row of a second store has the old value of the clerk's entry.
@@ -34,8 +37,10 @@ export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory
     again,
     turn,
     twin,
-    isNews ? remembered : undefined,
+    isNews && !leftBehind ? remembered : undefined,
     next,
+    leftBehind?.held,
+    leftBehind && ofKey.find(({ step }) => step.event > leftBehind.transfer.left),
     ...last,
     ...ofClerk.filter(isBeside),
   ]);
@@ -65,7 +70,31 @@ export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory
       ? []
       : { event: each.end, nodes: [each.node], text: describeEnd(run, each), isInShort };
   });
-  return { subject: `key ${shorten(key)}`, rows: [...changes, ...copies, ...ends].sort((a, b) => a.event - b.event) };
+  const messages = [
+    ...(leftBehind ? [rowOfTransfer(run, leftBehind.transfer)] : []),
+    ...(turn?.write && isOverwrite(turn) ? rowsOfCall(run, turn.write) : []),
+  ];
+  return {
+    subject: `key ${shorten(key)}`,
+    rows: [...changes, ...messages, ...copies, ...ends].sort((a, b) => a.event - b.event),
+  };
+}
+
+function rowOfTransfer(run: RecordedRun, { request, isReply, from, left }: Carrier): HistoryRow {
+  const [args, reply] = [request.args, request.value].map((text) => shorten(run.value(text), MESSAGE_CHARS));
+  const text = isReply
+    ? `answers ${request.name} ${args} from ${groupLabel(run, request.from)} without that value: ${reply}`
+    : `sends ${request.name} to ${groupLabel(run, request.to)} without that value: ${args}`;
+  return { event: left, nodes: [from], text, isLoss: true, isInShort: true };
+}
+
+/** A client's call, beside the request that its clerk has made of it. */
+function rowsOfCall(run: RecordedRun, { call, node, method, args, requests }: Attempts): HistoryRow[] {
+  const request = requests.findLast(({ key }) => key !== undefined);
+  if (request === undefined) return [];
+  const sent = `${request.name} ${shorten(run.value(request.args), 2 * MESSAGE_CHARS)}`;
+  const text = `calls ${showCall(run.method(method), run.value(args))}, which it sends as ${sent}`;
+  return [{ event: call, nodes: [node], text, isInShort: true }];
 }
 
 function describeEnd(run: RecordedRun, { method, args, value }: Attempts): string {

@@ -2,11 +2,12 @@ import { uniqueBy } from '../../base/group-by.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { hasAllChanges } from '../record/completeness.ts';
 import { type Attempts, attemptsOf, groupName, type Request } from '../record/requests.ts';
-import { holdingsOf } from '../trail/holdings.ts';
+import { type Holding, holdingsOf } from '../trail/holdings.ts';
 import type { Trail } from '../trail/trail.ts';
 import { type Carrier, carrierOf } from './carrier.ts';
 import { endOfText, pathsOfClerk, pathsOfKey, shapeOf, stringsIn, type Write, writesOf } from './find-variables.ts';
 import { type GroupChange, groupChangesOf } from './group-changes.ts';
+import { emptyTransferAfter, isOverwrite, unreadValue } from './missing-value.ts';
 
 export interface KeyChange extends GroupChange {
   /** The write whose text it stores. Texts need not be unique, so this only chooses what is shown. */
@@ -26,9 +27,13 @@ export interface KeyStory {
   /** Those of the key's changes that store the write. */
   stores: readonly KeyChange[];
   /** The change after which the write is missing, or the last move or restore of the key before it is stored again. */
-  turn: KeyChange | undefined;
+  turn?: KeyChange | undefined;
   /** The change of the clerk's entry after which the write is skipped, or is stored again. */
   remembered: GroupChange | undefined;
+  /** A transfer of the key's shard without its value, and the change by which the sender had got that value. */
+  leftBehind?: { transfer: Carrier; held: KeyChange };
+  /** The value that the answering server has, although the get returns another. */
+  unread?: Holding;
 }
 
 /** So many other keys are looked for, to see whether the record shows a store's values at all. */
@@ -56,15 +61,14 @@ export function keyStoryOf(trail: Trail, code: ParsedCode): KeyStory | undefined
   const isThere = ({ step }: GroupChange) =>
     groupOf(step.node) === groupOf(node) && step.event < event + Number(!again);
   const moves = again && ofKey.slice(ofKey.indexOf(first!), ofKey.indexOf(again)).filter((each) => !each.write);
-  const isRead = ({ step }: GroupChange) => groupOf(step.node) === groupOf(answer?.to ?? step.node);
-  const turn = moves
-    ? moves.findLast(({ step, value }) => value !== undefined && groupOf(step.node) === groupOf(node))
-    : first && lossAfter(ofKey, first, isRead);
+  const fate = moves
+    ? { turn: moves.findLast(({ step, value }) => value !== undefined && groupOf(step.node) === groupOf(node)) }
+    : first && fateOf(trail, ofKey, first);
   // An entry that has come with a shard was made in another group.
   const made = uniqueBy(ofClerk, ({ path, whole }) => `${shapeOf(path)} ${whole}`).find(
     ({ step, whole }) => !first && whole !== undefined && step.event > (write?.call ?? 0) && step.event <= event,
   );
-  return { key, operation, write, ofKey, ofClerk, stores, turn, remembered: made ?? ofClerk.findLast(isThere) };
+  return { key, operation, write, ofKey, ofClerk, stores, ...fate, remembered: made ?? ofClerk.findLast(isThere) };
 }
 
 /** A key without a variable was never stored only if the values of other keys can be found. */
@@ -131,12 +135,27 @@ function withOrigins({ run, key }: Trail, changes: readonly GroupChange[], write
   });
 }
 
-/** The first later change that goes back to a time before a store, or else the one that removes the value for good. */
-function lossAfter(
+/** What has become of a write that was stored once. */
+function fateOf(
+  trail: Trail,
   changes: readonly KeyChange[],
   store: KeyChange,
-  isRead: (change: KeyChange) => boolean,
-): KeyChange | undefined {
+): Pick<KeyStory, 'turn' | 'leftBehind' | 'unread'> {
+  const { run, answer } = trail;
+  const current = changes.slice(changes.indexOf(store));
+  const loss = lossAfter(changes, store);
+  const unread = loss ? undefined : unreadValue(trail, current);
+  if (unread) return { unread };
+  const held =
+    current.findLast(({ value, path }) => value !== undefined && shapeOf(path) === shapeOf(store.path)) ?? store;
+  const transfer = emptyTransferAfter(trail, held);
+  if (transfer && (loss === undefined || loss.step.event > transfer.left)) return { leftBehind: { transfer, held } };
+  const last = changes.findLast(({ step }) => groupName(run, step.node) === groupName(run, answer?.to ?? step.node));
+  return { turn: loss ?? (last?.write ? undefined : last) };
+}
+
+/** The first later change that goes back to a time before a store, overwrites its value, or removes that for good. */
+function lossAfter(changes: readonly KeyChange[], store: KeyChange): KeyChange | undefined {
   const place = changes.indexOf(store);
   const later = changes.slice(place + 1).filter(({ value, old }) => stringsIn(value ?? old).length > 0);
   const written = new Set([store, ...later.filter(({ write }) => write)].map(({ whole }) => whole));
@@ -146,6 +165,5 @@ function lossAfter(
   // A value that has been handed over is rightly removed.
   const isLastCopy = (removal: KeyChange) =>
     removal.whole === undefined && !later.some((each) => !each.write && each.whole === JSON.stringify(removal.old));
-  const last = changes.findLast(isRead);
-  return later.find((each) => goesBack(each) || isLastCopy(each)) ?? (last?.write ? undefined : last);
+  return later.find((each) => goesBack(each) || isOverwrite(each) || isLastCopy(each));
 }

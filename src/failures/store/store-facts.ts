@@ -2,12 +2,14 @@ import { basename } from 'node:path';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import type { FactTable, TableRow } from '../../testkit/lab-test/root-cause.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
+import { shorten } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { History } from '../trail/history.ts';
 import type { Trail } from '../trail/trail.ts';
 import { timeOf } from '../waits/wait.ts';
-import { keyHistoryOf } from './key-history.ts';
+import { keyHistoryOf, showEnds } from './key-history.ts';
 import { type KeyStory, keyStoryOf } from './key-story.ts';
 import { groupLabel } from './shard-groups.ts';
 import { hasHangingCall, type Standstill, standstillOf } from './standstill.ts';
@@ -33,7 +35,9 @@ export function storeFactsOf(trail: Trail, code: ParsedCode): StoreFacts {
     const table = tableOf(`The history of ${history.subject}, in short`, shortRows(run, history));
     // Without evidence, the operation is only the last one that has returned.
     const showsFailure = failure.evidence.length > 0 && table.rows.some(({ event }) => event === story.operation.end);
-    return { trail, story, history, table: { ...table, showsFailure } };
+    // The words of a course's tester stay as they are.
+    const heading = showsFailure && !run.record.original ? headingOf(run, story) : undefined;
+    return { trail, story, history, table: { ...table, showsFailure, ...(heading && { heading }) } };
   }
   const hangs =
     failure.kind === 'liveness' ||
@@ -44,6 +48,21 @@ export function storeFactsOf(trail: Trail, code: ParsedCode): StoreFacts {
   const table = tableOf(title, standstillRows(run, code, standstill));
   const showsFailure = standstill.clients.some((each) => each.operation === operation);
   return { trail, standstill, table: { ...table, showsFailure } };
+}
+
+/** A wrong answer proves no place if the value was gone by then, or if all the functions that apply an entry have a part in it. */
+export function isOnlySymptom({ trail: { run, answer }, story }: StoreFacts, { event, rule }: KeyEvent): boolean {
+  if (rule !== undefined || event !== answer?.replied || story?.operation.method !== 'get' || story.stores[1])
+    return false;
+  return Boolean(story.turn ?? story.leftBehind ?? (story.unread && run.step(event)?.applies));
+}
+
+/** The checker sees only results, so it calls a value lost that a server still has. */
+function headingOf(run: RecordedRun, { unread, operation }: KeyStory): string | undefined {
+  if (unread === undefined) return undefined;
+  const [, held] = showEnds(undefined, unread.value);
+  const result = shorten(run.value(operation.value));
+  return shownLine(`a get returned ${result}, although ${run.name(unread.step.node)} holds ${held}`);
 }
 
 function shortRows(run: RecordedRun, { rows }: History): TableRow[] {

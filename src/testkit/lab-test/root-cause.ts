@@ -60,6 +60,8 @@ export interface FactTable {
   position: number;
   /** True if a row shows the very call for which the test has failed. */
   showsFailure?: boolean;
+  /** What the rows prove, where that is more exact than the failure's message. */
+  heading?: string;
 }
 
 /** The mistake behind a failure, as far as a repetition of its run shows it. */

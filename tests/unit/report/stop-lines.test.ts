@@ -81,6 +81,12 @@ test('without the handout’s tests, no verdict speaks of our versions', () => {
     expect(text.render(reportOn(each, { handout: [], rules: PIPE }))).not.toMatch(/our version/i);
 });
 
+test('the verdict on a single test names it once', () => {
+  const runs = OURS.filter((each) => nameOf(each).startsWith('re-election '));
+  const { results } = playAll(runs, TERMINAL, () => ({ ...FAILS, courseStatus: 'passed' }));
+  expect(verdictOf(makeDocument(results, context))).toMatch(/TestReElection3A passes( so far)?, but it fails one of/);
+});
+
 test('the verdict of a pipe quotes the tester, unless the error above it has done so', () => {
   const runs = {
     'TestReElection3A 1': runWith('failed', 1_000, { message: 'no leader' }),

@@ -74,8 +74,12 @@ export function afterRestore(trail: Trail, divergence: Divergence, mismatch: Mis
   if (saved === undefined || omitted === undefined) {
     const [writer] = mismatch.writers;
     const focus = { variable: divergence.variable, ...(writer?.event === restore.event && { site: writer.site }) };
-    return wrongRestore(run, restore, result).map((each) =>
-      each.event === restore.event ? { ...each, ...focus } : each,
+    const isAtSnapshot =
+      divergence.index === (restore.installs?.at(-1)?.index ?? run.appliedAt(restore.node, restore.event));
+    // No function can restore what the snapshot lacks.
+    const isLacking = isAtSnapshot && saved !== undefined && lacksText(snapshotIn(run, saved), mismatch.due);
+    return wrongRestore(run, restore, isLacking ? `${result}, which the snapshot lacks` : result).map((each) =>
+      each.event === restore.event ? { ...each, ...focus, ...(isLacking && { handledIn: null }) } : each,
     );
   }
   return [
@@ -87,12 +91,24 @@ export function afterRestore(trail: Trail, divergence: Divergence, mismatch: Mis
   ];
 }
 
-/** The name of the variable, if a snapshot that can be read has none of the keys and values which that had at the saving. */
-function omittedIn({ run, code }: Trail, saved: RecordedStep, { variable }: Divergence, { path }: Mismatch) {
+/** The snapshot that a step saves, as JSON; undefined if it cannot be read. */
+function snapshotIn(run: RecordedRun, saved: RecordedStep): string | undefined {
   const bytes = run.record.texts[saved.persists?.findLast(({ snapshot }) => snapshot !== undefined)?.snapshot ?? -1];
   const text = /^[[{]/.test(bytes ?? '') ? bytes : JSON.stringify(readGob(bytes ?? ''));
-  // A snapshot may be wrapped in another encoding.
-  if (!bytes || text === undefined || ENCODED.test(text) || saved.installs) return undefined;
+  // A snapshot may be wrapped in another encoding, and the record cuts a long one.
+  return !bytes || bytes.endsWith('…') || text === undefined || ENCODED.test(text) ? undefined : text;
+}
+
+/** Does nothing in a snapshot end like a string? @param shown the string in quotes, perhaps without its middle. */
+export function lacksText(snapshot: string | undefined, shown: string): boolean {
+  const end = /^".*?([\w ]+)"(?: \(length \d+\))?$/.exec(shown)?.[1];
+  return snapshot !== undefined && end !== undefined && !new RegExp(`${end}\\W`).test(snapshot);
+}
+
+/** The name of the variable, if a snapshot that can be read has none of the keys and values which that had at the saving. */
+function omittedIn({ run, code }: Trail, saved: RecordedStep, { variable }: Divergence, { path }: Mismatch) {
+  const text = snapshotIn(run, saved);
+  if (text === undefined || saved.installs) return undefined;
   const whole = path.at(-1)?.startsWith('[') && path.length > variable.length ? path.slice(0, -1) : path;
   const tokensAt = (event: number) => tokensOf(code && variableAt(code.variables.at(saved.node, event), whole));
   // The step may change the variable before it saves, and after.

@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest';
+import { lacksText } from '../../../src/failures/obligations/services/restored-state.ts';
+import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
+import { emptyTransferAfter, isOverwrite, unreadValue } from '../../../src/failures/store/missing-value.ts';
+import { isOnlySymptom } from '../../../src/failures/store/store-facts.ts';
+
+const holding = (value, event) => ({ step: { node: 0, event }, path: ['.a'], value, whole: value });
+
+test.each([
+  ['append', '"a"', '"b"', true],
+  ['append', '"a"', '"ab"', false],
+  ['append', '""', '"b"', false],
+  ['put', '"a"', '"b"', false],
+])('%s("b") that turns %s into %s is a wrong overwrite: %s', (method, old, value, expected) => {
+  expect(isOverwrite({ old, value, write: { method, text: 'b' } })).toBe(expected);
+});
+
+const pull = (shard, reply) => ({ from: 1, to: 0, method: 'Pull', texts: [{ shard }, reply] });
+const push = (shard, data) => ({ from: 0, to: 1, method: 'Push', texts: [{ shards: [shard], data }, {}] });
+const READABLE = pull(4, { j: 'other' });
+
+test.each([
+  ['an empty reply', [READABLE, pull(5, {})], 'Pull'],
+  ['an empty push', [push(4, { j: 'other' }), push(5, {})], 'Push'],
+  ['no refusal', [READABLE, pull(5, { err: 'ErrRetry' })], undefined],
+  ['no transfer of another shard', [READABLE, pull(6, {})], undefined],
+  ['nothing if a retry has it', [READABLE, pull(5, {}), pull(5, { k: 'text' })], undefined],
+  ['no RPC that never shows a value', [READABLE, push(5, 'dGV4dA==')], undefined],
+])('a value of shard 5 is left behind by %s', (_, rpcs, name) => {
+  const events = { sent: 3, arrived: 4, replied: 4, returned: 5 };
+  const run = new RecordedRun({
+    nodes: [{ name: 'server-100-0' }, { name: 'server-101-0' }, { name: 'clerk 0', kind: 'client' }],
+    steps: [{ event: 1, node: 2, call: { method: 'put', args: 0 } }],
+    messages: rpcs.map((rpc, at) => ({ ...rpc, ...events, args: 2 * at + 1, value: 2 * at + 2 })),
+    texts: [['j', 'other'], ...rpcs.flatMap(({ texts }) => texts)].map((each) => JSON.stringify(each)),
+  });
+  const trail = { run, marks: ['["k"]', '[5]'], answer: { replied: 9 } };
+  expect(emptyTransferAfter(trail, holding('"text"', 2))?.request.name).toBe(name);
+});
+
+test.each([
+  ['that it has all along', [holding('"a"', 1)], '', '"a"'],
+  ['unless the result was right when the request came', [holding('"a"', 1), holding('"ab"', 4)], 'a', undefined],
+  ['unless it gets that only later', [holding('"a"', 4)], '', undefined],
+  ['unless it has removed that', [holding('"a"', 1), holding(undefined, 2)], '', undefined],
+])('a server has not read a value %s', (_, holdings, value, expected) => {
+  const answer = { to: 0, arrived: 3, replied: 5 };
+  const trail = { run: { value: String }, holdings, answer, operation: { method: 'get', value } };
+  expect(unreadValue(trail, holdings)?.value).toBe(expected);
+});
+
+test.each([
+  [{ leftBehind: {} }, undefined, true],
+  [{ turn: {} }, 'read-through-log', false],
+  [{}, undefined, false],
+])('after %j, an answer that breaks the rule %s is only a symptom: %s', (fate, rule, expected) => {
+  const story = { operation: { method: 'get' }, stores: [], ...fate };
+  expect(isOnlySymptom({ trail: { answer: { replied: 5 } }, story }, { event: 5, rule })).toBe(expected);
+});
+
+test.each([
+  ['{"Entries":{"d":"D"}}', '"E"', true],
+  ['{"e":"E"}', '"E"', false],
+  ['{"e":"abcdef"}', '"ab…ef" (length 6)', false],
+  ['{}', '7', false],
+  [undefined, '"E"', false],
+])('the snapshot %s is known to lack %s: %s', (snapshot, shown, expected) => {
+  expect(lacksText(snapshot, shown)).toBe(expected);
+});
