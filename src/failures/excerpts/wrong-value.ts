@@ -132,7 +132,9 @@ function ofSender(trace: Trace, carrier: Carrier | undefined, ...paths: Path[]):
   const frames = framesOf(trace, (isReply ? answererOf : senderOf)(trace, request));
   // A helper may send all of a server's RPCs.
   const fills = ({ stmt }: Execution) => stmt.func.stmts.some((each) => exprsOf(each).some(isFilled));
-  const last = (isReply ? undefined : frames.find(fills)) ?? frames[0];
+  const naming = trace.program.stmts.filter((stmt) => !isReply && mentions(stmt, request.name));
+  const named = frames[0] && trace.lastBefore(frames[0], naming);
+  const last = (isReply ? undefined : frames.find(fills)) ?? named ?? frames[0];
   if (last === undefined) return [];
   const readerOf = (path: Path) => {
     const readers = last.stmt.func.stmts.filter((stmt) => mentions(stmt, tableOf(path)));
