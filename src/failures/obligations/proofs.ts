@@ -49,6 +49,7 @@ import {
   notedRule,
   OF_ELECTIONS,
 } from './raft/step-rules.ts';
+import { raftHasServed } from './raft/under-service.ts';
 import {
   admitsMaybe,
   answersWhenDeposed,
@@ -193,7 +194,15 @@ export function proofInRaft({ kind, property, cause }: ToldFailure): Proof {
 export function brokenInRaft(facts: Facts): readonly KeyEvent[] | undefined {
   if (speaksMaelstrom(facts.run)) return undefined;
   const above = firstBroken(proofInRaft(facts.failure), facts);
-  return firstBroken([STATE], { ...facts, above }) ?? above;
+  const found = firstBroken([STATE], { ...facts, above }) ?? above;
+  return found && isSeenByClients(facts) && raftHasServed(facts) ? undefined : found;
+}
+
+/** A hang or a wrong result. A crash, a deadlock and an invariant of Raft show by themselves which layer has failed. */
+function isSeenByClients({ run, failure: { kind, property, cause, evidence } }: Facts): boolean {
+  if (kind === 'liveness') return cause !== 'deadlock';
+  if (kind !== 'safety' || property in RAFT) return false;
+  return evidence.length === 0 || evidence.some(({ client, node }) => run.isClient(client ?? node ?? -1));
 }
 
 /** The same for a service on a Raft that has kept its obligations, and for MapReduce. */

@@ -77,13 +77,16 @@ function firstMisplaced(run: RecordedRun, log: Path, shift: number): Misplaced |
   const origins = new Map<string, Origin[]>();
   const offsets = new Map<number, number>();
   const withSnapshot = new Set<number>();
-  let first: number | undefined;
+  /** By group, since a controller may keep its Raft in another variable than a store does. */
+  const firsts = new Map<number | undefined, number>();
   for (const [step, variables] of withVariables(run)) {
     const { node, event, told } = step;
     const list = variableAt(variables, log);
     const entries = list?.parts;
     if (step.persists?.some(({ snapshot }) => snapshot !== undefined)) withSnapshot.add(node);
-    if (told === 'boot') first ??= entries?.size ? 0 : 1;
+    const [group] = groupOf(run, node);
+    if (told === 'boot' && !firsts.has(group)) firsts.set(group, entries?.size ? 0 : 1);
+    const first = firsts.get(group);
     const trimmed = Math.max(0, numberAt(variables, snapshotIndex));
     const isTrim = told !== 'boot' && trimmed > (offsets.get(node) ?? 0);
     offsets.set(node, trimmed);
@@ -98,7 +101,7 @@ function firstMisplaced(run: RecordedRun, log: Path, shift: number): Misplaced |
       // The first element may represent the snapshot.
       if (position === 0 && (first === 0 || isUnknown)) continue;
       if (entry.writer.event !== event && !isTrim && !isUnknown) continue;
-      const key = `${groupOf(run, node)[0]} ${JSON.stringify(asValue(entry))}`;
+      const key = `${group} ${JSON.stringify(asValue(entry))}`;
       const known = origins.get(key) ?? [];
       if (Number.isNaN(base) && known.length === 1 && (!mayAppend || entry.writer.event !== event))
         base = known[0]!.index - position;

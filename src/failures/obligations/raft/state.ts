@@ -4,7 +4,6 @@ import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-re
 import { asValue, variableAt } from '../../own-code/variable.ts';
 import { groupOf, raftCalls, raftGroups } from '../../record/raft-calls.ts';
 import { isSeenLeader, type RecordedRun } from '../../record/recorded-run.ts';
-import { hasService } from '../../record/requests.ts';
 import { isSameField } from '../../slice/sources.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { asConsequence, type Facts, firstOf, mistake, type Obligation, seen, type ToldFailure } from '../obligation.ts';
@@ -55,9 +54,6 @@ export const DAMAGE_SEARCHES: readonly ((run: RecordedRun) => Iterable<Damage>)[
   wrongSnapshots,
 ];
 
-/** These work out which index an element of the log has. */
-const OF_LAYOUT: typeof DAMAGE_SEARCHES = [misplacedEntries, wrongAppends, droppedEntries, wrongSnapshotTerms];
-
 /** The variables and the disk of a server hold what the run has put there. */
 export const STATE: readonly Obligation[] = DAMAGE_SEARCHES.map((search) => (facts) => firstDamage(facts, search));
 
@@ -89,11 +85,6 @@ function firstDamage(
   const isCause = ({ event, of: kind }: Damage) => {
     if (!of.includes(kind)) return false;
     if (failure.kind === 'liveness' && isBystander(run, run.step(event), shown)) return false;
-    // Under a service whose Raft shows no symptom, a server that goes on applying only has a log of an unusual layout.
-    const isOfClients =
-      failure.kind === 'liveness' || failure.evidence.some(({ client, node }) => run.isClient(client ?? node ?? -1));
-    const isHarmless = found.length === 0 && isOfClients && OF_LAYOUT.includes(search) && hasService(run);
-    if (isHarmless && goesOn(run, run.step(event)!)) return false;
     // A goroutine may be held between two writes that belong together.
     if (past?.has(event) === false || failure.holds?.some((hold) => hold.event === event)) return false;
     // Nothing shows that a crash comes from another server's state.

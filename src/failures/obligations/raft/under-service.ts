@@ -1,0 +1,35 @@
+import { leaderCompleteness } from '../../../labs/raft/properties.ts';
+import { applyOrder, stateMachineSafety } from '../../../testkit/servers/properties.ts';
+import { hasService } from '../../record/requests.ts';
+import { raftWaits } from '../../waits/raft-waits.ts';
+import { type Facts, firstBroken, type Proof } from '../obligation.ts';
+import { callsReturn, electionsBegin, leaderAcceptsCommands } from '../progress/calls.ts';
+import { electionsHaveWinner } from '../progress/elections.ts';
+import { entriesProgress } from '../progress/replication.ts';
+import { laggardsGetSnapshot } from '../progress/snapshots.ts';
+import { wrongSnapshots } from './snapshots.ts';
+import { violationsIn } from './violations.ts';
+
+const OF_ENTRIES = [stateMachineSafety, leaderCompleteness, applyOrder];
+/** A group that breaks one of these has stopped. It may break the other lemmas of progress, and still commit. */
+const KEEPS_COMMITTING: Proof = [
+  callsReturn,
+  leaderAcceptsCommands,
+  laggardsGetSnapshot,
+  electionsHaveWinner,
+  electionsBegin,
+  entriesProgress,
+];
+
+/**
+ * True if a service has got from Raft all that it relies on: the same commands on all replicas, no lost entry or snapshot, and
+ * progress. No step of Raft is then the cause of the service's failure, whichever rule it breaks.
+ */
+export function raftHasServed(facts: Facts): boolean {
+  const { run, failure } = facts;
+  if (!run.hasRoles || !hasService(run)) return false;
+  if (violationsIn(run).some(({ property }) => OF_ENTRIES.includes(property))) return false;
+  if (!wrongSnapshots(run).next().done) return false;
+  if (failure.kind !== 'liveness') return true;
+  return raftWaits(run).length === 0 && firstBroken(KEEPS_COMMITTING, facts) === undefined;
+}

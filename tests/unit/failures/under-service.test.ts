@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import { failureOfOriginal } from '../../../src/failures/explain/failure-of-original.ts';
+import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
+import { TEST_PASSES } from '../../../src/testkit/lab-test/test-run.ts';
+
+const CLERK = 3;
+const leads = (node: number, term = 1) => ({ node, role: { term, isLeader: true } });
+const applies = (node: number, command: number) => ({ node, applies: [{ index: 1, command }] });
+
+function runOf(steps, messages, texts: string[]) {
+  return new RecordedRun({
+    endMs: 9_000,
+    nodes: [...[0, 1, 2].map((id) => ({ name: `server ${id}`, kind: 'server' })), { name: 'clerk 0', kind: 'client' }],
+    steps: steps.map((step, at) => ({ event: at + 1, atMs: 10 * at, told: 'timer', ...step })),
+    messages,
+    texts,
+    faults: [],
+    stops: [],
+    stacks: [],
+  });
+}
+
+test.each([
+  ['no cause of a hang if the replicas agree', true, [leads(1, 2), applies(0, 2), applies(1, 2)], 'liveness'],
+  ['the cause if the replicas differ', true, [leads(1, 2), applies(0, 2), applies(1, 3)], 'safety'],
+  [
+    'the cause if the group ends without a leader',
+    true,
+    [0, 1].map((node) => ({ node, role: { term: 2, isLeader: false } })),
+    'safety',
+  ],
+  ['the cause in a test of Raft', false, [leads(1, 2), applies(0, 2), applies(1, 2)], 'safety'],
+])('two leaders of a term are %s', (_, hasClerk, later, kind) => {
+  const run = runOf(
+    [
+      ...[0, 1, 2].map((node) => ({ node, told: 'boot', role: { term: 0, isLeader: false } })),
+      ...[0, 1].map((node) => ({ node, sends: [node], role: { term: 1, isLeader: false } })),
+      leads(0),
+      leads(1),
+      { node: CLERK, call: { method: 'get', args: 2 } },
+      ...later,
+    ],
+    [
+      ...[0, 1].map((from) => ({ from, to: 1 - from, method: 'Raft.RequestVote', args: from, sent: from + 4 })),
+      ...(hasClerk ? [{ from: CLERK, to: 0, method: 'KV.Get', args: 2, sent: 8 }] : []),
+    ],
+    [...[0, 1].map((id) => `{"term":1,"candidateId":${id},"lastLogIndex":0,"lastLogTerm":0}`), '["a"]', '["b"]'],
+  );
+  const hang = { kind: 'liveness', property: TEST_PASSES, evidence: [] };
+  expect(failureOfOriginal(hang, { run }).kind).toBe(kind);
+});
