@@ -114,7 +114,7 @@ export function refusalOf(trace: Trace, request: Request, lead: string): Passage
   const { err, replied } = request;
   const namesError = ({ stmt }: Execution) =>
     stmt.condition === undefined && stmt.kind !== 'case' && mentions(stmt, String(err));
-  for (const step of stepsFor(trace, request).toReversed()) {
+  for (const step of err ? stepsFor(trace, request).toReversed() : []) {
     // Another request's handler may give the same error.
     if (step.event !== replied && step.replies?.length && !step.applies) continue;
     const named = serviceLinesIn(trace, step).filter(namesError);

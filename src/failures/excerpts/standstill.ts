@@ -40,7 +40,9 @@ export function ofStandstill(trace: Trace, { controller, groups, clients }: Stan
   const latest = Math.max(...controller.map(({ num }) => num));
   const numberOf = ({ configurations }: StandingGroup) => Number(configurations[0]?.num.text ?? latest);
   const led = groups.filter(({ status }) => status === 'led').sort((a, b) => numberOf(a) - numberOf(b));
-  const receiverOf = ({ to }: Request) => led.find(({ node }) => groupName(run, node) === groupName(run, to));
+  // A record may not tell who leads.
+  const answering = run.hasRoles ? led : groups.filter(({ status }) => status !== 'down');
+  const receiverOf = ({ to }: Request) => answering.find(({ node }) => groupName(run, node) === groupName(run, to));
   const ofAnswer = (request: Request) =>
     refusalOf(trace, request, `${groupLabel(run, request.to)} answers ${nameOf(request)} here`);
   const ofGroup = (group: StandingGroup): Passage[] => {

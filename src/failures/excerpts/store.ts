@@ -1,12 +1,14 @@
 import type { RecordedNode } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { isOfSpeed } from '../explain/record-for.ts';
+import type { Request } from '../record/requests.ts';
 import { onlyAsks } from '../store/shard-groups.ts';
 import { hasHangingCall, type Standstill } from '../store/standstill.ts';
 import type { Trail } from '../trail/trail.ts';
+import { timeOf } from '../waits/wait.ts';
 import { ofLongestWait } from './longest-wait.ts';
 import type { Passage, Traced } from './passage.ts';
 import { ofRestore, ofSaving } from './restore.ts';
-import { refusalOf } from './service-lines.ts';
+import { refusalOf, withGuards, writerOf } from './service-lines.ts';
 import { ofStall } from './stall.ts';
 import { FINAL, ofStandstill, onlyRetries } from './standstill.ts';
 import { ofKeyStory } from './wrong-value.ts';
@@ -49,7 +51,11 @@ function ofGroups(traced: Traced, standstill: Standstill): Passage[] {
   const isStuck = traced.full.waits.some(({ isOfRaft, criteria, answers }) =>
     isOfRaft ? groups.every(({ leftOver }) => !leftOver) : !answers && criteria.some(({ isBlocked }) => isBlocked),
   );
-  const ofServers = [...(isStuck ? ofWaits(traced, 'server') : []), ...ofStandstill(trace, standstill)];
+  const effects = clients.flatMap(({ repeats }) => (repeats?.isAnswered ? ofEffect(traced, repeats.last) : []));
+  const ofServers = [
+    ...(isStuck ? ofWaits(traced, 'server') : []),
+    ...ofStandstill(trace, standstill).toSpliced(1, 0, ...effects),
+  ];
   const others = clients.filter((each) => !onlyRetries(trace, standstill, each));
   const [first, ...rest] = others.length > 0 ? ofWaits(traced, 'client') : [];
   const ofClients = first ? [{ ...first, lead: 'A waiting client is here' }, ...rest] : [];
@@ -62,10 +68,26 @@ function ofOneGroup(traced: Traced, { run, operation }: Trail): Passage[] {
   const { waits } = traced.full;
   const { answers, text } = waits.find((each) => each.answers !== undefined) ?? {};
   const request = operation?.requests.find(({ sent, to }) => sent === answers?.sent && to === answers.to);
-  if (!request?.err || FINAL.test(String(request.err)) || waits.some(({ isOfRaft }) => isOfRaft)) return [];
+  if (!request || FINAL.test(String(request.err)) || waits.some(({ isOfRaft }) => isOfRaft)) return [];
   if (!run.statusAt(request.to, request.replied ?? 0).role?.isLeader) return [];
   const rest = ofWaits(traced, 'server').map((each, at) => (at === 0 ? { subjects: each.subjects } : each));
-  return [...refusalOf(traced.sources.trace, request, `${run.name(request.to)} ${text}`), ...rest];
+  const refusal = refusalOf(traced.sources.trace, request, `${run.name(request.to)} ${text}`);
+  // Without the name of an error, the reply may be meant as a success, which the clerk fails to see.
+  return [...refusal, ...ofEffect(traced, request), ...rest, ...(request.err ? [] : ofWaits(traced, 'client'))];
+}
+
+/** The change of the key in the step that has first given a waiting clerk this reply. Later ones may only repeat a stored reply. */
+function ofEffect({ full, sources: { trace } }: Traced, { from, method, value }: Request): Passage[] {
+  const { operation, holdings = [] } = full.store?.trail ?? {};
+  const first = operation?.requests.find(
+    (each) => each.from === from && each.method === method && each.value === value,
+  );
+  const changes = holdings.filter(({ step }) => step.event === first?.replied && step.applies?.length === 1);
+  const writer = writerOf(trace, changes);
+  if (writer === undefined) return [];
+  const { node, event } = writer.step;
+  const lead = `${trace.run.name(node)} changes the key at ${timeOf(trace.run, event)}, when it first gives that reply`;
+  return withGuards(trace, writer, lead).slice(0, 1);
 }
 
 function ofWaits(traced: Traced, kind: RecordedNode['kind']): Passage[] {

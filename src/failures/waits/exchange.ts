@@ -8,7 +8,7 @@ import type { Criterion } from '../slice/focus.ts';
 import { eventBeforeEnd, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
 
 /** The ends of an RPC. An earlier one says more about a wait than a later one. */
-const ENDS = ['unanswered', 'refused', 'redirected', 'answered', 'lost'] as const;
+const ENDS = ['unanswered', 'refused', 'retried', 'redirected', 'answered', 'lost'] as const;
 type End = (typeof ENDS)[number];
 
 /** RPCs of one method that ended in the same way. */
@@ -26,7 +26,8 @@ const NAMES_MAX = 3;
 export function seriesOf(run: RecordedRun, messages: readonly RecordedMessage[]): Series[] {
   const recent = eventBeforeEnd(run, PATIENCE_MS);
   const ended = messages.flatMap((message) => {
-    const end = endOf(run, message, recent);
+    const own = endOf(run, message, recent);
+    const end = own === 'answered' && isRetried(run, message, messages) ? 'retried' : own;
     return end === undefined || message.isCopy ? [] : { end, message };
   });
   return [...groupBy(ended, ({ end, message }) => `${message.method} ${end} ${errorOf(run, message)}`).values()]
@@ -35,7 +36,29 @@ export function seriesOf(run: RecordedRun, messages: readonly RecordedMessage[])
       messages: alike.map(({ message }) => message),
       last: alike[alike.length - 1]!.message,
     }))
-    .sort((a, b) => ENDS.indexOf(a.end) - ENDS.indexOf(b.end) || b.messages.length - a.messages.length);
+    .sort(
+      (a, b) =>
+        ENDS.indexOf(a.end) - ENDS.indexOf(b.end) ||
+        Number(isLeadersRefusal(run, b)) - Number(isLeadersRefusal(run, a)) ||
+        b.messages.length - a.messages.length,
+    );
+}
+
+/** Only the leader can serve a clerk, so its reason counts, however many followers give another one. One refusal may be chance. */
+function isLeadersRefusal(run: RecordedRun, { end, messages, last: { from, to, replied = 0 } }: Series): boolean {
+  return (
+    end === 'refused' && messages.length > 1 && run.isClient(from) && run.statusAt(to, replied).role?.isLeader === true
+  );
+}
+
+/** Does a clerk repeat a request for a key, although the reply names no error? It rightly repeats those for the configuration. */
+function isRetried(run: RecordedRun, message: RecordedMessage, all: readonly RecordedMessage[]): boolean {
+  const { from, args, value } = message;
+  if (!run.isClient(from) || field(run.value(args), 'key') === undefined || field(run.value(value), 'err') === 'OK')
+    return false;
+  const { returned } =
+    all.find((each) => each.args === args && each.value === value && each.returned !== undefined) ?? {};
+  return returned !== undefined && all.some((each) => each.args === args && each.sent >= returned);
 }
 
 function endOf(run: RecordedRun, message: RecordedMessage, recent: number): End | undefined {
