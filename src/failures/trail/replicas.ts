@@ -119,7 +119,7 @@ export function divergencesOf(run: RecordedRun, variables: readonly Path[]): Div
     const index = run.appliedAt(node, event);
     if (index > 0 && run.step(event)?.node !== node) compare(node, event, index);
   };
-  let isLagging = false;
+  const lagging = new Set<Path>();
   /** The sites that execute entries. A leader's service, too, may be busy when Raft delivers one. */
   const applying = new Set<number>();
   const isRead = ({ event }: RecordedStep) => hasAllChanges(run, event);
@@ -131,18 +131,18 @@ export function divergencesOf(run: RecordedRun, variables: readonly Path[]): Div
     else if (applies !== undefined && told !== 'boot') compare(node, event - 1, applies[0]!.index - 1);
     const changes = step.changes?.filter(([path]) => variables.some((variable) => overlaps(variable, path))) ?? [];
     for (const change of changes) applyChange(roots[node]!, change, event);
-    isLagging ||=
-      told === 'timer' &&
-      !applies &&
-      !installs &&
-      changes.some(([, , site]) => applying.has(site) || !run.statusAt(node, event).role?.isLeader);
+    for (const [path, , site] of told === 'timer' && !applies && !installs ? changes : []) {
+      if (!applying.has(site) && run.statusAt(node, event).role?.isLeader) continue;
+      for (const variable of variables) if (overlaps(variable, path)) lagging.add(variable);
+    }
     for (const [, , site] of applies ? changes : []) applying.add(site);
   }
   const end = steps.at(-1)?.event ?? 0;
   for (const node of hasAllChanges(run, end) ? nodes.keys() : [])
     if (run.statusAt(node, Number.POSITIVE_INFINITY).isUp) compareLast(node, end);
   // A service that takes its entries some time after Raft has delivered them is at an unknown index.
-  return isLagging ? [] : found;
+  // A restore can still be judged by a variable that has never changed late.
+  return lagging.size === 0 ? found : found.filter(({ variable, odd }) => odd.restore && !lagging.has(variable));
 }
 
 /** Equal values have equal digests. Blank values have 0, and those that were not read completely NaN. */

@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest';
 import { failureOfOriginal } from '../../../src/failures/explain/failure-of-original.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
+import { divergencesOf } from '../../../src/failures/trail/replicas.ts';
+import { seriesOf } from '../../../src/failures/waits/exchange.ts';
 import { TEST_PASSES } from '../../../src/testkit/lab-test/test-run.ts';
 
 const CLERK = 3;
 const leads = (node: number, term = 1) => ({ node, role: { term, isLeader: true } });
 const applies = (node: number, command: number) => ({ node, applies: [{ index: 1, command }] });
 
-function runOf(steps, messages, texts: string[]) {
+function runOf(steps, messages, texts: string[], more = {}) {
   return new RecordedRun({
     endMs: 9_000,
     nodes: [...[0, 1, 2].map((id) => ({ name: `server ${id}`, kind: 'server' })), { name: 'clerk 0', kind: 'client' }],
@@ -17,19 +19,25 @@ function runOf(steps, messages, texts: string[]) {
     faults: [],
     stops: [],
     stacks: [],
+    ...more,
   });
 }
 
 test.each([
-  ['no cause of a hang if the replicas agree', true, [leads(1, 2), applies(0, 2), applies(1, 2)], 'liveness'],
-  ['the cause if the replicas differ', true, [leads(1, 2), applies(0, 2), applies(1, 3)], 'safety'],
+  [
+    'no cause of a hang if the replicas agree',
+    true,
+    [leads(1, 2), applies(0, 2), applies(2, 2), applies(1, 2)],
+    'liveness',
+  ],
+  ['the cause if the replicas differ', true, [leads(1, 2), applies(0, 2), applies(2, 2), applies(1, 3)], 'safety'],
   [
     'the cause if the group ends without a leader',
     true,
     [0, 1].map((node) => ({ node, role: { term: 2, isLeader: false } })),
     'safety',
   ],
-  ['the cause in a test of Raft', false, [leads(1, 2), applies(0, 2), applies(1, 2)], 'safety'],
+  ['the cause in a test of Raft', false, [leads(1, 2), applies(0, 2), applies(2, 2), applies(1, 2)], 'safety'],
 ])('two leaders of a term are %s', (_, hasClerk, later, kind) => {
   const run = runOf(
     [
@@ -48,4 +56,48 @@ test.each([
   );
   const hang = { kind: 'liveness', property: TEST_PASSES, evidence: [] };
   expect(failureOfOriginal(hang, { run }).kind).toBe(kind);
+});
+
+test.each([
+  [
+    'the leader’s refusal, although more followers time out',
+    { key: 'k' },
+    'ErrWrongLeader',
+    'ErrTimeout',
+    'refused',
+    0,
+  ],
+  ['a reply without an error, after which it retries', { key: 'k' }, '', 'ErrWrongLeader', 'retried', 0],
+  ['no answer to its polling of the controller', { num: -1 }, '', 'ErrWrongLeader', 'redirected', 2],
+])('the wait of a clerk is told by %s', (_, args, ofLeader, ofFollowers, end, to) => {
+  const messages = [0, 1, 2, 0, 1, 2].map((server, at) => {
+    const [sent, replied, returned] = [2, 3, 4].map((event) => event + 2 * at);
+    return {
+      from: CLERK,
+      to: server,
+      method: 'KV.Do',
+      args: 0,
+      value: server === 0 ? 1 : 2,
+      sent,
+      arrived: replied,
+      replied,
+      returned,
+    };
+  });
+  const texts = [args, { err: ofLeader }, { err: ofFollowers }].map((each) => JSON.stringify(each));
+  expect(seriesOf(runOf([leads(0)], messages, texts), messages)[0]).toMatchObject({ end, last: { to } });
+});
+
+test.each([
+  ['counts if only another one changes late', '.data', [['.config']]],
+  ['does not count if it changes late itself', '.config', []],
+])('a variable that differs after a restore %s', (_, late, variables) => {
+  const steps = [
+    ...[0, 1].map((node) => ({ node, told: 'boot' })),
+    { ...applies(0, 0), changes: [[['.config'], '3', 0]] },
+    { node: 1, installs: [{ index: 1 }] },
+    { node: 2, changes: [[[late], '3', 0]] },
+  ];
+  const found = divergencesOf(runOf(steps, [], [], { code: {} }), [['.config'], ['.data']]);
+  expect(found.map(({ variable }) => variable)).toEqual(variables);
 });
