@@ -37,7 +37,7 @@ export async function auditScreen(folder: string, ...words: string[]) {
   );
   const results = claims.map((claim) => {
     const own = prints.filter(
-      (each) => each.claim === claim && each.who === claim.who && each.atMs <= claim.atMs + 0.55,
+      (each) => each.claim === claim && each.who === (claim.who ?? each.who) && each.atMs <= claim.atMs + 0.55,
     );
     const latest = own.filter(({ atMs }) => atMs === own.at(-1).atMs);
     const texts = claim.values.map((_, place) => latest.filter((each) => each.place === place).map(({ text }) => text));

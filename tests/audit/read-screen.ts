@@ -6,7 +6,8 @@ export interface Claim {
   excerpt: number;
   /** True for the line in the heading of a crash. */
   threw: boolean;
-  who: string;
+  /** Undefined below a history, whose rows name groups. */
+  who: string | undefined;
   atMs: number;
   values: { expression: string; value: string; isAfter: boolean }[];
 }
@@ -17,12 +18,14 @@ export function claimsOn(screen: string): Claim[] {
   const excerpts = [];
   let sender: string | undefined;
   for (const row of screen.split('\n')) {
-    const [, file] = /^(\S+):\d+:\d+: error/.exec(row) ?? /^ {2}(\S+\.(?:go|ts)):\d+(?:,| \(|$)/.exec(row) ?? [];
+    const [, file] = /^(\S+):\d+:\d+: error/.exec(row) ?? /^ {0,2}(\S+\.(?:go|ts)):\d+(?:,|: | \(|$)/.exec(row) ?? [];
     const [, who, time] = /^ {2}on (.+?) at ([\d,]*\d) ms/.exec(row) ?? [];
     const [, mark, number, text] = /^([> ]) +(\d*) [│┆] (.*)/.exec(row) ?? [];
     if (file) excerpts.push({ ...excerpts.at(-1), file, ...(sender && { who: sender }) });
     sender = /^The message was filled in on (.*):/.exec(row)?.[1];
     if (who) Object.assign(excerpts.at(-1), { who, atMs: Number(time.replaceAll(',', '')) });
+    const [, changed] = (file && /\bat ([\d,]*\d) ms/.exec(row.replace(/error: .*/, ''))) || [];
+    if (changed) Object.assign(excerpts.at(-1), { who: undefined, atMs: Number(changed.replaceAll(',', '')) });
     const threw = mark === '>' && /error: .*(crashed|panic)/.test(screen);
     if (number) lines.push({ line: Number(number), excerpt: excerpts.length - 1, threw, rows: [] });
     if (text) lines.at(-1).rows.push(text);
