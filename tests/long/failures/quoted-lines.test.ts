@@ -12,7 +12,12 @@ import { hasGo } from '../../go/has-go.ts';
 import { explained } from '../../scenario/search/explained.ts';
 import { planted } from './explain-bug.ts';
 
-test.each([['typescript', 106]])('of the stored screens for %s, at least %i show a faulty line', (solution, least) => {
+test.each([
+  ['typescript', 119],
+  ['go', 26],
+  ['heartbeats', 30],
+  ['event-loop', 29],
+])('of the stored screens for %s, at least %i show a faulty line', (solution, least) => {
   const folder = packagePath('tests', 'fixtures', 'explanations', solution);
   const texts = filesBelow(folder).map((path) => readFileSync(join(folder, path), 'utf8'));
   expect(texts.filter((text) => /^shown: (?!none)/m.test(text)).length).toBeGreaterThanOrEqual(least);
