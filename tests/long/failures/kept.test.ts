@@ -139,7 +139,7 @@ test.each([
   const type = terminalIn(buggyReference(repliesAfter(ms)));
   const { said, recorded } = await type('explain 3A/speed@1v9');
   expect(said.text).toMatch(
-    new RegExp(`replies only ${ms} ms after.*waits .*setTimeout\\(go.*${verdict}.*next heartbeat`, 's'),
+    new RegExp(`replies only ${ms} ms after.*setTimeout\\(go[^\\n]*waits here.*${verdict}.*next heartbeat`, 's'),
   );
   expect(recorded).toHaveLength(1);
   expect(recorded[0].bounds.events).toBeLessThan(2_000);
