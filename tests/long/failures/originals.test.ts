@@ -92,7 +92,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
   test('a test that does not end shows where the student’s goroutines wait, and proves no place', async () => {
     const { stdout } = await command('explain', tokenOf('TestAwaits'));
     expect(stdout).toMatch(
-      / at the end, the test’s call waits in time\.Sleep:\n +\S*council\.go:\d+.*\n(.*\n)*.*│ +time\.Sleep\(.*→ waits/,
+      /\nat the end, the test’s call waits in time\.Sleep:\n +\S*council\.go:\d+.*\n(.*\n)*.*│ +time\.Sleep\(.*→ waits/,
     );
     expect(stdout).not.toMatch(/Guesses|^ +place +\S+\.go/m);
   });
@@ -102,20 +102,27 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
       const { stdout } = await command('explain', tokenOf('TestNoRaft'));
       const told = stdout.replace(/1,500\.\d/, '1,500.1');
       expect(told.replace(/v\d+ --tester.*/s, '').replaceAll(/goroutine \d+/g, 'goroutine')).toMatchInlineSnapshot(`
-      "The last output:
-        1,500.1 ms  counted 1
-      too few
-        expected  TestNoRaft passes
-        actual    the code also has a data race on count: one goroutine writes count without a lock, and another one reads it without a lock
-        where     at council.TestNoRaft (council/council_test.go:65)
-                  goroutine writes it without a lock
-                  at council.TestRaceAlone.func1 (council/council_test.go:57)
-                  started by council.TestRaceAlone (council/council_test.go:57)
-                  goroutine reads it without a lock
-                  at council.TestRaceAlone (council/council_test.go:60)
-                  at council.TestNoRaft (council/council_test.go:64)
-      replay: labs replay council/TestNoRaft@1"
-    `);
+        "The last output:
+          1,500.1 ms  counted 1
+        The code:
+          council/council_test.go:57 (a guess)
+          56 │ func TestRaceAlone(t *testing.T) {
+          57 │   go func() { count++ }()
+          58 │   time.Sleep(1500 * time.Millisecond)
+          59 │   fmt.Print("counted ")
+
+        too few
+          expected  TestNoRaft passes
+          actual    the code also has a data race on count: one goroutine writes count without a lock, and another one reads it without a lock
+          where     at council.TestNoRaft (council/council_test.go:65)
+                    goroutine writes it without a lock
+                    at council.TestRaceAlone.func1 (council/council_test.go:57)
+                    started by council.TestRaceAlone (council/council_test.go:57)
+                    goroutine reads it without a lock
+                    at council.TestRaceAlone (council/council_test.go:60)
+                    at council.TestNoRaft (council/council_test.go:64)
+        replay: labs replay council/TestNoRaft@1"
+      `);
     });
 
   test('the report has the wrong step, its line and the tester’s', async () => {
@@ -127,7 +134,7 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
     );
     expect(report).toMatch(/106 │ +if plea.Era == m.era .* → yes\n.*flaw == "backs anybody" is true/);
     expect(report).toMatch(/^ +on server 2 at [\d,]+ ms, after Hear \{.*Length: 1, LastEra: 1\} from server 1$/m);
-    expect(/^ +result .*?^ +fails .*?$/ms.exec(report)?.[0].split('\n')).toEqual([
+    expect(/^ +leads to .*?^ +fails .*?$/ms.exec(report)?.[0].split('\n')).toEqual([
       '  leads to  decree 3 is missing',
       '  where     at council.sit (council/council_test.go:37)',
       '            at council.TestBacksAnybody (council/council_test.go:43)',
