@@ -40,9 +40,7 @@ export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
       >
         <i class={`dot ${state} ${seeds.some(({ isOld }) => isOld) ? 'old' : ''}`} />
         <span>{name}</span>
-        {isExtra || isOurs ? (
-          <em>{isExtra ? ofExtra : isFurtherFailure ? 'stricter check' : 'our version'}</em>
-        ) : null}
+        {isExtra || isOurs ? <em>{isExtra ? ofExtra : isFurtherFailure ? 'stricter check' : 'our version'}</em> : null}
       </button>
       <span class="squares">
         {seeds.map((each) => (
