@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
-import { basename, dirname, join, resolve, sep } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
+import { isOutside } from '../../base/is-outside.ts';
 import { realPath } from '../../base/real-path.ts';
 import { findLabTree } from '../../submission/go/lab-tree.ts';
 import { foldersAbove } from '../../submission/typescript/folders-above.ts';
@@ -56,6 +57,6 @@ function topOfCode(place: string): string {
 
 /** Tells whether a path lies in a folder as it is written, or after following links. */
 export function liesIn(folder: string, path: string): boolean {
-  const forms = (place: string): string[] => [resolve(place), realPath(place)].map((form) => join(form, sep));
-  return forms(path).some((form) => forms(folder).some((top) => form.startsWith(top)));
+  const forms = (place: string): string[] => [place, realPath(place)];
+  return forms(path).some((form) => forms(folder).some((top) => !isOutside(top, form)));
 }

@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { isOutside } from '../../../src/base/is-outside.ts';
+
+test.for([
+  ['class/alice', false],
+  ['class/alice/raft', false],
+  ['class/alice/..old/raft', false],
+  ['class', true],
+  ['class/alice2', true],
+  ['class/alice/../bob', true],
+])('%s is outside of class/alice: %s', ([path, expected]) => {
+  expect(isOutside('class/alice', path)).toBe(expected);
+});
