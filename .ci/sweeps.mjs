@@ -187,13 +187,14 @@ export function sampleOf(names, table) {
     .filter(sweepOf)
     .flatMap((name) => table.get(name) ?? [])
     .filter(({ lastFailure }) => !lastFailure)
+    .map((row) => ({ ...row, cpuS: Number(row.cpuS ?? 0) }))
     .sort((a, b) => `${a.date} ${a.job}`.localeCompare(`${b.date} ${b.job}`));
-  let leftS = SAMPLED_SHARE * rows.reduce((sum, { cpuS }) => sum + Number(cpuS), 0);
+  let leftS = SAMPLED_SHARE * rows.reduce((sum, { cpuS }) => sum + cpuS, 0);
   const sample = [];
   for (const { job, cpuS } of rows) {
-    if (sample.length > 0 && Number(cpuS) > leftS) continue;
+    if (sample.length > 0 && cpuS > leftS) continue;
     sample.push(job);
-    leftS -= Number(cpuS);
+    leftS -= cpuS;
   }
   return sample;
 }
