@@ -17,8 +17,11 @@ export function mapReduce(driver: Driver): Setup<MapReduceJob> {
   const context = new Context(driver, cluster, []);
   const { handles } = context;
   const crashed = new Set<SimNode>();
-  const obstacle = (): string | undefined =>
-    coordinator.isAlive && crashed.size === workers.length ? 'the job has no worker' : undefined;
+  const obstacle = (): string | undefined => {
+    const left = workers.filter((worker) => !crashed.has(worker));
+    if (!coordinator.isAlive || !left.every((worker) => context.filters.holdsMessageOf(worker))) return undefined;
+    return left.length === 0 ? 'the job has no worker' : 'the scenario holds a message of every worker';
+  };
   const finished = (node: SimNode, kind: TaskKind): string[] =>
     tasks.callsOf(kind).flatMap(({ worker, state, name }) => (worker === node && state === 'finished' ? name : []));
   const verbs: MapReduceJob = {

@@ -34,9 +34,11 @@ export function simulationVerbs(context: Context, obstacle: Obstacle): Simulatio
         }
         if (world.nowMs >= deadlineMs) break;
       }
-      const excuse = obstacle();
+      const excuse = obstacle() ?? driver.obstacleOfPending();
       if (excuse !== undefined) throw blockedWait('until', excuse);
-      const message = `the scenario’s condition did not come true within ${withinMs / 1000} s`;
+      // Only its author knows whether the condition needs the filtered messages.
+      const filter = filters.obstacle();
+      const message = `the scenario’s condition did not come true within ${withinMs / 1000} s${filter ? `; ${filter}` : ''}`;
       throw failedAssertion(world, { message, expected: '', actual: '' });
     }),
     completes: driver.wait('completes', async (_, operation: Promise<unknown>, withinMs: number) => {

@@ -10,6 +10,8 @@ export class Call<Result> extends Promise<Result> {
   mayHang = false;
   /** Present while it is overdue because of the scenario's own faults. */
   obstacle: string | undefined;
+  /** Names the fault that is in its way now. */
+  findObstacle: (() => string | undefined) | undefined;
 
   static override get [Symbol.species](): PromiseConstructor {
     return Promise;

@@ -118,6 +118,7 @@ export class Driver {
    * without an obstacle. If all that the scenario waits for has an obstacle, nobody is left to remove it.
    */
   async patiently<Result>(call: Call<unknown>, obstacle: Obstacle, attempt: () => Promise<Result>): Promise<Result> {
+    call.findObstacle = obstacle;
     for (;;) {
       const faultsBefore = this.#faults;
       const obstacleBefore = obstacle();
@@ -135,11 +136,19 @@ export class Driver {
 
   /** The same for an operation with a time limit of its own, which cannot be extended. */
   async once<Result>(call: Call<unknown>, obstacle: Obstacle, operation: Promise<Result>): Promise<Result> {
+    call.findObstacle = obstacle;
     const faultsBefore = this.#faults;
     return operation.catch((error: unknown) => {
       const excuse = obstacle() ?? (this.#faults === faultsBefore ? undefined : 'the scenario injects faults');
       throw isOfLiveness(error) && excuse !== undefined ? blockedWait(call.verb, excuse) : error;
     });
+  }
+
+  /** Names a fault in the way of an operation that the scenario still expects to end. */
+  obstacleOfPending(): string | undefined {
+    return [...this.#pending]
+      .map(({ mayHang, findObstacle }) => (mayHang ? undefined : findObstacle?.()))
+      .find(Boolean);
   }
 
   /** Asks the scenario something in the middle of a node's step, where it must not change the world. */

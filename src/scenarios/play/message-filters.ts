@@ -27,6 +27,7 @@ interface AddedFilter {
   end(): void;
   obstacle(among: readonly SimNode[]): string | undefined;
   stopsAllRequests(sender: SimNode, receiver: SimNode): boolean;
+  holdsMessageOf(node: SimNode): boolean;
 }
 
 /** The calls of `drop` and `hold` in a run. */
@@ -68,6 +69,10 @@ export class MessageFilters {
         hasEnded = true;
       },
       stopsAllRequests: (sender, receiver) => !isSelective && filter.kind !== 'reply' && covers(sender, receiver),
+      holdsMessageOf: (node) =>
+        action === 'hold' &&
+        interceptor.isFiltering(id) &&
+        messages.some((message) => [message.from, message.to].includes(this.#handles.of(node))),
       obstacle: (among) => {
         const isSpent = action === 'drop' && messages.length === filter.count;
         const isInTheWay = among.some((sender) => among.some((receiver) => covers(sender, receiver)));
@@ -90,6 +95,10 @@ export class MessageFilters {
   /** Tells whether no request of a server reaches any of its peers. */
   isMuted(server: SimNode, peers: readonly SimNode[]): boolean {
     return peers.every((peer) => peer === server || this.#added.some((each) => each.stopsAllRequests(server, peer)));
+  }
+
+  holdsMessageOf(node: SimNode): boolean {
+    return this.#added.some((each) => each.holdsMessageOf(node));
   }
 
   #catcher(filter: MessageFilter, ends: Ends, caught: Message[]): MessagePredicate {

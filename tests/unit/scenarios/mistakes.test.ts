@@ -74,6 +74,12 @@ describe('a mistake is shown at its line, and gives no verdict', () => {
     ["const clerk = $.clerk(); clerk.put('x', '1'); await clerk.get('x');", 'still busy with put()', KV],
     ["await $.clerk().put('x', 1);", 'a string as the value', KV],
     ['await $.until(() => !$.coordinator.isRunning);', 'no worker', 'mapreduce'],
+    ['$.hold({ from: $.worker() }); await $.until(() => !$.coordinator.isRunning);', 'of every worker', 'mapreduce'],
+    [
+      "const c = $.clerk(); $.drop({ to: c }); let v; c.get('x').then((x) => { v = x; }); await $.until(() => v === '', 2000);",
+      'drops messages to clerk 0',
+      KV,
+    ],
   ])('%s', async ([body, words, part]) => {
     expect(await play(body, { part })).toMatchObject({
       status: 'inconclusive',
@@ -172,3 +178,17 @@ test.for([
 ])('a file with %s does not load', async ([text, words]) => {
   expect(await compile(IMPORTS + text)).toMatchObject({ message: expect.stringContaining(words), at: { line: 2 } });
 });
+
+test.for([
+  ['$.drop({ from: await $.leader() });', 'drops messages from server'],
+  ["const c = $.clerk(); $.drop({ to: c }); await $.completes(c.get('x'), 500);", 'drops messages to clerk 0', KV],
+  ['$.hold({ from: $.worker() }); $.worker();', 'holds messages from worker', 'mapreduce'],
+])(
+  'a filter that leaves a way to make progress is named, but excuses no condition: %s',
+  async ([body, words, part]) => {
+    expect(await play(`${body} await $.until(() => false, 1000);`, { part })).toMatchObject({
+      status: 'failed',
+      failure: { message: expect.stringContaining(words) },
+    });
+  },
+);
