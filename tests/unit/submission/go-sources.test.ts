@@ -31,6 +31,7 @@ test('the lists of released editions stay the same', () => {
       "6: a9afba040a88ae9d8efb863f16be508b",
       "7: 200b7c84e1c8cfffb95d38f52ff71114",
       "8: bbab71b11b89cfaf63e08a073288f484",
+      "9: a3cc00465faed462b82bb4103d6ec909",
     ]
   `);
 });
