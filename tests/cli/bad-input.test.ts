@@ -43,7 +43,7 @@ describe('bad input gets a clear error and exit 2', () => {
   });
 
   it('a kind of fault instead of a fault', async () => {
-    expect(await refusal('compare', 'cops', '--faults', 'partition')).toMatch(/faults of that kind: .*leader-cut/);
+    expect(await refusal('compare', 'cops', '--faults', 'partition')).toMatch(/fault plans of that kind: .*leader-cut/);
   });
 
   it('a kind of system instead of a system', async () => {

@@ -9,15 +9,23 @@ import { TOPOLOGIES } from '../../compare/topologies/registry.ts';
 import type { Workload } from '../../compare/workload.ts';
 import { WORKLOADS } from '../../compare/workloads/registry.ts';
 
-/** @throws LabsError for an unknown name. */
-export function find<T extends { id: string; alias?: string }>(what: string, id: string, all: readonly T[]): T {
-  const found = all.find((each) => [each.id.toLowerCase(), each.alias].includes(id.toLowerCase()));
+/**
+ * @param kindsOf the words, such as `partition` or `raft`, for which the error suggests an entry.
+ * @throws LabsError for an unknown name.
+ */
+export function find<T extends { id: string; alias?: string }>(
+  what: string,
+  id: string,
+  all: readonly T[],
+  kindsOf: (entry: T) => readonly string[] = () => [],
+): T {
+  const word = id.toLowerCase();
+  const found = all.find((each) => [each.id.toLowerCase(), each.alias].includes(word));
   if (found !== undefined) return found;
+  const ids = all.map((each) => each.id);
+  const ofKind = all.filter((each) => kindsOf(each).includes(word)).map((each) => each.id);
   throw new LabsError('unknown-name', `there is no ${what} '${id}'`, {
-    hint: suggest(
-      id,
-      all.map((each) => each.id),
-    ),
+    hint: ofKind.length > 0 ? `${what}s of that kind: ${ofKind.join(', ')}` : suggest(id, ids),
   });
 }
 
@@ -26,22 +34,11 @@ export function findConditions(names: {
   topology: string;
   faults: string;
 }): Pick<RunPlan, 'workload' | 'topology' | 'faults'> {
-  refuseFaultKind(names.faults);
   return {
     workload: find('workload', names.workload, WORKLOADS),
     topology: find('topology', names.topology, TOPOLOGIES),
-    faults: find('fault plan', names.faults, [...FAULT_PLANS, ALL_FAULTS]),
+    faults: find('fault plan', names.faults, [...FAULT_PLANS, ALL_FAULTS], ({ kind }) => (kind ? [kind] : [])),
   };
-}
-
-/** @throws LabsError that names the fault plans of a kind, for a word such as `partition`. */
-function refuseFaultKind(name: string): void {
-  const word = name.toLowerCase();
-  const members = FAULT_PLANS.filter(({ kind }) => kind === word);
-  if (members.length === 0 || FAULT_PLANS.some(({ id }) => id === word)) return;
-  throw new LabsError('unknown-name', `there is no fault plan '${name}'`, {
-    hint: `faults of that kind: ${members.map(({ id }) => id).join(', ')}`,
-  });
 }
 
 /**
@@ -51,8 +48,7 @@ function refuseFaultKind(name: string): void {
  */
 export function findSystem(name: string): System {
   const [id = '', changes] = name.split(':');
-  refuseFamily(id);
-  const system = find('system', id, SYSTEMS);
+  const system = find('system', id, SYSTEMS, ({ title }) => title.toLowerCase().split(/[ ,:]+/));
   if (changes === undefined) return system;
   const known = Object.keys(system.settings ?? {});
   const settings = changes.split(',').map((change): [string, number | 'auto'] => {
@@ -72,22 +68,6 @@ export function findSystem(name: string): System {
     return [setting, Number(value)];
   });
   return { ...(system.with?.(Object.fromEntries(settings)) ?? system), id: name };
-}
-
-/** @throws LabsError that names the systems of a kind, for a word such as `raft`. */
-function refuseFamily(name: string): void {
-  const word = name.toLowerCase();
-  if (SYSTEMS.some(({ id }) => id === word)) return;
-  const members = SYSTEMS.filter(({ title }) =>
-    title
-      .toLowerCase()
-      .split(/[ ,:]+/)
-      .includes(word),
-  );
-  if (members.length === 0) return;
-  throw new LabsError('unknown-name', `there is no system '${name}'`, {
-    hint: `systems of that kind: ${members.map(({ id }) => id).join(', ')}`,
-  });
 }
 
 /**
