@@ -25,6 +25,7 @@ test.each([
   ['fuzz 2B --strategies guided', []],
   ['list 2A --no-strict', ['--no-strict']],
   ['init . --vscode --go', ['--go']],
+  ['compare none --jobs 2', ['--jobs']],
   ['ui --lecture none --course 2026 --allow-weaker-sandbox', ['--course', '--allow-weaker-sandbox']],
   ['demo none --exercise new --html page.html', ['--html']],
   ['demo none --exercise new', []],

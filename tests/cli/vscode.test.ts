@@ -27,3 +27,11 @@ test('Go gets no settings for the debugger', async () => {
   await init(cwd);
   expect(readdirSync(join(cwd, '.vscode'))).toEqual(['tasks.json']);
 });
+
+test('somebody who also names a course learns how to get its workspace', async () => {
+  const cwd = folderWith({});
+  const words = ['init', '.', '--go', '--course', '2022'];
+  expect((await labs([...words, '--vscode'], { cwd })).stderr).toContain('run this command without --vscode');
+  await labs(words, { cwd });
+  expect(readdirSync(cwd)).toEqual(expect.arrayContaining(['.vscode', 'src']));
+});

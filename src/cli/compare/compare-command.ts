@@ -1,10 +1,11 @@
 import { Command, Option } from 'commander';
 import { requireOwnCode } from '../host-option.ts';
+import { noteIdleOptions } from '../idle-options.ts';
 import type { CompareOptions } from './run-compare.ts';
 
 /** `labs compare [system…]` */
 export function compareCommand(): Command {
-  return new Command('compare')
+  const command = new Command('compare')
     .description('compare the lectures’ systems, and your own')
     .argument(
       '[system...]',
@@ -41,9 +42,11 @@ export function compareCommand(): Command {
     .option('--list', 'list all systems, workloads, topologies, faults and planted bugs')
     .option('--html <file>', 'also write a page with plots')
     .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'))
-    .action(async (systems: string[], options: CompareOptions) => {
-      requireOwnCode(options.submission ?? '.', 'labs test');
-      const { runCompare } = await import('./run-compare.ts');
-      process.exitCode = await runCompare(systems, options);
-    });
+    .addOption(new Option('-j, --jobs <j>').hideHelp());
+  noteIdleOptions(command, () => ({ jobs: 'the systems run one after another' }));
+  return command.action(async (systems: string[], options: CompareOptions) => {
+    requireOwnCode(options.submission ?? '.', 'labs test');
+    const { runCompare } = await import('./run-compare.ts');
+    process.exitCode = await runCompare(systems, options);
+  });
 }

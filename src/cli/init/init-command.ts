@@ -35,7 +35,10 @@ export function initCommand(): Command {
   noteIdleOptions<Options>(command, ({ vscode = false, ci }) =>
     ci
       ? { go: '--ci writes the same workflow for every language' }
-      : allIdle(['go', 'course'], vscode && '--vscode writes only settings, and no workspace'),
+      : allIdle(
+          ['go', 'course'],
+          vscode && '--vscode writes only settings; for a workspace, run this command without --vscode',
+        ),
   );
   return command.action(async (folder: string | undefined, options: Options) => {
     if (folder === undefined) {
