@@ -20,6 +20,8 @@ export interface CompareReportOptions {
   sweep?: SweepId | undefined;
   /** True when all systems are below their limits. */
   isUsualLoad: boolean;
+  /** Shortens the text of a run without faults, so that the user's services and the baselines fit one screen. */
+  isBrief?: boolean;
   isText: boolean;
   htmlPath?: string | undefined;
 }
@@ -38,16 +40,15 @@ export class CompareReport {
     if (options.htmlPath !== undefined) checkOutput(options.htmlPath);
     if (!options.isText) return;
     if (options.subject !== undefined) console.log(`${options.subject}\n`);
-    console.log(tableHeading(this.#conditions(), { hasFault: this.#hasFault(), sweep: options.sweep }));
+    const conditions = this.#conditions().filter(([name]) => !(options.isBrief && name === 'faults'));
+    console.log(tableHeading(conditions, { hasFault: this.#hasFault(), sweep: options.sweep }));
   }
 
   add(result: ComparedSystem): void {
     const above = this.#results.at(-1);
     this.#results.push(result);
-    if (this.#options.isText)
-      console.log(
-        tableRow(result, { hasFault: this.#hasFault(), isClosed: this.#options.plan.ratePerS === undefined, above }),
-      );
+    const { plan, isText, isBrief = false } = this.#options;
+    if (isText) console.log(tableRow(result, { plan, isBrief, above }));
   }
 
   addSwept(system: SweptSystem): void {

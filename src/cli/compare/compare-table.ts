@@ -12,6 +12,7 @@ import {
   shareText,
   timeText,
 } from '../../compare/figures.ts';
+import type { RunPlan } from '../../compare/run-plan.ts';
 import type { SweepId, SweptSystem } from '../../compare/sweep.ts';
 
 /** Columns of a terminal. */
@@ -74,8 +75,10 @@ export function tableLegend({
 /** A system's row. In a table of faults, a run that none has touched has no figures about them. */
 export function tableRow(
   result: ComparedSystem,
-  { hasFault, isClosed, above }: { hasFault: boolean; isClosed: boolean; above: ComparedSystem | undefined },
+  { plan, isBrief, above }: { plan: RunPlan; isBrief: boolean; above: ComparedSystem | undefined },
 ): string {
+  const hasFault = plan.faults.inject !== undefined;
+  const isClosed = plan.ratePerS === undefined;
   const id = markedName(result);
   const { readMs, writeMs, throughputPerS, availability, recoveredAfterMs } = result;
   const { read, write, idlePerS } = result.costs ?? {};
@@ -91,12 +94,18 @@ export function tableRow(
   const figures = cells(['', '', ...medians, ...costs], WIDTHS);
   // So have the figures, if a long promise would push them out of their columns.
   const rows = words.length < figures.search(/\S/) ? [words + figures.slice(words.length)] : [words, figures];
+  const lessons = isBrief && !result.isOwn ? [result.tradeOff ?? []].flat() : lessonsOf(result, above);
   return [
     ...(isLong ? [id] : []),
     ...rows,
-    chalk.dim(note(settingText(result))),
-    ...[...lessonsOf(result, above), ...busy, ...notesOf(result)].map(note),
+    ...(isBrief && ranAsPlanned(result, plan) ? [] : [chalk.dim(note(settingText(result)))]),
+    ...[...lessons, ...busy, ...notesOf(result)].map(note),
   ].join('\n');
+}
+
+/** FaRM stays at one site, and Bitcoin's load lasts for hours. Their figures would mislead without that. */
+function ranAsPlanned({ setting }: ComparedSystem, { topology, durationMs }: RunPlan): boolean {
+  return setting.serverSites.length === topology.sites.length && setting.loadMs === durationMs;
 }
 
 function markedName({ id, isOwn }: Pick<ComparedSystem, 'id' | 'isOwn'>): string {

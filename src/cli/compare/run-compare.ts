@@ -90,7 +90,7 @@ export async function runCompare(words: readonly string[], options: CompareOptio
   printNotes('warning', roleWarnings(systems, plan));
   const running = { submission, seeds, exitsOnLoop: true };
   return options.sweep === undefined
-    ? compare(systems, { ...plan, isProbed: true }, running, options)
+    ? compare(systems, { ...plan, isProbed: true }, running, { ...options, isOverview: own.length > 0 })
     : sweep(systems, options.sweep, plan, running, options);
 }
 
@@ -98,11 +98,12 @@ async function compare(
   systems: readonly System[],
   plan: RunPlan,
   running: ComparisonOptions & { seeds: number },
-  { reporter, html, rate }: CompareOptions,
+  { reporter, html, rate, isOverview }: CompareOptions & { isOverview: boolean },
 ): Promise<number> {
   const report = new CompareReport({
     ...{ plan, seeds: running.seeds, isText: reporter === 'text', htmlPath: html },
     isUsualLoad: rate === undefined,
+    isBrief: isOverview && rate === undefined && plan.faults.inject === undefined,
   });
   let exitCode: number | undefined;
   for (const [place, system] of systems.entries()) {

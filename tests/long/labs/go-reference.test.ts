@@ -86,12 +86,7 @@ describe.skipIf(!hasGo())('the Go reference', () => {
     const command = [packagePath('bin', 'labs.js'), 'compare', '--requests', '50', '--clients', '6'];
     const { stdout } = spawnSync(process.execPath, command, { cwd, encoding: 'utf8' });
     expect(stdout.match(/^\w+(?= .* kept)/gm)).toEqual(['kvraft1', 'shardkv1', 'farm', 'spanner', 'cops', 'bitcoin']);
-    expect(
-      stdout
-        .slice(stdout.search(/^system /m))
-        .trimEnd()
-        .split('\n').length,
-    ).toBeLessThanOrEqual(24);
+    expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(24);
   });
 
   test('has the labs since 2025 on the same Raft, in the layout of their hand-outs', async () => {
