@@ -19,7 +19,8 @@ function showInPager(input: string): boolean {
   const { PAGER } = process.env;
   if (PAGER?.trim() === '') return false;
   // Ctrl-C belongs to the pager. If we ended first, it would share the terminal with the shell.
-  process.on('SIGINT', () => {});
+  const ignore = (): void => {};
+  process.on('SIGINT', ignore);
   const { status, signal } = spawnSync(PAGER ?? 'less', {
     input,
     shell: PAGER !== undefined,
@@ -27,5 +28,6 @@ function showInPager(input: string): boolean {
     // These are git's options: show colours, and leave the page on the screen.
     env: { LESS: 'FRX', LESSCHARSET: 'utf-8', ...process.env },
   });
+  process.off('SIGINT', ignore);
   return (status ?? signal) !== null && !NOT_STARTED.includes(status);
 }
