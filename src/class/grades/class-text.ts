@@ -3,6 +3,7 @@ import { shownLine } from '../../base/shown-text.ts';
 import { portsName } from '../../report/verdicts.ts';
 import type { ClassDocument, ClassSummary, SubmissionGrade } from './class-document.ts';
 import { countedTests, hasHistogram } from './class-figures.ts';
+import { isUnfinished } from './is-unfinished.ts';
 import { HOW_TO_ADJUST, openReviews } from './open-reviews.ts';
 import { shownTitle } from './shown-title.ts';
 
@@ -40,8 +41,11 @@ function submissionLine(grade: SubmissionGrade, width: number, paint: ChalkInsta
     .map((part) => `${part.id} ${part.earned}/${part.points}`)
     .join('  ');
   const lateness = late === null || late.factor === 1 ? '' : `  late: ${earned} × ${late.factor}`;
+  const isToldInReview = status === 'incomplete' && grade.question === undefined && !isUnfinished(grade);
   const reason =
-    problem === null ? '' : `  ${cut(problem, grade.question === undefined ? PROBLEM_CHARS : REVIEW_ITEM_CHARS)}`;
+    problem === null || isToldInReview
+      ? ''
+      : `  ${cut(problem, grade.question === undefined ? PROBLEM_CHARS : REVIEW_ITEM_CHARS)}`;
   const others = leftOut.length === 0 ? '' : `  not graded: ${cut(leftOut.join(', '), PROBLEM_CHARS)}`;
   return `  ${name}  ${colour(total.padEnd(14))} ${paint.dim(byPart + talliesOf(grade))}${grade.adjustments ? '  adjusted' : ''}${lateness}${paint.dim(reason + others)}`.trimEnd();
 }

@@ -46,6 +46,11 @@ it('a row accounts for the points that only a stricter check has cost', () => {
   ]);
 });
 
+it('the reason for a missing verdict stands in the review, and not in the row too', () => {
+  const text = classText(classOf([{ id: 'a', fate: () => 'inconclusive' }]), new Chalk({ level: 0 }));
+  expect(text.split('needs review').map((half) => half.includes('two leaders'))).toEqual([false, true]);
+});
+
 it('the hardest test comes first', () => {
   const { summary } = classOf([student('a', 'initial-election', 're-election'), student('b', 're-election')]);
   expect(summary.tests.map(({ id, passRate, runs }) => [id, passRate, runs])).toEqual([
