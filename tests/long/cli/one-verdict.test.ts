@@ -127,7 +127,10 @@ describe.runIf(hasGo() && HAS_TERMINAL && MACHINES.includes('native'))('in a ter
     const shown = (await terminal.sees('q ends')).split('\n').slice(-24).join('\n');
     expect(shown).toContain(': TestManyClientsUnreliable fails');
     terminal.type('e');
-    expect(await terminal.sees('q ends')).toMatch(/lock\.go:\d+.*--at \d+/s);
+    const explained = await terminal.sees('q ends');
+    expect(explained).toMatch(/lock\.go:\d+.*--at \d+/s);
+    // The cursor takes the last row.
+    expect(explained.trim().split('\n').length).toBeLessThan(24);
     cpSync(join(lockHandout(), 'lock.go'), join(cwd, 'lock.go'));
     expect(await terminal.sees('q ends')).toMatch(/^fixed: TestManyClientsUnreliable\r\n.*^1 passed, 0 failed/ms);
     terminal.type('q');
