@@ -118,12 +118,12 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
     expect(runs.filter(({ failure }) => failure !== null)).toHaveLength(1);
   });
 
-  test.runIf(HAS_TERMINAL)('in WebAssembly, a port answers first, and the course’s verdict follows', async () => {
+  test.runIf(HAS_TERMINAL)('in WebAssembly, too, the course’s tests of a service answer first', async () => {
     const terminal = smallTerminal('labs test --machine wasm --jobs 1', lockHandout(LOCK_BUGS.missesOwnPut));
     const screen = (await terminal.screen()).join('\n');
     const shown = stripVTControlCharacters(terminal.raw());
-    expect(screen).toMatch(/✗ Lab 2: the course’s 2 tests pass, but our/);
-    expect(shown.slice(0, shown.indexOf('the course’s 2 tests pass'))).toMatch(/error: .*\d+ of \d+ runs/s);
+    expect(screen).toMatch(/error: .*✗ Lab 2: the course’s 2 tests pass, but our/s);
+    expect(shown.split('error: ')[0]).toMatch(/the course’s tests: 2 of 2 pass.*\d+ of \d+ runs/s);
   });
 
   test.runIf(HAS_TERMINAL)('--watch clears the screen, and runs a test that was added', async () => {
