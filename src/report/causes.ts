@@ -147,7 +147,7 @@ export function sentenceOf(cause: Cause): string {
   // The tester cannot see a stuck goroutine, so its message may be about another bug than the one at this place.
   const isAlsoStuck = cause.run.suite === 'handout' && cause.failure.cause === 'deadlock' && kind !== 'liveness';
   if (isAlsoStuck && rootCause?.place && !rootCause.mistake) return `a goroutine hangs, and the test fails: ${message}`;
-  return rootCause?.mistake ?? rootCause?.table?.heading ?? message;
+  return rootCause?.mistake ?? message;
 }
 
 /** The word before a cause's sentence. A run without a verdict says nothing against the code, so it is no error. */
