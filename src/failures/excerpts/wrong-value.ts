@@ -7,9 +7,8 @@ import type { Carrier } from '../store/carrier.ts';
 import type { Path, Write } from '../store/find-variables.ts';
 import type { GroupChange } from '../store/group-changes.ts';
 import type { KeyStory } from '../store/key-story.ts';
-import { isInReply, isOverwrite } from '../store/missing-value.ts';
+import { copyOfFormerOwner, isInReply, isOverwrite } from '../store/missing-value.ts';
 import { fieldOf } from '../store/shard-states.ts';
-import type { Holding } from '../trail/holdings.ts';
 import { framesOf } from '../waits/executed-lines.ts';
 import { timeOf } from '../waits/wait.ts';
 import { type Passage, subjectOf } from './passage.ts';
@@ -17,13 +16,19 @@ import { mentions, refusalOf, serviceLinesIn, stepsFor, withGuards, withPredicat
 
 /** The lines behind the rows of a key's short history. */
 export function ofKeyStory(trace: Trace, story: KeyStory, answer: Request | undefined): Passage[] {
-  const { write, operation, stores, turn, leftBehind, unread } = story;
+  const { write, operation, ofKey, stores, turn, leftBehind, unread } = story;
   const [first, again] = stores;
   if (write === undefined || write.call === operation.call) return [];
   if (first === undefined) return ofUnstored(trace, story, write);
   if (again !== undefined) return ofRepeated(trace, story, first, again);
-  if (unread && answer) return ofUnread(trace, answer, unread);
+  if (unread && answer) return isInReply(trace.run, answer, unread) ? [] : ofRead(trace, answer, tableOf(unread.path));
   if (leftBehind) return ofEmptyTransfer(trace, leftBehind.transfer, first.path);
+  const copy = answer && copyOfFormerOwner(trace.run, answer, { ofKey, store: first });
+  if (answer && copy && (turn === undefined || turn === copy)) {
+    // A group may keep a shard that it has given away in a variable of its own.
+    const own = copy.path.find((segment) => segment.startsWith('.') && !first.path.includes(segment));
+    return [...ofRead(trace, answer, own ? fieldOf([own]) : tableOf(copy.path)), ...ofChange(trace, first)];
+  }
   if (turn === undefined) return [];
   if (turn.write && isOverwrite(turn)) return ofOverwrite(trace, turn, turn.write);
   const sender = ofSender(trace, turn.carrier, first.path);
@@ -58,11 +63,10 @@ function ofEmptyTransfer(trace: Trace, transfer: Carrier, path: Path): Passage[]
 }
 
 /** The server's last line that reads the key's table, or the condition that skips such a line, and then the handler. */
-function ofUnread(trace: Trace, request: Request, held: Holding): Passage[] {
+function ofRead(trace: Trace, request: Request, table: string): Passage[] {
   const { run, program } = trace;
-  if (isInReply(run, request, held)) return [];
   const isOnTable = ({ stmt }: Execution) =>
-    [stmt, ...(stmt.kind === 'if' ? stmt.children : [])].some((each) => mentions(each, tableOf(held.path))) &&
+    [stmt, ...(stmt.kind === 'if' ? stmt.children : [])].some((each) => mentions(each, table)) &&
     !stmt.func.stmts.some((each) => program.effectsOf(each).includes('encode'));
   const read = stepsFor(trace, request)
     .flatMap((step) => serviceLinesIn(trace, step))

@@ -1,4 +1,4 @@
-// Three ways in which a get misses a value that was stored: it is overwritten, left behind in a move, or not read.
+// The ways in which a get misses a stored value: it is overwritten, left behind in a move, not read, or with a later owner.
 
 import type { Json, RecordedRun } from '../record/recorded-run.ts';
 import { attemptsOf, groupName, type Request, requestsOf } from '../record/requests.ts';
@@ -78,6 +78,18 @@ export function unreadValue(
   const isUnread = (each: Holding) =>
     current.some(({ whole }) => whole === each.whole) && !JSON.stringify(result).endsWith(`${endOf(each)}"`);
   return start >= 0 && own.slice(start).every(isUnread) ? own.at(-1) : undefined;
+}
+
+/** The answering group's last change of the key, if another group has then received the key and stored the write. */
+export function copyOfFormerOwner(
+  run: RecordedRun,
+  answer: Request,
+  { ofKey, store }: { ofKey: readonly (Holding & { carrier?: Carrier | undefined })[]; store: Holding },
+): Holding | undefined {
+  const isWith = (node: number, { step }: Holding) => groupName(run, step.node) === groupName(run, node);
+  const last = ofKey.findLastIndex((each) => isWith(answer.to, each));
+  const between = ofKey.slice(last + 1, ofKey.indexOf(store));
+  return between.some((each) => each.carrier && isWith(store.step.node, each)) ? ofKey[last] : undefined;
 }
 
 /** Has the server's reply had the value that its clerk did not return? */

@@ -13,7 +13,7 @@ import { explained } from '../../scenario/search/explained.ts';
 import { planted } from './explain-bug.ts';
 
 test.each([
-  ['typescript', 119],
+  ['typescript', 120],
   ['go', 26],
   ['heartbeats', 30],
   ['event-loop', 29],

@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest';
 import { lacksText } from '../../../src/failures/obligations/services/restored-state.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
-import { emptyTransferAfter, isOverwrite, unreadValue } from '../../../src/failures/store/missing-value.ts';
+import {
+  copyOfFormerOwner,
+  emptyTransferAfter,
+  isOverwrite,
+  unreadValue,
+} from '../../../src/failures/store/missing-value.ts';
 import { isOnlySymptom } from '../../../src/failures/store/store-facts.ts';
 
 const holding = (value, event) => ({ step: { node: 0, event }, path: ['.a'], value, whole: value });
@@ -47,6 +52,27 @@ test.each([
   const answer = { to: 0, arrived: 3, replied: 5 };
   const trail = { run: { value: String }, holdings, answer, operation: { method: 'get', value } };
   expect(unreadValue(trail, holdings)?.value).toBe(expected);
+});
+
+test.each([
+  ['if it has handed the key to the group of the write', 'A has, B receives, B stores', 0],
+  ['unless it has got the key back', 'A has, B receives, B stores, A receives', -1],
+  ['unless it is the new owner', 'B has, A receives, B stores', -1],
+  ['unless it has never had the key', 'B receives, B stores', -1],
+])('group A answers as a former owner %s', (_, changes, expected) => {
+  const run = new RecordedRun({
+    nodes: [{ name: 'server-100-0' }, { name: 'server-101-0' }],
+    steps: [],
+    messages: [],
+    texts: [],
+  });
+  const ofKey = changes.split(', ').map((what) => ({
+    step: { node: 'AB'.indexOf(what[0]) },
+    what,
+    ...(what.endsWith('receives') && { carrier: {} }),
+  }));
+  const store = ofKey.find(({ what }) => what === 'B stores');
+  expect(copyOfFormerOwner(run, { to: 0 }, { ofKey, store })).toBe(ofKey[expected]);
 });
 
 test.each([
