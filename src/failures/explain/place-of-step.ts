@@ -3,6 +3,7 @@ import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-recor
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { stepsOf } from '../obligations/obligation.ts';
 import { changeOf } from '../obligations/raft/suspicions.ts';
+import { savingOf } from '../obligations/services/restored-state.ts';
 import { nameOf, operationIn } from '../record/describe-step.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import { guardsOf } from '../slice/control-dependences.ts';
@@ -99,6 +100,13 @@ function innermostPlace({ trace, state }: Sources, wrong: KeyEvent): StepPlace |
       ?.stmt ?? {};
   if (effect === undefined && (part !== undefined || wrong.isNondeterministic))
     return setter?.stmts.filter(({ kind }) => kind === 'loop')[1] && whole(setter);
+  if (effect === 'decode' && wrong.rule === 'restore-snapshot') {
+    // A decoder may have been given a wrong snapshot. The reader is to blame only if it does not decode what was encoded.
+    const saving = savingOf(trace.run, step);
+    const isEncoded =
+      saving && trace.executionsIn(saving).some(({ stmt }) => !isOfRaft(stmt.func) && does('encode')(stmt));
+    if (last(does('decode')) || !isEncoded) return undefined;
+  }
   if (effect === 'decode') return whole((last(does('decode')) ?? last(does('load')))?.stmt.func);
   // A service's state may have been spoiled when it was restored.
   const isRestored = stepsOf(trace.run, step.node, 0, step.event).some(
