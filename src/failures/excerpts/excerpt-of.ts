@@ -187,7 +187,8 @@ function assignedBy(trace: Trace, execution: Execution): ExpressionValue[] {
   // The change of one element is not the value of its list.
   const isTarget = change?.path.at(-1)?.replace(/^\[.*/s, '[]') === accessOf(target).path.at(-1);
   if (change?.after === undefined || other !== undefined || !isTarget) return [];
-  const { before = '', after } = change;
+  // A time is shown as `at 5 ms`, which cannot follow "from", "to" or "becomes".
+  const [before = '', after = ''] = [change.before, change.after].map((text) => text?.replace(/^at /, ''));
   const isOwn = trace
     .stmtsIn(step)
     .every((each) => each === stmt || !each?.assignments.some((one) => one.target.text === target.text));
