@@ -1,14 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { GoStatements } from '../../../src/failures/own-code/go-statements.ts';
-import { ParsedCode } from '../../../src/failures/own-code/parsed-code.ts';
-import { StatementTable } from '../../../src/failures/own-code/statement-table.ts';
 import { guardsOf } from '../../../src/failures/slice/control-dependences.ts';
 import { examine } from '../../../src/failures/slice/question.ts';
-import { SlicedRun } from '../../../src/failures/slice/sliced-run.ts';
 import { findSuspects } from '../../../src/failures/slice/suspects.ts';
 import { Program } from '../../../src/failures/source/program.ts';
 import { accessOf, inputsOf } from '../../../src/failures/source/syntax.ts';
 import { entryOf, LineLog, MARK } from '../../../src/harness/nodes/variables/line-log.ts';
+import { sourcesOf } from './sources-of.ts';
 
 const SOURCE = `package raft
 const patience = 300 * time.Millisecond
@@ -38,26 +35,13 @@ func (rf *Raft) call(args *Args) (bool, int) {
 
 /** The execution of a line in the last of some steps. Each step is a goroutine and the lines that it ran. */
 function executionOf(line, turns, source = SOURCE) {
-  const table = new StatementTable();
-  table.sources.set('raft.go', source);
-  const program = new Program(table.sources);
-  const go = new GoStatements(table, program);
-  const statementOf = source.split('\n').map((_, site) => go.add(site, { file: 'raft.go', line: site + 1 }, false));
-  const paths = turns.map(([, lines]) => go.pathOf(lines.map((each) => entryOf(each - 1))));
-  const steps = turns.map(([goroutine], ran) => ({
-    event: ran + 1,
-    atMs: ran,
-    node: 0,
-    told: ran === 0 ? 'boot' : 'timer',
-    ran,
-    goroutines: [goroutine],
-  }));
-  const { functions, statements } = table;
-  for (const statement of statements) statement.isReached = true;
-  const record = { nodes: [{ name: 'server 0' }], steps, messages: [], texts: [] };
-  const code = { sources: { 'raft.go': source }, functions, statements, statementOf, paths };
-  const { sources } = new SlicedRun(record, new ParsedCode({ code, program }, record));
-  return { sources, execution: sources.trace.executionsIn(steps.at(-1)).findLast(({ stmt }) => stmt.line === line) };
+  const sources = sourcesOf(source, turns);
+  return {
+    sources,
+    execution: sources.trace
+      .executionsIn(sources.trace.run.step(turns.length))
+      .findLast(({ stmt }) => stmt.line === line),
+  };
 }
 
 describe('a dynamic slice', () => {

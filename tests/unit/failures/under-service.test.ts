@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { failureOfOriginal } from '../../../src/failures/explain/failure-of-original.ts';
+import { misplacedEntries } from '../../../src/failures/obligations/raft/entry-indices.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { divergencesOf } from '../../../src/failures/trail/replicas.ts';
 import { seriesOf } from '../../../src/failures/waits/exchange.ts';
@@ -100,4 +101,41 @@ test.each([
   ];
   const found = divergencesOf(runOf(steps, [], [], { code: {} }), [['.config'], ['.data']]);
   expect(found.map(({ variable }) => variable)).toEqual(variables);
+});
+
+test.each([
+  ['is no entry, although it equals one', ['"a"', '"a"'], []],
+  [
+    'does not shift the index of a misplaced entry',
+    ['nil', '"b"', '"a"'],
+    [expect.stringMatching(/at index 2 .* at index 1$/)],
+  ],
+])('the sentinel of a log %s, after a group that keeps its log elsewhere', (_, ofFollower, expected) => {
+  const entry = (command) => ({ kind: 'struct', keys: ['Command'], items: [command] });
+  const logOf = (...commands) => ({ changes: [[['.log'], { kind: 'list', keys: [], items: commands.map(entry) }, 0]] });
+  const role = { term: 0, isLeader: false };
+  const steps = [
+    ...[0, 1].map((node) => ({ node, told: 'boot', role })),
+    ...[2, 3].map((node) => ({ node, told: 'boot', role, ...logOf('nil') })),
+    { ...leads(0), sends: [0] },
+    { ...leads(2), sends: [1], ...logOf('nil', '"a"') },
+    { node: 3, told: 'rpc', message: 1, replies: [1], ...logOf(...ofFollower), role: { ...role, term: 1 } },
+    { ...applies(2, 0), told: 'reply', message: 1 },
+    { node: 0 },
+  ];
+  const call = { method: 'Raft.AppendEntries', args: 0 };
+  const messages = [
+    { ...call, from: 0, to: 1, sent: 5 },
+    { ...call, from: 2, to: 3, sent: 6, arrived: 7, replied: 7, returned: 8, value: 1 },
+  ];
+  const texts = [
+    '{"term":1,"leaderId":0,"prevLogIndex":0,"prevLogTerm":0,"entries":[{"term":1,"command":"a"}],"leaderCommit":0}',
+    '{"term":1,"success":true}',
+  ];
+  const nodes = ['controller 0', 'controller 1', 'server-100-0', 'server-100-1'].map((name) => ({
+    name,
+    kind: 'server',
+  }));
+  const run = runOf(steps, messages, texts, { nodes, code: {} });
+  expect(misplacedEntries(run).map(({ keyEvents }) => keyEvents.at(-1).text)).toEqual(expected);
 });

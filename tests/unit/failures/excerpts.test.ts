@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { valuesOfLine } from '../../../src/failures/excerpts/excerpt-of.ts';
+import { joined } from '../../../src/failures/excerpts/excerpts-of.ts';
+import { subjectOf } from '../../../src/failures/excerpts/passage.ts';
+import { placeOfStep } from '../../../src/failures/explain/place-of-step.ts';
+import { describeValue } from '../../../src/testkit/lab-test/excerpt.ts';
+import { sourcesOf } from './sources-of.ts';
+
+const SOURCE = `package kv
+func (kv *KV) apply(ops []Op) {
+	for _, op := range ops {
+		kv.seq = op.Seq
+		kv.heard = time.Now()
+	}
+}
+func (kv *KV) save() {
+	kv.encoder.Encode(kv.seq)
+	kv.rf.Snapshot(kv.index, kv.bytes)
+}
+func (kv *KV) restore() {
+	kv.bytes = kv.persister.ReadSnapshot()
+	kv.decoder.Decode(&kv.seq)
+}`;
+
+const runOf = (...steps) =>
+  sourcesOf(
+    SOURCE,
+    steps.map((step) => [1, ...step]),
+    'kv.go',
+  );
+const executionsOf = (trace, line) =>
+  trace.run.record.steps.flatMap((step) => trace.executionsIn(step)).filter(({ stmt }) => stmt.line === line);
+
+test.each([
+  ['the same round', 0, true],
+  ['the next round', 1, false],
+  ['another call', 2, false],
+])('a line that joins an excerpt from %s (execution %i) keeps its values: %s', (_, at, keepsValues) => {
+  const { trace } = runOf([[3, 4, 5, 3, 4, 5]], [[3, 4, 5]]);
+  const [main, other] = [executionsOf(trace, 4)[0], executionsOf(trace, 5)[at]];
+  const passages = [main, other].map((each) => ({ subjects: [subjectOf(each)] }));
+  const [{ subjects }] = joined(passages, { full: { code: trace.code } }, trace);
+  expect(subjects.map(({ execution }) => execution !== undefined)).toEqual([true, keepsValues]);
+});
+
+test.each([
+  ['zero time', 'changes from zero time to 7 ms'],
+  ['at 5 ms', 'changes from 5 ms to 7 ms'],
+])('a time that was %s %s', (before, expected) => {
+  const { trace } = runOf(
+    [[], { changes: [[['.kv'], { kind: 'struct', keys: ['heard'], items: [before] }, -1]] }],
+    [[3, 4, 5], { changes: [[['.kv', '.heard'], 'at 7 ms', 4]] }],
+  );
+  const [execution] = executionsOf(trace, 5);
+  const values = valuesOfLine({ isSubject: true }, { execution, isExact: true }, { trace, valuesAt: () => [] });
+  expect(values.map(describeValue)).toEqual([`kv.heard ${expected}`]);
+});
+
+test.each([
+  ['has no place if the snapshot is decoded', [9, 10], [13, 14], undefined],
+  ['has no place if the service has an encoding of its own', [10], [13], undefined],
+  ['is placed where a snapshot is read and not decoded', [9, 10], [13], 'restore'],
+])('a wrong state after a restore %s', (_, saving, restoring, expected) => {
+  const sources = runOf([saving, { persists: [{ snapshot: 0 }] }], [restoring, { told: 'boot', isRestart: true }]);
+  expect(placeOfStep(sources, { event: 2, rule: 'restore-snapshot', effect: 'decode' })?.function).toBe(expected);
+});
