@@ -130,7 +130,7 @@ describe.skipIf(!hasGo())('the race detector', () => {
   test('labs explain marks the lines of both accesses', async () => {
     const { stdout } = await labs(['explain', `${ELECTION}@1v9`, '--race'], { cwd: racy });
     expect(stdout).toMatch(/✓ .* writes rf\.currentTerm while it holds rf\.mu\s+\[\S+\.go:\d+\]/);
-    expect(stdout).toMatch(/✗ .* reads rf\.currentTerm without a lock.*[\s:]29: term := rf\.currentTerm/s);
+    expect(stdout).toMatch(/✗ .* reads rf\.currentTerm without a lock.*\s29 │ +term := rf\.currentTerm/s);
   });
 
   test.skipIf(!HAS_SANDBOX)('in labs grade, a race is a finding, unless the config says otherwise', async () => {
