@@ -85,7 +85,8 @@ export function checkArrival(group: GroupModel, step: Step, call: Call, sizeBefo
     step.taken === undefined &&
     call.kind === 'append' &&
     group.has(server.least, server.last);
-  if (isSaved === false || (isSaved === undefined && hasShrunk && isOnlyCause)) blameCut(group, step.node, true);
+  if (isSaved === false) blameCut(group, step.node, true);
+  else if (isSaved === undefined && hasShrunk && isOnlyCause) blameCut(group, step.node, true, server.isCompacting);
 }
 
 /** Checks the answer to a leader's request. */
@@ -214,7 +215,7 @@ function blameRestart(group: GroupModel, node: number, isSure: boolean): void {
   server.least = EMPTY;
 }
 
-function blameCut(group: GroupModel, node: number, isSure: boolean): void {
+function blameCut(group: GroupModel, node: number, isSure: boolean, mayBeCompaction = false): void {
   const server = group.server(node);
   const { least, leastSince, shorter } = server;
   if (shorter === undefined) return;
@@ -223,7 +224,7 @@ function blameCut(group: GroupModel, node: number, isSure: boolean): void {
     { node, event },
     call.kind === 'snapshot' ? 'keep-after-snapshot' : 'truncate-on-conflict',
     `removes index ${least.index} from its log because of an ${call.name} that ends at index ${call.lastIndex}, although no entry conflicts`,
-    { indices: [call.lastIndex + 1, least.index], basis: leastSince ? [leastSince] : [], isSure },
+    { indices: [call.lastIndex + 1, least.index], basis: leastSince ? [leastSince] : [], isSure, mayBeCompaction },
   );
   server.least = call.lastIndex > 0 ? group.entryAt(least.term, call.lastIndex) : EMPTY;
   server.last = server.least;

@@ -13,6 +13,8 @@ export interface Suspicion extends Deed {
   rule: StepRuleName;
   /** False if correct but unusual code may do the same. */
   isSure: boolean;
+  /** True if a snapshot may explain what was seen. The suspicion then only aims the search. */
+  mayBeCompaction?: boolean;
   /** The earlier steps that this one contradicts. */
   basis?: readonly Deed[];
   /** The term whose election is at stake. */
