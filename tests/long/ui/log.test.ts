@@ -60,11 +60,14 @@ describe.skipIf(!hasChromium('the log of a run'))('the page', () => {
   });
   afterAll(() => browser.close());
 
-  test('opens with the mistake, its place, the hint and the history', async () => {
+  test('opens with the mistake, its place, the hint and the code, and has the history a click away', async () => {
     await expectMistakeInView(page);
     expect(await page.locator('.proved').innerText()).toMatch(/leader\.ts:\d+/);
     expect(await page.locator('.hint').innerText()).toContain('Figure 8');
+    expect(await page.locator('details', { hasText: 'The code' }).first().innerText()).toMatch(/leader\.ts:\d+/);
+    await page.locator('.history summary').click();
     expect(await page.locator('.history').innerText()).toMatch(/The history of index 2.*\.ts:\d+/s);
+    await page.locator('.history summary').click();
   });
 
   test('begins a print in the lane of its server', async () => {
