@@ -1,6 +1,8 @@
 import { known } from '../../../base/assert.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { ShardConfig } from '../../../sdk/shardkv1.ts';
+import { evidence } from '../../../testkit/lab-test/evidence.ts';
+import type { FailureDetails } from '../../../testkit/lab-test/failure.ts';
 import type { ServerGroup } from '../../../testkit/servers/server-group.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
 import { FIRST_GID, firstConfig } from '../configs.ts';
@@ -50,6 +52,7 @@ export class ConfigLog {
         message: `a query for the configuration returned ${isStale ? 'an older one than before' : wrong}`,
         expected: (isStale || possible.length === 0 ? [before] : possible).map(describe).join(', or '),
         actual: `${controller.node.spec.name} got ${describe(answer)}`,
+        evidence: this.#evidenceOf(controller, answer),
       });
     }
     this.#made.set(config.num, config);
@@ -68,13 +71,19 @@ export class ConfigLog {
   }
 
   /** @throws PropertyViolated unless a change that had no rival has been made. */
-  expectMade(proposed: ShardConfig, current: ShardConfig): void {
+  expectMade(controller: Controller, proposed: ShardConfig, current: ShardConfig): void {
     if (describe(current) === describe(proposed)) return;
     this.#cluster.fail(configChanges, {
       message: 'changeConfigTo() returned, but its configuration is not the current one',
       expected: `${describe(proposed)}, since no other controller was at work`,
       actual: describe(current),
+      evidence: this.#evidenceOf(controller, current),
     });
+  }
+
+  /** Without this, the failure would be explained by the operation that some clerk has finished last. */
+  #evidenceOf({ node }: Controller, answer: ShardConfig): NonNullable<FailureDetails['evidence']> {
+    return [evidence('consequence', { node, event: this.#cluster.world.event }, `gets ${describe(answer)}`)];
   }
 
   /** A change has returned. If it was made, the groups that it has removed are needed no more. */
