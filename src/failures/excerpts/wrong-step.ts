@@ -52,7 +52,7 @@ export function ofKeyEvent(traced: Traced): Passage[] {
   const seen = delivery && sides.length > 0 ? subjectOf(delivery) : undefined;
   const subject = seen ?? subjectIn(traced, event, isOfActor) ?? guess;
   if (subject?.execution === undefined) return [];
-  const lead = keyEvent?.text === cause.mistake?.step ? 'That step runs these lines' : keyEvent?.text;
+  const lead = keyEvent && keyEvent.text === cause.mistake?.step ? 'That step runs these lines' : keyEvent?.text;
   const own: Passage = { lead, subjects: [subject], context: messageBefore(run, subject.execution), isGuess: !seen };
   const others: Passage[] =
     guess && !seen && guess.execution?.stmt !== subject.execution.stmt
