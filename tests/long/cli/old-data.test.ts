@@ -85,6 +85,7 @@ describe.each([
   ['0.7.0', '691d7c12'],
   ['0.8.0', 'a34cba43'],
   ['0.8.0', 'a9a61dd5'],
+  ['0.9.0', 'b78110e4'],
 ])('%s at %s', (release, commit) => {
   test('its term has the same grades when it is reported again', async () => {
     const grades = () => readFileSync(join(folderAt(commit), 'term', 'grades.csv'), 'utf8');
@@ -107,6 +108,7 @@ describe.each([
   ['0.7.0', '691d7c12/own-tests', 'v7'],
   ['0.8.0', 'a34cba43/own-tests', 'v8'],
   ['0.8.0', 'a9a61dd5/own-tests', 'v8'],
+  ['0.9.0', 'b78110e4/own-tests', 'v9'],
 ])('a class that %s graded with the handout’s own tests, in %s', (release, cwd, edition) => {
   test('has the same grades when it is reported again', async () => {
     const grades = () => readFileSync(join(folderAt(cwd), 'run', 'grades.csv'), 'utf8');
@@ -129,15 +131,23 @@ describe.each([
   });
 });
 
-test.each(['ac786471', 'ef122b86', '8ab10a49', 'fcf94cb7', '7b4447eb', '9250cc62', '691d7c12', 'a34cba43', 'a9a61dd5'])(
-  'the commands, options and choices of %s are still there',
-  (version) => {
-    const lines = readFileSync(join(folderAt(version), 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
-    expect(lines.length).toBeGreaterThan(250);
-    const program = makeProgram();
-    expect(lines.filter((line) => !accepts(program, line.split(' ').slice(1)))).toEqual([]);
-  },
-);
+test.each([
+  'ac786471',
+  'ef122b86',
+  '8ab10a49',
+  'fcf94cb7',
+  '7b4447eb',
+  '9250cc62',
+  '691d7c12',
+  'a34cba43',
+  'a9a61dd5',
+  'b78110e4',
+])('the commands, options and choices of %s are still there', (version) => {
+  const lines = readFileSync(join(folderAt(version), 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
+  expect(lines.length).toBeGreaterThan(250);
+  const program = makeProgram();
+  expect(lines.filter((line) => !accepts(program, line.split(' ').slice(1)))).toEqual([]);
+});
 
 /** @param words a line of `surface.txt`, such as `ci --hints <level> {off,rule,scenario}`. */
 function accepts(command: Command, [word = '', ...rest]: readonly string[]): boolean {

@@ -18,6 +18,7 @@ test.for([
   ['0.6.0', '7b4447eb', ' -edition 6'],
   ['0.7.0', '9250cc62', ''],
   ['0.8.0', 'a34cba43', ''],
+  ['0.9.0', 'b78110e4', ''],
 ])(
   'a replay line of labs go test prints the ports, ids and times of %s with Go 1.26.8',
   async ([, commit, added], { skip }) => {
@@ -52,6 +53,9 @@ test.for([
   [8, 'the labs', '6c9b43e423a6338fe6b117d66bff8c21', []],
   [8, 'labs with sockets', '010865e55cf65c3aacef2983bee71aad', NETWORK_PATCHES],
   [8, 'the course’s tests', '9c96277be577bd9bfafc5d9220f8d7fb', TEST_PATCHES],
+  [9, 'the labs', '6c9b43e423a6338fe6b117d66bff8c21', []],
+  [9, 'labs with sockets', '010865e55cf65c3aacef2983bee71aad', NETWORK_PATCHES],
+  [9, 'the course’s tests', '9c96277be577bd9bfafc5d9220f8d7fb', TEST_PATCHES],
 ] as const)('edition %i patches Go 1.26.8 for %s as its release did', ([edition, , digest, further], { skip }) => {
   skip(installedGo !== '1.26.8', 'needs exactly Go 1.26.8');
   const toolchain = findToolchain(edition);
@@ -66,6 +70,8 @@ test.for([
   [7, 'with', '56dd32f46b57677a9e4948c8422e7a48'],
   [8, 'without', '4488955ba090c411cd1198f69d81c90c'],
   [8, 'with', '3e69c1d25a9c8fc94a917e5bc5036105'],
+  [9, 'without', 'ad5e869426733cf7505e4a60b4bb627e'],
+  [9, 'with', 'd52d0c4b7b0ed715340f223285aac77a'],
 ] as const)(
   'edition %i patches Go 1.26.8 %s the race detector as its release did',
   ([edition, race, digest], { skip }) => {
