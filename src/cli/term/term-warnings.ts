@@ -1,3 +1,4 @@
+import { normalize } from 'node:path';
 import { firstNames } from '../../base/first-names.ts';
 import { recountWarnings } from '../../class/grades/class-warnings.ts';
 import { differencesOf } from '../../class/grades/differences.ts';
@@ -6,6 +7,7 @@ import type { GradeSpec } from '../../class/record/grade-spec.ts';
 import { assignmentsOf } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { partsCalled } from '../../config/names.ts';
+import { withScenarioTests } from '../../plan/scenarios/add-scenarios.ts';
 import { gradedPart } from '../../report/points.ts';
 
 const TOLD_MAX = 3;
@@ -22,7 +24,8 @@ export function termWarnings(classes: ReadonlyMap<string, GradedClass>, config: 
       .flatMap((name) => partsCalled(config.course, name.trim()));
     // Each assignment may have had a handout of its own on the command line.
     const isOfOtherHandout = ids.length === 0 && (spec.handout ?? config.handout) !== undefined;
-    const parts = isOfOtherHandout ? spec.parts : ids.map((part) => gradedPart(part.id, config));
+    const whole = withScenariosOf(spec, config);
+    const parts = isOfOtherHandout ? spec.parts : ids.map((part) => gradedPart(part.id, whole));
     const today = { ...assignment, rule: config.grade.rule, parts };
     const differences = differencesOf(policyOf(spec), policyOf(today));
     return differences.length === 0
@@ -36,6 +39,22 @@ export function termWarnings(classes: ReadonlyMap<string, GradedClass>, config: 
     ...warnings,
     ...(isFree ? ['the config has deadlines, but no grade.latePolicy, so there is no late penalty'] : []),
   ];
+}
+
+/** Adds a run's scenarios, with the points that the config now gives to their files. No scenario has to run for that. */
+function withScenariosOf({ scenarios: files }: GradeSpec, config: LoadedConfig): LoadedConfig {
+  if (files === undefined) return config;
+  const points = new Map(config.scenarios?.map((named) => [normalize(named.file), named.points]));
+  return withScenarioTests(
+    config,
+    files.map(({ script, scenarios }) => ({
+      script,
+      scenarios: scenarios.map((each) => ({
+        ...each,
+        points: points.get(normalize(each.at.file)) ?? each.points ?? 0,
+      })),
+    })),
+  );
 }
 
 function policyOf({ latePolicy, rule, parts }: Pick<GradeSpec, 'latePolicy' | 'rule' | 'parts'>): object {

@@ -1,0 +1,14 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { oldData } from '../old-data.ts';
+import { labs } from './in-process.ts';
+
+test('a term warns of a scenario’s points only once the config has changed them', async () => {
+  const cwd = oldData('b78110e4');
+  expect(await labs(['term', 'term'], { cwd })).toMatchObject({ exitCode: 0, stderr: '' });
+
+  const config = join(cwd, 'grading.config.json');
+  writeFileSync(config, readFileSync(config, 'utf8').replace('"points": 1 }', '"points": 2 }'));
+  expect((await labs(['term', 'term'], { cwd })).stderr).toContain('3A/isolated-leader: 1, now 2');
+});
