@@ -103,12 +103,24 @@ function ofCallers(sources: Sources, asked: Asked<'missing'>): Lead[] {
   const boot = trace.bootOf(until.step);
   if (!boot || !isServing(func) || func.params.length > 0 || trace.hasRun(func) || trace.program.stmts.some(isCalled))
     return [];
+  if (hasSuccessor(trace, stmt)) return [];
   const start = trace
     .executionsIn(boot)
     .findLast((each) => each.stmt.kind === 'go' && packageOf(each.stmt.func) === packageOf(func));
   return func.name === ''
     ? []
     : [finding(1.6, start ?? { ...until, stmt }, `nothing calls ${func.name}()${start ? ' here' : ''}`)];
+}
+
+/** Does a loop that runs assign the same variables? Then the one that nobody starts is an earlier attempt. */
+function hasSuccessor(trace: Trace, stmt: Stmt): boolean {
+  const namesIn = ({ assignments }: Stmt): string[] => assignments.flatMap(({ target }) => lastName(target) || []);
+  const names = namesIn(stmt);
+  return trace.program
+    .stmtsIn(packageOf(stmt.func))
+    .some(
+      (each) => namesIn(each).some((name) => names.includes(name)) && isServing(each.func) && trace.hasRun(each.func),
+    );
 }
 
 /** Is it the body of a goroutine that serves for ever? */

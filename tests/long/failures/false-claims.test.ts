@@ -6,6 +6,8 @@ import { explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { firstBroken } from '../../../src/failures/obligations/obligation.ts';
 import { STATE } from '../../../src/failures/obligations/raft/state.ts';
 import { hasAllStatements } from '../../../src/failures/record/completeness.ts';
+import { whyMissing } from '../../../src/failures/slice/control-dependences.ts';
+import { endOf } from '../../../src/failures/slice/trace.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { inFile } from '../../scenario/search/buggy.ts';
 import { explained, screenOf, textOf } from '../../scenario/search/explained.ts';
@@ -109,4 +111,39 @@ test.skipIf(!hasGo())('a sentence about one goroutine does not introduce the lin
     ['it commits', false],
     ['Another goroutine runs in the same step', true],
   ]);
+});
+
+test('a snapshot that is sent with a wrong index is not blamed on the leader’s nextIndex', async () => {
+  const leader = inFile('raft/leader.ts');
+  const screen = await screenOf('raft/snapshots/longer-tail', [
+    leader('lastIncludedIndex: server.log.lastIncludedIndex,', 'lastIncludedIndex: 1,'),
+    leader('lastIncludedTerm: server.log.lastIncludedTerm,', 'lastIncludedTerm: 1,'),
+    leader(
+      'recordMatch(server, peer, args.lastIncludedIndex);',
+      'server.nextIndex[peer] = server.log.lastIncludedIndex + 1;',
+    ),
+  ]);
+  expect(screen).toMatch(/sends InstallSnapshot up to index 1, although/);
+  expect(screen).not.toMatch(/goes on after/);
+});
+
+test.skipIf(!hasGo())('a loop that nobody starts is not missed if a running loop does its work', async () => {
+  const loops = ['oldApplier() {\nfor {\nrf.lastApplied++', 'oldTimer() {\nfor {\nrf.votedFor = 0'];
+  const find = '// persist saves';
+  const replace = loops.map((loop) => `func (rf *Raft) ${loop}\n}\n}\n`).join('') + find;
+  const bug = {
+    solution: 'go',
+    test: '2B/basic-agree',
+    patches: [
+      { file: 'src/raft/raft.go', find: 'rf.applyCh <- msg', replace: 'msg.CommandIndex++; rf.applyCh <- msg' },
+      { file: 'src/raft/raft.go', find, replace },
+    ],
+  };
+  const { sources, record } = (await explanationIn(planted(bug).folder, bug)).explanation.run;
+  const until = endOf(record.steps.find(({ applies }) => applies));
+  const leadsFor = (name) => {
+    const stmt = sources.trace.program.stmts.find(({ func, assignments }) => func.name === name && assignments.length);
+    return whyMissing(sources, { kind: 'missing', stmt, since: until, until }).map(([, lead]) => lead.note);
+  };
+  expect(['oldApplier', 'oldTimer'].map(leadsFor)).toEqual([[], ['nothing calls oldTimer() here']]);
 });

@@ -197,6 +197,12 @@ function causeOfRefusal(run: RecordedRun, series: Series, refused: AnsweredCall)
   if (wrong !== undefined) return tell(run, wrong);
   const accepted = series.filter((call) => call.isAccepted !== false && call.lastIndex > 0);
   if (accepted.some(({ lastIndex }) => lastIndex >= index)) return undefined;
+  const short = accepted.find((call) => call.kind === 'snapshot' && hadSnapshot(run, call, index));
+  if (short !== undefined) {
+    const field = short.names.index;
+    const sends = `sends ${short.name} up to index ${short.lastIndex}, although it has a snapshot up to index ${index}`;
+    return [cause(run, short.sent, sends, field === undefined ? {} : { field })];
+  }
   const overcounted = overcountedMatch(run, from, sent, index, [to]);
   if (overcounted !== undefined) return [overcounted];
   const success = accepted.findLast(({ returned = 0 }) => returned <= sent);
@@ -209,6 +215,14 @@ function causeOfRefusal(run: RecordedRun, series: Series, refused: AnsweredCall)
   const what = `gets a success from ${run.name(to)} for its log up to index ${success.lastIndex}, and goes on after index ${index}`;
   const rule = success.kind === 'snapshot' ? 'match-snapshot' : 'match-sent';
   return [{ ...mistake(run, success.returned, what, rule), ...setting(run, 'nextIndex') }];
+}
+
+/** Tells whether the sender of a call had taken or installed a snapshot up to an index in an earlier step. */
+function hadSnapshot(run: RecordedRun, { from, sent }: AnsweredCall, index: number): boolean {
+  return stepsOf(run, from).some(
+    (step) =>
+      step.event < sent && [snapshotTakenIn(run, step), ...(step.installs ?? [])].some((each) => each?.index === index),
+  );
 }
 
 function isNotSent(run: RecordedRun, series: Series): KeyEvent[] | undefined {
