@@ -11,4 +11,7 @@ test('a term warns of a scenario’s points only once the config has changed the
   const config = join(cwd, 'grading.config.json');
   writeFileSync(config, readFileSync(config, 'utf8').replace('"points": 1 }', '"points": 2 }'));
   expect((await labs(['term', 'term'], { cwd })).stderr).toContain('3A/isolated-leader: 1, now 2');
+
+  writeFileSync(config, readFileSync(config, 'utf8').replace(/"scenarios": .*/, '"scenarios": [],'));
+  expect((await labs(['term', 'term'], { cwd })).stderr).toContain('3A/isolated-leader: 1, now absent');
 });

@@ -1,4 +1,4 @@
-import { normalize } from 'node:path';
+import { resolve } from 'node:path';
 import { firstNames } from '../../base/first-names.ts';
 import { recountWarnings } from '../../class/grades/class-warnings.ts';
 import { differencesOf } from '../../class/grades/differences.ts';
@@ -7,7 +7,7 @@ import type { GradeSpec } from '../../class/record/grade-spec.ts';
 import { assignmentsOf } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { partsCalled } from '../../config/names.ts';
-import { withScenarioTests } from '../../plan/scenarios/add-scenarios.ts';
+import { homeOf, pointsByFile, withScenarioTests } from '../../plan/scenarios/add-scenarios.ts';
 import { gradedPart } from '../../report/points.ts';
 
 const TOLD_MAX = 3;
@@ -44,17 +44,18 @@ export function termWarnings(classes: ReadonlyMap<string, GradedClass>, config: 
 /** Adds a run's scenarios, with the points that the config now gives to their files. No scenario has to run for that. */
 function withScenariosOf({ scenarios: files }: GradeSpec, config: LoadedConfig): LoadedConfig {
   if (files === undefined) return config;
-  const points = new Map(config.scenarios?.map((named) => [normalize(named.file), named.points]));
-  return withScenarioTests(
-    config,
-    files.map(({ script, scenarios }) => ({
-      script,
-      scenarios: scenarios.map((each) => ({
-        ...each,
-        points: points.get(normalize(each.at.file)) ?? each.points ?? 0,
-      })),
-    })),
+  const named = [...pointsByFile(config)];
+  const entries = files.map(({ scenarios: [first] }) =>
+    named.find(([path]) => path === resolve(homeOf(config), first?.at.file ?? '')),
   );
+  // Any other entry may be a file that only imports its scenarios.
+  const isRestRemoved = config.scenarios !== undefined && named.every((entry) => entries.includes(entry));
+  const today = files.flatMap((file, at) => {
+    const [, points] = entries[at] ?? [];
+    if (points === undefined) return isRestRemoved ? [] : file;
+    return { ...file, scenarios: file.scenarios.map((each) => ({ ...each, points })) };
+  });
+  return withScenarioTests(config, today);
 }
 
 function policyOf({ latePolicy, rule, parts }: Pick<GradeSpec, 'latePolicy' | 'rule' | 'parts'>): object {

@@ -120,7 +120,7 @@ export function withScenarioTests(config: LoadedConfig, files: readonly Scenario
   return { ...config, course, parts: Object.fromEntries(parts), warnings: [...config.warnings, ...warnings] };
 }
 
-function homeOf({ path }: LoadedConfig): string {
+export function homeOf({ path }: LoadedConfig): string {
   return realPath(dirname(path ?? '.'));
 }
 
