@@ -33,7 +33,9 @@ export function withEffort<Result extends { run: RunResult }>(results: readonly 
     const attempts = alike.reduce((sum, each) => sum + each.attempts, 0);
     if (attempts === 0) return result;
     const text = `labs aimed ${counted(attempts, 'schedule')} of faults at this mistake, in ${counted(alike.length, 'run')}, without harm`;
-    const told = (finding: Finding) => (finding.reason === 'suspicion' ? withRemark(finding, { text }) : finding);
+    // The search may have aimed at another suspicion, which is too doubtful to be shown.
+    const key = `suspicion ${rules.broken.rule}`;
+    const told = (finding: Finding) => (finding.key === key ? withRemark(finding, { text }) : finding);
     return { ...result, run: { ...result.run, findings: findings.map(told) } };
   });
 }

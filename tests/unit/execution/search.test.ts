@@ -69,7 +69,7 @@ test('the broken rule tells causes apart, and the property only where there is n
 
 test('a note says how hard all runs have tried', () => {
   const noted = (attempts) => ({
-    run: { ...passed(broken('own-term', attempts)), findings: [{ reason: 'suspicion' }] },
+    run: { ...passed(broken('own-term', attempts)), findings: [{ reason: 'suspicion', key: 'suspicion own-term' }] },
   });
   expect(withEffort([noted(3), noted(2)])[0].run.findings[0].remarks).toEqual([
     { text: 'labs aimed 5 schedules of faults at this mistake, in 2 runs, without harm' },
@@ -88,4 +88,9 @@ test('a find is remembered for its folder, until it passes', () => {
   expect(remembered(folderWith({}))).toEqual([]);
   new RunHistory(folder).note([{ plannedRun: find, run: passed() }]);
   expect(remembered(folder)).toEqual([]);
+});
+
+test('a note does not get the effort that was aimed at another rule', () => {
+  const run = { ...passed(broken('one-vote')), findings: [{ reason: 'suspicion', key: 'suspicion own-term' }] };
+  expect(withEffort([{ run }])).toEqual([{ run }]);
 });
