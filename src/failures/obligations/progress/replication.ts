@@ -197,7 +197,10 @@ function causeOfRefusal(run: RecordedRun, series: Series, refused: AnsweredCall)
   if (wrong !== undefined) return tell(run, wrong);
   const accepted = series.filter((call) => call.isAccepted !== false && call.lastIndex > 0);
   if (accepted.some(({ lastIndex }) => lastIndex >= index)) return undefined;
-  const short = accepted.find((call) => call.kind === 'snapshot' && hadSnapshot(run, call, index));
+  // A call may rightly have an earlier snapshot, if it was prepared before the log was trimmed.
+  const short = accepted.find(
+    (call) => call.kind === 'snapshot' && hadSnapshot(run, call, index) && !hadSnapshot(run, call, call.lastIndex),
+  );
   if (short !== undefined) {
     const field = short.names.index;
     const sends = `sends ${short.name} up to index ${short.lastIndex}, although it has a snapshot up to index ${index}`;
