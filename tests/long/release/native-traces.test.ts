@@ -1,14 +1,14 @@
 import { execFile } from 'node:child_process';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
-import { Worker } from 'node:worker_threads';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { MACHINES } from '../../go/machines.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 
-const [RUNS, BUSY_LOOPS] = [30, 2];
+/** The processes run at the same time, and so compete for the cores. */
+const [RUNS, PROCESSES] = [10, 3];
 const OTHER_ROOTS = process.env.LABS_TEST_NATIVE_GOROOTS?.split(delimiter).filter(Boolean) ?? [];
 
 describe.skipIf(!hasGo() || !HAS_SANDBOX || !MACHINES.includes('native')).each(['installed', ...OTHER_ROOTS])(
@@ -28,9 +28,8 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || !MACHINES.includes('native')).each([
       };
       const first = await endsOf(1);
       expect(first).toMatch(/^passed [\da-f]+\n$/);
-      const loops = Array.from({ length: BUSY_LOOPS }, () => new Worker('for (;;);', { eval: true }));
-      onTestFinished(() => Promise.all(loops.map((loop) => loop.terminate())));
-      expect(await endsOf(RUNS)).toBe(first);
+      const ends = await Promise.all(Array.from({ length: PROCESSES }, () => endsOf(RUNS)));
+      expect(new Set(ends)).toEqual(new Set([first]));
     });
   },
 );
