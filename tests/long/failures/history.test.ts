@@ -22,16 +22,19 @@ async function shown(name: string, bugs: readonly Bug[]) {
   const [next] = nextCommand('labs explain 1', storyOf(full.failure, full, full), false);
   const [, option, value] = /--(at|var) '?(.*?)'?$/.exec(next);
   const closer = answerQuestions({ [option]: value }, full.code, full).join('\n');
-  return { history: full.history, screen: text.replaceAll(/ +/g, ' '), next, closer };
+  const whole = textOf(full, { rows: Number.POSITIVE_INFINITY, columns: undefined }).replaceAll(/ +/g, ' ');
+  return { history: full.history, screen: text.replaceAll(/ +/g, ' '), whole, next, closer };
 }
 
 describe('the screen has the history of', () => {
   test('a log index, with the statement that cuts the entry instead of the one that appends afterwards', async () => {
-    const { history, screen } = await shown('raft/persistence/figure-8-commit', [
+    const { history, screen, whole } = await shown('raft/persistence/figure-8-commit', [
       leader('return server.log.termAt(index) === server.currentTerm;', 'return index > 0;'),
     ]);
     expect(history.subject).toBe('index 2');
-    expect(screen).toMatch(/"command 2"\} → \{term: \d+, command: "command 3"\}.*\n raft\/log\.ts:\d+: (?!.*push)/);
+    // On one screen, the faulty line comes before the rest of the history.
+    expect(screen).toContain('│ return index > 0;');
+    expect(whole).toMatch(/"command 2"\} → \{term: \d+, command: "command 3"\}.*\n raft\/log\.ts:\d+: (?!.*push)/);
     expect(history.rows.map(({ text }) => text)).toEqual(
       expect.arrayContaining(['commitIndex 1 → 2', 'applies "command 3"']),
     );

@@ -32,7 +32,7 @@ test('a run that only repeats itself is stopped, is not called failed, and shows
   expect(stdout).not.toContain('✗');
 
   const explained = await labs(['explain'], { cwd });
-  expect(explained.stdout).toMatch(/^The RPC is sent by:\n +raft\/leader.ts:\d+/m);
+  expect(explained.stdout).toMatch(/has repeated itself .*:\n +raft\/leader.ts:\d+.*\n.*call\('AppendEntries'/);
   expect(explained.stdout).not.toMatch(/Guesses|✗/);
   expect(explained.stdout).toMatch(/^next: .* -v --server \d --from \d+ --to \d+$/m);
 });

@@ -28,7 +28,7 @@ test('Figure 8 shrinks to its partitions, and the file shows the same failure', 
   const explained = await labs(['explain', file, '--all', ...options], { cwd });
   expect(explained.exitCode).toBe(1);
   expect(explained.stdout).toMatch(
-    /^→ .* ms #\d+ +server \d {2}applies "command \d+" at index 2$.*raft\/[\w-]+\.ts:\d+: /ms,
+    /^→ .* ms #\d+ +server \d {2}applies "command \d+" at index 2$.*raft\/leader\.ts:\d+, .*│ +return index > 0;/ms,
   );
 });
 
