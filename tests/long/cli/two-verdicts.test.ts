@@ -296,9 +296,10 @@ describe('the first hour', () => {
       3B  Raft: log   0 of 23 points
         – the course’s tests: 10 skipped
         – our stricter tests: 11 skipped
+        – scenarios: 1 skipped
 
       next: labs test 3B/basic-agree   # runs the first test anyway
-      0 passed, 0 failed, 21 skipped   0 of 23 points   N s"
+      0 passed, 0 failed, 22 skipped   0 of 23 points   N s"
     `);
     expect((await labs(['test', '3B/basic-agree'], { cwd })).stdout).toMatch(/^ {2}fails +TestBasicAgree3B;/m);
   });
