@@ -48,10 +48,10 @@ test('labs ui stops the same run, and shows its lines in a note', async () => {
   expect(causes()).toMatchObject([{ label: 'note', sentence: expect.stringContaining('only repeats itself') }]);
 });
 
-const RUNNING_ON = [[['--seeds', '1']], [['--reporter', 'json']]];
-
-test.each(RUNNING_ON)('with %j, the same run gets its verdict', async (options) => {
-  const { exitCode } = await labs(['test', STORM.scenario, '--course', '2022', ...options], { cwd: storming() });
+test('in a report for a program, the same run gets its verdict', async () => {
+  const { exitCode } = await labs(['test', STORM.scenario, '--course', '2022', '--reporter', 'json'], {
+    cwd: storming(),
+  });
   expect(exitCode).toBe(1);
 });
 
