@@ -26,8 +26,10 @@ export function withStore(usual: Passage[], traced: Traced): AroundTable {
   const saving = trail && rule === 'restore-snapshot' && handledIn === null ? ofSaving(trace, trail, event) : [];
   if (saving.length > 0) return [saving, []];
   // The run does not show whether the saving or the restoring has lost something.
-  if (rule === 'restore-snapshot')
-    return [usual.toSpliced(2, 0, ...restore.flatMap(({ subjects, isAside }) => (isAside ? [] : { subjects }))), []];
+  if (rule === 'restore-snapshot') {
+    const coders = restore.flatMap(({ subjects, isAside }) => (isAside ? [] : { subjects }));
+    return [usual.toSpliced(cause.place ? 2 : 0, 0, ...coders), []];
+  }
   const hasOwnLines = failure.holds ?? (stack[0] && cause.place) ?? full.suspects.find(({ isProved }) => isProved);
   if (rule !== undefined || hasOwnLines) return [usual, []];
   const wait = mayBeSlow(traced) ? ofLongestWait(trace) : undefined;
