@@ -53,9 +53,9 @@ describe.skipIf(!hasGo())('a bug planted in the Go reference is found, and calle
     const quotes = [];
     for (const place of ['src', 'src/raft', 'src/kvraft']) {
       const explanation = await runWith([never], 'explain', '2B/basic-agree@1v9', '--submission', place);
-      quotes.push(explanation.match(/\d+: .* → (yes|no)$|^ +with .*/gm));
+      quotes.push(explanation.match(/^[ \d]+│.*/gm));
     }
-    expect(quotes[0].join()).toContain('term(n) > rf.currentTerm');
+    expect(quotes[0].join()).toMatch(/term\(n\) > rf.currentTerm.* → no.*with n = 1/);
     expect(quotes.slice(1)).toEqual([quotes[0], quotes[0]]);
   });
 });
