@@ -203,6 +203,11 @@ export const SWEEPS = [
     about: ['src/class', 'src/execution/go-test', 'src/cli/grade', 'src/cli/export'],
   },
   {
+    // They read what the commands print.
+    jobs: long('release/go-benchmarks'),
+    about: [...GO_RUNTIME, 'bench', 'src/execution', 'src/report', 'src/cli/go', 'src/cli/run-tests'],
+  },
+  {
     jobs: ['tests/platforms/wine'],
     about: ['src/base', 'src/submission', 'src/execution', 'bin', 'scripts'],
   },

@@ -1,60 +1,19 @@
-import { execFile, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { BENCHMARKS } from '../../../bench/benchmarks.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { HAS_SANDBOX } from '../../desk.ts';
-import { hasGo } from '../../go/has-go.ts';
+import { defineTests, outputOf, WITH_GO, WITHOUT_GO } from './benchmarks.ts';
 
-/** Benchmark → the form of its result, and whether this machine has what it needs. */
-const RESULTS: Record<string, [result: RegExp, canRun?: boolean]> = {
-  results: [
-    /`go test` \| [\d.]+ s \| [\d.]+ s .*verdict \| [\d.]+ s .*elections \| [\d.]+ s .*same verdict \| 1 of 1 .*cas-register/s,
-    hasGo() && process.platform === 'linux',
-  ],
-  checkers: [/lists, stale +serializability +\d+ ms {2}ok/],
-  'large-histories': [/cas-register, 0.1 MB: .*; ok/],
-  autograder: [/reference\/labs: ([1-9]\d*) of \1 points/, HAS_SANDBOX],
-  'handout-modules': [/^without modules: .*\nwith testify: .*\nratio: /m, HAS_SANDBOX && hasGo()],
-  search: [/^all: 1 of 1, median/m],
-  races: [/^# races\n\w+: .*\n1 tests: [\d.]+ s without, [\d.]+ s with/, hasGo()],
-  'edit-loop': [
-    /after an edit: [\d.]+ s\n.*peak of a worker: [1-9]\d* MB\n.*no edit: [\d.]+ s/,
-    hasGo() && process.platform === 'linux',
-  ],
-  builds: [
-    /^median: after an edit, labs go test: [\d.]+\nmedian: .*verdict: [\d.]+$/m,
-    hasGo() && spawnSync('perf', ['stat', 'true']).status === 0,
-  ],
-  'go-test': [/[\d.]+ s of CPU time \(.*\), largest process \d+ MB; 2 of 2 verdicts agree/, hasGo()],
-  ports: [/^all: 1 of 1 agree \(1 both pass/m, hasGo()],
-  bugs: [
-    /^mutants: [01] of 1 reported, .* 0 cut off.*\npairs: 1 of 1 reported, .*; [01] quoted/m,
-    hasGo() && process.platform === 'linux',
-  ],
-  'system-bugs': [/^1 .*: labs (lecture|compare) /m],
-};
-
-async function outputOf(script: string, ...args: string[]): Promise<string> {
-  const options = { cwd: packagePath() };
-  return (await promisify(execFile)(process.execPath, [script, '--smallest', ...args], options)).stdout;
-}
-
-test('every benchmark is in the list, and is started here', () => {
+test('every benchmark is in the list, and has a test', () => {
   const files = readdirSync(packagePath('bench')).filter(
     (name) =>
       name.endsWith('.mjs') && /^export async function run\(/m.test(readFileSync(packagePath('bench', name), 'utf8')),
   );
   expect(BENCHMARKS.map((name) => `${name}.mjs`).sort()).toEqual(files.sort());
-  expect(Object.keys(RESULTS).sort()).toEqual(BENCHMARKS.toSorted());
+  expect(Object.keys({ ...WITHOUT_GO, ...WITH_GO }).sort()).toEqual(BENCHMARKS.toSorted());
 });
 
-for (const [name, [result, canRun = true]] of Object.entries(RESULTS)) {
-  test.runIf(canRun)(`the benchmark ${name} works in its smallest size`, async () => {
-    expect(await outputOf('bench/main.mjs', name)).toMatch(result);
-  });
-}
+defineTests(WITHOUT_GO);
 
 test('the benchmarks of porcupine-ts work in their smallest size', async () => {
   expect(await outputOf('packages/porcupine-ts/bench/run.mjs')).toMatch(/warm.*cold.*growth.*shrinking/s);

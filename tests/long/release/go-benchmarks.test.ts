@@ -1,0 +1,3 @@
+import { defineTests, WITH_GO } from './benchmarks.ts';
+
+defineTests(WITH_GO);
