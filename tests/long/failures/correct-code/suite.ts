@@ -1,6 +1,7 @@
 import { dirname } from 'node:path';
 import { test } from 'vitest';
 import { expandParts } from '../../../../src/config/names.ts';
+import { testsOf } from '../../../../src/labs/courses/course.ts';
 import { findCourse } from '../../../../src/labs/courses/registry.ts';
 import { changedReference } from '../../../go/changed-reference.ts';
 import { hasGo } from '../../../go/has-go.ts';
@@ -11,6 +12,17 @@ import { expectNobodyAccused } from '../try-rules.ts';
 
 /** A Raft that sends entries only with its heartbeats is too slow for the speed tests of the services. */
 const TOO_SLOW = { heartbeats: ['4B/speed'] };
+
+/** The course repeats a service's stress test with fewer faults or clients. Only the plainest and the hardest forms run here. */
+const REPEATS = [
+  /^kvraft1?\/service\/(concurrent|unreliable|many-partitions-.*|persist-(one-client|concurrent.*|partition|.*-linearizable))$/,
+  /^kvraft1?\/snapshots\/(speed|snapshot-recover-many-clients|snapshot-unreliable(?!.*-linearizable).*)$/,
+  /^shardkv1\/groups\/(many-.*-reliable|one-concurrent-clerk-unreliable)$/,
+  /^shardkv1\/concurrent\/partition-recovery-(reliable-clerks|unreliable-no-clerk)$/,
+];
+
+const testsIn = (year: string, part: string) =>
+  testsOf(findCourse(year), part).flatMap(({ name, id }) => (REPEATS.some((each) => each.test(name)) ? [] : id));
 
 const partsOf = (year: string, labs: string) => expandParts(findCourse(year), [labs]);
 
@@ -26,16 +38,16 @@ const IN_STYLES = [
 
 export function defineTests(shard: Shard): void {
   test.each(shard(IN_TYPESCRIPT))('no rule accuses the reference in TypeScript (%s: %s)', (year, part) =>
-    expectNobodyAccused(['reference/labs', part, '--course', year]),
+    expectNobodyAccused(['reference/labs', ...testsIn(year, part), '--course', year]),
   );
 
   test.skipIf(!hasGo()).each(shard(partsOf('2022', '1, 2, 3, 4')))('no rule accuses the reference in Go (%s)', (part) =>
-    expectNobodyAccused([sharedFixture('go', () => dirname(changedReference({}))), part]),
+    expectNobodyAccused([sharedFixture('go', () => dirname(changedReference({}))), ...testsIn('2022', part)]),
   );
 
   test.skipIf(!hasGo()).each(shard(IN_STYLES))('no rule accuses the style %s (%s)', (style, part) =>
     expectNobodyAccused(
-      [sharedStyle(style), part],
+      [sharedStyle(style), ...testsIn('2026', part)],
       TOO_SLOW[style]?.filter((id) => id.startsWith(`${part}/`)),
     ),
   );
