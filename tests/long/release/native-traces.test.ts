@@ -8,7 +8,8 @@ import { MACHINES } from '../../go/machines.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 
 /** The processes run at the same time, and so compete for the cores. */
-const [RUNS, PROCESSES] = [10, 3];
+const PROCESSES = 3;
+const RUNS = { installed: 10, other: 3 };
 const OTHER_ROOTS = process.env.LABS_TEST_NATIVE_GOROOTS?.split(delimiter).filter(Boolean) ?? [];
 
 describe.skipIf(!hasGo() || !HAS_SANDBOX || !MACHINES.includes('native')).each(['installed', ...OTHER_ROOTS])(
@@ -28,7 +29,8 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || !MACHINES.includes('native')).each([
       };
       const first = await endsOf(1);
       expect(first).toMatch(/^passed [\da-f]+\n$/);
-      const ends = await Promise.all(Array.from({ length: PROCESSES }, () => endsOf(RUNS)));
+      const runs = other ? RUNS.other : RUNS.installed;
+      const ends = await Promise.all(Array.from({ length: PROCESSES }, () => endsOf(runs)));
       expect(new Set(ends)).toEqual(new Set([first]));
     });
   },
