@@ -203,6 +203,24 @@ export const SWEEPS = [
     about: ['src/class', 'src/execution/go-test', 'src/cli/grade', 'src/cli/export'],
   },
   {
+    // What can go wrong in grading. The journeys in `cli` and `class/grade` have the features.
+    jobs: long('class/queue', 'class/autograder-time', 'class/handout-ports', 'class/bundled-solutions'),
+    about: [
+      'src/class',
+      'src/execution',
+      'src/sandbox',
+      'src/cli/grade',
+      'src/cli/export',
+      'src/cli/worker',
+      'templates',
+    ],
+  },
+  {
+    // The kinds of tests that Go's machines must run.
+    jobs: long('execution/native-machine', 'execution/own-tests'),
+    about: [...GO_RUNTIME, 'src/execution', 'src/sandbox', 'tests/go', '.ci/install'],
+  },
+  {
     // They read what the commands print.
     jobs: long('release/go-benchmarks'),
     about: [...GO_RUNTIME, 'bench', 'src/execution', 'src/report', 'src/cli/go', 'src/cli/run-tests'],

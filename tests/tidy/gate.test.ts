@@ -44,9 +44,9 @@ function nextSamples() {
   });
 }
 
-test('a release without a changed sweep takes at most 15,000 seconds of CPU time, and everything 27,000', () => {
-  expect.soft(Math.max(...nextSamples().map(jobsOf).map(cpuSOf))).toBeLessThanOrEqual(15_000);
-  expect.soft(cpuSOf(JOBS)).toBeLessThanOrEqual(27_000);
+test('a release without a changed sweep takes at most 11,000 seconds of CPU time, and everything 25,000', () => {
+  expect.soft(Math.max(...nextSamples().map(jobsOf).map(cpuSOf))).toBeLessThanOrEqual(11_000);
+  expect.soft(cpuSOf(JOBS)).toBeLessThanOrEqual(25_000);
 });
 
 test('every file gets its turn within twelve releases', () => {
