@@ -40,6 +40,7 @@ const readsPages = ({ name }) => /\/(manual|release)\/|\/package\b/.test(name);
 function isInput(job, path) {
   if (path === TABLE) return false;
   if (QUICK.includes(job)) return true;
+  if (path.endsWith('/suite.ts')) return posix.dirname(path) === posix.dirname(job.name);
   return path.endsWith('.test.ts') ? path === job.name : !isPage(path) || readsPages(job);
 }
 

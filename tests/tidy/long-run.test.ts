@@ -17,6 +17,7 @@ test.each([
 
   ['a sweep’s subject has changed', true, SWEEP, ['src/failures/a.ts'], {}, {}],
   ['a sweep’s suite has changed', true, SWEEP, ['tests/long/failures/corpus/suite.ts'], {}, {}],
+  ['another suite of its area has changed', false, SWEEP, ['tests/long/failures/correct-code/suite.ts'], {}, {}],
   ['a sweep’s subject has not changed', false, SWEEP, ['src/class/a.ts'], {}, RELEASE],
   ['a sweep has not tried the other versions of Go', true, 'tests/long/sdk/library.test.ts', [], {}, RELEASE],
   ['it is the turn of a sweep’s file', true, SWEEP, ['src/class/a.ts'], {}, { sample: [SWEEP] }],
