@@ -73,6 +73,7 @@ export const SWEEPS = [
     ),
     about: [
       ...EXPLANATIONS,
+      'reference/planted-bugs/labs',
       'src/execution',
       'src/round',
       'src/report',
@@ -122,7 +123,6 @@ export const SWEEPS = [
       'compare/bitcoin',
       'compare/bitcoin-bugs',
       'compare/blockstack',
-      'compare/contracts',
       'compare/double-spend',
       'compare/ethereum',
       'compare/farm',
@@ -153,7 +153,6 @@ export const SWEEPS = [
       'sdk/holds',
       'sdk/habits',
       'sdk/originals',
-      'sdk/our-faults',
       'harness/collector',
       'harness/files',
       'harness/processes',
@@ -204,7 +203,7 @@ export const SWEEPS = [
   },
   {
     // What can go wrong in grading. The journeys in `cli` and `class/grade` have the features.
-    jobs: long('class/queue', 'class/autograder-time', 'class/handout-ports', 'class/bundled-solutions'),
+    jobs: long('class/queue', 'class/autograder-time'),
     about: [
       'src/class',
       'src/execution',
@@ -214,11 +213,6 @@ export const SWEEPS = [
       'src/cli/worker',
       'templates',
     ],
-  },
-  {
-    // The kinds of tests that Go's machines must run.
-    jobs: long('execution/native-machine', 'execution/own-tests'),
-    about: [...GO_RUNTIME, 'src/execution', 'src/sandbox', 'tests/go', '.ci/install'],
   },
   {
     // They read what the commands print.

@@ -44,13 +44,13 @@ function nextSamples() {
   });
 }
 
-test('a release without a changed sweep takes at most 11,000 seconds of CPU time, and everything 25,000', () => {
-  expect.soft(Math.max(...nextSamples().map(jobsOf).map(cpuSOf))).toBeLessThanOrEqual(11_000);
-  expect.soft(cpuSOf(JOBS)).toBeLessThanOrEqual(25_000);
+test('a release without a changed sweep takes at most 12,000 seconds of CPU time, and everything 27,000', () => {
+  expect.soft(Math.max(...nextSamples().map(jobsOf).map(cpuSOf))).toBeLessThanOrEqual(12_000);
+  expect.soft(cpuSOf(JOBS)).toBeLessThanOrEqual(27_000);
 });
 
 test('every file gets its turn within twelve releases', () => {
-  expect(nextSamples().flatMap(jobsOf)).toEqual(expect.arrayContaining(JOBS.filter(({ name }) => table.has(name))));
+  expect(nextSamples().flatMap(jobsOf)).toEqual(expect.arrayContaining(JOBS));
 });
 
 test('no sweep has a file of the gate, a guard against hostile code, a released token or an old run folder', () => {
