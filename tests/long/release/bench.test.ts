@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { BENCHMARKS } from '../../../bench/benchmarks.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { defineTests, outputOf, WITH_GO, WITHOUT_GO } from './benchmarks.ts';
+import { expectResults, outputOf, WITH_GO, WITHOUT_GO } from './benchmarks.ts';
 
 test('every benchmark is in the list, and has a test', () => {
   const files = readdirSync(packagePath('bench')).filter(
@@ -13,7 +13,7 @@ test('every benchmark is in the list, and has a test', () => {
   expect(Object.keys({ ...WITHOUT_GO, ...WITH_GO }).sort()).toEqual(BENCHMARKS.toSorted());
 });
 
-defineTests(WITHOUT_GO);
+expectResults(WITHOUT_GO);
 
 test('the benchmarks of porcupine-ts work in their smallest size', async () => {
   expect(await outputOf('packages/porcupine-ts/bench/run.mjs')).toMatch(/warm.*cold.*growth.*shrinking/s);

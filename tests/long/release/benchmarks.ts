@@ -44,7 +44,8 @@ export async function outputOf(script: string, ...args: string[]): Promise<strin
   return (await promisify(execFile)(process.execPath, [script, '--smallest', ...args], options)).stdout;
 }
 
-export function defineTests(results: Results): void {
+/** Defines a test for each of these benchmarks. */
+export function expectResults(results: Results): void {
   for (const [name, [result, canRun = true]] of Object.entries(results)) {
     test.runIf(canRun)(`the benchmark ${name} works in its smallest size`, async () => {
       expect(await outputOf('bench/main.mjs', name)).toMatch(result);

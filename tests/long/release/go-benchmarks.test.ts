@@ -1,3 +1,3 @@
-import { defineTests, WITH_GO } from './benchmarks.ts';
+import { expectResults, WITH_GO } from './benchmarks.ts';
 
-defineTests(WITH_GO);
+expectResults(WITH_GO);
