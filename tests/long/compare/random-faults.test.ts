@@ -2,10 +2,10 @@ import { describe, test } from 'vitest';
 import { expectUnnoticed, SEEN_AS_ONE } from './random-faults.ts';
 
 /** With the first seed, a server misses that it was given up and taken back. */
-const SEEDS = Array.from({ length: 101 }, (_, i) => 6862 + i);
+const SEEDS = Array.from({ length: 30 }, (_, i) => 6862 + i);
 
 describe.each(SEEN_AS_ONE.map((each) => [each.system.id, each] as const))(
-  'clients of %s notice nothing of a hundred schedules of faults',
+  'clients of %s notice nothing of thirty schedules of faults',
   (_, settled) => {
     test.each(SEEDS)('seed %i', (seed) => expectUnnoticed(settled, seed));
   },

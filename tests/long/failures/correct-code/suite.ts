@@ -13,16 +13,23 @@ import { expectNobodyAccused } from '../try-rules.ts';
 /** A Raft that sends entries only with its heartbeats is too slow for the speed tests of the services. */
 const TOO_SLOW = { heartbeats: ['4B/speed'] };
 
-/** The course repeats a service's stress test with fewer faults or clients. Only the plainest and the hardest forms run here. */
+/** Each of these tests repeats another one's workload, with fewer faults or clients, or with snapshots. */
 const REPEATS = [
-  /^kvraft1?\/service\/(concurrent|unreliable|many-partitions-.*|persist-(one-client|concurrent.*|partition|.*-linearizable))$/,
+  /^kvraft1?\/service\/(concurrent|unreliable|many-partitions-.*|persist-(?!.*-linearizable).*)$/,
   /^kvraft1?\/snapshots\/(speed|snapshot-recover-many-clients|snapshot-unreliable(?!.*-linearizable).*)$/,
+  /^shardkv\/(concurrent|unreliable)-1$/,
   /^shardkv1\/groups\/(many-.*-reliable|one-concurrent-clerk-unreliable)$/,
   /^shardkv1\/concurrent\/partition-recovery-(reliable-clerks|unreliable-no-clerk)$/,
 ];
 
-const testsIn = (year: string, part: string) =>
-  testsOf(findCourse(year), part).flatMap(({ name, id }) => (REPEATS.some((each) => each.test(name)) ? [] : id));
+/** The sharded services have by far the longest records, so their tests alternate between the languages. Only Go has holds. */
+function testsIn(language: 'TypeScript' | 'Go', year: string, part: string): string[] {
+  const languageAt = (at, holdRuns) => (holdRuns || at % 2 === 0 ? 'Go' : 'TypeScript');
+  return testsOf(findCourse(year), part)
+    .filter(({ name }) => !REPEATS.some((each) => each.test(name)))
+    .filter(({ name, holdRuns }, at) => !name.startsWith('shardkv') || languageAt(at, holdRuns) === language)
+    .map(({ id }) => id);
+}
 
 const partsOf = (year: string, labs: string) => expandParts(findCourse(year), [labs]);
 
@@ -38,16 +45,16 @@ const IN_STYLES = [
 
 export function defineTests(shard: Shard): void {
   test.each(shard(IN_TYPESCRIPT))('no rule accuses the reference in TypeScript (%s: %s)', (year, part) =>
-    expectNobodyAccused(['reference/labs', ...testsIn(year, part), '--course', year]),
+    expectNobodyAccused(['reference/labs', ...testsIn('TypeScript', year, part), '--course', year]),
   );
 
   test.skipIf(!hasGo()).each(shard(partsOf('2022', '1, 2, 3, 4')))('no rule accuses the reference in Go (%s)', (part) =>
-    expectNobodyAccused([sharedFixture('go', () => dirname(changedReference({}))), ...testsIn('2022', part)]),
+    expectNobodyAccused([sharedFixture('go', () => dirname(changedReference({}))), ...testsIn('Go', '2022', part)]),
   );
 
   test.skipIf(!hasGo()).each(shard(IN_STYLES))('no rule accuses the style %s (%s)', (style, part) =>
     expectNobodyAccused(
-      [sharedStyle(style), ...testsIn('2026', part)],
+      [sharedStyle(style), ...testsIn('Go', '2026', part)],
       TOO_SLOW[style]?.filter((id) => id.startsWith(`${part}/`)),
     ),
   );

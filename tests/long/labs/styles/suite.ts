@@ -1,11 +1,22 @@
+import { cpSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { STYLE_BUGS } from '../../../../reference/styles/bugs/index.ts';
 import { RAFT_STYLES } from '../../../../reference/styles/bugs/style-bug.ts';
+import { remembered } from '../../../../src/base/remembered.ts';
 import { writePatched } from '../../../../src/submission/source-patch.ts';
 import { labs } from '../../../cli/in-process.ts';
+import { folderWith } from '../../../cli/labs.ts';
 import { hasGo } from '../../../go/has-go.ts';
-import { inStyle, sharedStyle } from '../../../go/in-style.ts';
+import { sharedStyle } from '../../../go/in-style.ts';
 import type { Shard } from '../../../shard.ts';
+
+/** The bugs that do not get ten seeds. */
+const SEEDS = {
+  // It escapes with three seeds in a hundred, and two of them are among the first ten.
+  'event-loop raft/log/late-confirmations': 100,
+  // The leader retries at once, so each run has over 100,000 RPCs.
+  'event-loop raft/snapshots/longer-tail': 2,
+};
 
 async function runsIn(cwd: string, ...args: string[]) {
   const { stdout, stderr } = await labs([...args, '--course', '2026', '--reporter', 'json'], { cwd });
@@ -39,31 +50,36 @@ export function defineTests(shard: Shard): void {
       expect([run.status, run.findings]).toEqual(['passed', undefined]);
     });
 
+    // In the same folder, Go compiles only the packages that a bug has changed.
+    const folderOf = remembered(() => folderWith({}));
     const BUGS = RAFT_STYLES.flatMap((style) =>
       STYLE_BUGS.flatMap((row) => (row[style] ? [[row.test, style, row.bug, row[style]]] : [])),
     );
 
-    test.each(shard(BUGS))('%s fails with 9 of 10 seeds in the style %s if %s', async (name, style, _bug, patches) => {
-      const folder = inStyle(style);
-      writePatched(folder, patches);
-      // This bug escapes with three seeds in a hundred, and two of them are among the first ten.
-      const seeds = name === 'raft/log/late-confirmations' && style === 'event-loop' ? 100 : 10;
-      const runs = await runsIn(
-        folder,
-        'test',
-        name,
-        '--seeds',
-        `${seeds}`,
-        '--jobs',
-        '1',
-        '--no-race',
-        '--hints',
-        'off',
-      );
-      const plain = runs.filter(({ strategy }) => strategy === undefined).map(({ status }) => status);
-      expect(plain).toHaveLength(seeds);
-      const failures = plain.filter((status) => ['failed', 'crashed'].includes(status));
-      expect(failures.length / seeds).toBeGreaterThanOrEqual(0.9);
-    });
+    test.each(shard(BUGS))(
+      '%s fails with 90 percent of the seeds in the style %s if %s',
+      async (name, style, _bug, patches) => {
+        const folder = folderOf(style);
+        cpSync(sharedStyle(style), folder, { recursive: true });
+        writePatched(folder, patches);
+        const seeds = SEEDS[`${style} ${name}`] ?? 10;
+        const runs = await runsIn(
+          folder,
+          'test',
+          name,
+          '--seeds',
+          `${seeds}`,
+          '--jobs',
+          '1',
+          '--no-race',
+          '--hints',
+          'off',
+        );
+        const plain = runs.filter(({ strategy }) => strategy === undefined).map(({ status }) => status);
+        expect(plain).toHaveLength(seeds);
+        const failures = plain.filter((status) => ['failed', 'crashed'].includes(status));
+        expect(failures.length / seeds).toBeGreaterThanOrEqual(0.9);
+      },
+    );
   });
 }

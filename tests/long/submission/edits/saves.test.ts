@@ -72,7 +72,8 @@ describe.each(Object.entries(LANGUAGES))('in %s', (language, { make, file, place
     },
   );
 
-  test.runIf(canRun).each(['with', 'without'])(
+  // Go's builds are slow, and the background process only adds to what can go stale.
+  test.runIf(canRun).each(language === 'Go' ? ['with'] : ['with', 'without'])(
     `saves during a command %s the background process leave nothing stale (seed ${SEED})`,
     async (background) => {
       const random = new RandomStream(SEED, `saves ${language} ${background}`);
