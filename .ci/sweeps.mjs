@@ -217,7 +217,16 @@ export const SWEEPS = [
   {
     // They read what the commands print.
     jobs: long('release/go-benchmarks'),
-    about: [...GO_RUNTIME, 'bench', 'src/execution', 'src/report', 'src/cli/go', 'src/cli/run-tests'],
+    about: [
+      ...GO_RUNTIME,
+      'bench',
+      'src/execution',
+      'src/report',
+      'src/class',
+      'src/cli/explain',
+      'src/cli/go',
+      'src/cli/run-tests',
+    ],
   },
   {
     jobs: ['tests/platforms/wine'],
