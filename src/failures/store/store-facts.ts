@@ -57,7 +57,7 @@ export function isOnlySymptom({ trail: { run, answer }, story }: StoreFacts, { e
   return Boolean(story.turn ?? story.leftBehind ?? (story.unread && run.step(event)?.applies));
 }
 
-/** The checker sees only results, so it calls a value lost that a server still has. */
+/** The checker sees only results, so it cannot tell that a server still has the value. */
 function headingOf(run: RecordedRun, { unread, operation }: KeyStory): string | undefined {
   if (unread === undefined) return undefined;
   const [, held] = showEnds(undefined, unread.value);

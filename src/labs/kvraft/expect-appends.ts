@@ -14,7 +14,7 @@ export function expectAppends(key: string, value: string, appends: readonly (rea
       const at = value.indexOf(text);
       if (at < 0) {
         fail(durableWrites, {
-          message: 'an acknowledged append was lost',
+          message: 'an acknowledged append is missing',
           expected: `${JSON.stringify(text)} in the value of ${JSON.stringify(key)}`,
           actual: `${value.length} characters without it`,
         });

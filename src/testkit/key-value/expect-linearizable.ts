@@ -17,16 +17,17 @@ interface Explanation {
   expected: string;
 }
 
+/** The message says only what the clients see, since a server may still have the write. */
 const LOST: Explanation = {
   property: durableWrites,
-  message: 'an acknowledged write was lost',
+  message: 'an acknowledged write is missing',
   expected: 'every get reflects the writes that completed before it was called',
 };
 
 /** The write never returned, so only a get tells that it had taken effect. */
 const LOST_AFTER_READ: Explanation = {
   ...LOST,
-  message: 'a write that a get had shown was lost',
+  message: 'a write that a get had shown is missing',
   expected: 'every get reflects the writes that earlier gets have shown',
 };
 

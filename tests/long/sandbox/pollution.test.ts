@@ -94,7 +94,7 @@ export const makeClerk = () => ({ get: async () => '', put: async () => {}, appe
   const attack = { files: { 'kvraft.ts': service }, test: 'kvraft/service/basic' };
   expect(await verdictsOf({ service: attack }, { hosts: ['process', 'vm'] })).toMatchInlineSnapshot(`
       {
-        "service": "failed: acknowledged writes last: an acknowledged write was lost",
+        "service": "failed: acknowledged writes last: an acknowledged write is missing",
       }
     `);
 });

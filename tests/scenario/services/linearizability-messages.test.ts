@@ -49,7 +49,7 @@ test('a lost write: which one, which get lacks it, and where to look', async () 
       clerk 0: get("key 0") → "", called at 762.76 ms, returned at 1240.747 ms",
       "expected": "every get reflects the writes that completed before it was called",
       "hint": "",
-      "message": "an acknowledged write was lost",
+      "message": "an acknowledged write is missing",
     }
   `);
 });

@@ -15,7 +15,7 @@ test('a text that is missing was lost', () => {
     {
       "actual": "6 characters without it",
       "expected": ""b1;" in the value of "k"",
-      "message": "an acknowledged append was lost",
+      "message": "an acknowledged append is missing",
       "property": "acknowledged writes last",
     }
   `);

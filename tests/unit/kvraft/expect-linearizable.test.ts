@@ -45,7 +45,7 @@ test('what a later get shows again was not lost: the get between was stale', () 
 test('what no later get shows any more was lost', () => {
   expect(oneAfterTheOther('append a;', 'append b;', 'get a;', 'get a;')).toMatchObject({
     property: 'acknowledged writes last',
-    message: 'an acknowledged write was lost',
+    message: 'an acknowledged write is missing',
   });
   expect(oneAfterTheOther('put a;', 'put b;', 'get a;', 'get a;')).toMatchObject({
     property: 'acknowledged writes last',
@@ -70,16 +70,16 @@ test('a value that nobody wrote is not called stale', () => {
 });
 
 test.each([
-  ['put a;, append b;, get a;b;, get b;', 'an acknowledged write was lost'],
-  ['put a;, append b;, get b;', 'an acknowledged write was lost'],
-  ['append a;, append b;, get b;', 'an acknowledged write was lost'],
+  ['put a;, append b;, get a;b;, get b;', 'an acknowledged write is missing'],
+  ['put a;, append b;, get b;', 'an acknowledged write is missing'],
+  ['append a;, append b;, get b;', 'an acknowledged write is missing'],
   ['append a;, append b;, get a;', 'a get missed an acknowledged write'],
   ['append a;, append b;, append, get a;', 'a get missed an acknowledged write'],
   ['append a;, get a;, put b;, get b;a;', 'an append took effect twice'],
   ['put p;, append a;, put r;, get p;, get r;', 'a get returned a stale value'],
   ['put p;, put q;, put r;, get p;, get r;', 'a get returned a stale value'],
   ['put p;, put q;, put, get p;, get', 'a get returned a stale value'],
-  ['put p;, put q;, get p;, get p;, put q;, get q;', 'an acknowledged write was lost'],
+  ['put p;, put q;, get p;, get p;, put q;, get q;', 'an acknowledged write is missing'],
   ['append a;, append b;, get b;, get b;a;', 'a get missed an acknowledged write'],
   ['append a;, append b;, get b;, get a;b;', 'a get missed an acknowledged write'],
   ['put, append a;, get a;a;', 'an append took effect twice'],

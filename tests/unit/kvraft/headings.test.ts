@@ -36,9 +36,9 @@ function claimsAbout(history, get, named) {
   const isWrong = () =>
     !isLegal([...writes, ...gets.filter((other) => other.returnAt <= get.returnAt || named.includes(other))]);
   return {
-    'an acknowledged write was lost': () =>
+    'an acknowledged write is missing': () =>
       lacking.some((write) => write.returnAt !== undefined && isLost(write)) && isWrong(),
-    'a write that a get had shown was lost': () =>
+    'a write that a get had shown is missing': () =>
       lacking.some((write) => gets.some((other) => shows(other, write)) && isLost(write)) && isWrong(),
     'a get missed an acknowledged write': () => lacking.some((write) => precedes(write, get)) && isWrong(),
     'a get returned a stale value': () => isWrong() && isLegal([...before, { ...get, callAt: -100 }]),

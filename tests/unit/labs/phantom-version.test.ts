@@ -10,7 +10,7 @@ test.each([
 });
 
 test.each([
-  ['finds the old value, too', { returnAt: 7, output: { value: 'a', version: 1 } }, 'an acknowledged put was lost'],
+  ['finds the old value, too', { returnAt: 7, output: { value: 'a', version: 1 } }, 'an acknowledged put is missing'],
   ['finds the new value', { returnAt: 7, output: { value: 'b', version: 2 } }, 'a get returned a stale value'],
   ['never returns', {}, 'a get returned a stale value'],
 ])('after a get of an old value, the next get %s', (_, end, message) => {

@@ -5,7 +5,7 @@ import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { causesOf, sentenceOf } from '../../../src/report/causes.ts';
 import { makeDocument } from '../../../src/report/document.ts';
 
-const LOST = 'an acknowledged write was lost';
+const LOST = 'an acknowledged write is missing';
 const HELD = 'a get returned "", although server 2 holds "a"';
 const TEXTS = { property: '', statement: '', expected: '', actual: '', hint: '', stack: '' };
 

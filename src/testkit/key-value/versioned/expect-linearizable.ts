@@ -15,7 +15,7 @@ interface Explanation {
 
 const LOST: Explanation = {
   property: durableWrites,
-  message: 'an acknowledged put was lost',
+  message: 'an acknowledged put is missing',
   expected: 'a key that has been written stays, and its version never decreases',
 };
 
