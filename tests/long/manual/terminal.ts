@@ -15,6 +15,7 @@ const UNSTABLE: readonly [RegExp, string][] = [
   [/ --go [\d.]+/g, ''],
   [/labs-demo-\w{6}/g, 'labs-demo'],
   [/^\d+ of \d+ (verdicts|checks with plain Go).*\n/gm, ''],
+  [/(?<=^Specification\s+)[\da-f]{12}$/gm, 'DIGEST'],
   [/ +$/gm, ''],
 ];
 
