@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
+import { remembered } from '../../../src/base/remembered.ts';
 import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { hasChromium, launchChromium } from '../../chromium.ts';
 import { labs } from '../../cli/in-process.ts';
@@ -18,6 +19,9 @@ const PASSES_AFTER_DOUBT = 'the course’s tests: 2 of 2 pass, in 4 to 20 runs e
 const ADDED_TEST = '\nfunc TestAdded(t *testing.T) { t.Fatal("not yet") }\n';
 const POLLS = 'for { time.Sleep(20 * time.Millisecond) }';
 const FOUND = /labs found \d bugs?, which the course’s tests/;
+
+/** Tests that edit nothing share a folder, and with it the builds. */
+const unchangedHandout = remembered(lockHandout);
 
 /** The words of a report, without its title, its real time, and what depends on earlier commands. */
 function wordsOf(report: string): string {
@@ -57,7 +61,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
   test.runIf(HAS_TERMINAL)(
     'with --no-bail, a terminal shows the course’s verdict, then the first error, and ends with the report of a pipe',
     async () => {
-      const cwd = lockHandout(LOCK_BUGS.missesOwnPut);
+      const cwd = unchangedHandout(LOCK_BUGS.missesOwnPut);
       const terminal = smallTerminal('labs test --jobs 2 --no-bail', cwd);
       const screen = await terminal.screen();
       const frames = terminal.raw().split('\u001B[?2026h').map(stripVTControlCharacters);
@@ -78,7 +82,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
   );
 
   test.runIf(HAS_TERMINAL)('an error of our tests ends a terminal’s command, after the course’s verdict', async () => {
-    const screen = await smallTerminal('labs test --jobs 1', lockHandout(LOCK_BUGS.missesOwnPut)).screen();
+    const screen = await smallTerminal('labs test --jobs 1', unchangedHandout(LOCK_BUGS.missesOwnPut)).screen();
     expect(screen.join(' ')).toMatch(
       /error: .*✗ Lab 2: the course’s 2 tests pass, but our .* fails\..* next: labs explain/,
     );
@@ -95,8 +99,8 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
     expect(exitCode).toBe(0);
   });
 
+  // `one-verdict.test.ts` has the native machine with `select {}`.
   test.each([
-    ['native', 'select {}', ''],
     ['native', POLLS, '; 1 skipped'],
     ['wasm', 'select {}', ''],
     ['wasm', POLLS, '; 1 skipped'],
@@ -110,7 +114,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
   });
 
   test('--bail runs the course’s tests before a stricter failure can stop it', async () => {
-    const cwd = lockHandout(LOCK_BUGS.missesOwnPut);
+    const cwd = unchangedHandout(LOCK_BUGS.missesOwnPut);
     const runs = reportedRuns(await labs(['test', '--bail', '--jobs', '1', '--reporter', 'json'], { cwd }));
     expect(runs.filter(({ suite }) => suite === 'handout').map(({ status }) => status)).toEqual(
       Array(8).fill('passed'),
@@ -119,7 +123,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
   });
 
   test.runIf(HAS_TERMINAL)('in WebAssembly, too, the course’s tests of a service answer first', async () => {
-    const terminal = smallTerminal('labs test --machine wasm --jobs 1', lockHandout(LOCK_BUGS.missesOwnPut));
+    const terminal = smallTerminal('labs test --machine wasm --jobs 1', unchangedHandout(LOCK_BUGS.missesOwnPut));
     const screen = (await terminal.screen()).join('\n');
     const shown = stripVTControlCharacters(terminal.raw());
     expect(screen).toMatch(/error: .*✗ Lab 2: the course’s 2 tests pass, but our/s);

@@ -9,6 +9,7 @@ import { hasGo } from '../../go/has-go.ts';
 import { configWith, courseWithModules, kvFile, SOLUTION } from '../../go/small-handout.ts';
 import { useOwnCache } from '../../own-cache.ts';
 import { hasRedis, startRedis } from '../../redis.ts';
+import { makeCacheHome } from '../../temporary-folder.ts';
 
 useOwnCache();
 
@@ -106,7 +107,7 @@ describe.skipIf(!hasGo())('the modules of the staff’s go.mod', () => {
     const elsewhere = folderWith({});
     const worker = startLabs(['worker', ...queue, '--jobs', '1'], {
       cwd: elsewhere,
-      env: { ...OFFLINE, XDG_CACHE_HOME: elsewhere },
+      env: { ...OFFLINE, XDG_CACHE_HOME: makeCacheHome(elsewhere, process.env.XDG_CACHE_HOME) },
     });
     onTestFinished(() => {
       for (const child of [worker, redis]) child.kill('SIGKILL');
