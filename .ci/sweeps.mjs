@@ -182,8 +182,12 @@ export const SWEEPS = [
     about: ['src/submission', 'src/config/handout', 'src/round', 'tests/long/submission'],
   },
   {
+    jobs: long('submission/cache-faults'),
+    about: ['src/base', 'src/submission', 'src/round', 'src/execution'],
+  },
+  {
     // The forms that a handout can have.
-    jobs: long('submission/handout-faults', 'cli/next-handout', 'cli/mapreduce-mains', 'labs/go-reference'),
+    jobs: long('submission/handout-faults', 'cli/next-handout', 'cli/mapreduce-mains', 'labs/go-layouts'),
     about: ['src/submission', 'src/config/handout', 'src/labs/courses', 'src/class/intake', 'src/sdk/go', 'tests/go'],
   },
   {
