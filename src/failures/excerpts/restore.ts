@@ -30,7 +30,7 @@ export function ofRestore(trace: Trace, { divergences, marks, operation }: Trail
   const [read, saved] = [lineIn(restore, 'decode'), lineIn(savingOf(run, restore), 'encode')];
   const what = `${run.name(restore.node)} ${restore.isRestart ? 'restarts' : 'gets a snapshot'} at ${timeOf(run, restore.event)}`;
   const sentence = `${what}; ${describeMismatch(divergence, mismatch)}`;
-  // A service may ignore the snapshot, or have an encoding of its own. Nothing then points to the line that has written it.
+  // A service may ignore the snapshot, or have an encoding of its own. Without a decoder, the encoder is no suspect.
   const other = read.line ? undefined : serviceLinesIn(trace, restore).at(-1);
   if (other) return [{ lead: `${sentence}. That step runs this line`, subjects: [subjectOf(other)], isAside: true }];
   return (saved.isNamed ? [read, saved] : [saved, read])
