@@ -7,7 +7,7 @@ import { COURSE, kvFile } from '../../go/small-handout.ts';
 
 const SOLUTION = kvFile([], 'func Get() string { return help() }', 'func help() string { return "right" }');
 
-/** The imports and the line that a damage adds to a test file. */
+/** The imports and the line that are added to a test file. */
 type Damage = [imports: string[], line: string];
 
 const missingModule = (path: string): Damage => [[`_ "${path}"`], ''];

@@ -13,16 +13,16 @@ import { expectNobodyAccused } from '../try-rules.ts';
 /** A Raft that sends entries only with its heartbeats is too slow for the speed tests of the services. */
 const TOO_SLOW = { heartbeats: ['4B/speed'] };
 
-/** Each of these tests repeats another one's workload, with fewer faults or clients, or with snapshots. */
+/** Each of these tests repeats another one's workload, with fewer faults or clients, or only differs in its snapshots. */
 const REPEATS = [
-  /^kvraft1?\/service\/(concurrent|unreliable|many-partitions-.*|persist-(?!.*-linearizable).*)$/,
+  /^kvraft1?\/service\/(concurrent|unreliable|many-partitions-.*|persist-(one-client|concurrent.*|partition))$/,
   /^kvraft1?\/snapshots\/(speed|snapshot-recover-many-clients|snapshot-unreliable(?!.*-linearizable).*)$/,
-  /^shardkv\/(concurrent|unreliable)-1$/,
+  /^shardkv\/(concurrent-2|unreliable-1)$/,
   /^shardkv1\/groups\/(many-.*-reliable|one-concurrent-clerk-unreliable)$/,
   /^shardkv1\/concurrent\/partition-recovery-(reliable-clerks|unreliable-no-clerk)$/,
 ];
 
-/** The sharded services have by far the longest records, so their tests alternate between the languages. Only Go has holds. */
+/** The sharded services have by far the longest records, so their tests alternate between the languages. Tests with holds need Go. */
 function testsIn(language: 'TypeScript' | 'Go', year: string, part: string): string[] {
   const languageAt = (at, holdRuns) => (holdRuns || at % 2 === 0 ? 'Go' : 'TypeScript');
   return testsOf(findCourse(year), part)

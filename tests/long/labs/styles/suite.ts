@@ -57,7 +57,7 @@ export function defineTests(shard: Shard): void {
     );
 
     test.each(shard(BUGS))(
-      '%s fails with 90 percent of the seeds in the style %s if %s',
+      '%s fails with at least 90 percent of the seeds in the style %s if %s',
       async (name, style, _bug, patches) => {
         const folder = folderOf(style);
         cpSync(sharedStyle(style), folder, { recursive: true });

@@ -72,7 +72,7 @@ describe.each(Object.entries(LANGUAGES))('in %s', (language, { make, file, place
     },
   );
 
-  // Go's builds are slow, and the background process only adds to what can go stale.
+  // Go's builds are slow, and the case with the background process covers the other.
   test.runIf(canRun).each(language === 'Go' ? ['with'] : ['with', 'without'])(
     `saves during a command %s the background process leave nothing stale (seed ${SEED})`,
     async (background) => {
