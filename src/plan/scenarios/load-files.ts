@@ -19,6 +19,15 @@ const COMPILE_MS_MAX = 120_000;
 /** A new file with such a name may change what an import means. */
 const IMPORTABLE = /\.[cm]?[jt]sx?$/;
 
+/** An uncaught error as Node prints it. Its message may begin on the next line. */
+const THROWN = /^\w*(Error|Mistake)\b(:\s*)?.*/m;
+
+/** For a step whose process fails. Bundling runs none of the user's code. */
+const HINTS = {
+  bundle: '`labs doctor` checks whether the bundler works',
+  list: 'code outside of a scenario must end quickly, and must not throw',
+};
+
 /** Decides whether a file of scenarios may import another file. */
 type ImportTrust = (input: string, file: string) => boolean;
 
@@ -97,19 +106,18 @@ function runStep<Result extends BundledFile>(
   const program = packagePath('dist', 'program', 'scenarios', 'compile', 'compile-main.js');
   const { status, stdout, stderr, error } = spawnSync(process.execPath, [program, step], {
     input: JSON.stringify(items),
-    env: childEnvironment(),
+    // An installation may name the bundler's program in this variable.
+    env: { ...childEnvironment(), ESBUILD_BINARY_PATH: process.env.ESBUILD_BINARY_PATH },
     encoding: 'utf8',
     maxBuffer: Number.POSITIVE_INFINITY,
     timeout: COMPILE_MS_MAX,
   });
   if (status !== 0 || !stdout) {
-    const reason = error?.message ?? /^\w*(Error|Mistake)\b.*/m.exec(stderr)?.[0] ?? 'the process has ended';
+    const reason = error?.message ?? THROWN.exec(stderr)?.[0].replaceAll(/\s+/g, ' ') ?? 'the process has ended';
     throw new LabsError(
       'bad-scenario',
       `cannot load ${paths.map((path) => shownPath(path)).join(', ')}: ${shownText(reason)}`,
-      {
-        hint: 'code outside of a scenario must end quickly, and must not throw',
-      },
+      { hint: HINTS[step] },
     );
   }
   const results = JSON.parse(stdout) as (Result | LoadProblem)[];
