@@ -19,6 +19,8 @@ export function inTerminal(command: string, { columns = 80, rows = 50, cwd = pac
       PAGER: '',
       LABS_NO_BACKGROUND: '1',
       ...env,
+      // A person sits at this terminal, also where the tests run in CI.
+      CI: undefined,
       PATH: `${folderWithLabs()}:${process.env.PATH}`,
     },
   });
@@ -45,6 +47,11 @@ export function inTerminal(command: string, { columns = 80, rows = 50, cwd = pac
       return linesLeft(output).map((line) => stripVTControlCharacters(line));
     },
   };
+}
+
+/** A terminal of 80 by 24 with this run's caches. */
+export function smallTerminal(command: string, cwd: string) {
+  return inTerminal(command, { cwd, rows: 24, env: { ...process.env, TERM: 'xterm' } });
 }
 
 /** The lines that a terminal shows after some output, with their colours. */

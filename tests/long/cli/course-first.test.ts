@@ -7,7 +7,7 @@ import { remembered } from '../../../src/base/remembered.ts';
 import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { hasChromium, launchChromium } from '../../chromium.ts';
 import { labs } from '../../cli/in-process.ts';
-import { HAS_TERMINAL, inTerminal } from '../../cli/in-terminal.ts';
+import { HAS_TERMINAL, smallTerminal } from '../../cli/in-terminal.ts';
 import { folderWith, reportedRuns, startLabs } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { LOCK_BUGS, lockHandout } from '../../go/lock-handout.ts';
@@ -30,11 +30,6 @@ function wordsOf(report: string): string {
     .replace(/[\d.]+ s\s*$/, '')
     .replace(/\s+/g, ' ')
     .trim();
-}
-
-/** A terminal of 80 by 24 with this run's caches. */
-function smallTerminal(command: string, cwd: string) {
-  return inTerminal(command, { cwd, rows: 24, env: { ...process.env, TERM: 'xterm', CI: undefined } });
 }
 
 describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget on', () => {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { hasChromium, launchChromium } from '../../chromium.ts';
 import { labs } from '../../cli/in-process.ts';
-import { HAS_TERMINAL, inTerminal } from '../../cli/in-terminal.ts';
+import { HAS_TERMINAL, smallTerminal } from '../../cli/in-terminal.ts';
 import { folderWith, raftModule, reportedRuns, startLabs } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { LOCK_BUGS, lockHandout } from '../../go/lock-handout.ts';
@@ -39,10 +39,6 @@ function growingHandout(): string {
   writeFileSync(join(cwd, 'lock_test.go'), GROWING_TESTS);
   writeFileSync(join(cwd, '..', '..', 'grading.config.json'), '{"version":1,"course":"2026","limits":{"memoryMb":64}}');
   return cwd;
-}
-
-function smallTerminal(command: string, cwd: string) {
-  return inTerminal(command, { cwd, rows: 24, env: { ...process.env, TERM: 'xterm', CI: undefined } });
 }
 
 describe.skipIf(!hasGo())('a test of the course whose port passes', () => {

@@ -7,9 +7,7 @@ import { hasGo } from '../../go/has-go.ts';
 
 /** Presses Ctrl-C once the spinner names the test, and returns the last screen as one line. */
 async function interrupted(id: string, options: string, cwd: string): Promise<string> {
-  // In CI, there is no spinner.
-  const env = { ...process.env, CI: undefined };
-  const terminal = inTerminal(`labs test ${id} --seeds 1 ${options}`, { cwd, env });
+  const terminal = inTerminal(`labs test ${id} --seeds 1 ${options}`, { cwd, env: process.env });
   await terminal.sees(`(${id} is at `);
   terminal.type('\u0003');
   return (await terminal.screen()).join(' ');
