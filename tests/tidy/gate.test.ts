@@ -44,9 +44,9 @@ function nextSamples() {
   });
 }
 
-test('a release without a changed sweep takes at most 12,000 seconds of CPU time, and everything 27,000', () => {
-  expect.soft(Math.max(...nextSamples().map(jobsOf).map(cpuSOf))).toBeLessThanOrEqual(12_000);
-  expect.soft(cpuSOf(JOBS)).toBeLessThanOrEqual(27_000);
+test('a release without a changed sweep takes at most 10,000 seconds of CPU time, and everything 22,000', () => {
+  expect.soft(Math.max(...nextSamples().map(jobsOf).map(cpuSOf))).toBeLessThanOrEqual(10_000);
+  expect.soft(cpuSOf(JOBS)).toBeLessThanOrEqual(22_000);
 });
 
 test('every file gets its turn within twelve releases', () => {
