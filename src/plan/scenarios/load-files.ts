@@ -106,8 +106,7 @@ function runStep<Result extends BundledFile>(
   const program = packagePath('dist', 'program', 'scenarios', 'compile', 'compile-main.js');
   const { status, stdout, stderr, error } = spawnSync(process.execPath, [program, step], {
     input: JSON.stringify(items),
-    // An installation may name the bundler's program in this variable.
-    env: { ...childEnvironment(), ESBUILD_BINARY_PATH: process.env.ESBUILD_BINARY_PATH },
+    env: childEnvironment(),
     encoding: 'utf8',
     maxBuffer: Number.POSITIVE_INFINITY,
     timeout: COMPILE_MS_MAX,
