@@ -14,6 +14,7 @@ test('the fixture of a release never changes', () => {
   expect(rows.sort()).toMatchInlineSnapshot(`
     [
       "40df7da: 25a05ce7d6feeef2a26d9472721960da, 0 tokens",
+      "4d8786f9: aa2bd24c26a6dbfe5f97a079bfb6c79b, 22 tokens",
       "691d7c12: 712c3ead4d1f4233fc6e88a6402b728d, 3 tokens",
       "7b4447eb: 7c2a1d0c83955afcc919f48f3cd62ea5, 9 tokens",
       "8ab10a49: 935b175883a078ae6a62f74a307609fc, 28 tokens",
