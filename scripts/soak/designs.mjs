@@ -1,0 +1,96 @@
+// Our correct solutions. No test may fail any of them, with any seed.
+import { execFileSync } from 'node:child_process';
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { changeFiles } from '../../bench/change-files.mjs';
+import { publicHabits } from '../../bench/public-habits.mjs';
+import { packagePath } from '../../dist/base/package-path.js';
+import { COURSES } from '../../dist/labs/courses/registry.js';
+import { loadReference } from '../../dist/selfcheck/load-reference.js';
+import { writePatched } from '../../dist/submission/source-patch.js';
+
+/**
+ * @typedef {import('../../src/testkit/lab-test/lab-test.ts').LabTest} LabTest
+ *
+ * @typedef {object} Design
+ * @property {string} id
+ * @property {'typescript' | 'go'} language
+ * @property {string[]} courses a part runs in the first of these that has it.
+ * @property {(folder: string) => void} write
+ * @property {(test: LabTest) => boolean} [mustPass] absent if it must pass all tests of the labs that it has.
+ * @property {string[]} [with] as for `labs test --with`.
+ */
+
+/** @type {(...names: string[]) => Design['write']} */
+function copyOf(...names) {
+  return (folder) => {
+    for (const name of names) cpSync(packagePath('reference', name), folder, { recursive: true });
+  };
+}
+
+/** @type {(lab: string) => (test: LabTest) => boolean} */
+function uses(lab) {
+  return ({ entry }) => entry.name === lab || (lab === 'raft' && entry.observesRaft === true);
+}
+
+/** @type {Design} */
+const TYPESCRIPT = {
+  id: 'labs',
+  language: 'typescript',
+  courses: COURSES.map(({ id }) => id).reverse(),
+  write: copyOf('labs'),
+};
+
+/** @type {Design} */
+const GO = { id: 'go', language: 'go', courses: ['2022', '2021'], write: copyOf('go') };
+
+/** @type {(id: string, ...args: string[]) => Design} */
+const since2025 = (id, ...args) => ({
+  id,
+  language: 'go',
+  courses: ['2026', '2025'],
+  write: (folder) => execFileSync(process.execPath, [packagePath('scripts', 'go-since-2025.mjs'), folder, ...args]),
+});
+
+/** @type {(variant: import('../../src/selfcheck/variant.ts').Variant) => Design} */
+const ofVariant = ({ id, lab, patches }) => ({
+  ...TYPESCRIPT,
+  id,
+  mustPass: uses(lab),
+  write(folder) {
+    TYPESCRIPT.write(folder);
+    writePatched(folder, patches);
+  },
+});
+
+/** @type {(habit: ReturnType<typeof publicHabits>[number], index: number) => Design} */
+const ofHabit = ([, lab, , changes, , tooHard = []], index) => ({
+  ...GO,
+  id: `habit-${index + 1}`,
+  mustPass: ({ entry, name }) => entry.name === lab && !tooHard.includes(name),
+  write(folder) {
+    GO.write(folder);
+    changeFiles(join(folder, 'src'), changes);
+  },
+});
+
+/** @returns {Promise<Design[]>} */
+export async function correctDesigns() {
+  const { VARIANTS } = await loadReference('variants', 'index.ts');
+  return [
+    TYPESCRIPT,
+    { ...TYPESCRIPT, id: 'second-raft', with: ['raft=reference/second-raft'], mustPass: uses('raft') },
+    ...VARIANTS.map(ofVariant),
+    GO,
+    { ...GO, id: 'go-2024', courses: ['2024'], write: copyOf('go', 'go-2024'), mustPass: uses('kvappend') },
+    since2025('go-since-2025'),
+    { ...since2025('go-tester', '--tester'), courses: ['2026'], mustPass: ({ original }) => original !== undefined },
+    since2025('event-loop', 'event-loop', 'services'),
+    {
+      ...since2025('heartbeats', 'heartbeats', 'services'),
+      // A Raft that sends entries only with its heartbeats is too slow for the speed tests of the services.
+      mustPass: (test) => uses('raft')(test) && !test.name.endsWith('/speed'),
+    },
+    ...publicHabits(true).map(ofHabit),
+  ];
+}

@@ -1,0 +1,83 @@
+import { randomInt } from 'node:crypto';
+import { remembered } from '../../dist/base/remembered.js';
+import { IdleWorkers } from '../../dist/execution/idle-workers.js';
+import { Search } from '../../dist/execution/search/search.js';
+import { TestRunner } from '../../dist/execution/test-runner.js';
+import { runsOf } from '../../dist/plan/plan.js';
+import { loadCode } from '../../dist/round/load-code.js';
+import { isSearch } from '../../dist/testkit/lab-test/lab-test.js';
+import { FairTurns } from './fair-turns.mjs';
+
+/**
+ * @typedef {import('./choose-targets.mjs').Target} Target
+ * @typedef {import('../../src/execution/run-result.ts').FinishedRun} FinishedRun
+ */
+
+/** A worker stays with a target for this long, because loading other code takes longer than many runs. */
+const TURN_MS = 2_000;
+
+const freshSeed = () => randomInt(1e9);
+
+/** The many small parts of Gossip Glomers and Maelstrom count as one. @type {(target: Target) => string} */
+const shareOf = ({ part, plan }) => (plan.tests[0].test.entry.standalone ? 'standalone' : part);
+
+/**
+ * Plays the targets with fresh seeds. All parts get the same time, as do a part's languages, and a language's designs. Half of a
+ * target's time goes to its search, and its other tests share the rest.
+ *
+ * @param {Target[]} targets
+ * @param {{ jobs: number, isOver: () => boolean, onRun: (target: Target, result: FinishedRun) => void }} options
+ */
+export async function soak(targets, { jobs, isOver, onRun }) {
+  const turns = new FairTurns(targets, [shareOf, ({ part }) => part, ({ design }) => design.language]);
+  const testsOf = remembered(({ plan }) => new FairTurns(plan.tests, [({ test }) => isSearch(test)]));
+  const codeOf = remembered(({ plan }) => loadCode(runsOf(plan), plan.settings.code, plan.workspace));
+  const workers = new IdleWorkers(jobs);
+
+  async function takeTurn(target, playerOf) {
+    // The charge in advance sends the other workers elsewhere.
+    turns.charge(target, TURN_MS);
+    const { limits } = target.plan.workspace.config;
+    const runner = new TestRunner({ submission: await codeOf(target), limits, consoleFd: undefined, workers });
+    const endMs = performance.now() + TURN_MS;
+    try {
+      do {
+        const test = testsOf(target).next();
+        const startMs = performance.now();
+        onRun(target, await playerOf(test)(runner));
+        testsOf(target).charge(test, performance.now() - startMs);
+      } while (performance.now() < endMs && !isOver());
+    } finally {
+      runner.close();
+    }
+    turns.charge(target, performance.now() - endMs);
+  }
+
+  async function work() {
+    // Each worker has its own searches, so none waits for another's results.
+    const playerOf = remembered(makePlayer);
+    while (!isOver()) await takeTurn(turns.next(), playerOf);
+  }
+
+  try {
+    await Promise.all(Array.from({ length: jobs }, work));
+  } finally {
+    workers.close();
+  }
+}
+
+/**
+ * @param {import('../../src/plan/plan.ts').PlannedTest} planned its runs give the mix of plain runs, holds and the race detector.
+ * @returns {(runner: TestRunner) => Promise<FinishedRun>} a function that grades one more run.
+ */
+function makePlayer({ test, runs }) {
+  const [{ steered }] = runs;
+  if (steered === undefined) return (runner) => runner.finish({ ...runs[randomInt(runs.length)], seed: freshSeed() });
+  const search = new Search({ scenarios: [test], seed: freshSeed(), ...steered });
+  let place = 0;
+  return async (runner) => {
+    const result = await runner.finish(search.runAt(place));
+    search.note(place++, result.run);
+    return result;
+  };
+}
