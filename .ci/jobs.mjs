@@ -38,6 +38,3 @@ export const isBelow = (path, top) => `${path}/`.startsWith(posix.normalize(`${t
 export function gateFiles() {
   return readFileSync(join(import.meta.dirname, 'gate.txt'), 'utf8').match(/^[^#\s]+/gm) ?? [];
 }
-
-/** @type {(job: Job) => boolean} */
-export const isInGate = (job) => QUICK.includes(job) || gateFiles().includes(job.name);

@@ -1,14 +1,11 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { changesUntil, git, installedTools, lastCommit, tableOfVersion } from './checkout.mjs';
-import { isDue } from './is-due.mjs';
 import { allJobs, BUILD, GO_LIBRARIES, isBelow, isForRelease } from './jobs.mjs';
 import { UsageError } from './options.mjs';
+import { addRow, PROGRESS, passedJobs, readRows } from './progress.mjs';
 import { Runner } from './runner.mjs';
-import { sampleOf } from './sweeps.mjs';
-import { readTable, recordResult, storedCpuS } from './table.mjs';
 
 /** @typedef {import('./jobs.mjs').Job} Job */
 
@@ -21,21 +18,8 @@ function chooseJobs(all, { mode, paths }) {
   return paths.length === 0 ? jobs : jobs.filter((job) => paths.some((path) => isBelow(job.name, path)));
 }
 
-/**
- * The jobs that are due: first those that failed, and then those that ran longest ago.
- *
- * @param {Job[]} jobs
- * @param {import('./is-due.mjs').LongRun} run
- */
-function dueJobs(jobs, run) {
-  const table = readTable();
-  const rows = jobs.map((job) => ({ date: '', ...table.get(job.name), job }));
-  const hasFailed = ({ result }) => Number(result === 'failed');
-  return rows
-    .filter((row) => isDue(row.job, row, run))
-    .sort((a, b) => hasFailed(b) - hasFailed(a) || a.date.localeCompare(b.date))
-    .map(({ job }) => job);
-}
+/** @type {(...args: string[]) => string} */
+const git = (...args) => execFileSync('git', args, { encoding: 'utf8', maxBuffer: Infinity }).trim();
 
 /** @type {(commit: string) => string} */
 function addWorktree(commit) {
@@ -48,45 +32,40 @@ function addWorktree(commit) {
 }
 
 /**
- * Tests the last commit in a worktree of its own, and records each result in this checkout's table as soon as it is known.
+ * Tests the last commit in a worktree of its own, and records each result in this checkout as soon as it is known.
  *
  * @param {ReturnType<import('./options.mjs').readOptions>} options
  * @param {import('./tally.mjs').Tally} tally
  */
 export async function runLong(options, tally) {
   const deadlineMs = Date.now() + options.minutes * 60_000;
-  const commit = lastCommit();
+  const commit = git('rev-parse', 'HEAD').slice(0, 8);
   const all = allJobs(git('ls-tree', '-r', '--name-only', commit).split('\n'));
   const jobs = chooseJobs(all, options);
-  const names = all.map(({ name }) => name);
   const { version } = JSON.parse(git('show', `${commit}:package.json`));
-  const tested = { commit, tools: installedTools(), release: options.mode === 'release' ? version : '' };
-  const run = {
-    ...tested,
-    sample: options.hasWholeSweeps ? names : sampleOf(names, tableOfVersion(commit)),
-    isNamed: options.paths.length > 0,
-    changesSince: changesUntil(commit),
+  const tested = { commit, release: options.mode === 'release' ? version : '' };
+  const jobsLeft = () => {
+    const passed = passedJobs(readRows(), { ...tested, isNamed: options.paths.length > 0 });
+    return jobs.filter(({ name }) => !passed.has(name));
   };
-  const due = dueJobs(jobs, run);
-  console.log(`Testing ${commit}, without uncommitted changes. ${due.length} of ${jobs.length} jobs are due.`);
-  if (due.length === 0) return;
-  console.log(`They last took ${storedCpuS(due, readTable())} s of CPU time.`);
+  const waiting = jobsLeft();
+  console.log(`Testing ${commit}, without uncommitted changes.`);
+  console.log(`${jobs.length - waiting.length} of ${jobs.length} jobs have already passed, according to ${PROGRESS}.`);
+  if (waiting.length === 0) return;
 
   const runner = new Runner(addWorktree(commit), tally);
   if (!(await runner.install(options.mode === 'release' ? ['--release'] : []))) return;
   for (const job of [BUILD, GO_LIBRARIES]) if (!(await runner.run([job]))) return;
 
-  const onEnd = (job, hasPassed, cpuS) => recordResult(job, { ...tested, hasPassed, cpuS });
+  const onEnd = ({ name }, hasPassed) => addRow({ ...tested, job: name, result: hasPassed ? 'passed' : 'failed' });
   await runner.run(
-    due.filter((job) => !isForRelease(job)),
+    waiting.filter((job) => !isForRelease(job)),
     { deadlineMs, onEnd },
   );
   // Each of these keeps all cores busy.
-  await runner.run(due.filter(isForRelease), { atOnce: 1, deadlineMs, onEnd });
-  const left = dueJobs(jobs, run).length;
+  await runner.run(waiting.filter(isForRelease), { atOnce: 1, deadlineMs, onEnd });
+  const left = jobsLeft().length;
   console.log(
-    left === 0
-      ? `All jobs that were due at ${commit} have passed.`
-      : `${left} of ${jobs.length} jobs are still due. Repeat the command to go on.`,
+    left === 0 ? 'All jobs have passed.' : `${left} of ${jobs.length} jobs are left. Repeat the command to go on.`,
   );
 }

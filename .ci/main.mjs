@@ -12,7 +12,7 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
 try {
   const options = readOptions(process.argv.slice(2));
   const tally = new Tally();
-  await (options.mode === 'gate' ? runGate : runLong)(options, tally);
+  await (options.mode === 'gate' ? runGate(tally) : runLong(options, tally));
   console.log(tally.toString());
   process.exitCode = tally.failures.length === 0 ? 0 : 1;
 } catch (error) {

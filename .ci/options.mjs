@@ -1,9 +1,9 @@
 import { parseArgs } from 'node:util';
 
-export const USAGE = `usage: .ci/run [--record]                       the gate; --record stores its CPU times
+export const USAGE = `usage: .ci/run                                  the gate
        .ci/run --all [--minutes N] [PATH…]      the long run, or only its files below these paths
        .ci/run --release [--minutes N] [PATH…]  the same, with what only a release needs
-Add --whole-sweeps to run all files of the sweeps, even if their subjects have not changed.`;
+--record and --whole-sweeps are accepted, and have no effect.`;
 
 export class UsageError extends Error {}
 
@@ -11,16 +11,16 @@ const FLAG = { type: 'boolean', default: false };
 
 /**
  * @param {string[]} args
- * @returns {{ mode: 'gate' | 'all' | 'release', records: boolean, hasWholeSweeps: boolean, minutes: number, paths: string[] }}
+ * @returns {{ mode: 'gate' | 'all' | 'release', minutes: number, paths: string[] }}
  */
 export function readOptions(args) {
   const { values, positionals: paths } = parse(args);
   const mode = ['release', 'all'].find((name) => values[name]) ?? 'gate';
-  if (mode === 'gate' && (paths.length > 0 || values.minutes !== undefined || values['whole-sweeps']))
+  if (mode === 'gate' && (paths.length > 0 || values.minutes !== undefined))
     throw new UsageError(`the gate always runs whole, so '${args.join(' ')}' needs --all`);
   const minutes = Number(values.minutes ?? Infinity);
   if (!(minutes > 0)) throw new UsageError(`--minutes expects a number above 0, but got '${values.minutes}'`);
-  return { mode, records: values.record, hasWholeSweeps: values['whole-sweeps'], minutes, paths };
+  return { mode, minutes, paths };
 }
 
 /** @param {string[]} args */

@@ -55,7 +55,7 @@ export class Runner {
    * Starts the jobs in their order, but none after the deadline.
    *
    * @param {Job[]} jobs
-   * @param {{ atOnce?: number, deadlineMs?: number, onEnd?: (job: Job, hasPassed: boolean, cpuS?: number) => void }} options
+   * @param {{ atOnce?: number, deadlineMs?: number, onEnd?: (job: Job, hasPassed: boolean) => void }} options
    * @returns {Promise<boolean>} true if none has failed.
    */
   async run(jobs, { atOnce = JOBS_AT_ONCE, deadlineMs = Infinity, onEnd } = {}) {
@@ -67,7 +67,7 @@ export class Runner {
         const outcome = await runJob(job, this.#cwd);
         const hasPassed = this.#tally.add(job, outcome);
         allPassed &&= hasPassed;
-        onEnd?.(job, hasPassed, outcome.cpuS);
+        onEnd?.(job, hasPassed);
         const time = outcome.cpuS === undefined ? '' : `  (${outcome.cpuS} s of CPU time)`;
         console.log(hasPassed ? `ok    ${job.name}${time}` : `FAIL  ${job.name}${time}\n${outcome.output}`);
       }

@@ -1,8 +1,9 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, chmodSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { PROGRESS } from '../../../.ci/progress.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { folderWith } from '../../cli/labs.ts';
 
@@ -20,15 +21,18 @@ function project() {
   const cwd = folderWith({
     'package.json': JSON.stringify({ version: '1.0.0', scripts }),
     'package-lock.json': JSON.stringify({ lockfileVersion: 3, packages: { '': {} } }),
+    '.gitignore': PROGRESS,
+    'tests/platforms/wine': '#!/bin/sh\n',
     'tests/quick.test.ts': testOf('quick'),
     'tests/long/cli/a.test.ts': testOf('a'),
     'tests/long/cli/b.test.ts': testOf('b'),
     'tests/long/release/c.test.ts': testOf('c'),
   });
+  chmodSync(join(cwd, 'tests/platforms/wine'), 0o755);
   cpSync(packagePath('.ci'), join(cwd, '.ci'), { recursive: true });
   for (const name of ['install', 'compile-go-libraries']) writeFileSync(join(cwd, '.ci', name), '#!/bin/sh\n');
   writeFileSync(join(cwd, '.ci', 'gate.txt'), 'tests/long/cli/a.test.ts\n');
-  writeFileSync(join(cwd, '.ci', 'times.tsv'), 'job\n');
+  rmSync(join(cwd, PROGRESS), { force: true });
 
   const git = (...args) =>
     execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.org', ...args], { cwd });
@@ -52,21 +56,18 @@ function project() {
   return { cwd, run, toggle, commitEdit };
 }
 
-test('the gate runs only the files on its list, stops after a failed quick test, and records its results', () => {
-  const { cwd, run, toggle } = project();
-  const table = () => readFileSync(join(cwd, '.ci', 'times.tsv'), 'utf8');
+test('the gate runs only the files on its list, and stops after a failed quick test', () => {
+  const { run, toggle } = project();
   expect(run()).toMatchObject({ status: 0, files: ['a'], lastLine: 'Tests: 2 passed, 0 failed, 0 skipped' });
-  expect(table()).toMatch(/^npm test\t\tpassed\t/m);
-  expect(run('--all', 'tests/long')).toMatchObject({ status: 0, files: ['b'] });
   toggle('quick-fails');
-  expect(run()).toMatchObject({ status: 1, files: [], lastLine: 'Tests: 0 passed, 1 failed, 0 skipped' });
-  expect(table()).toMatch(/^npm test\t\tfailed\t/m);
+  expect(run('--record')).toMatchObject({ status: 1, files: [], lastLine: 'Tests: 0 passed, 1 failed, 0 skipped' });
 });
 
-test('a pass of uncommitted code does not count for the commit', () => {
+test('a long run tests the last commit, and starts no file after its time', () => {
   const { cwd, run } = project();
-  appendFileSync(join(cwd, 'source.ts'), 'a fix');
-  expect(run()).toMatchObject({ status: 0, files: ['a'] });
+  writeFileSync(join(cwd, 'tests/long/cli/a.test.ts'), 'an edit in progress');
+  const stdout = expect.stringContaining('2 of 2 jobs are left');
+  expect(run('--all', 'tests/long', '--minutes', '0.00001')).toMatchObject({ files: [], stdout });
   expect(run('--all', 'tests/long')).toMatchObject({ status: 0, files: ['a', 'b'] });
 });
 
@@ -74,7 +75,7 @@ test('a long run that is killed goes on without repeating a file that passed', a
   const { cwd, run, toggle } = project();
   toggle('b-waits');
   const child = spawn('.ci/run', ['--all', 'tests/long'], { cwd, stdio: 'ignore' });
-  await expect.poll(() => readFileSync(join(cwd, '.ci', 'times.tsv'), 'utf8')).toMatch(/a\.test\.ts\t\d*\tpassed/);
+  await expect.poll(() => readFileSync(join(cwd, PROGRESS), 'utf8')).toMatch(/a\.test\.ts\t.*\tpassed/);
   child.kill('SIGKILL');
   await once(child, 'exit');
   toggle('b-waits');
@@ -82,19 +83,15 @@ test('a long run that is killed goes on without repeating a file that passed', a
   expect(run('--all', 'tests/long')).toMatchObject({ status: 0, files: [] });
 });
 
-test('a file is due until it passes, and again after a commit that changes it or the source', () => {
-  const { cwd, run, toggle, commitEdit } = project();
-  toggle('b-skips');
-  expect(run('--all', 'tests/long')).toMatchObject({ status: 1, files: ['a', 'b'] });
-  toggle('b-skips');
-  commitEdit('README.md');
-  expect(run('--all', 'tests/long')).toMatchObject({ status: 0, files: ['b'] });
-  commitEdit('tests/long/cli/a.test.ts');
-  writeFileSync(join(cwd, 'tests/long/cli/a.test.ts'), 'an edit in progress');
-  expect(run('--all', 'tests/long')).toMatchObject({ status: 0, files: ['a'] });
+test('a release goes on in another clone after a fix, and repeats only the files that failed or are named', () => {
+  const first = project();
+  first.toggle('b-skips');
+  expect(first.run('--release', '--whole-sweeps')).toMatchObject({ status: 1, files: ['a', 'b', 'c'] });
+  const { cwd, run, commitEdit } = project();
+  cpSync(join(first.cwd, PROGRESS), join(cwd, PROGRESS));
   commitEdit('source.ts');
-  const stdout = expect.stringContaining('2 of 2 jobs are still due');
-  expect(run('--all', 'tests/long', '--minutes', '0.00001')).toMatchObject({ files: [], stdout });
+  expect(run('--release')).toMatchObject({ status: 0, files: ['b'], lastLine: 'Tests: 1 passed, 0 failed, 0 skipped' });
+  expect(run('--release', 'tests/long/release')).toMatchObject({ status: 0, files: ['c'] });
 });
 
 test.each([

@@ -1,4 +1,4 @@
-// The sweep `cache-faults.test.ts` tries the other kinds of damage.
+// `cache-faults.test.ts` tries the other kinds of damage.
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

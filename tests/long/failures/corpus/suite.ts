@@ -1,4 +1,4 @@
-// The screen of `labs test` for every planted bug, with its faulty lines. `npx vitest -u` stores the files again, and their
+// The screen of `labs test` for every planted bug, with its faulty lines. `npm run renew` stores the files again, and their
 // diff shows what a change has done.
 
 import { execFileSync } from 'node:child_process';

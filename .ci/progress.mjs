@@ -1,0 +1,38 @@
+// The results of long runs, from which an interrupted run goes on. The file is not committed.
+import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+
+/**
+ * @typedef {{ commit: string, release: string }} Tested `release` is the candidate's version, or an empty string.
+ * @typedef {Tested & { job: string, result: 'passed' | 'failed' }} Row
+ */
+
+export const PROGRESS = '.ci/progress.tsv';
+
+/** @type {(row: Row) => void} */
+export function addRow({ job, commit, release, result }) {
+  appendFileSync(PROGRESS, `${[job, commit, release, result].join('\t')}\n`);
+}
+
+/** @returns {Row[]} the oldest first. */
+export function readRows() {
+  const lines = existsSync(PROGRESS) ? readFileSync(PROGRESS, 'utf8').split(/\r?\n/) : [];
+  return lines
+    .map((line) => line.split('\t'))
+    .map(([job, commit, release, result]) => ({ job, commit, release, result }));
+}
+
+/**
+ * A pass counts for its commit, unless the job has failed since. A candidate's pass also outlasts the later fixes of that
+ * release, except where the command names the job.
+ *
+ * @type {(rows: Row[], run: Tested & { isNamed: boolean }) => Set<string>}
+ */
+export function passedJobs(rows, { commit, release, isNamed }) {
+  const outlastsFixes = release !== '' && !isNamed;
+  const passed = new Set();
+  for (const row of rows) {
+    if (row.result !== 'passed') passed.delete(row.job);
+    else if (row.release === release && (outlastsFixes || row.commit === commit)) passed.add(row.job);
+  }
+  return passed;
+}
