@@ -76,6 +76,9 @@ func callAgain(method string, args, reply any) bool {
 	return isDone(c.reduces)`,
       ],
     },
+    1,
+    // A worker may exit before the files are removed. The course's script then sees mr-out* change, too.
+    ['mapreduce/early-exit'],
   ],
   [
     'temporary files are in the folder of the system, and have the names of output and of the host',
