@@ -8,6 +8,7 @@ import { packagePath } from '../../dist/base/package-path.js';
 import { COURSES } from '../../dist/labs/courses/registry.js';
 import { loadReference } from '../../dist/selfcheck/load-reference.js';
 import { writePatched } from '../../dist/submission/source-patch.js';
+import { promptReplication } from '../../dist/testkit/key-value/properties.js';
 
 /**
  * @typedef {import('../../src/testkit/lab-test/lab-test.ts').LabTest} LabTest
@@ -18,6 +19,7 @@ import { writePatched } from '../../dist/submission/source-patch.js';
  * @property {string[]} courses a part runs in the first of these that has it.
  * @property {(folder: string) => void} write
  * @property {(test: LabTest) => boolean} [mustPass] absent if it must pass all tests of the labs that it has.
+ * @property {string[]} [mayBreak] the properties that it is known to lack. A run that fails for one of them is not counted.
  * @property {string[]} [with] as for `labs test --with`.
  */
 
@@ -88,8 +90,9 @@ export async function correctDesigns() {
     since2025('event-loop', 'event-loop', 'services'),
     {
       ...since2025('heartbeats', 'heartbeats', 'services'),
-      // A Raft that sends entries only with its heartbeats is too slow for the speed tests of the services.
-      mustPass: (test) => uses('raft')(test) && !test.name.endsWith('/speed'),
+      mustPass: uses('raft'),
+      // A Raft that sends entries only with its heartbeats is too slow for the services' speed tests, and for some of their searches.
+      mayBreak: [promptReplication.name],
     },
     ...publicHabits(true).map(ofHabit),
   ];

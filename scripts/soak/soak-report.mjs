@@ -28,6 +28,7 @@ export class SoakReport {
    */
   add(target, { plannedRun, run }) {
     const { design, plan } = target;
+    if (design.mayBreak?.includes(run.failure?.property)) return [];
     const verdict = VERDICTS[run.status];
     this.#runs.set(target, this.#runs.get(target) + 1);
     this.#verdicts[verdict]++;

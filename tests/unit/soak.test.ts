@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { chooseTargets } from '../../scripts/soak/choose-targets.mjs';
 import { correctDesigns } from '../../scripts/soak/designs.mjs';
 import { FairTurns } from '../../scripts/soak/fair-turns.mjs';
+import { SoakReport } from '../../scripts/soak/soak-report.mjs';
 import { folderWith } from '../cli/labs.ts';
 
 const designs = await correctDesigns();
@@ -24,6 +25,23 @@ test.each([
   [{ parts: ['raft'], test: /no such test/ }, "no design has a test in 'raft'"],
 ])('a soak of %o is refused', (choice, message) => {
   expect(() => choose(choice)).toThrow(message);
+});
+
+const [SLOW, WRONG] = [{ property: 'prompt replication' }, { property: 'linearizability' }];
+
+test.each([
+  ['labs', { status: 'failed', failure: SLOW }, ['FAIL', 'FAIL'], false],
+  ['heartbeats', { status: 'failed', failure: SLOW }, [], true],
+  ['heartbeats', { status: 'failed', failure: WRONG }, ['FAIL', 'FAIL'], false],
+  ['labs', { status: 'inconclusive', failure: WRONG }, ['NO VERDICT', 'NO VERDICT'], false],
+  ['labs', { status: 'passed', failure: null, findings: [WRONG] }, ['warning'], true],
+])('with %s, two runs that end as %j print %j', (id, run, labels, hasPassed) => {
+  const target = { ...choose({ parts: ['rsm'] })[0], design: designs.find((design) => design.id === id) };
+  const report = new SoakReport([target]);
+  const printed = target.plan.tests[0].runs
+    .slice(0, 2)
+    .flatMap((plannedRun) => report.add(target, { plannedRun, run }));
+  expect([printed.map((text) => text.split(' rsm/')[0]), report.hasPassed]).toEqual([labels, hasPassed]);
 });
 
 test('groups get the same time, whatever the number and the cost of their items', () => {
