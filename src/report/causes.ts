@@ -167,6 +167,7 @@ interface Failed {
 interface Member {
   failure: FailureReport & { key?: string };
   run?: TestReport;
+  failsCourse?: boolean;
 }
 
 /**
@@ -219,13 +220,16 @@ export function likenessOf(failure: FailureReport, run?: TestReport): string {
   return JSON.stringify([failure.kind === 'build' ? failure.actual : signature, failure.layer]);
 }
 
-/** The first of those of which most is known. */
+/** The shortest of those of which most is known. A failure of the course's tests stays ahead of ours. */
 function clearestOf<Each extends Member>(group: readonly Each[]): Each {
-  const rankOf = ({ failure: { rootCause } }: Member) => [
+  const rankOf = ({ failure: { rootCause }, run, failsCourse }: Member) => [
     Number(!rootCause?.place),
     Number(!rootCause?.mistake),
     Number(!rootCause?.lines.length),
     Number(!rootCause?.place && !rootCause?.lastMoments),
+    Number(!failsCourse),
+    // A wrong step or a place is as clear in any run.
+    rootCause?.isExamined && !rootCause.place ? (run?.events ?? 0) : Number.MAX_SAFE_INTEGER,
   ];
   return known(group.toSorted((a, b) => compareRanks(rankOf(a), rankOf(b)))[0], 'member of a group');
 }
