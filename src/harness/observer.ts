@@ -12,6 +12,8 @@ export interface Observer {
   onBoot?(node: SimNode): void;
   /** The node's incarnation has ended, by a crash or by itself. */
   onStop?(node: SimNode): void;
+  /** A node is sending an RPC. A fault that begins now still hits the request. */
+  beforeSend?(rpc: Rpc): void;
   /** A node has sent an RPC, whether or not the request arrives. */
   onSend?(rpc: Rpc): void;
   /** An RPC's request has reached its server, which has not seen the request yet. */
@@ -52,6 +54,7 @@ export class ObserverList {
   readonly #devices = new Set<string>();
   onBoot: Observer['onBoot'];
   onStop: Observer['onStop'];
+  beforeSend: Observer['beforeSend'];
   onSend: Observer['onSend'];
   onArrival: Observer['onArrival'];
   onReply: Observer['onReply'];

@@ -80,11 +80,13 @@ function stopVerdict(tests: readonly JudgedTest[], first: Cause | undefined): St
   if (first === undefined || shown === undefined)
     return { state: 'open', wordings: [`${passing ?? 'no test has ended'}.`] };
   const error = errorText(first, shown.name);
+  const isUnmade = counted.tests.every(({ verdict, isCutShort }) => verdict === 'skipped' && isCutShort);
+  const outlook = isUnmade ? [`${error}. With --no-bail, ${counted.all} run, too.`] : [];
   const isNamed = counted.tests.length === 1 && counted.tests[0]?.name === shown.name;
   const contrast = isNamed ? errorText(first, 'it') : error;
   return {
     state: labelOf(first) === 'error' ? 'failed' : 'open',
-    wordings: passing === undefined ? [`${error}.`] : [`${passing}, but ${contrast}.`, `${error}.`],
+    wordings: passing === undefined ? [...outlook, `${error}.`] : [`${passing}, but ${contrast}.`, `${error}.`],
   };
 }
 

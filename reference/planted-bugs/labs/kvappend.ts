@@ -76,4 +76,20 @@ export const KVAPPEND_BUGS: readonly LabBug[] = [
       },
     ],
   },
+  {
+    id: 'KA07',
+    name: 'appends-recognized-by-text',
+    part: 'kvappend',
+    bug: 'The server takes a write for a retry if it has the same text as the client’s last one.',
+    rule: 'two calls with the same key and value are two operations',
+    scenario: 'kvappend/odd-texts',
+    expected: ['each operation once, in one order'],
+    patches: [
+      {
+        file: 'kvappend.ts',
+        find: 'sequence <= last.sequence',
+        replace: 'values.get(key) === last.answer + value',
+      },
+    ],
+  },
 ];

@@ -81,4 +81,41 @@ export const LOCK_BUGS: readonly LabBug[] = [
       },
     ],
   },
+  {
+    id: 'L06',
+    name: 'lock-released-twice',
+    part: 'kvsrv',
+    bug: 'After ErrMaybe, a release frees the lock again, whoever holds it by then.',
+    rule: 'a release never frees a lock that another client has acquired',
+    scenario: 'kvsrv/lock-lost-replies',
+    expected: ['mutual exclusion'],
+    patches: [
+      {
+        file: 'lock/lock.ts',
+        find: '        if (value !== me) return;\n        await clerk.put(name, FREE, version);',
+        replace: "        if (value === FREE || (await clerk.put(name, FREE, version)) === 'OK') return;",
+      },
+    ],
+  },
+  {
+    id: 'L07',
+    name: 'lock-expires',
+    part: 'kvsrv',
+    bug: 'A client that has waited for 20 s takes the lock from its holder.',
+    rule: 'a lock does not expire',
+    scenario: 'kvsrv/lock-lost-replies',
+    expected: ['mutual exclusion'],
+    patches: [
+      {
+        file: 'lock/lock.ts',
+        find: '    async acquire() {\n',
+        replace: '    async acquire() {\n      const sinceMs = Date.now();\n',
+      },
+      {
+        file: 'lock/lock.ts',
+        find: '|| value === FREE;',
+        replace: '|| value === FREE || Date.now() - sinceMs > 20_000;',
+      },
+    ],
+  },
 ];

@@ -3,6 +3,8 @@ import { pathToFileURL } from 'node:url';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
+import type { Player } from '../../execution/play-test.ts';
+import { playTest } from '../../execution/play-test.ts';
 import type { FinishedRun } from '../../execution/run-result.ts';
 import { ScheduledRuns } from '../../execution/schedule/scheduled-runs.ts';
 import { VmHost } from '../../harness/nodes/vm-host.ts';
@@ -12,7 +14,7 @@ import { playableTest } from '../../scenarios/play/playable-test.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { readBundle } from '../../submission/read-bundle.ts';
 import { BUNDLE_NAME } from '../../submission/typescript/bundle-source-map.ts';
-import { runTest } from '../../testkit/lab-test/run-test.ts';
+import { observedRun } from '../../testkit/lab-test/observed-run/observed-run.ts';
 
 /** Waits for a debugger and makes the runs in this process, where breakpoints in the student's files are hit. */
 export async function runInspected(round: TestRound, address: string, listener: RoundListener): Promise<FinishedRun[]> {
@@ -46,15 +48,22 @@ export async function runInspected(round: TestRound, address: string, listener: 
 
 async function runHere(plannedRun: PlannedRun, submission: LoadedSubmission): Promise<FinishedRun> {
   const entry = plannedRun.test.entry.name;
-  const nodes = new VmHost({
+  const bundle = {
     code: debuggableCode(submission, entry),
     fileName: BUNDLE_NAME,
     env: submission.bundleFiles[entry]?.env,
-  });
+  };
   const startMs = performance.now();
   const test = playableTest(plannedRun.test);
-  const run = await runTest(test, { seed: plannedRun.seed, variation: plannedRun.variation, host: nodes });
-  nodes.close();
+  const play: Player['play'] = async ({ test: single, seed, variation }, isShown) => {
+    // The runs that only look for the failing one have another name, so that no breakpoint stops them.
+    const code = isShown
+      ? bundle
+      : { ...bundle, code: bundle.code.slice(0, bundle.code.lastIndexOf('//#')), fileName: 'unwatched.js' };
+    return { ...(await observedRun(single, undefined, () => ({ seed, variation, host: new VmHost(code) }))), work: 0 };
+  };
+  const main = { test, seed: plannedRun.seed, variation: { ...test.variation, ...plannedRun.variation } };
+  const { run } = await playTest(main, true, { bundle, play });
   return {
     plannedRun,
     run: submission.explainFailure(entry, { ...run, durationMs: performance.now() - startMs }),

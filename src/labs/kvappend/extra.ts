@@ -1,6 +1,7 @@
-import { ODD_TEXTS, TestList } from '../../testkit/verbs.ts';
+import { APPENDS, firstOperations, ODD_TEXTS, TestList } from '../../testkit/verbs.ts';
 import { KVAPPEND } from './lab.ts';
 import { oneAtATime } from './properties.ts';
+import { KVAPPEND_RUNS } from './short-runs.ts';
 
 /** Our own tests of the key/value server. */
 export const tests = new TestList();
@@ -16,6 +17,7 @@ tests.add(KVAPPEND, {
   isExtra: true,
   faults: ['the server’s replies lost, while requests still arrive'],
   minimum: { operations: 16, faults: { cut: 8 } },
+  shortRuns: KVAPPEND_RUNS,
   async run({ cluster }) {
     const [clerk, other] = [cluster.newClerk(), cluster.newClerk()];
     for (const first of WRITES) {
@@ -41,7 +43,9 @@ tests.add(KVAPPEND, {
   hint: 'a duplicate is recognized by its key and value, not by its request number; an empty value is taken for a missing one',
   isExtra: true,
   minimum: { operations: 3 * ODD_TEXTS.length },
+  opensPart: true,
   async run({ cluster }) {
+    await firstOperations(cluster, APPENDS);
     const [writer, reader] = [cluster.newClerk(), cluster.newClerk()];
     for (const text of ODD_TEXTS) {
       await writer.append(text, text);

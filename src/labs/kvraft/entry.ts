@@ -9,4 +9,5 @@ export const KVRAFT_ENTRY: LabEntry = {
   },
   observesRaft: true,
   edition: 4,
+  stricterEdition: 10,
 };

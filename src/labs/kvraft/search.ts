@@ -15,4 +15,4 @@ const LAB: ServiceLab<KvClerk> = {
 export const KVRAFT_SEARCHES = [
   serviceSearch(LAB, { part: 'kvraft/service', runs: { typeScript: 24, go: 32 }, takesSnapshots: false }),
   serviceSearch(LAB, { part: 'kvraft/snapshots', runs: { typeScript: 15, go: 20 }, takesSnapshots: true }),
-];
+] as const;

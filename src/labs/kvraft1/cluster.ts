@@ -1,11 +1,19 @@
 import type { PutAnswer, VersionedKvInput, VersionedKvOutput, VersionedValue } from 'porcupine-ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { World } from '../../harness/world.ts';
+import type { ServiceGroupOptions } from '../../testkit/key-value/service-group.ts';
 import { ServiceGroup, type ServiceRecords } from '../../testkit/key-value/service-group.ts';
 import { expectVersionsLinearizable } from '../../testkit/key-value/versioned/expect-linearizable.ts';
+import { watchMaybes } from '../../testkit/key-value/versioned/maybe-check.ts';
 import { VersionedClerk } from '../../testkit/key-value/versioned/versioned-clerk.ts';
 
 /** A group of key/value servers with versions, and their clerks (Go: `kvraft1/test.go`). */
 export class Kvraft1Cluster extends ServiceGroup<VersionedClerk, VersionedKvInput, VersionedKvOutput> {
+  constructor(world: World, options: ServiceGroupOptions) {
+    super(world, options);
+    watchMaybes(world, this.servers);
+  }
+
   protected makeClerk(node: SimNode, records: ServiceRecords<VersionedKvInput, VersionedKvOutput>): VersionedClerk {
     return new VersionedClerk(this.world, node, records);
   }

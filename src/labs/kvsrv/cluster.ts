@@ -2,6 +2,7 @@ import { KvHistory } from '../../checker/kv-history.ts';
 import type { World } from '../../harness/world.ts';
 import { OneServer } from '../../testkit/key-value/one-server.ts';
 import { expectVersionsLinearizable } from '../../testkit/key-value/versioned/expect-linearizable.ts';
+import { watchMaybes } from '../../testkit/key-value/versioned/maybe-check.ts';
 import { VersionedClerk, type VersionedHistory } from '../../testkit/key-value/versioned/versioned-clerk.ts';
 
 /** The one server, and its clients (Go: `kvsrv1/test.go`). */
@@ -10,6 +11,7 @@ export class KvsrvCluster extends OneServer {
 
   constructor(world: World, { isReliable }: { isReliable: boolean }) {
     super(world, { program: 'kvsrv', isReliable });
+    watchMaybes(world, [this.server]);
   }
 
   newClerk(): VersionedClerk {

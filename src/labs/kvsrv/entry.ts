@@ -8,6 +8,7 @@ export const KVSRV_ENTRY: LabEntry = {
     kvsrvCrowd: { module: 'kvsrv-crowd', factory: 'kvsrvCrowdProgram' },
     kvsrvClerk: { module: 'kvsrv-clerk', factory: 'kvsrvClerkProgram' },
   },
+  stricterEdition: 10,
 };
 
 export const LOCK_ENTRY: LabEntry = {
@@ -15,4 +16,5 @@ export const LOCK_ENTRY: LabEntry = {
   exports: ['makeLock'],
   programs: { lockClient: { module: 'lock-client', factory: 'lockClientProgram' } },
   companions: [KVSRV_ENTRY],
+  stricterEdition: 10,
 };

@@ -69,7 +69,7 @@ export const MAPREDUCE_COURSE: Lab<MapReduceScenario<CourseTester>> = {
   },
 };
 
-function prepareJob(world: World, scenario: MapReduceScenario<never>) {
+export function prepareJob(world: World, scenario: Omit<MapReduceScenario, 'run'>) {
   const { application, nReduce = 10, hasLongInput = false } = scenario;
   const job = typeof application === 'string' ? { application, nReduce, hasLongInput } : application(world);
   const cluster = new MapReduceCluster(world, job);

@@ -14,9 +14,9 @@ import { KnownKeys } from '../shardkv/known-keys.ts';
 import { SHARDKV } from '../shardkv/lab.ts';
 import { shardProgress } from '../shardkv/properties.ts';
 import { withoutGroups } from '../shardkv/without-groups.ts';
-import { type AfterStepFaults, atEveryStep } from '../shardkv1/every-step.ts';
 import { SHARDKV1 } from '../shardkv1/lab.ts';
-import { answersLost } from '../shardkv1/step-faults.ts';
+import { type AfterStepFaults, atEveryStep } from './every-step.ts';
+import { answersLost } from './step-faults.ts';
 
 /** The tests that changed in edition 8, as they were before. */
 export const tests = new TestList();

@@ -6,6 +6,7 @@ import { tests as anyFaults } from './any-faults.ts';
 import { tests as edition1 } from './edition-1.ts';
 import { tests as edition7 } from './edition-7.ts';
 import { tests as edition8 } from './edition-8.ts';
+import { EDITION_9 } from './edition-9/index.ts';
 import { tests as kvappend } from './kvappend.ts';
 import { tests as kvraft } from './kvraft.ts';
 import { tests as kvraft1 } from './kvraft1.ts';
@@ -24,6 +25,8 @@ const RELEASES = [
   { files: [mapreduce, kvsrv, rsm, kvraft1, shardkv1], until: 3, holdsUntil: 4 },
   { files: [edition7], until: 7 },
   { files: [edition8], until: 8 },
+  // Holds need busy servers, and runs with holds have no short runs.
+  { files: EDITION_9, until: 9, holdsUntil: 10 },
 ].flatMap(({ files, ...editions }) => files.flatMap(({ all }) => all.map((test) => ({ test, ...editions }))));
 
 /** The test with the scenarios that it had in released versions. */

@@ -1,7 +1,8 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
+import { background } from '../../testkit/lab-test/background.ts';
 import { evidence, type Sighting } from '../../testkit/lab-test/evidence.ts';
-import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
+import type { LabTest, PreparedTest } from '../../testkit/lab-test/lab-test.ts';
 import { requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import { within } from '../../testkit/lab-test/within.ts';
 import { defineSearch } from '../../testkit/search/define-search.ts';
@@ -21,7 +22,7 @@ const PATIENCE_MS = 30_000;
 const RETRY_MS = 20;
 
 /** Submits requests at servers in every role. */
-class Submitter implements ReplicatedLoad {
+export class SubmitLoad implements ReplicatedLoad {
   readonly calls = new Calls();
   readonly #cluster: RsmCluster;
   readonly #draws: Draws;
@@ -43,7 +44,7 @@ class Submitter implements ReplicatedLoad {
     };
     cluster.world.observers.add({
       onRole: (server) => {
-        if (!this.#isResting && random.chance(this.#shares.other / 2)) this.#submitAt(server, 1);
+        if (!this.#isResting && random.chance(this.#shares.other / 2)) void this.submitAt(server, 1);
       },
     });
   }
@@ -54,13 +55,13 @@ class Submitter implements ReplicatedLoad {
     this.#isResting = false;
     for (const server of running) {
       if (!watch.leads(server)) {
-        if (random.chance(this.#shares.other * (server === trigger?.node ? 1 : 0.3))) this.#submitAt(server, 1);
-      } else if (random.chance(this.#shares.leader)) this.#submitAt(server, random.int(1, this.#burst));
+        if (random.chance(this.#shares.other * (server === trigger?.node ? 1 : 0.3))) void this.submitAt(server, 1);
+      } else if (random.chance(this.#shares.leader)) void this.submitAt(server, random.int(1, this.#burst));
     }
   }
 
   ask(server: SimNode): void {
-    this.#submitAt(server, 1);
+    void this.submitAt(server, 1);
   }
 
   rest(): void {
@@ -70,7 +71,7 @@ class Submitter implements ReplicatedLoad {
   /** A request of an earlier term may still commit until an entry of the latest term has. */
   async expectReturned(): Promise<void> {
     await this.commit();
-    await this.#soon(this.calls.returned());
+    await this.soon(this.calls.returned());
   }
 
   async verify(): Promise<void> {
@@ -95,15 +96,30 @@ class Submitter implements ReplicatedLoad {
 
   async inspect(): Promise<void> {
     const cluster = this.#cluster;
-    await this.#soon(this.calls.returned());
+    await this.soon(this.calls.returned());
     const [least, most] = cluster.submissions.counts;
     await cluster.expectCount(least, cluster.servers, most - least);
   }
 
-  #submitAt(server: SimNode, requests: number): void {
-    for (let i = 0; i < requests; i++) {
-      this.calls.add(this.#submit(server, this.#draws.random.chance(this.#shares.null) ? 'null' : 'inc'));
-    }
+  submitAt(server: SimNode, requests: number): Promise<unknown> {
+    const calls = Array.from({ length: requests }, () =>
+      this.#submit(server, this.#draws.random.chance(this.#shares.null) ? 'null' : 'inc'),
+    );
+    for (const call of calls) this.calls.add(call);
+    return background(Promise.all(calls));
+  }
+
+  get observed(): Pick<PreparedTest, 'judge' | 'lag' | 'stats'> {
+    const cluster = this.#cluster;
+    return {
+      judge: () => cluster.submissions.check(),
+      lag: () => lagOf(cluster),
+      stats: () => ({
+        peers: cluster.servers.length,
+        commits: cluster.submissions.succeeded,
+        faults: cluster.faults.schedule,
+      }),
+    };
   }
 
   async #submit(node: SimNode, request: 'inc' | 'null'): Promise<boolean | undefined> {
@@ -115,7 +131,7 @@ class Submitter implements ReplicatedLoad {
     return outcome;
   }
 
-  async #soon(calls: Promise<unknown>): Promise<void> {
+  async soon(calls: Promise<unknown>): Promise<void> {
     if ((await within(this.#cluster.world, PATIENCE_MS, calls)) === undefined) this.#failBlocked();
   }
 
@@ -133,24 +149,25 @@ class Submitter implements ReplicatedLoad {
   }
 }
 
-function prepare(world: World): PreparedTest {
+function prepare(world: World, maxRaftState: number): PreparedTest {
   const draws = new Draws(world);
   const servers = draws.servers();
-  const cluster = new RsmCluster(world, { servers, maxRaftState: -1 });
-  const load = new Submitter(cluster, draws);
+  const cluster = new RsmCluster(world, { servers, maxRaftState });
+  const load = new SubmitLoad(cluster, draws);
   const nemesis = new Nemesis(cluster, { groups: () => [cluster], crashes: true, premises: SERVICE_PREMISES });
   return {
     async run() {
       await load.calls.during(playRounds(cluster, nemesis, { load, draws }));
       requireMinimum([{ what: 'requests', least: 6, count: cluster.submissions.counts[1] }]);
     },
-    judge: () => cluster.submissions.check(),
-    lag: () => lagOf(cluster),
-    stats: () => ({ peers: servers, commits: cluster.submissions.succeeded, faults: cluster.faults.schedule }),
+    ...load.observed,
   };
 }
 
 export const rsmSearch = defineSearch(
-  { entry: RSM_ENTRY, prepare },
+  { entry: RSM_ENTRY, prepare: (world) => prepare(world, -1) },
   { part: 'rsm', property: ownResult, events: 40_000, premises: SERVICE_PREMISES, runs: { typeScript: 4, go: 7 } },
 );
+
+/** The same with snapshots, which belong to a later part. */
+export const rsmSnapshotSearch: LabTest = { ...rsmSearch, prepare: (world) => prepare(world, 1_000) };

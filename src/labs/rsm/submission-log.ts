@@ -62,7 +62,7 @@ export class SubmissionLog {
       }
       if (value > before) continue;
       throw new PropertyViolated(durableWrites, {
-        message: 'an acknowledged request was lost',
+        message: 'a sum lacks an acknowledged request',
         expected: `a sum above ${before}, which had been returned before the request was submitted`,
         actual: `the sum ${value}`,
       });

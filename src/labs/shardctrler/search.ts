@@ -24,7 +24,7 @@ const GIDS = [1, 2, 3, 5, 9, 10, 11, 42, 100, 101, 503, 1_001, 65_536, 2_000_000
 const CHANGES_MAX = 80;
 
 /** Clerks that change and query configurations concurrently. */
-class Administrators implements Workload<CtrlerClerk>, ReplicatedLoad {
+export class Administrators implements Workload<CtrlerClerk>, ReplicatedLoad {
   readonly log = new ChangeLog();
   readonly pool: ClientPool<CtrlerClerk>;
   readonly #cluster: CtrlerCluster;

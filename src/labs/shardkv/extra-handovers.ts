@@ -145,8 +145,8 @@ tests.add(SHARDKV, {
   end: writeBehindConfig,
 });
 
-/** A round trip within the old owner, in each round. A Raft that gives up its calls after 100 ms commits only with the short ones. */
-const ROUND_TRIPS_MS = [240, 80, 320, 80, 240];
+/** A round trip within the old owner, in each round. A Raft that gives up its calls after 50 or 100 ms commits only with the short ones. */
+const ROUND_TRIPS_MS = [240, 80, 320, 80, 240, 40, 40, 40, 40];
 
 /**
  * While a slow group commits the configuration that takes a shard away, appends enter its log behind that entry. The new owner is

@@ -10,11 +10,13 @@ export interface Condition {
   kind: AnyFault['kind'] | 'overtaken-copy';
   /** A clause: `the clock of server 1 runs at 0.4 times its usual speed`. */
   text: string;
-  /** True if no run of the course's tester can be like this, however unlucky it is. */
+  /** True if no run of the course's tester can be like this, however unlucky it is, and the student was not told to expect it. */
   isForeign: boolean;
 }
 
-type Run = Pick<TestRun, 'faults' | 'nodes' | 'hasOvertakenCopies'> & { failure: FailureValues };
+type Run = Pick<TestRun, 'faults' | 'nodes' | 'hasOvertakenCopies' | 'followsOurInstructions'> & {
+  failure: FailureValues;
+};
 
 /** Real clocks drift, and a busy machine delays timers: a rate within this distance of 1 is nothing unusual. */
 const DRIFT = 0.15;
@@ -24,12 +26,14 @@ const DRIFT = 0.15;
  * leave a wrong state behind count for the rest of the run.
  */
 export function conditionsOf(run: Run, entry: LabEntry, behaviour: Behaviour = behaviourOf()): Condition[] {
-  const { faults, nodes, failure, hasOvertakenCopies } = run;
+  const { faults, nodes, failure, hasOvertakenCopies, followsOurInstructions } = run;
   const conditions = new Map<string, Condition>();
   const name = (node: number) => nodes[node] ?? `node ${node}`;
   const set = (key: string, { kind }: Pick<Condition, 'kind'>, text: string | false, isForeign = false) => {
+    // Our instructions name every fault of the network, but no clock that runs at another speed.
+    const isNamed = followsOurInstructions && kind !== 'clock';
     if (text === false) conditions.delete(key);
-    else conditions.set(key, { kind, text, isForeign });
+    else conditions.set(key, { kind, text, isForeign: isForeign && !isNamed });
   };
   // Safety must not depend on timing, and no clock causes a deadlock.
   const isOfTiming = (failure.kind === 'liveness' || failure.kind === 'performance') && failure.cause !== 'deadlock';

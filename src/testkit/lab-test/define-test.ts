@@ -42,6 +42,8 @@ export function defineTest<LabScenario>(lab: Lab<LabScenario>, definition: Named
     ...(since !== undefined && { since }),
     ...(holdRuns !== undefined && { holdRuns }),
     ...(definition.isLong && { isLong: true }),
+    ...(definition.opensPart && { opensPart: true }),
+    ...(definition.shortRuns && { shortRuns: definition.shortRuns }),
     ...(withHolds && { withHolds }),
     ...(limits && { limits }),
     entry: lab.entry,

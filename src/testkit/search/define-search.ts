@@ -1,7 +1,7 @@
 import { defineTest, type Lab } from '../lab-test/define-test.ts';
 import { SEARCH_EDITION } from '../lab-test/edition.ts';
 import type { Property } from '../lab-test/failure.ts';
-import type { LabTest } from '../lab-test/lab-test.ts';
+import type { LabTest, PreparedTest, ShortRuns } from '../lab-test/lab-test.ts';
 import type { Premise } from '../servers/rules/premises.ts';
 import { RuleWatch } from '../servers/rules/rule-watch.ts';
 
@@ -40,4 +40,17 @@ export function defineSearch<LabScenario>(lab: Lab<LabScenario>, search: SearchF
     edition: SEARCH_EDITION,
     watch: (world) => new RuleWatch(world),
   };
+}
+
+/** So many runs of a search as short runs of a test, where they count for points. Nothing steers them, so they are the same everywhere. */
+export function runsOfSearch({ prepare, watch, property, limits = {} }: LabTest, runs: number): ShortRuns {
+  const noted: LabTest['prepare'] = (world) => {
+    const prepared = prepare(world);
+    const run: PreparedTest['run'] = (phase) => {
+      phase.note = 'in one of the test’s short runs: random operations and faults';
+      return prepared.run(phase);
+    };
+    return { ...prepared, run };
+  };
+  return () => Array.from({ length: runs }, () => ({ prepare: noted, property, limits, ...(watch && { watch }) }));
 }

@@ -6,6 +6,13 @@ import { within } from '../lab-test/within.ts';
 /** Retries, elections and migrations fit in, and servers that give up waiting only after seconds. */
 export const ANSWER_MS = 30_000;
 
+const excusedUntilMs = new WeakMap<World, number>();
+
+/** The time for an answer begins only after so many ms from now, also for the calls that wait already. */
+export function excuseWaiting(world: World, ms: number): void {
+  excusedUntilMs.set(world, Math.max(excusedUntilMs.get(world) ?? 0, world.nowMs + ms + ANSWER_MS));
+}
+
 /**
  * Waits for something that clients do and nothing hinders. The course's tester limits only the time of the whole test, so
  * the shorter limit here is a further check.
@@ -18,7 +25,9 @@ export async function awaitAnswer<T>(
   late: (limit: string) => PropertyViolated,
 ): Promise<T> {
   const done = promise.then((value) => ({ value }));
-  const prompt = await within(world, ANSWER_MS, done);
+  const leftMs = () => (excusedUntilMs.get(world) ?? 0) - world.nowMs;
+  let prompt = await within(world, ANSWER_MS, done);
+  while (prompt === undefined && leftMs() > 0) prompt = await within(world, Math.ceil(leftMs()), done);
   if (prompt !== undefined) return prompt.value;
   beyondCourse(world, 'further check', () => {
     throw late(`${ANSWER_MS / 1000} s`);

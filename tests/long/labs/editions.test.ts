@@ -32,10 +32,24 @@ const CHANGED = [
   ['shardkv/restart-after-handover', 'dbb5dad82000'],
   ['shardkv/retry-after-restore', '04bdd0650728'],
   ['shardkv1/groups/late-steps', '8165d0489c02'],
+  ['kvraft/service/swarm', '9a1e0dde8cd0'],
+  ['kvraft/snapshots/swarm', '75874638eda8'],
+  ['shardctrler/swarm', '88735978b9f5'],
+  ['shardkv/swarm', 'b5b1ca9548a1'],
+  ['kvappend/odd-texts', 'e6f02e163593'],
+  ['kvsrv/swarm', '5011beb8583a'],
+  ['rsm/swarm', '08cf3bbb779a'],
+  ['kvraft1/snapshots/rsm-swarm', 'c3920a7b3c59'],
+  ['kvraft1/service/swarm', '7784e767b482'],
+  ['kvraft1/snapshots/swarm', '383184fdb6c1'],
+  ['shardkv1/concurrent/swarm', 'a2536016a4ad'],
 ];
 
 test.each(CHANGED)('a token of %s without an edition plays the run of 0.3.0', async (name, digest) => {
-  const plannedRun = parseToken(name.startsWith('shardkv/') ? findCourse('2024') : course, `${name}@1`);
+  const plannedRun = parseToken(
+    course.tests.some((each) => each.name === name) ? course : findCourse('2024'),
+    `${name}@1`,
+  );
   const digestWith = async (variation) => (await runReference(plannedRun.test, [], variation, 1, released)).digest;
   expect((await digestWith(plannedRun.variation)).slice(0, 12)).toBe(digest);
   expect((await digestWith({})).slice(0, 12)).not.toBe(digest);

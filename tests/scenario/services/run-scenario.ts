@@ -1,5 +1,4 @@
 import { packagePath } from '../../../src/base/package-path.ts';
-import { VmHost } from '../../../src/harness/nodes/vm-host.ts';
 import type { Variation } from '../../../src/harness/variation.ts';
 import { TESTS } from '../../../src/labs/registry.ts';
 import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
@@ -7,8 +6,8 @@ import { bundleSubmission } from '../../../src/submission/typescript/bundle.ts';
 import { BUNDLE_NAME } from '../../../src/submission/typescript/bundle-source-map.ts';
 import { locateEntry } from '../../../src/submission/typescript/locate.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
-import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import type { TestRun } from '../../../src/testkit/lab-test/test-run.ts';
+import { playWhole } from '../../play-whole.ts';
 
 const ROOT = packagePath('reference', 'labs');
 const SEED = 1;
@@ -31,10 +30,5 @@ export async function runReference(
   const { entry } = labTest;
   const entryPath = locateEntry(root, entry, undefined);
   const { code } = await bundleSubmission({ entry, entryPath, root, replacements: {}, patches });
-  const host = new VmHost({ code, fileName: BUNDLE_NAME });
-  try {
-    return await runTest(labTest, { seed, host, variation });
-  } finally {
-    host.close();
-  }
+  return playWhole({ code, fileName: BUNDLE_NAME }, { test: labTest, seed, variation });
 }

@@ -20,10 +20,20 @@ const firstRuns = (names: string) => names.split(' ').map((name) => `${name} 1`)
 test.each([
   ['a terminal', 'native', TERMINAL, 'TestBasic4B TestOnePartition4B TestConcurrent4B TestPersistOneClient4B'],
   ['a terminal', 'wasm', TERMINAL, 'TestBasic4B TestOnePartition4B TestConcurrent4B TestPersistOneClient4B'],
-  ['a terminal', '', TERMINAL, 'basic one-partition speed concurrent'],
+  ['a pipe', '', PIPE, 'basic speed concurrent unreliable'],
   ['a pipe', 'wasm', PIPE, NAMES['4B'].join(' ')],
 ])('in %s, a service on the machine "%s" begins with the course’s tests', (_, machine, rules, names) => {
   expect(made({ machine, rules }).slice(0, 4)).toEqual(firstRuns(names));
+});
+
+test('without a handout, a terminal begins a service with its short runs, and stops if they fail', () => {
+  expect(made({}).slice(0, 5)).toEqual(firstRuns('swarm basic one-partition speed concurrent'));
+  expect(made({ runs: { 'swarm 1': runWith('failed') } })).toEqual(['swarm 1']);
+});
+
+test('the short runs of a service do not precede the tests of its Raft', () => {
+  const plan = planRuns({ course, parts: ['3A', '4B'], pattern: undefined, seed: 1, seeds: 1 });
+  expect(playAll(plan, TERMINAL, () => runWith('passed')).made[0].test.id).toBe('3A/initial-election');
 });
 
 test('a long test does not replace the error of a short one that has overtaken it', () => {

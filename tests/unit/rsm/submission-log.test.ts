@@ -29,6 +29,6 @@ test('sums that no order of the requests explains are told apart', () => {
   expect(oneAfterTheOther(1, 1)).toMatchObject({
     message: 'two requests to increment the counter returned the same value',
   });
-  expect(oneAfterTheOther(1, undefined, 3, 2)).toMatchObject({ message: 'an acknowledged request was lost' });
+  expect(oneAfterTheOther(1, undefined, 3, 2)).toMatchObject({ message: 'a sum lacks an acknowledged request' });
   expect(oneAfterTheOther(1, 3)).toMatchObject({ message: 'a request was executed more than once' });
 });

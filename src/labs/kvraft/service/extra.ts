@@ -1,4 +1,5 @@
 import {
+  APPENDS,
   background,
   durableWrites,
   ELECTION_MS,
@@ -9,16 +10,17 @@ import {
   readAroundConfirmation,
   readWithoutMinorities,
   requireMinimum,
+  serviceSwarm,
   TestList,
   usualCauses,
   wholeValues,
   within,
 } from '../../../testkit/verbs.ts';
-import type { KvCluster } from '../cluster.ts';
+import { KvCluster } from '../cluster.ts';
 import { expectAppends } from '../expect-appends.ts';
 import { KVRAFT } from '../lab.ts';
 import { expectOddTexts, ODD_TEXT_COUNT, writeOddTexts } from '../odd-texts.ts';
-import { swarmTest } from '../swarm-test.ts';
+import { KVRAFT_SEARCHES } from '../search.ts';
 import { appendUnanswered } from '../unanswered-append.ts';
 import { untilStored } from '../until-stored.ts';
 
@@ -482,6 +484,5 @@ async function expectText(cluster: KvCluster, clerk: KvClerk, { key, text, other
 
 tests.add(KVRAFT, {
   name: 'kvraft/service/swarm',
-  holdRuns: 1,
-  ...swarmTest(),
+  ...serviceSwarm({ group: KvCluster, operations: APPENDS, search: KVRAFT_SEARCHES[0], takesSnapshots: false }),
 });

@@ -1,16 +1,19 @@
 import {
+  APPENDS,
   durableWrites,
   ELECTION_MS,
   exactlyOnce,
   expectSizes,
   progress,
+  serviceSwarm,
   TestList,
   wholeValues,
 } from '../../../testkit/verbs.ts';
+import { KvCluster } from '../cluster.ts';
 import { genericTest } from '../generic-test.ts';
 import { KVRAFT } from '../lab.ts';
 import { expectOddTexts, ODD_TEXT_COUNT, writeOddTexts } from '../odd-texts.ts';
-import { swarmTest } from '../swarm-test.ts';
+import { KVRAFT_SEARCHES } from '../search.ts';
 import { appendUnanswered, fillLog } from '../unanswered-append.ts';
 import { untilStored } from '../until-stored.ts';
 
@@ -165,6 +168,5 @@ tests.add(KVRAFT, {
 
 tests.add(KVRAFT, {
   name: 'kvraft/snapshots/swarm',
-  holdRuns: 1,
-  ...swarmTest({ maxRaftState: 1000 }),
+  ...serviceSwarm({ group: KvCluster, operations: APPENDS, search: KVRAFT_SEARCHES[1], takesSnapshots: true }),
 });

@@ -7,11 +7,14 @@ import {
   maybeAfterRetry,
   readAroundConfirmation,
   requireMinimum,
+  serviceSwarm,
   TestList,
+  VERSIONS,
   within,
 } from '../../../testkit/verbs.ts';
+import { Kvraft1Cluster } from '../cluster.ts';
 import { KVRAFT1 } from '../lab.ts';
-import { swarmTest } from '../swarm-test.ts';
+import { KVRAFT1_SEARCHES } from '../search.ts';
 
 /** Our own tests of the key/value service. */
 export const tests = new TestList();
@@ -144,6 +147,5 @@ tests.add(KVRAFT1, {
 
 tests.add(KVRAFT1, {
   name: 'kvraft1/service/swarm',
-  holdRuns: 1,
-  ...swarmTest(),
+  ...serviceSwarm({ group: Kvraft1Cluster, operations: VERSIONS, search: KVRAFT1_SEARCHES[0], takesSnapshots: false }),
 });

@@ -1,12 +1,12 @@
-import { TestList } from '../../../testkit/verbs.ts';
+import { serviceSwarm, TestList, VERSIONS } from '../../../testkit/verbs.ts';
+import { Kvraft1Cluster } from '../cluster.ts';
 import { KVRAFT1 } from '../lab.ts';
-import { swarmTest } from '../swarm-test.ts';
+import { KVRAFT1_SEARCHES } from '../search.ts';
 
 /** Our own tests of the key/value service with snapshots. */
 export const tests = new TestList();
 
 tests.add(KVRAFT1, {
   name: 'kvraft1/snapshots/swarm',
-  holdRuns: 1,
-  ...swarmTest({ maxRaftState: 1_000 }),
+  ...serviceSwarm({ group: Kvraft1Cluster, operations: VERSIONS, search: KVRAFT1_SEARCHES[1], takesSnapshots: true }),
 });

@@ -1,6 +1,7 @@
 import { background, TestList } from '../../../testkit/verbs.ts';
 import { mutualExclusion } from '../properties.ts';
 import { LOCK } from './lab.ts';
+import { LOCK_RUNS } from './short-runs.ts';
 import { takeOnce } from './take-once.ts';
 
 /** Our own tests of the lock. */
@@ -22,6 +23,7 @@ tests.add(LOCK, {
   isExtra: true,
   faults: ['the server’s replies lost for one client after another, while requests still arrive'],
   minimum: { uses: USES_MIN, faults: { cut: 2 * TURNS } },
+  shortRuns: LOCK_RUNS,
   async run({ cluster }) {
     // This test checks nothing else.
     cluster.isSecondHolderFurtherCheck = false;

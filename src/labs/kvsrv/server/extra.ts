@@ -1,20 +1,19 @@
 import {
-  background,
   expectAnswer,
   expectFound,
+  firstOperations,
   known,
-  linearizability,
   maybeAfterRetry,
   ODD_TEXTS,
   oneWriterPerVersion,
   putNext,
-  requireMinimum,
-  Swarm,
+  SWARM_FACTS,
   TestList,
+  VERSIONS,
   wholeValues,
-  workUntil,
 } from '../../../testkit/verbs.ts';
 import { KVSRV } from '../lab.ts';
+import { KVSRV_RUNS } from './short-runs.ts';
 
 /** Our own tests of the key/value server. */
 export const tests = new TestList();
@@ -105,26 +104,10 @@ function valueUnder(key: number): string {
   return known(ODD_TEXTS[(key + 1) % ODD_TEXTS.length], `odd text after ${key}`);
 }
 
-const SWARM_CLIENTS = 5;
-const STEPS = 15;
-
 tests.add(KVSRV, {
   name: 'kvsrv/swarm',
-  title: 'a random mix of faults',
-  property: linearizability,
-  isExtra: true,
-  faults: ['five kinds of random faults, two at a time'],
-  minimum: { operations: 4 * SWARM_CLIENTS },
-  async run({ cluster }) {
-    let isOver = false;
-    const clerks = Array.from({ length: SWARM_CLIENTS }, () => cluster.newClerk());
-    const work = background(workUntil(cluster, clerks, { keys: ['k'], isOver: () => isOver }));
-    // The server keeps nothing on a disk, so nobody crashes.
-    const nodes = [cluster.server, ...clerks.map(({ node }) => node)];
-    const disturber = new Swarm({ world: cluster.world, faults: cluster.faults, servers: nodes }, { crashes: false });
-    await disturber.run(STEPS);
-    isOver = true;
-    await cluster.soon(work);
-    requireMinimum(disturber.minimums(STEPS));
-  },
+  ...SWARM_FACTS,
+  minimum: { operations: 10 },
+  run: ({ cluster }) => firstOperations(cluster, VERSIONS),
+  shortRuns: KVSRV_RUNS,
 });

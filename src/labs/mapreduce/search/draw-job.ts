@@ -29,7 +29,7 @@ export function drawJob(world: World): JobOptions {
 }
 
 /** Short inputs. Some runs have empty ones, equal ones, or ones without a word. */
-function drawTexts(draws: Draws, count: number): TextFile[] {
+export function drawTexts(draws: Draws, count: number): TextFile[] {
   const { random } = draws;
   const prose = inputTexts();
   const words = [...PLAIN_WORDS, ...(random.chance(0.5) ? draws.some(ODD_WORDS) : [])];

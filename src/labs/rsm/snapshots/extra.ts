@@ -30,4 +30,4 @@ tests.add(RSM, {
   },
 });
 
-tests.add(RSM, { name: 'kvraft1/snapshots/rsm-swarm', ...swarmTest({ maxRaftState: 1_000 }) });
+tests.add(RSM, { name: 'kvraft1/snapshots/rsm-swarm', ...swarmTest({ takesSnapshots: true }) });

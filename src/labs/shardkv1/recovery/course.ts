@@ -1,12 +1,11 @@
 import { background, scenario, TestList, usualCauses, within } from '../../../testkit/verbs.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
-import { atEveryStep } from '../every-step.ts';
 import { SHARDKV1, SHARDKV1_COURSE } from '../lab.ts';
 import { RESUME_MS } from '../limits.ts';
 import { GROUPS_PER_TURN, partitionController } from '../partition-controller.ts';
 import { changesEnd, changeWaitsForGroups } from '../properties.ts';
 import { KEYS, ShardTester, unlimited } from '../shard-tester.ts';
-import { controllerLost, groupsRestart } from '../step-faults.ts';
+import { OUTAGE_RUNS, RECOVERY_RUNS } from '../short-runs/series.ts';
 
 /** The course's tests of a controller that fails, in its order. */
 export const tests = new TestList();
@@ -77,8 +76,8 @@ tests.add(SHARDKV1_COURSE, {
       controller,
       await changeWhileDown(cluster, { gid: 2, change: () => controller.join(gid) }),
     );
-    await atEveryStep(groupsRestart)(cluster, phase);
   },
+  shortRuns: OUTAGE_RUNS,
   withHolds: scenario(SHARDKV1, {
     groups: 2,
     minimum: { operations: 2 * JOIN_LEAVE_KEYS, faults: { crash: 6, restart: 6 } },
@@ -127,5 +126,5 @@ tests.add(SHARDKV1_COURSE, {
     const tester = await ShardTester.withValues(cluster);
     for (let turn = 0; turn < TURNS; turn++) await partitionController(tester, { first: controller, comesBack: false });
   },
-  end: atEveryStep(controllerLost),
+  shortRuns: RECOVERY_RUNS,
 });

@@ -4,6 +4,7 @@ import { EVENT, type NodeEvent } from '../../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import type { World } from '../../../harness/world.ts';
+import { observingBeyondCourse, ourRule } from '../../lab-test/checks.ts';
 import { evidence } from '../../lab-test/evidence.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
 import { knownOutcome } from './properties.ts';
@@ -91,4 +92,15 @@ export class MaybeCheck implements Observer {
       ],
     });
   }
+}
+
+/**
+ * Lets the check watch a stricter test or a search. The course's page of the sharded lab allows ErrMaybe after any lost reply.
+ *
+ * @param servers those that have the keys. More may be added later.
+ */
+export function watchMaybes(world: World, servers: readonly SimNode[], { isSharded = false } = {}): void {
+  if (!world.behaviour.hasAllObservers) return;
+  const check = new MaybeCheck(world, servers, { isSharded: isSharded && !world.followsOurInstructions });
+  world.observers.add(observingBeyondCourse(world, isSharded ? ourRule(world) : 'further check', check));
 }

@@ -1,7 +1,8 @@
 import { EVERYDAY_TEXTS, ODD_TEXTS } from '../../key-value/everyday-texts.ts';
 import type { Draws } from '../draws.ts';
 
-const ODD = [...new Set([...ODD_TEXTS, ...EVERYDAY_TEXTS])];
+/** Every kind of key and value that the instructions allow. */
+export const ANY_TEXTS: readonly string[] = [...new Set([...ODD_TEXTS, ...EVERYDAY_TEXTS])];
 /** With more concurrent clients, equal values leave the checker too many orders to try. */
 const CLIENTS_WITH_EQUAL_VALUES = 6;
 const LARGE_VALUES_MAX = 2;
@@ -24,8 +25,8 @@ export class Texts {
   ) {
     const { random } = draws;
     this.#draws = draws;
-    this.keys = keys ?? draws.texts(random.pick([1, 1, 2, 2, 4]), 'k', ODD);
-    this.#stems = draws.texts(3, 'v', ODD);
+    this.keys = keys ?? draws.texts(random.pick([1, 1, 2, 2, 4]), 'k', ANY_TEXTS);
+    this.#stems = draws.texts(3, 'v', ANY_TEXTS);
     this.#recurring = [...this.#stems.slice(0, random.int(1, 2)), ''];
     this.#recurringShare = clients <= CLIENTS_WITH_EQUAL_VALUES ? random.pick([0, 0.2, 0.5, 1]) : 0;
     this.#chars = random.chance(0.3) ? draws.quantity('chars', [20, 600]) : 0;

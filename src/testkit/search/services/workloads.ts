@@ -13,7 +13,7 @@ export interface StoreWorkload<Clerk> extends Workload<Clerk> {
   replace(clerk: Clerk, key: string, value: string): Promise<unknown>;
 }
 
-interface AppendingClerk {
+export interface AppendingClerk {
   readonly node: SimNode;
   get(key: string): Promise<unknown>;
   put(key: string, value: string): Promise<unknown>;

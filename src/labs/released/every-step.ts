@@ -5,8 +5,8 @@ import { EVERYDAY_TEXTS } from '../../testkit/key-value/everyday-texts.ts';
 import { background } from '../../testkit/lab-test/background.ts';
 import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import type { ServerGroup } from '../../testkit/servers/server-group.ts';
-import type { Shardkv1Cluster } from './cluster.ts';
-import type { Controller } from './controller.ts';
+import type { Shardkv1Cluster } from '../shardkv1/cluster.ts';
+import type { Controller } from '../shardkv1/controller.ts';
 
 const MAX_RAFT_STATE = 1_000;
 /** Two values of this length make a group take a snapshot. */

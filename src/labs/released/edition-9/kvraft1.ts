@@ -1,17 +1,22 @@
-import { linearizability } from '../../testkit/key-value/properties.ts';
-import { variedClients } from '../../testkit/key-value/varied-clients.ts';
-import { workUntil } from '../../testkit/key-value/versioned/work-until.ts';
-import { background } from '../../testkit/lab-test/background.ts';
-import type { TestDefinition } from '../../testkit/lab-test/define-test.ts';
-import { requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
-import { Swarm } from '../../testkit/servers/swarm.ts';
-import type { Kvraft1Scenario } from './lab.ts';
+import { linearizability } from '../../../testkit/key-value/properties.ts';
+import { variedClients } from '../../../testkit/key-value/varied-clients.ts';
+import { workUntil } from '../../../testkit/key-value/versioned/work-until.ts';
+import { background } from '../../../testkit/lab-test/background.ts';
+import type { TestDefinition } from '../../../testkit/lab-test/define-test.ts';
+import { TestList } from '../../../testkit/lab-test/define-test.ts';
+import { requireMinimum } from '../../../testkit/lab-test/require-minimum.ts';
+import { Swarm } from '../../../testkit/servers/swarm.ts';
+import type { Kvraft1Scenario } from '../../kvraft1/lab.ts';
+import { KVRAFT1 } from '../../kvraft1/lab.ts';
+
+/** The tests that changed in edition 10, as they were before. */
+export const tests = new TestList();
 
 const SERVERS = 5;
 const CLIENTS = 6;
 const STEPS = 18;
 
-export interface SwarmTestOptions {
+interface SwarmTestOptions {
   /** Absent: no snapshots. */
   maxRaftState?: number;
   /** The least number of operations for a verdict. */
@@ -19,10 +24,7 @@ export interface SwarmTestOptions {
 }
 
 /** Clients that share two keys, while the servers are disturbed in ways that the seed chooses. */
-export function swarmTest({
-  maxRaftState,
-  operations = CLIENTS + 2,
-}: SwarmTestOptions = {}): TestDefinition<Kvraft1Scenario> {
+function swarmTest({ maxRaftState, operations = CLIENTS + 2 }: SwarmTestOptions = {}): TestDefinition<Kvraft1Scenario> {
   return {
     title: `a random mix of faults${maxRaftState === undefined ? '' : ', snapshots'}`,
     property: linearizability,
@@ -48,3 +50,15 @@ export function swarmTest({
     end: variedClients,
   };
 }
+
+tests.add(KVRAFT1, {
+  name: 'kvraft1/service/swarm',
+  holdRuns: 1,
+  ...swarmTest(),
+});
+
+tests.add(KVRAFT1, {
+  name: 'kvraft1/snapshots/swarm',
+  holdRuns: 1,
+  ...swarmTest({ maxRaftState: 1_000 }),
+});

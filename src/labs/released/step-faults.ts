@@ -1,5 +1,5 @@
 import { within } from '../../testkit/lab-test/within.ts';
-import type { Controller } from './controller.ts';
+import type { Controller } from '../shardkv1/controller.ts';
 import type { Exchange, StepFault } from './every-step.ts';
 
 /** A step is carried out in this time, or it is still on its way. */

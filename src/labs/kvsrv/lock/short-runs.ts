@@ -1,0 +1,92 @@
+import { atEveryPoint } from '../../../testkit/fault-points/at-every-point.ts';
+import { lostReply, lostRequest, MESSAGE_FAULTS, outage } from '../../../testkit/fault-points/message-faults.ts';
+import type { PointFault, PointRun } from '../../../testkit/fault-points/point-run.ts';
+import type { SmallWorkload } from '../../../testkit/fault-points/small-workload.ts';
+import { watchRpcs } from '../../../testkit/fault-points/small-workload.ts';
+import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
+import { runsOfSearch } from '../../../testkit/search/define-search.ts';
+import { mutualExclusion } from '../properties.ts';
+import { lockSearch } from '../search.ts';
+import type { LockClient } from './lock-cluster.ts';
+import { LockCluster } from './lock-cluster.ts';
+
+/** Everybody has retried and looked at the lock by then. */
+const HOLD_MS = 700;
+
+/** A client acquires a lock and releases it, while rivals want it, too. @param isHeld true if a rival has it first. */
+function takeLock(run: PointRun, { isHeld }: { isHeld: boolean }): SmallWorkload {
+  const { world, random, draws } = run;
+  const cluster = new LockCluster(world, { isReliable: true });
+  const lock = draws.texts(2, 'l').find((name) => name !== '') ?? 'l';
+  const [client, rival] = [cluster.newClient(), cluster.newClient()];
+  const groups = () => [];
+  let letGo = () => {};
+  const settled = new Promise<void>((resolve) => {
+    letGo = resolve;
+  });
+  const use = async (user: LockClient, holdMs = 0) => {
+    await user.acquire(lock);
+    await cluster.elapse(holdMs);
+    await user.release(lock);
+  };
+  /** Resolves when the client has the lock, which it keeps until the fault is over. */
+  const keep = (holder: LockClient) => {
+    const acquired = holder.acquire(lock);
+    const release = async () => {
+      await Promise.all([acquired, settled]);
+      await cluster.elapse(HOLD_MS);
+      await holder.release(lock);
+    };
+    run.calls.add(release());
+    return acquired;
+  };
+  return {
+    cluster,
+    groups,
+    observed: { stats: () => ({ peers: 1, commits: cluster.uses.completed, faults: cluster.faults.schedule }) },
+    events: [
+      { what: 'another client uses the lock', chance: 0.5, happen: () => run.attempt(use(rival)) },
+      {
+        what: 'another client asks for the lock, and will keep it',
+        happen: () => run.attempt(keep(cluster.newClient())),
+      },
+      { what: 'one more client asks for it', happen: () => run.attempt(use(cluster.newClient(), HOLD_MS)) },
+    ],
+    async setUp() {
+      for (const user of [client, rival]) if (random.chance(0.5)) await cluster.soon(use(user));
+      if (isHeld) await cluster.soon(keep(rival));
+    },
+    act(reach) {
+      watchRpcs({ cluster, groups }, ({ from }) => from === client.node, reach);
+      const using = use(client, HOLD_MS / 2);
+      return isHeld ? run.attempt(using) : using;
+    },
+    settle: async () => letGo(),
+    soon: (calls) => cluster.soon(calls),
+    readBack: () => cluster.soon(Promise.all([use(client), use(rival)])),
+  };
+}
+
+const longHold: PointFault = {
+  what: 'the holder keeps the lock',
+  strike: ({ node }, _workload, run) => run.outage(node),
+};
+
+const takingLock = {
+  what: 'a client acquires and releases a lock',
+  property: mutualExclusion,
+  workload: (run: PointRun) => takeLock(run, { isHeld: false }),
+};
+
+export const LOCK_RUNS: readonly ShortRuns[] = [
+  atEveryPoint({ ...takingLock, faults: [lostRequest, lostReply], runs: 10 }),
+  atEveryPoint({ ...takingLock, faults: MESSAGE_FAULTS, runs: 2 }),
+  atEveryPoint({
+    ...takingLock,
+    what: 'a client waits for a lock',
+    workload: (run) => takeLock(run, { isHeld: true }),
+    faults: [longHold, outage],
+    runs: 1,
+  }),
+  runsOfSearch(lockSearch, 1),
+];

@@ -1,0 +1,21 @@
+import { MESSAGE_FAULTS } from '../../../testkit/fault-points/message-faults.ts';
+import { VERSIONS } from '../../../testkit/fault-points/store.ts';
+import { storeRuns } from '../../../testkit/fault-points/store-runs.ts';
+import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
+import { runsOfSearch } from '../../../testkit/search/define-search.ts';
+import { KvsrvCluster } from '../cluster.ts';
+import { clerkSearch } from '../search.ts';
+
+export const KVSRV_RUNS: readonly ShortRuns[] = [
+  ...storeRuns({
+    makeStore: ({ world }) => ({
+      cluster: new KvsrvCluster(world, { isReliable: true }),
+      operations: VERSIONS,
+      groups: () => [],
+    }),
+    faults: MESSAGE_FAULTS,
+    runs: { write: 4, otherWrite: 3, get: 1 },
+    outages: ['write', 'get'],
+  }),
+  runsOfSearch(clerkSearch, 1),
+];

@@ -1,0 +1,129 @@
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { parseFileOperation } from '../../harness/storage/file-operation.ts';
+import { atEveryPoint } from '../../testkit/fault-points/at-every-point.ts';
+import { lostReply, lostRequest } from '../../testkit/fault-points/message-faults.ts';
+import type { PointFault, PointRun } from '../../testkit/fault-points/point-run.ts';
+import type { Point, SmallWorkload } from '../../testkit/fault-points/small-workload.ts';
+import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';
+import { runsOfSearch } from '../../testkit/search/define-search.ts';
+import type { MapReduceCluster } from './cluster.ts';
+import { prepareJob } from './lab.ts';
+import { sequentialEquivalence } from './properties.ts';
+import { BusyWaiting } from './search/busy-waiting.ts';
+import { drawTexts } from './search/draw-job.ts';
+import { MAPREDUCE_SEARCH } from './search/search.ts';
+import { TASK_TIMEOUT_MS } from './task-log.ts';
+import { WorkerCrashes } from './worker-crashes.ts';
+
+/** The coordinator has noticed by then that a task is overdue. */
+const OVERDUE_MS = TASK_TIMEOUT_MS + 1_500;
+/** The others have done what they can by then, and the coordinator has been asked whether the job is done. */
+const OVERTAKING_MS = 3_000;
+/** An operation on a short file takes about this long. */
+const OPERATION_MS = 2;
+/** About two tasks. */
+const RIVAL_POINTS_MAX = 16;
+
+interface SmallJob extends SmallWorkload {
+  cluster: MapReduceCluster;
+  crashes: WorkerCrashes;
+}
+
+/** Reports the RPCs and the file operations of a worker. Several writes to one file are one point. */
+function watchWorker(cluster: MapReduceCluster, worker: SimNode, reach: (point: Point) => void): void {
+  let last = '';
+  const offer = (point: Point, detail: string) => {
+    if (point.node !== worker || !worker.isAlive || last === `${point.name} ${detail}`) return;
+    last = `${point.name} ${detail}`;
+    reach(point);
+  };
+  cluster.world.observers.add({
+    device: 'files',
+    beforeSend: ({ from, to, method, args }) => offer({ node: from, name: method, server: to }, args),
+    onRequest: (node, _id, name, args) => offer({ node, name }, parseFileOperation(name, args).first),
+  });
+}
+
+/** One worker does a whole job of a few tasks, unless a fault brings in others. */
+function smallJob(run: PointRun): SmallJob {
+  const { world, draws, random } = run;
+  const application = () => ({
+    application: random.pick(['wc', 'indexer'] as const),
+    nReduce: 2,
+    texts: drawTexts(draws, 2),
+  });
+  const { cluster, conclude, observed } = prepareJob(world, { application });
+  const crashes = new WorkerCrashes(cluster);
+  world.observers.add(new BusyWaiting(world));
+  return {
+    cluster,
+    crashes,
+    observed,
+    groups: () => [],
+    events: [],
+    setUp: () => cluster.start(),
+    act(reach) {
+      watchWorker(cluster, cluster.launch(), reach);
+      return cluster.untilEnded(cluster.coordinator);
+    },
+    // A worker whose call has failed may have left, and a coordinator need not trust a straggler again.
+    settle: async () => cluster.keepWorkers(1),
+    soon: (calls) => calls,
+    async readBack() {
+      await conclude();
+      crashes.expectAtomicOutput();
+    },
+  };
+}
+
+const crashedWorker: PointFault<SmallJob> = {
+  what: 'the worker crashes',
+  async strike({ node }, { cluster, crashes }, { world, random }) {
+    const { event } = world;
+    // No operation ends this soon, so the worker never gets to its next one.
+    await cluster.elapse(random.between(0, OPERATION_MS / 2));
+    crashes.crash(node, event);
+    await cluster.elapse(TASK_TIMEOUT_MS);
+  },
+};
+
+/** The straggler goes on while its rival is at a point of its own, in the same task or a later one. */
+const stalledWorker: PointFault<SmallJob> = {
+  what: 'the worker stalls beyond its timeout',
+  async strike({ node }, { cluster }, run) {
+    const resume = cluster.pause(node);
+    let resumeRival = () => {};
+    await cluster.elapse(OVERDUE_MS);
+    const rival = cluster.coordinator.isAlive ? cluster.launch() : undefined;
+    let left = run.random.int(1, RIVAL_POINTS_MAX);
+    if (rival !== undefined) {
+      watchWorker(cluster, rival, ({ name }) => {
+        if (--left !== 0) return;
+        run.tell(`${rival.spec.name} takes over, and stalls briefly at ${name}`);
+        resumeRival = cluster.pause(rival);
+      });
+    }
+    await cluster.elapse(OVERTAKING_MS / 10);
+    left = 0;
+    run.tell(`${node.spec.name} goes on`);
+    resume();
+    await cluster.elapse(OVERTAKING_MS);
+    resumeRival();
+  },
+};
+
+/** The course runs a job on one machine, where no message is lost. */
+function inTypeScript(fault: PointFault): PointFault {
+  return { ...fault, fits: ({ server }, world) => server !== undefined && world.followsOurInstructions };
+}
+
+export const MAPREDUCE_RUNS: readonly ShortRuns[] = [
+  atEveryPoint({
+    what: 'a worker does a small job',
+    property: sequentialEquivalence,
+    workload: smallJob,
+    faults: [crashedWorker, stalledWorker, ...[lostRequest, lostReply].map(inTypeScript)],
+    runs: 24,
+  }),
+  runsOfSearch(MAPREDUCE_SEARCH, 9),
+];

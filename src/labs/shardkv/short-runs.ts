@@ -1,0 +1,94 @@
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { key2shard } from '../../sdk/shardkv.ts';
+import { atEveryPoint } from '../../testkit/fault-points/at-every-point.ts';
+import { crashedGroup, LEADER_FAULTS, laggingFollower } from '../../testkit/fault-points/group-faults.ts';
+import { MESSAGE_FAULTS, outage } from '../../testkit/fault-points/message-faults.ts';
+import type { PointFault, PointRun } from '../../testkit/fault-points/point-run.ts';
+import type { SmallWorkload } from '../../testkit/fault-points/small-workload.ts';
+import { watchRpcs } from '../../testkit/fault-points/small-workload.ts';
+import type { Shards, Store } from '../../testkit/fault-points/store.ts';
+import { APPENDS } from '../../testkit/fault-points/store.ts';
+import { SMALL_LOGS, StoreClients } from '../../testkit/fault-points/store-clients.ts';
+import { SERVICE_FAULTS, storeRuns } from '../../testkit/fault-points/store-runs.ts';
+import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
+import { linearizability } from '../../testkit/key-value/properties.ts';
+import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';
+import { runsOfSearch } from '../../testkit/search/define-search.ts';
+import { ShardKvCluster } from './cluster.ts';
+import { SHARDKV_SEARCH } from './search/search.ts';
+
+/** The old owner has heard by then that its shard has arrived, if it ever does. */
+const CLEAN_UP_MS = 200;
+
+function makeStore({ world, random }: PointRun): Store<KvClerk> & { shards: Shards } {
+  const options = {
+    maxRaftState: random.pick(SMALL_LOGS),
+    isReliable: true,
+    leastOperations: 0,
+    hasMainClerk: false,
+    groups: 2,
+  };
+  const cluster = new ShardKvCluster(world, options);
+  const groups = () => [...cluster.groups.values()];
+  const groupOf = (node: SimNode) => groups().find(({ servers }) => servers.includes(node));
+  let moving: number[] = [];
+  let isMoving = false;
+  const shards: Shards = {
+    shardOf: key2shard,
+    open(keys) {
+      moving = [...new Set(keys.map(key2shard))];
+      return cluster.join(100, 101);
+    },
+    mayMove: () => !isMoving,
+    async move() {
+      isMoving = true;
+      const owners = (await cluster.config()).shards;
+      for (const shard of moving) await cluster.move(shard, owners[shard] === 100 ? 101 : 100);
+      isMoving = false;
+      await cluster.elapse(CLEAN_UP_MS);
+    },
+    isStep: ({ from, to }) => groupOf(from) !== undefined && groupOf(to) !== undefined && groupOf(from) !== groupOf(to),
+  };
+  return { cluster, operations: APPENDS, groups, shards };
+}
+
+/** Two shards move. The points are the RPCs between the groups, whether these push or pull. */
+function handover(run: PointRun): SmallWorkload {
+  const store = makeStore(run);
+  const { cluster, shards } = store;
+  const clients = new StoreClients(store, run);
+  return {
+    ...clients.workload,
+    events: clients.makeEvents(),
+    async setUp() {
+      await clients.open();
+      await clients.writeAll();
+      await clients.addSleeper();
+    },
+    async act(reach) {
+      watchRpcs(store, shards.isStep, reach);
+      await shards.move();
+      await cluster.newClerk().get(clients.key);
+      await cluster.elapse(CLEAN_UP_MS);
+    },
+  };
+}
+
+const crashedSender: PointFault = {
+  what: 'the sender’s whole group restarts',
+  strike: (point, workload, run) =>
+    crashedGroup.strike(
+      { ...point, group: workload.groups().find(({ servers }) => servers.includes(point.node)) },
+      workload,
+      run,
+    ),
+};
+
+const series = { what: 'two shards move', property: linearizability, workload: handover };
+
+export const SHARDKV_RUNS: readonly ShortRuns[] = [
+  atEveryPoint({ ...series, faults: [...MESSAGE_FAULTS, ...LEADER_FAULTS, crashedSender, laggingFollower], runs: 20 }),
+  ...storeRuns({ makeStore, faults: SERVICE_FAULTS, runs: { write: 12, otherWrite: 2, get: 2 }, outages: ['write'] }),
+  atEveryPoint({ ...series, faults: [outage], runs: 1 }),
+  runsOfSearch(SHARDKV_SEARCH, 6),
+];

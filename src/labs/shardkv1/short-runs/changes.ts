@@ -1,0 +1,178 @@
+import { known } from '../../../base/assert.ts';
+import type { Rpc } from '../../../harness/network/rpc.ts';
+import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import type { ShardConfig } from '../../../sdk/shardkv1.ts';
+import { key2shard } from '../../../sdk/shardkv1.ts';
+import type { PointRun } from '../../../testkit/fault-points/point-run.ts';
+import type { Shards, Store } from '../../../testkit/fault-points/store.ts';
+import { VERSIONS } from '../../../testkit/fault-points/store.ts';
+import { SMALL_LOGS } from '../../../testkit/fault-points/store-clients.ts';
+import type { VersionedClerk } from '../../../testkit/key-value/versioned/versioned-clerk.ts';
+import { background } from '../../../testkit/lab-test/background.ts';
+import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
+import { awaitAnswer } from '../../../testkit/servers/await-answer.ts';
+import { Shardkv1Cluster, slowChange } from '../cluster.ts';
+import { FIRST_GID } from '../configs.ts';
+import type { Controller } from '../controller.ts';
+import { changesEnd, configChanges, supersededControllerStops } from '../properties.ts';
+import { ConfigLog } from '../search/config-log.ts';
+
+const SECOND_GID = FIRST_GID + 1;
+/** The course's pages let a controller fail. So in Go, one that has waited for this long may leave its change to a successor. */
+const GIVING_UP_MS = 1_000;
+
+interface MoveOptions {
+  controller?: Controller;
+  keys?: readonly string[];
+  /** Called right before the student's method. What it returns is called when that method has returned. */
+  onCall?(): () => void;
+}
+
+/** The controllers of a short run. A second group joins and takes some shards, leaves, joins again, and so on. */
+export class Changes implements Shards {
+  readonly cluster: Shardkv1Cluster;
+  readonly configs: ConfigLog;
+  readonly shardOf: Shards['shardOf'] = key2shard;
+  /** True from the moment at which two controllers are at work, until {@link settle}. */
+  #isContested = false;
+  #inCharge: Controller | undefined;
+  #moving: readonly string[] = [];
+  /** The calls in progress, and what gives them up when their controller has crashed. */
+  readonly #working = new Map<Controller, { done: Promise<void>; abandon(): void }>();
+  /** The controllers that have sent something to a group in their present call. */
+  readonly #begun = new Set<SimNode>();
+  #proposed: ShardConfig | undefined;
+  /** The number of a change that a crashed controller has begun. */
+  #owedNum = 0;
+
+  constructor({ world, random }: PointRun) {
+    this.cluster = new Shardkv1Cluster(world, { maxRaftState: random.pick(SMALL_LOGS), isReliable: true, groups: 2 });
+    this.cluster.start(SECOND_GID);
+    this.configs = new ConfigLog(this.cluster, random.chance(0.4));
+    world.observers.add({ onSend: (rpc) => void (this.isStep(rpc) && this.#begun.add(rpc.from)) });
+  }
+
+  get store(): Store<VersionedClerk> {
+    return { cluster: this.cluster, operations: VERSIONS, groups: () => this.configs.groups, shards: this };
+  }
+
+  get inCharge(): Controller {
+    return known(this.#inCharge, 'controller in charge');
+  }
+
+  readonly mayMove = (): boolean => this.#working.size === 0 && this.inCharge.node.isAlive;
+
+  readonly isStep = ({ from, to }: Rpc): boolean =>
+    from.spec.program === 'controller' && to !== this.cluster.configServer;
+
+  async open(moving: readonly string[]): Promise<void> {
+    this.#moving = moving;
+    this.#inCharge = await this.cluster.firstController();
+  }
+
+  /** Moves the shards of some keys to the other group. */
+  move({ controller = this.inCharge, keys = this.#moving, onCall }: MoveOptions = {}): Promise<void> {
+    return this.#work(controller, async () => {
+      const { configs, cluster } = this;
+      const next = this.#exchanged(await configs.query(controller), keys);
+      const sinceMs = cluster.world.nowMs;
+      configs.propose(next);
+      this.#proposed = next;
+      const onReturn = onCall?.();
+      await controller.changeTo(next);
+      onReturn?.();
+      const mayGiveUp = cluster.world.nowMs - sinceMs >= GIVING_UP_MS;
+      const current = await configs.query(controller);
+      if (!this.#isContested && current.num < next.num && mayGiveUp) this.#failGivenUp(next, current);
+      if (!this.#isContested) configs.expectMade(controller, next, current);
+      configs.onReturn(next, current);
+    });
+  }
+
+  /** Puts a new controller in charge, and lets it finish what others have begun. */
+  takeOver(onCall?: MoveOptions['onCall']): Promise<void> {
+    const { configs, cluster } = this;
+    const controller = cluster.newController();
+    this.#inCharge = controller;
+    return this.#work(controller, async () => {
+      const [before, sinceMs] = [configs.latest, cluster.world.nowMs];
+      const onReturn = onCall?.();
+      await controller.initController();
+      onReturn?.();
+      const mayGiveUp = cluster.world.nowMs - sinceMs >= GIVING_UP_MS;
+      const current = await configs.query(controller);
+      if (current.num < this.#owedNum) {
+        cluster.fail(
+          { ...changesEnd, ...(mayGiveUp && { isOnlyOurs: true }) },
+          {
+            message: 'a new controller did not finish the change that its predecessor had begun',
+            expected: `configuration ${this.#owedNum} when initController() returns`,
+            actual: `configuration ${current.num}`,
+          },
+        );
+      }
+      if (current.num === before.num + 1) configs.onReturn(current, current);
+    });
+  }
+
+  isIdle(controller: Controller): boolean {
+    return !this.#working.has(controller);
+  }
+
+  /** Ends the controller in charge for good. @returns false if a replay has left that out. */
+  crash(): boolean {
+    const { node } = this.inCharge;
+    this.cluster.faults.inject({ kind: 'crash', node: node.id });
+    if (node.isAlive) return false;
+    if (this.#begun.has(node)) this.#owedNum = this.#proposed?.num ?? 0;
+    this.#working.get(this.inCharge)?.abandon();
+    return true;
+  }
+
+  /** Waits for all controllers. After a contest, a new one finishes whatever they have left unfinished. */
+  async settle(): Promise<void> {
+    const { world } = this.cluster;
+    for (const [{ node }, { done }] of this.#working) {
+      await awaitAnswer(world, done, (limit) => {
+        if (!this.#isContested) return new PropertyViolated(changesEnd, slowChange(limit));
+        return new PropertyViolated(supersededControllerStops, {
+          message: `${node.spec.name} does not return after a contest with another controller`,
+          expected: `its call returns within ${limit} after the faults have ended, whoever has won`,
+          actual: `it is still working, and the latest known configuration has the number ${this.configs.latest.num}`,
+        });
+      });
+    }
+    if (!this.#isContested) return;
+    this.#isContested = false;
+    await this.cluster.changed(this.takeOver());
+  }
+
+  #work(controller: Controller, call: () => Promise<void>): Promise<void> {
+    this.#isContested ||= this.#working.size > 0;
+    this.#begun.delete(controller.node);
+    let abandon = () => {};
+    const done = new Promise<void>((resolve, reject) => {
+      abandon = resolve;
+      call().then(resolve, reject);
+    }).then(() => void this.#working.delete(controller));
+    this.#working.set(controller, { done, abandon });
+    return background(done);
+  }
+
+  #failGivenUp(next: ShardConfig, current: ShardConfig): never {
+    return this.cluster.fail(
+      { ...configChanges, isOnlyOurs: true },
+      {
+        message: 'changeConfigTo() returned before its change was made',
+        expected: `configuration ${next.num}, however long the controller has to wait`,
+        actual: `configuration ${current.num}`,
+      },
+    );
+  }
+
+  #exchanged({ num, shards: before }: ShardConfig, keys: readonly string[]): ShardConfig {
+    const moving = keys.map(key2shard);
+    const shards = before.map((gid, shard) => (moving.includes(shard) ? FIRST_GID + SECOND_GID - gid : gid));
+    return { num: num + 1, shards, groups: Object.fromEntries(shards.map((gid) => [gid, this.cluster.namesOf(gid)])) };
+  }
+}

@@ -1,0 +1,75 @@
+import type { PointSeries } from '../../../testkit/fault-points/at-every-point.ts';
+import { atEveryPoint } from '../../../testkit/fault-points/at-every-point.ts';
+import {
+  crashedGroup,
+  interruptedLeader,
+  laggingFollower,
+  uncommittedEntry,
+} from '../../../testkit/fault-points/group-faults.ts';
+import {
+  delayedRequest,
+  lateRequest,
+  lostReply,
+  lostRequest,
+  outage,
+} from '../../../testkit/fault-points/message-faults.ts';
+import type { PointFault } from '../../../testkit/fault-points/point-run.ts';
+import type {} from '../../../testkit/fault-points/small-workload.ts';
+import { storeRuns } from '../../../testkit/fault-points/store-runs.ts';
+import { linearizability } from '../../../testkit/key-value/properties.ts';
+import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
+import { runsOfSearch } from '../../../testkit/search/define-search.ts';
+import { SHARDKV1_SEARCHES } from '../search/search.ts';
+import { Changes } from './changes.ts';
+import type { ChangeOptions, OneChange } from './one-change.ts';
+import { crashedController, oneChange } from './one-change.ts';
+
+const [groupSearch, recoverySearch, rivalSearch] = SHARDKV1_SEARCHES;
+
+function change(options: ChangeOptions = {}): Omit<PointSeries<OneChange>, 'faults' | 'runs'> {
+  const what = options.recovers ? 'finishes the change of one that has crashed' : 'moves two shards';
+  return { what: `a controller ${what}`, property: linearizability, workload: (run) => oneChange(run, options) };
+}
+
+export const GROUP_RUNS: readonly ShortRuns[] = [
+  atEveryPoint({
+    ...change(),
+    faults: [lostRequest, lostReply, ...[delayedRequest, lateRequest].map(atGroups), uncommittedEntry, laggingFollower],
+    runs: 28,
+  }),
+  ...storeRuns({
+    makeStore: (run) => new Changes(run).store,
+    faults: [lostReply, delayedRequest, uncommittedEntry, interruptedLeader],
+    runs: { write: 16, otherWrite: 1, get: 4 },
+    outages: ['write', 'get'],
+  }),
+  runsOfSearch(groupSearch, 2),
+];
+
+export const OUTAGE_RUNS: readonly ShortRuns[] = [
+  atEveryPoint({ ...change({ isPlain: true }), faults: [crashedGroup, atGroups(outage)], runs: 6 }),
+];
+
+export const RECOVERY_RUNS: readonly ShortRuns[] = [
+  atEveryPoint({ ...change({ isPlain: true }), faults: [crashedController], runs: 9 }),
+  atEveryPoint({
+    ...change({ isPlain: true, recovers: true }),
+    faults: [crashedController, lostReply, crashedGroup],
+    runs: 4,
+  }),
+];
+
+export const RIVAL_RUNS: readonly ShortRuns[] = [
+  atEveryPoint({ ...change({ rivals: 'race' }), faults: [lostRequest, lostReply].map(atConfigServer), runs: 20 }),
+  atEveryPoint({ ...change({ rivals: 'overtake' }), faults: [lostRequest, lostReply, delayedRequest], runs: 30 }),
+  runsOfSearch(recoverySearch, 1),
+  runsOfSearch(rivalSearch, 2),
+];
+
+function atGroups(fault: PointFault): PointFault {
+  return { ...fault, fits: ({ group }) => group !== undefined };
+}
+
+function atConfigServer(fault: PointFault): PointFault {
+  return { ...fault, fits: ({ group }) => group === undefined };
+}

@@ -1,0 +1,45 @@
+import { wholeValues } from '../key-value/properties.ts';
+import type { Reader } from '../key-value/read-without-minorities.ts';
+import type { ShortRuns } from '../lab-test/lab-test.ts';
+import { ANY_TEXTS } from '../search/services/texts.ts';
+import { atEveryPoint } from './at-every-point.ts';
+import { leaveBehind, untilElected } from './group-faults.ts';
+import type { PointRun } from './point-run.ts';
+import type { SmallWorkload } from './small-workload.ts';
+import type { Store } from './store.ts';
+import { StoreClients } from './store-clients.ts';
+
+/** A short run that takes every kind of key and value along every way that data travels in a service. */
+export function everyInput<Clerk extends Reader>(makeStore: (run: PointRun) => Store<Clerk>): ShortRuns {
+  const workload = (run: PointRun): SmallWorkload => {
+    const store = makeStore(run);
+    const { cluster, groups, shards } = store;
+    const clients = new StoreClients(store, run);
+    const readBack = async () => {
+      for (const key of ANY_TEXTS) await cluster.soon(clients.with((clerk) => clerk.get(key)));
+      cluster.expectLinearizable();
+    };
+    const setUp = async () => {
+      await shards?.open(ANY_TEXTS);
+      await untilElected(groups());
+      const takeOvers = groups().map((group) => leaveBehind(group));
+      const values = run.random.shuffled(ANY_TEXTS);
+      for (const key of ANY_TEXTS) await cluster.soon(clients.write(key, values.pop()));
+      if (groups().length === 0) return;
+      await readBack();
+      if (shards) {
+        run.tell('their shards move');
+        await cluster.soon(shards.move());
+        await readBack();
+      }
+      run.tell('a follower that has missed all this stands for election');
+      await Promise.all(takeOvers.map((takeOver) => takeOver()));
+      await readBack();
+      run.tell('all servers restart');
+      for (const group of groups()) group.restartAll();
+    };
+    return { ...clients.workload, setUp, act: () => cluster.elapse(0), readBack };
+  };
+  const what = 'a clerk writes keys and values such as "" and "__proto__"';
+  return atEveryPoint({ what, property: wholeValues, workload, faults: [], runs: 0 });
+}

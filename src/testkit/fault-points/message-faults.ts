@@ -1,0 +1,153 @@
+import { groupsOf } from '../../base/group-by.ts';
+import type { Direction, Interception } from '../../harness/network/interceptor.ts';
+import type { Rpc } from '../../harness/network/rpc.ts';
+import type { World } from '../../harness/world.ts';
+import { someOf } from '../search/draws.ts';
+import type { SentRequest } from '../search/stale-requests.ts';
+import { deliverAgain } from '../search/stale-requests.ts';
+import type { Cluster } from '../servers/cluster.ts';
+import type { PointFault } from './point-run.ts';
+import type { DrawnEvent, Point, SmallWorkload } from './small-workload.ts';
+
+/** A request has been executed by then, in most designs. */
+const HANDLED_MS = 30;
+/** A sender has tried all servers of a group by then, so one of its requests will find a later leader. */
+const TOUR_MS = 250;
+const PAUSED_SHARE = 0.75;
+
+function isRpc({ node, server = node }: Point): boolean {
+  return server !== node;
+}
+
+function intercept({ faults }: Cluster, point: Point, rule: Pick<Interception, 'action' | 'direction'>): void {
+  const { node, name: method, server = node } = point;
+  faults.inject({ kind: 'intercept', ...rule, method, callers: [node.id], callees: [server.id], count: 1 });
+}
+
+/** Keeps a point's sender from retrying. A server still reaches its own group. @returns what ends it. */
+function holdUp({ node, group }: Point, { cluster, groups }: SmallWorkload): () => void {
+  const own = groups().find(({ servers }) => servers.includes(node));
+  if (own && group) return cluster.cut(own.servers, group.servers);
+  // A call may take seconds to fail. Its sender then retries with what it knew before, whereas one that is cut off may start over.
+  if (cluster.random.chance(PAUSED_SHARE)) return cluster.pause(node);
+  return cluster.cut(
+    [node],
+    cluster.world.nodes.filter((other) => other !== node && !other.spec.isClient),
+  );
+}
+
+function lost(direction: Direction): PointFault {
+  return {
+    what: `the ${direction} is lost, and the retry is late`,
+    fits: isRpc,
+    async strike(point, workload, run) {
+      const { cluster } = workload;
+      intercept(cluster, point, { action: 'drop', direction });
+      await cluster.elapse(0);
+      const reconnect = holdUp(point, workload);
+      await cluster.elapse(HANDLED_MS);
+      await run.meanwhile(workload);
+      reconnect();
+    },
+  };
+}
+
+function delayed(direction: Direction): PointFault {
+  return {
+    what: `the ${direction} is delayed`,
+    fits: isRpc,
+    async strike(point, workload, run) {
+      const { cluster } = workload;
+      intercept(cluster, point, { action: 'delay', direction });
+      await cluster.elapse(HANDLED_MS);
+      await run.meanwhile(workload);
+      cluster.deliverDelayed();
+      await cluster.elapse(HANDLED_MS);
+    },
+  };
+}
+
+export const lostRequest: PointFault = lost('request');
+export const lostReply: PointFault = lost('reply');
+export const delayedRequest: PointFault = delayed('request');
+export const delayedReply: PointFault = delayed('reply');
+
+export const lateRequest: PointFault = {
+  what: 'the call fails, but its request stays in the network',
+  // The course's network never lets a clerk's request arrive after its call has returned.
+  fits: (point, world) => isRpc(point) && (world.followsOurInstructions || !point.node.spec.isClient),
+  async strike(point, workload, run) {
+    const { cluster } = workload;
+    const { node, server = node, group } = point;
+    const servers = group?.servers ?? [server];
+    const reconnect = cluster.cut([node], servers);
+    const requests = keepRequests(run.world, ({ from, to }) => from === node && servers.includes(to));
+    await cluster.elapse(group ? TOUR_MS : 0);
+    const late = requests();
+    reconnect();
+    await run.finish(workload);
+    await run.meanwhile(workload);
+    run.tell('the request arrives');
+    await deliverAll(cluster, late);
+  },
+};
+
+export const MESSAGE_FAULTS: readonly PointFault[] = [
+  lostRequest,
+  lostReply,
+  delayedRequest,
+  delayedReply,
+  lateRequest,
+];
+
+export const outage: PointFault = {
+  what: 'no server answers any more',
+  fits: isRpc,
+  async strike({ node, server = node, group }, { cluster, groups }, run) {
+    const reconnect = group ? undefined : cluster.cut([node], [server]);
+    await cluster.elapse(0);
+    // The heartbeats of other groups would only use up the outage's events.
+    const down = groups().filter(({ servers }) => !servers.includes(node));
+    for (const each of down) each.crashAll();
+    await run.outage(node);
+    for (const each of down) each.restartAll();
+    reconnect?.();
+  },
+};
+
+/** A sender that numbers its attempts has any number of different requests. */
+const KEPT_MAX = 60;
+
+/** Keeps some requests from now on, without their retries. @returns what lists them. */
+function keepRequests(world: World, isKept: (rpc: Rpc) => boolean): () => SentRequest[] {
+  const kept = new Map<string, SentRequest>();
+  world.observers.add({
+    onSend(rpc) {
+      if (kept.size < KEPT_MAX && isKept(rpc))
+        kept.set(`${rpc.to.id} ${rpc.method} ${rpc.args}`, { rpc, sentAtMs: world.nowMs });
+    },
+  });
+  return () => [...kept.values()];
+}
+
+async function deliverAll(cluster: Cluster, requests: readonly SentRequest[]): Promise<void> {
+  for (const request of requests) deliverAgain(cluster, request);
+  await cluster.elapse(HANDLED_MS);
+}
+
+/** Requests that have moved shards arrive again. Only some do, since an old install can make up for an old freeze. */
+export function oldRequests(cluster: Cluster, movesShards: (rpc: Rpc) => boolean): DrawnEvent {
+  const requests = keepRequests(cluster.world, movesShards);
+  return {
+    what: 'copies of earlier requests to move shards arrive',
+    chance: 0.5,
+    happen: () =>
+      deliverAll(
+        cluster,
+        someOf(
+          cluster.random,
+          groupsOf(requests(), ({ rpc }) => rpc.method),
+        ).flat(),
+      ),
+  };
+}

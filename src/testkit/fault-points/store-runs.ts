@@ -1,0 +1,104 @@
+import { known } from '../../base/assert.ts';
+import type { Rpc } from '../../harness/network/rpc.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { linearizability } from '../key-value/properties.ts';
+import type { Reader } from '../key-value/read-without-minorities.ts';
+import type { ShortRuns } from '../lab-test/lab-test.ts';
+import { atEveryPoint } from './at-every-point.ts';
+import { everyInput } from './every-input.ts';
+import { interruptedLeader, LEADER_FAULTS, laggingFollower, staleLeader } from './group-faults.ts';
+import { MESSAGE_FAULTS, outage } from './message-faults.ts';
+import type { PointFault, PointRun } from './point-run.ts';
+import type { DrawnEvent, SmallWorkload } from './small-workload.ts';
+import { watchRpcs } from './small-workload.ts';
+import type { Store } from './store.ts';
+import { reading } from './store.ts';
+import { StoreClients } from './store-clients.ts';
+
+type OneOperation = SmallWorkload & { client(): SimNode };
+
+export interface StoreSeries<Clerk extends Reader> {
+  makeStore(run: PointRun): Store<Clerk>;
+  faults: readonly PointFault<OneOperation>[];
+  /** The number of runs with one of these faults, for each kind of operation. */
+  runs: { write: number; otherWrite: number; get: number };
+  /** The operations that also meet an outage. */
+  outages: readonly OperationName[];
+}
+
+type OperationName = keyof StoreSeries<Reader>['runs'];
+
+/** The faults of a clerk's operation at a Raft group. */
+export const SERVICE_FAULTS: readonly PointFault<OneOperation>[] = [
+  ...MESSAGE_FAULTS,
+  ...LEADER_FAULTS,
+  staleLeader,
+  interruptedLeader,
+  laggingFollower,
+];
+
+/** The short runs of a key/value store: every input, and each operation with a fault at every point. */
+export function storeRuns<Clerk extends Reader>({ makeStore, faults, runs, outages }: StoreSeries<Clerk>): ShortRuns[] {
+  const series = (name: OperationName) => ({
+    what: `a clerk ${name === 'get' ? 'reads' : 'writes'} a key`,
+    property: linearizability,
+    workload: (run: PointRun) => oneOperation(makeStore(run), run, name),
+  });
+  return [
+    ...(['write', 'get', 'otherWrite'] as const).map((name) =>
+      atEveryPoint({ ...series(name), faults, runs: runs[name] }),
+    ),
+    everyInput(makeStore),
+    ...outages.map((name) => atEveryPoint({ ...series(name), faults: [outage], runs: 1 })),
+  ];
+}
+
+/** A clerk makes one operation. Its rival has made the same ones so far, so their requests have equal numbers. */
+function oneOperation<Clerk extends Reader>(store: Store<Clerk>, run: PointRun, name: OperationName): OneOperation {
+  const { cluster, operations, groups } = store;
+  const clients = new StoreClients(store, run);
+  const { key, otherKeys, texts } = clients;
+  let clerk: Clerk;
+  let operate: () => Promise<unknown>;
+  let rivalOperates: (() => Promise<unknown>) | undefined;
+  const writeTwice = async (writer: Clerk, written: string) => {
+    for (const prepare of [operations.write, operations.followUp])
+      await cluster.soon(prepare(writer, written, texts.value()).then((write) => write()));
+  };
+  const rivalry: DrawnEvent = {
+    what: 'a second clerk writes the key',
+    isPossible: () => rivalOperates !== undefined,
+    happen() {
+      const call = known(rivalOperates, 'operation of the rival')();
+      rivalOperates = undefined;
+      return run.attempt(call);
+    },
+  };
+  const isToStore = ({ to }: Rpc) => groups().length === 0 || groups().some(({ servers }) => servers.includes(to));
+  return {
+    ...clients.workload,
+    events: [rivalry, ...clients.makeEvents()],
+    client: () => clerk.node,
+    async setUp() {
+      await clients.open();
+      if (store.shards && run.random.chance(0.5)) await cluster.soon(store.shards.move());
+      clerk = cluster.newClerk();
+      const rival = cluster.newClerk();
+      // In some runs, the key does not exist yet.
+      const written = run.random.chance(0.7) ? key : run.random.pick(otherKeys);
+      for (const each of [clerk, rival]) await writeTwice(each, written);
+      const value = texts.value();
+      operate = await cluster.soon((name === 'get' ? reading : operations[name])(clerk, key, value));
+      rivalOperates = await cluster.soon(operations.write(rival, key, run.random.chance(0.3) ? value : texts.value()));
+    },
+    act(reach) {
+      watchRpcs(store, (rpc) => rpc.from === clerk.node && isToStore(rpc), reach);
+      return operate();
+    },
+    async readBack() {
+      // The clerk goes on, in case it has kept something of the last operation.
+      await writeTwice(clerk, key);
+      await clients.readBack();
+    },
+  };
+}

@@ -1,0 +1,76 @@
+import { createHash } from 'node:crypto';
+import { uniqueBy } from '../../base/group-by.ts';
+import { RandomStream } from '../../base/random.ts';
+import { rootOf } from '../../harness/simulation/hidden-seed.ts';
+import type { Variation } from '../../harness/variation.ts';
+import { behaviourOfRun } from './edition.ts';
+import { isUncounted } from './is-uncounted.ts';
+import type { LabTest } from './lab-test.ts';
+import type { TestRun } from './test-run.ts';
+
+/** No further short run begins after so many events. Our solutions need a third of them, but correct code may be chatty. */
+const EVENTS_MAX = 200_000;
+
+/** One run of a test: its main run, or one of its short runs. */
+export interface SingleRun {
+  test: LabTest;
+  seed: number | string;
+  variation: Variation;
+}
+
+export interface WholeRun {
+  run: TestRun;
+  /** The run that has failed, or else the main run. Replays and explanations show this one. */
+  shown: SingleRun;
+}
+
+/** Like the final phase, short runs are no part of the course's verdict, and count on the usual timing. */
+export function hasShortRuns({ test, variation }: SingleRun): boolean {
+  const isUsual = variation.checks !== 'course' && variation.strategy === undefined;
+  return test.shortRuns !== undefined && isUsual && behaviourOfRun(test, variation).hasShortRuns;
+}
+
+/** Plays a test's main run, and then its short runs until one fails. */
+export async function playWhole(
+  main: SingleRun,
+  play: (single: SingleRun) => Promise<TestRun>,
+  { isGo }: { isGo: boolean },
+): Promise<WholeRun> {
+  const first = await play(main);
+  if (first.failure !== null) return { run: first, shown: main };
+  const findings = [...(first.findings ?? [])];
+  const digests = [first.digest];
+  let events = 0;
+  for (const shown of shortRunsOf(main, isGo)) {
+    const run = await play(shown);
+    if (run.failure !== null && !isUncounted(run)) return { run, shown };
+    digests.push(run.digest);
+    // Their evidence would be taken for events of the main run.
+    for (const finding of run.findings ?? [])
+      if (finding.reason === 'advice') findings.push({ ...finding, evidence: [] });
+    events += run.events;
+    if (events > EVENTS_MAX) break;
+  }
+  const found = findings.length > 0 && { findings: uniqueBy(findings, ({ key }) => key) };
+  return {
+    run: { ...first, ...found, digest: createHash('sha256').update(digests.join()).digest('hex') },
+    shown: main,
+  };
+}
+
+function* shortRunsOf({ test, seed, variation: { races, ...usual } }: SingleRun, isGo: boolean): Iterable<SingleRun> {
+  const root = rootOf(seed);
+  const random = new RandomStream(root, 'short runs');
+  // A failure that needs a fault of which the student was not told would end the series, and then be excused.
+  const variation: Variation = {
+    ...usual,
+    ...(races === 'failure' && { races }),
+    ...(isGo && { renewsCopies: true }),
+    omittedKinds: [...(usual.omittedKinds ?? []), 'clock'],
+  };
+  let count = 0;
+  for (const series of test.shortRuns ?? []) {
+    for (const short of series(random))
+      yield { test: { ...test, ...short, isShortRun: true }, seed: `${root}/${test.name}/${++count}`, variation };
+  }
+}

@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
+import { judgeRun } from '../../../src/execution/judge-run.ts';
+import { definedTest } from '../../../src/labs/registry.ts';
+import { playWhole } from '../../../src/testkit/lab-test/short-runs.ts';
+import { runReference } from './run-scenario.ts';
+
+const patchesOf = (id) => LAB_BUGS.find((bug) => bug.id === id).patches;
+
+test.each([
+  ['passes', { status: 'passed', failure: null }, 'passed', 4],
+  ['fails', { status: 'failed', failure: {} }, 'failed', 2],
+  ['has too many events for a verdict', { status: 'inconclusive', failure: { cause: 'event-limit' } }, 'passed', 4],
+  ['is stopped for repeating itself', { status: 'inconclusive', failure: { cause: 'repeats' } }, 'inconclusive', 2],
+  ['uses up the events of all', { status: 'passed', failure: null, events: 1e6 }, 'passed', 2],
+])('when the first of three short runs %s', async (_, first, status, runs) => {
+  const seeds = new Set();
+  const play = async ({ seed }) => ({
+    status: 'passed',
+    failure: null,
+    events: 1,
+    ...(seeds.add(seed).size === 2 && first),
+  });
+  const main = { test: { shortRuns: [() => [{}, {}, {}]] }, seed: 1, variation: {} };
+  const { run } = await playWhole(main, play, { isGo: false });
+  expect([run.status, seeds.size]).toEqual([status, runs]);
+});
+
+test.each([
+  [{}, 'failed'],
+  [{ edition: 9 }, 'passed'],
+  [{ checks: 'course' }, 'passed'],
+  [{ omittedFaults: [0] }, 'passed'],
+])('with the variation %j, a clerk that gives up after 20 s has %s', async (variation, status) => {
+  expect((await runReference(definedTest('kvsrv/swarm'), patchesOf('P08'), variation)).status).toBe(status);
+});
+
+test.each([
+  ['kvsrv/swarm', 'never sleeps', 'kvsrv/clerk.ts', ''],
+  ['kvsrv/swarm', 'sleeps ever longer', 'kvsrv/clerk.ts', 'await pause(10 + 2 * Date.now());'],
+  ['kvraft1/service/swarm', 'sleeps ever longer', 'rsm/server-group.ts', 'await pause(10 + Date.now() - sinceMs);'],
+])('the outages of %s pass a clerk that %s', async (name, _, file, replace) => {
+  const { shortRuns, ...labTest } = definedTest(name);
+  const outages = { ...labTest, shortRuns: shortRuns.slice(-3, -1) };
+  expect((await runReference(outages, [{ file, find: 'await pause(RETRY_PAUSE_MS);', replace }])).failure).toBeNull();
+});
+
+test.each([
+  [10, 'failed'],
+  [9, 'passed'],
+])('in edition %i, a store in TypeScript that executes an overtaken copy has %s', async (edition, status) => {
+  const play = (run) => runReference(run.test, patchesOf('K13'), run.variation);
+  const plannedRun = { test: definedTest('kvraft/service/duplicated-requests'), seed: 1, variation: { edition } };
+  expect((await judgeRun(plannedRun, await play(plannedRun), play)).status).toBe(status);
+});
+
+test('a write behind a new configuration is found with a Raft that gives up its calls after 50 ms', async () => {
+  const find = "server.peers[peer]!.call<AppendEntriesReply>('AppendEntries', args)";
+  const replace = `Promise.race([${find}, new Promise((done) => setTimeout(done, 50))])`;
+  const impatient = { file: 'raft/leader.ts', find, replace };
+  const statusWith = async (patches, seed) =>
+    (await runReference(definedTest('shardkv/old-owner'), patches, {}, seed)).status;
+  for (const seed of [1, 2, 3]) expect(await statusWith([...patchesOf('S31'), impatient], seed)).toBe('failed');
+  expect(await statusWith([impatient], 1)).toBe('passed');
+});
