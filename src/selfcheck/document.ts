@@ -1,5 +1,5 @@
 import { known } from '../base/assert.ts';
-import { type BugReport, type Catch, idleTests, isCaught } from './selfcheck.ts';
+import { type BugReport, type Catch, idleTests, isCaught, isOnlyWarnedOf } from './selfcheck.ts';
 
 /** The output of `labs selfcheck --reporter json`. */
 export interface SelfcheckDocument {
@@ -12,6 +12,8 @@ export interface SelfcheckDocument {
     caught: number;
     total: number;
     asExpected: number;
+    /** Bugs that are reported for the right reason, but may cost no points. */
+    onlyWarned: number;
     falseAlarms: number;
     /** Hints that were taken from a list of known bugs. There are none, but readers of version 1 expect the fields. */
     hints: typeof NO_LISTED_HINTS;
@@ -35,11 +37,13 @@ export interface BugEntry {
   part: string;
   isControl: boolean;
   /**
-   * True when the directed test caught the bug on every seed, and the part on 95 % of them. Always false for a control.
+   * True when the directed test lost its points on every seed, and the part on 95 % of them. Always false for a control.
    */
   caught: boolean;
   /** The same as `caught`, counting only properties that the bug breaks. */
   asExpected: boolean;
+  /** True when the directed test reported the bug on every seed, but on some only as a warning. */
+  onlyWarned: boolean;
   scenario: string;
   /** Number of seeds on which the part caught the bug. The second count is of expected properties only. */
   partCaught: number;
@@ -49,6 +53,8 @@ export interface BugEntry {
   tests: readonly string[];
   /** The same tests, with the seeds on which each of them caught the bug. */
   catches: readonly CatchesOfTest[];
+  /** Tests that only warned of the bug on some seed, which costs no points. */
+  warnedBy: readonly string[];
   /** The properties that were reported as broken. */
   properties: readonly string[];
   /** Number of events until the directed test failed, median over the seeds; null when the test never failed. */
@@ -83,6 +89,7 @@ export function selfcheckDocument(
       caught: bugs.filter(({ caught }) => caught).length,
       total: bugs.length,
       asExpected: bugs.filter(({ asExpected }) => asExpected).length,
+      onlyWarned: reports.filter(isOnlyWarnedOf).length,
       falseAlarms: controlAlarms + references.reduce((sum, { failures }) => sum + failures, 0),
       hints: NO_LISTED_HINTS,
       hintsUnlisted: NO_LISTED_HINTS,
@@ -90,9 +97,9 @@ export function selfcheckDocument(
   };
 }
 
-/** True when every bug is caught as it should be, and nothing else fails. */
+/** True when every bug is reported for the right reason, and nothing else fails. */
 export function isSound({ summary }: SelfcheckDocument): boolean {
-  return summary.asExpected === summary.total && summary.falseAlarms === 0;
+  return summary.asExpected + summary.onlyWarned === summary.total && summary.falseAlarms === 0;
 }
 
 function entryOf(report: BugReport): BugEntry {
@@ -112,12 +119,14 @@ function entryOf(report: BugReport): BugEntry {
     isControl,
     caught: !isControl && isCaught(report, false),
     asExpected: isCaught(report, true),
+    onlyWarned: isOnlyWarnedOf(report),
     scenario: bug.scenario,
     partCaught,
     partCaughtAsExpected,
     seeds,
     tests,
     catches: byTest,
+    warnedBy: [...new Set(report.warnings.map(({ test }) => test))],
     properties: [...new Set(catches.map(({ property }) => property))].sort(),
     events: byTest.find(({ test }) => test === bug.scenario)?.events ?? null,
   };

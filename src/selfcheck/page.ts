@@ -17,16 +17,18 @@ export function selfcheckPage(
     '`labs selfcheck` puts one bug at a time into the reference solution, and runs the tests. Each bug has a test that was',
     'written for it. A bug counts as caught if this test fails with every seed, and some test of its part with at least',
     '95 % of the seeds. The failures must report a property that the bug breaks, because a mere crash proves nothing.',
+    'Runs are judged as in grading, so a warning does not count.',
     'A _control_ is a change that breaks no rule, so all tests must pass with it.',
     '',
     `This page was made by \`${command}\` in ${Math.ceil(seconds / 60)} min, on ${machine}.`,
     '',
     `- Caught: ${summary.asExpected} of ${summary.total} bugs. If any reported property counts: ${summary.caught}.`,
+    `- Only a warning: ${summary.onlyWarned}.`,
     `- False alarms: ${summary.falseAlarms}.`,
     ...references.map(({ id, runs, failures }) => `- Reference \`${id}\`: ${runs} runs, ${failures} failures.`),
     '',
-    '| bug | mistake | its test | caught with | events until the failure | reported properties |',
-    '| --- | --- | --- | --- | --- | --- |',
+    '| bug | mistake | its test | caught with | events until the failure | reported properties | only a warning in |',
+    '| --- | --- | --- | --- | --- | --- | --- |',
     ...document.plantedBugs.map((entry) =>
       row(
         entry,
@@ -83,8 +85,16 @@ function idle(tests: readonly string[]): string[] {
 
 function row(entry: BugEntry, bug: LabBug): string {
   const caught = entry.isControl ? 'control' : `${entry.partCaughtAsExpected} of ${entry.seeds} seeds`;
-  const mark = entry.asExpected ? '' : ' **wrong**';
+  const mark = entry.asExpected || entry.onlyWarned ? '' : ' **wrong**';
   const reported = entry.properties.join(', ') || (entry.isControl ? `passes: ${bug.control}` : '');
-  const cells = [`${entry.id} ${entry.name}`, bug.bug, entry.scenario, caught + mark, entry.events ?? '', reported];
+  const cells = [
+    `${entry.id} ${entry.name}`,
+    bug.bug,
+    entry.scenario,
+    caught + mark,
+    entry.events ?? '',
+    reported,
+    entry.warnedBy.join(', '),
+  ];
   return `| ${cells.map((cell) => String(cell).replaceAll('|', '\\|')).join(' | ')} |`;
 }

@@ -1,16 +1,19 @@
 import type { PlannedRun } from '../execution/plan.ts';
 import { runPlan } from '../execution/run-plan.ts';
-import type { FinishedRun } from '../execution/run-result.ts';
+import type { FinishedRun, RunResult } from '../execution/run-result.ts';
+import { isFailure } from '../execution/run-result.ts';
 import type { TestRunnerOptions } from '../execution/test-runner.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
 import type { LoadedSubmission } from '../submission/loaded-submission.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
+import { presetThatCounts } from '../testkit/lab-test/policy.ts';
+import type { RunFailure } from '../testkit/lab-test/test-run.ts';
 import type { LabBug } from './planted-bug.ts';
 
 /** Least share of the seeds on which a part must catch a planted bug. */
 export const CATCH_SHARE_MIN = 0.95;
 
-/** A test that failed with a planted bug, on one seed. */
+/** A test that failed with a planted bug, or warned of it, on one seed. */
 export interface Catch {
   test: string;
   seed: number;
@@ -27,6 +30,8 @@ export interface BugReport {
   seeds: number;
   partSeeds: number;
   catches: readonly Catch[];
+  /** The runs that pass, but would fail with `--strict`. */
+  warnings: readonly Catch[];
   /** Number of seeds on which the directed test failed. The second count is of expected properties only. */
   scenarioCaught: number;
   scenarioCaughtAsExpected: number;
@@ -45,7 +50,7 @@ export interface SelfcheckOptions {
   load(bug: LabBug, tests: readonly LabTest[]): Promise<LoadedSubmission>;
 }
 
-/** Runs a planted bug against its directed test and the rest of its part. */
+/** Runs a planted bug against its directed test and the rest of its part, and judges the runs as grading does. */
 export async function checkBug(bug: LabBug, options: SelfcheckOptions): Promise<BugReport> {
   const { course, seeds, limits } = options;
   // One test shows that a bug is caught, but only all of them show that a control passes.
@@ -54,14 +59,15 @@ export async function checkBug(bug: LabBug, options: SelfcheckOptions): Promise<
   const directed = testsOf(course, partOf(bug.scenario)).filter(isScenario);
   const others = partSeeds === 0 ? [] : testsOf(course, bug.part).filter((test) => !isScenario(test));
   const submission = await options.load(bug, [...directed, ...others]);
-  // A bug that only gets advice is found, too.
-  const variation = { checks: 'strict' } as const;
   const plannedRuns: PlannedRun[] = [
-    ...seeds.flatMap((seed) => directed.map((test) => ({ test, seed, variation }))),
-    ...seeds.slice(0, partSeeds).flatMap((seed) => others.map((test) => ({ test, seed, variation }))),
+    ...seeds.flatMap((seed) => directed.map((test) => ({ test, seed }))),
+    ...seeds.slice(0, partSeeds).flatMap((seed) => others.map((test) => ({ test, seed }))),
   ];
-  const results = await runPlan({ submission, plannedRuns, jobs: 1, limits, consoleFd: undefined });
-  const catches = results.flatMap((result) => catchOf(bug, result) ?? []);
+  const results = await runPlan({ submission, plannedRuns, jobs: 1, limits, consoleFd: undefined, judges: true });
+  const catches = results.flatMap(
+    (result) => catchOf(bug, result, isFailure(result.run) ? result.run.failure : null) ?? [],
+  );
+  const warnings = results.flatMap((result) => catchOf(bug, result, warningOf(result.run)) ?? []);
   const seedsOf = (wanted: (each: Catch) => boolean) => new Set(catches.filter(wanted).map(({ seed }) => seed)).size;
   const isDirected = ({ test }: Catch) => test === bug.scenario;
   return {
@@ -69,6 +75,7 @@ export async function checkBug(bug: LabBug, options: SelfcheckOptions): Promise<
     seeds: seeds.length,
     partSeeds,
     catches,
+    warnings,
     scenarioCaught: seedsOf(isDirected),
     scenarioCaughtAsExpected: seedsOf((each) => isDirected(each) && each.isExpected),
     partCaught: seedsOf(() => true),
@@ -76,8 +83,15 @@ export async function checkBug(bug: LabBug, options: SelfcheckOptions): Promise<
   };
 }
 
-function catchOf(bug: LabBug, { plannedRun: { test, seed }, run }: FinishedRun): Catch | undefined {
-  const { failure, events } = run;
+function warningOf({ failure, findings = [] }: RunResult): RunFailure | null {
+  return (failure === null && findings.find(({ reason }) => presetThatCounts(reason) === 'strict')) || null;
+}
+
+function catchOf(
+  bug: LabBug,
+  { plannedRun: { test, seed }, run: { events } }: FinishedRun,
+  failure: RunFailure | null,
+): Catch | undefined {
   if (failure === null) return undefined;
   const { property } = failure;
   return { test: test.id, seed, property, isExpected: bug.expected.includes(property), events };
@@ -97,4 +111,11 @@ export function isCaught(report: BugReport, isAsExpected: boolean): boolean {
 export function idleTests(reports: readonly BugReport[], tests: readonly string[]): string[] {
   const busy = new Set(reports.flatMap(({ catches }) => catches.map(({ test }) => test)));
   return tests.filter((id) => !busy.has(id));
+}
+
+/** Tells whether a bug's own test reports it with every seed, but with some of them only as a warning. */
+export function isOnlyWarnedOf(report: BugReport): boolean {
+  const { bug, catches, warnings, seeds } = report;
+  const reported = [...catches, ...warnings].filter(({ test, isExpected }) => test === bug.scenario && isExpected);
+  return !isCaught(report, true) && reported.length === seeds;
 }

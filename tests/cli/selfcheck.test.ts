@@ -24,17 +24,19 @@ test('a planted bug runs against its part; the page says which test caught it, a
     \`labs selfcheck\` puts one bug at a time into the reference solution, and runs the tests. Each bug has a test that was
     written for it. A bug counts as caught if this test fails with every seed, and some test of its part with at least
     95 % of the seeds. The failures must report a property that the bug breaks, because a mere crash proves nothing.
+    Runs are judged as in grading, so a warning does not count.
     A _control_ is a change that breaks no rule, so all tests must pass with it.
 
     This page was made by \`labs selfcheck R09 R04 --seeds 1 --part-seeds 1 --reference-seeds 0\` in N min, on N cores.
 
     - Caught: 1 of 1 bugs. If any reported property counts: 1.
+    - Only a warning: 0.
     - False alarms: 0.
 
-    | bug | mistake | its test | caught with | events until the failure | reported properties |
-    | --- | --- | --- | --- | --- | --- |
-    | R04 self-vote-not-recorded | A candidate counts its own vote, but leaves votedFor empty. | 2A/two-candidates | control |  | passes: a candidate or leader votes for nobody else, and if it steps down in the same term, another server has won already, without its vote |
-    | R09 no-step-down | A higher term is adopted, but the server keeps its role. | 2A/re-election | 1 of 1 seeds | 53 | election safety, leader needs a majority |
+    | bug | mistake | its test | caught with | events until the failure | reported properties | only a warning in |
+    | --- | --- | --- | --- | --- | --- | --- |
+    | R04 self-vote-not-recorded | A candidate counts its own vote, but leaves votedFor empty. | 2A/two-candidates | control |  | passes: a candidate or leader votes for nobody else, and if it steps down in the same term, another server has won already, without its vote |  |
+    | R09 no-step-down | A higher term is adopted, but the server keeps its role. | 2A/re-election | 1 of 1 seeds | 53 | election safety, leader needs a majority |  |
 
     ## Which test catches which bug
 
@@ -85,6 +87,7 @@ test('which test caught which bug is there for programs', async () => {
           "id": "R02",
           "isControl": false,
           "name": "vote-no-persist",
+          "onlyWarned": false,
           "part": "2C",
           "partCaught": 1,
           "partCaughtAsExpected": 1,
@@ -96,6 +99,7 @@ test('which test caught which bug is there for programs', async () => {
           "tests": [
             "2C/vote-survives-crash",
           ],
+          "warnedBy": [],
         },
       ],
       "references": [],
@@ -113,6 +117,7 @@ test('which test caught which bug is there for programs', async () => {
           "right": 0,
           "wrong": 0,
         },
+        "onlyWarned": 0,
         "total": 1,
       },
       "version": 1,

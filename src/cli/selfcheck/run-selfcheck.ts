@@ -198,12 +198,13 @@ function line(report: BugReport): string {
   const entry = selfcheckDocument([report], [], []).plantedBugs[0];
   const name = `${bug.id} ${bug.name}`.padEnd(32);
   const isRight = entry?.asExpected === true;
-  const mark = isRight ? chalk.green('✓') : chalk.red('✗');
+  const mark = isRight ? chalk.green('✓') : entry?.onlyWarned ? chalk.yellow('!') : chalk.red('✗');
   if (bug.control !== undefined) return `${mark} ${name} control: ${report.partCaught} of ${seeds} seeds failed`;
   const counts = `scenario ${report.scenarioCaughtAsExpected}/${seeds}, part ${report.partCaughtAsExpected}/${seeds}`;
   const others = entry?.properties.filter((property) => !bug.expected.includes(property)) ?? [];
   const aside = others.length === 0 ? '' : chalk.dim(`; also reported: ${others.join(', ')}`);
-  return `${mark} ${name} ${counts}${aside}`;
+  const warned = entry?.warnedBy.length ? chalk.dim(`; only a warning in ${entry.warnedBy.join(', ')}`) : '';
+  return `${mark} ${name} ${counts}${aside}${warned}`;
 }
 
 function printSummary({ summary, references, idleTests }: SelfcheckDocument): void {
@@ -213,5 +214,6 @@ function printSummary({ summary, references, idleTests }: SelfcheckDocument): vo
     for (const each of failed) console.log(`    ${each}`);
   }
   if (idleTests.length > 0) console.log(`tests that caught none of these bugs: ${idleTests.join(', ')}`);
+  if (summary.onlyWarned > 0) console.log(`bugs that get only a warning, and cost no points: ${summary.onlyWarned}`);
   console.log(`caught as expected: ${summary.asExpected} of ${summary.total}; false alarms: ${summary.falseAlarms}`);
 }

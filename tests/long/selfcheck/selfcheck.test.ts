@@ -3,7 +3,7 @@ import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
-import { hostFor } from '../../../src/harness/nodes/host-for.ts';
+import { judgeRun } from '../../../src/execution/judge-run.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
 import { bugsOf } from '../../../src/selfcheck/planted-bug.ts';
@@ -11,7 +11,7 @@ import { checkBug } from '../../../src/selfcheck/selfcheck.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
-import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
+import { playWhole } from '../../play-whole.ts';
 import { SELFCHECK_COURSES } from '../../selfcheck-courses.ts';
 
 const config = { ...loadConfig(packagePath()), entries: {} };
@@ -24,13 +24,16 @@ function load({ patches }: LabBug, tests: readonly LabTest[]) {
 }
 
 // Most of these runs are shorter than the start of the process that `labs selfcheck` gives to each bug.
-describe('a planted bug is caught by its own test, for what it breaks', () => {
+describe('a planted bug costs the points of its own test unless it is listed as a warning, for what it breaks', () => {
   test.each(BUGS)('$id $name', async (bug) => {
     const labTest = definedTest(bug.scenario);
     const { bundleFiles } = await load(bug, [labTest]);
-    const host = hostFor(readBundle(known(bundleFiles[labTest.entry.name], 'bundle')));
-    const variation = { ...labTest.variation, checks: 'strict' } as const;
-    const { failure } = await runTest(labTest, { seed: 1, host, variation }).finally(() => host.close());
+    const bundle = readBundle(known(bundleFiles[labTest.entry.name], 'bundle'));
+    const play = (run) => playWhole(bundle, run);
+    const plannedRun = { test: labTest, seed: 1 };
+    const run = await judgeRun(plannedRun, await play(plannedRun), play);
+    expect(run.status === 'passed').toBe(bug.onlyWarns === true);
+    const failure = run.failure ?? run.findings?.at(-1);
     expect(bug.expected, failure?.message).toContain(failure?.property);
   });
 });
