@@ -33,6 +33,24 @@ export function queuedTimeMs(pid: number): number {
   return sumOf(pid, (each) => Number(readFileSync(`/proc/${each}/schedstat`, 'utf8').split(' ')[1]) / NS_PER_MS);
 }
 
+export interface ThreadTime {
+  ranMs: number;
+  queuedMs: number;
+}
+
+/** Thread → its time so far on a core and in the queue for one, for all threads of these processes. Empty where /proc does not tell. */
+export function threadTimes(pid: number): Map<string, ThreadTime> {
+  const timeOf = (thread: string): [string, ThreadTime] => {
+    const [ran, queued] = readFileSync(`/proc/${thread}/schedstat`, 'utf8').split(' ');
+    return [thread, { ranMs: Number(ran) / NS_PER_MS, queuedMs: Number(queued) / NS_PER_MS }];
+  };
+  return new Map(threadsOf(pid).flatMap((thread) => unlessGone<[string, ThreadTime][]>(() => [timeOf(thread)], [])));
+}
+
+function threadsOf(pid: number): string[] {
+  return treeOf(pid).flatMap((each) => unlessGone(() => readdirSync(`/proc/${each}/task`), []));
+}
+
 /**
  * Looks after a child until it ends: whatever a signal such as SIGSTOP has stopped in it is continued. The state of a
  * process decides, and never its speed, so a busy machine changes nothing. A child that cannot get its threads is killed.
@@ -87,8 +105,7 @@ export function usageOf(pid: number, strays: readonly number[] = []): Usage {
 
 /** Tells whether all threads of a process, and of those that it has started, wait for something else than a core or a disk. */
 export function isAsleep(pid: number): boolean {
-  const threads = treeOf(pid).flatMap((each) => unlessGone(() => readdirSync(`/proc/${each}/task`), []));
-  return threads.every((thread) => ['S', 'Z'].includes(stateOf(Number(thread)) ?? ''));
+  return threadsOf(pid).every((thread) => ['S', 'Z'].includes(stateOf(Number(thread)) ?? ''));
 }
 
 /** Kills the leader of a process group with that group, and with the processes that it has started in other groups. */

@@ -1,3 +1,4 @@
+import { IDLE_MACHINE } from '../../execution/go-test/core-waits.ts';
 import type {
   BundledRecord,
   ClassEntry,
@@ -85,7 +86,9 @@ export class ClassResults {
     for (const [key, records] of this.#units) {
       const sound = records.filter(
         ({ run }) =>
-          run.status !== 'harness-error' && !(run.status === 'inconclusive' && run.failure?.kind === 'build'),
+          run.status !== 'harness-error' &&
+          run.failure?.property !== IDLE_MACHINE &&
+          !(run.status === 'inconclusive' && run.failure?.kind === 'build'),
       );
       if (sound.length < records.length) this.#units.set(key, sound);
     }

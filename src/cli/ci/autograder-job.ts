@@ -10,17 +10,23 @@ import { killEach, treeOf } from '../../sandbox/process-tree.ts';
 
 /** A pause between two writings is this many times as long as the first of them took. */
 const PAUSE_PER_WRITING = 10;
+/** A package on the real clock ends this long before its job, which leaves time for the report. */
+const REPORT_MS = 10_000;
 
 /**
  * The plan of an autograder, which counts as `labs grade` does: a test runs once on the real clock.
  *
- * @param stopAfterS a package's results come at its end, so tests that hang on the real clock get only half of this time.
+ * @param stopAfterS a package's results come at its end, so it ends earlier, and a test that hangs gets only half of this time.
  */
 export function gradingPlan(plan: Plan, stopAfterS: number | undefined): Plan {
+  const limits = stopAfterS && {
+    budgetMs: (1_000 * stopAfterS) / 2,
+    endsAtMs: Math.round(performance.timeOrigin + 1_000 * stopAfterS - Math.min(REPORT_MS, 250 * stopAfterS)),
+  };
   const tests = plan.tests.map((planned) => {
     const [first] = planned.runs;
     if (first?.together === undefined) return planned;
-    const together = { ...first.together, ...(stopAfterS && { budgetMs: (1_000 * stopAfterS) / 2 }) };
+    const together = { ...first.together, ...limits };
     return { ...planned, runs: [{ ...first, together }] };
   });
   return { ...plan, tests };

@@ -102,7 +102,7 @@ export async function runPlan(plan: Plan, { folder, found, review, current, refe
     const budgetMs = further.find(({ together }) => together)?.together?.budgetMs;
     if (budgetMs !== undefined)
       console.error(
-        `checking the failures with plain Go, on the real clock; a package’s hanging tests get ${budgetMs / 1_000} s`,
+        `checking the failures with plain Go, on the real clock; a test that hangs gets ${budgetMs / 1_000} s`,
       );
     return round.playAside(further);
   };

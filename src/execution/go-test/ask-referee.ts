@@ -38,6 +38,7 @@ export async function askReferee(
       withSeed: (seed) => bySeed.get(seed),
       failsPort: failedPorts.some(({ plannedRun }) => repeatsTest(plannedRun.test, test)),
       plain: undefined,
+      siblings: (): TestRuns[] => tests.filter(({ original }) => original.package === test.original?.package),
     };
     return { ...runs, labTest: test, bySeed };
   });

@@ -2,6 +2,7 @@ import type { LabsError } from '../../base/errors.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
 import { BLIND, type DataRace } from '../../harness/nodes/data-race.ts';
 import { type Complaint, framesOf } from '../../harness/nodes/go/machine/test-reports.ts';
+import { digestOf } from '../../submission/cache.ts';
 import { describeAccess, NO_DATA_RACE } from '../../testkit/lab-test/data-races.ts';
 import { explainDeath } from '../../testkit/lab-test/explain-death.ts';
 import { SIMULATED_CALLS } from '../../testkit/lab-test/lacking-calls.ts';
@@ -11,6 +12,7 @@ import { blamedFirst, raceAdvice } from '../../testkit/lab-test/race-advice.ts';
 import { PANIC_TITLE, type RunFailure, type RunStatus, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
 import { describeWaiting, waitingGoroutines } from '../../testkit/lab-test/waiting-goroutines.ts';
 import { isSubmissionFault } from '../submission-fault.ts';
+import { IDLE_MACHINE } from './core-waits.ts';
 import { headlineOf } from './headline-of.ts';
 import { type BinaryEnd, CAPACITY, STEP_CPU_MS } from './messages.ts';
 
@@ -63,7 +65,8 @@ export function judgeOriginal(end: BinaryEnd, test: Judged): OriginalVerdict {
     buildFault(test) ??
     excused(end, limitFault(end, test) ?? withCause(end, testFault(end, test)) ?? doubtfulSkip(end));
   const isForRace = own === undefined || (end.report.failsForRace && end.report.panic === undefined);
-  const fault = (test.isRace && isForRace ? raceFault(end) : undefined) ?? (own && withRace(end, own));
+  const fault =
+    (test.isRace && isForRace ? raceFault(end) : undefined) ?? (own && withRace(end, unlessStarved(end, own)));
   if (fault === undefined) return { status: end.report.result === 'pass' ? 'passed' : 'skipped', failure: null };
   const { status, message, actual = message, atMs = end.nowMs, ...facts } = fault;
   const failure: RunFailure = {
@@ -112,7 +115,11 @@ function testFault(
       .filter((text) => /^testing\.tRunner\(/m.test(text) && !/^main\.main\(/m.test(text));
     const late = `${name} has not ended after ${Math.round(nowMs / 1_000)} s${realClock === undefined ? ' of virtual time' : ''}`;
     const message = end === 'asleep' ? 'all goroutines are asleep' : late;
-    const remarks = waitingGoroutines(goroutines, isStudents)
+    const own = waitingGoroutines(goroutines, isStudents);
+    const frames = own.flatMap(({ task, stack }) =>
+      task === 'background' ? [] : stack.split('\n').filter(isStudents),
+    );
+    const remarks = own
       .slice(0, STACKS_MAX)
       .map((each) => ({ text: describeWaiting(each), stack: each.stack, isWait: true as const }));
     return {
@@ -120,6 +127,7 @@ function testFault(
       kind: 'liveness',
       message,
       stack: framesOf(waiting.join('\n')),
+      hangsIn: [...new Set(frames.map((frame) => digestOf(frame.replaceAll(/:\d+/g, ''))))],
       ...(remarks.length > 0 && { remarks }),
     };
   }
@@ -182,6 +190,19 @@ function excused({ report: { lack, panic } }: BinaryEnd, fault: Fault | undefine
     statement: 'the simulated machine has everything that the test uses',
     message: `the test used ${lack}, which labs lacks; later: ${fault.message}`,
     hint: 'this may be no mistake of yours. To get a verdict, do without it, or run `go test`',
+  };
+}
+
+/** A test that has waited for a core may have missed a deadline through no fault of the code. */
+function unlessStarved(end: BinaryEnd, fault: Fault): Fault {
+  if (!end.isStarved || isCutOff(end) || fault.kind === 'build' || fault.status === 'inconclusive') return fault;
+  return {
+    ...fault,
+    status: 'inconclusive',
+    property: IDLE_MACHINE,
+    statement: 'on the real clock, a test gets a core when it needs one',
+    message: `the machine was too busy for a verdict on the real clock: ${fault.message}`,
+    hint: 'this may be no mistake of yours: repeat the command when the machine is idle',
   };
 }
 

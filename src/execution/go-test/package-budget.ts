@@ -9,6 +9,8 @@ const TIMES_THE_SOLUTION = 3;
 const BUDGET_MS_MIN = 20_000;
 /** The tests after the end of the budget share this time, so that a quick one can still pass after a deadlock. */
 const GRACE_MS = { all: 20_000, eachMin: 1_000, eachMax: 5_000 } as const;
+/** A test that is stopped at its limit may have run this much less. */
+const STOP_ERROR_MS = 500;
 
 /** The referee's budget for a package whose tests take the staff's solution this long, in whole seconds. */
 export function budgetFor(solutionMs: number): number {
@@ -24,15 +26,22 @@ export function isCutShort(
   return status === 'timeout' && failure?.cause !== 'cpu-limit' && virtualMs < limitMs;
 }
 
-/** The real time that is left for a package's tests. A test that passes costs nothing, and ungraded tests get at most half. */
+/** Tells whether a run that was cut short has had its package's whole budget, and not just the seconds after another test's hang. */
+export function hadWholeBudget({ virtualMs }: Pick<RunResult, 'virtualMs'>): boolean {
+  return virtualMs >= BUDGET_MS_MIN;
+}
+
+/** The real time of a package's tests. Each graded test gets the whole budget, until one uses it up. Ungraded tests share half as much. */
 export class PackageBudget {
   readonly #graceMs: number;
-  #leftMs: number;
+  readonly #endsAtMs: number;
+  #gradedMs: number;
   #leftForUngradedMs: number;
 
-  constructor({ names, budgetMs }: Companions) {
+  constructor({ names, budgetMs, endsAtMs = Number.POSITIVE_INFINITY }: Companions) {
     this.#graceMs = Math.round(Math.min(GRACE_MS.eachMax, Math.max(GRACE_MS.eachMin, GRACE_MS.all / names.length)));
-    this.#leftMs = budgetMs ?? Number.POSITIVE_INFINITY;
+    this.#endsAtMs = endsAtMs;
+    this.#gradedMs = budgetMs ?? Number.POSITIVE_INFINITY;
     this.#leftForUngradedMs = (budgetMs ?? USUAL_BUDGET_MS) / 2;
   }
 
@@ -40,14 +49,21 @@ export class PackageBudget {
     return this.limitMs(false) > this.#graceMs;
   }
 
+  /** True if no further process may start. */
+  get isOver(): boolean {
+    return Date.now() >= this.#endsAtMs;
+  }
+
   /** The time that the next test may take. */
   limitMs(isGraded: boolean): number {
-    return Math.max(this.#graceMs, isGraded ? this.#leftMs : Math.min(this.#leftMs, this.#leftForUngradedMs));
+    if (this.isOver) return 1;
+    const ownMs = isGraded ? this.#gradedMs : Math.min(this.#gradedMs, this.#leftForUngradedMs);
+    return Math.min(Math.max(this.#graceMs, ownMs), this.#endsAtMs - Date.now() + GRACE_MS.eachMin);
   }
 
   /** Counts the time of a test that has not passed. */
   spend(ms: number, isGraded: boolean): void {
-    this.#leftMs -= Math.round(ms);
     if (!isGraded) this.#leftForUngradedMs -= Math.round(ms);
+    else if (ms > this.#gradedMs - STOP_ERROR_MS) this.#gradedMs = 0;
   }
 }

@@ -12,6 +12,8 @@ type Verdict = OriginalVerdict & { end: BinaryEnd };
 /** The ways to start a package's test binary as plain Go. */
 export interface Processes<Run> {
   alone(name: string, limitMs: number): Promise<Run>;
+  /** The result of a test for which no time is left. */
+  unstarted(name: string): Run;
   /**
    * Undefined if a program does not build, which only some of the tests may need.
    *
@@ -105,6 +107,7 @@ export class PlainPackage<Run extends Verdict> {
   }
 
   async #start(chosen: readonly string[], graded: readonly string[]): Promise<Process<Run> | undefined> {
+    if (this.#budget.isOver) return undefined;
     const ungraded = this.#ungradedBefore(graded);
     const process = await this.#processes.together([...ungraded, ...chosen], {
       graded,
@@ -117,7 +120,9 @@ export class PlainPackage<Run extends Verdict> {
 
   async #runAlone(names: readonly string[]): Promise<void> {
     for (const name of names) {
-      const run = await this.#processes.alone(name, this.#budget.limitMs(true));
+      const run = this.#budget.isOver
+        ? this.#processes.unstarted(name)
+        : await this.#processes.alone(name, this.#budget.limitMs(true));
       if (run.failure !== null) this.#budget.spend(run.end.nowMs, true);
       this.#runs.set(name, run);
     }

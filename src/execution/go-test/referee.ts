@@ -6,7 +6,8 @@
 
 import type { Original } from '../../testkit/lab-test/original.ts';
 import type { RunResult } from '../run-result.ts';
-import { isCutShort } from './package-budget.ts';
+import { IDLE_MACHINE } from './core-waits.ts';
+import { hadWholeBudget, isCutShort } from './package-budget.ts';
 
 type Run = Pick<RunResult, 'status' | 'failure' | 'realClock' | 'virtualMs'>;
 
@@ -19,6 +20,10 @@ export interface TestRuns {
   /** True if a port of the test fails by the course's checks. */
   failsPort: boolean;
   plain: Run | undefined;
+  /** The graded tests of the same package. */
+  siblings(): readonly TestRuns[];
+  /** True for a run folder of an edition up to 9, which keeps its marks. */
+  trustsShortRuns?: boolean;
 }
 
 /** A run that earns nothing. */
@@ -102,24 +107,48 @@ export function evidenceOf(test: TestRuns): string[] {
 }
 
 /**
- * A plain run that the package's budget has cut short shows only that the test lasts so long. That agrees with a simulated run
- * that hangs, or fails later. If the simulation fails earlier, plain Go has got past that failure, and might still have passed.
+ * A plain run that was cut short shows only that the test lasts so long, as it may with correct code. So it confirms nothing but a
+ * hang, and that only after the package's whole budget, or if the code hangs in the same way in a test whose failure is confirmed.
  */
-function confirms(plain: Run, { original, seeds, withSeed }: TestRuns): boolean {
-  if (!isCutShort(plain, original)) return failsTest(plain);
-  const lastsAsLong = ({ status, failure }: Run) =>
-    status === 'timeout' || status === 'livelock' || (failure !== null && failure.atMs >= plain.virtualMs);
-  return seeds.flatMap((seed) => withSeed(seed) ?? []).some(lastsAsLong);
+function confirms(plain: Run, test: TestRuns): boolean {
+  if (!isCutShort(plain, test.original)) return failsTest(plain);
+  if (test.trustsShortRuns)
+    return gradedRuns(test).some((run) => hangs(run) || (run.failure !== null && run.failure.atMs >= plain.virtualMs));
+  if (hadWholeBudget(plain)) return gradedRuns(test).some(hangs);
+  const confirmed = test.siblings().filter(isConfirmedAlone).flatMap(waysOfHanging);
+  return waysOfHanging(test).some((way) => confirmed.includes(way));
+}
+
+function isConfirmedAlone({ original, failsPort, plain }: TestRuns): boolean {
+  return (
+    failsPort || (plain !== undefined && failsTest(plain) && (!isCutShort(plain, original) || hadWholeBudget(plain)))
+  );
+}
+
+/** The student's functions that never return. A run that has used up its CPU time has no stacks, and goes by its property. */
+function waysOfHanging(test: TestRuns): string[] {
+  return gradedRuns(test)
+    .filter(hangs)
+    .flatMap(({ failure }) => failure?.hangsIn ?? failure?.property ?? []);
+}
+
+function hangs({ status }: Run): boolean {
+  return status === 'timeout' || status === 'livelock';
+}
+
+function gradedRuns({ seeds, withSeed }: TestRuns): Run[] {
+  return seeds.flatMap((seed) => withSeed(seed) ?? []);
 }
 
 function plainResult(plain: Run, test: TestRuns): string {
   if (confirms(plain, test)) return 'fails too';
+  if (plain.failure?.property === IDLE_MACHINE) return 'has no verdict on this busy machine';
   return plain.status === 'passed' ? 'passes' : 'has no verdict';
 }
 
 function rulingOn(test: TestRuns): Ruling {
   const { original, seeds, withSeed, failsPort, plain } = test;
-  const graded = seeds.flatMap((seed) => withSeed(seed) ?? []);
+  const graded = gradedRuns(test);
   const failed = graded.filter(failsTest);
   if (!isSimulated(original) || failed.length === 0 || failsPort || (plain && confirms(plain, test)))
     return { kind: 'stands' };

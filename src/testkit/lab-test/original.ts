@@ -44,6 +44,8 @@ export interface Companions {
   names: readonly string[];
   /** Other tests. Those that come before one of `names` run too, because they may set something up. */
   ungraded?: readonly string[];
-  /** The real time that all tests which do not pass may take together. Absent: each has only its own limit. */
+  /** The real time after which a test is taken to hang. Absent: each has only its own limit. */
   budgetMs?: number;
+  /** The Unix time at which the tests are cut short, so that a job still gets the results of those that have ended. */
+  endsAtMs?: number;
 }

@@ -77,6 +77,12 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('plain Go', ()
     ]);
   });
 
+  test('keeps the passes so far when its job’s time is up', async () => {
+    const names = ['TestSetUp', 'TestHang', 'TestHangAgain'];
+    const runs = await sandboxed.runTogether(built, { names, endsAtMs: Date.now() + 8_000 }, { seed: 1 });
+    expect(names.map((name) => runs.get(name)?.status)).toEqual(['passed', 'timeout', 'timeout']);
+  });
+
   test('goes on after an ungraded test that hangs', async () => {
     const companions = { names: ['TestNoAllocation'], ungraded: ['TestHang', 'TestHangAgain'], budgetMs: 11_000 };
     expect([...(await sandboxed.runTogether(built, companions, { seed: 1 })).values()]).toMatchObject([

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { companionsOf } from '../../../src/execution/go-test/companions.ts';
+import { isStarved } from '../../../src/execution/go-test/core-waits.ts';
+import { PackageBudget } from '../../../src/execution/go-test/package-budget.ts';
 import { refereed, refereeRuns } from '../../../src/execution/go-test/referee.ts';
 
 const ORIGINAL = { id: 'kv/TestPut', package: 'kv', name: 'TestPut', digest: '', machine: 'native' } as const;
@@ -13,7 +15,15 @@ function settle({ passing = [], plain = PASSED, failed = FAILED, seeds = [1], ..
     if (![...seeds, ...asked].includes(seed)) return undefined;
     return passing.includes(seed) ? PASSED : failed;
   };
-  const runs = { original: ORIGINAL, seeds, withSeed, failsPort: false, plain: undefined, ...facts };
+  const runs = {
+    original: ORIGINAL,
+    seeds,
+    withSeed,
+    failsPort: false,
+    plain: undefined,
+    siblings: () => [],
+    ...facts,
+  };
   for (let next = refereeRuns([runs]); next.length > 0; next = refereeRuns([runs])) {
     expect(refereed(failed, runs)).toBe(undefined);
     asked.push(...next.map(({ seed, isPlain }) => (isPlain ? 'plain' : seed)));
@@ -24,6 +34,7 @@ function settle({ passing = [], plain = PASSED, failed = FAILED, seeds = [1], ..
 
 const CUT_SHORT = { status: 'timeout', failure: { kind: 'liveness', atMs: 5_000 }, virtualMs: 5_000 };
 const failingAt = (atMs: number, status = 'failed') => ({ status, failure: { ...FAILED.failure, atMs } });
+const WHOLE_BUDGET = { ...CUT_SHORT, virtualMs: 120_000 };
 const TWENTY = Array.from({ length: 20 }, (_, i) => i + 1);
 
 test.each([
@@ -47,14 +58,14 @@ test.each([
     'inconclusive',
   ],
   [
-    'a failure later than the end of the budget',
-    { plain: CUT_SHORT, failed: failingAt(10_000) },
+    'a failure later than the end of the budget, in an old run folder',
+    { trustsShortRuns: true, plain: CUT_SHORT, failed: failingAt(10_000) },
     '2 3 plain',
     'failed',
   ],
   [
     'a deadlock that outlasts the budget',
-    { plain: CUT_SHORT, failed: failingAt(0, 'timeout') },
+    { plain: WHOLE_BUDGET, failed: failingAt(0, 'timeout') },
     '2 3 plain',
     'timeout',
   ],
@@ -69,6 +80,40 @@ test.each([
   ['a build error', { failed: { status: 'build-error', failure: { kind: 'build' } } }, '', 'build-error'],
 ])('the referee settles %s', (_, facts, asked, status) => {
   expect(settle(facts)).toMatchObject({ asked, status });
+});
+
+const hangIn = (...hangsIn) => ({ status: 'timeout', failure: { ...FAILED.failure, hangsIn } });
+const beside = (run, plain) => ({ siblings: () => [{ original: ORIGINAL, seeds: [1], withSeed: () => run, plain }] });
+
+test.each([
+  ['a later failure', 'inconclusive', { failed: failingAt(10_000) }],
+  ['a failure after the whole budget', 'inconclusive', { failed: failingAt(130_000), plain: WHOLE_BUDGET }],
+  ['a hang', 'inconclusive', {}],
+  ['a hang in the function of a confirmed one', 'timeout', beside(hangIn('Get', 'call'), WHOLE_BUDGET)],
+  ['a hang in another function', 'inconclusive', beside(hangIn('Get'), WHOLE_BUDGET)],
+  ['a hang in the function of an unconfirmed one', 'inconclusive', beside(hangIn('Put'), CUT_SHORT)],
+  ['a hang outside the student’s code', 'inconclusive', { failed: hangIn(), ...beside(hangIn(), WHOLE_BUDGET) }],
+])('if plain Go is cut short, %s counts as %s', (_, status, facts) => {
+  expect(settle({ plain: CUT_SHORT, failed: hangIn('Put', 'call'), ...facts }).status).toBe(status);
+});
+
+test('each test gets the whole budget until one hangs', () => {
+  const budget = new PackageBudget({ names: ['TestPut'], budgetMs: 20_000 });
+  const limits = [15_000, 15_000, 20_000].map((ms) => {
+    budget.spend(ms, true);
+    return budget.limitMs(true);
+  });
+  expect(limits).toEqual([20_000, 20_000, 5_000]);
+});
+
+test.each([
+  ['all along', true, [50, 50, 50]],
+  ['just before its failure', true, [0, 0, 0, 0, 0, 0, 70, 70]],
+  ['long before its failure', false, [70, 70, 0, 0, 0, 0, 0, 0]],
+  ['once', false, [0, 90]],
+  ['a little', false, [20, 20, 20, 20, 20, 20]],
+])('a test that waits for a core %s is starved: %s', (_, expected, waits) => {
+  expect(isStarved(waits.map((waitMs) => ({ spanMs: 100, waitMs })))).toBe(expected);
 });
 
 test('a withheld verdict tells both results, and the line that settles it', () => {

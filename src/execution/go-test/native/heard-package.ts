@@ -1,4 +1,5 @@
 import { functionOf, isSubtest } from '../../../testkit/lab-test/original.ts';
+import type { CoreWait } from '../core-waits.ts';
 import type { BinaryEnd, BinaryRun, TestEnd, Together } from '../messages.ts';
 import { HeardRun } from './heard-run.ts';
 import type { Report } from './protocol.ts';
@@ -51,6 +52,11 @@ export class HeardPackage extends HeardRun {
   override hearRaw(text: string, isError: boolean): void {
     super.hearRaw(text, isError);
     for (const { heard } of this.#running()) heard.hearRaw(text, isError);
+  }
+
+  override hearWait(wait: CoreWait): void {
+    super.hearWait(wait);
+    for (const { heard } of this.#running()) heard.hearWait(wait);
   }
 
   override finish(exitCode: number): BinaryEnd {

@@ -1,5 +1,6 @@
 import { isAsleep, type Usage, usageOf } from '../../../sandbox/process-tree.ts';
 import { type BinaryEnd, type BinaryRun, CAPACITY } from '../messages.ts';
+import { CoreWatch } from './core-watch.ts';
 import type { HeardRun } from './heard-run.ts';
 import type { Report } from './protocol.ts';
 import type { RunFolder } from './run-folder.ts';
@@ -28,6 +29,7 @@ export class RunWatch {
   readonly #run: BinaryRun;
   readonly #heard: HeardRun;
   readonly #folder: RunFolder;
+  readonly #cores = new CoreWatch();
   #checks = 0;
   #endedTests = 0;
   #checksBeforeTest = 0;
@@ -62,6 +64,7 @@ export class RunWatch {
     const { hasRealClock } = this.#run;
     const usage = usageOf(pid, strays);
     const { cpuMs } = usage;
+    if (hasRealClock) this.#heard.hearWait(this.#cores.look(pid));
     this.#checks++;
     this.#checksAsleep = !hasRealClock && cpuMs === this.#lastSeenCpuMs && isAsleep(pid) ? this.#checksAsleep + 1 : 0;
     // One look may miss a child whose time is just passing to its parent.
