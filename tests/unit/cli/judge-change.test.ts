@@ -1,7 +1,8 @@
-import { existsSync, readFileSync, renameSync, symlinkSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { runsOf } from '../../../src/plan/plan.ts';
+import { labTreeOf } from '../../../src/plan/workspace.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { handout2026 } from '../../go/handout-2026.ts';
@@ -141,7 +142,11 @@ describe('a change of a Go handout', () => {
     const cwd = project();
     renameSync(join(cwd, 'src', 'tester1'), join(cwd, 'other'));
     symlinkSync(join(cwd, 'other'), join(cwd, 'src', 'tester1'), 'junction');
-    expectTestsOfBase(await plannedChange(cwd, { ...BUG, 'other/expected.go': ['42', '41'] }), [TEST, TESTER]);
+    const job = await plannedChange(cwd, { ...BUG, 'other/expected.go': ['42', '41'] });
+    expectTestsOfBase(job, [TEST, TESTER]);
+    const others = readdirSync(join(cwd, 'other'));
+    expect(others.length).toBeGreaterThan(1);
+    expect(readdirSync(join(labTreeOf(job.plans[0].workspace.submission).moduleFolder, 'tester1'))).toEqual(others);
     expect(readFileSync(join(cwd, 'other', 'expected.go'), 'utf8')).toContain('41');
   });
 

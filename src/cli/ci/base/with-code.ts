@@ -1,6 +1,7 @@
-import { cpSync, existsSync, lstatSync, mkdirSync } from 'node:fs';
-import { basename } from 'node:path';
+import { cpSync, existsSync, lstatSync, mkdirSync, readdirSync, statSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { isOutside } from '../../../base/is-outside.ts';
+import { realPath } from '../../../base/real-path.ts';
 import type { Plan } from '../../../plan/plan.ts';
 import { labTreeOf, type Workspace } from '../../../plan/workspace.ts';
 import { findSubmission } from '../../../submission/find-submission.ts';
@@ -35,17 +36,21 @@ function mixedTree(repository: string, { code, rules, kept }: { code: Tree; rule
   // These come first, so that nothing is written through a link of the other tree.
   for (const path of kept.filter((each) => existsSync(rules.pathOf(each))))
     cpSync(rules.pathOf(path), tree.pathOf(path), { dereference: true, recursive: true });
-  cpSync(code.pathOf(repository), tree.pathOf(repository), {
-    recursive: true,
-    verbatimSymlinks: true,
-    filter(source, target) {
-      const path = code.checkoutPathOf(source);
-      if (NOT_COPIED.includes(basename(path)) || kept.includes(path)) return false;
-      const entry = lstatSync(source);
-      if (entry.isSymbolicLink()) return kept.every((each) => isOutside(path, each));
-      return entry.isDirectory() || (entry.isFile() && !existsSync(target));
-    },
-  });
+  const top = code.pathOf(repository);
+  const copy = (from: string, to: string): void =>
+    cpSync(from, to, { recursive: true, verbatimSymlinks: true, filter });
+  function filter(source: string, target: string): boolean {
+    const path = code.checkoutPathOf(source);
+    if (NOT_COPIED.includes(basename(path)) || kept.includes(path)) return false;
+    const entry = lstatSync(source);
+    if (!entry.isSymbolicLink()) return entry.isDirectory() || (entry.isFile() && !existsSync(target));
+    if (kept.every((each) => isOutside(path, each))) return true;
+    // A link with a kept file behind it becomes a folder, which needs the other files, too.
+    if (existsSync(source) && statSync(source).isDirectory() && !isOutside(realPath(top), realPath(source)))
+      for (const name of readdirSync(source)) copy(join(source, name), join(target, name));
+    return false;
+  }
+  copy(top, tree.pathOf(repository));
   return tree;
 }
 
