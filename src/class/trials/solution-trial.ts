@@ -123,3 +123,22 @@ function budgetsOf(records: readonly UnitRecord[], spec: GradeSpec): SolutionRec
     packages.map(([name, tests]) => [name, budgetFor(tests.reduce((sum, test) => sum + neededMs(test), 0))]),
   );
 }
+
+/** Tells whether code passes every test that has points, with its first seed. Starter code costs only its first failure. */
+export async function passesAll(
+  code: Code,
+  { spec, executor }: Pick<SettleOptions, 'spec' | 'executor'>,
+): Promise<boolean> {
+  const units = uniqueBy(solutionUnits(spec, code).graded, ({ testId }) => testId);
+  const statuses: UnitRun['status'][] = [];
+  // On the real clock, a package's tests share one run.
+  const runs = groupBy(units, ({ testId }) => testOfSpec(spec, testId).original?.hasRealClock ?? testId);
+  for (const together of runs.values()) {
+    await executor.run(
+      together.map((unit) => ({ ...unit, attempt: 1 })),
+      async ({ run }) => void statuses.push(run.status),
+    );
+    if (statuses.some((status) => status !== 'passed')) return false;
+  }
+  return true;
+}

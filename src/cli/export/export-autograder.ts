@@ -144,7 +144,7 @@ async function autograderParts(
         );
   const files =
     config.handout && planned
-      ? await handoutFiles(settings, config.handout, planned, { machine: named, isSolution: trial?.isHandout })
+      ? await handoutFiles(settings, config.handout, planned, { machine: named, isSolution: trial?.isHandoutSolved })
       : portsFiles(settings);
   console.log(describeParts(parts, config));
   if (aboutMachine !== undefined) {
@@ -215,12 +215,12 @@ async function handoutFiles(
   );
   if (isSolution)
     printNotes('note', [
-      'the handout is your solution, so the students’ files in it are exported without their code; with starter code, jobs would start sooner',
+      'the handout is a solution, so the students’ files in it are exported without their code; with starter code, jobs would start sooner',
     ]);
   const unchecked = [...files.keys()].filter((path) => matchesGlobs(layout.studentFiles, path));
-  if (isSolution === false && unchecked.length > 0)
+  if (!isSolution && unchecked.length > 0)
     printNotes('note', [
-      'the handout is not the solution that you named, so the students’ files in it are exported with their code: make sure that this is starter code',
+      `${isSolution === undefined ? 'without --solution, labs does not try the handout' : 'the handout does not pass every test'}, so the students’ files in it are exported with their code: make sure that this is starter code`,
     ]);
   const carried = [...modules.files].map(([path, content]) => [`${CARRIED_MODULES}/${path}`, content] as const);
   return {

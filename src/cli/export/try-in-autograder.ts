@@ -34,6 +34,7 @@ export function tryInAutograder(
     spec,
     config,
     handout: config.handout && readHandout(config.handout),
+    triesHandout: true,
     sandbox: isolation.sandbox,
     executorIn: (codeFolder) =>
       new LocalExecutor({

@@ -13,7 +13,7 @@ import { takeFiles } from '../../class/intake/take-files.ts';
 import { takePackages } from '../../class/intake/take-packages.ts';
 import type { GradeSpec } from '../../class/record/grade-spec.ts';
 import { solutionError } from '../../class/trials/solution-error.ts';
-import { runSolution, type SolutionTrial, solutionUnits } from '../../class/trials/solution-trial.ts';
+import { passesAll, runSolution, type SolutionTrial, solutionUnits } from '../../class/trials/solution-trial.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { terminalSpinner } from '../spinner.ts';
@@ -27,6 +27,8 @@ interface TrialSetting {
   sandbox: Sandbox;
   /** Makes the executor that will grade, for the code in a folder. */
   executorIn(codeFolder: string): Promise<Executor> | Executor;
+  /** True to find out whether the handout's own code is another solution. */
+  triesHandout?: boolean;
   /** The digest of a solution that has passed these tests before. */
   passedDigest?: string | undefined;
 }
@@ -43,13 +45,13 @@ export function solutionPath(option: string | undefined, { solution, path = '' }
 /**
  * Runs the staff's solution under the conditions that will grade. No copy of it is kept.
  *
- * @returns undefined if it has passed before. `isHandout`: the handout has the same files.
+ * @returns undefined if it has passed before. `isHandoutSolved`: the handout has the same files, or passes too.
  * @throws LabsError unless it passes every test that has points.
  */
 export async function trySolution(
   path: string,
   setting: TrialSetting,
-): Promise<(SolutionTrial & { isHandout: boolean }) | undefined> {
+): Promise<(SolutionTrial & { isHandoutSolved: boolean }) | undefined> {
   const { spec, handout, sandbox } = setting;
   const codeFolder = temporaryFolder('labs-solution-');
   const taken = await takeFiles(
@@ -78,7 +80,12 @@ export async function trySolution(
     const addsFiles = filesBelow(folder).some(
       (file) => !handout?.files.has(file) && matchesGlobs(handout?.layout.studentFiles ?? [], file),
     );
-    return { ...trial, isHandout: taken.changedFiles?.length === 0 && !addsFiles };
+    const isSame = taken.changedFiles?.length === 0 && !addsFiles;
+    const other = setting.triesHandout && !isSame ? handout : undefined;
+    return {
+      ...trial,
+      isHandoutSolved: other ? await passesAll({ ...code, digest: other.digest }, { spec, executor }) : isSame,
+    };
   } finally {
     progress.finish();
     await executor.close();

@@ -131,10 +131,14 @@ func TestSum(t *testing.T) {
     expect(stdout).toContain('2 of 3 points');
   });
 
-  test('that is not the handout’s gets a note that the export has the handout’s code', async () => {
-    const desk = courseWith({ ...DEADLOCK, tests: 'import "testing"\nfunc TestEmpty(t *testing.T) {}' });
+  test.each([
+    ['another solution', DEADLOCK.right, false],
+    ['starter code', DEADLOCK.students.wrong, true],
+  ])('tells whether the handout has %s, and so whether an export may have it', async (_, code, isExported) => {
+    const desk = courseWith(DEADLOCK);
+    writeFiles(desk.folder, { 'handout/box/box.go': `package box\n${code}\n` });
     const { stderr } = await desk.labs('export classroom50 --solution solution --out exported');
-    expect(stderr).toContain('the students’ files in it are exported with their code');
-    expect(filesWith(DEADLOCK.right, desk, 'exported')).toContain('box.go');
+    expect(stderr).toContain(`the students’ files in it are exported ${isExported ? 'with' : 'without'} their code`);
+    expect(filesWith(code, desk, 'exported').includes('box.go')).toBe(isExported);
   });
 });
