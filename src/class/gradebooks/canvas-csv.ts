@@ -2,11 +2,11 @@ import { LabsError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { SubmissionGrade } from '../grades/class-document.ts';
 import { differingKinds, foldedKey, shownPerson } from '../people/keys.ts';
-import { type PersonRow, peopleIn } from '../people/people-in-table.ts';
+import { PERSON_COLUMNS, type PersonRow, peopleIn } from '../people/people-in-table.ts';
 import type { Match } from '../people/register.ts';
 import { CANVAS_ASSIGNMENT } from '../tables/columns.ts';
-import { numberIn, type Table } from '../tables/table.ts';
-import { type FilledExport, type FillOptions, fillGradebook, type Sheet } from './fill-gradebook.ts';
+import { numberIn, type Row, type Table } from '../tables/table.ts';
+import { type FilledCells, type FilledExport, type FillOptions, fillGradebook, type Sheet } from './fill-gradebook.ts';
 import { type Gradebook, keyOf } from './gradebook.ts';
 
 export interface CanvasRequest extends Pick<FillOptions, 'scale'> {
@@ -29,7 +29,64 @@ const LOCKED: ReadonlyMap<string, string> = new Map([
  *
  * @throws LabsError when the export has no such column, other points, or no student of this class.
  */
-export function fillCanvasExport(table: Table, { submissions }: Gradebook, request: CanvasRequest): FilledExport {
+export function fillCanvasExport(table: Table, gradebook: Gradebook, request: CanvasRequest): FilledExport {
+  const filled = fillColumn(table, gradebook, request);
+  return { ...filled, text: importText(table, [filled], [...filled.cells.keys()]) };
+}
+
+/** The same for several assignments. A student who lacks one of the scores is left out, because a blank would erase a mark. */
+export function fillCanvasTerm(
+  table: Table,
+  gradebooks: readonly (Gradebook & { title: string })[],
+  request: Omit<CanvasRequest, 'assignment'>,
+): FilledExport & { leftOut: string[] } {
+  const all = gradebooks.map((each) => ({
+    ...fillColumn(table, each, { ...request, assignment: each.title }),
+    title: each.title,
+  }));
+  const hasAll = (row: Row): boolean => all.every(({ cells }) => cells.has(row));
+  const unwritten = all.flatMap(({ changes }) => changes.filter(({ row }) => !hasAll(row)));
+  return {
+    text: importText(table, all, table.rows.filter(hasAll)),
+    changes: all.flatMap(({ title, changes }) =>
+      changes.filter(({ row }) => hasAll(row)).map((each) => ({ ...each, student: `${title}: ${each.student}` })),
+    ),
+    leftAlone: new Map(
+      all.flatMap(({ title, leftAlone }) =>
+        [...leftAlone].map(([reason, who]) => [`${title}: ${reason}`, who] as const),
+      ),
+    ),
+    reviewItems: all.flatMap(({ title, reviewItems }) => reviewItems.map((item) => `${title}: ${item}`)),
+    capped: [],
+    leftOut: [...new Set(unwritten.map(({ student }) => student))],
+  };
+}
+
+interface FilledColumn extends FilledCells {
+  column: number;
+  pointsRow: Row | undefined;
+}
+
+/** Canvas posts every imported cell that differs from its current mark, even a blank (`lib/gradebook_importer.rb`). */
+function importText(table: Table, filled: readonly FilledColumn[], students: readonly Row[]): string {
+  const rows = [...filled.flatMap(({ pointsRow }) => pointsRow ?? []), ...students];
+  const changes = new Map(
+    rows.map((row) => [row, new Map(filled.flatMap(({ cells }) => [...(cells.get(row) ?? [])]))]),
+  );
+  const columns = [...table.header.cells.keys()].filter(
+    (column) => identifiesStudent(table, column) || filled.some((each) => each.column === column),
+  );
+  return table.excerpt(changes, columns);
+}
+
+/** Canvas counts the columns up to "Section". Those after it have notes and marks. */
+function identifiesStudent({ header, meanings }: Table, column: number): boolean {
+  const section = meanings.indexOf('section');
+  if (section < 0) return PERSON_COLUMNS.some((meaning) => meaning === meanings[column]);
+  return column <= section && !CANVAS_ASSIGNMENT.test(header.cells[column] ?? '');
+}
+
+function fillColumn(table: Table, { submissions }: Gradebook, request: CanvasRequest): FilledColumn {
   if (table.kind !== 'export of Canvas' && table.kind !== 'table') {
     const hint = 'use `labs export moodle` for Moodle, and `labs export csv` for other platforms';
     throw table.wrong(table.header, undefined, `expected the export of Canvas, but got the ${table.kind}`, hint);
@@ -53,7 +110,7 @@ export function fillCanvasExport(table: Table, { submissions }: Gradebook, reque
     whyLocked: ({ cells }) => LOCKED.get(cells[column]?.toUpperCase() ?? ''),
   };
   const matches = (request.key ?? request.by) === undefined ? undefined : byColumn(sheet, submissions, request);
-  return fillGradebook(sheet, submissions, { scale: request.scale, matches });
+  return { ...fillGradebook(sheet, submissions, { scale: request.scale, matches }), column, pointsRow: points };
 }
 
 /** Finds rows by one column. The key must be unique on both sides, and Canvas' own id must not contradict it. */
@@ -64,9 +121,9 @@ function byColumn(
 ): Match<PersonRow>[] {
   const column = keyColumnOf(table.header.cells, key);
   const theirs = people.map(({ row }) => foldedKey(row.cells[column] ?? ''));
-  const ours = grades.map((grade) =>
-    foldedKey(by === undefined ? (grade.student[table.meanings[column] ?? ''] ?? grade.id) : keyOf(grade, by)),
-  );
+  const usualKey = ({ id, student }: SubmissionGrade): string =>
+    student[table.meanings[column] ?? ''] ?? (id === student.github_username ? (student.email ?? '') : id);
+  const ours = grades.map((grade) => foldedKey(by === undefined ? usualKey(grade) : keyOf(grade, by)));
   const matches = grades.map((grade, place): Match<PersonRow> => {
     const own = ours[place] ?? '';
     const rows = people.filter((_, i) => own !== '' && theirs[i] === own);

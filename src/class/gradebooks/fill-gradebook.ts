@@ -1,10 +1,10 @@
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import type { SubmissionGrade } from '../grades/class-document.ts';
-import { keysOf, shownPerson } from '../people/keys.ts';
+import { isTestStudent, keysOf, shownPerson } from '../people/keys.ts';
 import type { PersonRow } from '../people/people-in-table.ts';
 import { type Match, Register } from '../people/register.ts';
-import type { Row, Table } from '../tables/table.ts';
+import type { CellChanges, Row, Table } from '../tables/table.ts';
 import { rounded } from './csv-text.ts';
 import { type CappedScore, whyNoMark } from './gradebook.ts';
 
@@ -26,15 +26,17 @@ export interface Sheet {
 }
 
 export interface FilledExport {
-  /** The export with the scores filled in and every other character unchanged. */
+  /** The file to import. It has no marks but ours, because the others may have changed since the download. */
   text: string;
-  changes: { student: string; before: string; after: string }[];
+  changes: { row: Row; student: string; before: string; after: string }[];
   /** Reason → the students for whom nothing was written. */
   leftAlone: Map<string, string[]>;
   /** Scores that were not written, because it is unclear whose row is meant. */
   reviewItems: string[];
   capped: CappedScore[];
 }
+
+export type FilledCells = Omit<FilledExport, 'text'> & { cells: CellChanges };
 
 export interface FillOptions {
   /** True: convert scores to the assignment's points. False: write them as they are. Undefined: the points must agree. */
@@ -49,8 +51,8 @@ export interface FillOptions {
  *
  * @throws LabsError when the points differ, or the export has no student of this class.
  */
-export function fillGradebook(sheet: Sheet, grades: readonly SubmissionGrade[], options: FillOptions): FilledExport {
-  const { table, people, column } = sheet;
+export function fillGradebook(sheet: Sheet, grades: readonly SubmissionGrade[], options: FillOptions): FilledCells {
+  const { people, column } = sheet;
   const factor = factorOf(sheet, grades[0]?.points ?? 0, options.scale);
   const matches = options.matches ?? new Register(people).findEach(grades.map(keysOf));
   if (matches.every(({ kind }) => kind === 'unknown')) throw nobody(sheet, grades);
@@ -58,7 +60,7 @@ export function fillGradebook(sheet: Sheet, grades: readonly SubmissionGrade[], 
   const leave = (reason: string, student: string) =>
     filled.leftAlone.set(reason, [...(filled.leftAlone.get(reason) ?? []), student]);
   const cells = new Map<Row, Map<number, string>>();
-  const unseen = new Set(people);
+  const unseen = new Set(people.filter((person) => !isTestStudent(person)));
   for (const [place, grade] of grades.entries()) {
     const match = known(matches[place], `match of ${grade.id}`);
     const student = shownPerson(grade);
@@ -78,6 +80,7 @@ export function fillGradebook(sheet: Sheet, grades: readonly SubmissionGrade[], 
       const written = String(Math.min(score, maximum));
       const after = sheet.hasDecimalComma ? written.replace('.', ',') : written;
       filled.changes.push({
+        row,
         student: shownPerson({ ...match.person, id: grade.id }),
         before: row.cells[column] ?? '',
         after,
@@ -86,7 +89,7 @@ export function fillGradebook(sheet: Sheet, grades: readonly SubmissionGrade[], 
     }
   }
   for (const person of unseen) leave('in the export, but not in the run', shownPerson(person));
-  return { ...filled, text: table.withCells(cells) };
+  return { ...filled, cells };
 }
 
 function factorOf({ table, points }: Sheet, ours: number, scale: boolean | undefined): number {

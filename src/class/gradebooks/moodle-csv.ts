@@ -83,8 +83,11 @@ function rowsOf(
   return scored.map((entry) => [keyOf(entry, by), writtenScore(entry, scale), moodleFeedback(entry)]);
 }
 
-/** The number in the name of Moodle's folders belongs to one assignment. It may be somebody else's ID number. */
+/** A participant's number belongs to one assignment, and an account to its platform. Either may be somebody else's ID number. */
 function keyOf({ id, student }: SubmissionGrade, by: MoodleRequest['by']): string {
   if (by === 'email') return student.email ?? '';
-  return student.student_number ?? (id === student.moodle_participant ? '' : id);
+  return (
+    student.student_number ??
+    ([student.moodle_participant, student.github_username, student.canvas_id].includes(id) ? '' : id)
+  );
 }

@@ -45,7 +45,8 @@ export function fillMoodleWorksheet(
     moreCells: (grade, { cells }) =>
       feedback < 0 ? [] : [[feedback, withFeedback(cells[feedback] ?? '', moodleFeedback(grade))]],
   };
-  return fillGradebook(sheet, submissions, { scale });
+  const { cells, ...filled } = fillGradebook(sheet, submissions, { scale });
+  return { ...filled, text: table.excerpt(cells) };
 }
 
 /** Puts our feedback into a comment, and keeps what the staff have written around it. */

@@ -4,7 +4,7 @@ import { portsName } from '../../report/verdicts.ts';
 import type { ClassDocument, ClassSummary, SubmissionGrade } from './class-document.ts';
 import { countedTests, hasHistogram } from './class-figures.ts';
 import { isUnfinished } from './is-unfinished.ts';
-import { HOW_TO_ADJUST, openReviews } from './open-reviews.ts';
+import { HOW_TO_ADJUST, needsReview, openReviews } from './open-reviews.ts';
 import { shownTitle } from './shown-title.ts';
 
 const HARDEST_TOLD = 5;
@@ -95,7 +95,7 @@ function summaryLines(document: ClassDocument, points: number, paint: ChalkInsta
 
 /** The row of a submission has the other kinds of review. */
 function reviewLines(document: ClassDocument, paint: ChalkInstance): string[] {
-  const reviews = openReviews(document).filter(({ what }) => what === 'incomplete' || what === 'suspect');
+  const reviews = openReviews(document).filter(needsReview);
   if (reviews.length === 0) return [];
   const lines = reviews.flatMap(({ id, why, remedy }, place) => [
     `  ${cut(id, NAME_CHARS)}: ${cut(why, REVIEW_ITEM_CHARS)}`,

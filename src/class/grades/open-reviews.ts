@@ -25,13 +25,18 @@ export function openReviews({ submissions, summary }: ClassDocument): Review[] {
   const reviewed = new Set(submissions.filter(isReviewed).map(({ id }) => id));
   const graded = submissions.filter(({ status }) => status === 'graded');
   const advisory = (what: Review['what'], id: string, why: string | null | undefined): Review[] =>
-    why && !reviewed.has(id) ? [{ id, what, why, remedy: ACCEPT }] : [];
+    why && !reviewed.has(id) ? [{ id, what, why, remedy: what === 'suspect' ? ACCEPT : '' }] : [];
   return [
     ...submissions.filter((grade) => grade.status === 'incomplete' && !isUnfinished(grade)).map(incomplete),
     ...graded.filter(hasUnbuiltTest).flatMap(({ id, problem }) => advisory('did not run', id, problem)),
     ...graded.flatMap(({ id, untouched }) => advisory('untouched', id, untouched)),
     ...summary.suspects.flatMap(({ id, reason }) => advisory('suspect', id, reason)),
   ];
+}
+
+/** The terminal and the class page list these under "needs review". The other kinds only say why a final score is low. */
+export function needsReview({ what }: Review): boolean {
+  return what === 'incomplete' || what === 'suspect';
 }
 
 function hasUnbuiltTest(grade: SubmissionGrade): boolean {

@@ -6,14 +6,16 @@ import type { ClassEntry } from '../record/journal-record.ts';
 const TOLD_MAX = 3;
 
 /** The way in which code was handed in. */
-export type HandIn = Partial<Pick<ClassEntry, 'question' | 'isMissing' | 'isArranged' | 'handouts' | 'strayModules'>>;
+export type HandIn = Partial<
+  Pick<ClassEntry, 'question' | 'isMissing' | 'isArranged' | 'handouts' | 'strayModules' | 'stubs' | 'absentCode'>
+>;
 
 /**
  * The reason why the way in which code was handed in has to be looked at before it gets a score, for a class and for an
  * autograder alike. Whether an error of a handout's build is the student's is decided earlier, by `proveBuildError`.
  */
 export function reviewItemOf(
-  { question, isMissing, isArranged, handouts, strayModules }: HandIn,
+  { question, isMissing, isArranged, handouts, strayModules, stubs, absentCode }: HandIn,
   results: readonly FinishedRun[],
 ): string | undefined {
   if (question !== undefined || isMissing) return question;
@@ -21,7 +23,10 @@ export function reviewItemOf(
     return `several folders have a handout (${handouts.join(', ')}), and tests fail in the outermost one: keep only the one that counts`;
   if (strayModules !== undefined)
     return `the tests have run our stub, but there is other code in ${firstNames(strayModules, TOLD_MAX).join(', ')}: keep only the code that counts`;
-  return isArranged && results.some(({ run }) => run.failure?.kind === 'build' && run.status !== 'harness-error')
+  const isUnbuilt = results.some(({ run }) => run.failure?.kind === 'build' && run.status !== 'harness-error');
+  if (absentCode !== undefined && (isUnbuilt || stubs !== undefined))
+    return `${isUnbuilt ? 'the code does not build' : 'the tests have run our stub'}, and the submission lacks the files of ${absentCode.join(', ')}: put the files themselves there`;
+  return isArranged && isUnbuilt
     ? 'the Go files came without the handout, and do not build by themselves: copy them into a handout'
     : undefined;
 }

@@ -1,4 +1,5 @@
 import { groupBy } from '../../base/group-by.ts';
+import { classroom50GroupOf } from '../people/classroom50.ts';
 import type { Person } from '../people/keys.ts';
 import { type Match, Register } from '../people/register.ts';
 import type { FoundSubmission } from './found-submission.ts';
@@ -69,7 +70,7 @@ function readingsOf<P extends Person>(name: string, register: Register<P>, mayUs
   return [...name.matchAll(/(?<=.)[-_](?=.)/g)].map(({ index }) => {
     const [assignment, owner] = [name.slice(0, index).toLowerCase(), name.slice(index + 1)];
     const match = userCalled(owner, register, mayUseIds);
-    const group = register.membersOf(owner);
+    const group = register.membersOf((match.kind === 'found' && classroom50GroupOf(match.person)) || owner);
     if (match.kind !== 'found' || group.length === 0 || group.includes(match.person))
       return { assignment, match, group };
     const reason = `'${owner}' is both a student and the name of a group of other students`;

@@ -5,6 +5,7 @@ import { groupBy } from '../../base/group-by.ts';
 import { timeWarnings } from '../grades/time-warnings.ts';
 import { type Extensions, withExtensions } from '../people/extensions.ts';
 import { joinRosters } from '../people/join-rosters.ts';
+import { isTestStudent } from '../people/keys.ts';
 import { Register } from '../people/register.ts';
 import type { Roster } from '../people/roster.ts';
 import type { LatePolicy } from '../record/grade-spec.ts';
@@ -87,6 +88,7 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
         owner.earlier = { ...owner.earlier, isMissing: true };
       }
       const { source, question } = newSource(owner, warn);
+      if (isTestStudent(owner) && (source ?? question ?? owner.earlier) === undefined) continue;
       const files = source && (taken.get(source.uploads) ?? (await take(source, options, scratch)));
       if (source !== undefined && files !== undefined) taken.set(source.uploads, files);
       const { earlier } = owner;

@@ -13,6 +13,7 @@ const answerSchema = z.object({
   files: z.array(z.tuple([z.string().refine(staysInside), z.string()])).max(FILES_MAX),
   leftOut: z.array(z.string()),
   isArranged: z.boolean(),
+  absentCode: z.array(z.string()).optional(),
   handouts: z.array(z.string()).optional(),
 });
 

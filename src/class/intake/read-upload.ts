@@ -4,6 +4,7 @@ import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
 import { codeFolderIn, handoutsAmong } from '../../submission/code-folders.ts';
 import type { Sign } from '../../submission/submission.ts';
+import { absentCodeIn, listsSubmodules, PROSE } from './absent-code.ts';
 import { OverLimit, TooLarge } from './archive/archive-entry.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import { studentsAmong } from './platform-name.ts';
@@ -15,8 +16,6 @@ import { embedsFiles, withoutLitter } from './without-litter.ts';
 /** Archives in archives are opened up to this depth. */
 export const NESTED_MAX = 3;
 
-/** Files that hold no code, and lead to none. */
-const PROSE = /(\.(md|txt|pdf|tex|docx?|odt|png|jpe?g)|(^|\/)(README|\.[^/]*))$/i;
 /** A file in a package by which a hand-out in Go is known. */
 const IN_HAND_OUT = /^(src\/)?(raft1?|mr)\//;
 
@@ -63,14 +62,14 @@ const OF_LABS = /labrpc"|^package mr\b|from ['"]labs\/|\bmake(Raft|Coordinator)\
  * @throws LabsError when it cannot be read, or it is unclear which code counts.
  */
 export async function readUpload(upload: Upload, scratch: string): Promise<SubmissionFiles> {
-  const found = await findCode(upload, scratch, 0);
+  const absent = new Set<string>();
+  const found = await findCode(upload, scratch, { depth: 0, absent });
   const names = [...found.files.keys()];
-  if (hasCode(found, upload)) return found;
+  if (hasCode(found, upload)) return { ...found, ...(absent.size > 0 && { absentCode: told([...absent]) }) };
+  const unread = [...new Set([...found.leftOut, ...told([...absent])])];
   // A report without code earns nothing. Anything else may be work in a form that we do not understand.
   const others =
-    found.leftOut.length > 0
-      ? found.leftOut
-      : told(names.filter((name) => !PROSE.test(name) || /\.(go|ts)\./.test(name)));
+    unread.length > 0 ? unread : told(names.filter((name) => !PROSE.test(name) || /\.(go|ts)\./.test(name)));
   if (others.length === 0 && names.length > 0) return found;
   const wanted = upload.layout?.studentFiles.filter((glob) => !glob.startsWith('!'));
   const lack = wanted ? `no file for ${told(wanted).join(', ')}` : 'no lab module';
@@ -85,16 +84,18 @@ function hasCode({ files }: SubmissionFiles, { signs, layout }: Pick<Upload, 'si
   return (glomersFolderIn(files) ?? codeFolderIn(files.keys(), signs)) !== undefined;
 }
 
+/** @param absent collects the absent code of the upload and of its inner archives. */
 async function findCode(
   { path, signs, hasCanvasNumbers, layout }: Upload,
   scratch: string,
-  depth: number,
+  { depth, absent }: { depth: number; absent: Set<string> },
 ): Promise<SubmissionFiles> {
   const stats = statSync(path);
   const kind = SOURCE_KINDS.find((candidate) => candidate.fits(path, stats));
   if (kind === undefined) throw new LabsError('no-submission', `${path} is neither a folder nor an archive`);
   mkdirSync(scratch, { recursive: true });
   const { read, notUnpacked } = await readWithinLimits(kind, { path, signs, layout }, scratch);
+  for (const each of read.absentCode ?? []) absent.add(each);
   const all = hasCanvasNumbers ? { ...read, ...inOrder(withoutCanvasNumbers(read.files)) } : read;
   const leftOut = [...notUnpacked, ...all.leftOut];
   const tops = new Set([...all.files.keys()].map((name) => name.split('/')[0] ?? ''));
@@ -130,7 +131,7 @@ async function findCode(
     const copy = join(inner, `archive${archiveEnding(name)}`);
     writeFileSync(copy, content);
     try {
-      const files = await findCode({ path: copy, signs, layout }, join(inner, 'files'), depth + 1);
+      const files = await findCode({ path: copy, signs, layout }, join(inner, 'files'), { depth: depth + 1, absent });
       if (hasCode(files, { signs, layout })) opened.set(name, files);
       else leftOut.push(`${name} (contains no lab module)`, ...files.leftOut);
     } catch (error) {
@@ -168,8 +169,18 @@ async function readWithinLimits(
   let refusal: unknown;
   for (const [attempt, isWanted] of [undefined, ...withoutLitter(upload.layout)].entries()) {
     try {
-      const { folder, leftOut } = await kind.open(upload.path, join(scratch, `unpacked-${attempt}`), isWanted);
-      const read = readSubmission(folder, isWanted);
+      const isRead = isWanted && ((path: string) => isWanted(path) || listsSubmodules(path));
+      const {
+        folder,
+        leftOut,
+        links = [],
+      } = await kind.open(upload.path, join(scratch, `unpacked-${attempt}`), isRead);
+      const all = readSubmission(folder, isRead);
+      const read = {
+        ...all,
+        ...(isWanted && inOrder(new Map([...all.files].filter(([path]) => isWanted(path))))),
+        absentCode: absentCodeIn(all.files, [...links, ...(all.links ?? [])]),
+      };
       if (isWanted === undefined) return { read, notUnpacked: leftOut };
       const mayHaveCode = hasCode(read, upload) || [...read.files.keys()].some((name) => archiveEnding(name));
       if (mayHaveCode && (upload.layout !== undefined || !embedsFiles(read.files)))

@@ -18,7 +18,11 @@ export interface SourceKind {
    * @param isWanted chooses the files to unpack; absent: all.
    * @throws LabsError when it cannot be opened.
    */
-  open(path: string, scratch: string, isWanted?: IsWanted): Promise<{ folder: string; leftOut: string[] }>;
+  open(
+    path: string,
+    scratch: string,
+    isWanted?: IsWanted,
+  ): Promise<{ folder: string; leftOut: string[]; links?: string[] }>;
 }
 
 const folder: SourceKind = {
@@ -40,8 +44,10 @@ const archive: SourceKind = {
   fits: (path, stats) => stats.isFile() && archiveEnding(path) !== undefined,
   nameOf: (path) => basename(path).slice(0, -(archiveEnding(path) ?? '').length),
   async open(path, scratch, isWanted) {
-    const leftOut = await extractArchive(path, scratch, { ...ARCHIVE_LIMITS, ...(isWanted && { isWanted }) });
-    return { folder: scratch, leftOut };
+    const links: string[] = [];
+    const onLink = (link: string): void => void links.push(link);
+    const leftOut = await extractArchive(path, scratch, { ...ARCHIVE_LIMITS, onLink, ...(isWanted && { isWanted }) });
+    return { folder: scratch, leftOut, links };
   },
 };
 

@@ -24,6 +24,10 @@ export interface SubmissionFiles {
   digest: string;
   /** Files of the folder that are left out, with the reasons. */
   leftOut: string[];
+  /** The paths of the links among them. */
+  links?: string[];
+  /** See `absentCodeIn`. */
+  absentCode?: string[] | undefined;
   /** True if Go files came without their folders, and have been put into them. */
   isArranged?: boolean;
   /** Present if the upload has several copies of the handout: their folders. */
@@ -51,6 +55,7 @@ function readFiles(
 ): SubmissionFiles {
   const files = new Map<string, Buffer>();
   const leftOut: string[] = [];
+  const links: string[] = [];
   const own = { files: 0, bytes: 0, max: { files: FILES_MAX, bytes: BYTES_MAX }, where: '' };
   const vendored = { files: 0, bytes: 0, max: OF_VENDOR, where: ' in vendor' };
 
@@ -65,6 +70,7 @@ function readFiles(
       } else if (entry.isFile()) {
         if (read(() => isWanted?.(name) ?? true)) add(inside, name);
       } else {
+        if (entry.isSymbolicLink()) links.push(name);
         leftOut.push(`${name} (${entry.isSymbolicLink() ? 'a link' : 'not a file'})`);
       }
     }
@@ -83,7 +89,7 @@ function readFiles(
   }
 
   visit(Buffer.from(folder), '', 0);
-  return { ...inOrder(files), leftOut: firstNames(leftOut.sort(), TOLD_MAX) };
+  return { ...inOrder(files), links, leftOut: firstNames(leftOut.sort(), TOLD_MAX) };
 }
 
 /** The files in the order of their paths, with their digest. */

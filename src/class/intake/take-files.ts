@@ -12,6 +12,7 @@ import type { FoundSubmission, Upload } from './found-submission.ts';
 import { readInSandbox } from './read-in-sandbox.ts';
 import { changedFiles, gradedFiles, type HandoutLayout } from './student-files.ts';
 import { inOrder, storeFiles, unreadable } from './submission-files.ts';
+import { withoutPlatformFiles } from './without-litter.ts';
 
 export interface TakeOptions {
   /** Lab → its module, as the course's config names it. */
@@ -28,7 +29,10 @@ export interface TakeOptions {
 
 /** The files of a submission, or the reason for which there are none. */
 export type TakenFiles =
-  | Pick<ClassEntry, 'digest' | 'leftOut' | 'changedFiles' | 'isArranged' | 'handouts' | 'isFromPossibleDownload'>
+  | Pick<
+      ClassEntry,
+      'digest' | 'leftOut' | 'changedFiles' | 'isArranged' | 'handouts' | 'absentCode' | 'isFromPossibleDownload'
+    >
   | { question: string };
 
 /** Reads a submission in the sandbox, and keeps a copy of its code. */
@@ -49,11 +53,19 @@ export async function takeFiles(
       signs: [...SIGNS, ...configured],
       hasCanvasNumbers: platform === 'Canvas' && path === joined,
     };
-    const { leftOut, handouts, isArranged: isArrangedNow, ...read } = await readInSandbox(upload, sandbox);
+    const {
+      leftOut,
+      handouts,
+      absentCode = [],
+      isArranged: isArrangedNow,
+      ...read
+    } = await readInSandbox(upload, sandbox);
     // Up to 0.5.0 a run kept only the files that are graded. The same upload must not become a new one.
     const graded = layout && inOrder(gradedFiles(read.files, layout));
     const older = before.find((entry) => entry.digest === graded?.digest && entry.changedFiles === undefined);
-    const { files, digest } = graded && older ? graded : read;
+    // Up to 0.9.0 it kept the platform's files, too.
+    const own = before.some((entry) => entry.digest === read.digest) ? read : inOrder(withoutPlatformFiles(read.files));
+    const { files, digest } = graded && older ? graded : own;
     const isArranged = isArrangedNow || older?.isArranged;
     const folder = join(codeFolder, digest);
     if (!existsSync(folder)) storeFiles(files, folder);
@@ -61,6 +73,7 @@ export async function takeFiles(
       digest,
       leftOut: handouts ? [...leftOut, `all but the outermost of the handouts ${handouts.join(', ')}`] : leftOut,
       ...(handouts && { handouts }),
+      ...(absentCode.length > 0 && { absentCode }),
       ...(layout && !older && { changedFiles: changedFiles(files, layout) }),
       ...(isArranged && { isArranged }),
       ...(isFromPossibleDownload && { isFromPossibleDownload }),

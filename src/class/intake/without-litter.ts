@@ -39,3 +39,13 @@ function takenBy({ studentFiles }: HandoutLayout): IsWanted {
 export function embedsFiles(files: ReadonlyMap<string, Buffer>): boolean {
   return [...files].some(([path, content]) => path.endsWith('.go') && content.includes('//go:embed'));
 }
+
+/** Classroom 50 puts these into each clone. The results change with every download, and differ between equal solutions. */
+const OF_PLATFORM = ['result.json', 'results.json', '.classroom50.yaml'];
+
+/** A file that the code mentions is the student's own. */
+export function withoutPlatformFiles(files: ReadonlyMap<string, Buffer>): Map<string, Buffer> {
+  const code = [...files].filter(([path]) => /\.(go|[cm]?[jt]sx?)$/.test(path));
+  const isMentioned = (name: string): boolean => code.some(([, content]) => content.includes(name));
+  return new Map([...files].filter(([path]) => !OF_PLATFORM.includes(path) || isMentioned(path)));
+}

@@ -3,7 +3,7 @@ import { html, type Markup } from '../../pages/markup.ts';
 import { adjustmentLines, isReviewed } from '../grades/adjusted-points.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
 import { isUnfinished } from '../grades/is-unfinished.ts';
-import { HOW_TO_ADJUST, openReviews, type Review } from '../grades/open-reviews.ts';
+import { HOW_TO_ADJUST, needsReview, openReviews, type Review } from '../grades/open-reviews.ts';
 import { shownPerson } from '../people/keys.ts';
 
 /** The student's page has the whole text. */
@@ -13,12 +13,14 @@ const WHY_CHARS_MAX = 800;
 export function needsALook(document: ClassDocument, hrefs: ReadonlyMap<string, string>): Markup {
   const { submissions } = document;
   const link = linkTo(document, hrefs);
-  const rows = openReviews(document).map(row);
+  const reviews = openReviews(document);
+  const rows = reviews.filter(needsReview).map(row);
+  const unrun = unrunSection(reviews.filter((review) => !needsReview(review)).map(row));
   const missing = submissions.filter(({ status }) => status === 'missing');
   const partly = submissions.filter(({ leftOut }) => leftOut.length > 0);
   const unfinished = submissions.filter(isUnfinished).length;
   if (rows.length === 0 && missing.length === 0 && partly.length === 0 && unfinished === 0) {
-    return html`<section aria-labelledby="look"><h2 id="look">Needs review</h2><p>No submissions need review.</p></section>`;
+    return html`<section aria-labelledby="look"><h2 id="look">Needs review</h2><p>No submissions need review.</p></section>${unrun}`;
   }
   return html`<section aria-labelledby="look">
 <h2 id="look">Needs review</h2>
@@ -44,7 +46,7 @@ ${
     : html`<details class="missing"><summary>${partly.length} with files that were not graded</summary>
 <ul>${partly.map(({ id, leftOut }) => html`<li>${link(id)}: ${shownLine(leftOut.join(', '), 300)}</li>`)}</ul></details>`
 }
-</section>`;
+</section>${unrun}`;
 
   function row({ id, what, why, remedy }: Review): Markup {
     const [first = '', ...rest] = shownText(why, WHY_CHARS_MAX).split('\n');
@@ -52,6 +54,16 @@ ${
 <tr><th scope="row">${link(id)}</th><td><span class="status ${what.replaceAll(' ', '-')}">${what}</span></td>
 <td>${first}${rest.length === 0 ? undefined : html`<pre>${rest.join('\n')}</pre>`}${remedy === '' ? undefined : html`<p class="remedy">${remedy}</p>`}</td></tr>`;
   }
+}
+
+function unrunSection(rows: readonly Markup[]): Markup | undefined {
+  if (rows.length === 0) return undefined;
+  return html`
+<section aria-labelledby="unrun">
+<h2 id="unrun">Graded, with code that is untouched or did not run</h2>
+<div class="scroll short"><table class="look"><tbody>${rows}
+</tbody></table></div>
+</section>`;
 }
 
 /** The staff's decisions, each with the suspicions that it has answered. */

@@ -10,6 +10,7 @@ import type { Adjustment, ClassEntry } from '../record/journal-record.ts';
 import { numberIn, type Row, Table } from '../tables/table.ts';
 import { keysOf } from './keys.ts';
 import {
+  assignmentIn,
   PERSON_COLUMNS,
   type PersonRow,
   peopleIn,
@@ -272,7 +273,7 @@ function requireDistinct(rows: readonly OwnRow[]): void {
 function adjustmentIn(own: OwnRow, spec: GradeSpec): Adjustment | undefined {
   const { entry, targetId, points, reason, table, row, source, isOfGroup } = own;
   if (points === undefined) return undefined;
-  const origin = { source, ...(isOfGroup && { isOfGroup }) };
+  const origin = { source, ...assignmentIn(table, row), ...(isOfGroup && { isOfGroup }) };
   const earlier = entry.adjustments?.find((each) => repeats(own, each));
   // Staff pass the same table again and again, which must not approve code that nobody has seen.
   if (earlier !== undefined) return { ...earlier, ...origin };

@@ -8,6 +8,7 @@ import { statedTime } from '../tables/stated-time.ts';
 import { numberIn, type Row, Table } from '../tables/table.ts';
 import { keysOf } from './keys.ts';
 import {
+  assignmentIn,
   PERSON_COLUMNS,
   type PersonRow,
   peopleIn,
@@ -99,6 +100,7 @@ function extensionIn(table: Table, row: Row, policy: TimeContext['policy']): Ext
   }
   return {
     ...deadline,
+    ...((days ?? deadline.deadlineMs ?? deadline.deadlineText) !== undefined && assignmentIn(table, row)),
     ...(days !== undefined && { days }),
     ...(lateDaysUsed !== undefined && { lateDaysUsed }),
   };

@@ -73,3 +73,11 @@ export function differingKinds(a: Keys, b: Keys): string[] {
     return one !== undefined && other !== undefined && foldedKey(one) !== foldedKey(other);
   });
 }
+
+/** Canvas adds this student for a teacher's preview. The name is translated, but the login is always a hash. */
+export function isTestStudent({
+  student: { canvas_id: id, student_number: number, name = '', login = '' },
+}: Person): boolean {
+  if (id === undefined || number !== undefined) return false;
+  return /^(Student, Test|Test Student)$/i.test(name) || /^[\da-f]{40}$/.test(login);
+}

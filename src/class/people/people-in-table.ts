@@ -1,9 +1,12 @@
+import { LabsError } from '../../base/errors.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { Assignment } from '../../config/assignments.ts';
+import type { ClassEntry } from '../record/journal-record.ts';
 import { lettersOf, type Meaning, MOODLE_PARTICIPANT } from '../tables/columns.ts';
 import { answerIn, type Row, type Table } from '../tables/table.ts';
+import { studentsOfClassroom50 } from './classroom50.ts';
 import { KEY_KINDS, type Person } from './keys.ts';
 
 /** A person and the row that describes them. */
@@ -46,7 +49,8 @@ export function peopleIn(table: Table): PersonRow[] {
   // Canvas has rows such as "Points Possible" above its students.
   const isPerson = (row: Row) =>
     table.kind !== 'export of Canvas' || KEY_KINDS.some((kind) => valueIn(table, row, kind) !== '');
-  return table.rows.filter(isPerson).map((row) => personIn(table, row));
+  const people = table.rows.filter(isPerson).map((row) => personIn(table, row));
+  return table.kind === 'table of Classroom 50' ? studentsOfClassroom50(table, people) : people;
 }
 
 /** @throws LabsError if the table has no rows, or somebody is among these people twice. */
@@ -71,7 +75,7 @@ export function valueIn(table: Table, row: Row, meaning: Meaning): string {
  * @throws LabsError for a row that names none of the term's.
  */
 export function rowsFor(table: Table, people: readonly PersonRow[], term: TermRows | undefined): PersonRow[] {
-  if (term === undefined || table.kind !== 'table') return [...people];
+  if (term === undefined || !mayNameAssignments(table)) return [...people];
   return people.filter(({ row }) => {
     const name = valueIn(table, row, 'assignment');
     if (name === '') return true;
@@ -83,11 +87,39 @@ export function rowsFor(table: Table, people: readonly PersonRow[], term: TermRo
   });
 }
 
+/** In the other kinds of tables, a column `assignment` is not the staff's. */
+function mayNameAssignments({ kind }: Table): boolean {
+  return kind === 'table' || kind === 'table of Classroom 50';
+}
+
+/** The assignment that a row of the staff names, as a stored adjustment or extension keeps it. */
+export function assignmentIn(table: Table, row: Row): { assignment?: string } {
+  const assignment = mayNameAssignments(table) ? valueIn(table, row, 'assignment') : '';
+  return assignment === '' ? {} : { assignment };
+}
+
+/** @throws LabsError if the adjustments and extensions of a run, with those of earlier commands, name several assignments. */
+export function requireOneStoredAssignment(entries: readonly ClassEntry[]): void {
+  const named = entries.flatMap(({ id, adjustments = [], extension }) =>
+    [...adjustments, extension].flatMap((each) => (each?.assignment ? { id, name: each.assignment } : [])),
+  );
+  const [first, second] = uniqueBy(named, ({ name }) => lettersOf(name)).map(
+    ({ id, name }) => `'${shownLine(name)}' (${id})`,
+  );
+  if (second === undefined) return;
+  throw new LabsError(
+    'bad-table',
+    `with the earlier tables, this run would have rows for ${first} and for ${second}, but it grades one assignment`,
+    {
+      hint: 'pass only the tables of this lab; if an earlier table was the wrong one, first withdraw its rows with empty cells',
+    },
+  );
+}
+
 /** @throws LabsError if the rows are for several assignments. Outside a term, nothing says which of them is being graded. */
 export function requireOneAssignment(...tables: readonly Table[]): void {
   const named = tables
-    .filter(({ kind }) => kind === 'table')
-    .flatMap((table) => table.rows.map((row) => ({ table, row, name: valueIn(table, row, 'assignment') })))
+    .flatMap((table) => table.rows.map((row) => ({ table, row, name: assignmentIn(table, row).assignment ?? '' })))
     .filter(({ name }) => name !== '');
   const [first, second] = uniqueBy(named, ({ name }) => lettersOf(name));
   if (first === undefined || second === undefined) return;
@@ -126,7 +158,8 @@ function personIn(table: Table, row: Row): PersonRow {
   const student: Record<string, string> = Object.fromEntries(Object.entries(facts).filter(([, text]) => text !== ''));
   // GitHub Classroom has no identifier for a student who has not linked their account to the roster.
   const needsId = table.column('id') >= 0 && table.kind !== 'table of GitHub Classroom';
-  const id = key('id') || (needsId ? '' : (FALLBACK_IDS.map((kind) => student[kind]).find(Boolean) ?? ''));
+  const fallbacks = table.kind === 'table of Classroom 50' ? ['github_username', ...FALLBACK_IDS] : FALLBACK_IDS;
+  const id = key('id') || (needsId ? '' : (fallbacks.map((kind) => student[kind]).find(Boolean) ?? ''));
   if (id === '') throw table.wrong(row, 'id', 'the id is missing');
   if (id.length > ID_CHARS_MAX || /\p{Cc}/u.test(id)) {
     throw table.wrong(row, 'id', `an id has at most ${ID_CHARS_MAX} characters, and no control characters`);

@@ -30,6 +30,7 @@ export class Register<P extends Person> {
     for (const person of people) {
       const keys = keysOf(person);
       for (const kind of ['id', ...KEY_KINDS]) this.#add(kind, keys[kind], person);
+      this.#add('email', addressIn(keys), person);
       for (const spelling of spellingsOf(keys)) this.#add('name', spelling, person);
       this.#add('shown', person.id, person);
       this.#add('group', lettersOf(keys.group ?? ''), person);
@@ -40,6 +41,7 @@ export class Register<P extends Person> {
   find(keys: Keys): Match<P> {
     const sameId = this.#get('id', [keys.id]).filter(({ id }) => id === keys.id);
     const byKey = [...new Set(KEY_KINDS.flatMap((kind) => this.#get(kind, [keys[kind]])))];
+    if (byKey.length === 0) byKey.push(...this.#get('email', [addressIn(keys)]));
     // A key that several people share, such as a team's address, says nothing against the id.
     const certain = sameId.some((each) => byKey.includes(each)) ? sameId : [...new Set([...sameId, ...byKey])];
     const [person] = certain;
@@ -123,6 +125,11 @@ export class Register<P extends Person> {
   #get(kind: string, keys: readonly (string | undefined)[]): P[] {
     return [...new Set(keys.flatMap((key = '') => this.#index.get(`${kind} ${foldedKey(key)}`) ?? []))];
   }
+}
+
+/** Many schools use e-mail addresses as logins. */
+function addressIn({ login }: Keys): string | undefined {
+  return login?.includes('@') ? login : undefined;
 }
 
 function unclear<P extends Person>(

@@ -38,6 +38,8 @@ export function readRoster(file: string, policy: TimeContext['policy'], term?: T
   const deadlines = platformDeadlines(table, policy);
   // Classroom leaves the column empty for everybody if the assignment has no deadline there.
   const hasTimes = people.some(({ row }) => valueIn(table, row, 'submitted_at') !== '');
+  if (hasTimes && table.kind === 'table of Classroom 50' && !hasOwnHeader(table))
+    table.notes.add('these times are the dates of commits, which students can set');
   const entries = people.map(({ id, student, row }): RosterEntry => {
     const path = valueIn(table, row, 'path');
     const noPath = table.column('path') < 0 ? undefined : null;
@@ -76,8 +78,9 @@ function timeIn(table: Table, row: Row, policy: TimeContext['policy']): StatedTi
   return statedTime(text);
 }
 
-/** True if the times stand under `submitted_at`. No platform writes that, so the staff has added the column. */
+/** True if the staff has added the times, under `submitted_at`. Of the platforms, only Classroom 50's web page writes that. */
 function hasOwnHeader(table: Table): boolean {
+  if (table.kind === 'table of Classroom 50' && table.header.cells.includes('usernames')) return false;
   return table.header.cells[table.column('submitted_at')]?.toLowerCase() === 'submitted_at';
 }
 

@@ -67,6 +67,7 @@ export type TableKind =
   | 'export of Gradescope'
   | 'export of Blackboard'
   | 'table of GitHub Classroom'
+  | 'table of Classroom 50'
   | 'export of labs';
 
 /** The header of an assignment in Canvas: its name, and its number in parentheses. */
@@ -84,6 +85,19 @@ export function isOfAutolab(cells: readonly string[]): boolean {
   const { length } = AUTOLAB_HEADER;
   return cells.length >= length && cells.slice(length).join('').trim() === '' && /^\s*\S+@\S+\s*$/.test(cells[1] ?? '');
 }
+
+/** The columns that tell its roster, the scores of `gh teacher download`, and those of its web page. */
+const CLASSROOM_50_HEADERS = [
+  ['username', 'first_name', 'github_id'],
+  ['username', 'submission_tag'],
+  ['usernames', 'submissions'],
+] as const;
+
+const CLASSROOM_50_MEANINGS: ReadonlyMap<string, Meaning> = new Map([
+  ['username', 'github_username'],
+  ['usernames', 'github_username'],
+  ['datetime', 'submitted_at'],
+]);
 
 /** Recognizes the export of a platform, which decides what its column "ID" means. */
 export function recognize(
@@ -107,6 +121,13 @@ export function recognize(
     return {
       kind: 'table of GitHub Classroom',
       meanings: meanings.map((each) => (each === 'name' ? undefined : each)),
+    };
+  }
+  const isOfClassroom50 = CLASSROOM_50_HEADERS.some((names) => names.every((name) => header.includes(name)));
+  if (isOfClassroom50 && !meanings.includes('github_username')) {
+    return {
+      kind: 'table of Classroom 50',
+      meanings: header.map((name) => CLASSROOM_50_MEANINGS.get(name) ?? meaningOf(name)),
     };
   }
   if (has(/^student.id$/i) && has(/^late.days.used$/i) && has(/^raw.score$/i)) {

@@ -16,6 +16,9 @@ export interface Row {
   raw: string;
 }
 
+/** Row → column → the new text of that cell. */
+export type CellChanges = ReadonlyMap<Row, ReadonlyMap<number, string>>;
+
 const SEPARATORS = [',', ';', '\t', '|'] as const;
 /** Number of lines among which the header is looked for. */
 const TITLE_LINES_MAX = 20;
@@ -42,7 +45,6 @@ export class Table {
   readonly notes = new Set<string>();
   readonly #title: string;
   readonly #separator: string;
-  readonly #all: readonly Row[];
 
   /** @throws LabsError when the file cannot be read, or is no table. */
   static read(file: string): Table {
@@ -71,8 +73,7 @@ export class Table {
     const body = lines.slice(skipped).join('');
     this.#title = text.slice(0, text.length - body.length);
     this.#separator = separator;
-    this.#all = this.#parse(body, skipped);
-    const filled = this.#all.filter(({ cells }) => cells.some((cell) => cell !== ''));
+    const filled = this.#parse(body, skipped).filter(({ cells }) => cells.some((cell) => cell !== ''));
     if (isOfAutolab(filled[0]?.cells ?? [])) {
       filled.unshift({ line: 0, cells: AUTOLAB_HEADER, raw: '' });
       this.notes.add('there is no header, so the columns are assumed to be those of Autolab’s roster');
@@ -134,13 +135,17 @@ export class Table {
     return new LabsError('bad-table', `${this.file}:${line}${place}: ${what}`, { hint });
   }
 
-  /** The file's text with some cells replaced, by row and column. Every other character stays. */
-  withCells(changes: ReadonlyMap<Row, ReadonlyMap<number, string>>): string {
-    return this.#title + this.#all.map((row) => this.#rewrite(row, changes.get(row))).join('');
+  /**
+   * The text of the header and of the rows in `changes`, with some cells replaced. The other cells keep their characters.
+   *
+   * @param columns those to keep, in ascending order; absent: all.
+   */
+  excerpt(changes: CellChanges, columns?: readonly number[]): string {
+    const rows = [this.header, ...this.rows.filter((row) => changes.has(row))];
+    return this.#title + rows.map((row) => this.#rewrite(row, changes.get(row) ?? new Map(), columns)).join('');
   }
 
-  #rewrite({ raw }: Row, changes: ReadonlyMap<number, string> | undefined): string {
-    if (changes === undefined) return raw;
+  #rewrite({ raw }: Row, changes: ReadonlyMap<number, string>, columns: readonly number[] | undefined): string {
     const separator = this.#separator;
     const body = raw.replace(/(\r\n|\n|\r)$/, '');
     const cell = new RegExp(`([^\\S\\t]*(?:"[^"]*")*[^${separator}]*)[${separator}]`, 'gy');
@@ -150,7 +155,7 @@ export class Table {
       while (cells.length <= column) cells.push('');
       cells[column] = text.includes(separator) || /["\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
     }
-    return cells.join(separator) + raw.slice(body.length);
+    return (columns?.map((column) => cells[column] ?? '') ?? cells).join(separator) + raw.slice(body.length);
   }
 
   #parse(text: string, skipped: number): Row[] {

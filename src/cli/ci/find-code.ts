@@ -1,15 +1,18 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
+import { LabsError, orError } from '../../base/errors.ts';
+import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { realPath } from '../../base/real-path.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
 import { type HandIn, reviewItemOf } from '../../class/grades/review-item.ts';
+import { absentCodeIn, listsSubmodules } from '../../class/intake/absent-code.ts';
 import { stubsIn } from '../../class/intake/class-code.ts';
 import { submissionAt } from '../../class/intake/find-submissions.ts';
 import { readHandout } from '../../class/intake/staff-files.ts';
-import { IGNORED_FOLDERS } from '../../class/intake/submission-files.ts';
+import { IGNORED_FOLDERS, readSubmission, TOLD_MAX } from '../../class/intake/submission-files.ts';
 import { takeFiles } from '../../class/intake/take-files.ts';
 import { findIsolation } from '../../execution/isolation.ts';
 import type { FinishedRun } from '../../execution/run-result.ts';
@@ -53,7 +56,10 @@ export async function findCode({
   // Loose Go files may come with their go.mod.
   if (layout === undefined && usual.some((file) => file !== 'go.mod')) {
     const handouts = handoutsBelow(folder).map((path) => relative(folder, path) || '.');
-    return { ...NO_COPY, withReview: reviewBy(handouts.length > 1 ? { handouts } : {}, stubsAt(folder)) };
+    return {
+      ...NO_COPY,
+      withReview: reviewBy({ ...(handouts.length > 1 && { handouts }), ...absentCodeAt(folder) }, stubsAt(folder)),
+    };
   }
   const codeFolder = temporaryFolder('labs-code-');
   const { sandbox } = findIsolation({ limits, isStrict: false }).isolation;
@@ -64,6 +70,21 @@ export async function findCode({
   }
   printNotes('note', [taken.question]);
   return { ...NO_COPY, withReview: reviewBy(taken, new Map()) };
+}
+
+/** Code in its usual place is built there, so a link is absent only if it leads nowhere. */
+function absentCodeAt(folder: string): HandIn {
+  const paths: string[] = [];
+  const read = orError(() =>
+    readSubmission(folder, (path) => {
+      paths.push(path);
+      return listsSubmodules(path);
+    }),
+  );
+  if (read instanceof LabsError) return {};
+  const broken = read.links?.filter((path) => !existsSync(join(folder, path))) ?? [];
+  const absentCode = firstNames(absentCodeIn(read.files, broken, paths), TOLD_MAX);
+  return absentCode.length === 0 ? {} : { absentCode };
 }
 
 function reviewBy(ofUpload: HandIn, byLab: ReadonlyMap<string, HandIn>): FoundCode['withReview'] {

@@ -82,5 +82,8 @@ function partLine(part: PartReport, required: CiResult['required']): string {
   const { tests, tally } = judge({ parts: [part] });
   const { exitCode } = judge({ parts: [{ tests: part.tests.filter(({ id }) => required.has(id)) }] });
   const mark = exitCode === 0 ? chalk.green(VERDICT_MARKS.passed) : chalk.red(VERDICT_MARKS.failed);
-  return `${mark} ${partHeading(part, chalk)}: ${tally.passed} of ${tests.length} tests pass`;
+  // Programs read the tally, which has no place for these but "failed".
+  const open = tests.filter(({ verdict }) => verdict === 'undecided').length;
+  const rest = open === 0 ? '' : `; ${open} could not be judged`;
+  return `${mark} ${partHeading(part, chalk)}: ${tally.passed} of ${tests.length} tests pass${rest}`;
 }

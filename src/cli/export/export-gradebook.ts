@@ -4,7 +4,7 @@ import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { type CanvasRequest, fillCanvasExport } from '../../class/gradebooks/canvas-csv.ts';
+import { type CanvasRequest, fillCanvasExport, fillCanvasTerm } from '../../class/gradebooks/canvas-csv.ts';
 import type { FilledExport } from '../../class/gradebooks/fill-gradebook.ts';
 import { type CappedScore, type Gradebook, whyNoMark } from '../../class/gradebooks/gradebook.ts';
 import { cappedScores, moodleCsv, moodleTermCsv } from '../../class/gradebooks/moodle-csv.ts';
@@ -77,10 +77,7 @@ export function exportMoodle(run: string, options: MoodleOptions): number {
   if (isTerm) {
     const { text, leftOut } = moodleTermCsv(gradebooks, request);
     write(text, out);
-    if (leftOut.length > 0)
-      printNotes('warning', [
-        `left out, because a blank would erase a grade; export each assignment for them: ${leftOut.join(', ')}`,
-      ]);
+    warnOfLeftOut(leftOut);
     return EXIT.passed;
   }
   write(moodleCsv(gradebook, request), out);
@@ -97,23 +94,34 @@ export function exportCanvas(run: string, options: CanvasOptions): number {
   if (isTerm && options.assignment !== undefined) throw forOneAssignment('--assignment', run);
   const gradebooks = readGradebooks(run);
   const table = Table.read(options.roster);
-  const all: FilledExport = { text: '', changes: [], leftAlone: new Map(), reviewItems: [], capped: [] };
-  for (const gradebook of gradebooks) {
-    const assignment = options.assignment ?? gradebook.title;
-    if (assignment === undefined) {
-      throw new LabsError('bad-option', 'the assignment in Canvas is not named', {
-        hint: 'give its name or its number with --assignment',
-      });
-    }
-    const soFar = all.text === '' ? table : new Table(table.file, all.text);
-    const { text, changes, leftAlone, reviewItems } = fillCanvasExport(soFar, gradebook, { ...options, assignment });
-    const place = isTerm ? `${assignment}: ` : '';
-    all.text = text;
-    all.changes.push(...changes.map((change) => ({ ...change, student: place + change.student })));
-    all.reviewItems.push(...reviewItems.map((question) => place + question));
-    for (const [reason, students] of leftAlone) all.leftAlone.set(place + reason, students);
-  }
-  return deliver(all, table, options);
+  const titled = gradebooks.map((gradebook) => {
+    const title = options.assignment ?? gradebook.title;
+    if (title !== undefined) return { ...gradebook, title };
+    throw new LabsError('bad-option', 'the assignment in Canvas is not named', {
+      hint: 'give its name or its number with --assignment',
+    });
+  });
+  const first = known(titled[0], 'gradebook');
+  const ofTerm = isTerm ? fillCanvasTerm(table, titled, options) : undefined;
+  const exitCode = deliver(
+    ofTerm ?? fillCanvasExport(table, first, { ...options, assignment: first.title }),
+    table,
+    options,
+  );
+  warnOfLeftOut(ofTerm?.leftOut ?? []);
+  // Canvas also penalizes work that a late day or an extension has excused here.
+  if (gradebooks.some(({ submissions }) => submissions.some(({ late }) => late !== null)))
+    printNotes('warning', [
+      'these scores already follow your late policy; if Canvas has its own late policy, it deducts points again, so turn that off before you import',
+    ]);
+  return exitCode;
+}
+
+function warnOfLeftOut(students: readonly string[]): void {
+  if (students.length === 0) return;
+  printNotes('warning', [
+    `left out, because a blank would erase a grade; export each assignment for them: ${students.join(', ')}`,
+  ]);
 }
 
 function forOneAssignment(what: string, term: string): LabsError {

@@ -50,7 +50,11 @@ export const GO_WORDING: Wording = { hasGoNames: true, advise };
 export function advise({ status, failure }: FailedRun): { statement?: string; hint?: string } {
   if (failure?.cause === 'long-call') return {};
   if (failure?.property === STEPS_END) {
-    return { hint: `look for a loop that neither sleeps nor blocks: ${PAUSE} lets other goroutines run` };
+    const loop = `look for a loop that neither sleeps nor blocks: ${PAUSE} lets other goroutines run`;
+    // Only a sampled run can tell a loop from one long call.
+    return {
+      hint: failure.stack === '' ? `${loop}. One call with very large arguments can take this long, too` : loop,
+    };
   }
   if (status === 'livelock' && failure?.stack === '' && failure.holds === undefined) {
     return {

@@ -18,6 +18,8 @@ export interface ArchiveLimits {
   ignoredFolders: ReadonlySet<string>;
   /** Chooses the files to unpack by their paths; absent: all. The others count towards no limit. */
   isWanted?: (path: string) => boolean;
+  /** Gets the path of each link that is left out. */
+  onLink?: (path: string) => void;
 }
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is refused
@@ -54,6 +56,7 @@ export class SafeFolder {
     if (entry.kind === 'link' || entry.kind === 'device') {
       const first = entry.sameAs === undefined ? undefined : this.#written.get(entry.sameAs);
       if (first !== undefined) return this.take({ ...entry, kind: 'file', content: () => createReadStream(first) });
+      if (entry.kind === 'link') this.#limits.onLink?.(segments.join('/'));
       this.leftOut.push(`${segments.join('/')} (${entry.kind === 'link' ? 'a link' : 'not a file'})`);
       return;
     }

@@ -19,20 +19,20 @@ function fill(
     assignment: 'Lab',
     ...request,
   });
-  return { ...filled, text: filled.text.slice(head.length) };
+  return { ...filled, text: filled.text.split('\n').slice(2).join('\n') };
 }
 
 it('other points in Canvas are refused, until somebody says what to do', () => {
   const row = 'Ann Lee,1,alee,,';
   expect(() => fill(row, [ANN], { points: '100.00' })).toThrow('100 points in export.csv, but labs graded it out of 3');
-  expect(fill(row, [ANN], { points: '"1,000.00"', scale: true }).text).toBe('Ann Lee,1,alee,1000,');
-  expect(fill(row, [ANN], { points: '100.00', scale: false }).text).toBe('Ann Lee,1,alee,3,');
+  expect(fill(row, [ANN], { points: '"1,000.00"', scale: true }).text).toBe('Ann Lee,1,alee,1000');
+  expect(fill(row, [ANN], { points: '100.00', scale: false }).text).toBe('Ann Lee,1,alee,3');
 });
 
 it('a name that two students have gets no score', () => {
   const rows = 'Wei Wang,1,w1,,\nWei Wang,2,w2,,';
   const { text, reviewItems } = fill(rows, [passing('a', { name: 'Wei Wang' })], { key: 'Student', by: 'name' });
-  expect([text, reviewItems]).toEqual([rows, ["a (Wei Wang): several students have the same 'Student'"]]);
+  expect([text, reviewItems]).toEqual(['', ["a (Wei Wang): several students have the same 'Student'"]]);
 });
 
 it('a namesake does not get the score of a student who has left', () => {
@@ -45,13 +45,13 @@ it('a namesake does not get the score of a student who has left', () => {
 it('Li Na’s score does not go to the login lina, also from a run without Canvas’ ids', () => {
   const rows = '"Li, Na",1,nli,,\n"Smith, Lina",2,lina,,';
   const li = passing('lina', { canvas_name: 'lina', canvas_id: '1' });
-  expect(fill(rows, [li]).text).toBe(rows.replace('nli,', 'nli,3'));
-  expect(fill(rows, [li], { by: 'id' }).text).toBe(rows);
-  expect(fill(rows, [passing('lina')]).text).toBe(rows);
+  expect(fill(rows, [li]).text).toBe('"Li, Na",1,nli,3\n');
+  expect(fill(rows, [li], { by: 'id' }).text).toBe('');
+  expect(fill(rows, [passing('lina')]).text).toBe('');
 });
 
 it('an empty first cell and missing last cells move nothing', () => {
-  expect(fill(',1,alee,,\n', [ANN]).text).toBe(',1,alee,3,\n');
+  expect(fill(',1,alee,,\n', [ANN]).text).toBe(',1,alee,3\n');
   expect(fill(',1', [ANN]).text).toBe(',1,,3');
 });
 
@@ -63,7 +63,7 @@ it.each<[string, string, Partial<Student>]>([
   ['the submission could not be read', '', { digest: '', problem: 'as version 0.1.0 recorded it' }],
 ])('a cell is left alone: %s', (reason, cell, facts) => {
   const row = `Ann Lee,1,alee,${cell},`;
-  expect(fill(row, [{ ...ANN, ...facts }])).toMatchObject({ text: row, leftAlone: new Map([[reason, ['leeann']]]) });
+  expect(fill(row, [{ ...ANN, ...facts }])).toMatchObject({ text: '', leftAlone: new Map([[reason, ['leeann']]]) });
 });
 
 it('an export with semicolons gets decimal commas', () => {
@@ -78,7 +78,9 @@ it('Moodle’s participant number goes into the worksheet, and is never taken fo
   const text =
     'Identifier,ID number,Grade,Maximum Grade,Feedback comments\nParticipant 66,70,,3.00,\nParticipant 70,81,,3.00,';
   expect(fillMoodleWorksheet(new Table('', text), grades, {}).text).toBe(
-    text.replace('81,,3.00,', '81,3,3.00,Results from labs:<br>2A: 3 of 3 points<br>End of the results from labs.'),
+    text
+      .replace('Participant 66,70,,3.00,\n', '')
+      .replace('81,,3.00,', '81,3,3.00,Results from labs:<br>2A: 3 of 3 points<br>End of the results from labs.'),
   );
   expect(() => moodleCsv(grades, { by: 'id', hasBom: false })).toThrow('no ID number is known for 70');
 });

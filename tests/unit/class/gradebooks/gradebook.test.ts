@@ -80,16 +80,22 @@ describe('canvas', () => {
   ].join('\r\n');
   const REQUEST = { assignment: 'Lab 2A, Raft', key: 'SIS Login ID', by: 'id' };
 
-  it('has one column filled in, and every other byte as it was', () => {
+  it('has only the students who get a score, with their ids and that score', () => {
     const filled = fillCanvasExport(new Table('export.csv', EXPORT), CLASS, REQUEST);
-    expect(filled.text).toBe(EXPORT.replace('L01""",3.00,', 'L01""",6.75,').replace('bob,L01,,', 'bob,L01,0,'));
-    expect(filled.changes).toEqual([
+    expect(filled.text.split('\r\n')).toEqual([
+      '\ufeffStudent,ID,SIS User ID,SIS Login ID,Section,"Lab 2A, Raft (901)"',
+      '    Points Possible,,,,,10.00',
+      '"Lovelace, Ada",11,u11,ada,"6.824, ""L01""",6.75',
+      '"Bob, B.",12,u12,bob,L01,0',
+      '',
+    ]);
+    expect(filled.changes).toMatchObject([
       { student: 'ada (Lovelace, Ada)', before: '3.00', after: '6.75' },
       { student: 'bob (Bob, B.)', before: '', after: '0' },
     ]);
     expect(Object.fromEntries(filled.leftAlone)).toEqual({
       incomplete: ['eve (Student eve)'],
-      'in the export, but not in the run': ['13 (Carol)', '99 (Student, Test)'],
+      'in the export, but not in the run': ['13 (Carol)'],
     });
   });
 
@@ -128,20 +134,22 @@ describe('canvas', () => {
 
   const cell = fc.string({ unit: fc.constantFrom('a', ',', '"', '\n', '\r', ' ', 'ä', '=') });
   checkProperty(
-    'keeps the bytes of any export but those of the column',
+    'keeps the bytes of the identifying columns of any export',
     fc.property(fc.array(cell, { minLength: 6, maxLength: 6 }), fc.boolean(), (cells, isWindows) => {
       const quote = (text: string) => (/[,"\n\r ]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
       const end = isWindows ? '\r\n' : '\n';
-      const row = (score: string) =>
-        [`n${cells[0]}`, cells[1], 'ada', cells[2], score, cells[3], cells[4]]
-          .map((text) => quote(text ?? ''))
-          .join(',');
-      const head = `Student,${quote(`x${cells[5]}`)},SIS Login ID,y,L (1),z,w${end}`;
-      const filled = fillCanvasExport(new Table('export.csv', `${head}${row('5')}${end}`), CLASS, {
-        ...REQUEST,
-        assignment: 'L',
-      });
-      expect(filled.text).toBe(`${head}${row('6.75')}${end}`);
+      const row = (...marks: string[]) =>
+        [`n${cells[0]}`, cells[1], 'ada', cells[2], ...marks].map((text) => quote(text ?? '')).join(',');
+      const head = 'Student,x,SIS Login ID,Section,L (1)';
+      const filled = fillCanvasExport(
+        new Table('export.csv', `${head},${quote(`z${cells[5]}`)},w${end}${row('5', cells[3], cells[4])}${end}`),
+        CLASS,
+        {
+          ...REQUEST,
+          assignment: 'L',
+        },
+      );
+      expect(filled.text).toBe(`${head}${end}${row('6.75')}${end}`);
     }),
   );
 });

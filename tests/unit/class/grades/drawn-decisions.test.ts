@@ -48,7 +48,7 @@ class Model {
   /** What the staff see when they write a row. */
   seen({ who, target }) {
     const { version, results } = this.workOf(who);
-    return `${version} ${target && (results[TESTS.indexOf(target)] ?? results)}`;
+    return `${version} ${results[TESTS.indexOf(target)] ?? results}`;
   }
 
   apply({ tables, change }) {

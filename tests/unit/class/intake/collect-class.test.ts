@@ -280,3 +280,10 @@ test('work that cannot be read is a question', async () => {
     ]
   `);
 });
+
+test('Canvas’s test student is not missing, whatever the course’s language', async () => {
+  const rows = `Student,ID,SIS User ID,SIS Login ID\nAnn,1,,ann\nBob,2,,bob\nTeststudent,3,,${'0f'.repeat(20)}`;
+  const roster = readRoster(join(write(mkdtempSync(join(tmpdir(), 'roster-')), { 'a.csv': rows }), 'a.csv'), null);
+  const { students } = await collected({ 'class/ann/raft.ts': RAFT }, { rosters: [roster] });
+  expect(students).toEqual(['1 | raft.ts | Ann', '2 |  | nothing was submitted | Bob']);
+});

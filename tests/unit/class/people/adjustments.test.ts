@@ -10,6 +10,7 @@ import { withJudgedResults } from '../../../../src/class/grades/judged-results.t
 import { openReviews } from '../../../../src/class/grades/open-reviews.ts';
 import { classPages } from '../../../../src/class/pages/class-pages.ts';
 import { joinAdjustments, readAdjustments, withAdjustments } from '../../../../src/class/people/adjustments.ts';
+import { requireOneStoredAssignment } from '../../../../src/class/people/people-in-table.ts';
 import { folderWith, labs } from '../../../cli/labs.ts';
 import { writeFiles } from '../../../hand-ins.ts';
 import { classOf, SPEC } from '../grades/small-class.ts';
@@ -163,7 +164,8 @@ describe('an adjustment', () => {
     ['ann,all,1,partial credit', null, 1],
     ['ann,2A/re-election,0,upheld', null, 2],
     ['ann,2A/initial-election,1,another test', 2, 2],
-    ['ann,,-1,no report', 2, 2],
+    ['ann,,-1,no report', null, 2],
+    ['ann,,1,makes up for the test', null, 4],
   ])('%s gives %s once the failing test passes, and %s with a new reason', (row, score, confirmed) => {
     const before = adjusted(row, [CLASS[0]]);
     const regraded = withJudgedResults(before, classOf(before)).map((each) => ({ ...each, fate: () => 'passed' }));
@@ -229,7 +231,7 @@ it('each review says why and how to settle it, and ends when that is done', () =
       remedy: expect.stringContaining('1 grants it'),
     },
     { id: 'cleo', why: 'the archive is damaged', remedy: expect.stringContaining('“all”') },
-    { id: 'ann', what: 'untouched', remedy: expect.stringContaining('without a test') },
+    { id: 'ann', what: 'untouched', remedy: '' },
   ]);
   const settled = classOf(adjusted('ann,,0,seen\nbob,2A/re-election,1,fine\ncleo,all,0,empty', students));
   expect(openReviews(settled)).toEqual([]);
@@ -263,4 +265,13 @@ it('grades.csv leads from the tallies to the score', () => {
       raw_score: '2.5',
     },
   ]);
+});
+
+it('the tables of two commands cannot be for two assignments, until the first is withdrawn', () => {
+  const table = (row) => `id,assignment,test,points,reason\n${row}`;
+  const first = withTable(table('ann,Lab 1,,-1,late'));
+  const check = (row, before) => () => requireOneStoredAssignment(withTable(table(row), before));
+  expect(check('bob,lab2,,1,neat', first)).toThrow("rows for 'Lab 1' (ann) and for 'lab2' (bob)");
+  expect(check('bob,lab1,,1,neat', first)).not.toThrow();
+  expect(check('bob,lab2,,1,neat', withTable(table('ann,Lab 1,,,'), first))).not.toThrow();
 });
