@@ -32,3 +32,8 @@ export function traitsOf<State, Input, Output>(model: Model<State, Input, Output
   const { original = {}, traits = {} } = byStep.get(model.step) ?? {};
   return RULES.every((rule) => original[rule] === undefined || original[rule] === model[rule]) ? traits : {};
 }
+
+/** True if the model's `step` is one of the package's own. */
+export function hasBuiltInStep({ step }: { step: object }): boolean {
+  return byStep.has(step);
+}

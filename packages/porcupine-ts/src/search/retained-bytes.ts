@@ -1,3 +1,5 @@
+import { isA, isPlain } from './realms.ts';
+
 /** Sizes in V8 on a 64-bit machine. An entry of a Map or a Set includes its share of the table's free space. */
 export const ENTRY_BYTES = 48;
 const SLOT_BYTES = 8;
@@ -26,23 +28,27 @@ export function retainedBytes(value: unknown, counted: Set<object>): number {
       unvisited.push(part);
     }
   };
+  const countProperties = (object: object): void => {
+    // An object with many properties is a hash table, too.
+    const values = Object.values(object);
+    bytes += values.length * (ENTRY_BYTES - SLOT_BYTES);
+    values.forEach(count);
+  };
   count(value);
   for (const object of unvisited) {
     bytes += OBJECT_BYTES + ENTRY_BYTES;
     if (Array.isArray(object)) object.forEach(count);
-    else if (object instanceof ArrayBuffer) bytes += object.byteLength;
+    else if (isPlain(object)) countProperties(object);
+    else if (isA(object, ArrayBuffer)) bytes += object.byteLength;
     else if (ArrayBuffer.isView(object)) {
       bytes += COLLECTION_BYTES;
       count(object.buffer);
-    } else if (object instanceof Map || object instanceof Set) {
+    } else if (isA(object, Map) || isA(object, Set)) {
       bytes += COLLECTION_BYTES + object.size * (ENTRY_BYTES - 2 * SLOT_BYTES);
       for (const key of object.keys()) count(key);
-      if (object instanceof Map) object.forEach(count);
+      if (isA(object, Map)) object.forEach(count);
     } else {
-      // An object with many properties is a hash table, too.
-      const values = Object.values(object);
-      bytes += values.length * (ENTRY_BYTES - SLOT_BYTES);
-      values.forEach(count);
+      countProperties(object);
     }
   }
   return bytes;

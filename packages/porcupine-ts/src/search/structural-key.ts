@@ -1,3 +1,5 @@
+import { isA, isPlain } from './realms.ts';
+
 /**
  * A text that is equal for two values exactly when they have the same structure: primitives, arrays, bytes, dates, maps and
  * sets (in insertion order) and plain objects (in any order of properties).
@@ -47,21 +49,24 @@ function keyOf(value: unknown, order: EntryOrder): string {
 
 function objectKey(value: object, order: EntryOrder): string {
   if (Array.isArray(value)) return `[${value.map((element) => keyOf(element, order)).join()}]`;
-  if (value instanceof Map || value instanceof Set) {
+  if (isPlain(value)) return plainKey(value, order);
+  if (isA(value, Map) || isA(value, Set)) {
     const entries = [...value].map((entry) => keyOf(entry, order));
-    return `${value instanceof Map ? 'Map' : 'Set'}[${(order === 'sorted' ? entries.sort() : entries).join()}]`;
+    return `${isA(value, Map) ? 'Map' : 'Set'}[${(order === 'sorted' ? entries.sort() : entries).join()}]`;
   }
-  if (value instanceof Date) return `Date(${value.toJSON()})`;
-  if (value instanceof ArrayBuffer) return `ArrayBuffer[${new Uint8Array(value).join()}]`;
-  if (value instanceof DataView)
+  if (isA(value, Date)) return `Date(${value.toJSON()})`;
+  if (isA(value, ArrayBuffer)) return `ArrayBuffer[${new Uint8Array(value).join()}]`;
+  if (isA(value, DataView))
     return `DataView[${new Uint8Array(value.buffer, value.byteOffset, value.byteLength).join()}]`;
   if (ArrayBuffer.isView(value)) {
     // A Buffer has the tag of a Uint8Array, so the two are equal if their bytes are.
     const elements = value as Uint8Array;
     return `${elements[Symbol.toStringTag]}[${elements.join()}]`;
   }
-  const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype !== Object.prototype && prototype !== null) return identity(value);
+  return identity(value);
+}
+
+function plainKey(value: object, order: EntryOrder): string {
   let key = '';
   for (const name of Object.keys(value).sort()) {
     key += `${JSON.stringify(name)}:${keyOf((value as Record<string, unknown>)[name], order)},`;

@@ -1,5 +1,6 @@
 import type { PartitionHistory } from '../history/partition.ts';
 import { shown } from '../history/read-times.ts';
+import { hasBuiltInStep } from '../models/built-in.ts';
 import type { Model, Step, StepContext } from '../models/model.ts';
 import { ENTRY_BYTES } from './retained-bytes.ts';
 import { States } from './states.ts';
@@ -7,6 +8,8 @@ import { structuralKey } from './structural-key.ts';
 
 /** A Map of V8 throws beyond this size, which the default budget allows. Further answers are not remembered. */
 const ANSWERS_MAX = 2 ** 24;
+/** The steps after which the given state's key is computed again. Doing so after all of them would double a search's time. */
+const WATCHED = { first: 32, thenEvery: 256 } as const;
 
 /** The effects of one partition's operations on a model's states. States have numbers, and every answer is remembered. */
 export interface Transitions {
@@ -48,6 +51,15 @@ export function transitionsOf<State, Input, Output>(
   const known = new Map<number, number | undefined>();
   const classCount = classes.size;
 
+  const isTrusted = hasBuiltInStep(model);
+  let steps = 0;
+
+  function changedState(operation: number): TypeError {
+    return new TypeError(
+      `${model.name}: step changed the state that it was given, for the input ${structuralKey(seen[operation]!.input)}; the checker uses each state again, so return a new one, as in accept([...state, item])`,
+    );
+  }
+
   function ask(state: number, operation: number): Step<State> {
     const { input, output } = seen[operation]!;
     const step = model.step(states.at(state), input, output, context);
@@ -67,6 +79,13 @@ export function transitionsOf<State, Input, Output>(
       const step = ask(state, operation);
       if (context.shouldStop()) return undefined;
       const next = step.ok ? states.numberOf(step.state) : undefined;
+      const given = states.at(state);
+      if (typeof given === 'object' && !isTrusted) {
+        const isWatched = steps++ < WATCHED.first || steps % WATCHED.thenEvery === 0;
+        // If the same object comes back, its number is known already.
+        const now = step.ok && step.state === given ? next : isWatched ? states.numberOf(given) : state;
+        if (now !== state) throw changedState(operation);
+      }
       if (known.size < ANSWERS_MAX) known.set(key, next);
       return next;
     },
