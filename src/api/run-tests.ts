@@ -7,10 +7,12 @@ import { join } from 'node:path';
 import { text as readText } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 
-/** Except for `cwd`, these are the options of `labs test` with the same names. */
+/** Except for `cwd` and `signal`, these are the options of `labs test` with the same names. */
 export interface RunTestsOptions {
   /** The folder in which the command runs. */
   cwd?: string;
+  /** Stops the tests. `runTests` then rejects with the signal's reason. */
+  signal?: AbortSignal;
   submission?: string;
   config?: string;
   course?: string;
@@ -68,9 +70,12 @@ const PROGRAM = fileURLToPath(new URL('../../bin/labs.js', import.meta.url));
  * @throws if the tests cannot run: a name is unknown, a scenario does not load, or the code does not build.
  */
 export async function runTests(names: string | readonly string[], options: RunTestsOptions = {}): Promise<TestResult> {
-  const { cwd, ...flags } = options;
+  const { cwd, signal, ...flags } = options;
+  if (signal !== undefined && typeof signal?.throwIfAborted !== 'function')
+    throw new TypeError(`runTests expects an AbortSignal as its signal, but got ${String(signal)}`);
   const words = Object.entries(flags).flatMap(([key, value]) => {
-    if (!FLAGS.includes(key)) throw new TypeError(`runTests has no option '${key}'; it has cwd, ${FLAGS.join(', ')}`);
+    if (!FLAGS.includes(key))
+      throw new TypeError(`runTests has no option '${key}'; it has cwd, signal, ${FLAGS.join(', ')}`);
     return value === undefined ? [] : `--${key}=${value}`;
   });
   if (cwd !== undefined && !existsSync(cwd)) throw new Error(`runTests cannot run in ${cwd}: there is no such folder`);
@@ -87,12 +92,17 @@ export async function runTests(names: string | readonly string[], options: RunTe
       '--',
       names,
     ].flat();
-    const child = spawn(process.execPath, args, { cwd, stdio: ['ignore', 'pipe', 'pipe'] });
+    signal?.throwIfAborted();
+    // The command ends when its input closes, which also happens if this process is killed.
+    const child = spawn(process.execPath, args, { cwd, env: { ...process.env, LABS_ENDS_WITH_INPUT: '1' } });
+    const stop = (): void => void child.stdin.destroy();
+    signal?.addEventListener('abort', stop);
     const [text, errors, [exitCode]] = await Promise.all([
       readText(child.stdout),
       readText(child.stderr),
       once(child, 'close'),
-    ]);
+    ]).finally(() => signal?.removeEventListener('abort', stop));
+    signal?.throwIfAborted();
     const json = await readFile(file, 'utf8').catch(() => '');
     if (json === '' || exitCode === 2) throw new Error(`labs could not run the tests:\n${errors}${text}`.trim());
     const report = JSON.parse(json) as Report;

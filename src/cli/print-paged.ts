@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { stripVTControlCharacters } from 'node:util';
 import { layOut } from '../base/wrap-text.ts';
 import { windowColumns } from './window-columns.ts';
 
@@ -16,17 +17,18 @@ export function printPaged(text: string): void {
 
 /** Returns false if there is no pager. */
 function showInPager(input: string): boolean {
-  const { PAGER } = process.env;
+  const { PAGER, LESS } = process.env;
   if (PAGER?.trim() === '') return false;
   // Ctrl-C belongs to the pager. If we ended first, it would share the terminal with the shell.
   const ignore = (): void => {};
   process.on('SIGINT', ignore);
   const { status, signal } = spawnSync(PAGER ?? 'less', {
-    input,
+    // Another pager may not know colours.
+    input: /^(\S*\/)?less(\s|$)/.test(PAGER ?? 'less') ? input : stripVTControlCharacters(input),
     shell: PAGER !== undefined,
     stdio: ['pipe', 'inherit', 'inherit'],
     // These are git's options: show colours, and leave the page on the screen.
-    env: { LESS: 'FRX', LESSCHARSET: 'utf-8', ...process.env },
+    env: { LESSCHARSET: 'utf-8', ...process.env, LESS: LESS === undefined ? 'FRX' : `-R ${LESS}` },
   });
   process.off('SIGINT', ignore);
   return (status ?? signal) !== null && !NOT_STARTED.includes(status);

@@ -1,10 +1,11 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runTests } from '../../../src/api/run-tests.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { reportSchema } from '../../../src/report/schema.ts';
+import { treeOf, usageOf } from '../../../src/sandbox/process-tree.ts';
 import { folderWith, labs, reportedRuns } from '../../cli/labs.ts';
 import { writeFiles } from '../../hand-ins.ts';
 import { useOwnCache } from '../../own-cache.ts';
@@ -65,4 +66,27 @@ test('runTests returns the report, with the explanation and a replay command, an
   expect(reportedRuns(await labs(['replay', 'small.json', '--reporter', 'json'], { cwd }))).toMatchObject([
     { failure: { property: failure.property } },
   ]);
+});
+
+test('runTests stops at its signal', async () => {
+  const running = runTests('2C', {
+    cwd: withReference('labs'),
+    seeds: 1_000,
+    jobs: 1,
+    signal: AbortSignal.timeout(500),
+  });
+  await expect(running).rejects.toMatchObject({ name: 'TimeoutError' });
+});
+
+test.skipIf(process.platform !== 'linux')('runTests ends with a caller that is killed', async () => {
+  const script = `(await import(process.argv[1])).runTests('2C', { seeds: 1000, jobs: 1 })`;
+  const caller = spawn(
+    process.execPath,
+    ['--input-type=module', '-e', script, packagePath('dist', 'api', 'run-tests.js')],
+    { cwd: withReference('labs') },
+  );
+  await expect.poll(() => treeOf(caller.pid).length).toBeGreaterThan(2);
+  const started = treeOf(caller.pid);
+  caller.kill('SIGKILL');
+  await expect.poll(() => usageOf(caller.pid, started).processes).toBe(0);
 });
