@@ -46,8 +46,11 @@ export async function compareFailures(
   };
   await extend('base', samples, sameRuns);
   const open = samples.filter((sample) => ageOf(sample) === 'rare' && !isSearch(sample.planned.test));
-  for (const side of ['base', 'change'] as const)
-    await extend(side, open, (sample) => furtherRuns(sample, side, RUNS_MIN));
+  // If the time does not suffice for all tests, one proof of a regression says more than a further run of each.
+  open.sort((a, b) => msPerRun(a) - msPerRun(b));
+  for (const some of [open.slice(0, 1), open.slice(1)])
+    for (const side of ['base', 'change'] as const)
+      await extend(side, some, (sample) => furtherRuns(sample, side, RUNS_MIN));
   for (const count of BASE_RUNS)
     await extend('base', samples.filter(isInDoubt), (sample) => furtherRuns(sample, 'base', count));
   return samples.map((sample) => ({
@@ -56,6 +59,11 @@ export async function compareFailures(
     change: countsOf(sample.change),
     base: countsOf(ageOf(sample) === 'unknown' ? [] : sample.base),
   }));
+}
+
+function msPerRun({ change, base }: Sample): number {
+  const all = [...change, ...base];
+  return all.reduce((sum, { run }) => sum + run.durationMs, 0) / all.length;
 }
 
 /** A test that now fails in every run may have become worse, even if the base fails now and then. */
