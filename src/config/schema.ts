@@ -238,7 +238,9 @@ export const configSchema = z.strictObject({
   hiddenVisibility: z
     .enum(VISIBILITIES)
     .optional()
-    .describe('When Gradescope shows students the results of `hidden` tests. The default is `visible`: at once.'),
+    .describe(
+      'When Gradescope shows students the results of `hidden` tests. The default is `visible`: at once. With any other value, the other autograders leave these tests out.',
+    ),
   originals: z
     .boolean()
     .optional()

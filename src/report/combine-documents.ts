@@ -1,11 +1,21 @@
 import { groupsOf } from '../base/group-by.ts';
 import { type PartReport, partReport, type ReportDocument, summaryOf } from './document.ts';
+import type { ReportFacts } from './facts.ts';
 
 /** A document with only some of its tests, and with their sums. */
 export function keepTests(document: ReportDocument, isKept: (id: string) => boolean): ReportDocument {
   const parts = document.parts.map((part) => ({ ...part, tests: part.tests.filter(({ id }) => isKept(id)) }));
   const base = document.base && { ...document.base, tests: document.base.tests.filter(({ id }) => isKept(id)) };
   return withParts({ ...document, ...(base && { base }) }, parts);
+}
+
+/** A document without the tests whose verdicts the staff withhold. */
+export function withoutWithheld(
+  document: ReportDocument,
+  { visibility }: Pick<ReportFacts, 'visibility'>,
+): ReportDocument {
+  const isShown = (id: string): boolean => (visibility?.get(id) ?? 'visible') === 'visible';
+  return [...(visibility?.keys() ?? [])].every(isShown) ? document : keepTests(document, isShown);
 }
 
 /** One document for two that have no test in common. */

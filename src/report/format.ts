@@ -10,5 +10,7 @@ export interface ReportFormat {
   needs?: readonly string[];
   /** True when `render` receives the document unchanged. Otherwise the texts in it are {@link presentable}. */
   isExact?: boolean;
+  /** True if its platform shows students the whole report at once. It then gets no withheld test. */
+  showsAll?: boolean;
   render(document: ReportDocument, facts: ReportFacts): string;
 }

@@ -1,5 +1,6 @@
 import { LabsError } from '../base/errors.ts';
 import { suggest } from '../base/suggest.ts';
+import { withoutWithheld } from './combine-documents.ts';
 import type { ReportDocument } from './document.ts';
 import type { ReportFacts } from './facts.ts';
 import type { ReportFormat } from './format.ts';
@@ -60,7 +61,8 @@ const TEXT_LIMITS = [MAX_TEXT_CHARS, 2_000, 500, 100, 20] as const;
 /**
  * Renders the report in a format. The submission's texts are harmless, and short enough for the limit of the format.
  */
-export function renderReport(format: ReportFormat, document: ReportDocument, facts: ReportFacts): string {
+export function renderReport(format: ReportFormat, whole: ReportDocument, facts: ReportFacts): string {
+  const document = format.showsAll ? withoutWithheld(whole, facts) : whole;
   if (format.isExact) return format.render(document, facts);
   let report = '';
   for (const limit of TEXT_LIMITS) {

@@ -66,6 +66,8 @@ export class LoadedSubmission {
   sandbox: Sandbox | undefined;
   /** The version of the sources that was built. Absent for a folder that nobody edits. */
   snapshot: Snapshot | undefined;
+  /** The folder to which the paths of its stacks are relative; absent: the working directory. */
+  showFrom: string | undefined;
   readonly #bundles: ReadonlyMap<string, LabBundle>;
   readonly #maps = new Map<string, StackMap>();
 
@@ -114,6 +116,11 @@ export class LoadedSubmission {
     return new LoadedSubmission(this.folder, this.entries, new Map(bundles), this.wording)
       .confinedTo(this.sandbox)
       .builtFrom(this.snapshot);
+  }
+
+  shownFrom(folder: string): this {
+    this.showFrom = folder;
+    return this;
   }
 
   builtFrom(snapshot: Snapshot | undefined): this {

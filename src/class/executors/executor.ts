@@ -1,4 +1,5 @@
 import type { RunResult } from '../../execution/run-result.ts';
+import type { HintLevel } from '../../failures/explain/hint-for.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
 import type { UnitRun } from '../record/journal-record.ts';
 import type { Unit } from '../record/units.ts';
@@ -9,6 +10,8 @@ export interface PendingUnit extends Unit {
   attempt: number;
   /** The referee's budget for the test's package; absent: the usual one. */
   budgetMs?: number | undefined;
+  /** Present if a failure is to be explained: the level of its hints. */
+  explainsWith?: HintLevel;
 }
 
 /** The result of a unit, without real time. */

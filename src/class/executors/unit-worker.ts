@@ -1,21 +1,29 @@
 import { sep } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { machineTrouble } from '../../base/machine-trouble.ts';
 import { atFault } from '../../execution/machine-fault.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import type { RunResult } from '../../execution/run-result.ts';
 import { unbuiltRun, unbuiltStatus } from '../../execution/submission-fault.ts';
-import { TestRunner } from '../../execution/test-runner.ts';
-import { withHint } from '../../failures/explain/add-causes.ts';
+import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
+import { explainedFailure, withHint } from '../../failures/explain/add-causes.ts';
+import { Explainer } from '../../failures/explain/explainer.ts';
+import { KeptExplanations } from '../../failures/explain/kept-explanations.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
+import { worded } from '../../testkit/lab-test/worded.ts';
 import { type GradeSpec, plannedRunOfSpec } from '../record/grade-spec.ts';
+import type { UnitRun } from '../record/journal-record.ts';
 import { isAtLimitOfMachine } from '../record/unit-verdict.ts';
-import type { Unit } from '../record/units.ts';
+import type { PendingUnit } from './executor.ts';
 import type { LabCode } from './lab-code.ts';
 
 /** A longer run is not repeated for its hint: a class has many. */
 const HINTED_EVENTS_MAX = 5_000;
+
+type UnitRequest = Omit<PendingUnit, 'attempt'>;
+type ExplainedResult = RunResult & Pick<UnitRun, 'explanation'>;
 
 /** A worker process for the units of one code. Everything that can go wrong ends up in a unit's verdict. */
 export class UnitWorker {
@@ -33,7 +41,7 @@ export class UnitWorker {
     this.#isolation = isolation;
   }
 
-  async run(unit: Unit): Promise<RunResult> {
+  async run(unit: UnitRequest): Promise<ExplainedResult> {
     const code = this.#code;
     if (code.failure !== undefined) return code.failure;
     const sandbox = this.#isolation?.sandbox;
@@ -60,20 +68,32 @@ export class UnitWorker {
     this.#runner?.close();
   }
 
-  async #grade(unit: Unit, loading: Promise<LoadedSubmission> | LoadedSubmission): Promise<RunResult> {
+  async #grade(unit: UnitRequest, loading: Promise<LoadedSubmission> | LoadedSubmission): Promise<ExplainedResult> {
     this.#runner ??= this.#start(await loading);
     const plannedRun = plannedRunOfSpec(this.#code.spec, unit);
     let { run } = await this.#runner.grade(plannedRun);
     // The race detector takes time and memory, and its findings must not cost points.
     if (plannedRun.seeksRaces && isAtLimitOfMachine(run))
       ({ run } = await this.#runner.grade({ ...plannedRun, seeksRaces: false }));
-    return run.events <= HINTED_EVENTS_MAX ? await withHint({ plannedRun, run }, this.#runner) : run;
+    const hinted = run.events <= HINTED_EVENTS_MAX ? await withHint({ plannedRun, run }, this.#runner) : run;
+    if (unit.explainsWith === undefined || run.failure?.kind === 'build') return hinted;
+    const submission = known(this.#built, 'build of the runner');
+    const kept = new KeptExplanations(submission, false, unit.explainsWith);
+    const explainer = new Explainer({ ...this.#runnerOptions(submission), kept }, this.#runner);
+    // A submission can send anything. Its grade stands without an explanation.
+    const failure = await explainedFailure({ plannedRun, run }, explainer).catch(() => undefined);
+    return failure?.rootCause
+      ? { ...hinted, explanation: { rootCause: failure.rootCause, hint: worded(failure).hint } }
+      : hinted;
+  }
+
+  #runnerOptions(submission: LoadedSubmission): TestRunnerOptions {
+    return { submission, limits: this.#limits, consoleFd: undefined, isolation: this.#isolation };
   }
 
   #start(submission: LoadedSubmission): TestRunner {
     this.#built = submission;
-    const limits = this.#limits;
-    const runner = new TestRunner({ submission, limits, consoleFd: undefined, isolation: this.#isolation });
+    const runner = new TestRunner(this.#runnerOptions(submission));
     if (this.#isClosed) runner.close();
     return runner;
   }

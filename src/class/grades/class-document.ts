@@ -16,6 +16,10 @@ const testGrade = z.object({
   status: z
     .enum(['passed', 'partly', 'failed', 'incomplete'])
     .describe('`incomplete`: a run is missing, or ended by a fault of the harness.'),
+  isWithheld: z
+    .literal(true)
+    .exactOptional()
+    .describe('Present if the student’s page and feedback leave the test out.'),
   evidence: z.array(text).exactOptional().describe('What further seeds, our version and plain Go say about a failure.'),
 });
 

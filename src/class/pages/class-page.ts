@@ -1,6 +1,5 @@
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { wilsonInterval } from '../../base/wilson-interval.ts';
 import { html, type Markup } from '../../pages/markup.ts';
 import { renderPage } from '../../pages/render-page.ts';
 import { machineNote } from '../../report/machine-note.ts';
@@ -11,6 +10,7 @@ import { shownTitle } from '../grades/shown-title.ts';
 import { heatMap } from './heat-map.ts';
 import { adjustmentsSection, needsALook } from './needs-a-look.ts';
 import { runFacts } from './run-facts.ts';
+import { shareBar } from './submission-page.ts';
 
 const HISTOGRAM_WIDTH = 720;
 const HISTOGRAM_HEIGHT = 210;
@@ -118,32 +118,19 @@ function passRates(document: ClassDocument): Markup | undefined {
   if (tests.length === 0) return undefined;
   return html`<section aria-labelledby="tests">
 <h2 id="tests">Tests, hardest first</h2>
-<p class="note">The line on a bar is the 95 % interval (Wilson) of the share of submissions that earn all points of the test; there is none for fewer than five submissions.</p>
 <div class="scroll"><table class="sortable rates">
-<thead><tr><th scope="col">Test</th><th scope="col" data-sort="number">Submissions that pass</th><th scope="col" class="bar-head" data-sort="none"><span class="hidden">Share, with its interval</span></th><th scope="col" data-sort="number">Share of submissions</th><th scope="col" data-sort="number">95 % interval</th><th scope="col" data-sort="number">Runs passed</th></tr></thead>
+<thead><tr><th scope="col">Test</th><th scope="col" data-sort="number">Submissions that pass</th><th scope="col" class="bar-head" data-sort="none"><span class="hidden">Share</span></th><th scope="col" data-sort="number">Share of submissions</th><th scope="col" data-sort="number">Runs passed</th></tr></thead>
 <tbody>${tests.map(({ id, title, passRate, runs, passed, of }) => {
-    const interval = wilsonInterval(passed, of);
     const share = of === 0 ? undefined : passed / of;
     return html`
 <tr><th scope="row"><span class="id">${id}</span> <span class="title">${shownTitle(id, title)}</span></th>
 <td data-value="${passed}">${passed} of ${of}</td>
-<td class="bar">${share === undefined ? undefined : intervalBar(share, interval)}</td>
+<td class="bar">${share === undefined ? undefined : shareBar(share)}</td>
 <td data-value="${share ?? -1}">${share === undefined ? '–' : percent(share)}</td>
-<td data-value="${interval?.low ?? -1}">${interval === undefined ? '–' : `${percent(interval.low)} – ${percent(interval.high)}`}</td>
 <td data-value="${passRate}">${showNumber(Math.round(passRate * runs))} of ${showNumber(runs)}</td></tr>`;
   })}
 </tbody></table></div>
 </section>`;
-}
-
-/** A picture of the interval beside figures that say the same. */
-function intervalBar(share: number, interval: { low: number; high: number } | undefined): Markup {
-  const at = (value: number) => (value * 100).toFixed(1);
-  const whisker =
-    interval === undefined
-      ? undefined
-      : html`<path class="whisker" d="M${at(interval.low)} 2v8M${at(interval.low)} 6H${at(interval.high)}M${at(interval.high)} 2v8"/>`;
-  return html`<svg viewBox="0 0 100 12" preserveAspectRatio="none" aria-hidden="true"><rect class="track" width="100" height="12"/><rect class="fill" width="${at(share)}" height="12"/>${whisker}</svg>`;
 }
 
 function percent(share: number): string {

@@ -44,6 +44,15 @@ export function unitVerdict(runs: readonly UnitRun[]): UnitRun | undefined {
   return hasRealClock(runs) ? unconfirmed(verdict, different) : unsteady(verdict, different);
 }
 
+/** The one of a test's seeds whose failure is explained: the first that the course's checks see, or else the first. */
+export function leadingFailure<Seed>(
+  seeds: readonly Seed[],
+  runOf: (seed: Seed) => Pick<RunResult, 'status' | 'courseStatus'> | undefined,
+): Seed | undefined {
+  const failed = seeds.filter((seed) => VERDICTS[runOf(seed)?.status ?? 'skipped'] === 'failed');
+  return failed.find((seed) => runOf(seed)?.courseStatus !== 'passed') ?? failed[0];
+}
+
 /** Tells whether the real clock has decided one of some runs, which may then differ through nobody's fault. */
 export function hasRealClock(runs: readonly UnitRun[]): boolean {
   return runs.some(({ realClock }) => realClock !== undefined);

@@ -11,7 +11,8 @@ import type { Plan } from '../../plan/plan.ts';
 import { skippedNotes, untrustedNote } from '../../plan/scenarios/names.ts';
 import { trustInCi } from '../../plan/scenarios/trust.ts';
 import { openWorkspace } from '../../plan/workspace.ts';
-import { keepTests } from '../../report/combine-documents.ts';
+import { keepTests, withoutWithheld } from '../../report/combine-documents.ts';
+import type { ReportDocument } from '../../report/document.ts';
 import { judge } from '../../report/judgement.ts';
 import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
@@ -78,6 +79,9 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
     stopAfterS === undefined
       ? undefined
       : new CurrentReports(stopAfterS, (soFar) => writeReports(soFar, { ...reports, files }, factsNow()));
+  // Such a platform also shows the job's log and its outcome.
+  const showsAll = [reports.reporter, ...files.map(({ format }) => format)].some((format) => format.showsAll);
+  const inPublic = (whole: ReportDocument): ReportDocument => (showsAll ? withoutWithheld(whole, factsNow()) : whole);
   const run = (each: Plan, review?: Review) => runPlan(each, { folder, found, review, current, refereeS });
   const test = async (): Promise<CiResult> => {
     const whole = await withNeededStandIns(plan);
@@ -94,15 +98,16 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
     const tested = await withHeartbeat(test).finally(() => current?.close());
     const result = options.findCode ? tested : withUnrequiredParts(tested, plan);
     const seconds = ((Date.now() - startedAtMs) / 1000).toFixed(1);
-    if (isText) console.log(`${jobLog(result, plan)}   ${chalk.dim(`${seconds} s`)}`);
+    if (isText)
+      console.log(`${jobLog({ ...result, document: inPublic(result.document) }, plan)}   ${chalk.dim(`${seconds} s`)}`);
     return result;
   });
   const facts = factsNow();
   printReport(document, reports, facts);
   writeReports(document, reports, facts);
   if (isText) console.log(`reports: ${reports.files.map(({ path }) => path).join(', ')}`);
-  const gated = keepTests(document, (id) => required.has(id));
-  reportToGithub({ document, gated }, facts, { isLog: isText, reportsFolder: options.reports });
+  const gated = keepTests(inPublic(document), (id) => required.has(id));
+  reportToGithub({ document: inPublic(document), gated }, facts, { isLog: isText, reportsFolder: options.reports });
   return judge(gated).exitCode;
 }
 

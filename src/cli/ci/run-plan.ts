@@ -114,11 +114,17 @@ export async function runPlan(plan: Plan, { folder, found, review, current, refe
     }),
   );
   current?.update(() => documentOf(refereed));
-  const explained = await explainRound(round, refereed, context);
+  // Explanations share a budget, so a hidden failure could change what the report says about a public one.
+  const ofPublic = (await explainRound(round, refereed.filter(isPublic), context)).values();
+  const explained = refereed.map((result) => (isPublic(result) ? (ofPublic.next().value ?? result) : result));
   const results = (await review?.({ results: explained, isolation })) ?? explained;
-  const document = documentOf(results, await layersOf(round, results));
+  const document = documentOf(results, await layersOf(round, results.filter(isPublic)));
   printNotes('note', round.notesOn(document, context));
   return { document, results, isolation };
+}
+
+function isPublic({ plannedRun }: FinishedRun): boolean {
+  return !isHidden(plannedRun.test);
 }
 
 /** A folder without any code has one thing wrong with it, and not one for each lab. */

@@ -21,14 +21,14 @@ import type { LoadedConfig } from '../../config/load-config.ts';
 import { noteYear } from '../../plan/note-year.ts';
 import { machineWithClock, openConfig } from '../../plan/open-config.ts';
 import { parseCount } from '../../plan/parse-count.ts';
-import { gradedPart } from '../../report/points.ts';
+import { gradedPart, sumPoints } from '../../report/points.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import { wantedMachine } from '../../submission/go/go-test/machines.ts';
 import { isTested, NEWEST_GO } from '../../submission/go/go-versions.ts';
 import { CARRIED_MODULES, modulesToCarry } from '../../submission/go/staff-modules.ts';
 import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
 import { PACKAGES_ARCHIVE, packCoursePackages } from '../../submission/typescript/course-packages.ts';
-import { partOf } from '../../testkit/lab-test/lab-test.ts';
+import { isHidden, partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { MachineName, Original } from '../../testkit/lab-test/original.ts';
 import { checkHandoutOptions } from '../grade/take-handout.ts';
 import { describeHandout } from '../grade/try-before-class.ts';
@@ -152,7 +152,7 @@ async function autograderParts(
     printNotes('warning', aboutMachine.warnings);
   }
   console.log(describeTimeout(system, minutes));
-  printNotes('warning', settings.warnings);
+  printNotes('warning', [...settings.warnings, ...withheldWarnings(system, settings)]);
   printNotes('warning', limitWarnings(system, { minutes, limits: runs.limits, solutionMs: trial?.gradingMs }));
   const budgetsMs = Object.values(trial?.record.budgetsMs ?? {});
   return {
@@ -177,6 +177,19 @@ function describeParts(ids: readonly string[], config: LoadedConfig): string {
     return `  ${id.padEnd(width)}  ${handout ? '' : `${name}, `}${worth}`;
   });
   return [`The autograder grades these parts of ${handout ? 'the handout' : course.name}:`, ...rows].join('\n');
+}
+
+/** @throws LabsError if no test is left. A platform would take a report without tests for a score of 0. */
+function withheldWarnings(system: GradingSystem, { config, parts }: AutograderSettings): string[] {
+  if (system === 'gradescope' || (config.hiddenVisibility ?? 'visible') === 'visible') return [];
+  const tests = parts.flatMap((id) => gradedPart(id, config).tests);
+  const withheld = tests.filter(({ id }) => config.course.tests.some((test) => test.id === id && isHidden(test)));
+  if (withheld.length === 0) return [];
+  const points = sumPoints(withheld.map((test) => test.points));
+  const message = `only Gradescope can withhold verdicts, so this autograder’s reports and scores leave out the hidden tests, which have ${points} of the points`;
+  const hint = 'run `labs grade` for the final grades, or remove "hiddenVisibility" from the config';
+  if (withheld.length === tests.length) throw new LabsError('no-points', `${message}; no test is left`, { hint });
+  return [`${message}; ${hint}`];
 }
 
 type CourseFiles = Pick<AutograderParts, 'config' | 'handout' | 'packages' | 'scenarios'>;

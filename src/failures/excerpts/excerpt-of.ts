@@ -1,6 +1,5 @@
 import { cutMiddle } from '../../base/cut-middle.ts';
 import { uniqueBy } from '../../base/group-by.ts';
-import { shownPath } from '../../base/shown-path.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
 import type { Excerpt, ExcerptLine, ExpressionValue } from '../../testkit/lab-test/excerpt.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
@@ -74,7 +73,7 @@ export function excerptOf(
   });
   return {
     ...(lead && { lead: shownLine(lead, SENTENCE_CHARS_MAX) }),
-    file: shownLine(shownPath(files.pathOf(file)), 4_096),
+    file: files.shownPathOf(file),
     line,
     ...(name && { function: shownLine(name, 60) }),
     lines,

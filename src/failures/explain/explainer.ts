@@ -30,9 +30,9 @@ export class Explainer {
   readonly kept: KeptExplanations;
   #lastTurn: Promise<unknown> = Promise.resolve();
 
-  constructor(options: ExplainerOptions) {
+  constructor(options: ExplainerOptions, runner: TestRunner = new TestRunner(options)) {
     this.options = options;
-    this.runner = new TestRunner(options);
+    this.runner = runner;
     this.kept = options.kept ?? new KeptExplanations(options.submission, false);
   }
 
@@ -61,7 +61,7 @@ export class Explainer {
       hints: this.kept.hints,
     });
     if (full === undefined || failure === null) return full;
-    const rootCause = rootCauseOf(failure, new SourceFiles(submission.folder, submission.texts), full);
+    const rootCause = rootCauseOf(failure, SourceFiles.of(submission), full);
     this.kept.set(subject, depth, { rootCause, hint: full.hint } satisfies ExplainedCause);
     if (depth !== 'steps') return full;
     this.kept.hold(subject, { full, run: recorded.run });

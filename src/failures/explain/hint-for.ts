@@ -1,4 +1,5 @@
 import type { FinishedRun } from '../../execution/run-result.ts';
+import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
 
@@ -29,7 +30,9 @@ export function ownHint(failure: RunFailure, level: HintLevel): string | undefin
 /** Names the test that needs the fewest events to violate the same property. Its title says what it was written to check. */
 function shortestScenario(result: FinishedRun, results: readonly FinishedRun[]): string {
   const { test } = results
-    .filter(({ run }) => run.failure?.property === result.run.failure?.property)
+    .filter(
+      ({ plannedRun, run }) => !isHidden(plannedRun.test) && run.failure?.property === result.run.failure?.property,
+    )
     .reduce((shortest, other) => (other.run.events < shortest.run.events ? other : shortest), result).plannedRun;
   return `the shortest test that violates this property: ${test.id}, ${test.title}`;
 }

@@ -1,6 +1,5 @@
 import type { ErrorPlace } from '../../base/errors.ts';
 import { uniqueBy } from '../../base/group-by.ts';
-import { shownPath } from '../../base/shown-path.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { withPause } from '../../execution/holds/pause-cause.ts';
 import { placesIn } from '../../submission/places-in.ts';
@@ -174,7 +173,7 @@ function quoted({ file, line, column, note }: NotedPlace, files: SourceFiles): Q
   const text = source?.text.split(/\r?\n/)[line - 1];
   if (source === undefined || text === undefined) return undefined;
   return {
-    file: shownLine(shownPath(files.pathOf(source.name)), 4_096),
+    file: files.shownPathOf(source.name),
     ...quoteLine(text, line),
     ...(column && { column }),
     ...(note && { note: shownLine(note) }),

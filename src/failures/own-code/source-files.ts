@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { shownPath } from '../../base/shown-path.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { isInPackage } from '../../submission/typescript/npm-packages.ts';
 
@@ -18,16 +19,24 @@ export interface SourceFile {
 export interface SourceVersion {
   folder: string;
   texts?: ReadonlyMap<string, string> | undefined;
+  /** The folder to which the paths of its places are relative; absent: the working directory. */
+  showFrom?: string | undefined;
 }
 
 /** Reads the files that places name, as long as they belong to the submission. */
 export class SourceFiles {
   readonly #folder: string;
   readonly #built: ReadonlyMap<string, string> | undefined;
+  readonly #showFrom: string | undefined;
   readonly #files = new Map<string, SourceFile | undefined>();
 
+  static of({ folder, texts, showFrom }: SourceVersion): SourceFiles {
+    return new SourceFiles(folder, texts, showFrom);
+  }
+
   /** @param built path → text of a file when it was built. Other files are read now. */
-  constructor(folder: string, built?: ReadonlyMap<string, string>) {
+  constructor(folder: string, built?: ReadonlyMap<string, string>, showFrom?: string) {
+    this.#showFrom = showFrom;
     this.#folder = realpathSync.native(folder);
     this.#built = built;
   }
@@ -37,9 +46,14 @@ export class SourceFiles {
     return join(this.#folder, name);
   }
 
+  /** Its path in a report. */
+  shownPathOf(name: string): string {
+    return shownLine(shownPath(this.pathOf(name), this.#showFrom), 4_096);
+  }
+
   /** Undefined for a file that lies elsewhere, as behind a link or in an npm package. */
   at(path: string): SourceFile | undefined {
-    if (!this.#files.has(path)) this.#files.set(path, this.#read(path));
+    if (!this.#files.has(path)) this.#files.set(path, this.#read(resolve(this.#showFrom ?? '', path)));
     return this.#files.get(path);
   }
 
@@ -73,8 +87,8 @@ export class SourceFiles {
 
   #read(file: string): SourceFile | undefined {
     try {
-      const built = this.#built?.get(resolve(file));
-      const path = built === undefined ? realpathSync.native(file) : resolve(file);
+      const built = this.#built?.get(file);
+      const path = built === undefined ? realpathSync.native(file) : file;
       const name = relative(this.#folder, path);
       if (name.startsWith('..') || isInPackage(name)) return undefined;
       if (built !== undefined) return built.length > SOURCE_BYTES_MAX ? undefined : { name, text: built };

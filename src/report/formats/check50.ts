@@ -10,6 +10,7 @@ import { outcomesOf, type TestOutcome } from '../test-outcome.ts';
  */
 export const check50: ReportFormat = {
   name: 'check50',
+  showsAll: true,
   render(document, { labsVersion, course }) {
     const results = outcomesOf(document).map(result);
     return `${JSON.stringify({ slug: `labs/${course}`, results, version: labsVersion }, null, 2)}\n`;

@@ -8,6 +8,7 @@ export const classroom50Release: ReportFormat = {
   name: 'classroom50-release',
   // GitHub's limit for the body of a release is 125,000 characters.
   maxBytes: 120_000,
+  showsAll: true,
   render(document, facts) {
     const { earned, points } = document.summary;
     const rows = outcomesOf(document).map(

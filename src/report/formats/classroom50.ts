@@ -13,6 +13,7 @@ export const classroom50: ReportFormat = {
   name: 'classroom50',
   maxBytes: 10 * 2 ** 20,
   needs: ['CLASSROOM', 'ASSIGNMENT', 'SUBMISSION_TAG', 'COMMIT_URL', 'RELEASE_URL'],
+  showsAll: true,
   render(document, facts) {
     const tests = outcomesOf(document).map((test) => ({
       'test-name': nameOf(test),

@@ -13,6 +13,7 @@ export const githubClassroom: ReportFormat = {
   name: 'github-classroom',
   // The reporter gets the result in an environment variable, which Linux limits to 128 KiB with its name.
   maxBytes: 130_000,
+  showsAll: true,
   render(document) {
     const outcomes = outcomesOf(document);
     const tests = outcomes.map(entry);

@@ -1,3 +1,4 @@
+import { withoutWithheld } from '../combine-documents.ts';
 import type { ReportFacts } from '../facts.ts';
 import { findingsOf } from '../findings.ts';
 import type { ReportFormat } from '../format.ts';
@@ -19,9 +20,12 @@ export const gradescope: ReportFormat = {
   name: 'gradescope',
   render(document, facts) {
     const outcomes = outcomesOf(document);
-    const note = undecidedNote(outcomes);
-    const { verdicts } = document.summary;
-    const machine = machineNote(document);
+    const isComplete = undecidedNote(outcomes) === undefined;
+    // Students see the text above the tests at once.
+    const shown = withoutWithheld(document, facts);
+    const note = undecidedNote(outcomesOf(shown));
+    const { verdicts } = shown.summary;
+    const machine = machineNote(shown);
     const late = lateness(facts);
     const output = [
       `labs ${facts.labsVersion}, ${facts.course}, seed ${document.seed}`,
@@ -29,7 +33,7 @@ export const gradescope: ReportFormat = {
       ...(verdicts === undefined ? [] : [verdictsText(verdicts)]),
       ...(note === undefined ? [] : [note]),
       ...(late === undefined ? [] : [late.text]),
-      ...findingsOf(document.parts.flatMap(({ tests }) => tests)).map((met) => `\n${plainFindingText(met)}`),
+      ...findingsOf(shown.parts.flatMap(({ tests }) => tests)).map((met) => `\n${plainFindingText(met)}`),
     ];
     const results = {
       output: output.join('\n'),
@@ -60,12 +64,12 @@ export const gradescope: ReportFormat = {
             digest: test.shown.digest,
           },
         })),
-        ...(note === undefined ? [] : [NO_VERDICT]),
+        ...(isComplete ? [] : [NO_VERDICT]),
       ],
       extra_data: {
         tool: 'labs',
         version: facts.labsVersion,
-        is_complete: note === undefined,
+        is_complete: isComplete,
         ...(late === undefined ? {} : { late_by_ms: late.byMs, is_after_late_due_date: late.isTooLate }),
       },
     };

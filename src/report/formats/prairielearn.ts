@@ -13,6 +13,7 @@ export const prairielearn: ReportFormat = {
   name: 'prairielearn',
   // PrairieLearn drops the whole result beyond 1 MB.
   maxBytes: 1_000_000,
+  showsAll: true,
   render(document) {
     const { earned, points } = document.summary;
     const outcomes = outcomesOf(document);

@@ -81,6 +81,25 @@ func TestVisit(t *testing.T) { if !IsUp { t.Fatal("no server") } }`,
     expect(filesWith('For the staff only', desk, 'run')).toBe('');
   });
 
+  test('leaves a slow test without a verdict if another test’s hang has cut it short', async () => {
+    const desk = courseWith({
+      tests: `import "testing"
+func TestAdd(t *testing.T) { Add() }
+func TestStart(t *testing.T) { Start() }
+func TestVisit(t *testing.T) { Visit() }`,
+      right: 'func Add() {}\nfunc Start() {}\nfunc Visit() {}',
+      students: {
+        ann: `import "time"
+var ready = make(chan bool)
+func Add() { select {} }
+func Start() { close(ready) }
+func Visit() { <-ready; time.Sleep(15 * time.Second) }`,
+      },
+    });
+    expect((await desk.labs(GRADE)).stdout).toContain('ann: no verdict in box/TestVisit;');
+    expect(desk.read('run/report/submissions/ann.html')).toMatch(/id="error-1".*box\.go:4.*select \{\}/s);
+  });
+
   test('turns the advice for everybody into adjustments, which end the reviews', async () => {
     const desk = courseWith({
       tests: `import "testing"

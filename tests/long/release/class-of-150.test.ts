@@ -57,18 +57,17 @@ const MARKED = STUDENTS.filter(({ score }) => score !== '').length;
 
 describe.skipIf(!HAS_SANDBOX)('a class of 150 goes from download to import with four commands', () => {
   test('Canvas', async () => {
-    const gradebook = (cell: (student: Student) => string) =>
-      table(
-        '\ufeffStudent,ID,SIS User ID,SIS Login ID,Section,Lab 1 (900),Lab 2A (901)\r\n,,,,,,Manual Posting\r\n    Points Possible,,,,,15.00,100.00',
-        (each) =>
-          `"${each.last}, Jo",${1000 + each.i},${1001 + each.i},u${each.i},L1,14.00,${each.isExcused ? 'EX' : cell(each)}`,
-      );
+    const gradebook = table(
+      '\ufeffStudent,ID,SIS User ID,SIS Login ID,Section,Lab 1 (900),Lab 2A (901)\r\n,,,,,,Manual Posting\r\n    Points Possible,,,,,15.00,100.00',
+      (each) =>
+        `"${each.last}, Jo",${1000 + each.i},${1001 + each.i},u${each.i},L1,14.00,${each.isExcused ? 'EX' : ''}`,
+    );
     const desk = new Desk({
       ...downloads((each, isSecond) => {
         const word = (each.group.replace(' ', '') || `${each.last}jo`).toLowerCase();
         return `${word}${isLateIn(each, isSecond) ? '_LATE' : ''}_${1000 + each.i}_${(isSecond ? 9000 : 8000) + each.i}_lab${isSecond ? '-1' : ''}.zip`;
       }),
-      'gradebook.csv': gradebook(() => ''),
+      'gradebook.csv': gradebook,
       'groups.csv': table(
         'name,canvas_user_id,login_id,group_name',
         ({ i, last, group }) => `Jo ${last},${1000 + i},u${i},${group}`,
@@ -90,7 +89,11 @@ describe.skipIf(!HAS_SANDBOX)('a class of 150 goes from download to import with 
     expect((await desk.labs('grade second.zip --out run --roster times.csv')).exitCode).toBe(4);
     const command = 'export canvas run --roster gradebook.csv --assignment 901 --scale';
     expect((await desk.labs(`${command} --dry-run`)).stdout).toContain('1004 (Müllerca, Jo): blank → 50\n');
-    expect(await desk.labs(command)).toMatchObject({ exitCode: 0, stdout: gradebook(({ score }) => score) });
+    const stdout = table(
+      '\ufeffStudent,ID,SIS User ID,SIS Login ID,Section,Lab 2A (901)\r\n    Points Possible,,,,,100.00',
+      ({ i, last, score }) => score !== '' && `"${last}, Jo",${1000 + i},${1001 + i},u${i},L1,${score}`,
+    );
+    expect(await desk.labs(command)).toMatchObject({ exitCode: 0, stdout });
   });
 
   test('Moodle, without names', async () => {
@@ -123,7 +126,9 @@ describe.skipIf(!HAS_SANDBOX)('a class of 150 goes from download to import with 
     expect((await desk.labs(`${command} --dry-run`)).stdout).toContain(`${MARKED} of ${MARKED} scores would change`);
     const rows = (text: string) => parse(text, { bom: true, from: 2 }).map((cells) => cells.slice(0, -1));
     expect(rows((await desk.labs(command)).stdout)).toEqual(
-      rows(worksheet(true)).map((cells, i) => cells.with(4, STUDENTS[i]?.score ?? '')),
+      rows(worksheet(true))
+        .map((cells, i) => cells.with(4, STUDENTS[i]?.score ?? ''))
+        .filter((cells) => cells[4] !== ''),
     );
   });
 });

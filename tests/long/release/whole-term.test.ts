@@ -118,7 +118,8 @@ describe.skipIf(!HAS_SANDBOX)('a class of 60 goes through five labs with one con
       expect(exitCode, stdout + stderr).toBe(0);
     }
     const { stdout, stderr } = await desk.labs('export canvas fall --roster gradebook.csv');
-    expect(stdout, stderr).toBe(gradebook(({ scores }) => scores.join()));
+    expect(stdout, stderr).toBe(gradebook(({ scores }) => scores.join()).replaceAll(/^".*,,.*\n/gm, ''));
+    expect(stderr).toMatch(/left out, because a blank.*Müllerpa.*its own late policy/s);
     expect(scoresOf('u5@example.edu')).toBe('4 3 4 4 3 18 3');
     const moodle = await desk.labs('export moodle fall');
     expect([parse(moodle.stdout).length, moodle.stderr]).toEqual([46, expect.stringContaining('u15@example.edu')]);

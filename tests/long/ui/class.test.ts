@@ -63,7 +63,7 @@ describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
     const tree = await page.locator('body').ariaSnapshot();
     for (const name of ['absent missing', 'correct 2 / 2', 's100 1 failed 0 / 2'])
       expect(tree).toContain(`link "${name}"`);
-    expect(await page.getByRole('list', { name: 'Needs review' }).innerText()).toMatch(
+    expect(await page.getByRole('list', { name: 'Reviews and remarks' }).innerText()).toMatch(
       /^typo did not run.*absent missing/s,
     );
     await expectSoundLayout(page);

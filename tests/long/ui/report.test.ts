@@ -136,7 +136,8 @@ describe.skipIf(!IS_THERE)('a report in a browser, opened from its files', () =>
     await page.waitForURL(`**/submissions/${failed.id}.html#${anchor}`);
     const row = page.locator(`[id="${anchor}"]`);
     await expect.poll(() => row.evaluate((place) => Math.abs(place.getBoundingClientRect().top) < 790)).toBe(true);
-    expect(await row.locator('details').first().getAttribute('open')).toBe('');
+    const error = await row.getByRole('link', { name: 'See error' }).getAttribute('href');
+    expect(await page.locator(`${error} pre`).innerText()).toContain('error:');
     expect({ problems, foreign: foreignRequests() }).toEqual({ problems: [], foreign: [] });
   });
 
@@ -170,7 +171,7 @@ describe.skipIf(!IS_THERE)('a report in a browser, opened from its files', () =>
     await open('kind', 'index.html');
     const shares = () =>
       page
-        .locator('.rates tbody tr td:nth-child(6)')
+        .locator('.rates tbody tr td:nth-child(5)')
         .evaluateAll((cells) => cells.map((cell) => Number(cell.getAttribute('data-value'))));
     expect(await shares()).toEqual(kind.summary.tests.map(({ passRate }) => passRate));
     const head = page.locator('.rates th', { hasText: 'Runs passed' });

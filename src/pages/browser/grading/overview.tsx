@@ -23,9 +23,9 @@ export function Overview({ overview: { concerns, median }, students, test: chose
         </a>{' '}
         shows every score and the result of every test.
       </p>
-      <h2>Needs review</h2>
+      <h2>Reviews and remarks</h2>
       {concerns.length === 0 ? <p>Nothing so far.</p> : null}
-      <ul aria-label="Needs review">
+      <ul aria-label="Reviews and remarks">
         {concerns.map(({ key, what, why }, place) => (
           <li key={place}>
             <a href={`#${key}`}>

@@ -1,0 +1,83 @@
+import fc from 'fast-check';
+import { expect } from 'vitest';
+import { feedbackOf } from '../../../src/class/gradebooks/feedback.ts';
+import { submissionPage } from '../../../src/class/pages/submission-page.ts';
+import { testOfSpec } from '../../../src/class/record/grade-spec.ts';
+import { makeDocument } from '../../../src/report/document.ts';
+import { findFormat, renderReport } from '../../../src/report/registry.ts';
+import { TEST_PASSES } from '../../../src/testkit/lab-test/test-run.ts';
+import { checkProperty } from '../../property.ts';
+import { classOf, run, SPEC } from '../class/grades/small-class.ts';
+import { FACTS } from './nasty-document.ts';
+
+const IDS = ['kv/TestSecret', 'kv/TestPut', 'kv/TestGet', 'log/TestSecret'];
+const WITHHELD = IDS.filter((id) => id.endsWith('Secret'));
+const PLATFORMS = ['autolab', 'classroom50', 'classroom50-release', 'prairielearn', 'check50', 'github-classroom'];
+const originals = IDS.map((id) => ({
+  id,
+  package: id.split('/')[0],
+  name: id.split('/')[1],
+  digest: 'd',
+  ...(WITHHELD.includes(id) && { isHidden: true }),
+}));
+const parts = ['kv', 'log'].map((part) => {
+  const tests = IDS.filter((id) => id.startsWith(part)).map((id) => ({ id, title: id, points: 1, isOptional: false }));
+  return { id: part, title: part, points: tests.length, tests };
+});
+const spec = {
+  ...SPEC,
+  parts,
+  hints: 'scenario',
+  withheld: WITHHELD,
+  handout: { digest: 'h', studentFiles: [], originals, hasHidden: true },
+};
+
+/** @param statuses in the order of `IDS`. */
+function seenByStudent(statuses, visibility) {
+  const results = IDS.map((id, place) => {
+    const { failure, ...facts } = run(statuses[place]);
+    return {
+      plannedRun: { test: testOfSpec(spec, id), seed: 1 },
+      run: { ...facts, durationMs: 1, events: 9, failure: failure && { ...failure, property: TEST_PASSES } },
+    };
+  });
+  const document = makeDocument(results, {
+    course: { ...spec, hasVerdicts: true },
+    submission: '.',
+    replay: { course: 'handout', overrides: [] },
+    hiding: () => true,
+  });
+  const facts = { ...FACTS, visibility: new Map(WITHHELD.map((id) => [id, visibility])) };
+  const render = (name) => renderReport(findFormat(name), document, facts);
+  const { extra_data: _, tests, ...gradescope } = JSON.parse(render('gradescope'));
+  expect(
+    tests.slice(0, IDS.length).map(({ score }) => score),
+    'withheld tests still count',
+  ).toEqual(statuses.map((each) => Number(each === 'passed')));
+  const graded = classOf([{ id: 'ann', fate: ({ testId }) => statuses[IDS.indexOf(testId)] }], spec);
+  return {
+    gradescope: { ...gradescope, tests: tests.filter((test) => test.visibility === 'visible') },
+    others: PLATFORMS.map(render),
+    page: submissionPage(graded.submissions[0], graded),
+    feedback: feedbackOf(graded.submissions[0]),
+  };
+}
+
+const status = fc.constantFrom('passed', 'failed', 'timeout', 'crashed', 'inconclusive', 'harness-error');
+const two = fc.tuple(status, status);
+
+checkProperty(
+  'nothing that a student sees changes with the results of withheld tests',
+  fc.property(
+    two,
+    two,
+    two,
+    fc.constantFrom('hidden', 'after_due_date', 'after_published'),
+    (open, some, others, visibility) => {
+      const [before, after] = [some, others].map(([first, last]) => seenByStudent([first, ...open, last], visibility));
+      expect(after).toEqual(before);
+      expect(after.page).toContain('kv/TestPut');
+    },
+  ),
+  60,
+);
