@@ -116,9 +116,7 @@ function testFault(
     const late = `${name} has not ended after ${Math.round(nowMs / 1_000)} s${realClock === undefined ? ' of virtual time' : ''}`;
     const message = end === 'asleep' ? 'all goroutines are asleep' : late;
     const own = waitingGoroutines(goroutines, isStudents);
-    const frames = own.flatMap(({ task, stack }) =>
-      task === 'background' ? [] : stack.split('\n').filter(isStudents),
-    );
+    const stack = framesOf(waiting.join('\n'));
     const remarks = own
       .slice(0, STACKS_MAX)
       .map((each) => ({ text: describeWaiting(each), stack: each.stack, isWait: true as const }));
@@ -126,8 +124,8 @@ function testFault(
       status: 'timeout',
       kind: 'liveness',
       message,
-      stack: framesOf(waiting.join('\n')),
-      hangsIn: [...new Set(frames.map((frame) => digestOf(frame.replaceAll(/:\d+/g, ''))))],
+      stack,
+      hangsIn: placesOfHang(own, stack, isStudents),
       ...(remarks.length > 0 && { remarks }),
     };
   }
@@ -140,6 +138,18 @@ function testFault(
   const message = `the program exited with code ${end}${isDone ? ' after' : ' before'} the end of ${name}`;
   const words = exit && said(end === 0 ? { ...exit, message } : exit, message);
   return { status: 'failed', message, ...words, actual: message };
+}
+
+/** The student's functions that the test waits for. A test that has called none, as in MapReduce, goes by its own line. */
+function placesOfHang(
+  own: ReturnType<typeof waitingGoroutines>,
+  testStack: string,
+  isStudents: Judged['isStudents'],
+): string[] {
+  const frames = own.flatMap(({ task, stack }) => (task === 'background' ? [] : stack.split('\n').filter(isStudents)));
+  const places =
+    frames.length > 0 ? frames.map((frame) => frame.replaceAll(/:\d+/g, '')) : testStack.split('\n', 1).filter(Boolean);
+  return [...new Set(places)].map((place) => digestOf(place));
 }
 
 /** A test that misses something in the sandbox may skip itself only there. */

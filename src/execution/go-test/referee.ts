@@ -125,7 +125,7 @@ function isConfirmedAlone({ original, failsPort, plain }: TestRuns): boolean {
   );
 }
 
-/** The student's functions that never return. A run that has used up its CPU time has no stacks, and goes by its property. */
+/** A run that has used up its CPU time has no stacks, and goes by its property. */
 function waysOfHanging(test: TestRuns): string[] {
   return gradedRuns(test)
     .filter(hangs)

@@ -78,26 +78,29 @@ func TestVisit(t *testing.T) { if !IsUp { t.Fatal("no server") } }`,
       'TestSubtract has not ended after 5 s',
     ]);
     expect(desk.read('run/report/submissions/wrong.html')).toMatch(/2 of 2 further seeds.*plain Go.*fails too/);
+    expect(desk.read('run/report/submissions/stuck.html')).toMatch(/id="error-1".*box\.go:3.*mu\.Lock/s);
     expect(filesWith('For the staff only', desk, 'run')).toBe('');
   });
 
   test('leaves a slow test without a verdict if another test’s hang has cut it short', async () => {
     const desk = courseWith({
       tests: `import "testing"
-func TestAdd(t *testing.T) { Add() }
+func await() { <-Add() }
+func TestAdd(t *testing.T) { await() }
+func TestAddAgain(t *testing.T) { await() }
 func TestStart(t *testing.T) { Start() }
 func TestVisit(t *testing.T) { Visit() }`,
-      right: 'func Add() {}\nfunc Start() {}\nfunc Visit() {}',
+      right:
+        'func Add() chan int { done := make(chan int); close(done); return done }\nfunc Start() {}\nfunc Visit() {}',
       students: {
         ann: `import "time"
 var ready = make(chan bool)
-func Add() { select {} }
+func Add() chan int { return nil }
 func Start() { close(ready) }
 func Visit() { <-ready; time.Sleep(15 * time.Second) }`,
       },
     });
     expect((await desk.labs(GRADE)).stdout).toContain('ann: no verdict in box/TestVisit;');
-    expect(desk.read('run/report/submissions/ann.html')).toMatch(/id="error-1".*box\.go:4.*select \{\}/s);
   });
 
   test('turns the advice for everybody into adjustments, which end the reviews', async () => {

@@ -92,7 +92,7 @@ test.each([
   ['a hang in the function of a confirmed one', 'timeout', beside(hangIn('Get', 'call'), WHOLE_BUDGET)],
   ['a hang in another function', 'inconclusive', beside(hangIn('Get'), WHOLE_BUDGET)],
   ['a hang in the function of an unconfirmed one', 'inconclusive', beside(hangIn('Put'), CUT_SHORT)],
-  ['a hang outside the student’s code', 'inconclusive', { failed: hangIn(), ...beside(hangIn(), WHOLE_BUDGET) }],
+  ['a hang at an unknown place', 'inconclusive', { failed: hangIn(), ...beside(hangIn(), WHOLE_BUDGET) }],
 ])('if plain Go is cut short, %s counts as %s', (_, status, facts) => {
   expect(settle({ plain: CUT_SHORT, failed: hangIn('Put', 'call'), ...facts }).status).toBe(status);
 });
