@@ -1,5 +1,4 @@
 import { existsSync, lstatSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { packagePath } from '../../base/package-path.ts';
@@ -9,6 +8,7 @@ import { askScript } from '../../sandbox/sandboxed-script.ts';
 import { unfinishedBuild } from '../unfinished-build.ts';
 import type { BuildRequest } from './build.ts';
 import { BREAKS_BUNDLERS, type BuiltBundle } from './bundle.ts';
+import { bundlerPath } from './bundler-path.ts';
 import { foldersAbove } from './folders-above.ts';
 import { OUR_PACKAGES } from './npm-packages.ts';
 
@@ -74,10 +74,4 @@ function hidden(packageFolders: readonly string[]): Mount[] {
     .flatMap((folder) => OUR_PACKAGES.map((name) => join(folder, name)))
     .filter((path) => lstatSync(path, { throwIfNoEntry: false })?.isDirectory())
     .map((path) => ({ path, as: 'empty' }));
-}
-
-/** esbuild's own program, which its JavaScript starts. */
-function bundlerPath(): string {
-  const { resolve } = createRequire(createRequire(packagePath('package.json')).resolve('esbuild'));
-  return resolve(`@esbuild/${process.platform}-${process.arch}/bin/esbuild`);
 }
