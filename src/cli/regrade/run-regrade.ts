@@ -28,6 +28,7 @@ import { isDecided, VERDICTS } from '../../report/points.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { type Conclusion, concludeRun, inTerm, type Term } from '../grade/conclude-run.ts';
 import { executorFor, gradeWithProgress, hostOf, isolationFor } from '../grade/grade-with-progress.ts';
+import { rulesNotes } from '../grade/rules-notes.ts';
 import { takeHandout } from '../grade/take-handout.ts';
 import { tryBeforeClass } from '../grade/try-before-class.ts';
 import { solutionPath, trySolution } from '../grade/try-solution.ts';
@@ -71,6 +72,7 @@ async function regrade(
   if (selected.length > 0 && options.redis === undefined) requireMachine(spec);
   if (spec.handout !== undefined && isWholeRegrade(options))
     await tryBeforeClass(spec, config, isolationFor(spec, options).sandbox);
+  if (isWholeRegrade(options) || options.recount) printNotes('note', rulesNotes(spec, config.path));
   if (selected.length > 0) printNotes('note', limitNotes(config, spec));
   const solutionAt =
     isWholeRegrade(options) || options.solution !== undefined ? solutionPath(options.solution, config) : undefined;

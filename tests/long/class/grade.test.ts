@@ -151,7 +151,7 @@ describe.skipIf(!HAS_SANDBOX)('labs grade', () => {
   it('has nothing to do the second time', async () => {
     const before = read(home, 'run', 'grades.json');
     const { exitCode, stderr } = await grade();
-    expect({ exitCode, stderr }).toMatchInlineSnapshot(`
+    expect({ exitCode, stderr: withoutNotes(stderr) }).toMatchInlineSnapshot(`
       {
         "exitCode": 0,
         "stderr": "grading into run: 16 runs to grade; 16 are in its journal already

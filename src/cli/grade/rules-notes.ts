@@ -1,0 +1,30 @@
+import { resolve } from 'node:path';
+import { shownLine } from '../../base/shown-text.ts';
+import { courseOfSpec, type GradeSpec } from '../../class/record/grade-spec.ts';
+import { requiredPoints } from '../../config/resolve-config.ts';
+
+/**
+ * Says what a run grades with. Paths cannot tell whether a config is the staff's or has come with a submission, so a person has
+ * to see it.
+ *
+ * @param config the path of the file from which the spec was made.
+ */
+export function rulesNotes(spec: GradeSpec, config: string | undefined): string[] {
+  const course = courseOfSpec(spec);
+  const scenarios = course.tests.flatMap(({ id, points, scenario }) =>
+    scenario
+      ? `the scenario ${id} (${scenario.at.file}${scenario.isHidden ? ', hidden' : ''}) is worth ${inPoints(points)}`
+      : [],
+  );
+  const totals = course.parts.flatMap(({ id, points, challenges }) => {
+    const usual = requiredPoints({ tests: points, optional: [...challenges] });
+    const total = spec.parts.find((part) => part.id === id)?.points ?? usual;
+    return total === usual ? [] : `part ${id} has ${inPoints(total)} instead of the default ${usual}`;
+  });
+  const source = config === undefined ? 'grading without a config' : `grading with the config ${resolve(config)}`;
+  return [source, ...scenarios, ...totals].map((note) => shownLine(note));
+}
+
+function inPoints(count: number): string {
+  return `${count} ${count === 1 ? 'point' : 'points'}`;
+}
