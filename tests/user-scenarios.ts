@@ -2,6 +2,9 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LAB_BUGS } from '../reference/planted-bugs/labs/index.ts';
 import { packagePath } from '../src/base/package-path.ts';
+import { bundleScenarios } from '../src/scenarios/compile/bundle-scenarios.ts';
+import { listScenarios } from '../src/scenarios/compile/list-scenarios.ts';
+import { sourceOf } from '../src/scenarios/realms/load-script.ts';
 import { applyPatches } from '../src/submission/source-patch.ts';
 import { folderWith } from './cli/labs.ts';
 
@@ -11,6 +14,34 @@ export const IMPORTS = "import assert from 'node:assert/strict'; import { scenar
 /** A file with one scenario, whose body begins in line 3. */
 export function scenarioFile(name: string, body = ''): string {
   return `${IMPORTS}scenario('${name}', async (cluster) => {\n${body}\n});\n`;
+}
+
+/** A scenario of Raft whose run depends on the order of all microtasks, with its digest for seed 1 in edition 9. */
+export const RACES = {
+  body: `const leader = await cluster.leader();
+  const ticks = async () => { for (let n = cluster.random.int(0, 12); n > 0; n--) await null; };
+  let submitted = 0;
+  await Promise.all(['a', 'b', 'c'].map(async (letter) => {
+    for (let i = 0; i < 8; i++) {
+      const before = submitted;
+      const seen = cluster.until(i % 2 ? () => submitted > before : async () => { await ticks(); return submitted > before; });
+      const work = cluster.submit(leader, letter + i).then(ticks).then(() => submitted++);
+      await Promise.race([seen, cluster.completes(work, 50)]);
+      await ticks();
+      await Promise.all([seen, work, cluster.agree(letter + Math.random()), cluster.leader().then(ticks), cluster.state(leader).then(ticks)]);
+    }
+  }));`,
+  digest: '65c8444da1fb25dca19c38994df059d8f7e7d5e92c9478691f16cbd603cf7f1e',
+};
+
+/** The script and the scenarios of a file, or its problem. This is quicker than `loadScenarioFiles`, which starts processes. */
+export async function compile(text: string) {
+  const bundled = await bundleScenarios(join(folderWith({ 'a.scenario.ts': text }), 'a.scenario.ts'));
+  if ('message' in bundled) return bundled;
+  const { script } = bundled;
+  const listing = await listScenarios(script);
+  const placed = ({ line, ...rest }) => ({ ...rest, at: sourceOf(script, line) });
+  return 'message' in listing ? placed(listing) : { script, scenarios: listing.map(placed) };
 }
 
 /** Copies a reference into a folder, with a planted bug if one is named. */

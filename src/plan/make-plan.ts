@@ -18,8 +18,8 @@ import type { Plan, PlannedTest } from './plan.ts';
 import { pointToGoTest, unknownPackageNotes } from './point-to-go-test.ts';
 import { requiredParts } from './required-parts.ts';
 import { runsFor, runsOfOriginals, runsOfStandIns } from './runs-for.ts';
-import { expandScenarioFiles, untrustedNote } from './scenarios/names.ts';
-import { trustInCi } from './scenarios/trust.ts';
+import { expandScenarioFiles, submittedNote } from './scenarios/names.ts';
+import { originsFor } from './scenarios/origins.ts';
 import { settingsFor } from './settings.ts';
 import type { Workspace } from './workspace.ts';
 import { labTreeOf, openWorkspace } from './workspace.ts';
@@ -48,7 +48,7 @@ export function makePlan(
   asked: TestOptions,
   told: readonly string[] = [],
 ): Plan {
-  const given = command === 'ci' ? { trustsScenario: trustInCi(asked), ...asked } : asked;
+  const given = command === 'ci' || command === 'list' ? { scenarios: originsFor(asked, command), ...asked } : asked;
   const opened = openWorkspace(given, told);
   const ofHandouts = otherHandoutNotes(command, opened);
   const choice = choose(command, expandScenarioFiles(typed, opened.config), given, opened);
@@ -62,7 +62,7 @@ export function makePlan(
     ? [...(setting.settings.style ? unknownPackageNotes(workspace) : []), ...describeLeftOut(workspace.config.leftOut)]
     : [];
   // The summary of `labs ci` has this note.
-  const ofScenarios = command === 'ci' ? [] : untrustedNote(workspace.config.untrustedScenarios);
+  const ofScenarios = command === 'ci' ? [] : submittedNote(workspace.config.submittedScenarios);
   return { ...setting, tests, standIns, notBegun, notes: [...ofHandouts, ...ofScenarios, ...leftOut, ...notes] };
 }
 

@@ -18,8 +18,15 @@ export interface HostOptions {
   strictIsolation?: boolean;
 }
 
-/** Decides whether a file of scenarios, or one of its imports, may be loaded. `isNamed` is true if the config names the former. */
-export type ScenarioTrust = (file: { path: string; isNamed: boolean }) => boolean;
+/** Says whose scenarios a command has before it. A file belongs to a folder if it, or the config that names it, lies there. */
+export interface ScenarioOrigins {
+  /** The folders of submissions, whose scenarios never count, and are not loaded. */
+  submissions: readonly string[];
+  /** The folders of the code under test, to which its own scenarios are confined. Absent if loading needs no sandbox. */
+  own?: readonly string[];
+  /** True if a file of the code's own that is missing or does not load is only reported. */
+  skipsBroken?: boolean;
+}
 
 /** The options that decide which code runs, as commander delivers them. */
 export interface CodeOptions extends ConfigOptions, HostOptions {
@@ -33,10 +40,8 @@ export interface CodeOptions extends ConfigOptions, HostOptions {
   go?: string | undefined;
   /** The digest of the handout's test or the scenario with which the run was seen. */
   tester?: string;
-  /** Absent: the other options decide. */
-  trustsScenario?: ScenarioTrust;
-  /** True if a file of scenarios that does not load is only reported. */
-  skipsBrokenScenarios?: boolean;
+  /** Absent: the other options decide. False if the command needs no scenarios. */
+  scenarios?: ScenarioOrigins | false;
   /** False with `--no-originals`. */
   originals?: boolean;
   /** Does the command look at the statements and variables of runs? */

@@ -22,7 +22,7 @@ import type { CodeOptions } from './options.ts';
 import { wantsSandbox } from './options.ts';
 import { addScenarios } from './scenarios/add-scenarios.ts';
 import { findScenarioFiles } from './scenarios/find-files.ts';
-import { trustFor } from './scenarios/trust.ts';
+import { originsFor } from './scenarios/origins.ts';
 
 /** The config and the submission that a command works on. */
 export interface Workspace {
@@ -64,10 +64,8 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
       : [];
   if (only !== undefined && other === undefined && only !== find(loaded).folder) {
     printNotes('note', [`using the handout in ${shownPath(only)}`]);
-    // A folder that we have found must not earn the trust of one that the user has named.
-    const kept = isSandboxed ? { ...options, trustsScenario: trustFor(options) } : options;
     // The handout may have a config of its own.
-    return openWorkspace({ ...kept, submission: only, ...(loaded.path === undefined && { cwd: only }) }, told);
+    return openWorkspace({ ...options, submission: only, ...(loaded.path === undefined && { cwd: only }) }, told);
   }
   const { handout, submissionFolder } = loaded;
   if (handout !== undefined)
@@ -91,14 +89,16 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
   const checked = mayWarnWrongly
     ? { ...whole, warnings: openConfig({ ...request, wholeCourse: whole.course }).warnings }
     : whole;
-  const config = addScenarios(checked, {
-    trusts: trustFor(options),
-    found: ownScenarioFiles({ config: checked, submission: find(loaded) }, labTree, options),
-    showFrom: process.cwd(),
-    mayLackHidden: !options.findCode,
-    checksHidden: options.config !== undefined,
-    skipsBroken: options.skipsBrokenScenarios === true,
-  });
+  const config =
+    options.scenarios === false
+      ? checked
+      : addScenarios(checked, {
+          origins: options.scenarios ?? originsFor(options),
+          found: ownScenarioFiles({ config: checked, submission: find(loaded) }, labTree, options),
+          showFrom: process.cwd(),
+          mayLackHidden: !options.findCode,
+          checksHidden: options.config !== undefined,
+        });
   printNotes(
     'warning',
     config.warnings.filter((warning) => !told.includes(warning)),

@@ -19,6 +19,7 @@ export const FINDING_WORDS: Readonly<Record<FindingReason, string>> = {
   suspicion: 'labs cannot be sure that this is a bug, and it did no harm in this run',
   forgiven: 'it works here, but it can fail the course’s tests',
   holds: 'grading pauses no goroutines, and labs does not know whether this test allows for pauses',
+  'unmatched filter': 'the scenario may test less than it should',
 };
 
 /** One bug may break several rules. */

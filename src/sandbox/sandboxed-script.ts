@@ -4,8 +4,8 @@ import { FIXED_LOCALE } from '../base/child-environment.ts';
 import { type ErrorPlace, LabsError } from '../base/errors.ts';
 import { brokenInstallation, MachineTrouble, machineTrouble, scarcity, type Trouble } from '../base/machine-trouble.ts';
 import { packagePath } from '../base/package-path.ts';
-import { ProgramFailed, runProgram } from './run-program.ts';
-import type { Mount, ProgramLimits, Sandbox } from './sandbox.ts';
+import { ProgramFailed, type RunLimits, runProgram } from './run-program.ts';
+import type { Mount, ProgramLimits, Sandbox, SandboxedProgram } from './sandbox.ts';
 
 /** A script of ours that works on what somebody has handed in, afresh for each piece of work. */
 export interface SandboxedScript {
@@ -48,13 +48,25 @@ export async function askScript<Result>(
   request: unknown,
   schema: ZodType<Result>,
 ): Promise<Result> {
+  const program = scriptProgram(script);
+  const answer = parseAnswer((await runProgram(sandbox, program, JSON.stringify(request))).toString('utf8'));
+  // A script cannot see the machine from its sandbox, so it blames any crash of its tool on the submission.
+  const trouble = 'refusal' in answer && answer.refusal.code === 'build-limit' ? scarcity() : undefined;
+  if (trouble !== undefined) throw new MachineTrouble(trouble);
+  const { data, success } = schema.safeParse(resultOf(answer));
+  if (!success) throw malformed();
+  return data;
+}
+
+/** The program that runs a script. */
+export function scriptProgram(script: SandboxedScript): SandboxedProgram & RunLimits {
   const path = packagePath('dist', script.name);
   // Node's failure would look like a crash that the submission has caused.
   if (!existsSync(path)) throw brokenInstallation(`${path} is missing`);
   const own = [process.execPath, packagePath('package.json'), path].map(
     (each) => ({ path: each, as: 'readable' }) as const,
   );
-  const program = {
+  return {
     command: [process.execPath, `--max-old-space-size=${HEAP_MB}`, '--no-warnings', path],
     environment: { ...FIXED_LOCALE, ...script.environment },
     // Messages name files as seen from here.
@@ -63,14 +75,7 @@ export async function askScript<Result>(
     limits: script.limits ?? LIMITS,
     realMs: script.realMs ?? REAL_MS,
     outputBytes: script.answerBytes,
-  } as const;
-  const answer = parseAnswer((await runProgram(sandbox, program, JSON.stringify(request))).toString('utf8'));
-  // A script cannot see the machine from its sandbox, so it blames any crash of its tool on the submission.
-  const trouble = 'refusal' in answer && answer.refusal.code === 'build-limit' ? scarcity() : undefined;
-  if (trouble !== undefined) throw new MachineTrouble(trouble);
-  const { data, success } = schema.safeParse(resultOf(answer));
-  if (!success) throw malformed();
-  return data;
+  };
 }
 
 /** @throws the error that the script has met. */

@@ -1,6 +1,3 @@
-import { inspect } from 'node:util';
-import { suggest } from '../base/suggest.ts';
-
 /** A wrong use of `labs/scenario`. It says nothing about the solution. */
 export class Mistake extends Error {
   override name = 'Mistake';
@@ -12,41 +9,26 @@ export class Mistake extends Error {
   }
 }
 
-/** Whatever a scenario has thrown, as a mistake. */
-export function asMistake(thrown: unknown): Mistake {
-  if (thrown instanceof Mistake) return thrown;
-  return new Mistake(thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : `it threw ${showValue(thrown)}`);
+/** The options of `inspect` for a value in a message. */
+export const ONE_LINE = { breakLength: Number.POSITIVE_INFINITY, compact: true, maxStringLength: 200 } as const;
+
+/** Makes a function that throws once it has been called too often in one millisecond of virtual time. */
+export function loopGuard(limit: number, what: string, nowMs: () => number): () => void {
+  let sinceMs = 0;
+  let count = 0;
+  return () => {
+    if (nowMs() >= sinceMs + 1) {
+      sinceMs = nowMs();
+      count = 0;
+    }
+    if (++count <= limit) return;
+    throw endlessLoop(limit, what);
+  };
 }
 
-export function showValue(value: unknown): string {
-  if (value instanceof Promise) return 'a promise';
-  return inspect(value, { breakLength: Number.POSITIVE_INFINITY, compact: true, maxStringLength: 200 });
-}
-
-/** Nothing checks the types of a scenario before it runs, so each verb checks its arguments. */
-export function expectValue(isRight: boolean, expected: string, value: unknown): asserts isRight {
-  if (isRight) return;
-  throw new Mistake(
-    `expected ${expected}, but got ${showValue(value)}`,
-    value instanceof Promise ? 'add `await` before the call that returned it' : '',
+export function endlessLoop(count: number, what: string): Mistake {
+  return new Mistake(
+    `a loop made ${count.toLocaleString('en')} ${what} without letting time pass`,
+    'the servers run only while the scenario waits: use `await` with until() or sleep()',
   );
-}
-
-export function expectTexts(texts: Readonly<Record<string, unknown>>): void {
-  for (const [name, text] of Object.entries(texts))
-    expectValue(typeof text === 'string', `a string as the ${name}`, text);
-}
-
-/** For each key of an object: what its value has to be, and the check. */
-export type Fields<Options> = Record<keyof Options, readonly [expected: string, isRight: (value: unknown) => boolean]>;
-
-export function expectFields<Options>(given: Options, fields: Fields<Options>): void {
-  const keys = Object.keys(fields);
-  const isPlain = typeof given === 'object' && given?.constructor === Object;
-  expectValue(isPlain, `an object with some of the keys ${keys.join(', ')}`, given);
-  for (const [key, value] of Object.entries(given as object)) {
-    if (!keys.includes(key)) throw new Mistake(`there is no option '${key}'`, suggest(key, keys));
-    const [expected, isRight] = fields[key as keyof Options];
-    expectValue(isRight(value), `${expected} for '${key}'`, value);
-  }
 }

@@ -1,9 +1,12 @@
-import { HarnessBug, known } from '../base/assert.ts';
+import { HarnessBug } from '../base/assert.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
-import { definedTests } from '../labs/registry.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import type { ScenarioFile, UserScenario } from '../testkit/lab-test/user-scenario.ts';
 import { SCENARIO_PASSES } from '../testkit/lab-test/user-scenario.ts';
+import { OFFERED_PARTS, offeredPartOf } from './parts.ts';
+
+/** The last edition that has changed how scenarios are played. */
+const SCENARIO_EDITION = 10;
 
 /** A user's scenario as a test, outside of any course. `playableTest` adds what a worker needs to play it. */
 export function scenarioTest(scenario: UserScenario): LabTest {
@@ -16,7 +19,8 @@ export function scenarioTest(scenario: UserScenario): LabTest {
     isExtra: true,
     property: SCENARIO_PASSES,
     faults: options.unreliable ? ['unreliable network'] : [],
-    entry: known(definedTests(partOf(name))[0], `test in the part of ${name}`).entry,
+    entry: OFFERED_PARTS[offeredPartOf(name)].entry,
+    edition: SCENARIO_EDITION,
     scenario,
     prepare: () => {
       throw new HarnessBug(`the scenario ${name} has not been made playable`);

@@ -6,6 +6,7 @@ import type { PutResult } from './kvsrv.ts';
 export interface Node {
   /** As in reports: `server 2`. */
   readonly name: string;
+  /** False after a crash or an exit. A paused server is still running. */
   readonly isRunning: boolean;
 }
 
@@ -15,7 +16,7 @@ export interface Message {
   /** The sender of this message. For a reply, that is the server which was called. */
   readonly from: Node;
   readonly to: Node;
-  /** Without the name of Go's type: `AppendEntries`. */
+  /** The solution's own name for it, without the name of Go's type. */
   readonly method: string;
   /** The arguments or the reply, with the solution's own names for the fields. */
   readonly body: unknown;
@@ -26,8 +27,9 @@ export interface MessageFilter {
   kind?: Message['kind'];
   from?: Node | readonly Node[];
   to?: Node | readonly Node[];
+  /** `RequestVote`, `AppendEntries` and `InstallSnapshot` choose Raft's RPCs by their meaning. Any other name is the solution's own. */
   method?: string;
-  /** A text in the message, or in the request that it answers. A command or a value fits any solution's messages. */
+  /** A text in a string of the message, or of the request that it answers, such as a command. Names of fields do not count. */
   containing?: string;
   where?: (message: Message) => boolean;
   /** Only the first so many messages. */
@@ -38,6 +40,8 @@ export interface Dropped {
   /** The messages that were dropped so far. */
   readonly messages: readonly Message[];
   stop(): void;
+  /** Stops, and delivers the dropped requests late, even across a partition. Their calls have failed, so nobody gets the replies. */
+  deliver(): void;
 }
 
 export interface Held {
@@ -69,7 +73,7 @@ export interface Simulation {
   until(condition: () => boolean | Promise<boolean>, withinMs?: number): Promise<void>;
   /** Waits for an operation that may hang, and tells whether it has completed in time. It goes on in either case. */
   completes(operation: Promise<unknown>, withinMs: number): Promise<boolean>;
-  /** Holds messages back from now on. Their senders keep waiting. */
+  /** Holds messages back from now on. Their senders keep waiting, unless that blocks the scenario for 30 s: then the calls fail. */
   hold(filter: MessageFilter): Held;
 }
 
@@ -82,7 +86,7 @@ export interface Network extends Simulation {
    * not named, or that starts later, is on the side with the most servers.
    */
   partition(...sides: (readonly Node[])[]): void;
-  /** Ends the partition and every `drop`, and releases all held messages. Crashed servers stay down. */
+  /** Ends the partition and every `drop`, and releases all held messages. Crashed and paused servers stay so. */
   heal(): void;
 }
 
@@ -91,6 +95,10 @@ export interface Crashes {
   crash(...servers: Node[]): void;
   /** Starts servers from their persisted state. Those that still run crash first. */
   restart(...servers: Node[]): void;
+  /** Suspends servers, like SIGSTOP. Their clocks run on, and their messages wait for them. */
+  pause(...servers: Node[]): void;
+  /** Lets paused servers continue. */
+  resume(...servers: Node[]): void;
 }
 
 /** The servers of one Raft group. */
@@ -111,7 +119,7 @@ export interface RaftCluster extends Network, Crashes, Group {
    * Submits a command to the leader, waits until it is applied, and returns its index. If the leader changes meanwhile, the
    * command is submitted again, so it may be committed more than once.
    *
-   * @param servers those that must apply it; by default, all running servers on the majority's side.
+   * @param servers those that must apply it; by default, all servers on the majority's side that are neither down nor paused.
    */
   agree(command: string, servers?: readonly Node[]): Promise<number>;
   /** The commands that a server has applied since its last start, in order, including those in its snapshot. */

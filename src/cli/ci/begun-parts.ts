@@ -1,6 +1,5 @@
 import { makePlan } from '../../plan/make-plan.ts';
 import type { CodeOptions } from '../../plan/options.ts';
-import { TRUST_NONE } from '../../plan/scenarios/trust.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 
 /**
@@ -10,7 +9,7 @@ import { partOf } from '../../testkit/lab-test/lab-test.ts';
  */
 export function begunParts({ cwd, submission, course, handout, studentFiles }: CodeOptions): string[] {
   const { workspace, tests } = makePlan('test', [], {
-    trustsScenario: TRUST_NONE,
+    scenarios: false,
     ...(cwd && { cwd }),
     ...(submission && { submission }),
     ...(course && { course }),

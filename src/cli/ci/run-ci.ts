@@ -8,15 +8,15 @@ import { makePlan } from '../../plan/make-plan.ts';
 import type { TestOptions } from '../../plan/options.ts';
 import { parseCount } from '../../plan/parse-count.ts';
 import type { Plan } from '../../plan/plan.ts';
-import { skippedNotes, untrustedNote } from '../../plan/scenarios/names.ts';
-import { trustInCi } from '../../plan/scenarios/trust.ts';
+import { skippedNotes, submittedNote } from '../../plan/scenarios/names.ts';
+import { originsFor } from '../../plan/scenarios/origins.ts';
 import { openWorkspace } from '../../plan/workspace.ts';
 import { keepTests, withoutWithheld } from '../../report/combine-documents.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { judge } from '../../report/judgement.ts';
 import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
-import { requireTrusted } from '../grade/staff-scenarios.ts';
+import { refuseSubmitted } from '../grade/staff-scenarios.ts';
 import { checkFiles, printReport, reportFacts, writeReports } from '../reports.ts';
 import { CurrentReports, gradingPlan } from './autograder-job.ts';
 import { judgeChange } from './base/judge-change.ts';
@@ -44,12 +44,12 @@ export interface CiOptions extends Omit<TestOptions, 'inspect' | 'watch' | 'chec
  */
 export async function runCi(parts: readonly string[], typed: CiOptions): Promise<number> {
   // An autograder scores as `labs grade` does, which never runs a student's own tests.
-  // Trust depends on the submission's own folder, which a copy replaces below.
-  const options = { ...typed, ...(typed.findCode && { originals: false }), trustsScenario: trustInCi(typed) };
+  // Whose scenarios count depends on the submission's own folder, which a copy replaces below.
+  const options = { ...typed, ...(typed.findCode && { originals: false }), scenarios: originsFor(typed, 'ci') };
   distrustWorkingDirectory();
   const base = options.base === undefined ? undefined : readBase(options.base);
   const given = options.findCode ? openWorkspace(options) : undefined;
-  if (given !== undefined) requireTrusted(given.config);
+  if (given !== undefined) refuseSubmitted(given.config);
   const found = given && (await (await import('./find-code.ts')).findCode(given));
   const copy = found?.copy;
   const report = [...standardReports(options), ...(options.report ?? [])];
@@ -88,7 +88,7 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
     if (base !== undefined) return judgeChange(whole, { base, names: parts, options: { ...options, report }, run });
     // Paths are then relative to the copy, whose place means nothing to the readers of the reports.
     const { document } = await inFolder(copy ?? home, () => run(whole));
-    const unjudged = [...untrustedNote(config.untrustedScenarios), ...skippedNotes(config)];
+    const unjudged = [...submittedNote(config.submittedScenarios), ...skippedNotes(config)];
     return {
       document: { ...document, ...(unjudged.length > 0 && { unjudged }) },
       required: new Set(requiredIds(whole)),

@@ -1,6 +1,5 @@
 import type { Command, Option } from 'commander';
 import type { Course } from '../../labs/courses/course.ts';
-import { TRUST_NONE } from '../../plan/scenarios/trust.ts';
 import { REPORTERS } from '../report-options.ts';
 
 /**
@@ -79,5 +78,5 @@ async function courseOf(words: readonly string[]): Promise<Course> {
     const at = words.indexOf(`--${name}`);
     return at < 0 ? [] : [[name, words[at + 1]]];
   });
-  return openWorkspace({ ...Object.fromEntries(options), trustsScenario: TRUST_NONE }).config.course;
+  return openWorkspace({ ...Object.fromEntries(options), scenarios: false }).config.course;
 }

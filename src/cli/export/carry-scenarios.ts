@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, relative, sep } from 'node:path';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { Config } from '../../config/schema.ts';
-import { liesIn } from '../../plan/scenarios/trust.ts';
+import { liesIn } from '../../plan/scenarios/origins.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 
 interface CarriedScenarios {

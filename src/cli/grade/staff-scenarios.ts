@@ -2,7 +2,7 @@ import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { addScenarios, withScenarioTests } from '../../plan/scenarios/add-scenarios.ts';
-import { trustOutside } from '../../plan/scenarios/trust.ts';
+import { submittedIn } from '../../plan/scenarios/origins.ts';
 import type { ScenarioFile } from '../../testkit/lab-test/user-scenario.ts';
 
 interface Grading {
@@ -15,16 +15,16 @@ interface Grading {
 /** The config with the scenarios that it names. @throws LabsError if a student could have written one of them. */
 export function withStaffScenarios(config: LoadedConfig, { saved, submissions = [] }: Grading = {}): LoadedConfig {
   if (config.scenarios === undefined) return saved === undefined ? config : withScenarioTests(config, saved);
-  const added = addScenarios(config, { trusts: trustOutside(submissions, config.path) });
-  requireTrusted(added);
+  const added = addScenarios(config, { origins: submittedIn(submissions) });
+  refuseSubmitted(added);
   return added;
 }
 
 /** Grading without a scenario of the config would give wrong totals. */
-export function requireTrusted({ untrustedScenarios: [file] = [] }: LoadedConfig): void {
+export function refuseSubmitted({ submittedScenarios: [file] = [] }: LoadedConfig): void {
   if (file === undefined) return;
   throw new LabsError('untrusted-scenario', `${shownPath(file)} or its config lies among the submitted files`, {
-    hint: 'scenarios run outside of the sandbox: keep them and the config in another folder, and name it with --config',
+    hint: 'a submission’s scenarios never count: keep yours and the config in another folder, and name it with --config',
   });
 }
 

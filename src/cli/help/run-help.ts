@@ -5,7 +5,6 @@ import { suggest } from '../../base/suggest.ts';
 import { partsCalled } from '../../config/names.ts';
 import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { findCourse, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
-import { TRUST_NONE } from '../../plan/scenarios/trust.ts';
 import { openWorkspace } from '../../plan/workspace.ts';
 import { printPaged } from '../print-paged.ts';
 import { windowColumns } from '../window-columns.ts';
@@ -53,7 +52,7 @@ function commandCalled(command: Command, [word, ...rest]: readonly string[]): Co
 /** The course that `labs test` would take. Whoever has a broken config needs the manual all the more. */
 function courseHere(): Course {
   try {
-    const { course } = openWorkspace({ originals: false, trustsScenario: TRUST_NONE }).config;
+    const { course } = openWorkspace({ originals: false, scenarios: false }).config;
     if (/^\d+$/.test(course.id)) return course;
   } catch (error) {
     if (!(error instanceof LabsError)) throw error;

@@ -107,6 +107,11 @@ export class Interceptor {
     this.#waiting = this.#waiting.filter(({ sender }) => sender !== node);
   }
 
+  /** Loses the messages that a filter has delayed. */
+  discardOf(id: number): void {
+    this.#waiting = this.#waiting.filter(({ rule }) => rule !== this.#filters[id]);
+  }
+
   #deliver(isDue: (waiting: Waiting) => boolean): void {
     const due = this.#waiting.filter(isDue);
     this.#waiting = this.#waiting.filter((each) => !isDue(each));

@@ -19,6 +19,11 @@ export function instrumenterSource(): string {
   return readScript('instrumenter.js');
 }
 
+/** The same for the prelude of users' scenarios. */
+export function scenarioPreludeSource(): string {
+  return readScript('scenario-prelude.js');
+}
+
 function readScript(name: string): string {
   const path = packagePath('dist', name);
   try {

@@ -4,6 +4,7 @@ import { LabsError, orError } from '../../base/errors.ts';
 import { matchesGlobs } from '../../base/globs.ts';
 import { realPath } from '../../base/real-path.ts';
 import { shownPath } from '../../base/shown-path.ts';
+import { shownText } from '../../base/shown-text.ts';
 import type { LoadedConfig, LoadedScenarios } from '../../config/load-config.ts';
 import { findTest } from '../../config/names.ts';
 import { requiredPoints } from '../../config/resolve-config.ts';
@@ -11,11 +12,13 @@ import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { withScenarios } from '../../scenarios/with-scenarios.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { DeclaredScenario, ScenarioFile } from '../../testkit/lab-test/user-scenario.ts';
-import type { ScenarioTrust } from '../options.ts';
+import type { ScenarioOrigins } from '../options.ts';
 import { loadScenarioFiles } from './load-files.ts';
+import { liesInAny } from './origins.ts';
+import type { Confinement } from './run-steps.ts';
 
 export interface ScenarioRequest {
-  trusts: ScenarioTrust;
+  origins: ScenarioOrigins;
   /** The workspace's own files, besides those that the config names. */
   found?: readonly string[];
   /** The folder to which the paths of lines are relative; absent: that of the config. */
@@ -24,52 +27,56 @@ export interface ScenarioRequest {
   mayLackHidden?: boolean;
   /** False if a pattern of `hidden` may match nothing. */
   checksHidden?: boolean;
-  /** True if a file that is missing or does not load is only reported. */
-  skipsBroken?: boolean;
 }
 
-/** The config with the trusted scenarios among its tests. @throws LabsError for a file that is missing or does not load. */
+/** The config with the scenarios that count among its tests. @throws LabsError for a file that is missing or does not load. */
 export function addScenarios(config: LoadedConfig, request: ScenarioRequest): LoadedConfig {
-  const { trusts, found = [], showFrom = homeOf(config), mayLackHidden, checksHidden = true, skipsBroken } = request;
+  const { origins, found = [], showFrom = homeOf(config), mayLackHidden, checksHidden = true } = request;
   if (found.length === 0 && !config.scenarios?.length) return config;
   const points = pointsByFile(config);
-  if (points.size > 0 && config.handout !== undefined) {
-    throw new LabsError('bad-config', 'the config names "scenarios", but only the Go tests of a handout are graded', {
-      hint: 'scenarios run beside our versions of the tests: remove either "scenarios" or the handout',
-    });
-  }
   const all = [...new Set([...points.keys(), ...found])];
-  const isTrusted = (path: string, file: string = path): boolean => trusts({ path, isNamed: points.has(file) });
+  const isFrom = (folders: readonly string[] | undefined, path: string): boolean =>
+    liesInAny(folders, path) || (points.has(path) && liesInAny(folders, config.path ?? path));
+  const isOwn = (path: string): boolean => isFrom(origins.own, path);
+  // A config can lead to code anywhere, whose files must not pass for the staff's.
+  const isStray = (path: string): boolean => Boolean(origins.own?.length) && !points.has(path) && !isOwn(path);
+  const counts = (path: string): boolean => !isFrom(origins.submissions, path) && !isStray(path);
+  const ofOwn: Confinement = { folders: origins.own?.map(realPath) ?? [], hasSharedCode: false };
+  const homes = [homeOf(config), ...all.filter((path) => counts(path) && !isOwn(path)).map(dirname)];
+  const ofOthers: Confinement = { folders: [...new Set(homes)], hasSharedCode: true };
   const load = (paths: readonly string[]): LoadedScenarios[] => {
-    const loaded = loadScenarioFiles(paths, showFrom, isTrusted).map((file) =>
-      graded(config, file, points.get(file.path)),
+    const loaded = loadScenarioFiles(paths, showFrom, (path) => origins.own && (isOwn(path) ? ofOwn : ofOthers)).map(
+      (file) => ({ ...graded(config, file, points.get(file.path)), isOwn: isOwn(file.path) }),
     );
+    for (const file of loaded) refuseImports(file, [...origins.submissions, ...(file.isOwn ? [] : ofOwn.folders)]);
     requireNewNames(
       config.course,
       loaded.flatMap(({ scenarios }) => scenarios),
     );
     return loaded;
   };
-  const present = all.filter((path) => existsSync(path) && isTrusted(path));
-  const { files, problems } = skipsBroken ? loadWorking(present, load) : { files: load(present), problems: [] };
+  const maySkip = (path: string): boolean => origins.skipsBroken === true && isOwn(path);
+  const present = all.filter((path) => existsSync(path) && counts(path));
+  const { files, problems } = loadWorking(present, load, maySkip);
 
   const idle = idlePatterns(config, files);
   const missing = all.filter((path) => !existsSync(path));
   const unmatched = missing.filter((path) => !hides(config, config.hidden, path));
   // A pattern that matches nothing here may name a scenario in a missing file.
   const withheld = missing.filter((path) => mayLackHidden && (idle.length > 0 || !unmatched.includes(path)));
-  const untrustedScenarios = all.filter((path) => !isTrusted(path) && !withheld.includes(path));
-  const skipped = missing.filter((path) => !untrustedScenarios.includes(path));
-  const lost = skipped.find((path) => !withheld.includes(path));
-  if (lost !== undefined && !skipsBroken) {
+  const submittedScenarios = all.filter((path) => !counts(path) && !withheld.includes(path));
+  const skipped = missing.filter((path) => !submittedScenarios.includes(path));
+  const lost = skipped.find((path) => !withheld.includes(path) && !maySkip(path));
+  if (lost !== undefined) {
     throw new LabsError('bad-config', noSuchFile(lost), {
       hint: 'each "file" under "scenarios" is one path, relative to the config',
     });
   }
-  const knowsNames = points.size > 0 && unmatched.length === 0 && [...points.keys()].every((path) => isTrusted(path));
-  if (checksHidden && !skipsBroken && knowsNames) refuseIdle(idle, files);
+  const knowsNames =
+    points.size > 0 && unmatched.length === 0 && [...points.keys()].every((path) => counts(path) && !maySkip(path));
+  if (checksHidden && knowsNames) refuseIdle(idle, files);
   const skippedScenarios = [...problems, ...skipped.map(noSuchFile)];
-  return { ...withScenarioTests(config, files), scenarioFiles: files, untrustedScenarios, skippedScenarios };
+  return { ...withScenarioTests(config, files), scenarioFiles: files, submittedScenarios, skippedScenarios };
 }
 
 /** The real path of each file that a config names → the points of each of its scenarios. */
@@ -77,16 +84,28 @@ export function pointsByFile(config: LoadedConfig): Map<string, number> {
   return new Map(config.scenarios?.map(({ file, points }) => [realPath(resolve(homeOf(config), file)), points]));
 }
 
-/** Leaves out each file that does not load together with those before it. */
+/** Such an import would let the code under test decide what a scenario checks. */
+function refuseImports({ path, inputs }: LoadedScenarios, folders: readonly string[]): void {
+  const input = inputs.find((each) => liesInAny(folders, each));
+  if (input === undefined) return;
+  const message = `${shownPath(path)} imports ${shownPath(input)}, which comes with the code under test`;
+  throw new LabsError('untrusted-scenario', shownText(message), {
+    hint: 'copy what the scenario needs into its own folder',
+  });
+}
+
+/** Leaves out each file that may be skipped, and does not load together with those before it. */
 function loadWorking(
   paths: readonly string[],
   load: (paths: readonly string[]) => LoadedScenarios[],
+  maySkip: (path: string) => boolean,
 ): { files: LoadedScenarios[]; problems: string[] } {
   const all = orError(() => load(paths));
   if (!(all instanceof LabsError)) return { files: all, problems: [] };
-  let files: LoadedScenarios[] = [];
+  if (!paths.some(maySkip)) throw all;
+  let files = load(paths.filter((path) => !maySkip(path)));
   const problems: string[] = [];
-  for (const path of paths) {
+  for (const path of paths.filter(maySkip)) {
     const more = orError(() => load([...files.map((file) => file.path), path]));
     if (more instanceof LabsError) problems.push(`${shownPath(path)} does not load (${more.message.split('\n')[0]})`);
     else files = more;
@@ -115,7 +134,7 @@ export function withScenarioTests(config: LoadedConfig, files: readonly Scenario
     .filter(({ name }) => !course.tests.some((test) => test.name === name))
     .map(
       ({ name, at }) =>
-        `${at.file}:${at.line}: ${name} does not run, because our tests of ${partOf(name)} do not run in ${course.name}`,
+        `${at.file}:${at.line}: ${name} does not run, because ${config.handout ? 'scenarios cannot be combined with a handout’s own tests (--handout)' : `our tests of ${partOf(name)} do not run in ${course.name}`}`,
     );
   return { ...config, course, parts: Object.fromEntries(parts), warnings: [...config.warnings, ...warnings] };
 }

@@ -21,8 +21,10 @@ export function expandScenarioFiles(names: readonly string[], config: LoadedConf
     );
     if (own.length > 0) return own;
     if (!existsSync(name)) throw new LabsError('unknown-test', `there is no file ${name}`);
-    const hint = config.untrustedScenarios?.includes(realPath(name))
-      ? 'scenarios are trusted code: run `labs test` in their folder, without --submission and without the sandbox'
+    if (files.some(({ scenarios }) => scenarios.length > 0))
+      throw new LabsError('unknown-test', `no scenario of ${name} runs in ${config.course.name}`);
+    const hint = config.submittedScenarios?.includes(realPath(name))
+      ? 'a submission’s scenarios do not count: to try them in the sandbox, run `labs test --host process` in their folder'
       : 'the file has to import labs/scenario and call scenario(), and must lie beside your code or in the folder scenarios';
     throw new LabsError('unknown-test', `${name} has no scenario that this command can run`, { hint });
   });
@@ -44,13 +46,13 @@ export function skippedNotes(
 }
 
 /** A sentence about the files that a command has not loaded; none if there are none. */
-export function untrustedNote(paths: readonly string[] = []): string[] {
+export function submittedNote(paths: readonly string[] = []): string[] {
   if (paths.length === 0) return [];
   const files = firstNames(
     paths.map((path) => shownLine(shownPath(path))),
     FILES_TOLD,
   ).join(', ');
   return [
-    `Scenarios not run, because they come with the code under test: ${files}. If you trust them, run \`labs test\` in their folder. The staff’s need both --config and --submission.`,
+    `Scenarios not run, because they are not this workspace’s own: ${files}. To try them in the sandbox, run \`labs test --host process\` in their folder.`,
   ];
 }

@@ -1,8 +1,9 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Clerk, VersionedClerk } from '../../sdk/scenario.ts';
-import { expectTexts, expectValue, Mistake } from '../mistake.ts';
-import type { Call } from '../play/call.ts';
+import { expectTexts, expectValue } from '../expect-value.ts';
+import { Mistake } from '../mistake.ts';
 import type { Context } from '../play/context.ts';
+import type { Call } from '../play/driver.ts';
 
 /** A short history is checked after each operation, so that a failure names the line with the wrong result. */
 const CHECKED_OPERATIONS = 50;
@@ -15,7 +16,7 @@ export interface Service {
 }
 
 type Inner<Client> = Omit<Client, 'name' | 'isRunning'> & { node: SimNode };
-type Perform = <Result>(call: Call<unknown>, operation: () => Promise<Result>) => Promise<Result>;
+type Perform = <Result>(call: Call, operation: () => Promise<Result>) => Promise<Result>;
 
 export function plainClerk<Appended>(
   context: Context,
@@ -63,11 +64,10 @@ function performer(context: Context, service: Service, node: SimNode): Perform {
   return (call, operation) =>
     exclusively(call, async () => {
       const answer = operation();
-      const result = await context.driver.patiently(
-        call,
-        () => context.obstacle([node]),
-        () => service.soon(answer),
-      );
+      const result = await context.waits.patiently(call, {
+        attempt: () => service.soon(answer),
+        inEdition9: (guesses) => guesses.ofClients([node]),
+      });
       if (service.history.completed <= CHECKED_OPERATIONS) service.expectLinearizable();
       return result;
     });

@@ -3,12 +3,13 @@ import type { Crashes, MessageFilter, Network } from '../../sdk/scenario.ts';
 import { idsOf } from '../../testkit/servers/cluster.ts';
 import { Mistake } from '../mistake.ts';
 import type { Context } from '../play/context.ts';
+import { isPaused, largestLast } from '../play/scenario-faults.ts';
 import { simulationVerbs } from './simulation-verbs.ts';
 
 export function networkVerbs(context: Context): Network {
   const { driver, handles, filters } = context;
   const { faults } = context.cluster;
-  const servers = context.groups.flat();
+  const servers = context.faults.groups.flat();
   const { nodes, observers } = driver.world;
   /** The sides of the current partition, the largest one last. */
   let sides: SimNode[][] = [];
@@ -19,13 +20,23 @@ export function networkVerbs(context: Context): Network {
       faults.inject({ kind: 'isolate', node: node.id, from: idsOf(sides.slice(0, -1).flat()) });
     },
   });
-  const obstacle = (): string | undefined =>
-    context.lackOfMajority() ?? context.groups.map((group) => context.obstacleInGroup(group)).find(Boolean);
   return {
-    ...simulationVerbs(context, obstacle),
-    drop: driver.action((filter: MessageFilter) => {
-      const { messages, end } = filters.add('drop', filter);
-      return driver.strict('the result of drop()', { messages, stop: driver.action(end) });
+    ...simulationVerbs(context, {
+      lastingFault: () => context.faults.describeCrashes(),
+      inEdition9: (guesses) => guesses.inAnyGroup(),
+    }),
+    drop: driver.action((given: MessageFilter) => {
+      const filter = filters.add('drop', given);
+      return driver.strict('the result of drop()', {
+        messages: filter.messages,
+        stop: driver.action(() => filter.end()),
+        deliver: driver.action(() => {
+          if (given.kind === 'reply')
+            throw new Mistake('a dropped reply cannot be delivered, because its call has failed', 'use hold() instead');
+          filter.end();
+          filter.deliverFailed();
+        }),
+      });
     }),
     partition: driver.action((...given: unknown[]) => {
       sides = allSides(
@@ -49,15 +60,25 @@ function allSides(sides: SimNode[][], servers: readonly SimNode[]): SimNode[][] 
   const twice = named.find((node, at) => named.indexOf(node) !== at);
   if (twice !== undefined) throw new Mistake(`partition() names ${twice.spec.name} twice`);
   const rest = servers.filter((server) => !named.includes(server));
-  const sizeOf = (side: readonly SimNode[]): number => side.filter((node) => servers.includes(node)).length;
-  return (rest.length === 0 ? sides : [...sides, rest]).toSorted((a, b) => sizeOf(a) - sizeOf(b));
+  return largestLast(rest.length === 0 ? sides : [...sides, rest], servers);
 }
 
 /** @param servers those that have a disk. */
 export function crashVerbs({ driver, handles, cluster }: Context, servers: readonly SimNode[]): Crashes {
-  const verb = (kind: keyof Crashes) =>
+  const verb = (act: (node: number) => void) =>
     driver.action((...given: unknown[]) => {
-      for (const { id } of handles.nodesOf(given, 'server', servers)) cluster.faults.inject({ kind, node: id });
+      for (const { id } of handles.nodesOf(given, 'server', servers)) act(id);
     });
-  return { crash: verb('crash'), restart: verb('restart') };
+  const { faults, world } = cluster;
+  return {
+    crash: verb((node) => faults.inject({ kind: 'crash', node })),
+    restart: verb((node) => faults.inject({ kind: 'restart', node })),
+    pause: verb((node) => {
+      faults.inject({ kind: 'pause', node, isPaused: true });
+      // Whoever is looking for the leader must not wait for this server.
+      for (const call of world.pendingCalls)
+        if (isPaused(call.node) && call.method === 'getState') call.resolve(undefined);
+    }),
+    resume: verb((node) => faults.inject({ kind: 'pause', node, isPaused: false })),
+  };
 }

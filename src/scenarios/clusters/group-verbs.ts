@@ -5,6 +5,7 @@ import { leaderElection } from '../../testkit/servers/properties.ts';
 import type { ServerGroup } from '../../testkit/servers/server-group.ts';
 import { Mistake } from '../mistake.ts';
 import type { Context } from '../play/context.ts';
+import { isPaused } from '../play/scenario-faults.ts';
 
 export const ASK_EVERY_MS = 20;
 
@@ -15,15 +16,27 @@ export function groupVerbs(context: Context, group: ServerGroup): Group {
     servers: Object.freeze(group.servers.map((server) => handles.of(server))),
     others: (...servers) => group.others(...servers.map(memberOf)).map((server) => handles.of(server)),
     leader: driver.wait('leader', async (call) => {
-      const obstacle = () => context.obstacleInGroup(group.servers);
-      return handles.of(await driver.patiently(call, obstacle, () => electedLeader(context, group)));
+      const leader = await context.waits.patiently(call, {
+        attempt: () => electedLeader(context, group),
+        lastingFault: () => context.faults.lackOfMajority([], [group.servers]),
+        inEdition9: (guesses) => guesses.inGroup(group.servers),
+      });
+      return handles.of(leader);
     }),
     state: driver.wait('state', async (_, server: unknown) => {
-      const state = await group.state(memberOf(server));
-      if (state === undefined) throw new Mistake(`state() asks ${server}, which is down`, 'check isRunning first');
+      const node = memberOf(server);
+      // A paused server cannot answer, but its state is still the one that it showed last.
+      const state = (isPaused(node) ? undefined : await group.state(node)) ?? group.watch.roleOf(node);
+      if (state === undefined) throw cannotAnswer('state', node);
       return driver.strict('the result of state()', { term: state.term, isLeader: state.isLeader });
     }),
   };
+}
+
+export function cannotAnswer(verb: string, server: SimNode): Mistake {
+  return isPaused(server)
+    ? new Mistake(`${verb}() asks ${server.spec.name}, which is paused`, 'resume it first')
+    : new Mistake(`${verb}() asks ${server.spec.name}, which is down`, 'check isRunning first');
 }
 
 /** The server that leads in the latest term on the majority's side, if there is one now. */
@@ -31,15 +44,17 @@ export async function currentLeader(
   context: Context,
   group: ServerGroup,
 ): Promise<{ server: SimNode; term: number } | undefined> {
-  const side = context.majorityOf(group.servers);
+  const side = context.faults.majorityOf(group.servers);
   const states = await Promise.all(side.map((server) => group.state(server)));
   const termAt = (at: number): number => states[at]?.term ?? 0;
   // A server whose messages are dropped may be in a later term without ever deposing the leader.
-  const isFiltered = context.filters.obstacle() !== undefined;
-  const server = side.find((_, at) => {
+  const isFiltered = context.filters.active.some((filter) => filter.coversAny(group.world.nodes));
+  const server = side.find((each, at) => {
     const followers = side.filter((_, other) => termAt(other) === termAt(at));
     const isLatest = side.every((_, other) => termAt(other) <= termAt(at));
-    return states[at]?.isLeader && 2 * followers.length > group.servers.length && (isLatest || isFiltered);
+    return (
+      states[at]?.isLeader && !isPaused(each) && 2 * followers.length > group.servers.length && (isLatest || isFiltered)
+    );
   });
   return server && { server, term: termAt(side.indexOf(server)) };
 }
@@ -51,7 +66,7 @@ async function electedLeader(context: Context, group: ServerGroup): Promise<SimN
     if (leader !== undefined) return leader.server;
     await group.elapse(ASK_EVERY_MS);
   }
-  const names = context.majorityOf(group.servers).map(({ spec }) => spec.name);
+  const names = context.faults.majorityOf(group.servers).map(({ spec }) => spec.name);
   return group.fail(leaderElection, {
     message: 'no leader was elected',
     expected: `one of ${names.join(', ')} becomes leader within ${ANSWER_MS / 1000} s`,

@@ -63,9 +63,15 @@ function single<Client>(driver: Driver, cluster: OneServer, newClerk: NewClerk<C
   return { verbs, ...historyChecks(context, cluster) };
 }
 
-export function historyChecks({ groups, cluster }: Context, service: Service): Pick<Setup<never>, 'judge' | 'stats'> {
+export function historyChecks(context: Context, service: Service): Pick<Setup<never>, 'context' | 'judge' | 'stats'> {
+  const { faults, cluster } = context;
   return {
+    context,
     judge: () => service.expectLinearizable(),
-    stats: () => ({ peers: groups.flat().length, commits: service.history.completed, faults: cluster.faults.schedule }),
+    stats: () => ({
+      peers: faults.groups.flat().length,
+      commits: service.history.completed,
+      faults: cluster.faults.schedule,
+    }),
   };
 }

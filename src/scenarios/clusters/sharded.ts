@@ -1,3 +1,5 @@
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { administration } from '../../labs/shardctrler/properties.ts';
 import { GIDS, type Gid, ShardKvCluster } from '../../labs/shardkv/cluster.ts';
 import { CHANGE_MS, Shardkv1Cluster } from '../../labs/shardkv1/cluster.ts';
 import { FIRST_GID, firstConfig } from '../../labs/shardkv1/configs.ts';
@@ -7,10 +9,10 @@ import { key2shard as key2shardSince2025 } from '../../sdk/shardkv1.ts';
 import type { ServiceGroupOptions } from '../../testkit/key-value/service-group.ts';
 import { lagOfGroups } from '../../testkit/servers/lag.ts';
 import type { ServerGroup } from '../../testkit/servers/server-group.ts';
-import { expectTexts, expectValue, Mistake } from '../mistake.ts';
-import type { Call } from '../play/call.ts';
+import { expectTexts, expectValue } from '../expect-value.ts';
+import { Mistake } from '../mistake.ts';
 import { Context, type Setup } from '../play/context.ts';
-import type { Driver } from '../play/driver.ts';
+import type { Call, Driver } from '../play/driver.ts';
 import { failedAssertion } from '../play/verdicts.ts';
 import { oneAtATime, plainClerk, versionedClerk } from './clerks.ts';
 import { crashVerbs, networkVerbs } from './fault-verbs.ts';
@@ -21,7 +23,7 @@ import { historyChecks } from './key-value.ts';
 interface Admin<Id> {
   change(verb: 'join' | 'leave', gids: Id[]): Promise<unknown>;
   ownerOf(key: string): Promise<number | undefined>;
-  awaitAnswer<Result>(call: Call<unknown>, answer: Promise<Result>): Promise<Result>;
+  awaitAnswer<Result>(call: Call, answer: Promise<Result>): Promise<Result>;
 }
 
 export function shardkv(driver: Driver, options: ServiceGroupOptions): Setup<Parts['shardkv']> {
@@ -32,13 +34,21 @@ export function shardkv(driver: Driver, options: ServiceGroupOptions): Setup<Par
     cluster,
     groups.map(({ servers }) => servers),
   );
+  const isOfAdmin = ({ node }: { node: SimNode }): boolean => node.spec.isClient === true && !context.clerks.has(node);
+  const adminReturns = (): Promise<void> =>
+    cluster.ctrlers.until(administration, 'the controller answers', () => !driver.world.pendingCalls.some(isOfAdmin));
   const verbs = {
     ...networkVerbs(context),
-    ...crashVerbs(context, context.groups.flat()),
+    ...crashVerbs(context, context.faults.groups.flat()),
     ...shardVerbs<Gid>(context, cluster.groups, {
       change: (verb, gids) => cluster[verb](...gids),
       ownerOf: async (key) => (await cluster.config()).shards[key2shard(key)],
-      awaitAnswer: (call, answer) => driver.once(call, () => context.obstacle([], [cluster.ctrlers.servers]), answer),
+      awaitAnswer: (call, answer) =>
+        context.waits.once(
+          call,
+          { attempt: adminReturns, inEdition9: (guesses) => guesses.ofClients([], [cluster.ctrlers.servers]) },
+          answer,
+        ),
     }),
     controller: context.handles.named('the controller', groupVerbs(context, cluster.ctrlers)),
     clerk: driver.action(() => plainClerk(context, cluster, cluster.newClerk())),
@@ -65,11 +75,10 @@ export function shardkv1(driver: Driver, options: ServiceGroupOptions): Setup<Pa
       ownerOf: async (key) => (await controller.query()).shards[key2shardSince2025(key)],
       // One change may move all shards, one after the other.
       awaitAnswer: (call, answer) =>
-        driver.patiently(
-          call,
-          () => context.obstacle([controller.node]),
-          () => cluster.changed(answer, 2 * CHANGE_MS),
-        ),
+        context.waits.patiently(call, {
+          attempt: () => cluster.changed(answer, 2 * CHANGE_MS),
+          inEdition9: (guesses) => guesses.ofClients([controller.node]),
+        }),
     }),
     controller: context.handles.of(controller.node),
     clerk: driver.action(() => versionedClerk(context, cluster, cluster.newClerk())),
@@ -94,7 +103,7 @@ function shardVerbs<Id extends number>(
   const groups = [...gids.keys()] as [Group, Group, Group];
   const members = new Set([groups[0]]);
   const exclusively = oneAtATime('the controller’s client');
-  const ask = <Result>(call: Call<unknown>, operation: () => Promise<Result>): Promise<Result> =>
+  const ask = <Result>(call: Call, operation: () => Promise<Result>): Promise<Result> =>
     exclusively(call, () => admin.awaitAnswer(call, operation()));
   const change = (verb: 'join' | 'leave') =>
     driver.wait(verb, async (call, ...given: Group[]) => {

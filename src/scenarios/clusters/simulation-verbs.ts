@@ -2,58 +2,69 @@ import type { World } from '../../harness/world.ts';
 import type { MessageFilter, Random, Simulation } from '../../sdk/scenario.ts';
 import { within } from '../../testkit/lab-test/within.ts';
 import { ANSWER_MS } from '../../testkit/servers/await-answer.ts';
-import { expectValue } from '../mistake.ts';
+import { expectValue } from '../expect-value.ts';
 import type { Context } from '../play/context.ts';
-import type { Obstacle } from '../play/driver.ts';
-import { blockedWait, failedAssertion } from '../play/verdicts.ts';
+import { failedAssertion } from '../play/verdicts.ts';
+import type { Wait } from '../play/waits.ts';
+import { ScenarioPromise } from '../realms/bridge.ts';
 
 const POLL_MS = 10;
 
-/** @param obstacle excuses a condition that never holds. */
-export function simulationVerbs(context: Context, obstacle: Obstacle): Simulation {
-  const { driver, filters } = context;
-  const { world } = driver;
+/** @param excuses for a condition that never holds. */
+export function simulationVerbs(context: Context, excuses: Omit<Wait<void>, 'attempt'>): Simulation {
+  const { driver, filters, waits } = context;
+  const { world, bridge } = driver;
   const nextStep = stepWaiter(world);
-  const onThrown = (error: unknown): true => {
-    driver.onThrown(error);
-    return true;
-  };
+
+  /** It has callbacks, because a further promise would change the order of concurrent calls in released runs. */
+  function poll(condition: () => unknown, deadlineMs: number, onEnd: (holds: boolean) => void): void {
+    const answer = condition();
+    const isAsync = answer instanceof ScenarioPromise;
+    const onAnswer = (holds: unknown): void => {
+      if (holds || world.nowMs >= deadlineMs) onEnd(Boolean(holds));
+      else
+        void (isAsync ? world.sleep(POLL_MS) : within(world, POLL_MS, nextStep())).then(() =>
+          poll(condition, deadlineMs, onEnd),
+        );
+    };
+    if (isAsync) bridge.enter('watch', answer, onAnswer);
+    else void Promise.resolve(answer).then(onAnswer);
+  }
+
   return {
     random: driver.strict('random', randomVerbs(world)),
     sleep: driver.wait('sleep', (_, ms: number) => world.sleep(duration(ms))),
-    until: driver.wait('until', async (_, condition: () => unknown, withinMs: number = ANSWER_MS) => {
+    until: driver.wait('until', (call, condition: () => unknown, withinMs: number = ANSWER_MS) => {
       expectValue(typeof condition === 'function', 'a function that checks the condition', condition);
       const deadlineMs = world.nowMs + duration(withinMs);
-      for (let isAsync = false; ; await (isAsync ? world.sleep(POLL_MS) : within(world, POLL_MS, nextStep()))) {
-        try {
-          const answer = condition();
-          isAsync = answer instanceof Promise;
-          if (await answer) return;
-        } catch (error) {
-          return driver.onThrown(error);
-        }
-        if (world.nowMs >= deadlineMs) break;
-      }
-      const excuse = obstacle() ?? driver.obstacleOfPending();
-      if (excuse !== undefined) throw blockedWait('until', excuse);
-      // Only its author knows whether the condition needs the filtered messages.
-      const filter = filters.obstacle();
-      const message = `the scenario’s condition did not come true within ${withinMs / 1000} s${filter ? `; ${filter}` : ''}`;
-      throw failedAssertion(world, { message, expected: '', actual: '' });
-    }),
-    completes: driver.wait('completes', async (_, operation: Promise<unknown>, withinMs: number) => {
-      expectValue(operation instanceof Promise, 'the promise of an operation, without `await`', operation);
-      const isDone = await within(
-        world,
-        duration(withinMs),
-        operation.then(() => true, onThrown),
+      waits.deadlines.set(call, deadlineMs);
+      const judge = (): Promise<never> => {
+        const message = `the scenario’s condition did not come true within ${withinMs / 1000} s`;
+        const failure = failedAssertion(world, { message, expected: '', actual: '' });
+        const attempt = async (): Promise<void> => {
+          const ms = Math.max(withinMs, ANSWER_MS);
+          if (!(await within(world, ms, new Promise((resolve) => poll(condition, world.nowMs + ms, resolve)))))
+            throw failure;
+        };
+        return waits.judge(call, { ...excuses, attempt }, failure);
+      };
+      return new Promise<void>((resolve) =>
+        poll(condition, deadlineMs, (holds) => resolve(holds ? undefined : judge())),
       );
+    }),
+    completes: driver.wait('completes', async (_, operation: unknown, withinMs: number) => {
+      expectValue(operation instanceof ScenarioPromise, 'the promise of an operation, without `await`', operation);
+      const done = new Promise<true>((resolve) => bridge.enter('watch', operation, () => resolve(true)));
+      const isDone = await within(world, duration(withinMs), done);
       if (!isDone) driver.allowHang(operation);
       return isDone ?? false;
     }),
-    hold: driver.action((filter: MessageFilter) => {
-      const { messages, end } = filters.add('hold', filter);
-      return driver.strict('the result of hold()', { messages, release: driver.action(end) });
+    hold: driver.action((given: MessageFilter) => {
+      const filter = filters.add('hold', given);
+      return driver.strict('the result of hold()', {
+        messages: filter.messages,
+        release: driver.action(() => filter.end()),
+      });
     }),
   };
 }

@@ -1,5 +1,5 @@
 import { type AnyNode, parse } from 'acorn';
-import { COUNT_TURN, DISCARD } from '../evaluate.ts';
+import { COUNT_TURN, DISCARD } from '../protocol.ts';
 
 type Wrapping = [inner: AnyNode, before: string, after: string];
 

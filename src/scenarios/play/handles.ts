@@ -1,7 +1,7 @@
 import { inspect } from 'node:util';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Node } from '../../sdk/scenario.ts';
-import { expectValue } from '../mistake.ts';
+import { expectValue } from '../expect-value.ts';
 import type { Driver } from './driver.ts';
 
 /** The objects that stand for nodes in a scenario. Each node has one, so that `===` compares them. */
@@ -29,8 +29,7 @@ export class Handles {
 
   /** Gives an object the name by which messages show it. */
   named<Verbs extends object>(name: string, verbs: Verbs): Verbs & { name: string } {
-    const shown = { value: () => name };
-    Object.defineProperties(verbs, { toString: shown, [inspect.custom]: shown });
+    Object.defineProperty(verbs, inspect.custom, { value: () => name });
     return this.#driver.strict(name, Object.assign(verbs, { name }));
   }
 
@@ -47,4 +46,8 @@ export class Handles {
     expectValue(handles.length > 0, `at least one ${noun}`, handles);
     return handles.map((handle) => this.nodeOf(handle, `a ${noun}`, among));
   }
+}
+
+export function namesOf(nodes: readonly SimNode[]): string {
+  return nodes.map(({ spec }) => spec.name).join(', ');
 }

@@ -1,17 +1,20 @@
-import { known } from '../../base/assert.ts';
+import { shownLine } from '../../base/shown-text.ts';
 import type { World } from '../../harness/world.ts';
 import type { Parts } from '../../sdk/scenario.ts';
-import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { LabTest, PreparedTest } from '../../testkit/lab-test/lab-test.ts';
 import type { UserScenario } from '../../testkit/lab-test/user-scenario.ts';
-import { SCENARIO_PASSES } from '../../testkit/lab-test/user-scenario.ts';
 import { kvappend, kvraft, kvraft1, kvsrv } from '../clusters/key-value.ts';
 import { mapReduce } from '../clusters/mapreduce.ts';
 import { raft } from '../clusters/raft.ts';
 import { shardkv, shardkv1 } from '../clusters/sharded.ts';
-import { evaluate } from '../evaluate.ts';
+import { Mistake } from '../mistake.ts';
+import { offeredPartOf } from '../parts.ts';
+import type { OpenRealm } from '../protocol.ts';
+import { openVmRealm } from '../realms/vm-realm.ts';
 import type { Setup, Shape } from './context.ts';
 import { Driver } from './driver.ts';
+import { excusedBy, unmatchedFilter } from './unmatched-filters.ts';
+import { brokenScenario, isAssertion } from './verdicts.ts';
 
 const SCENARIO_MS = 300_000;
 /** As in the course's tests. */
@@ -35,46 +38,48 @@ const SETUPS: { [Part in keyof Parts]: (driver: Driver, shape: Shape) => Setup<P
 };
 
 /** Lets `runTest` play a user's scenario. Any other test stays as it is. */
-export function playableTest(test: LabTest): LabTest {
+export function playableTest(test: LabTest, openRealm: OpenRealm = openVmRealm): LabTest {
   const { scenario } = test;
   if (scenario === undefined) return test;
-  // The driver's limit comes first, because the world's would blame the servers.
+  // The scenario's own limit comes first, because the world's would blame the servers.
   const limits = { virtualMs: 2 * SCENARIO_MS };
-  return { ...test, limits, prepare: (world) => prepare(world, scenario) };
+  return { ...test, limits, prepare: (world) => prepare(world, scenario, openRealm) };
 }
 
-function prepare(world: World, scenario: UserScenario): PreparedTest {
-  const random = world.stream('scenario/Math.random');
+function prepare(world: World, scenario: UserScenario, openRealm: OpenRealm): PreparedTest {
+  const { name, options } = scenario;
+  const part = offeredPartOf(name);
   const driver = new Driver(world, scenario);
-  const declared = evaluate(scenario.script, {
-    nowMs: () => world.nowMs,
-    random: () => random.float(),
-    log: (level, text) => world.log('scenario', level, text),
-    onDiscarded: (result) => driver.onDiscarded(result),
-  });
-  const { part, body, options } = known(
-    declared.find(({ name }) => name === scenario.name),
-    `scenario ${scenario.name}`,
-  );
   const shape = { servers: options.servers ?? 3, isReliable: !options.unreliable };
-  const { verbs, before, after, limitMs = SCENARIO_MS, ...checks } = SETUPS[part](driver, shape);
+  const { context, verbs, before, after, limitMs = SCENARIO_MS, ...checks } = SETUPS[part](driver, shape);
+  let isExcused = false;
   return {
     ...checks,
     async run() {
       await before?.();
+      const alarm = world.scheduler.scheduleTask(limitMs, () => context.waits.onTimeLimit(limitMs));
       try {
-        await driver.play(() => body(driver.strict(`a scenario of ${part}`, verbs)), limitMs);
+        await driver.play(openRealm, driver.strict(`a scenario of ${part}`, verbs));
       } catch (error) {
+        if (!isAssertion(error)) throw error;
         // If the history is wrong, too, that failure can be traced to the solution's code.
-        if (error instanceof PropertyViolated && error.property === SCENARIO_PASSES) checks.judge?.();
-        throw error;
+        checks.judge?.();
+        const unmatched = unmatchedFilter(context, scenario);
+        isExcused = unmatched !== undefined;
+        throw unmatched ? excusedBy(unmatched, error) : error;
       }
+      alarm.isCancelled = true;
       await after?.();
       checks.judge?.();
     },
-    leaveScenario() {
-      driver.close();
-      return driver.line;
+    async leaveScenario(failure) {
+      const death = await driver.close();
+      const ofDeath = death && failure?.cause === 'broken-scenario' && brokenScenario(new Mistake(shownLine(death)));
+      const unmatched = isExcused ? undefined : unmatchedFilter(context, scenario);
+      return {
+        failure: failure && { ...failure, ...(ofDeath && { message: ofDeath.message }), scenario: driver.line },
+        findings: unmatched ? [unmatched] : [],
+      };
     },
   };
 }

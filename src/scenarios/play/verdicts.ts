@@ -1,11 +1,10 @@
-import type { AssertionError } from 'node:assert';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { World } from '../../harness/world.ts';
 import { type FailureDetails, Inconclusive, type Property, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { SCENARIO_PASSES } from '../../testkit/lab-test/user-scenario.ts';
-import { Mistake, showValue } from '../mistake.ts';
+import { Mistake } from '../mistake.ts';
 
-const SCENARIO_WORKS: Property = {
+export const SCENARIO_WORKS: Property = {
   name: 'the scenario works',
   kind: 'vacuous',
   statement: 'a scenario gives a verdict only if it can run to its end',
@@ -24,30 +23,32 @@ export function failedAssertion({ variation, isFaultFree }: World, details: Fail
   return new PropertyViolated(SCENARIO_PASSES, { ...details, cause: 'assertion' });
 }
 
-/** Node's own messages differ between its versions, and have colours. */
-export function assertionDetails({
-  generatedMessage,
-  message,
-  operator,
-  expected,
-  actual,
-}: AssertionError): FailureDetails {
-  const hasValues = operator !== 'fail';
-  const negation = /^(not|doesNot|!)/.test(operator) ? 'not ' : '';
-  return {
-    message: `the scenario’s assertion fails${generatedMessage ? '' : `: ${message.split('\n')[0]}`}`,
-    expected: hasValues ? negation + showValue(expected) : '',
-    actual: hasValues ? showValue(actual) : '',
-  };
+const REMEDY = 'end that fault first, or use completes() for an operation that may hang';
+
+/** Only a person can tell whether correct code has to get past these faults. */
+export function hinderedWait(verb: string, faults: string): Inconclusive {
+  return new Inconclusive(SCENARIO_WORKS, `${verb}() times out while ${faults}`, {
+    cause: 'broken-scenario',
+    expected: '',
+    actual: 'the scenario went on once labs had ended its faults',
+    hint: `if correct code gets past such a fault, the solution has a bug; otherwise ${REMEDY}`,
+  });
+}
+
+export function evenWithoutFaults({ property, details }: PropertyViolated, faults: string): PropertyViolated {
+  const note = `labs had ended the scenario’s faults (${faults}), and waited once more`;
+  return new PropertyViolated(property, { ...details, actual: [details.actual, note].filter(Boolean).join('\n') });
 }
 
 export function blockedWait(verb: string, obstacle: string): Mistake {
-  return new Mistake(
-    `${verb}() waits while ${obstacle}`,
-    'end that fault first, or use completes() for an operation that may hang',
-  );
+  return new Mistake(`${verb}() waits while ${obstacle}`, REMEDY);
 }
 
-export function isOfLiveness(error: unknown): boolean {
+export function isOfLiveness(error: unknown): error is PropertyViolated {
   return error instanceof PropertyViolated && error.property.kind === 'liveness';
+}
+
+/** Tells whether one of the scenario's own checks has failed. */
+export function isAssertion(error: unknown): error is PropertyViolated {
+  return error instanceof PropertyViolated && error.property === SCENARIO_PASSES;
 }

@@ -9,6 +9,7 @@
  * - `suspicion`: a step seems to break a rule of Raft, but the run shows no harm.
  * - `forgiven`: the code works in the simulation, but may not with the course's own tester and files.
  * - `holds`: a handout's test fails with holds, but its deadlines may be too short for them.
+ * - `unmatched filter`: a filter of a user's scenario has caught no message.
  */
 export const FINDING_REASONS = [
   'further check',
@@ -19,6 +20,7 @@ export const FINDING_REASONS = [
   'suspicion',
   'forgiven',
   'holds',
+  'unmatched filter',
 ] as const;
 
 export type FindingReason = (typeof FINDING_REASONS)[number];

@@ -1,9 +1,13 @@
 import { cpSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { findCourse } from '../../../src/labs/courses/registry.ts';
+import { OFFERED_PARTS } from '../../../src/scenarios/parts.ts';
+import { partOf } from '../../../src/testkit/lab-test/lab-test.ts';
 import { labs } from '../../cli/in-process.ts';
 import { reportedRuns } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { inStyle } from '../../go/in-style.ts';
 import { withReference } from '../../user-scenarios.ts';
 
 /** Each file with the planted bug that it finds, and the property that this breaks. */
@@ -25,16 +29,32 @@ async function runsOf(cwd, names, ...options) {
 
 const outcomesOf = (runs) => runs.map(({ status, failure }) => failure ?? status);
 
-test.for([
-  ['2022', [...FOUR, 'others'], 8],
-  ['2024', ['later-years'], 1],
-  ['2026', ['later-years'], 3],
-])('the reference passes the scenarios of %s', async ([year, names, count]) => {
-  expect(outcomesOf(await runsOf(withReference('labs'), names, '--course', year))).toEqual(Array(count).fill('passed'));
-});
+const YEARS = [
+  ['2022', [...FOUR, 'others', 'any-design'], () => withReference('go')],
+  ['2024', ['later-years'], () => withReference('go-2024', { folder: withReference('go') })],
+  ['2026', ['later-years'], () => inStyle('event-loop')],
+];
 
-test.skipIf(!hasGo())('the reference in Go passes the same files', async () => {
-  expect(outcomesOf(await runsOf(withReference('go'), FOUR))).toEqual(Array(4).fill('passed'));
+test.for(['TypeScript', 'Go'])(
+  'a correct solution in %s passes a scenario of every offered part',
+  async (language, { skip }) => {
+    skip(language === 'Go' && !hasGo());
+    const parts = new Set();
+    for (const [year, names, inGo] of YEARS) {
+      const runs = await runsOf(language === 'Go' ? inGo() : withReference('labs'), names, '--course', year);
+      expect(new Set(outcomesOf(runs))).toEqual(new Set(['passed']));
+      for (const { id } of runs) parts.add(findCourse(year).parts.find((part) => part.id === partOf(id)).name);
+    }
+    expect(parts).toEqual(new Set(Object.keys(OFFERED_PARTS)));
+  },
+);
+
+test.for([
+  ['one method for all RPCs', () => withReference('second-raft'), false],
+  ['other names for its RPCs and fields', () => inStyle('heartbeats'), true],
+])('filters fit a Raft with %s', async ([, folder, isGo], { skip }) => {
+  skip(isGo && !hasGo());
+  expect(outcomesOf(await runsOf(folder(), ['any-design']))).toEqual(Array(3).fill('passed'));
 });
 
 test.for(BUGS)('%s finds %s', async ([name, bug, property]) => {

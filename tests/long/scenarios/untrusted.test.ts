@@ -7,7 +7,7 @@ import { plannedChange } from '../../pull-requests/planned-change.ts';
 import { commit, judged, withRaft } from '../../pull-requests/repository.ts';
 import { scenarioFile, smallConfig } from '../../user-scenarios.ts';
 
-/** Files with an idle Raft, and a scenario that writes a marker and ends its process with 0 as soon as it is loaded. */
+/** Files with an idle Raft, and a scenario that tries to write a marker and to end its process with 0 as soon as it is loaded. */
 function hostile() {
   const marker = join(folderWith({}), 'marker');
   const code = `const real = Function('return process')();
@@ -22,8 +22,8 @@ real.exit(0);\n`;
   return { code, files, hasRun: () => existsSync(marker) };
 }
 
-describe.skipIf(!HAS_SANDBOX)('a scenario that writes a file and exits with 0', () => {
-  test('is not loaded from a submission', async () => {
+describe.skipIf(!HAS_SANDBOX)('a scenario that tries to write a file and to exit with 0', () => {
+  test('does not count in a submission, and gets out in no command', async () => {
     const { files, hasRun } = hostile();
     const handedIn = Object.entries(files).map(([name, text]) => [`class/eve/${name}`, text]);
     const cwd = folderWith({ ...Object.fromEntries(handedIn), 'grading.config.json': smallConfig() });
@@ -35,17 +35,16 @@ describe.skipIf(!HAS_SANDBOX)('a scenario that writes a file and exits with 0', 
     for (const [line, exitCode] of [
       ['ci --find-code --submission . --config ../../grading.config.json', 1],
       ['ci --find-code --submission . --config grading.config.json', 2],
-      ['test 2A/initial-election --host process', 1],
+      ['test 2A/initial-election --host process', 2],
+      ['list', 2],
+      ['test', 2],
       ['grade .', 2],
       ['help raft', 0],
     ])
       expect([line, (await labs(line.split(' '), { cwd: eve })).exitCode, hasRun()]).toEqual([line, exitCode, false]);
-
-    // The same files do write the marker for a user who trusts them.
-    expect([(await labs(['test'], { cwd: eve })).exitCode, hasRun()]).toEqual([2, true]);
   });
 
-  test('is not loaded from a pull request, which has to pass the base’s scenarios with the base’s imports', async () => {
+  test('does not help a pull request, which has to pass the base’s scenarios with the base’s imports', async () => {
     const { code, files, hasRun } = hostile();
     const cwd = commit(withRaft(), {
       'grading.config.json': smallConfig(),
@@ -54,25 +53,31 @@ describe.skipIf(!HAS_SANDBOX)('a scenario that writes a file and exits with 0', 
     });
     const { exitCode, ages, weakened, report } = await judged(cwd, {
       ...files,
+      'added.scenario.ts': scenarioFile('raft/election/added', 'assert.fail();'),
       'check.ts': `${code}export const check = () => {};`,
     });
     expect([exitCode, hasRun()]).toEqual([1, false]);
     expect(ages).toEqual({ '2A/initial-election': 'new', '2A/base': 'new' });
-    expect(weakened).toEqual(['check.ts: this file of the tests is edited']);
-    expect(report.unjudged[0]).toMatch(/not run.*named\.scenario\.ts, base\.scenario\.ts, found\.scenario\.ts/);
+    expect(weakened).toEqual(['2A/base: no longer required', 'check.ts: this file of the tests is edited']);
+    expect(report.unjudged.join()).toMatch(/not run: named\.scenario\.ts.*base\.scenario\.ts.*found\.scenario\.ts/);
+    expect(report.unjudged.join()).toContain('own scenario 2A/added does not pass');
   });
 
   test('does not get into the base’s tree as the handout of a pull request', async () => {
     const { files, hasRun } = hostile();
     const cwd = commit(withRaft(), { 'grading.config.json': smallConfig() });
-    const { plans } = await plannedChange(cwd, {
-      'grading.config.json': JSON.stringify({ version: 1, handout: 'scenarios', studentFiles: ['a.go'] }),
-      'scenarios/go.mod': 'module a\n',
-      'scenarios/a.go': 'package a\n',
-      'scenarios/a_test.go': 'package a\nimport "testing"\nfunc TestA(t *testing.T) {}\n',
-      'scenarios/found.scenario.ts': files['found.scenario.ts'],
-    });
-    expect(plans[0].workspace.config.untrustedScenarios).toEqual([
+    const { plans } = await plannedChange(
+      cwd,
+      {
+        'grading.config.json': JSON.stringify({ version: 1, handout: 'scenarios', studentFiles: ['a.go'] }),
+        'scenarios/go.mod': 'module a\n',
+        'scenarios/a.go': 'package a\n',
+        'scenarios/a_test.go': 'package a\nimport "testing"\nfunc TestA(t *testing.T) {}\n',
+        'scenarios/found.scenario.ts': files['found.scenario.ts'],
+      },
+      { base: 'HEAD' },
+    );
+    expect(plans[0].workspace.config.submittedScenarios).toEqual([
       expect.stringMatching(/labs-tree-.*found\.scenario\.ts/),
     ]);
     expect(hasRun()).toBe(false);

@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { changeFiles } from '../../../bench/change-files.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
@@ -8,17 +7,11 @@ import { KVRAFT_ENTRY } from '../../../src/labs/kvraft/entry.ts';
 import { KVSRV_ENTRY } from '../../../src/labs/kvsrv/entry.ts';
 import { MAPREDUCE_ENTRY } from '../../../src/labs/mapreduce/entry.ts';
 import { RAFT_ENTRY } from '../../../src/labs/raft/entry.ts';
-import { bundleScenarios, listScenarios } from '../../../src/scenarios/compile/compile-scenarios.ts';
 import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { folderWith, IDLE_RAFT, raftModule } from '../../cli/labs.ts';
 import { withRaft } from '../../pull-requests/repository.ts';
-import { IMPORTS, scenarioFile } from '../../user-scenarios.ts';
-
-async function compile(text) {
-  const bundled = await bundleScenarios(join(folderWith({ 'a.scenario.ts': text }), 'a.scenario.ts'));
-  return 'message' in bundled ? bundled : listScenarios(bundled);
-}
+import { compile, IMPORTS, RACES, scenarioFile } from '../../user-scenarios.ts';
 
 async function runnerOf(folder, entries) {
   const submission = await findSubmission(folder).load(entries);
@@ -38,6 +31,8 @@ async function play(body, { part = 'raft/log', runner = correct, ...run } = {}) 
 }
 
 const KV = 'kvraft/service';
+const CUT_OFF =
+  "const [s] = $.servers; $.partition([s]); await $.agree('x'); await $.until(() => $.applied(s).length > 0, 500);";
 
 describe('a mistake is shown at its line, and gives no verdict', () => {
   test.for([
@@ -61,7 +56,10 @@ describe('a mistake is shown at its line, and gives no verdict', () => {
     ["$.crash(...$.servers.slice(1)); await $.agree('x');", 'no majority'],
     ['$.drop({}); await $.leader();', 'the scenario drops messages'],
     ['$.drop({ where: ({ to }) => $.crash(to) });\nawait $.leader();', 'may only look'],
-    ['$.drop({}); await $.until(async () => (await $.state($.servers[0])).isLeader, 3000);', 'drops messages'],
+    [
+      '$.drop({}); await $.until(async () => (await Promise.all($.servers.map($.state))).some((s) => s.isLeader), 3000);',
+      'drops messages',
+    ],
     ["$.drop({ kind: 'reply', to: await $.leader() }); await $.agree('x');", 'drops replies'],
     ["const [s] = $.servers; $.drop({ from: s }); $.drop({ to: s }); await $.agree('x');", 'drops messages'],
     ["const fill = async () => { await $.agree('x'); }; fill();\nawait $.sleep(1); assert.fail();", 'not awaited'],
@@ -69,12 +67,40 @@ describe('a mistake is shown at its line, and gives no verdict', () => {
     ['assert.ok((await $.state($.servers[0])).leader);', "has no 'leader'"],
     ["assert.equal((await $.clerk().get('x')).verison, 0);", "has no 'verison'", 'kvsrv'],
     ["const clerk = $.clerk(); $.drop({ to: clerk }); await clerk.get('x');", 'drops messages', 'kvsrv'],
+    ["Function('return process')();", 'Code generation'],
+    ["$.heal.constructor('return process')();", 'Code generation'],
+    ['while ($.servers[0].isRunning);', 'without letting time pass'],
+    [CUT_OFF, 'until() times out while server 0 is cut off'],
+    [CUT_OFF.replace('partition([s])', 'pause(s)'), 'until() times out while server 0 is paused'],
+    [CUT_OFF.replace('partition([s])', 'crash(s)'), 'until() times out while server 0 is down', 'raft/persistence'],
+    [CUT_OFF.replace('partition([s])', 'crash(s)'), 'until() waits while server 0 is down'],
+    [
+      'const [s] = $.servers; $.partition([s]); const d = $.drop({ to: s }); await $.until(() => d.messages.length, 2000);',
+      'is cut off',
+    ],
+    [
+      "const c = $.clerk(); $.partition([c]); await $.until(async () => (await c.get('x')).version === 0, 50);",
+      'get() times out',
+      'kvsrv',
+    ],
+    ['$.pause(...$.servers); void (async () => { for (;;) await $.sleep(7000); })(); await $.leader();', 'are paused'],
+    ["$.pause($.servers[0]); await $.submit($.servers[0], 'x');", 'which is paused'],
+    ["$.drop({ kind: 'reply' }).deliver();", 'cannot be delivered'],
+    [
+      "$.drop({ method: 'Vote' }); await $.leader(); assert.fail();",
+      'never matched (methods seen: AppendEntries, RequestVote)',
+    ],
+    ['const h = $.hold({ where: (m) => m.body.Term }); await $.until(() => h.messages.length, 2000);', 'never matched'],
     ['$.restart($.servers[0]);', 'needs persistence'],
     ["const clerk = $.clerk(); $.partition([clerk]); await clerk.get('x');", 'clerk 0 is cut off', KV],
     ["const clerk = $.clerk(); clerk.put('x', '1'); await clerk.get('x');", 'still busy with put()', KV],
     ["await $.clerk().put('x', 1);", 'a string as the value', KV],
     ['await $.until(() => !$.coordinator.isRunning);', 'no worker', 'mapreduce'],
-    ['$.hold({ from: $.worker() }); await $.until(() => !$.coordinator.isRunning);', 'of every worker', 'mapreduce'],
+    [
+      '$.hold({ from: $.worker() }); await $.until(() => !$.coordinator.isRunning);',
+      'holds messages from worker 0',
+      'mapreduce',
+    ],
     [
       "const c = $.clerk(); $.drop({ to: c }); let v; c.get('x').then((x) => { v = x; }); await $.until(() => v === '', 2000);",
       'drops messages to clerk 0',
@@ -105,19 +131,78 @@ test('an assertion proves nothing in a run without the scenario’s faults', asy
 });
 
 test.for([
+  'const item = { map: new Map() }; assert.equal($.random.pick([item]), item);',
+  'const { messages } = $.drop({ count: 1 }); await $.until(() => messages.length > 0);',
   'assert.deepEqual(await $.state($.servers[0]), { term: 0, isLeader: false });',
   "$.drop({ from: await $.leader(), kind: 'request' }); await $.agree('x');",
 ])('a correct solution passes %s', async (body) => {
   expect((await play(body)).failure).toBe(null);
 });
 
-test('a muted server does not excuse a Raft that never commits', async ({ onTestFinished }) => {
+test('no fault excuses a Raft that never commits', async ({ onTestFinished }) => {
   const folder = withRaft();
   changeFiles(folder, { 'raft/leader.ts': ['server.commitIndex = n;', ''] });
   const runner = await runnerOf(folder, [RAFT_ENTRY]);
   onTestFinished(() => runner.close());
-  const body = "$.drop({ from: await $.leader(), kind: 'request' }); await $.agree('x');";
-  expect(await play(body, { runner })).toMatchObject({ status: 'failed', failure: { kind: 'liveness' } });
+  for (const fault of [
+    "$.drop({ from: await $.leader(), kind: 'request' })",
+    "$.drop({ to: $.others(await $.leader())[0], containing: 'x' })",
+    "$.drop({ method: 'Vote' })",
+    '$.crash($.servers[0])',
+  ])
+    expect(await play(`${fault}; await $.agree('x');`, { runner }), fault).toMatchObject({
+      status: 'failed',
+      failure: { kind: 'liveness' },
+    });
+});
+
+test('a run that passes warns of a filter that never matched', async () => {
+  expect(await play("$.drop({ method: 'AppendEntrys' }); await $.agree('x');")).toMatchObject({
+    status: 'passed',
+    findings: [{ reason: 'unmatched filter', scenario: { line: 3 } }],
+  });
+});
+
+test.for([
+  ['drop', 'deliver'],
+  ['hold', 'release'],
+])('after %s, the sender retries, and %s brings the old request', async ([begin, end]) => {
+  const body = `const clerk = $.clerk();
+    const late = $.${begin}({ from: clerk, count: 1 });
+    await clerk.put('x', 'one', 0);
+    late.${end}();
+    await $.sleep(100);`;
+  const { failure, events } = await play(body, { part: 'kvsrv' });
+  const without = await play(body.replace(`late.${end}();`, ''), { part: 'kvsrv' });
+  expect([failure, events]).toEqual([null, without.events + 1]);
+});
+
+test.for([
+  ['crash(s)', false, 12],
+  ['restart(s)', true, 9],
+  ['pause(s)', true, 12],
+  ['partition([s])', true, 12],
+])('directly after %s, the getters are true', async ([fault, isRunning, applied]) => {
+  const body = `for (let i = 0; i < 12; i++) await $.agree('c' + i);
+    const s = await $.leader();
+    const before = await $.state(s);
+    $.${fault};
+    assert.deepEqual([s.isRunning, $.applied(s).length], [${isRunning}, ${applied}]);
+    if (s.isRunning) assert.deepEqual(await $.state(s), { ...before, isLeader: ${applied === 12} });
+    if (${applied === 12}) assert.notEqual(await $.leader(), s);`;
+  expect((await play(body, { part: 'raft/snapshots' })).failure).toBe(null);
+});
+
+test.for([
+  ['calls that race', RACES.body, { status: 'passed', digest: RACES.digest }],
+  ['a wait behind a partition', CUT_OFF, { status: 'failed' }],
+  [
+    'a text in a field’s name',
+    "$.drop({ containing: 'Index' }); await $.leader();",
+    { status: 'inconclusive', virtualMs: 30_000 },
+  ],
+])('a token of edition 9 keeps its run with %s', async ([, body, expected]) => {
+  expect(await play(body, { variation: { edition: 9 } })).toMatchObject(expected);
 });
 
 test('an operation may wait for as long as the scenario keeps its fault', async () => {
@@ -171,6 +256,9 @@ test.for([
   ["import 'node:fs';", "cannot import 'node:fs'"],
   ["import './absent.ts';", 'Could not resolve'],
   ["scenario('2B/mine', async () => {});", 'a part in words'],
+  ["scenario('rsm/mine', async () => {});", "no scenarios for 'rsm'"],
+  ["scenario('kvsrv/lock/mine', async () => {});", "no scenarios for 'kvsrv/lock'"],
+  ["Promise.reject(new Error('late'));", 'late'],
   ["scenario('raft/log/My Test', async () => {});", 'small letters'],
   ["scenario('raft/log/mine', { servers: 100 }, async () => {});", 'from 3 to 9'],
   ['const port = Math.random(); console.log(port);', 'outside of a scenario'],
@@ -183,12 +271,9 @@ test.for([
   ['$.drop({ from: await $.leader() });', 'drops messages from server'],
   ["const c = $.clerk(); $.drop({ to: c }); await $.completes(c.get('x'), 500);", 'drops messages to clerk 0', KV],
   ['$.hold({ from: $.worker() }); $.worker();', 'holds messages from worker', 'mapreduce'],
-])(
-  'a filter that leaves a way to make progress is named, but excuses no condition: %s',
-  async ([body, words, part]) => {
-    expect(await play(`${body} await $.until(() => false, 1000);`, { part })).toMatchObject({
-      status: 'failed',
-      failure: { message: expect.stringContaining(words) },
-    });
-  },
-);
+])('a condition that stays false without the faults fails, and they are named: %s', async ([body, words, part]) => {
+  expect(await play(`${body} await $.until(() => false, 1000);`, { part })).toMatchObject({
+    status: 'failed',
+    failure: { actual: expect.stringContaining(words) },
+  });
+});

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { runTests } from '../../../src/api/run-tests.ts';
 import { inFolder } from '../../../src/cli/ci/in-folder.ts';
 import { gradeSpecFor } from '../../../src/cli/grade/grade-spec-for.ts';
+import { rulesNotes } from '../../../src/cli/grade/rules-notes.ts';
 import { withKeptScenarios, withStaffScenarios } from '../../../src/cli/grade/staff-scenarios.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { makePlan } from '../../../src/plan/make-plan.ts';
@@ -44,22 +45,23 @@ test('a folder stands for the scenarios in it', async () => {
 test.for([
   ['list', 'ann', {}, { '2B/named': 2, '2B/own': 0 }],
   ['list', 'ann', { suite: 'course' }, { '2B/named': 2, '2B/own': 0 }],
-  ['list', 'ann', { host: 'process' }, {}],
-  ['list', 'ann', { strictIsolation: true, submission: 'code' }, {}],
+  ['list', 'ann', { host: 'process' }, { '2B/named': 2, '2B/own': 0 }],
+  ['list', 'ann', { strictIsolation: true, submission: 'code' }, { '2B/named': 2 }],
   ['list', '.', {}, {}],
   ['list', '.', { submission: 'ann/code' }, {}],
   ['list', 'staff', { submission: '../ann/code' }, { '2B/staff': 2 }],
   ['list', 'ann', { host: 'process', submission: 'code', config }, { '2B/staff': 2 }],
-  ['list', 'staff', { host: 'process', config: '../ann/grading.config.json' }, {}],
+  ['list', 'staff', { host: 'process', config: '../ann/grading.config.json' }, { '2B/named': 2 }],
   ['list', '.', { host: 'process', submission: 'gus/src/raft', config: 'gus/grading.config.json' }, {}],
   ['list', '.', { submission: 'gus/src' }, {}],
   ['list', 'gus', { submission: 'src' }, { '2B/named': 2 }],
   ['list', 'staff', { submission: '../ann/code', config: 'withheld.json' }, { '2B/staff': 0 }],
-  ['ci', 'staff', { config: '../gus/grading.config.json' }, {}],
-  ['ci', 'ann', {}, {}],
+  ['ci', 'staff', { config: '../gus/grading.config.json' }, { '2B/named': 2 }],
+  ['ci', 'ann', {}, { '2B/named': 2, '2B/own': 0 }],
+  ['ci', 'ann', { submission: 'code', config }, { '2B/staff': 2 }],
   ['ci', 'ann', { host: 'vm' }, { '2B/named': 2, '2B/own': 0 }],
-  ['ci', 'ann', { host: 'vm', base: 'main' }, {}],
-  ['ci', 'ann/code', { config: '../grading.config.json', submission: '.' }, {}],
+  ['ci', 'ann', { host: 'vm', base: 'main' }, { '2B/named': 2, '2B/own': 0 }],
+  ['ci', 'ann/code', { config: '../grading.config.json', submission: '.' }, { '2B/named': 2, '2B/own': 0 }],
   ['ci', 'ann/code', { findCode: true, submission: '.', config }, { '2B/staff': 2 }],
 ])('labs %s in %s with %j has the scenarios %j', async ([command, cwd, options, expected]) => {
   const { tests } = await inFolder(join(top, cwd), () => makePlan(command, ['raft/log'], options));
@@ -76,6 +78,7 @@ const staffConfig = (text, more) =>
 test.for([
   ['there is no such file', undefined],
   ['already the name of one of our tests', scenarioFile('raft/log/backup')],
+  ['cannot be combined with a handout', undefined, { handout: '.', hidden: ['a.scenario.ts'] }],
   ['matches no scenario', scenarioFile('raft/log/mine'), { hidden: ['2B/mien'] }],
 ])('grading is refused with "%s"', ([words, text, more]) => {
   expect(() => withStaffScenarios(staffConfig(text, more))).toThrow(words);
@@ -91,20 +94,39 @@ test.for([
   await expect(grading).rejects.toThrow('lies among the submitted files');
 });
 
-test('an import from a submission is refused before it runs, and also once it is cached', () => {
-  const importing = (code) => {
-    const folder = folderWith({
-      'grading.config.json': naming('a.scenario.ts'),
-      'a.scenario.ts': `import './ann/constants.ts'; ${scenarioFile('raft/log/mine')}`,
-      'ann/constants.ts': code,
-    });
-    return (...names) =>
-      withStaffScenarios(loadConfig(folder), { submissions: names.map((name) => join(folder, name)) });
+test('an import from a submission is refused, also once it is cached', () => {
+  const folder = folderWith({
+    'grading.config.json': naming('a.scenario.ts'),
+    'a.scenario.ts': `import './ann/constants.ts'; ${scenarioFile('raft/log/mine')}`,
+    'ann/constants.ts': '',
+  });
+  const grade = (...submissions) => withStaffScenarios(loadConfig(folder), { submissions });
+  expect(() => grade(join(folder, 'ann'))).toThrow('comes with the code under test');
+  expect(grade().scenarioFiles).toHaveLength(1);
+  expect(() => grade(join(folder, 'ann'))).toThrow('comes with the code under test');
+});
+
+test('grading names its config, its scenarios and the totals that differ from the default', () => {
+  const { spec } = gradeSpecFor([undefined], { options: { config, parts: '2A,2B' } });
+  expect(rulesNotes(spec, config)).toEqual([
+    `grading with the config ${config}`,
+    'the scenario 2B/staff (staff.scenario.ts) is worth 2 points',
+    expect.stringMatching(/^part 2B has \d+ points instead of the default \d+$/),
+  ]);
+});
+
+test('a change’s new, edited and broken scenarios are reported, and only the base’s are required', async () => {
+  const files = { 'raft.ts': '', 'a.scenario.ts': scenarioFile('raft/election/a'), ...configWith() };
+  const changes = {
+    'a.scenario.ts': scenarioFile('raft/election/a', 'cluster.heal();'),
+    ...second('b', 'cluster.heal();'),
+    'c.scenario.ts': scenarioFile('raft/election/c', '('),
   };
-  const [throwing, harmless] = [importing('throw 1;'), importing('')];
-  expect(() => throwing('ann')).toThrow('comes with the code under test');
-  expect(harmless().scenarioFiles).toHaveLength(1);
-  expect(() => harmless('ann')).toThrow('comes with the code under test');
+  const isUndecided = ({ test }) => test.scenario?.script.code.includes('heal');
+  const { required, document } = await plannedChange(commit(folderWith(files)), changes, { base: 'HEAD', isUndecided });
+  expect(required).toEqual(['2A/initial-election', '2A/a']);
+  expect(document.parts[0].tests.map(({ status }) => status)).toEqual(['passed', 'passed', 'inconclusive']);
+  expect(document.unjudged.join()).toMatch(/c.scenario.ts does not load.*2A.a does not pass.*2A.b does not pass/);
 });
 
 test('labs ci refuses a misspelled pattern in the staff’s config', async () => {

@@ -1,4 +1,4 @@
-import { cpSync, existsSync } from 'node:fs';
+import { cpSync, existsSync, statSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
 import { LabsError, orError } from '../../../base/errors.ts';
 import { isOutside } from '../../../base/is-outside.ts';
@@ -10,7 +10,6 @@ import type { Plan } from '../../../plan/plan.ts';
 import { openWorkspace } from '../../../plan/workspace.ts';
 import { begunParts } from '../begun-parts.ts';
 import { inFolder } from '../in-folder.ts';
-import { trustInBase } from './base-scenarios.ts';
 import type { Base } from './read-base.ts';
 
 /** A command line of `labs ci`. */
@@ -28,12 +27,15 @@ const UNKNOWN_NAME = ['unknown-part', 'unknown-test', 'no-points'];
  */
 export async function basePlan(base: Base, change: Plan, { names, options }: Request): Promise<Plan | undefined> {
   const lent = lendOutsideRules(base, change);
-  // A change's scenarios are merged without being loaded, so a broken one must not keep its own correction out.
-  const { metadata: _, ...moved } = {
-    ...options,
-    trustsScenario: trustInBase(base, change, lent),
-    skipsBrokenScenarios: true,
+  const repository = base.tree.pathOf(base.repository);
+  const scenarios = {
+    // The change's config has a say in which folders are lent.
+    submissions: lent.filter((path) => statSync(path).isDirectory()),
+    own: [repository],
+    // A broken scenario can be merged, and must not keep its own correction out.
+    skipsBroken: true,
   };
+  const { metadata: _, ...moved } = { ...options, scenarios };
   for (const key of ['config', 'submission', 'handout'] as const) {
     const path = options[key];
     if (path !== undefined && isAbsolute(path)) moved[key] = base.tree.pathOf(realPath(path));
@@ -55,7 +57,7 @@ function lendOutsideRules({ repository, tree }: Base, { settings, workspace }: P
   const lent = [
     path !== undefined && (settings.code.config !== undefined || isOutside(repository, path)) ? path : [],
     handout !== undefined && isOutside(handout.folder, workspace.submission.folder) ? handout.folder : [],
-    ...scenarioFiles.map(({ inputs }) => inputs),
+    ...scenarioFiles.map(({ inputs, isOwn }) => (isOwn ? [] : inputs)),
   ].flat();
   const copies: string[] = [];
   for (const each of lent.flatMap((written) => [realPath(written), written])) {

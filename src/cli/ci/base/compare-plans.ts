@@ -9,7 +9,7 @@ import type { PlannedTest } from '../../../plan/plan.ts';
 import { labTreeOf } from '../../../plan/workspace.ts';
 import { partOf } from '../../../testkit/lab-test/lab-test.ts';
 import { USUAL_TIMEOUT_MS } from '../../../testkit/lab-test/original.ts';
-import { changedScenarioFiles, lossesOfUnloaded } from './base-scenarios.ts';
+import { changedScenarioFiles, playsTheSame } from './base-scenarios.ts';
 import { changedTesterFiles, isTestFile } from './tester-files.ts';
 import type { Side } from './with-code.ts';
 
@@ -43,7 +43,7 @@ export class PlanComparison {
     const twin = this.#twinOf(planned);
     // Our ports use some of the tester's packages, too.
     const hasOtherFiles = this.testerFiles.some((path) => planned.test.original !== undefined || !isTestFile(path));
-    if (twin === undefined || hasOtherFiles) return false;
+    if (twin === undefined || hasOtherFiles || !playsTheSame(planned.test, twin.test)) return false;
     return lostRuns(planned, twin).length === 0 && this.#changedRules(planned, twin).length === 0;
   }
 
@@ -74,9 +74,9 @@ export class PlanComparison {
 
   #lossesOf(planned: PlannedTest): string[] {
     const twin = this.#twinOf(planned);
-    const ofUnloaded = lossesOfUnloaded(planned.test, this.#own, this.#other);
-    if (ofUnloaded !== undefined) return ofUnloaded;
     if (!twin?.isRequired) return ['no longer required'];
+    if (planned.test.scenario?.points !== undefined && twin.test.scenario?.points === undefined)
+      return ['no longer named under "scenarios"'];
     const lost = lostRuns(planned, twin);
     const seeds = lost.flatMap(({ seed, variation }) => (variation === undefined ? String(seed) : []));
     const noun = seeds.length === 1 ? 'seed' : 'seeds';

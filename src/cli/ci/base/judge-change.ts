@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { LabsError } from '../../../base/errors.ts';
 import { shownPath } from '../../../base/shown-path.ts';
 import { type Plan, withOnlyTests } from '../../../plan/plan.ts';
-import { skippedNotes, untrustedNote } from '../../../plan/scenarios/names.ts';
+import { skippedNotes } from '../../../plan/scenarios/names.ts';
 import type { ComparedTest } from '../../../report/base-schema.ts';
 import { joinDocuments, keepTests } from '../../../report/combine-documents.ts';
 import type { ReportDocument } from '../../../report/document.ts';
@@ -11,7 +11,7 @@ import { outcomesOf } from '../../../report/test-outcome.ts';
 import { inFolder } from '../in-folder.ts';
 import { type CiResult, type PlanResult, type Review, requiredIds, withNeededStandIns } from '../run-plan.ts';
 import { basePlan, type Request } from './base-plan.ts';
-import { changedScenarioFiles, scenariosOfChange, skippedInBase } from './base-scenarios.ts';
+import { changedScenarioFiles, ownScenarioIds, skippedInBase } from './base-scenarios.ts';
 import { compareFailures, hasFailed } from './compare-failures.ts';
 import { PlanComparison } from './compare-plans.ts';
 import { hasOtherPackages, lendPackages } from './lend-packages.ts';
@@ -37,6 +37,8 @@ interface Pass extends PlanResult {
   side: Side;
   /** The files of the checkout in place of which the base's versions were used. */
   ruleFiles: readonly string[];
+  /** The edited scenarios that do not pass. The report has the base's versions under their ids. */
+  failedEdits?: readonly string[];
 }
 
 /** Runs all that the base or the change requires, and tells for each failure whether the base has it, too. */
@@ -53,12 +55,18 @@ export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
       ? await runBoth({ before, after, lost }, job)
       : [await runSide(after, [], job)];
   const requiredBefore = before ? requiredIds(before.plan) : [];
-  const required = new Set([...requiredBefore, ...requiredIds(plan)]);
+  const own = ownScenarioIds(plan);
+  const required = new Set([...requiredBefore, ...requiredIds(plan).filter((id) => !own.includes(id))]);
   const tests: ComparedTest[] = [];
   const unjudged = new Set([
     ...(before ? skippedInBase(before, plan) : [NO_RULES]),
     ...skippedNotes(plan.workspace.config),
-    ...untrustedNote(scenariosOfChange(before, plan)),
+    ...passes
+      .flatMap(({ document, failedEdits = [] }) => [
+        ...failedEdits,
+        ...redIds(document).filter((id) => own.includes(id) && !required.has(id)),
+      ])
+      .map((id) => `The change’s own scenario ${id} does not pass. It counts only once it is merged.`),
   ]);
   for (const pass of passes) {
     const { language, folder } = pass.side.plan.workspace.submission;
@@ -105,12 +113,20 @@ async function runBoth(
   const ids = tests.flatMap(({ test }) => [test, ...(test.ports ?? [])].map(({ id }) => id));
   const second = await runSide({ ...after, plan: withOnlyTests(after.plan, ids) }, [], job);
   const red = redIds(second.document);
+  const own = ownScenarioIds(after.plan);
   const ofSecond = tests
-    .filter(({ test, isRequired }) => !requiredBefore.includes(test.id) || (isRequired && red.includes(test.id)))
+    .filter(
+      ({ test, isRequired }) =>
+        !requiredBefore.includes(test.id) || (isRequired && red.includes(test.id) && !own.includes(test.id)),
+    )
     .map(({ test }) => test.id);
   return [
     { ...first, document: keepTests(first.document, (id) => !ofSecond.includes(id)) },
-    { ...second, document: keepTests(second.document, (id) => ofSecond.includes(id)) },
+    {
+      ...second,
+      document: keepTests(second.document, (id) => ofSecond.includes(id)),
+      failedEdits: red.filter((id) => own.includes(id) && !ofSecond.includes(id)),
+    },
   ];
 }
 

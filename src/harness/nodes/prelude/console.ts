@@ -25,7 +25,7 @@ const OTHERS = [
  * Replaces the inspector's console. With an `outbox` (`labs test --verbose`), output is noted there. Without one,
  * nobody reads the output, and nothing is formatted.
  */
-export function installConsole(global: typeof globalThis, outbox: Outbox | undefined): void {
+export function installConsole(global: typeof globalThis, outbox: Pick<Outbox, 'log'> | undefined): void {
   const nothing = () => {};
   const methods = outbox === undefined ? {} : loggingMethods(global, outbox);
   const console: Record<string, Log> = {};
@@ -33,7 +33,7 @@ export function installConsole(global: typeof globalThis, outbox: Outbox | undef
   Object.defineProperty(global, 'console', { value: console, writable: true, configurable: true });
 }
 
-function loggingMethods(global: typeof globalThis, outbox: Outbox): Record<string, Log> {
+function loggingMethods(global: typeof globalThis, outbox: Pick<Outbox, 'log'>): Record<string, Log> {
   const counts = new Map<string, number>();
   const starts = new Map<string, number>();
   const { performance } = global;

@@ -3,24 +3,22 @@ import { SourceMap, type SourceMapPayload } from 'node:module';
 import { basename, dirname, resolve } from 'node:path';
 import { type BuildFailure, build, type Plugin } from 'esbuild';
 import { known } from '../../base/assert.ts';
+import { isOutside } from '../../base/is-outside.ts';
 import { quoteLine } from '../../testkit/lab-test/root-cause.ts';
-import type { ScenarioFile, ScenarioLine, ScenarioScript } from '../../testkit/lab-test/user-scenario.ts';
-import { evaluate, lineOf } from '../evaluate.ts';
-import { asMistake } from '../mistake.ts';
+import type { ScenarioLine, ScenarioScript } from '../../testkit/lab-test/user-scenario.ts';
 import { instrument } from './instrument.ts';
 
 /** The paths of its lines are relative to the file's folder. */
-export interface CompiledFile extends ScenarioFile {
+export interface BundledFile {
+  script: ScenarioScript;
   /** The file and its imports, absolute. */
   inputs: string[];
 }
 
-export type BundledFile = Omit<CompiledFile, 'scenarios'>;
-
 export interface LoadProblem {
   message: string;
   hint: string;
-  at: ScenarioLine | undefined;
+  at?: ScenarioLine | undefined;
 }
 
 const MODULES = /^(labs\/scenario|(node:)?assert(\/strict)?)$/;
@@ -37,22 +35,32 @@ const IMPORT_RULES: Plugin = {
   },
 };
 
-/** Bundles a file with its imports, and runs none of them. */
-export function bundleScenarios(path: string): Promise<BundledFile | LoadProblem> {
-  return bundle(path).catch(buildProblem);
+const SOURCE_FILE = /\.[cm]?[jt]sx?$/;
+
+/** Any other file of this computer may hold a secret. */
+function dataOnlyIn(folders: readonly string[]): Plugin {
+  return {
+    name: 'labs-scenario-data',
+    setup({ onLoad }) {
+      onLoad({ filter: /./ }, ({ path }) => {
+        if (SOURCE_FILE.test(path) || folders.some((folder) => !isOutside(folder, path))) return undefined;
+        const notes = [{ text: 'copy the file into the scenario’s folder' }];
+        return { errors: [{ text: `in the sandbox, a scenario cannot import ${basename(path)} from there`, notes }] };
+      });
+    },
+  };
 }
 
-/** Runs the top level of a file to list its scenarios. */
-export function listScenarios(bundled: BundledFile): CompiledFile | LoadProblem {
-  try {
-    return { ...bundled, scenarios: evaluate(bundled.script).map(({ name, options, at }) => ({ name, options, at })) };
-  } catch (error) {
-    const { message, hint } = asMistake(error);
-    return { message, hint, at: lineOf(error, bundled.script) };
-  }
+/**
+ * Bundles a file with its imports, and runs none of them.
+ *
+ * @param dataFolders where imports other than source files may lie; absent: anywhere.
+ */
+export function bundleScenarios(path: string, dataFolders?: readonly string[]): Promise<BundledFile | LoadProblem> {
+  return bundle(path, [IMPORT_RULES, ...(dataFolders ? [dataOnlyIn(dataFolders)] : [])]).catch(buildProblem);
 }
 
-async function bundle(path: string): Promise<BundledFile> {
+async function bundle(path: string, plugins: Plugin[]): Promise<BundledFile> {
   const { outputFiles, metafile } = await build({
     absWorkingDir: dirname(path),
     entryPoints: [`./${basename(path)}`],
@@ -69,7 +77,7 @@ async function bundle(path: string): Promise<BundledFile> {
     tsconfigRaw: {},
     ignoreAnnotations: true,
     logLevel: 'silent',
-    plugins: [IMPORT_RULES],
+    plugins,
   });
   const output = (end: string): string =>
     known(

@@ -1,0 +1,52 @@
+import { existsSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { isOutside } from '../../base/is-outside.ts';
+import { realPath } from '../../base/real-path.ts';
+import { findLabTree } from '../../submission/go/lab-tree.ts';
+import { foldersAbove } from '../../submission/typescript/folders-above.ts';
+import { type CodeOptions, type PlanCommand, type ScenarioOrigins, wantsSandbox } from '../options.ts';
+
+/** Follows from the command line alone, and never from a config or another file that a submission could have brought. */
+export function originsFor(options: CodeOptions & { base?: string }, command?: PlanCommand): ScenarioOrigins {
+  const { submission, config, findCode, host, base } = options;
+  const code = resolve(submission ?? '');
+  // Unless both are named, an autograder's config has come with the code.
+  if (findCode) return submittedIn(submission && config ? [code] : [code, config ? dirname(config) : '.']);
+  const top = topOfCode(code);
+  const isHere = liesIn(top, process.cwd());
+  const isCi = command === 'ci' && (host !== 'vm' || base !== undefined);
+  if (!isCi && !wantsSandbox(options))
+    return { submissions: isHere ? [] : [top], ...(command === 'list' && { own: [] }) };
+  // A change can edit every file of the repository.
+  const own = isCi ? [top, checkoutOf(code)] : [top];
+  if (base !== undefined) return { submissions: [], own: [...own, checkoutOf(process.cwd())], skipsBroken: true };
+  const isGraded = submission !== undefined && config !== undefined && !liesInAny(own, config);
+  return { submissions: isGraded || !liesInAny(own, process.cwd()) ? own : [], own };
+}
+
+/** The origins in grading, which always uses the sandbox. */
+export function submittedIn(places: readonly string[]): ScenarioOrigins {
+  return { submissions: places.flatMap((place) => [resolve(place), topOfCode(place)]), own: [] };
+}
+
+function checkoutOf(place: string): string {
+  return [place, ...foldersAbove(place)].find((top) => existsSync(join(top, '.git'))) ?? place;
+}
+
+/** Whoever wrote a package has the whole handout, and whoever wrote `src` has the folder around it. */
+function topOfCode(place: string): string {
+  const root = findLabTree(place)?.root;
+  // The search also finds the staff's own handout beside a folder of submissions.
+  const code = root !== undefined && liesIn(root, place) ? root : resolve(place);
+  return basename(code) === 'src' ? dirname(code) : code;
+}
+
+/** Tells whether a path lies in a folder as it is written, or after following links. */
+export function liesIn(folder: string, path: string): boolean {
+  const forms = (place: string): string[] => [place, realPath(place)];
+  return forms(path).some((form) => forms(folder).some((top) => !isOutside(top, form)));
+}
+
+export function liesInAny(folders: readonly string[] | undefined, path: string): boolean {
+  return folders?.some((folder) => liesIn(folder, path)) === true;
+}

@@ -1,0 +1,32 @@
+import { inspect } from 'node:util';
+import { suggest } from '../base/suggest.ts';
+import { Mistake, ONE_LINE } from './mistake.ts';
+import { ScenarioPromise } from './realms/bridge.ts';
+
+/** Nothing checks the types of a scenario before it runs, so each verb checks its arguments. */
+export function expectValue(isRight: boolean, expected: string, value: unknown): asserts isRight {
+  if (isRight) return;
+  throw new Mistake(
+    `expected ${expected}, but got ${inspect(value, ONE_LINE)}`,
+    value instanceof ScenarioPromise ? 'add `await` before the call that returned it' : '',
+  );
+}
+
+export function expectTexts(texts: Readonly<Record<string, unknown>>): void {
+  for (const [name, text] of Object.entries(texts))
+    expectValue(typeof text === 'string', `a string as the ${name}`, text);
+}
+
+/** For each key of an object: what its value has to be, and the check. */
+export type Fields<Options> = Record<keyof Options, readonly [expected: string, isRight: (value: unknown) => boolean]>;
+
+export function expectFields<Options>(given: Options, fields: Fields<Options>): void {
+  const keys = Object.keys(fields);
+  const isPlain = typeof given === 'object' && given?.constructor === Object;
+  expectValue(isPlain, `an object with some of the keys ${keys.join(', ')}`, given);
+  for (const [key, value] of Object.entries(given as object)) {
+    if (!keys.includes(key)) throw new Mistake(`there is no option '${key}'`, suggest(key, keys));
+    const [expected, isRight] = fields[key as keyof Options];
+    expectValue(isRight(value), `${expected} for '${key}'`, value);
+  }
+}

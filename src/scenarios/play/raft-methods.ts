@@ -1,0 +1,128 @@
+import type { Rpc } from '../../harness/network/rpc.ts';
+import { EFFECT } from '../../harness/nodes/effects/format.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { Observer } from '../../harness/observer.ts';
+import type { RaftState } from '../../sdk/raft.ts';
+import { TAG } from '../../testkit/servers/rules/vocabulary.ts';
+
+const METHODS = ['RequestVote', 'AppendEntries', 'InstallSnapshot'] as const;
+type RaftMethod = (typeof METHODS)[number];
+
+const ROLE = new RegExp(`^${EFFECT.role}(\\d+)\\t([01])$`, 'gm');
+/** A program can invent any number of messages, and nest them without end. */
+const SHAPES_MAX = 256;
+const DEPTH_MAX = 3;
+
+interface Shape {
+  /** The names of the fields, and the values of tags and flags. */
+  key: string;
+  hasList: boolean;
+  hasEntries: boolean;
+  hasData: boolean;
+}
+
+/**
+ * Tells which of the paper's RPCs a request is, from its sender's role and the types of its values. The first request of a
+ * shape decides. `Vocabulary` learns more, but only from whole steps, which is too late for a filter.
+ */
+export class RaftMethods implements Observer {
+  readonly #world: { readonly stepEffects: string };
+  readonly #groups: readonly (readonly SimNode[])[];
+  readonly #roles = new Map<SimNode, RaftState>();
+  readonly #formerLeaders = new Set<SimNode>();
+  readonly #byShape = new Map<string, RaftMethod | undefined>();
+  readonly #byRpc = new WeakMap<Rpc, RaftMethod | undefined>();
+  #hasSent = false;
+  #hasVotes = false;
+  /** Some servers begin in term 1, and some start an election at once. */
+  #firstTerm: number | undefined;
+
+  constructor(world: { readonly stepEffects: string }, groups: readonly (readonly SimNode[])[]) {
+    this.#world = world;
+    this.#groups = groups;
+  }
+
+  /** Undefined for any other RPC, such as a pre-vote. */
+  of(rpc: Rpc): RaftMethod | undefined {
+    if (!this.#byRpc.has(rpc)) this.#byRpc.set(rpc, this.#read(rpc));
+    return this.#byRpc.get(rpc);
+  }
+
+  onSend(rpc: Rpc): void {
+    this.of(rpc);
+  }
+
+  onRole(node: SimNode, term: number, isLeader: boolean): void {
+    this.#firstTerm ??= this.#hasSent ? 0 : term;
+    this.#roles.set(node, { term, isLeader });
+    if (isLeader) this.#formerLeaders.add(node);
+  }
+
+  #read(rpc: Rpc): RaftMethod | undefined {
+    if (!this.#groups.some((group) => group.includes(rpc.from) && group.includes(rpc.to))) return undefined;
+    this.#hasSent = true;
+    const name = withoutType(rpc.method);
+    const method = METHODS.find((each) => each === name) ?? this.#byContent(rpc);
+    this.#hasVotes ||= method === 'RequestVote';
+    return method;
+  }
+
+  #byContent({ from, method, args }: Rpc): RaftMethod | undefined {
+    const shape = shapeOf(parseJson(args));
+    // A server reports its role at the end of a step, after the first messages in that role.
+    const [, term, leads] = [...this.#world.stepEffects.matchAll(ROLE)].at(-1) ?? [];
+    const role = term === undefined ? this.#roles.get(from) : { term: Number(term), isLeader: leads === '1' };
+    // One struct may serve for all messages.
+    const key = `${method} ${shape.key} ${shape.hasList && role?.isLeader}`;
+    if (!this.#byShape.has(key) && this.#byShape.size < SHAPES_MAX)
+      this.#byShape.set(key, this.#decide(from, shape, role));
+    return this.#byShape.get(key);
+  }
+
+  /** @param role undefined if the server's `getState` is async. */
+  #decide(
+    sender: SimNode,
+    { hasList, hasEntries, hasData }: Shape,
+    role: RaftState | undefined,
+  ): RaftMethod | undefined {
+    const isLate = this.#formerLeaders.has(sender) && (hasList || hasData);
+    if (role === undefined ? this.#hasVotes : role.isLeader || isLate)
+      return hasData && !hasEntries && sender.disk.snapshot !== '' ? 'InstallSnapshot' : 'AppendEntries';
+    // A pre-vote comes before its sender has raised its term.
+    return !this.#hasVotes && (role === undefined || role.term > (this.#firstTerm ?? 0)) ? 'RequestVote' : undefined;
+  }
+}
+
+/** In Go, a method is called `Raft.AppendEntries`. */
+export function withoutType(method: string): string {
+  return method.slice(method.lastIndexOf('.') + 1);
+}
+
+/** Undefined for a text that is no JSON. */
+export function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+function shapeOf(args: unknown): Shape {
+  const shape: Shape = { key: '', hasList: false, hasEntries: false, hasData: false };
+  const visit = (value: unknown, depth: number): void => {
+    if (value === null || (Array.isArray(value) && depth > 0)) {
+      shape.hasList = true;
+      shape.hasEntries ||= Boolean(value?.length);
+    } else if (typeof value === 'object') {
+      for (const [name, field] of depth < DEPTH_MAX ? Object.entries(value) : []) {
+        shape.key += ` ${name}`;
+        visit(field, depth + 1);
+      }
+    } else if (typeof value === 'string' && value !== '' && !TAG.test(value)) {
+      shape.hasData = true;
+      shape.key += '=…';
+    } else if (typeof value !== 'number') shape.key += `=${value}`;
+  };
+  visit(args, 0);
+  return shape;
+}

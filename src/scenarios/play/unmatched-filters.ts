@@ -1,0 +1,48 @@
+import { firstNames } from '../../base/first-names.ts';
+import { shownLine } from '../../base/shown-text.ts';
+import { Inconclusive, type PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import type { Finding } from '../../testkit/lab-test/test-run.ts';
+import type { UserScenario } from '../../testkit/lab-test/user-scenario.ts';
+import { sourceOf } from '../realms/load-script.ts';
+import type { Context } from './context.ts';
+import { SCENARIO_WORKS } from './verdicts.ts';
+
+const METHODS_TOLD = 8;
+
+/** A warning about the first filter whose `method` or `where` has ruled out every message. */
+export function unmatchedFilter({ filters, driver: { world } }: Context, scenario: UserScenario): Finding | undefined {
+  const [filter] = filters.unmatched;
+  if (filter === undefined || !world.behaviour.hasFairScenarios) return undefined;
+  const at = sourceOf(scenario.script, filter.line) ?? scenario.at;
+  const methods = firstNames([...filter.missedMethods].sort(), METHODS_TOLD).join(', ');
+  return {
+    reason: 'unmatched filter',
+    key: `unmatched ${at.file}:${at.line}`,
+    kind: SCENARIO_WORKS.kind,
+    cause: 'broken-scenario',
+    property: 'filters match',
+    statement: 'a filter that matches no message injects no fault',
+    message: shownLine(
+      `the filter for ${filter.words} at ${at.file}:${at.line} never matched (methods seen: ${methods})`,
+    ),
+    expected: '',
+    actual: '',
+    hint: 'only the methods RequestVote, AppendEntries and InstallSnapshot fit every solution, and no field does; `containing` needs no names',
+    atMs: world.nowMs,
+    event: world.event,
+    stack: '',
+    evidence: [],
+    scenario: at,
+  };
+}
+
+/** A check that may count on such a filter proves nothing. */
+export function excusedBy({ message, hint }: Finding, { details }: PropertyViolated): Inconclusive {
+  const { expected, actual } = details;
+  return new Inconclusive(SCENARIO_WORKS, `${details.message}, but ${message}`, {
+    cause: 'broken-scenario',
+    expected,
+    actual,
+    hint,
+  });
+}

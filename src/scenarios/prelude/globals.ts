@@ -1,0 +1,64 @@
+import { installConsole, library } from '../../harness/nodes/prelude/console.ts';
+import { define, defineLazily } from '../../harness/nodes/prelude/define.ts';
+import { installDisposal } from '../../harness/nodes/prelude/newer-language.ts';
+import { installWebGlobals } from '../../harness/nodes/prelude/web-globals.ts';
+import { loopGuard, Mistake } from '../mistake.ts';
+import { COUNT_TURN, type Services } from '../protocol.ts';
+import { lazyAssert } from './lazy-assert.ts';
+
+// `require` here is esbuild's: the modules are part of the prelude, and are evaluated on first use.
+declare const require: (path: string) => typeof import('../../harness/nodes/prelude/node/modules.ts');
+
+/** The most turns at one instant of virtual time. A count ends an endless loop in the same way on every machine. */
+const TURNS_MAX = 1_000_000;
+
+interface Run {
+  hasBegun(): boolean;
+  nowMs(): number;
+}
+
+/** Gives the realm its modules, and the clock, the random numbers and the log of its run. */
+export function installGlobals({ scenario, random, log }: Services, run: Run): void {
+  const inRun = (what: string, read: (() => number) | undefined): number => {
+    if (read !== undefined && run.hasBegun()) return read();
+    throw new Mistake(`${what} is used outside of a scenario`, 'move it into the scenario’s function');
+  };
+  const now = (): number => Math.floor(inRun('the clock', run.nowMs));
+  installWebGlobals(globalThis, { seed: '', hasEverydayNode: true });
+  installDisposal();
+  defineLazily(globalThis, 'Buffer', () => Reflect.get(nodeModule('buffer'), 'Buffer'));
+  for (const name of ['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask', 'AbortSignal'])
+    refuse(name, 'wait in virtual time, as in `await cluster.sleep(100)`');
+  for (const name of ['process', 'fetch', 'crypto', 'Atomics', 'WebAssembly', 'WebSocket', 'Temporal'])
+    refuse(name, 'a run must follow from its seed alone');
+  Math.random = () => inRun('Math.random', random);
+  const globals = {
+    Date: new Proxy(Date, {
+      apply: () => new Date(now()).toString(),
+      construct: (real, args) => Reflect.construct(real, args.length === 0 ? [now()] : args),
+      get: (real, key) => (key === 'now' ? now : Reflect.get(real, key)),
+    }),
+    performance: { now },
+    global: globalThis,
+    module: {},
+    require: (name: string) =>
+      name === 'labs/scenario'
+        ? { scenario }
+        : lazyAssert(() => nodeModule(name.endsWith('/strict') ? 'assert/strict' : 'assert')),
+    [COUNT_TURN]: loopGuard(TURNS_MAX, 'turns', run.nowMs),
+  };
+  for (const [name, value] of Object.entries(globals)) define(globalThis, name, value);
+  installConsole(globalThis, log && { log });
+}
+
+function nodeModule(name: 'assert' | 'assert/strict' | 'buffer'): object {
+  const around = { env: {}, bootMs: 0, inspector: library, exit() {}, log() {} };
+  return require('../../harness/nodes/prelude/node/modules.ts').loadModule(name, around);
+}
+
+function refuse(name: string, hint: string): void {
+  const fail = (): never => {
+    throw new Mistake(`a scenario cannot use ${name}`, hint);
+  };
+  define(globalThis, name, new Proxy(fail, { get: fail }));
+}

@@ -1,0 +1,68 @@
+/** Runs inside a scenario's realm, before the script. It has no more rights than the script: the simulator checks all that it sends. */
+
+import { define } from '../../harness/nodes/prelude/define.ts';
+import { DISCARD, type Operation, type Services } from '../protocol.ts';
+import { Awaits } from './awaits.ts';
+import type { Call } from './call.ts';
+import { installGlobals } from './globals.ts';
+import { Stubs } from './stubs.ts';
+
+export interface Prelude {
+  enter(text: string): unknown;
+  onThrown(error: unknown): void;
+  promisePrototype: object;
+}
+
+const { stringify } = JSON;
+
+/** @param send the only object of the simulator in this realm. The script must never reach it. */
+export function createPrelude(send: (text: string) => string, script: () => void): Prelude {
+  const awaits = new Awaits();
+  const stubs = new Stubs(send, awaits);
+  let complain: Services['complain'];
+  let hasBegun = false;
+  const onThrown = (error: unknown): void => complain(awaits.complaintAbout(error));
+
+  const operations: Record<Operation, (...args: never[]) => unknown> = {
+    load(services: Services) {
+      complain = services.complain;
+      awaits.sourceLines = services.sourceLines;
+      installGlobals(services, { hasBegun: () => hasBegun, nowMs: () => stubs.nowMs });
+      define(globalThis, DISCARD, (result: unknown) => hasBegun && awaits.onDiscarded(result));
+      script();
+    },
+    play(body: (cluster: unknown) => unknown, cluster: unknown, finish: () => void) {
+      hasBegun = true;
+      const onReturn = (): void => {
+        const complaint = awaits.complaintAtEnd();
+        if (complaint === undefined) finish();
+        else complain(complaint);
+      };
+      Promise.resolve()
+        .then(() => body(cluster))
+        .then(onReturn, onThrown);
+    },
+    ask(predicate: (...args: unknown[]) => unknown, ...args: unknown[]) {
+      const answer = predicate(...args);
+      return answer instanceof Promise ? Promise.resolve(answer) : Boolean(answer);
+    },
+    watch(promise: Promise<unknown>, listener: (isTruthy: boolean) => void) {
+      promise.then((value) => listener(Boolean(value)), onThrown);
+    },
+    settle: (call: Call, result: unknown) => call.settle(result),
+  };
+
+  return {
+    enter(text) {
+      const { kind, values } = stubs.receive(text);
+      try {
+        return stringify(stubs.encode(operations[kind as Operation](...(values as never[]))));
+      } catch (error) {
+        onThrown(error);
+        return 'false';
+      }
+    },
+    onThrown,
+    promisePrototype: Promise.prototype,
+  };
+}

@@ -1,0 +1,86 @@
+/** The data that passes between a scenario's realm and the simulator, as JSON. Each side numbers its own objects. */
+
+/** The name of every script in stack traces. */
+export const SCRIPT_NAME = 'labs-scenario';
+/** The function that a compiled script calls in each turn of a loop. */
+export const COUNT_TURN = '__labsTurn';
+/** The function to which a compiled script passes each result that it does not use. */
+export const DISCARD = '__labsDiscard';
+
+type Primitive = string | number | boolean | null;
+
+/** A value of the simulator. `returned` is one of the scenario's own, and `known` has been sent before. */
+export type OurValue =
+  | Primitive
+  | { kind: 'undefined' }
+  | { kind: 'json'; text: string }
+  | { kind: 'known' | 'returned' | 'list'; id: number }
+  | { kind: 'array'; items: OurValue[]; isFrozen: boolean }
+  | { kind: 'function'; id: number; needsLine: boolean }
+  | { kind: 'call'; id: number; verb: string }
+  | { kind: 'object'; id: number; noun: string; fields: [key: string, value: OurValue, isGetter: boolean][] };
+
+/** A value of the scenario. `returned` is one of the simulator's own. The content of an `opaque` value stays behind. */
+export type TheirValue =
+  | Primitive
+  | { kind: 'undefined' }
+  | { kind: 'returned' | 'function'; id: number }
+  | { kind: 'promise'; id: number; call: number | undefined }
+  | { kind: 'opaque'; id: number; text: string }
+  | { kind: 'array'; id: number; items: TheirValue[] }
+  | { kind: 'object'; id: number; fields: [key: string, value: TheirValue][] };
+
+export type Operation = 'load' | 'play' | 'ask' | 'watch' | 'settle';
+
+/** An operation of the prelude, or the answer to a {@link VerbRequest}. */
+export interface ToScenario {
+  kind: Operation | 'result' | 'mistake';
+  values: OurValue[];
+  nowMs: number;
+  /** The items by which lists have grown. */
+  added: [list: number, item: OurValue][];
+}
+
+/** The scenario calls one of the simulator's functions. */
+export interface VerbRequest {
+  id: number;
+  args: TheirValue[];
+  line: number | undefined;
+}
+
+/** The reason why a scenario ends early. Only a failed assertion has values. */
+export interface Complaint {
+  message: string;
+  hint: string;
+  /** A line of the script. */
+  line: number | undefined;
+  expected?: string;
+  actual?: string;
+}
+
+/** The functions that the prelude gets with `load`. A scenario that is only listed has no run, and so no `random`. */
+export interface Services {
+  scenario(name: string, ...rest: unknown[]): void;
+  complain(complaint: Complaint): void;
+  /** The source's line for each line of the script, or 0. */
+  sourceLines: readonly number[];
+  random: (() => number) | undefined;
+  /** Undefined if nobody reads the log. */
+  log: ((level: string, text: string) => void) | undefined;
+}
+
+/** The place where a script runs. */
+export interface Realm {
+  /** Takes a {@link ToScenario}, and returns a {@link TheirValue}; undefined if the realm is broken. */
+  enter(text: string): string | undefined;
+  /** Resolves to the reason in words if the realm's process has ended early. */
+  close(): Promise<string | undefined>;
+}
+
+export interface RealmOwner {
+  /** Takes a {@link VerbRequest}, and returns a {@link ToScenario}. */
+  answer(text: string): string;
+  onBroken(): void;
+}
+
+export type OpenRealm = (code: string, owner: RealmOwner) => Realm;
