@@ -182,5 +182,4 @@ export interface StudentActions {
   /** @param request its prints are written as for `--print`. */
   print(request: { run: RunRequest; prints: readonly string[] }): PrintedView;
   locals(request: RunRequest): RunPageData['quoted'] | undefined;
-  certainFrom(request: RunRequest): number | null;
 }

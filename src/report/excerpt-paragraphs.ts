@@ -74,6 +74,7 @@ export function excerptParagraphs(
 /** A history with a gap would mislead, so a table is shown whole or not at all. */
 function tableParagraphs({ title, rows }: FactTable, order: number): CodeParagraph[] {
   const width = Math.max(...rows.map(({ who }) => who.length));
+  const digits = Math.max(...rows.map(({ event }) => String(event).length));
   const together: CodeParagraph[] = [];
   const paragraph = (head: string, text: string): CodeParagraph => ({
     head,
@@ -87,7 +88,9 @@ function tableParagraphs({ title, rows }: FactTable, order: number): CodeParagra
   });
   together.push(
     paragraph('', `${title}:`),
-    ...rows.map(({ who, text }) => paragraph('  ', `${who.padEnd(width)}  ${text}`)),
+    ...rows.map(({ event, who, text }) =>
+      paragraph('  ', `#${String(event).padEnd(digits)} ${who.padEnd(width)}  ${text}`),
+    ),
   );
   return [{ head: '', text: '', rank: 'proof', order: LAST_START, under: together[0] }, ...together];
 }

@@ -32,11 +32,8 @@ test('labs explain tells two votes in one term, and the line of code that gave t
   `);
 });
 
-test('labs explain --all adds the other events, and the last fault that the failure needs', async () => {
+test('labs explain --all adds the other events', async () => {
   const cwd = buggyReference(votesTwice);
   const { stdout } = await labs(['explain', '2A/many-elections@1', '--submission', '.', '--all'], { cwd });
   expect(stdout).toContain('server 3  starts an election for term 2');
-  expect(stdout).toContain(
-    '● After 468 ms the failure is unavoidable. The last fault that it needs: disconnect server 2',
-  );
 });

@@ -1,17 +1,14 @@
 import chalk from 'chalk';
 import { higherRank, type Paragraph, type Rank } from '../../base/fit-screen.ts';
-import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import type { FullExplanation } from '../../failures/explain/explain-run.ts';
-import type { Explanation } from '../../failures/explain/explanation.ts';
-import { keyRows, turnAt, wordsOf } from '../../failures/explain/key-rows.ts';
+import { keyRows, wordsOf } from '../../failures/explain/key-rows.ts';
 import { decisionIn } from '../../failures/own-code/decision.ts';
 import { isFirstBoot, type RecordedRun } from '../../failures/record/recorded-run.ts';
 import { GUESSES_MAX, isSameLine, type Line } from '../../failures/slice/suspect.ts';
 import type { HistoryRow } from '../../failures/trail/history.ts';
 import { markedSteps } from '../../report/log/run-log.ts';
 import type { LastMoment } from '../../testkit/lab-test/root-cause.ts';
-import { hanging } from './format-code.ts';
 import type { NameLine } from './format-quote.ts';
 import { timeColumns } from './time-columns.ts';
 
@@ -21,7 +18,6 @@ const MARKS: Readonly<Record<string, { sign: string; rank: Rank; legend?: string
   mistake: { sign: chalk.red.bold('✗'), rank: 'verdict', legend: '✗ the mistake' },
   consequence: { sign: chalk.red('→'), rank: 'change' },
 };
-const TURN = chalk.magenta('●');
 const TEXT_CHARS_MAX = 240;
 /** At most this many lines of a stack are quoted on one screen. */
 const FRAMES_MAX = 3;
@@ -217,24 +213,4 @@ function changesOf(full: FullExplanation, rows: readonly HistoryRow[], { name, q
 function laterNodes(run: RecordedRun, [, ...later]: readonly number[]): string {
   if (later.length === 0) return '';
   return ` (then ${later.length === 1 ? run.name(later[0]!) : `${later.length} more`})`;
-}
-
-/**
- * Tells the moment from which on the run fails for certain.
- *
- * @param certainFrom its event; 0: the failure needs no fault; undefined: unknown.
- */
-export function formatTurn(explanation: Explanation, certainFrom: number | undefined): string[] {
-  if (certainFrom === 0) return ['No fault is needed: the run fails on every schedule that was tried.'];
-  const turn = certainFrom === undefined ? undefined : turnAt(explanation, certainFrom);
-  if (turn === undefined) return [];
-  const { who, text } = wordsOf(explanation, turn);
-  const what = turn.kind === 'fault' ? `The last fault that it needs: ${text}` : `At that moment, ${who} ${text}`;
-  return [
-    TURN +
-      hanging(
-        '  ',
-        `After ${showNumber(turn.atMs)} ms the failure is unavoidable. ${shownLine(what, TEXT_CHARS_MAX)}.`,
-      ).slice(1),
-  ];
 }

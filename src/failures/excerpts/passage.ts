@@ -31,6 +31,30 @@ export interface Passage {
   isGuess?: boolean | undefined;
 }
 
+/** The roles that passages can have, in the order of a report. A guess comes last, whatever its role. */
+export const ROLES = {
+  aboveTable: [
+    'sleep', // where a slow client spends its time
+    'restore', // a snapshot after which a replica differs
+    'place', // the line or function of the heading
+    'finding', // a defect that is proved at its line
+    'conflict', // a pause, and what has changed meanwhile
+    'step', // further lines of the wrong step or of the stack
+    'snapshot', // the encoder and the decoder behind a wrong restore
+    'wait',
+    'pause', // one during which nothing has changed
+    'slowRpc',
+  ],
+  belowTable: [
+    'row', // the lines behind the table's rows
+    'symptom', // the heading's place, if the table shows an earlier change
+    'aside', // the callers of the rows' lines
+  ],
+} as const;
+
+export type Role = (typeof ROLES)[keyof typeof ROLES][number];
+export type PassagesByRole = Partial<Record<Role, readonly Passage[]>>;
+
 /**
  * The values that a replay has read at an execution; empty if there was no replay, or it did not show them.
  *

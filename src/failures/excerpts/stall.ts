@@ -1,5 +1,4 @@
 import type { LineRole, StallFact } from '../../testkit/lab-test/root-cause.ts';
-import { lastWriteBehind } from './last-write.ts';
 import { executionOf, inSubmission, type Known, type Passage, type Subject, type Traced } from './passage.ts';
 
 const FACTS_MAX = 3;
@@ -11,7 +10,7 @@ const ASIDES: Partial<Record<LineRole, string>> = {
   sends: 'The RPC is sent by',
 };
 
-/** The lines of the first waits, and the last write behind the conditions at which they have turned back. */
+/** The lines of the first waits. */
 export function ofStall(
   known: Known,
   traced: Traced | undefined,
@@ -19,12 +18,8 @@ export function ofStall(
 ): Passage[] {
   const facts = all.filter(({ lines }) => lines.length > 0).slice(0, FACTS_MAX);
   const passages = facts.flatMap((fact) => ofFact(fact, known, traced));
-  const decisions = passages.flatMap(({ lead, subjects: [{ execution }] }) =>
-    lead && execution?.outcome !== undefined ? execution : [],
-  );
   const asides = passages.filter(({ isAside }) => isAside);
-  const write = traced ? lastWriteBehind(traced, decisions.reverse()) : [];
-  return [...passages.filter((each) => !asides.includes(each)), ...write, ...asides];
+  return [...passages.filter((each) => !asides.includes(each)), ...asides];
 }
 
 /** The main line of a wait is its last condition, or else the line at which it waits or sends. */

@@ -6,44 +6,38 @@ import { hasHangingCall, type Standstill } from '../store/standstill.ts';
 import type { Trail } from '../trail/trail.ts';
 import { timeOf } from '../waits/wait.ts';
 import { ofLongestWait } from './longest-wait.ts';
-import type { Passage, Traced } from './passage.ts';
+import type { Passage, PassagesByRole, Traced } from './passage.ts';
 import { ofRestore, ofSaving } from './restore.ts';
 import { refusalOf, withGuards, writerOf } from './service-lines.ts';
 import { ofStall } from './stall.ts';
 import { FINAL, ofStandstill, onlyRetries } from './standstill.ts';
 import { ofKeyStory } from './wrong-value.ts';
 
-/** The passages that come before the table of a store, and those after it. */
-type AroundTable = [before: Passage[], after: Passage[]];
-
 /** Adds what was seen in a store to the passages that any failure has. A broken rule, a stack and a pause know more. */
-export function withStore(usual: Passage[], traced: Traced): AroundTable {
+export function withStore(general: PassagesByRole, traced: Traced): PassagesByRole {
   const { full, cause, stack, failure, sources } = traced;
   const { trace } = sources;
   const { trail, story, standstill } = full.store ?? {};
   const restore = trail && trail.failure.kind !== 'performance' ? ofRestore(trace, trail) : [];
   const { rule, handledIn, event } = full.wrongStep ?? {};
   const saving = trail && rule === 'restore-snapshot' && handledIn === null ? ofSaving(trace, trail, event) : [];
-  if (saving.length > 0) return [saving, []];
+  if (saving.length > 0) return { restore: saving };
   // The run does not show whether the saving or the restoring has lost something.
   if (rule === 'restore-snapshot') {
     const coders = restore.flatMap(({ subjects, isAside }) => (isAside ? [] : { subjects }));
-    return [usual.toSpliced(cause.place ? 2 : 0, 0, ...coders), []];
+    return { ...general, [cause.place ? 'snapshot' : 'restore']: coders };
   }
   const hasOwnLines = failure.holds ?? (stack[0] && cause.place) ?? full.suspects.find(({ isProved }) => isProved);
-  if (rule !== undefined || hasOwnLines) return [usual, []];
+  if (rule !== undefined || hasOwnLines) return general;
   const wait = mayBeSlow(traced) ? ofLongestWait(trace) : undefined;
-  if (wait) return [wait.isSleep ? [wait, ...usual] : [...usual, wait], []];
+  if (wait) return { ...general, [wait.isSleep ? 'sleep' : 'slowRpc']: [wait] };
   const own = story ? ofKeyStory(trace, story, trail?.answer) : [];
-  const asides = own.filter(({ isAside }) => isAside);
+  const aside = own[0]?.isGuess ? [] : own.filter(({ isAside }) => isAside);
   if (own.length > 0)
-    return [
-      restore,
-      [...own.filter((each) => !asides.includes(each)), ...usual.slice(0, cause.place ? 1 : 0), ...asides],
-    ];
-  if (cause.place !== undefined) return [[...restore, ...usual], []];
+    return { restore, row: own.filter((each) => !aside.includes(each)), symptom: general.place ?? [], aside };
+  if (cause.place !== undefined) return { ...general, restore };
   const ofHang = standstill ? ofGroups(traced, standstill) : trail ? ofOneGroup(traced, trail) : [];
-  return [restore, ofHang.length > 0 ? ofHang : usual];
+  return { restore, row: ofHang.length > 0 ? ofHang : [...(general.step ?? []), ...(general.wait ?? [])] };
 }
 
 /** The rows tell of every RPC that is answered. They do not tell of Raft, or of the line at which a handler is stuck. */

@@ -6,7 +6,6 @@ import { isHandouts } from '../source/is-handouts.ts';
 import type { Stmt } from '../source/syntax.ts';
 import { returnOfPredicate } from '../waits/executed-lines.ts';
 import { sameCallAs } from './excerpt-of.ts';
-import { lastWriteBehind } from './last-write.ts';
 import { messageBefore } from './message-before.ts';
 import { executionOf, type Passage, type Subject, subjectOf, type Traced } from './passage.ts';
 
@@ -54,11 +53,7 @@ export function ofKeyEvent(traced: Traced): Passage[] {
   if (subject?.execution === undefined) return [];
   const lead = keyEvent && keyEvent.text === cause.mistake?.step ? 'That step runs these lines' : keyEvent?.text;
   const own: Passage = { lead, subjects: [subject], context: messageBefore(run, subject.execution), isGuess: !seen };
-  const others: Passage[] =
-    guess && !seen && guess.execution?.stmt !== subject.execution.stmt
-      ? [{ lead: 'Another goroutine runs in the same step', subjects: [guess], isGuess: true }]
-      : [];
-  return [own, ...sides, ...others, ...behind(traced, subject.execution)];
+  return [own, ...sides, ...behind(traced, subject.execution)];
 }
 
 /** The goroutines of a step that have done what a key event says. Empty if the record does not show which ones have. */
@@ -104,7 +99,7 @@ function suspectsThatRan({ sources }: Traced, suspects: readonly Suspect[]): (Su
   });
 }
 
-/** The other functions that have a part in a statement's decision, and then the last write behind all of them. */
+/** The other functions that have a part in a statement's decision. */
 function behind(traced: Traced, execution: Execution): Passage[] {
   const { full, sources } = traced;
   const { trace } = sources;
@@ -115,10 +110,7 @@ function behind(traced: Traced, execution: Execution): Passage[] {
   const checks = [execution, ...sameCallAs(trace, execution)];
   const predicates = (full.stepPlace ? [] : checks).flatMap((each) => returnOfPredicate(trace, each) ?? []).slice(0, 1);
   const helpers = [...predicates.map((each) => ({ ...subjectOf(each), execution: each })), ...near];
-  return [
-    ...helpers.map((each): Passage => ({ subjects: [each], isGuess: near.includes(each) })),
-    ...lastWriteBehind(traced, [execution, ...helpers.map((each) => each.execution)]),
-  ];
+  return helpers.map((each) => ({ subjects: [each], isGuess: near.includes(each) }));
 }
 
 /** If messages reach a service out of order, the last delivery by another statement is the other side of the conflict. */
@@ -126,7 +118,8 @@ function otherSide({ full, sources: { trace } }: Traced, wrong: Pick<KeyEvent, '
   const own = full.failure?.property === applyOrder.name ? deliveryIn(trace, wrong) : undefined;
   const other = own && deliveryIn(trace, wrong, own.stmt);
   const lead = 'Before that, another line has sent to the service';
-  return other
+  // Go's sends are known by their channel. In TypeScript, any function may be called `apply`.
+  return other && (other.step.goroutines ?? other.step.applies ?? other.step.installs)
     ? [{ lead, isOtherSide: true, subjects: [subjectOf(other)], context: messageBefore(trace.run, other) }]
     : [];
 }

@@ -22,17 +22,6 @@ function notesOf({ prints = [] }: RecordedStep): string[] {
   return prints.flatMap(({ level, text }) => (level === 'note' ? [text] : []));
 }
 
-/** The faults just before the event, or at once after a question that the event answered; or else the event itself. */
-export function turnAt(explanation: ExplainedEvents, event: number): StepRow | FaultRow | undefined {
-  const own = explanation.rowAt(event);
-  const between = (from: number, to: number) => explanation.faults.find(({ moment }) => moment > from && moment < to);
-  const before = between(event - 1, event);
-  if (before !== undefined || own?.kind !== 'step' || !describeStep(explanation.run, own.step).isRoutine)
-    return before ?? own;
-  const after = between(event, event + 1);
-  return after?.atMs === own.atMs ? after : own;
-}
-
 /** The words for a row: for a key event those of its checker. */
 export function wordsOf({ run, keyEvents, followed }: ExplainedEvents, row: KeyRow): { who: string; text: string } {
   if (row.kind === 'fault') return { who: '', text: faultsText(run, row.faults) };

@@ -129,7 +129,8 @@ export class Program {
   }
 
   effectsOfCall(stmt: Stmt, call: Call): Effect[] {
-    const effects = effectsOfFunction(lastName(call.callee));
+    const isGo = stmt.func.file.endsWith('.go');
+    const effects = effectsOfFunction(lastName(call.callee)).filter((effect) => !isGo || effect !== 'apply');
     const callees = this.calleesOf(stmt, call);
     // A conversion is written like a call.
     if (call.callee.text === 'int') return [];

@@ -15,6 +15,7 @@ import {
 import { hasAllChanges } from '../record/completeness.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { groupName } from '../record/requests.ts';
+import { isOfRaft } from '../source/is-of-raft.ts';
 import { serviceChanges } from './holdings.ts';
 
 type Path = readonly string[];
@@ -65,8 +66,14 @@ export function replicatedVariables(run: RecordedRun, code: ParsedCode): Path[] 
     const end = path.findIndex((segment) => segment.startsWith('['));
     return end < 0 ? path : path.slice(0, end);
   };
+  const ofRaft = groupBy(
+    run.record.steps.flatMap(({ changes = [] }) => changes.filter(([, , site]) => isOfRaft(code.statementAt(site)))),
+    (change) => variableOf(change).join(''),
+  );
   return [...groupBy(writes, ({ change }) => variableOf(change).join('')).values()].flatMap((own) => {
     const variable = variableOf(own[0]!.change);
+    // Some changes of Raft's variables have no line, or that of a service which runs in the same step.
+    if ((ofRaft.get(variable.join(''))?.length ?? 0) >= own.length) return [];
     const applying = own.filter(({ step }) => step.applies !== undefined);
     const isShared =
       applying.length === own.length ||

@@ -66,7 +66,6 @@ export function studentSite(open: () => Project): Site {
       shrink: action(RUN, (request, signal) => queries.shrink(request, signal)),
       print: action(PRINTS, ({ run, prints }, signal) => queries.print(run, prints, signal)),
       locals: action(RUN, (request, signal) => queries.locals(request, signal)),
-      certainFrom: action(RUN, (request, signal) => queries.certainFrom(request, signal)),
     } satisfies Record<keyof StudentActions, Action>,
     start(onChange) {
       tester.on('change', onChange);

@@ -1,6 +1,6 @@
 import { groupsOf } from '../../../base/group-by.ts';
 import { showTimes } from '../../../base/show-number.ts';
-import { nameOf } from '../../record/describe-step.ts';
+import { nameOf, shorten } from '../../record/describe-step.ts';
 import { type AnsweredCall, answeredCalls, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import { isSeenLeader, type RecordedRun } from '../../record/recorded-run.ts';
 import { leavesTimerRunning } from '../../waits/election-waits.ts';
@@ -138,7 +138,7 @@ export const repliesWithTerm: Obligation = ({ run }) => {
   );
   if (mute.length < TIMES_MIN) return undefined;
   const call = mute[0]!;
-  const what = `is in term ${run.knownRoleAt(call.to, call.replied).term}, but rejects ${nameOf(call)} with term ${call.replyTerm} in its reply`;
+  const what = `is in term ${run.knownRoleAt(call.to, call.replied).term}, but rejects ${nameOf(call)} with the reply ${shorten(run.spelled(call.value), 80)}`;
   return [{ ...mistake(run, call.replied, what, 'reply-term'), effect: 'reply', field: call.names.replyTerm }];
 };
 

@@ -12,7 +12,6 @@ import { showPath, showValue } from '../../../harness/nodes/variables/value.ts';
 import { NO_PLACE } from '../../../report/place-text.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { showScenarioLine } from '../../../testkit/lab-test/user-scenario.ts';
-import { Certainty } from './certainty.tsx';
 import { Findings } from './findings.tsx';
 import { asSentences, capital, formatMoment, formatSpan, letterOf, termClass, titleBeside } from './format.ts';
 import type { PageState } from './page-state.ts';
@@ -37,7 +36,6 @@ export function KeyEvents({ page }: { page: PageState }) {
     <header class={`head ${page.isAtStory ? '' : 'brief'}`}>
       <p class="test">
         <b>{token}</b> <span>{titleBeside(token, title)}</span>
-        <Certainty page={page} />
       </p>
       <h1 class={failure.message.length > LONG_CHARS ? 'long' : ''}>
         <Clamped text={capital(failure.message)} />

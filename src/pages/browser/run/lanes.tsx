@@ -53,7 +53,7 @@ export function Lanes({ page }: { page: PageState }) {
       top: top - covered - (free - covered - size) * (scrollsAlone ? 0.7 : 0.35),
       behavior: wanted?.isSmooth && !isFar ? 'smooth' : 'instant',
     });
-  }, [wanted, width > 0, isIdle && height, isIdle && width, isIdle && page.turn]);
+  }, [wanted, width > 0, isIdle && height, isIdle && width]);
 
   const first = Math.max(0, firstBelow(tops, view.top) - 1);
   const last = firstBelow(tops, view.bottom);

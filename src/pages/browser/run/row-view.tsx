@@ -82,10 +82,7 @@ function Faults({ page, row, top, height, geometry }: Props<FaultRow>) {
       aria-current={isSelected}
       onClick={() => page.select(row.moment)}
     >
-      <span class="at">
-        <TurnMark page={page} row={row} />
-        {shownTime(formatMoment(row.atMs, page.digits), geometry)}
-      </span>
+      <span class="at">{shownTime(formatMoment(row.atMs, page.digits), geometry)}</span>
       <svg class="picture" width={geometry.width} height={height} aria-hidden="true">
         <Lifelines page={page} moment={row.moment} height={height} geometry={geometry} />
         <FaultMarks faults={row.faults} geometry={geometry} />
@@ -116,7 +113,7 @@ function Step({ page, row, top, height, geometry }: Props<StepRow>) {
       onClick={() => page.select(row.moment)}
     >
       <span class="at">
-        {keyEvent === undefined ? <TurnMark page={page} row={row} /> : <i class="pin">{letterOf(row.keyEvent!)}</i>}
+        {keyEvent === undefined ? null : <i class="pin">{letterOf(row.keyEvent!)}</i>}
         {shownTime(formatMoment(row.atMs, page.digits), geometry)}
       </span>
       <svg class="picture" width={geometry.width} height={height} aria-hidden="true">
@@ -171,11 +168,6 @@ function Values({ page: { run, folded }, step, valueAt, geometry }: ValuesProps)
       </text>
     ),
   );
-}
-
-/** The sign of the moment from which on every continuation of the run fails. */
-function TurnMark({ page: { turn }, row }: { page: PageState; row: Row }) {
-  return row.moment === turn?.moment ? <i class="turn" /> : null;
 }
 
 function withoutName({ text }: KeyEvent, name: string): string {

@@ -30,7 +30,6 @@ export function RunPane({
   const pair = other && own.answer?.page && theirs.answer?.page ? ([other.request, shown.request] as const) : undefined;
   const divergence = server.useAnswer('compare', pair, build).answer;
   const isLost = own.answer?.state === 'failed' && !isBusy(status);
-  const certainFrom = server.useAnswer('certainFrom', isLost ? shown.request : undefined, build).answer;
 
   const views = useMemo<Record<string, RunView>>(() => ({}), [plannedRun, build]);
   for (const { answer, last } of [own, theirs]) if (answer && last) views[keyOf(last.request)] = answer;
@@ -46,9 +45,6 @@ export function RunPane({
     setOwnRun(run);
   };
   const [theirRun, setTheirRun] = useDrawn(beside && theirs.answer);
-  useEffect(() => {
-    if (typeof certainFrom === 'number') ownRun?.page.showCertainty(certainFrom);
-  }, [ownRun, certainFrom]);
   useEffect(() => {
     if (ownRun === undefined || divergence === undefined) return undefined;
     if (theirRun !== undefined) return moveTogether([theirRun.page, ownRun.page], divergence);
