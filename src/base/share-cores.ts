@@ -13,6 +13,7 @@ const TOGETHER: Readonly<Record<CoreUse, number>> = {
   'timed-alone': 1,
 };
 
+let builds = 0;
 const running: CoreUse[] = [];
 const waiting: { use: CoreUse; begin(): void }[] = [];
 
@@ -30,6 +31,16 @@ export async function shareCores<Result>(use: CoreUse, job: () => Promise<Result
       next.begin();
     }
   }
+}
+
+/** The same for a build, which counts towards no limit of CPU time. */
+export async function whileBuilding<Result>(job: () => Promise<Result>): Promise<Result> {
+  builds++;
+  return shareCores('computing', job).finally(() => builds--);
+}
+
+export function isBuilding(): boolean {
+  return builds > 0;
 }
 
 function fits(use: CoreUse): boolean {

@@ -16,6 +16,8 @@ export interface WorkerRequest {
 
 /** Lends workers for trusted code. A worker that is closed goes back. */
 export interface WorkerSource {
+  /** The parent of the workers, if that is another process. */
+  readonly pid?: number | undefined;
   take(request: WorkerRequest): Worker;
 }
 

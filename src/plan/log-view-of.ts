@@ -18,7 +18,7 @@ export function logViewOf({ server, from, to, fold }: LogOptions): LogView {
   return { servers, fromMs, toMs, folds: fold };
 }
 
-function parseTime(option: string, text: string | undefined): number | undefined {
+export function parseTime(option: string, text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   const [, number, unit] = /^(\d+(?:,\d{3})*(?:\.\d+)?) ?(ms|s)?$/.exec(text) ?? [];
   if (number === undefined)

@@ -1,8 +1,14 @@
 import type { FinishedRun } from '../execution/run-result.ts';
 import { TestRunner } from '../execution/test-runner.ts';
-import { courseRunOf, recordedAs } from '../failures/explain/add-causes.ts';
 import type { Explainer } from '../failures/explain/explainer.ts';
-import { boundsFor, isOfSpeed, type RunToExplain, replayOf } from '../failures/explain/record-for.ts';
+import {
+  boundsFor,
+  courseRunOf,
+  isOfSpeed,
+  type RunToExplain,
+  recordedAs,
+  replayOf,
+} from '../failures/explain/record-for.ts';
 import { rootCauseOf } from '../failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../failures/own-code/source-files.ts';
 import type { Replay } from '../prints/replay.ts';
@@ -54,6 +60,7 @@ async function excerptsWithValues(
   round: TestRound,
 ): Promise<Excerpt[] | undefined> {
   const { plannedRun, failure } = subject;
+  explainer.options.signal?.throwIfAborted();
   const { full, run } = (await explainer.examined(subject)) ?? {};
   if (full === undefined || run === undefined) return undefined;
   const { submission: code } = explainer.options;

@@ -61,9 +61,11 @@ export async function explainFirst(
     const leading = resultOf(first, results);
     if (leading === undefined || inFull.has(leading) || inFull.size === REFINED_MAX) {
       const isRace = first.failure.property === NO_DATA_RACE;
-      return isRace && context.course.hints !== 'off' ? addHarm(explained, explainer.runner) : explained;
+      return isRace && context.course.hints !== 'off'
+        ? addHarm(explained, explainer.runner).catch(unlessAborted(explained))
+        : explained;
     }
-    const better = await refined(leading, explainer);
+    const better = await refined(leading, explainer).catch(unlessAborted(leading));
     results[results.indexOf(leading)] = better;
     inFull.add(better);
   }
@@ -99,6 +101,19 @@ async function bisected(result: FinishedRun, { runner }: Explainer): Promise<Fin
   return isSame ? { ...result, run } : result;
 }
 
+/** When the time for explanations is used up, the report shows what is known by then. */
+function unlessAborted<Known>(known: Known): (error: unknown) => Known {
+  return (error) => {
+    if (isAbort(error)) return known;
+    throw error;
+  };
+}
+
+function isAbort(error: unknown): boolean {
+  return error instanceof DOMException && error.name === 'AbortError';
+}
+
 export function onError(error: unknown): undefined {
+  if (isAbort(error)) return;
   console.error(`note: a failure has no explanation, because of an error in labs: ${shownLine(String(error))}`);
 }

@@ -1,12 +1,8 @@
 import chalk from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
-import { explainRun, type FullExplanation } from '../../failures/explain/explain-run.ts';
-import type { HintLevel } from '../../failures/explain/hint-for.ts';
-import { logViewOf } from '../../plan/log-view-of.ts';
-import type { LogOptions } from '../../plan/options.ts';
-import { type AddedPrint, badPrint, parsePrint } from '../../prints/added-print.ts';
+import { explainRun } from '../../failures/explain/explain-run.ts';
+import { badPrint, parsePrint } from '../../prints/added-print.ts';
 import { printsOfLocal } from '../../prints/prints-of-local.ts';
-import type { Replay } from '../../prints/replay.ts';
 import { withPrints } from '../../prints/with-prints.ts';
 import { viewed } from '../../report/log/log-view.ts';
 import { runLog } from '../../report/log/run-log.ts';
@@ -14,20 +10,14 @@ import { ADDED_LEVEL, type LogEntry } from '../../testkit/lab-test/observed-run/
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { type RunFailure, shownFailure } from '../../testkit/lab-test/test-run.ts';
 import { formatLog } from '../log/format-log.ts';
-import { describeWindow, stepAt } from './answer-questions.ts';
-import type { Questions } from './explain-options.ts';
+import { stepsAt, unknownVariable } from './answer-questions.ts';
+import type { ExplainedRun } from './explained-run.ts';
 import { hanging } from './format-code.ts';
+import { logViewIn, partialNote } from './format-list.ts';
 import { screenAbove } from './screen-above.ts';
 
 /** The lines of the log that are shown unless somebody asks for more: added prints, and others between them. */
 const SHOWN = { added: 10, others: 4 } as const;
-
-/** The prints that `--print` names, or those that follow the local variable of `--var`. */
-export function printsFor({ print = [], var: name }: Questions, full: FullExplanation | undefined): AddedPrint[] {
-  const code = full?.code;
-  if (name === undefined || code === undefined) return print.map(parsePrint);
-  return code.variables.find(name).length > 0 ? [] : printsOfLocal(name, code.program);
-}
 
 /**
  * Replays a run with prints, and shows its log. Returns the run that was shown.
@@ -35,40 +25,50 @@ export function printsFor({ print = [], var: name }: Questions, full: FullExplan
  * @throws LabsError for a print that cannot be made.
  */
 export async function answerPrints(
-  prints: readonly AddedPrint[],
-  first: {
-    replay: Replay | undefined;
-    full: FullExplanation | undefined;
-    failure: RunFailure | null;
-    hints: HintLevel;
-  },
-  options: Questions & LogOptions & { all?: boolean },
+  explained: ExplainedRun,
 ): Promise<{ record: RunRecord; failure: RunFailure | null }> {
-  const { replay, full, hints } = first;
+  const { options, workspace, bounds } = explained.setting;
+  const { hints } = workspace.config;
+  const [full, replay] = [await explained.full(), await explained.replay()];
   const noEvents = () => badPrint('this run has no events to print in', 'leave out --print to see what is known');
   if (replay === undefined || full === undefined) throw noEvents();
-  const { at = 'end' } = options;
-  const step = at === 'end' ? undefined : stepAt(Number(at.replaceAll(',', '')), full.explanation.run);
-  const { run, record, isSame, isAligned, remarks } = await withPrints(prints, replay);
-  const failure = isSame ? first.failure : shownFailure(run);
+  const { var: name, print = [] } = options;
+  const { code } = full;
+  const prints = name !== undefined && code ? printsOfLocal(name, code.program) : print.map(parsePrint);
+  if (name !== undefined && code && prints.length === 0) throw unknownVariable(name, code, full.explanation.run);
+  if (options.json) throw badPrint(`'${name}' is a local variable, which has no list in JSON`, 'leave out --json');
+  const steps = stepsAt(options, full.explanation.run);
+  const [step] = steps;
+  const { run, record, isSame, isAligned, remarks } = await withPrints(prints, {
+    ...replay,
+    sources: code?.code.sources,
+  });
+  const isCut = (bounds.events ?? bounds.limitMs) !== undefined;
+  const failure = isSame ? explained.subject.failure : isCut ? null : shownFailure(run);
   const explanation = (isAligned ? full : explainRun(record, failure, undefined, { hints }))?.explanation;
   if (explanation === undefined) throw noEvents();
   const log = runLog(explanation, record).filter(
-    ({ moment, atMs }) => step === undefined || (isAligned ? moment === step.event : atMs === step.atMs),
+    ({ moment, atMs }) =>
+      step === undefined || steps.some((each) => (isAligned ? moment === each.event : atMs === each.atMs)),
   );
   const subject = isSame ? 'The run' : 'With the prints, the run';
-  const verdict = failure && `${subject} ${run.failure ? 'fails' : 'has a warning'}: ${failure.message}`;
-  const { runEndMs } = record;
+  const verdict =
+    failure &&
+    `${subject} ${(isSame ? explained.subject.run : run).failure ? 'fails' : 'has a warning'}: ${failure.message}`;
   const foot = [
     '',
     ...(step !== undefined && log.length === 0 ? [`Nothing is printed in event ${step.event}.`] : []),
-    ...(runEndMs ? [chalk.yellow(hanging('note: ', describeWindow(record.endMs, runEndMs)))] : []),
+    ...partialNote({ ...replay.record, code: undefined }),
     ...remarks.map((remark) => (isSame ? chalk.dim : chalk.yellow)(hanging('', remark))),
-    verdict ? chalk.red.bold(hanging('', verdict)) : `${subject} passes.`,
+    ...(isCut && !isSame ? [] : [verdict ? chalk.red.bold(hanging('', verdict)) : `${subject} passes.`]),
   ];
-  const isWhole = options.verbose || options.all || step !== undefined;
+  const isWhole =
+    options.verbose ||
+    options.all ||
+    options.fold === false ||
+    (options.server ?? options.from ?? options.to ?? step) !== undefined;
   const lines = isWhole
-    ? formatLog(log, logViewOf(options))
+    ? formatLog(log, logViewIn(explanation.run, options))
     : formatExcerpt(log, record, screenAbove(foot, false).rows);
   for (const line of [...lines, ...foot]) console.log(line);
   return { record, failure };

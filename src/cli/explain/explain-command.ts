@@ -12,15 +12,17 @@ export function explainCommand(): Command {
       '[token]',
       'the number of an error or warning in the last report (default: 1), a test name, a replay token, or a file from `labs shrink`; with --coverage, a part',
     )
-    .option('--all', 'show the whole explanation instead of one screen')
+    .option('--all', 'show the whole explanation or answer instead of one screen')
     .option('--html <file>', 'also write the whole run as a web page')
     .option('--lines <n>', 'like --all, but show up to n guesses at the faulty line (n is at most 30)')
     .option(
       '--at <event>',
-      'show the statements and variables of the event with this number; `end` shows each server’s final variables',
+      'show the statements and changes of the event with this number, or at a time such as 1.2s; `end` shows each server’s final variables',
     )
     .option('--var <name>', 'list every change of a variable; with --at, show the last write up to that event')
     .option('--line <file:line>', 'list the events in which this line ran')
+    .option('--rpc [words]', 'list the RPCs and the clients’ operations that have all of these words')
+    .option('--json', 'print the list of --var, --line or --rpc as JSON')
     .option(
       '--print <place>',
       'print values at a line without editing your code; can be repeated',
@@ -37,10 +39,13 @@ export function explainCommand(): Command {
     print: isCoverage(options) && '--coverage shows no log',
     lines:
       (isCoverage(options) || hasQuestion(options)) &&
-      '--coverage, --at, --var and --line quote no lines behind a failure',
+      '--coverage, --at, --var, --line and --rpc quote no lines behind a failure',
   }));
   return addCodeOptions(addLogOptions(addReuseOptions(command))).action(
     async (token: string | undefined, options: ExplainOptions) => {
+      // A filter asks for the log only if there is no list to filter.
+      if (hasQuestion(options) && !options.print && command.getOptionValueSource('verbose') === 'implied')
+        options.verbose = false;
       if (!isCoverage(options)) process.exitCode = await (await import('./run-explain.ts')).runExplain(token, options);
       else if (token === undefined) command.error('error: --coverage needs a part, such as 2B');
       else process.exitCode = await (await import('./run-coverage.ts')).runCoverage(token, options);

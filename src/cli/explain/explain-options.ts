@@ -5,6 +5,8 @@ export interface Questions {
   at?: string;
   var?: string;
   line?: string;
+  /** True without any words. */
+  rpc?: string | true;
   print?: readonly string[];
 }
 
@@ -17,6 +19,7 @@ export interface ExplainOptions extends CodeOptions, Questions, LogOptions {
   cachedResults?: boolean;
   background?: boolean;
   all?: boolean;
+  json?: boolean;
   html?: string;
   lines?: string;
   coverage?: boolean;
@@ -25,6 +28,6 @@ export interface ExplainOptions extends CodeOptions, Questions, LogOptions {
   jobs?: string;
 }
 
-export function hasQuestion({ at, var: name, line, print }: Questions): boolean {
-  return at !== undefined || name !== undefined || line !== undefined || print !== undefined;
+export function hasQuestion({ at, var: name, line, rpc, print }: Questions): boolean {
+  return (at ?? name ?? line ?? rpc ?? print) !== undefined;
 }

@@ -10,7 +10,7 @@ import type { HistoryRow } from '../../failures/trail/history.ts';
 import { markedSteps } from '../../report/log/run-log.ts';
 import type { LastMoment } from '../../testkit/lab-test/root-cause.ts';
 import type { NameLine } from './format-quote.ts';
-import { timeColumns } from './time-columns.ts';
+import { headsOf } from './time-columns.ts';
 
 const MARKS: Readonly<Record<string, { sign: string; rank: Rank; legend?: string }>> = {
   before: { sign: chalk.green('✓'), rank: 'change' },
@@ -129,13 +129,6 @@ function rankOfMoment(
   if (isHang || stall.length > 0) return code ? 'detail' : 'context';
   if (hasPlace && code) return 'detail';
   return wrong || (hasPlace && who !== '') ? 'change' : 'seen';
-}
-
-/** The columns of time, event and node. */
-export function headsOf(rows: readonly { atMs: number; who: string; event?: number | undefined }[]): string[] {
-  const times = timeColumns(rows);
-  const width = Math.max(...rows.map(({ who }) => who.length));
-  return rows.map(({ who }, row) => `${times[row]}${width === 0 ? '' : `${chalk.bold(who.padEnd(width))}  `}`);
 }
 
 function stepsOf(full: FullExplanation, name: NameLine): TimedRow[] {

@@ -6,6 +6,7 @@ import type { Aspect } from '../../testkit/lab-test/observed-run/observed-run.ts
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { endOf, shownFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ChosenRun } from '../choose-run.ts';
+import { hasQuestion, type Questions } from './explain-options.ts';
 
 export interface JudgedRun extends RunToExplain {
   /** Present if the verdict's own run was recorded. */
@@ -15,7 +16,7 @@ export interface JudgedRun extends RunToExplain {
 /** The verdict to explain. For a port it comes from a run that nothing records, since that could push it over a limit. */
 export async function judgeAgain(
   plannedRun: PlannedRun,
-  { workspace: { config, submission }, finding }: Pick<ChosenRun<unknown>, 'workspace' | 'finding'>,
+  { workspace: { config, submission }, finding, options: given }: Omit<ChosenRun<Questions>, 'tokenOrFile'>,
   options: TestRunnerOptions,
 ): Promise<JudgedRun> {
   const plain = { ...plannedRun, stopsRepeats: true };
@@ -23,9 +24,10 @@ export async function judgeAgain(
   const showsRaces = finding !== undefined || plain.test.original !== undefined;
   const runner = new TestRunner(options);
   try {
+    const isRecorded = hasQuestion(given) && runner.isCached(watched);
     // A run that `labs test` has made with the race detector fails in the same way without it.
     if (showsRaces || runner.isCached(watched)) {
-      const { run, observations } = await runner.judge(watched, aspectOf(watched, runner));
+      const { run, observations } = await runner.judge(watched, isRecorded ? undefined : aspectOf(watched, runner));
       const failure = run.findings?.find(({ key }) => key === finding) ?? shownFailure(run);
       if (showsRaces || endOf(run) !== undefined)
         return { plannedRun: showsRaces ? watched : plain, run, failure, record: observations.record };

@@ -15,7 +15,7 @@ import {
   type FileCoverage,
   unreachedIn,
 } from '../../failures/own-code/coverage.ts';
-import { findOwnCode } from '../../failures/own-code/find-own-code.ts';
+import { parseOwnCode } from '../../failures/own-code/parsed-code.ts';
 import { SourceFiles } from '../../failures/own-code/source-files.ts';
 import { chooseTests } from '../../plan/choose-tests.ts';
 import { parseJobs } from '../../plan/parse-count.ts';
@@ -32,7 +32,7 @@ import { hanging } from './format-code.ts';
 export async function runCoverage(part: string, options: ExplainOptions): Promise<number> {
   const { html, lcov, coverprofile, suite } = options;
   if (hasQuestion(options)) {
-    throw new LabsError('bad-option', '--coverage cannot be combined with --at, --var or --line', {
+    throw new LabsError('bad-option', '--coverage cannot be combined with --at, --var, --line or --rpc', {
       hint: '--coverage measures all tests of a lab part; the other options inspect a single test run',
     });
   }
@@ -79,7 +79,7 @@ export async function runCoverage(part: string, options: ExplainOptions): Promis
     .finally(() => spinner?.stop());
   const sources = new SourceFiles(workspace.submission.folder);
   const files = coverageOf(
-    [...reached].map(([entry, code]) => findOwnCode(code, submission.sourceMap(entry), sources).code),
+    [...reached].map(([entry, code]) => parseOwnCode(code, submission.sourceMap(entry), sources).code),
   );
   if (files.length === 0) {
     throw new LabsError('nothing-to-show', `no test run of ${part} has reported which lines of code it executed`, {

@@ -7,10 +7,10 @@ import { makeDocument, type ReportDocument, type RunContext } from '../../report
 import { textSoFar } from '../../report/formats/text.ts';
 import { judge } from '../../report/judgement.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
-import { explainOne } from '../../round/explain-round.ts';
+import { explainOne, ownPlacesIn } from '../../round/explain-round.ts';
 import type { TestRound } from '../../round/test-round.ts';
 import { windowColumns } from '../window-columns.ts';
-import { rowsSoFar } from './progress.ts';
+import { rowsSoFar, type ShowSoFar } from './progress.ts';
 
 /** With thousands of seeds, the screen is drawn again only when the number of results has grown by this factor. */
 const GROWTH_MIN = 1.02;
@@ -21,12 +21,16 @@ export class AnswersSoFar {
   explaining: Promise<void> | undefined;
   readonly #round: TestRound;
   readonly #context: RunContext;
-  readonly #show: (text: string) => void;
+  readonly #show: ShowSoFar;
   #results: FinishedRun[] = [];
   #endedCount = 0;
   #explained: FinishedRun | undefined;
+  #withPlace: ((result: FinishedRun) => FinishedRun) | undefined;
+  #placing: Promise<void> | undefined;
+  #failureCount = 0;
+  #hasEnded = false;
 
-  constructor(round: TestRound, context: RunContext, show: (text: string) => void) {
+  constructor(round: TestRound, context: RunContext, show: ShowSoFar) {
     this.#round = round;
     this.#context = context;
     this.#show = show;
@@ -35,14 +39,20 @@ export class AnswersSoFar {
   note({ results, due, unsettled, isStopping }: Schedule): void {
     const all = [...results.values()];
     const endedCount = all.filter(({ work }) => work !== undefined).length;
+    const failureCount = all.filter(({ run }) => isFailure(run)).length;
+    const isFirstFailure = failureCount > 0 && this.#failureCount === 0;
+    this.#failureCount = failureCount;
+    this.#hasEnded = due.length === 0;
     // The count falls when the port of an overdue run is no longer needed.
-    if (due.length === 0 || (endedCount >= this.#endedCount && endedCount < GROWTH_MIN * this.#endedCount)) return;
+    const hasGrown = endedCount < this.#endedCount || endedCount >= GROWTH_MIN * this.#endedCount;
+    if (this.#hasEnded ? failureCount === 0 : !hasGrown && !isFirstFailure) return;
     this.#endedCount = endedCount;
     // The error of a build ends the command, or is in its report. One pending run of a test says as much as all of them.
     const built = all.filter(({ run }) => run.status !== 'build-error');
     this.#results = uniqueBy(built, (result) => (isPending(result.run) ? result.plannedRun.test : result));
     const document = this.#draw();
-    const first = this.explaining === undefined ? this.#firstError(document) : undefined;
+    if (failureCount > 0) this.#placing ??= this.#addPlaces();
+    const first = this.explaining === undefined && !this.#hasEnded ? this.#firstError(document) : undefined;
     // In a moment, it is known whether an earlier test fails, too.
     if (first === undefined || (isStopping && unsettled.has(first.plannedRun))) return;
     // The report explains the failure again, and tells of an error.
@@ -52,6 +62,18 @@ export class AnswersSoFar {
         this.#explained = explained;
         this.#draw();
       });
+    this.#draw();
+  }
+
+  /** A result with all that has been found out about it. */
+  known(result: FinishedRun): FinishedRun {
+    if (result.plannedRun === this.#explained?.plannedRun) return { ...result, run: this.#explained.run };
+    return isFailure(result.run) ? (this.#withPlace?.(result) ?? result) : result;
+  }
+
+  async #addPlaces(): Promise<void> {
+    this.#withPlace = await ownPlacesIn(this.#round);
+    this.#draw();
   }
 
   /** A failure of the handout's test waits for its port, if that is going to run. */
@@ -67,9 +89,7 @@ export class AnswersSoFar {
 
   #draw(): ReportDocument {
     const explained = this.#explained;
-    const results = this.#results.map((result) =>
-      result.plannedRun === explained?.plannedRun ? { ...result, run: explained.run } : result,
-    );
+    const results = this.#results.map((result) => this.known(result));
     const document = presentable(makeDocument(results, this.#context), MAX_TEXT_CHARS);
     this.#show(
       textSoFar(document, chalk, {
@@ -77,6 +97,7 @@ export class AnswersSoFar {
         rows: rowsSoFar(),
         explainedId: explained?.plannedRun.test.id,
       }),
+      this.#hasEnded || (this.explaining !== undefined && explained === undefined),
     );
     return document;
   }

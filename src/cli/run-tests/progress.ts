@@ -26,10 +26,14 @@ import { runningText } from './running-text.ts';
 const ROWS = 24;
 const NAMING_MS = 250;
 
+const EXPLAINING = 'explaining the failure; Ctrl-C skips the rest';
+
+export type ShowSoFar = (text: string, isExplaining: boolean) => void;
+
 export interface Progress {
   onSchedule(this: void, schedule: Schedule): void;
   /** Shows a text above the spinner until the report replaces it. Absent unless the default report has a spinner. */
-  showSoFar?: ((text: string) => void) | undefined;
+  showSoFar?: ShowSoFar | undefined;
   finish(document: ReportDocument, surroundings?: Omit<Surroundings, 'terminal'>): void;
   /** Removes the spinner, which would keep the process alive after an error. */
   stop(): void;
@@ -67,6 +71,7 @@ export async function createProgress({
   let printed = 0;
   let hasFailure = false;
   let part = '';
+  let runsText = '';
   const firstRuns = new Set(
     uniqueBy(
       plannedRuns.filter(({ test }) => !isSearch(test)),
@@ -82,7 +87,9 @@ export async function createProgress({
     spinner.suffixText = runningText(oldestRun?.(), room);
   };
   const naming = spinner && setInterval(nameRun, NAMING_MS).unref();
+  let isStopped = false;
   const stop = () => {
+    isStopped = true;
     clearInterval(naming);
     spinner?.stop();
   };
@@ -148,11 +155,14 @@ export async function createProgress({
       if (failed !== undefined) tellFailure(failed);
       if (style === 'list') printReady(schedule);
       if (style === 'text' && spinner === undefined) tellVerdicts(schedule);
-      if (spinner !== undefined) spinner.text = `${made.length} of ${made.length + schedule.due.length} runs`;
+      runsText = `${made.length} of ${made.length + schedule.due.length} runs`;
+      if (spinner !== undefined && spinner.text !== EXPLAINING) spinner.text = runsText;
     },
     showSoFar:
       style === 'text' && spinner !== undefined
-        ? (text) => {
+        ? (text, isExplaining) => {
+            if (isStopped) return;
+            spinner.text = isExplaining ? EXPLAINING : runsText;
             const lines = text.split('\n').slice(-rowsSoFar());
             spinner.prefixText = text === '' ? '' : `${lines.join('\n')}\n\n`;
             spinner.render();

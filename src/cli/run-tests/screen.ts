@@ -23,6 +23,7 @@ import { passedNote } from './report-notes.ts';
 import { waitingLine } from './wishes.ts';
 
 const NAMES_MAX = 2;
+const UNFINISHED = 'finishes the explanation, which takes longer';
 
 /** What `labs test` shows to people: the answers so far while tests run, and then the report. */
 export interface Screen extends RoundListener {
@@ -63,7 +64,7 @@ export async function openScreen(
     beforeRun: () => answers?.explaining,
     resultsSoFar: () =>
       [...(latest?.results.values() ?? [])].map((result) =>
-        isPending(result.run) ? skippedResult(result.plannedRun, 'interrupted') : result,
+        isPending(result.run) ? skippedResult(result.plannedRun, 'interrupted') : (answers?.known(result) ?? result),
       ),
     stop: progress.stop,
     finish(document, notes) {
@@ -72,8 +73,13 @@ export async function openScreen(
       const isRead = style !== undefined && settings.command !== 'replay';
       const changes = isRead ? changeLines(noteLastRun(submission.folder, document, causes, settings.code)) : [];
       const sameCode = sameCodeOptions(settings.code);
+      const isUnfinished = round.allowance?.signal.aborted && causes.length > 0;
       const next =
-        style === 'text' ? nextStep(causes[0], document, config, sameCode) : nextSteps(document, config, sameCode);
+        style === 'text'
+          ? nextStep(causes[0], document, config, sameCode).map((step) =>
+              isUnfinished ? { ...step, purpose: UNFINISHED } : step,
+            )
+          : nextSteps(document, config, sameCode);
       const steps = stubs.hasStopped && causes.length === 0 ? stubs.next : next;
       const ofRound = round.notesOn(document, context);
       if (style === undefined) printNotes('note', ofRound);

@@ -11,6 +11,8 @@ import { HEARTBEAT_MS, onLines, sendLine } from './protocol.ts';
 
 /** The background process hangs if so many heartbeats in a row are missing. A clock would go on after Ctrl-Z. */
 const MISSED_MAX = 6;
+/** The same once it has answered. It sends no heartbeat while it passes on a large record. */
+const MISSED_WHILE_BUSY_MAX = 60;
 /** A new background process is tried so often, with these pauses. */
 const [TRIES, PAUSE_MS] = [300, 10];
 
@@ -20,6 +22,7 @@ const GONE = {
 
 /** The workers of the background process, which is started if there is none. If it fails, its workers seem to die. */
 export class BackgroundWorkers implements WorkerSource {
+  pid: number | undefined;
   readonly #path: string;
   readonly #fallback: WorkerSource;
   #started: Promise<void> | undefined;
@@ -55,13 +58,16 @@ export class BackgroundWorkers implements WorkerSource {
     let answer: (value: object) => void = () => {};
     let missed = 0;
     const watch = setInterval(() => {
-      if (++missed <= MISSED_MAX) return;
+      if (++missed <= (this.pid === undefined ? MISSED_MAX : MISSED_WHILE_BUSY_MAX)) return;
       this.#hasFailed = true;
       // The next command starts another one, instead of waiting again.
       rmSync(this.#path, { force: true });
       socket.destroy();
     }, HEARTBEAT_MS);
-    onLines(socket, (value) => answer(value));
+    onLines(socket, (value) => {
+      if ('pid' in value) this.pid = Number(value.pid);
+      else answer(value);
+    });
     socket.on('data', () => {
       missed = 0;
     });

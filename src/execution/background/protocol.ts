@@ -1,7 +1,7 @@
 /**
  * A connection to the background process borrows one worker. Each line is a value in JSON. The command sends a
  * `WorkerRequest` and then its messages, and gets an `Exchange` for each message, after any `ProgressMessage`s.
- * An empty line is a heartbeat.
+ * The first line that it gets has the process's `pid`. An empty line is a heartbeat.
  */
 import type { Socket } from 'node:net';
 

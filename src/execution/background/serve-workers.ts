@@ -43,6 +43,7 @@ export async function serveWorkers(path: string, workers: IdleWorkers, restMs: n
 function lend(socket: Socket, workers: IdleWorkers): void {
   let worker: Worker | undefined;
   const send = (value: object) => sendLine(socket, value);
+  send({ pid: process.pid });
   onLines(socket, (value) => {
     if (worker === undefined) worker = workers.take(value as WorkerRequest);
     else void worker.exchange(value, send).then(send);

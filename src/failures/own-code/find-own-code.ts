@@ -1,30 +1,33 @@
 import { entryOf, MARK, OUTCOME, outcomeOf, siteOf } from '../../harness/nodes/variables/line-log.ts';
 import type { StackMap } from '../../submission/stack-map.ts';
 import type { RecordedCode } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { Program } from '../source/program.ts';
+import type { Program } from '../source/program.ts';
 import { GoStatements } from './go-statements.ts';
 import type { OwnCode } from './own-code.ts';
 import type { SourceFiles } from './source-files.ts';
 import { StatementTable } from './statement-table.ts';
 
-/** Finds the sites of a record in the student's files, and parses these. Sites in other files are left out. */
+/**
+ * Finds the sites of a record in the student's files. Sites in other files are left out.
+ *
+ * @param parse is needed only for Go, whose sites are mere lines.
+ */
 export function findOwnCode(
   { sites, reached, paths }: RecordedCode,
-  map: StackMap,
-  files: SourceFiles,
-): { code: OwnCode; program: Program } {
+  { map, files }: { map: StackMap; files: SourceFiles },
+  parse?: (sources: ReadonlyMap<string, string>) => Program,
+): OwnCode {
   const table = new StatementTable();
   const places = sites.map(({ frame }) => map.mapStack(frame).places[0]);
   for (const source of places.map((place) => place && files.at(place.file)))
     if (source !== undefined) table.sources.set(source.name, source.text);
-  const program = new Program(table.sources, files.goFilesBeside([...table.sources.keys()]));
-  const go = new GoStatements(table, program);
+  const go = parse && new GoStatements(table, parse(table.sources));
   const statementOf = sites.map(({ function: first, name }, site) => {
     const place = places[site];
     const source = place && files.at(place.file);
     if (place === undefined || source === undefined) return -1;
     const [file, line] = [source.name, place.line];
-    if (first === undefined) return go.add(site, { file, line }, name !== undefined);
+    if (first === undefined) return go?.add(site, { file, line }, name !== undefined) ?? -1;
     const own = { name: name === '' ? 'function' : (name ?? ''), file, firstLine: line, lastLine: line };
     const inFunction = table.functionOf(own, `${file} ${first}`);
     return name === undefined ? table.add(file, line, inFunction, place.column) : -1;
@@ -34,17 +37,16 @@ export function findOwnCode(
     if (statement !== undefined) statement.isReached = true;
   }
   const isGo = sites[0]?.function === undefined;
-  const code = {
+  return {
     sources: Object.fromEntries(table.sources),
     functions: table.functions,
     statements: table.statements,
     statementOf,
     paths: paths.map((path) => {
       const entries = path.split(' ').map(Number);
-      return isGo ? go.pathOf(entries) : withStatements(entries, statementOf);
+      return isGo && go ? go.pathOf(entries) : withStatements(entries, statementOf);
     }),
   };
-  return { code, program };
 }
 
 /** In TypeScript a condition has an entry of its own, after that of its statement. The two become one. */

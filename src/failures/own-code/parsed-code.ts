@@ -1,10 +1,27 @@
 import { remembered } from '../../base/remembered.ts';
-import type { RecordedStep, RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { StackMap } from '../../submission/stack-map.ts';
+import type { RecordedCode, RecordedStep, RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Effect } from '../source/effects.ts';
-import type { Program } from '../source/program.ts';
+import { Program } from '../source/program.ts';
 import { inputsOf, partsOf, type Stmt } from '../source/syntax.ts';
 import { CodeOfRun } from './code-of-run.ts';
+import { findOwnCode } from './find-own-code.ts';
 import type { OwnCode, Statement } from './own-code.ts';
+import type { SourceFiles } from './source-files.ts';
+
+/** Finds the statements of a record, and parses their files. */
+export function parseOwnCode(
+  recorded: RecordedCode,
+  map: StackMap,
+  files: SourceFiles,
+): { code: OwnCode; program: Program } {
+  let program = new Program(new Map());
+  const code = findOwnCode(recorded, { map, files }, (sources) => {
+    program = new Program(sources, files.goFilesBeside([...sources.keys()]));
+    return program;
+  });
+  return { code, program };
+}
 
 /** The student's code in a run, together with its syntax. The script of a page does without that. */
 export class ParsedCode extends CodeOfRun {

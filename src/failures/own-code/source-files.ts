@@ -2,6 +2,7 @@ import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { shownPath } from '../../base/shown-path.ts';
 import { shownLine } from '../../base/shown-text.ts';
+import type { StackMap } from '../../submission/stack-map.ts';
 import { isInPackage } from '../../submission/typescript/npm-packages.ts';
 
 /** Longer files are not shown: nobody wrote them by hand. */
@@ -98,5 +99,13 @@ export class SourceFiles {
       // A file that is gone since the code was built is not shown.
       return undefined;
     }
+  }
+
+  /** The student's lines in a recorded stack. */
+  linesIn(stack: string | undefined, map: StackMap): { file: string; line: number }[] {
+    return map.mapStack(stack ?? '').places.flatMap(({ file, line }) => {
+      const name = this.at(file)?.name;
+      return name === undefined ? [] : { file: name, line };
+    });
   }
 }

@@ -1,7 +1,7 @@
 import type { Change } from '../../harness/nodes/variables/changes.ts';
 import { showChange, showPath, showValue } from '../../harness/nodes/variables/value.ts';
 import type { RecordedStep, RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { applyChange, asValue, noVariables, overlaps, type Variable, variableAt } from './variable.ts';
+import { applyChange, asValue, noVariables, overlaps, parsePath, type Variable, variableAt } from './variable.ts';
 
 /** A change in words. */
 export interface Difference {
@@ -90,7 +90,7 @@ export class VariableHistory {
 
   /** The paths that a person may mean by `rf.log[3]` or `commitIndex`: those that begin nearest to the roots. */
   find(name: string): string[][] {
-    const wanted: string[] = `.${name}`.match(/\.[^.[\]]+|\[(?:"(?:[^"\\]|\\.)*"|[^\]])*\]/g) ?? [];
+    const wanted = parsePath(name);
     const roots = this.#steps.map((_, node) => this.at(node, Number.POSITIVE_INFINITY));
     let level = roots.map((variable) => ({ path: [] as string[], variable }));
     while (level.length > 0) {

@@ -79,3 +79,18 @@ export function fieldsOf(variable: Variable, path: readonly string[] = []): [pat
 export function overlaps(a: readonly string[], b: readonly string[]): boolean {
   return a.every((segment, depth) => depth >= b.length || segment === b[depth]);
 }
+
+/** `k` of `["k"]`, `[k]` and `.k`. A plain object spells a key in any of these ways, depending on its other keys. */
+export function nameIn(segment: string): string {
+  return segment.startsWith('.') ? segment.slice(1) : segment.slice(1, -1).replace(/^"(.*)"$/s, '$1');
+}
+
+/** A path without its indices and keys. */
+export function shapeOf(path: readonly string[]): string {
+  return path.map((segment) => (segment.startsWith('[') ? '[]' : segment)).join('');
+}
+
+/** The segments of `rf.log[3]`. */
+export function parsePath(name: string): string[] {
+  return `.${name}`.match(/\.[^.[\]]+|\[(?:"(?:[^"\\]|\\.)*"|[^\]])*\]/g) ?? [];
+}

@@ -283,7 +283,7 @@ export interface ServiceOperation {
 }
 
 /** Fields that tell who asks, and for which time. */
-const ABOUT_THE_CLIENT = /^(client|clerk|(id|me)$)|(seq|serial|request|req|command|cmd|op)(num|number|id|no)?$/i;
+export const ABOUT_THE_CLIENT = /^(client|clerk|(id|me)$)|(seq|serial|request|req|command|cmd|op)(num|number|id|no)?$/i;
 /** Fields that name the operation. */
 const KIND = /^(op|(op|operation|cmd|command)?(type|kind)|operation|method)$/i;
 /** Fields in which a command carries the request itself. */
@@ -375,8 +375,8 @@ function asList(value: Json | undefined): readonly Json[] {
 }
 
 /** JSON for one line. What is long loses its middle, because appended values differ at their end. */
-export function shorten(value: Json, mostChars = 32): string {
-  return cutMiddle(show(value, 0), mostChars);
+export function shorten(value: Json, mostChars = 32, innerChars: number = INNER_CHARS_MAX): string {
+  return cutMiddle(show(value, 0, innerChars), mostChars);
 }
 
 /** Values are shown to this depth. */
@@ -384,13 +384,13 @@ const DEPTH_MAX = 12;
 /** A longer text within a value is cut, so that the fields around it stay. */
 const INNER_CHARS_MAX = 40;
 
-function show(value: Json, depth: number): string {
+function show(value: Json, depth: number, innerChars: number): string {
   if (depth > DEPTH_MAX) return '…';
   if (typeof value === 'string' && isLargeNumber(value)) return value;
-  if (typeof value === 'string' && depth > 0) return cutMiddle(JSON.stringify(value), INNER_CHARS_MAX);
-  if (Array.isArray(value)) return `[${value.map((item) => show(item, depth + 1)).join(', ')}]`;
+  if (typeof value === 'string' && depth > 0) return cutMiddle(JSON.stringify(value), innerChars);
+  if (Array.isArray(value)) return `[${value.map((item) => show(item, depth + 1, innerChars)).join(', ')}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
   return `{${Object.entries(value)
-    .map(([name, item]) => `${name}: ${show(item, depth + 1)}`)
+    .map(([name, item]) => `${name}: ${show(item, depth + 1, innerChars)}`)
     .join(', ')}}`;
 }

@@ -3,9 +3,10 @@
 import { groupBy } from '../../base/group-by.ts';
 import { segmentOf, type Value } from '../../harness/nodes/variables/value.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
+import { nameIn, shapeOf } from '../own-code/variable.ts';
 import type { Json, RecordedRun } from '../record/recorded-run.ts';
 import { type Attempts, attemptsOf, type Request, requestsOf } from '../record/requests.ts';
-import { nameIn, serviceChanges, VALUE_END_CHARS } from '../trail/holdings.ts';
+import { serviceChanges, VALUE_END_CHARS } from '../trail/holdings.ts';
 
 export type Path = readonly string[];
 
@@ -101,11 +102,6 @@ function hasId(name: string, id: string): boolean {
 
 function isWaiter(value: Value): boolean {
   return typeof value === 'string' ? /^(chan|a function|a promise)/.test(value) : value.items.some(isWaiter);
-}
-
-/** A path without its indices and keys. */
-export function shapeOf(path: Path): string {
-  return path.map((segment) => (segment.startsWith('[') ? '[]' : segment)).join('');
 }
 
 /** The numbers, flags and strings in a message, with their paths. */

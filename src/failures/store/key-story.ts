@@ -1,11 +1,12 @@
 import { uniqueBy } from '../../base/group-by.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
+import { shapeOf } from '../own-code/variable.ts';
 import { hasAllChanges } from '../record/completeness.ts';
 import { type Attempts, attemptsOf, groupName, type Request } from '../record/requests.ts';
 import { type Holding, holdingsOf } from '../trail/holdings.ts';
 import type { Trail } from '../trail/trail.ts';
 import { type Carrier, carrierOf } from './carrier.ts';
-import { endOfText, pathsOfClerk, pathsOfKey, shapeOf, stringsIn, type Write, writesOf } from './find-variables.ts';
+import { endOfText, pathsOfClerk, pathsOfKey, stringsIn, type Write, writesOf } from './find-variables.ts';
 import { type GroupChange, groupChangesOf } from './group-changes.ts';
 import { emptyTransferAfter, isOverwrite, unreadValue } from './missing-value.ts';
 

@@ -1,7 +1,6 @@
 import { groupsOf, uniqueBy } from '../../base/group-by.ts';
 import { showPath } from '../../harness/nodes/variables/value.ts';
-import { partsOf, type Variable } from '../own-code/variable.ts';
-import { nameIn } from '../trail/holdings.ts';
+import { nameIn, partsOf, type Variable } from '../own-code/variable.ts';
 import type { Path } from './find-variables.ts';
 
 /** A configuration, which has the fields of the handouts' type. */

@@ -2,7 +2,7 @@ import { groupsOf } from '../../base/group-by.ts';
 import { key2shard as olderKey2shard } from '../../sdk/shardkv.ts';
 import { key2shard } from '../../sdk/shardkv1.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { fieldsOf } from '../own-code/variable.ts';
+import { fieldsOf, shapeOf } from '../own-code/variable.ts';
 import { hasVariables } from '../record/completeness.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { type Attempts, attemptsOf, groupName, pendingOf, type Request, requestsOf } from '../record/requests.ts';
@@ -11,7 +11,7 @@ import { isHeard, pendingCalls } from '../waits/call-waits.ts';
 import { leftOverOf } from '../waits/explain-stall.ts';
 import { liveGroups } from '../waits/group.ts';
 import { eventBeforeEnd, lastFault, msAt, PATIENCE_MS } from '../waits/wait.ts';
-import { type Path, shapeOf } from './find-variables.ts';
+import type { Path } from './find-variables.ts';
 import { type Announced, announcedIn, onlyAsks, serverGroupsOf } from './shard-groups.ts';
 import { type Configuration, type ShardStates, shardVariablesIn } from './shard-states.ts';
 

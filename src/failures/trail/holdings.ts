@@ -3,7 +3,15 @@ import type { Change } from '../../harness/nodes/variables/changes.ts';
 import { segmentOf, showChange, showPath, type Value } from '../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { applyChange, asValue, noVariables, overlaps, type Variable, variableAt } from '../own-code/variable.ts';
+import {
+  applyChange,
+  asValue,
+  nameIn,
+  noVariables,
+  overlaps,
+  type Variable,
+  variableAt,
+} from '../own-code/variable.ts';
 import type { Difference } from '../own-code/variable-history.ts';
 import { hasVariables } from '../record/completeness.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
@@ -45,11 +53,6 @@ export function pathsMarked(code: ParsedCode, steps: readonly RecordedStep[], ma
   };
   for (const step of steps) for (const [path, value] of serviceChanges(code, step)) look(path, value);
   return [...found.values()].slice(-PATHS_MAX);
-}
-
-/** `k` of `["k"]`, `[k]` and `.k`. A plain object spells a key in any of these ways, depending on its other keys. */
-export function nameIn(segment: string): string {
-  return segment.startsWith('.') ? segment.slice(1) : segment.slice(1, -1).replace(/^"(.*)"$/s, '$1');
 }
 
 /** Follows variables on all nodes, in the order of time. */

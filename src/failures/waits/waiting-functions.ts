@@ -3,7 +3,7 @@ import { groupsOf } from '../../base/group-by.ts';
 import type { RecordedPromises } from '../../testkit/lab-test/observed-run/promise-recorder.ts';
 import type { WaitingGoroutines } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
-import { msAt, PATIENCE_MS, timeOf } from './wait.ts';
+import { type LinesIn, msAt, PATIENCE_MS, type SeenLine, timeOf } from './wait.ts';
 
 /** Async functions with the same stack. */
 export interface WaitingFunctions extends WaitingGoroutines {
@@ -71,6 +71,17 @@ export function stillWaitingAfterReply(run: RecordedRun, event: number): Pick<Wa
       ({ since, task, sites }) => since === sent && task === undefined && !sites.some((site) => resumed.has(site)),
     )
     .map(({ sites }) => ({ stack: stackOfSites(run, sites), waits: `since ${timeOf(run, sent)}` }));
+}
+
+export type Waiting = Pick<WaitingGoroutines, 'stack' | 'waits'> & Partial<WaitingGoroutines>;
+
+export function stackLines({ record }: RecordedRun, all: readonly Waiting[], linesIn: LinesIn): SeenLine[] {
+  const isGo = record.goroutines !== undefined;
+  return all.flatMap(({ stack, task, waits, count = 1 }) => {
+    const note = count > 1 ? `${waits} (${count} ${isGo ? 'goroutines' : 'calls'})` : waits;
+    const frames = linesIn(stack).slice(0, isGo && task === 'background' ? 1 : undefined);
+    return frames.map((line, depth) => (depth === 0 ? { ...line, role: 'waits', note } : { ...line, role: 'from' }));
+  });
 }
 
 function openAwaits(run: RecordedRun, node: number, event: number): RecordedPromises['awaits'] {

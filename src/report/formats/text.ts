@@ -99,7 +99,8 @@ export function textSoFar(
   { columns, rows, explainedId }: { columns: number | undefined; rows: number; explainedId: string | undefined },
 ): string {
   const errors = causesOf(document).filter((cause) => cause.severity === 'error');
-  const first = errors.filter(({ outcomes }) => outcomes.some(({ id }) => id === explainedId)).slice(0, 1);
+  const explained = errors.filter(({ outcomes }) => outcomes.some(({ id }) => id === explainedId));
+  const first = [...explained, ...errors].slice(0, 1);
   const parts = document.parts.flatMap((part) => {
     const lines = verdictsOf(part, first, paint, columns);
     return lines.length === 0 ? [] : [partHeading(part, paint), ...lines];

@@ -37,12 +37,17 @@ export function repeatsText({ repeats }: LogEntry): string {
   return repeats === undefined ? '' : `(${repeats.times} times since ${repeats.sinceMs.toFixed(1)} ms)`;
 }
 
-function* filtered(entries: Iterable<LogEntry>, { servers, fromMs, toMs }: LogView): Generator<LogEntry> {
+/** Screens round their times, and a time that is copied from a row includes that row. */
+export function isInPeriod(atMs: number, { fromMs = 0, toMs = Number.POSITIVE_INFINITY }: LogView): boolean {
+  return [atMs, Number(atMs.toFixed(1)), Math.round(atMs * 10) / 10, Math.round(atMs)].some(
+    (ms) => fromMs <= ms && ms <= toMs,
+  );
+}
+
+function* filtered(entries: Iterable<LogEntry>, view: LogView): Generator<LogEntry> {
+  const { servers } = view;
   for (const entry of entries) {
-    // A time that is copied from the log includes its own line.
-    const shownMs = Number(entry.atMs.toFixed(1));
-    if (Math.max(shownMs, entry.atMs) < (fromMs ?? 0)) continue;
-    if (toMs !== undefined && Math.min(shownMs, entry.atMs) > toMs) continue;
+    if (!isInPeriod(entry.atMs, view)) continue;
     if (entry.kind !== 'print' || (servers?.some((word) => namesNode(word, entry.who)) ?? true)) yield entry;
   }
 }

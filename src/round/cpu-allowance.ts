@@ -1,0 +1,56 @@
+import { isBuilding } from '../base/share-cores.ts';
+import { treeOf, usageOf } from '../sandbox/process-tree.ts';
+
+const TICK_MS = 250;
+
+/** The CPU time that some tasks may take together. Builds do not count, because later commands reuse them. */
+export class CpuAllowance {
+  readonly #spent = new AbortController();
+  readonly #clock: () => number;
+  #leftMs: number;
+
+  /** @param clock tells the CPU time that has been used so far, in ms. */
+  constructor(ms: number, clock: () => number) {
+    this.#leftMs = ms;
+    this.#clock = clock;
+  }
+
+  /** Aborts when the time is used up. */
+  get signal(): AbortSignal {
+    return this.#spent.signal;
+  }
+
+  lacks(ms: number): boolean {
+    return ms > this.#leftMs;
+  }
+
+  giveUp(): void {
+    this.#spent.abort();
+  }
+
+  async spendOn<Result>(task: () => Promise<Result>): Promise<Result> {
+    let lastMs = this.#clock();
+    const timer = setInterval(() => {
+      const nowMs = this.#clock();
+      if (!isBuilding()) this.#leftMs -= Math.max(0, nowMs - lastMs);
+      lastMs = nowMs;
+      if (this.#leftMs < 0) this.giveUp();
+    }, TICK_MS);
+    return task().finally(() => clearInterval(timer));
+  }
+}
+
+/** The CPU time of this process, its children and its borrowed workers. Only Linux tells that, so elsewhere real time stands in. */
+export function cpuClock(workers: { readonly pid?: number | undefined } | undefined): () => number {
+  if (process.platform !== 'linux') return () => performance.now();
+  let borrowedAtMs: number | undefined;
+  return () => {
+    const ownMs = usageOf(process.pid).cpuMs;
+    const pid = workers?.pid;
+    // This command may have started the background process itself.
+    if (pid === undefined || treeOf(process.pid).includes(pid)) return ownMs;
+    const borrowedMs = usageOf(pid).cpuMs;
+    borrowedAtMs ??= borrowedMs;
+    return ownMs + borrowedMs - borrowedAtMs;
+  };
+}
