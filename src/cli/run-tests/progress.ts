@@ -34,6 +34,8 @@ export interface Progress {
   onSchedule(this: void, schedule: Schedule): void;
   /** Shows a text above the spinner until the report replaces it. Absent unless the default report has a spinner. */
   showSoFar?: ShowSoFar | undefined;
+  /** Prints a note at once, and only the first time. */
+  note(text: string): void;
   finish(document: ReportDocument, surroundings?: Omit<Surroundings, 'terminal'>): void;
   /** Removes the spinner, which would keep the process alive after an error. */
   stop(): void;
@@ -71,6 +73,7 @@ export async function createProgress({
   let printed = 0;
   let hasFailure = false;
   let part = '';
+  const noted = new Set<string>();
   let runsText = '';
   const firstRuns = new Set(
     uniqueBy(
@@ -168,6 +171,12 @@ export async function createProgress({
             spinner.render();
           }
         : undefined,
+    note(text) {
+      if (noted.has(text)) return;
+      noted.add(text);
+      spinner?.clear();
+      console.error(`note: ${text}`);
+    },
     stop,
     finish(document, surroundings = {}) {
       const { notes = [], next = [], hasStopped = false } = surroundings;

@@ -3,6 +3,7 @@ import chalk from 'chalk';
 import { packagePath } from '../../base/package-path.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { shownPath } from '../../base/shown-path.ts';
+import { shownLine } from '../../base/shown-text.ts';
 import { layOut, rowsOf } from '../../base/wrap-text.ts';
 import type { FinishedRun } from '../../execution/run-result.ts';
 import { isPending, skippedResult } from '../../execution/run-result.ts';
@@ -23,6 +24,7 @@ import { passedNote } from './report-notes.ts';
 import { waitingLine } from './wishes.ts';
 
 const NAMES_MAX = 2;
+const NEVER_SLEEPS = 'runs without a pause, which makes the tests slow: put time.Sleep into it, or let it wait';
 const UNFINISHED = 'finishes the explanation, which takes longer';
 
 /** What `labs test` shows to people: the answers so far while tests run, and then the report. */
@@ -60,6 +62,9 @@ export async function openScreen(
       latest = schedule;
       progress.onSchedule(schedule);
       answers?.note(schedule);
+    },
+    onBusyLoop(place) {
+      if (style !== undefined) progress.note(`the loop around ${shownLine(place)} ${NEVER_SLEEPS}`);
     },
     beforeRun: () => answers?.explaining,
     resultsSoFar: () =>

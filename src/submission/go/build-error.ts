@@ -1,8 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type ErrorPlace, LabsError } from '../../base/errors.ts';
+import { isOutside } from '../../base/is-outside.ts';
 import { troubleIn } from '../../base/machine-trouble.ts';
 import { shownPath } from '../../base/shown-path.ts';
+import { orNothing } from '../or-nothing.ts';
 import { BREAKS_COMPILERS, unfinishedBuild } from '../unfinished-build.ts';
 import { howToGetGo, minorVersion, unsupportedGo } from './go-versions.ts';
 import { isIn } from './module-file.ts';
@@ -33,6 +35,8 @@ const LATER_PLACE = /(?<= at )((?:[A-Za-z]:)?[^:\s]+\.go):(\d+)(?::(\d+))?/g;
 
 /** After a place that a `//line` comment gives, the compiler may add the place in our temporary copy. */
 const PLACE_IN_COPY = /(?<=\.go:\d+(?::\d+)?)\[[^[\]]+\.go:[\d:]+\]/g;
+
+const LOOKUP_AT_IMPORT = /\.go:\d+:\d+: (?:module lookup disabled|reading file:)/;
 
 /** The error of a build that fails only here. It costs no points. */
 export async function lackOfOurs(
@@ -86,7 +90,8 @@ export interface FailedBuild {
 }
 
 /** The path of a module or a package that the build needs, and that this machine lacks. */
-export function missingModule({ output, outside }: FailedBuild): string | undefined {
+export function missingModule(build: FailedBuild): string | undefined {
+  const { output, outside } = build;
   // Go tries to lock a module's place before it downloads, and a sandbox can only read the staff's modules.
   const [locked] = /\/go-modules\/\S+(?=: read-only file system)/.exec(output) ?? [];
   if (locked !== undefined) return /\/cache\/download\/(\S+)\/@v/.exec(locked)?.[1] ?? outside[0];
@@ -94,8 +99,21 @@ export function missingModule({ output, outside }: FailedBuild): string | undefi
     /(?:^go:|\.go:\d+:\d+:) (?:\S+ requires\s+)*(\S+)@\S+: (?:module lookup disabled|reading file:)/m.exec(
       output,
     )?.[1] ??
-    outside.find((path) => output.includes(path) && /GOPROXY|reading file:|no required module|cannot find/.test(output))
+    outside.find(
+      (path) => output.includes(path) && /GOPROXY|reading file:|no required module|cannot find/.test(output),
+    ) ??
+    unnamedImport(build)
   );
+}
+
+/** For a module that `go.sum` knows, Go names only the line of the import. */
+function unnamedImport(build: FailedBuild): string | undefined {
+  const [place] = placesOf(linesOf(build).filter((line) => LOOKUP_AT_IMPORT.test(line)));
+  const text =
+    place && !isOutside(build.root, place.file)
+      ? orNothing(() => readFileSync(place.file, 'utf8').split('\n')[place.line - 1])
+      : undefined;
+  return build.outside.find((path) => text?.includes(`"${path}"`));
 }
 
 /** The error of a build, with the student's files and lines, and what to do about it. */
@@ -105,7 +123,9 @@ export function explainBuildError(build: FailedBuild): LabsError {
   const missing = missingModule(build);
   if (missing !== undefined) {
     // The line of the import. Go's words about it speak of our settings.
-    const places = placesOf(lines.filter((line) => line.includes(missing))).map(({ text: _, ...place }) => place);
+    const places = placesOf(lines.filter((line) => line.includes(missing) || LOOKUP_AT_IMPORT.test(line))).map(
+      ({ text: _, ...place }) => place,
+    );
     const names = missing.split('/');
     const own = names.map((_, i) => names.slice(i + 1).join('/')).find((path) => existsSync(join(root, path)));
     if (own !== undefined && own !== '') {

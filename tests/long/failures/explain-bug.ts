@@ -59,10 +59,14 @@ function originalOf(solution: Solution): string {
   return known(originals.get(solution), 'solution');
 }
 
+export function courseOf({ solution, test }: Omit<BuggySolution, 'patches'>): string {
+  const isOld = solution === 'go' || (solution === 'typescript' && !/^(kvraft1|shardkv1|rsm|kvsrv)\//.test(test));
+  return test.startsWith('kvappend') ? '2024' : isOld ? '2022' : '2026';
+}
+
 /** The explanation of the first seed with which a test fails; undefined if there is none, or its run has no statements. */
 export async function explanationIn(folder: string, { solution, test }: BuggySolution) {
-  const isOld = solution === 'go' || (solution === 'typescript' && !/^(kvraft1|shardkv1|rsm|kvsrv)\//.test(test));
-  const options = { submission: folder, course: test.startsWith('kvappend') ? '2024' : isOld ? '2022' : '2026' };
+  const options = { submission: folder, course: courseOf({ solution, test }) };
   const workspace = openWorkspace(options);
   const plannedRuns = Array.from({ length: SEEDS }, (_, seed) =>
     findRun(workspace.config.course, `${test}@${seed + 1}v9`),
