@@ -7,7 +7,7 @@ import { belowHeadline, headlineOf } from '../execution/go-test/headline-of.ts';
 import { joinToken } from '../execution/token.ts';
 import { placesIn } from '../submission/places-in.ts';
 import { hasRunLines } from '../testkit/lab-test/excerpt.ts';
-import { splitAdvice } from '../testkit/lab-test/failure.ts';
+import { splitAdvice, splitShortRun } from '../testkit/lab-test/failure.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import { PANIC_TITLE, TEST_PASSES } from '../testkit/lab-test/test-run.ts';
 import { raisedAt, showScenarioLine } from '../testkit/lab-test/user-scenario.ts';
@@ -38,6 +38,7 @@ const ROW_ORDERS: Readonly<Record<string, number>> = {
   'leads to': 1,
   details: 1,
   scenario: 1,
+  'short run': 2,
   actual: 1,
   fails: 1,
   tests: 1,
@@ -206,7 +207,8 @@ export function causeRows(cause: Cause): Row[] {
 }
 
 function ownRows(cause: Cause): Row[] {
-  const { rootCause, kind, message, expected, actual, conditions, layer, hint, scenario } = cause.failure;
+  const { rootCause, kind, message, expected, conditions, layer, hint, scenario } = cause.failure;
+  const [actual, story] = splitShortRun(cause.failure.actual);
   const isOriginal = cause.failure.property === TEST_PASSES;
   const isKnown = rootCause?.mistake !== undefined;
   const isRepeated = isOriginal && shownLine(headlineOf(actual)).startsWith(message.slice(0, HEADLINE_CHARS));
@@ -219,6 +221,7 @@ function ownRows(cause: Cause): Row[] {
     ...(!isTold && (isObvious || expected === '' ? { details: seen } : { expected, actual: seen })),
     where: isOriginal ? testersPlaces(cause.failure) : undefined,
     scenario: scenario && !(rootCause && raisedAt(cause.failure)) ? showScenarioLine(scenario) : undefined,
+    'short run': story,
     when: conditions,
     layer,
     hint: isKnown ? rootCause.rule : hint,

@@ -1,3 +1,4 @@
+import { SHORT_RUN } from '../lab-test/failure.ts';
 import { known } from '../../base/assert.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import type { World } from '../../harness/world.ts';
@@ -117,7 +118,7 @@ function shortRun<Workload extends SmallWorkload>(
     workload.cluster.faults.mayOmit = (isRepair) => !isRepair;
     const play = async (phase: FinalPhase) => {
       run.onStory = () => {
-        phase.note = `in one of the test’s short runs: ${run.story.join('; ')}`;
+        phase.note = `${SHORT_RUN}${run.story.join('; ')}`;
       };
       run.tell(what);
       await workload.setUp();

@@ -1,3 +1,4 @@
+import { SHORT_RUN } from '../lab-test/failure.ts';
 import { defineTest, type Lab } from '../lab-test/define-test.ts';
 import { SEARCH_EDITION } from '../lab-test/edition.ts';
 import type { Property } from '../lab-test/failure.ts';
@@ -47,7 +48,7 @@ export function runsOfSearch({ prepare, watch, property, limits = {} }: LabTest,
   const noted: LabTest['prepare'] = (world) => {
     const prepared = prepare(world);
     const run: PreparedTest['run'] = (phase) => {
-      phase.note = 'in one of the test’s short runs: random operations and faults';
+      phase.note = `${SHORT_RUN}random operations and faults`;
       return prepared.run(phase);
     };
     return { ...prepared, run };

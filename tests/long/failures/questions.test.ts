@@ -13,8 +13,8 @@ async function ask(...options: string[]): Promise<string> {
   return stdout + withoutNotes(stderr);
 }
 
-test('--at shows the statements of an event, and the variables after it', async () => {
-  const [head, statements = '', variables = ''] = (await ask('--at', '65')).split('\n\n');
+test('--at with --all shows the statements of an event, and the variables after it', async () => {
+  const [head, statements = '', variables = ''] = (await ask('--at', '65', '--all')).split('\n\n');
   const beginning = (text: string, lines: number) => text.split('\n', lines).join('\n');
   expect([head, beginning(statements, 19), beginning(variables, 4)].join('\n\n')).toMatchInlineSnapshot(`
     "event 65, 940.6 ms: server 6 votes for server 4
@@ -78,6 +78,22 @@ test('--line lists the events that ran a line, with the way of its condition', a
   `);
 });
 
+test('--at fits a screen, and keeps the changes under their lines', async () => {
+  const answer = await ask('--at', '940.6ms', '--server', '6');
+  expect(answer).toMatch(/request-vote.ts:39 +server.votedFor = candidateId;\n +server.votedFor 3 → 4/);
+  expect(answer.split('\n').length).toBeLessThan(24);
+});
+
+test('--rpc lists calls for people and as JSON, and an empty answer says what was searched', async () => {
+  const question = ['--rpc', 'RequestVote term:2', '--server', '6', '--from', '900'];
+  expect(await ask(...question)).toMatchInlineSnapshot();
+  expect(JSON.parse(await ask(...question, '--json'))).toMatchObject({
+    isPartial: false,
+    rows: [{ kind: 'rpc', event: 63, node: 'server 4', to: 'server 6', args: { term: 2 }, reply: { voteGranted: true } }],
+  });
+  expect((await ask('--rpc', 'Snapshot')) + (await ask('--rpc', 'term:2', '--to', '5'))).toMatchInlineSnapshot();
+});
+
 test('a wrong question is told what there is', async () => {
   const questions = [
     ['--at', 'x'],
@@ -85,6 +101,9 @@ test('a wrong question is told what there is', async () => {
     ['--var', 'votedFro'],
     ['--line', 'raft.ts'],
     ['--line', 'raft.ts:1'],
+    ['--rpc', '--server', 'sever 1'],
+    ['--rpc', '--at', '65'],
+    ['--json'],
     ['--coverprofile', 'c.out'],
   ];
   const answers: string[] = [];

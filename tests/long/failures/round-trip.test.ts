@@ -1,13 +1,20 @@
 // What one screen prints, the next command accepts.
 
 import fc from 'fast-check';
-import { describe, expect } from 'vitest';
+import { afterEach, beforeEach, describe, expect, vi } from 'vitest';
 import { remembered } from '../../../src/base/remembered.ts';
 import { labs } from '../../cli/in-process.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { useOwnCache } from '../../own-cache.ts';
 import { checkProperty } from '../../property.ts';
 import { IN_GO, IN_TYPESCRIPT } from './corpus/bugs.ts';
 import { type BuggySolution, courseOf, planted } from './explain-bug.ts';
+
+useOwnCache();
+beforeEach(() => {
+  for (const name of ['LABS_NO_CACHE', 'CI']) vi.stubEnv(name, undefined);
+});
+afterEach(() => vi.unstubAllEnvs());
 
 const WHO = String.raw`(?<who>\S+(?: \d+)?) {2,}(?<text>.*)`;
 const TIME = String.raw`(?<time>[\d,.]+ ms)`;

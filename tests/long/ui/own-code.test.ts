@@ -27,6 +27,9 @@ describe.skipIf(!hasChromium('variables in the page of a run'))('the page of a r
     await page.goto(pathToFileURL(file).href);
     const selected = () => page.locator('[aria-current="true"] .what').innerText();
     await page.getByRole('button', { name: 'All', exact: true }).click();
+    await page.getByRole('searchbox').fill('RequestVote voteGranted: true');
+    await page.keyboard.press('Enter');
+    expect(await selected()).toMatch(/election|vote|leader/);
     await page.getByRole('searchbox').fill('acknowledges');
     await page.keyboard.press('Enter');
     const [, voter] = /^(server \d) acknowledges/.exec(await selected()) ?? [];
