@@ -1,5 +1,6 @@
 import type { ChalkInstance } from 'chalk';
 import type { Paragraph } from '../base/fit-screen.ts';
+import { rowsOf, wrapText } from '../base/wrap-text.ts';
 import type { Excerpt, ExcerptLine } from '../testkit/lab-test/excerpt.ts';
 import type { FactTable, ProvedPlace } from '../testkit/lab-test/root-cause.ts';
 import { codeRows } from './code-rows.ts';
@@ -42,6 +43,9 @@ const ORDER = {
   valuesAround: 2.5,
 } as const;
 
+/** A taller table may not fit a small window, so it does without its events if these would add rows. */
+const TABLE_ROWS_MAX = 14;
+
 /** If the mistake is known, the lines around it come before the history of its values. */
 const LATER = 5;
 /** The main line of every excerpt has about this order at most, so that a pipe gets all of them. */
@@ -68,13 +72,17 @@ export function excerptParagraphs(
   });
   if (table === undefined) return quoted.flat();
   const order = setting.isMistakeKnown ? LAST_START : table.position === 0 ? ORDER.table : ORDER.laterTable;
-  return quoted.toSpliced(table.position, 0, tableParagraphs(table, order)).flat();
+  return quoted.toSpliced(table.position, 0, tableParagraphs(table, order, setting.columns)).flat();
 }
 
 /** A history with a gap would mislead, so a table is shown whole or not at all. */
-function tableParagraphs({ title, rows }: FactTable, order: number): CodeParagraph[] {
+function tableParagraphs({ title, rows }: FactTable, order: number, columns: number | undefined): CodeParagraph[] {
   const width = Math.max(...rows.map(({ who }) => who.length));
   const digits = Math.max(...rows.map(({ event }) => String(event).length));
+  const plain = rows.map(({ who, text }) => `${who.padEnd(width)}  ${text}`);
+  const numbered = rows.map(({ event }, at) => `#${String(event).padEnd(digits)} ${plain[at]}`);
+  const heightOf = (texts: readonly string[]) => rowsOf(texts.map((text) => wrapText('  ', text, columns, 4)).join('\n'));
+  const hasRoom = heightOf(numbered) <= Math.max(TABLE_ROWS_MAX, heightOf(plain));
   const together: CodeParagraph[] = [];
   const paragraph = (head: string, text: string): CodeParagraph => ({
     head,
@@ -88,9 +96,7 @@ function tableParagraphs({ title, rows }: FactTable, order: number): CodeParagra
   });
   together.push(
     paragraph('', `${title}:`),
-    ...rows.map(({ event, who, text }) =>
-      paragraph('  ', `#${String(event).padEnd(digits)} ${who.padEnd(width)}  ${text}`),
-    ),
+    ...(hasRoom ? numbered : plain).map((text) => paragraph('  ', text)),
   );
   return [{ head: '', text: '', rank: 'proof', order: LAST_START, under: together[0] }, ...together];
 }

@@ -12,16 +12,16 @@ export function explainCommand(): Command {
       '[token]',
       'the number of an error or warning in the last report (default: 1), a test name, a replay token, or a file from `labs shrink`; with --coverage, a part',
     )
-    .option('--all', 'show the whole explanation or answer instead of one screen')
+    .option('--all', 'show everything instead of one screen')
     .option('--html <file>', 'also write the whole run as a web page')
     .option('--lines <n>', 'like --all, but show up to n guesses at the faulty line (n is at most 30)')
     .option(
       '--at <event>',
-      'show the statements and changes of the event with this number, or at a time such as 1.2s; `end` shows each server’s final variables',
+      'show the event with this number or time; `end` shows each server’s final variables',
     )
     .option('--var <name>', 'list every change of a variable; with --at, show the last write up to that event')
     .option('--line <file:line>', 'list the events in which this line ran')
-    .option('--rpc [words]', 'list the RPCs and the clients’ operations that have all of these words')
+    .option('--rpc [words]', 'list the RPCs and clients’ calls that have these words')
     .option('--json', 'print the list of --var, --line or --rpc as JSON')
     .option(
       '--print <place>',

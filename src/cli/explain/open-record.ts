@@ -18,6 +18,9 @@ const MARGIN = { ms: 200, events: 200 } as const;
 /** The time that is recorded after `--from`, if nothing says where to end. */
 const OPEN_PERIOD_MS = 1_000;
 
+/** Ending such a run early would save nothing. */
+const SHORT_RUN_EVENTS = 2_000;
+
 /** Chooses the record for a command. A question takes one that exists, or else has the run played only as far as it asks. */
 export async function openRecord(subject: JudgedRun, setting: Omit<Setting, 'bounds'>): Promise<ExplainedRun> {
   const { options, explainer } = setting;
@@ -40,7 +43,8 @@ export async function openRecord(subject: JudgedRun, setting: Omit<Setting, 'bou
   const reaches = (end: Moment) => (event ?? 0) <= (end.event ?? event ?? 0) && (atMs ?? 0) <= (end.atMs ?? atMs ?? 0);
   const exists = ({ played, setting: { bounds } }: ExplainedRun) =>
     explainer.runner.hasRecord(replayOf(played), bounds);
-  const prefersUsual = shortest.limitMs === undefined || isOpen || (exists(usual) && !options.print);
+  const isShort = subject.run.events <= SHORT_RUN_EVENTS;
+  const prefersUsual = isShort || shortest.limitMs === undefined || isOpen || (exists(usual) && !options.print);
   if (prefersUsual && reaches(await endOf(usual))) return usual;
   for (let number = 0; ; number++) {
     const topic = `record ${number}`;

@@ -48,6 +48,7 @@ export const EXAMPLES: readonly Example[] = [
   ['labs explain', 'the last report’s first error'],
   ['labs explain 2', 'its second error or warning'],
   ['labs explain --var commitIndex', 'every change of a variable'],
+  ["labs explain --rpc 'Put key:k1' --server 2", 'some RPCs, with their replies'],
   ["labs explain --print 'raft.go:272 i, rf.log'", 'two values at line 272'],
   ['labs grade submissions --parts raft --out week-4', 'grade one lab'],
   ['labs grade submissions.zip --assignment lab3 --out fall', 'an assignment of a term'],

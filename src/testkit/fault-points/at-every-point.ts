@@ -1,9 +1,9 @@
-import { SHORT_RUN } from '../lab-test/failure.ts';
 import { known } from '../../base/assert.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import type { World } from '../../harness/world.ts';
 import { background } from '../lab-test/background.ts';
 import type { Property } from '../lab-test/failure.ts';
+import { SHORT_RUN } from '../lab-test/failure.ts';
 import type { FinalPhase } from '../lab-test/final-phase.ts';
 import type { ShortRun, ShortRuns } from '../lab-test/lab-test.ts';
 import type { PointFault } from './point-run.ts';

@@ -1,7 +1,7 @@
-import { SHORT_RUN } from '../lab-test/failure.ts';
 import { defineTest, type Lab } from '../lab-test/define-test.ts';
 import { SEARCH_EDITION } from '../lab-test/edition.ts';
 import type { Property } from '../lab-test/failure.ts';
+import { SHORT_RUN } from '../lab-test/failure.ts';
 import type { LabTest, PreparedTest, ShortRuns } from '../lab-test/lab-test.ts';
 import type { Premise } from '../servers/rules/premises.ts';
 import { RuleWatch } from '../servers/rules/rule-watch.ts';

@@ -4,6 +4,8 @@ import { labs } from '../../cli/in-process.ts';
 import { HAS_TERMINAL, inTerminal } from '../../cli/in-terminal.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { IN_TYPESCRIPT } from '../failures/corpus/bugs.ts';
+import { planted } from '../failures/explain-bug.ts';
 
 /** Presses Ctrl-C once the spinner names the test, and returns the last screen as one line. */
 async function interrupted(id: string, options: string, cwd: string): Promise<string> {
@@ -22,6 +24,14 @@ export const makeClerk = () => ({ get: forever, put: forever });`,
   expect(await interrupted('2/reliable-put', '--course 2026', cwd)).toMatch(
     /2\/reliable-put was stopped at [\d.]+ s of virtual time: clerk 0 has been in put\(.*\) since \d+ ms/,
   );
+});
+
+test.runIf(HAS_TERMINAL)('a failure is drawn before it is explained, and Ctrl-C then leaves its report', async () => {
+  const { folder: cwd } = planted(new Map(IN_TYPESCRIPT).get('typescript/S17')!);
+  const terminal = inTerminal('labs test shardkv/miss-change --seeds 1 --course 2022', { cwd, env: process.env });
+  expect(await terminal.sees('explaining the failure; Ctrl-C skips')).toContain('error: clerk 0 has been waiting');
+  terminal.type('\u0003');
+  expect(await terminal.sees('next: labs explain')).toMatch(/Interrupted.*error: clerk 0 has been waiting/s);
 });
 
 describe.skipIf(!hasGo()).each(whyNoNativeMachine() ? ['wasm'] : ['native', 'wasm'])('on the machine %s', (machine) => {

@@ -1,7 +1,7 @@
 import stringWidth from 'string-width';
 import { describe, expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
-import { answerQuestions } from '../../../src/cli/explain/answer-questions.ts';
+import { answerQuestion } from '../../../src/cli/explain/answer-questions.ts';
 import { nextCommand } from '../../../src/cli/explain/next-command.ts';
 import { storyOf } from '../../../src/cli/explain/story-of.ts';
 import { type Bug, commitsOldTerms, forgetsSessions, inFile } from '../../scenario/search/buggy.ts';
@@ -9,6 +9,12 @@ import { explained, textOf } from '../../scenario/search/explained.ts';
 
 const [leader, follower] = ['raft/leader.ts', 'raft/append-entries.ts'].map(inFile);
 const WINDOW = { rows: 21, columns: 80 };
+
+async function answerTo(options, { code, explanation }): Promise<string> {
+  const recorded = () => ({ observations: { record: explanation.run.record } });
+  const sources = { files: { linesIn: () => [] } };
+  return (await answerQuestion({ setting: { options }, recorded, code: () => code, sources })).join('\n');
+}
 
 /** Explains a run, and checks what holds for every screen. */
 async function shown(name: string, bugs: readonly Bug[]) {
@@ -21,7 +27,7 @@ async function shown(name: string, bugs: readonly Bug[]) {
   expect([...text.matchAll(/^ {2}\S+:\d+: /gm)].length).toBeLessThanOrEqual(3);
   const [next] = nextCommand('labs explain 1', storyOf(full.failure, full, full), false);
   const [, option, value] = /--(at|var) '?(.*?)'?$/.exec(next);
-  const closer = answerQuestions({ [option]: value }, full.code, full).join('\n');
+  const closer = await answerTo({ [option]: value }, full);
   const whole = textOf(full, { rows: Number.POSITIVE_INFINITY, columns: undefined }).replaceAll(/ +/g, ' ');
   return { history: full.history, screen: text.replaceAll(/ +/g, ' '), whole, next, closer };
 }
@@ -110,20 +116,21 @@ describe('the screen has the history of', () => {
 describe('a closer look', () => {
   const figure8 = () => explained('raft/persistence/figure-8-commit', [commitsOldTerms]);
 
-  test('gives the disputed entry a row of its own', async () => {
+  test('shows the disputed entry on each server', async () => {
     const full = await figure8();
-    const rows = answerQuestions({ at: 'end' }, full.code, full).filter((row) => /^ +server\.log\S*\[\d\] /.test(row));
+    const answer = await answerTo({ var: 'entries[1]', at: `${full.explanation.run.record.endMs}ms` }, full);
+    const rows = answer.split('\n').filter((row) => /^server \d: /.test(row));
     expect(new Set(rows.map((row) => /command \d/.exec(row)[0]))).toEqual(new Set(['command 2', 'command 3']));
   });
 
   test('at the whole run warns if the record of the code has ended early', async () => {
     const full = await figure8();
     const questions = [{ at: 'end' }, { var: 'commitIndex' }, { line: 'request-vote.ts:21' }];
-    const answers = () => questions.map((question) => answerQuestions(question, full.code, full).join('\n'));
-    expect(answers().join()).not.toContain('warning');
+    const answers = () => Promise.all(questions.map((question) => answerTo(question, full)));
+    expect((await answers()).join()).not.toContain('warning');
     full.explanation.run.record.code.fullAt = 20;
-    for (const answer of answers()) expect(answer).toMatch(/^warning: .* only before event 20, /m);
-    expect(answers()[0]).toMatch(/^The variables before event 20:/);
+    for (const answer of await answers()) expect(answer).toMatch(/^warning: .* only before event 20, /m);
+    expect((await answers())[0]).toMatch(/^The variables before event 20:/);
     expect(storyOf(full.failure, full, full).closerLook).toBe('--html run.html');
   });
 });

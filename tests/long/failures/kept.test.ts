@@ -8,6 +8,8 @@ import { hasGo } from '../../go/has-go.ts';
 import { testOnlyPorts } from '../../go/only-ports.ts';
 import { useOwnCache } from '../../own-cache.ts';
 import { buggyReference, commitsOldTerms, inFile, votesTwice } from '../../scenario/search/buggy.ts';
+import { IN_TYPESCRIPT } from './corpus/bugs.ts';
+import { planted } from './explain-bug.ts';
 
 useOwnCache();
 
@@ -143,7 +145,7 @@ test.each([
   );
   expect(recorded).toHaveLength(1);
   expect(recorded[0].bounds.events).toBeLessThan(2_000);
-  expect(said.text).toMatch(/^next: .* -v --server \d --from \d+ --to \d+$/m);
+  expect(said.text).toMatch(/^next: .* --rpc --server \d --from \d+ --to \d+$/m);
   expect(await type('explain 3A/speed@1v9 --at 100')).toMatchObject({ said: { exitCode: 1 }, runs: [] });
 });
 
@@ -154,4 +156,21 @@ test('a failure of the search is shrunk only if the report shows it in full', as
   expect(await shrinks('2A/search --seeds 10')).toBe(true);
   expect(await shrinks('2A/two-candidates 2A/search --seeds 10')).toBe(false);
   expect(await shrinks('2A/two-candidates 2A/search --seeds 10 --reporter json')).toBe(true);
+});
+
+test('after a hang, questions read its record, and a later time is played once and only that far', async () => {
+  const type = terminalIn(planted(new Map(IN_TYPESCRIPT).get('typescript/S17')!).folder);
+  await type('test shardkv/miss-change --seeds 1');
+  for (const question of ['--var underway --to 3s', '--rpc Get --all', '--line shardkv/server.ts:22', '--at end']) {
+    const { said, runs } = await type(`explain ${question}`);
+    expect(runs).toEqual([]);
+    expect(said.text).toContain('note: only the first 7,000 of');
+  }
+  const later = await type('explain --rpc Get --from 8s --to 9s');
+  expect(later.recorded).toMatchObject([{ bounds: { limitMs: 9_200 } }]);
+  const [, event] = /#(\d+) replies/.exec(later.said.text) ?? [];
+  expect(await type(`explain --at ${event}`)).toMatchObject({
+    runs: [],
+    said: { text: expect.stringContaining('canServe') },
+  });
 });

@@ -133,18 +133,19 @@ describe.skipIf(lacksMachine)('the trace of a native service', () => {
   test('answers --var, --at and --print, and says where it ends', async () => {
     const { stdout: history } = await explain('TestMixedWrites', '--var', 'hits');
     expect(history).toMatchInlineSnapshot(`
-      "kv.hits: 2 changes
-        event         time
-            1         0 ms  kv server  = 0 [kv/kv.go:32]
-            5       1.1 ms  kv server  0 → 1 [kv/kv.go:69]
+      "hits, in kv: 2 changes
+        0 ms #1  kv server  hits = 0 [kv/kv.go:32]
+      1.1 ms #5  kv server  hits 0 → 1 [kv/kv.go:69]
       "
     `);
-    const event = known(/(\d+) .*0 → 1/.exec(history)?.[1], 'event of the write');
+    const event = known(/#(\d+) .*0 → 1/.exec(history)?.[1], 'event of the write');
     expect((await explain('TestMixedWrites', '--at', event)).stdout).toMatch(/args\.Key == "mixed" \{ +→ yes/);
     const line = source.findIndex((text) => text.includes('!= "lost"')) + 1;
     const { stdout: printed } = await explain('TestLateComplaint', '--print', `kv.go:${line} args.Key`);
     expect(printed).toMatch(/args\.Key = "lost".*only the first \d+ of the run’s .*This is the same run/s);
-    expect((await explain('TestLateComplaint', '--var', 'data', '--all')).stdout).toContain('"2999"');
+    expect((await explain('TestLateComplaint', '--var', 'data', '--to', '600s')).stdout).toContain('"2999"');
+    const { stdout: early } = await explain('TestLateComplaint', '--print', `kv.go:${line} args.Key`, '--to', '1s');
+    expect(early).toMatch(/args\.Key = "lost".*only the first 1,[12]\d\d of the run’s .*This is the same run/s);
   });
 });
 

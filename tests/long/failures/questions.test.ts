@@ -51,9 +51,9 @@ test('--at with --all shows the statements of an event, and the variables after 
 
 test('--var lists the changes of a variable, and with --at names its last writer and the message behind that', async () => {
   expect((await ask('--var', 'votedFor')).split('\n').slice(-4).join('\n')).toMatchInlineSnapshot(`
-    "     63     939.4 ms  server 4  2 → 4 [raft/roles.ts:33]
-         64     940.4 ms  server 2  2 → 4 [raft/request-vote.ts:39]
-         65     940.6 ms  server 6  3 → 4 [raft/request-vote.ts:39]
+    "939.4 ms #63  server 4  votedFor 2 → 4 [raft/roles.ts:33]
+    940.4 ms #64  server 2  votedFor 2 → 4 [raft/request-vote.ts:39]
+    940.6 ms #65  server 6  votedFor 3 → 4 [raft/request-vote.ts:39]
     "
   `);
   expect(await ask('--var', 'server.currentTerm', '--at', '65')).toMatchInlineSnapshot(`
@@ -69,12 +69,12 @@ test('--var lists the changes of a variable, and with --at names its last writer
 
 test('--line lists the events that ran a line, with the way of its condition', async () => {
   expect((await ask('--line', 'request-vote.ts:21')).split('\n').slice(0, 6).join('\n')).toMatchInlineSnapshot(`
-    "raft/request-vote.ts:21: if (voteGranted) grantVote(server, args.candidateId);
-    It ran in 11 events
-      event         time
-          9       419 ms  server 0  yes: votes for server 2
-         10     419.7 ms  server 5  yes: votes for server 2
-         11     419.7 ms  server 1  yes: votes for server 2"
+    "raft/request-vote.ts:21, \`if (voteGranted) grantVote(server, args.candidateId);\`: 11 events
+      419 ms #9   server 0  yes: votes for server 2
+    419.7 ms #10  server 5  yes: votes for server 2
+    419.7 ms #11  server 1  yes: votes for server 2
+    419.7 ms #12  server 3  yes: votes for server 2
+    419.8 ms #13  server 4  yes: votes for server 2"
   `);
 });
 
@@ -86,12 +86,25 @@ test('--at fits a screen, and keeps the changes under their lines', async () => 
 
 test('--rpc lists calls for people and as JSON, and an empty answer says what was searched', async () => {
   const question = ['--rpc', 'RequestVote term:2', '--server', '6', '--from', '900'];
-  expect(await ask(...question)).toMatchInlineSnapshot();
+  expect(await ask(...question)).toMatchInlineSnapshot(`
+    "RPCs and operations with 'RequestVote term:2': 1 call with --server 6 from 900 ms
+    939.4 ms #63  server 4  → server 6 RequestVote {term: 2, candidateId: 4, lastLogIndex: 0, lastLogTerm: 0}; #65 replies {term: 2, voteGranted: true}; the reply has not arrived
+    "
+  `);
   expect(JSON.parse(await ask(...question, '--json'))).toMatchObject({
     isPartial: false,
-    rows: [{ kind: 'rpc', event: 63, node: 'server 4', to: 'server 6', args: { term: 2 }, reply: { voteGranted: true } }],
+    rows: [
+      { kind: 'rpc', event: 63, node: 'server 4', to: 'server 6', args: { term: 2 }, reply: { voteGranted: true } },
+    ],
   });
-  expect((await ask('--rpc', 'Snapshot')) + (await ask('--rpc', 'term:2', '--to', '5'))).toMatchInlineSnapshot();
+  expect((await ask('--rpc', 'Snapshot')) + (await ask('--rpc', 'term:2', '--to', '5'))).toMatchInlineSnapshot(`
+    "RPCs and operations with 'Snapshot': no calls
+    Searched the names, arguments and replies of: RequestVote, AppendEntries, the clients’ operations.
+    RPCs and operations with 'term:2': no calls up to 5 ms
+    The record has no RPCs.
+    note: only the first 418 of the run’s 941 ms were recorded; a later --to records more
+    "
+  `);
 });
 
 test('a wrong question is told what there is', async () => {
@@ -110,8 +123,8 @@ test('a wrong question is told what there is', async () => {
   for (const question of questions) answers.push((await ask(...question)).replace(/ known: .*/, '').trim());
   expect(answers).toMatchInlineSnapshot(`
     [
-      "error: --at expects the number of an event, or end, but got 'x'
-    hint:  --var and --line list events with their numbers",
+      "error: --at expects the number of an event, a time such as 1.2s, or end, but got 'x'
+    hint:  --var, --line and --rpc list events with their numbers",
       "error: this run has no server event 9999
     hint:  the nearest event is 65, and the last one 65",
       "error: no server of this run has a variable 'votedFro'
@@ -120,6 +133,12 @@ test('a wrong question is told what there is', async () => {
     hint:  write it as in --line raft.go:120",
       "error: no statement with code of its own begins at raft.ts:1
     hint:  the nearest one is on line 20",
+      "error: the record has no server or group 'sever 1'
+    hint:  did you mean 'server 1'?",
+      "error: --rpc cannot be combined with --var, --line, --at or --print
+    hint:  use one of these options at a time",
+      "error: --json prints only lists
+    hint:  use it with --var, --line or --rpc, and without --at, --html or -v",
       "error: --coverprofile is Go's format, but this code is in TypeScript
     hint:  use --lcov FILE",
     ]
