@@ -81,7 +81,8 @@ function tableParagraphs({ title, rows }: FactTable, order: number, columns: num
   const digits = Math.max(...rows.map(({ event }) => String(event).length));
   const plain = rows.map(({ who, text }) => `${who.padEnd(width)}  ${text}`);
   const numbered = rows.map(({ event }, at) => `#${String(event).padEnd(digits)} ${plain[at]}`);
-  const heightOf = (texts: readonly string[]) => rowsOf(texts.map((text) => wrapText('  ', text, columns, 4)).join('\n'));
+  const heightOf = (texts: readonly string[]) =>
+    rowsOf(texts.map((text) => wrapText('  ', text, columns, 4)).join('\n'));
   const hasRoom = heightOf(numbered) <= Math.max(TABLE_ROWS_MAX, heightOf(plain));
   const together: CodeParagraph[] = [];
   const paragraph = (head: string, text: string): CodeParagraph => ({
@@ -94,10 +95,7 @@ function tableParagraphs({ title, rows }: FactTable, order: number, columns: num
     role: 'table',
     together,
   });
-  together.push(
-    paragraph('', `${title}:`),
-    ...(hasRoom ? numbered : plain).map((text) => paragraph('  ', text)),
-  );
+  together.push(paragraph('', `${title}:`), ...(hasRoom ? numbered : plain).map((text) => paragraph('  ', text)));
   return [{ head: '', text: '', rank: 'proof', order: LAST_START, under: together[0] }, ...together];
 }
 

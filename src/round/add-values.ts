@@ -84,5 +84,5 @@ async function excerptsWithValues(
   };
   const { withValues } = await import('../prints/with-values.ts');
   const files = new SourceFiles(code.folder, code.texts);
-  return withValues(full, replay, (valuesAt) => rootCauseOf(failure, files, full, valuesAt).excerpts);
+  return withValues(full, replay, (valuesAt) => rootCauseOf(failure, files, full, { valuesAt }).excerpts);
 }

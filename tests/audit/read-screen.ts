@@ -16,13 +16,11 @@ export interface Claim {
 export function claimsOn(screen: string): Claim[] {
   const lines = [];
   const excerpts = [];
-  let sender: string | undefined;
   for (const row of screen.split('\n')) {
     const [, file] = /^(\S+):\d+:\d+: error/.exec(row) ?? /^ {0,2}(\S+\.(?:go|ts)):\d+(?:,|: | \(|$)/.exec(row) ?? [];
     const [, who, time] = /^ {2}on (.+?) at ([\d,]*\d) ms/.exec(row) ?? [];
     const [, mark, number, text] = /^([> ]) +(\d*) [│┆] (.*)/.exec(row) ?? [];
-    if (file) excerpts.push({ ...excerpts.at(-1), file, ...(sender && { who: sender }) });
-    sender = /^The message was filled in on (.*):/.exec(row)?.[1];
+    if (file) excerpts.push({ ...excerpts.at(-1), file });
     if (who) Object.assign(excerpts.at(-1), { who, atMs: Number(time.replaceAll(',', '')) });
     const [, changed] = (file && /\bat ([\d,]*\d) ms/.exec(row.replace(/error: .*/, ''))) || [];
     if (changed) Object.assign(excerpts.at(-1), { who: undefined, atMs: Number(changed.replaceAll(',', '')) });
@@ -42,7 +40,7 @@ function listIn([first, ...below]: string[]): string[] {
   const under = underline
     ? `${code.slice(indentation.length).slice(0, underline.length)} ${/^(becomes|changes)/.test(rest) ? '' : '= '}${rest}`
     : below.map((row) => row.trim()).join(' ');
-  return [beside.replace(/^[a-z ]+(: |$)/, '').replace(/^the last write of [^:]+(: |$)/, ''), under].flatMap(splitList);
+  return [beside.replace(/^[a-z ]+(: |$)/, ''), under].flatMap(splitList);
 }
 
 function splitList(text: string): string[] {

@@ -15,10 +15,7 @@ export function explainCommand(): Command {
     .option('--all', 'show everything instead of one screen')
     .option('--html <file>', 'also write the whole run as a web page')
     .option('--lines <n>', 'like --all, but show up to n guesses at the faulty line (n is at most 30)')
-    .option(
-      '--at <event>',
-      'show the event with this number or time; `end` shows each server’s final variables',
-    )
+    .option('--at <event>', 'show the event with this number or time; `end` shows each server’s final variables')
     .option('--var <name>', 'list every change of a variable; with --at, show the last write up to that event')
     .option('--line <file:line>', 'list the events in which this line ran')
     .option('--rpc [words]', 'list the RPCs and clients’ calls that have these words')

@@ -71,6 +71,8 @@ export interface Known {
   files: SourceFiles;
   full: FullExplanation | undefined;
   valuesAt: ValuesAt;
+  /** True for `labs explain`. A report has one guess at most, and none beside a proved place. */
+  hasAllGuesses: boolean;
 }
 
 /** The same for a run with statements. */

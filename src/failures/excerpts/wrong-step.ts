@@ -53,7 +53,11 @@ export function ofKeyEvent(traced: Traced): Passage[] {
   if (subject?.execution === undefined) return [];
   const lead = keyEvent && keyEvent.text === cause.mistake?.step ? 'That step runs these lines' : keyEvent?.text;
   const own: Passage = { lead, subjects: [subject], context: messageBefore(run, subject.execution), isGuess: !seen };
-  return [own, ...sides, ...behind(traced, subject.execution)];
+  const others: Passage[] =
+    guess && !seen && guess.execution?.stmt !== subject.execution.stmt
+      ? [{ lead: 'Another goroutine runs in the same step', subjects: [guess], isGuess: true }]
+      : [];
+  return [own, ...sides, ...others, ...behind(traced, subject.execution)];
 }
 
 /** The goroutines of a step that have done what a key event says. Empty if the record does not show which ones have. */

@@ -14,7 +14,7 @@ import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { raisedAt } from '../../testkit/lab-test/user-scenario.ts';
 import { describeWaiting, stuckGoroutines } from '../../testkit/lab-test/waiting-goroutines.ts';
 import { excerptsOf } from '../excerpts/excerpts-of.ts';
-import type { ValuesAt } from '../excerpts/passage.ts';
+import type { Known } from '../excerpts/passage.ts';
 import type { RuleName } from '../obligations/rules.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
 import { isInAccessor, isInHelper } from '../slice/frames.ts';
@@ -33,13 +33,12 @@ type Stall = NonNullable<RootCause['stall']>;
  * The cause of a failure. It has a place only with a proof: that of its wrong step, or else one that it names itself.
  *
  * @param full absent for a run that has not been repeated.
- * @param valuesAt the values that a replay with probes has read.
  */
 export function rootCauseOf(
   failure: RunFailure,
   files: SourceFiles,
   full?: FullExplanation,
-  valuesAt: ValuesAt = () => [],
+  { valuesAt = () => [], hasAllGuesses = false }: Partial<Pick<Known, 'valuesAt' | 'hasAllGuesses'>> = {},
 ): RootCause {
   const raised = raisedAt(failure);
   if (raised !== undefined)
@@ -117,7 +116,7 @@ export function rootCauseOf(
   };
   const found = withPause(cause, remarks, (line) => quoted(line, files));
   const stack = rule === 'export-fields' ? remarkedAt : callers;
-  const { excerpts, table } = excerptsOf({ failure, cause: found, stack, files, full, valuesAt });
+  const { excerpts, table } = excerptsOf({ failure, cause: found, stack, files, full, valuesAt, hasAllGuesses });
   return { ...found, ...(excerpts.length > 0 && { excerpts }), ...(table && { table }) };
 }
 

@@ -35,7 +35,7 @@ export function shownCode(
   full: FullExplanation | undefined,
   { valuesAt = () => [], lines }: CodeOptions = {},
 ): ShownCode {
-  const cause = rootCauseOf(failure, files, full, valuesAt);
+  const cause = rootCauseOf(failure, files, full, { valuesAt, hasAllGuesses: true });
   const excerpts = (cause.excerpts ?? []).map((each) => files.withName(each));
   const place = cause.place && files.withName(cause.place);
   const ofReport = { cause, mistake: cause.mistake?.step, place, excerpts, table: cause.table };

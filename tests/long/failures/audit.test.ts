@@ -32,7 +32,7 @@ test.skipIf(!hasGo())('a crash over a message shows no values of the message to 
       '\treply.XLen = make([]int, 9)[args.PrevLogIndex]\n\tif !rf.log.matches(args.PrevLogIndex, args.PrevLogTerm) {',
     ],
   });
-  expect(await expectTrueScreen(folder, '2A/initial-election')).not.toContain('was filled in');
+  expect(await expectTrueScreen(folder, '2A/initial-election')).toContain('args.PrevLogIndex');
 });
 
 test.skipIf(!hasGo() || whyNoNativeMachine())('the screen for a native run agrees with ordinary prints', async () => {

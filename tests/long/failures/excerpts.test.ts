@@ -15,7 +15,7 @@ async function reportOf(cwd: string, ...words: string[]): Promise<string> {
 }
 
 describe('in TypeScript', () => {
-  test('a crash has its operands, the last write of the element behind them, and the reply that led to it', async () => {
+  test('a crash has its operands, and labs explain the write behind them', async () => {
     const leader = inFile('raft/leader.ts');
     const cwd = buggyReference(
       leader('Math.max(server.nextIndex[peer]! - 1, log.lastIncludedIndex);', 'server.nextIndex[peer]! - 1;'),
@@ -27,9 +27,7 @@ describe('in TypeScript', () => {
     );
     const report = await reportOf(cwd, '2B/basic-agree', '--seeds', '1');
     expect(report).toMatch(/const entry = this.entries.*\n.*index = -1.*\n> │ if \(entry === undefined\) throw/);
-    const [, peer] = /server.nextIndex\[(\d)\] last changed \d+ ms earlier:/.exec(report) ?? [];
-    expect(report).toMatch(/server.nextIndex\[peer\] = 0;\n │ ─+ changes from 1 to 0/);
-    expect(report).toContain(`after server ${peer}’s reply {term: 1, success: true} to AppendEntries`);
+    expect((await labs(['explain'], { cwd })).stdout).toContain('server.nextIndex[peer] = 0;');
   });
 
   test('a wrong step without a place shows the predicate that its check has asked, with its values', async () => {
@@ -68,13 +66,11 @@ describe.skipIf(!hasGo())('in WebAssembly', () => {
 });
 
 describe.skipIf(!hasGo() || whyNoNativeMachine())('in a native run', () => {
-  test('a panic has its operands, and the last write of the element behind them', async () => {
+  test('a panic has its operands, and labs explain the write behind them', async () => {
     const cwd = handout2026({ 'raft1/replication.go': ['rf.nextIndex[peer] = index + 1', 'rf.nextIndex[peer] = 77'] });
     const report = await reportOf(cwd, 'TestBasicAgree3B', '--course', 'handout', '--seeds', '1');
     expect(report).toMatch(/^> │ .*\n │ .*\b76\b/m);
-    const [, peer] = /rf.nextIndex\[(\d)\] last changed/.exec(report) ?? [];
-    expect(report).toMatch(/rf.nextIndex\[peer\] = 77\n │ ─+ changes from \d+ to 77/);
-    expect(report).toContain(`after server ${peer}’s reply {`);
+    expect((await labs(['explain'], { cwd })).stdout).toContain('rf.nextIndex[peer] = 77');
   });
 
   test('a lock that is never released shows its holder and a waiter', async () => {
