@@ -66,7 +66,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('the last moments', () => {
   test('of a service have the wrong answer, and the last write of the store', async () => {
     const cwd = handout2026({ 'kvraft1/server.go': ['kv.store.Get(args.Key)', 'kv.store.Get("")'] });
     const { stdout } = await labs(['test', 'TestBasic4B', ...HANDOUT, ...ONE_RUN], { cwd });
-    expect(stdout).toMatch(/store\.go:\d+, in Put.*server \d answers client 0’s get\("k0"\)/s);
+    expect(stdout).toMatch(/store\["k0"\] none → .* \[store\.go:\d+\].*server \d answers client 0’s get\("k0"\)/s);
   });
 
   test('have the branch of a handler that has left the term of its reply at 0', async () => {

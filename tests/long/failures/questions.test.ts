@@ -101,8 +101,7 @@ test('--rpc lists calls for people and as JSON, and an empty answer says what wa
     "RPCs and operations with 'Snapshot': no calls
     Searched the names, arguments and replies of: RequestVote, AppendEntries, the clients’ operations.
     RPCs and operations with 'term:2': no calls up to 5 ms
-    The record has no RPCs.
-    note: only the first 418 of the run’s 941 ms were recorded; a later --to records more
+    Without these filters, the list has 18 calls. It ends with #63, at 939.4 ms on server 4.
     "
   `);
 });
