@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { labs } from '../../cli/in-process.ts';
@@ -18,12 +18,12 @@ describe.skipIf(!hasGo())('in Go', () => {
 
   test('a module that nothing imports does not keep the course’s tests from their verdict', async () => {
     const cwd = join(handout2026(), 'src');
-    writeFileSync(join(cwd, 'go.mod'), 'module 6.5840\n\ngo 1.22\n\nrequire example.org/unused v1.0.0\n');
-    const { stdout, exitCode } = await labs(['test', 'TestInitialElection3A', '--seeds', '1', '--suite', 'course'], {
+    appendFileSync(join(cwd, 'go.mod'), '\nrequire example.org/unused v1.0.0\n');
+    const { stdout, stderr, exitCode } = await labs(['test', 'TestBasicAgree3B', '--seeds', '1', '--suite', 'course'], {
       cwd,
     });
     expect(stdout).not.toContain('could not');
-    expect(stdout).toContain('the course’s tests: 1 of 1 pass');
+    expect(stdout, stderr).toContain('the course’s tests: 1 of 1 pass');
     expect(exitCode).toBe(0);
   });
 

@@ -27,7 +27,8 @@ describe('in TypeScript', () => {
     );
     const report = await reportOf(cwd, '2B/basic-agree', '--seeds', '1');
     expect(report).toMatch(/const entry = this.entries.*\n.*index = -1.*\n> │ if \(entry === undefined\) throw/);
-    expect((await labs(['explain'], { cwd })).stdout).toContain('server.nextIndex[peer] = 0;');
+    const { stdout } = await labs(['explain', '--var', 'nextIndex'], { cwd });
+    expect(stdout).toMatch(/nextIndex\[\d\] 1 → 0 \[raft\/leader\.ts:\d+\]/);
   });
 
   test('a wrong step without a place shows the predicate that its check has asked, with its values', async () => {
@@ -70,7 +71,8 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('in a native run', () => {
     const cwd = handout2026({ 'raft1/replication.go': ['rf.nextIndex[peer] = index + 1', 'rf.nextIndex[peer] = 77'] });
     const report = await reportOf(cwd, 'TestBasicAgree3B', '--course', 'handout', '--seeds', '1');
     expect(report).toMatch(/^> │ .*\n │ .*\b76\b/m);
-    expect((await labs(['explain'], { cwd })).stdout).toContain('rf.nextIndex[peer] = 77');
+    const { stdout } = await labs(['explain', '--course', 'handout', '--var', 'nextIndex'], { cwd });
+    expect(stdout).toMatch(/nextIndex\[\d\] \d+ → 77 \[\S*replication\.go:\d+\]/);
   });
 
   test('a lock that is never released shows its holder and a waiter', async () => {

@@ -139,7 +139,7 @@ describe.skipIf(lacksMachine)('the trace of a native service', () => {
       "
     `);
     const event = known(/#(\d+) .*0 → 1/.exec(history)?.[1], 'event of the write');
-    expect((await explain('TestMixedWrites', '--at', event)).stdout).toMatch(/args\.Key == "mixed" \{ +→ yes/);
+    expect((await explain('TestMixedWrites', '--at', event, '--all')).stdout).toMatch(/args\.Key == "mixed" \{ +→ yes/);
     const line = source.findIndex((text) => text.includes('!= "lost"')) + 1;
     const { stdout: printed } = await explain('TestLateComplaint', '--print', `kv.go:${line} args.Key`);
     expect(printed).toMatch(/args\.Key = "lost".*only the first \d+ of the run’s .*This is the same run/s);
