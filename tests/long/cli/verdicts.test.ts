@@ -48,18 +48,6 @@ describe('labs test', () => {
                      23 │ }
                      on server 6 at 941 ms, after RequestVote {term: 2, candidateId: 4, lastLogIndex: 0, lastLogTerm:
                      0} from server 4
-                     DIR/raft/request-vote.ts:38, in grantVote (a guess)
-                     37 │ function grantVote(server: Server, candidateId: number): void {
-                     38 │   if (server.votedFor !== candidateId) {  → yes
-                     39 │     server.votedFor = candidateId;  → server.votedFor changes from 3 to 4
-                     40 │     server.persist();
-                     41 │   }
-                   server.currentTerm last changed 97 ms earlier:
-                     DIR/raft/roles.ts:23, in adoptTerm
-                     23 │   server.currentTerm = term;
-                        │   ────────────────── changes from 1 to 2
-                     on server 6 at 843 ms, after RequestVote {term: 2, candidateId: 3, lastLogIndex: 0, lastLogTerm:
-                     0} from server 3
         noticed    event 65, at 940.6 ms of virtual time
         replay     labs replay 2A/many-elections@1v9 --submission DIR
         hint       at 940.6 ms, server 6 also votes for candidate 4 in term 2

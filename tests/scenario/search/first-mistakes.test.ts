@@ -71,7 +71,7 @@ test.each([
   [
     'reply-term',
     'raft/election/later-term',
-    /rejects RequestVote with term 0/,
+    /rejects RequestVote with the reply \{term: 0,/,
     [inFile('raft/request-vote.ts')('{ term: server.currentTerm, voteGranted }', '{ term: 0, voteGranted }')],
   ],
 ])('a beginner who breaks the rule %s is told so in %s', async (rule, name, text, patches) => {
