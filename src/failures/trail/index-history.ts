@@ -50,25 +50,6 @@ export function changesOfIndex(run: RecordedRun, code: ParsedCode, index: number
   ];
 }
 
-/** The path of a log entry among a node's variables after an event; undefined if the node is not known to have it. */
-export type EntryFinder = (node: number, event: number) => Path | undefined;
-
-export function entryFinder(run: RecordedRun, code: ParsedCode, index: number): EntryFinder {
-  const changes = changesOfEntry(run, code, index);
-  return (node, event) => {
-    const { path, after } = changes.findLast(({ step }) => step.node === node && step.event <= event) ?? {};
-    if (path === undefined) return undefined;
-    const log = path.slice(0, -1);
-    const entries = variableAt(code.variables.at(node, event), log)?.parts;
-    // A snapshot may have moved it since its last change.
-    const segment = [...path.slice(-1), ...(entries?.keys() ?? [])].find((each) => {
-      const entry = entries?.get(each);
-      return entry !== undefined && showValue(asValue(entry), ENTRY_CHARS) === after;
-    });
-    return segment === undefined ? undefined : [...log, segment];
-  };
-}
-
 /** An entry is known by its position in the log. A snapshot moves it, so from then on it is known by its content. */
 function changesOfEntry(run: RecordedRun, code: ParsedCode, index: number): Difference[] {
   const { steps, texts, nodes } = run.record;
