@@ -15,6 +15,7 @@ const VARIABLES = [
   ['LABS_SEED', 'the default for `-seed` in `labs go test`'],
   ['LABS_COURSE_SECRET', 'the course’s secret, if you do not give `--secret-file`'],
   ['LABS_NO_WRAP=1', 'do not wrap long lines, for editors that read the output'],
+  ['LABS_ENDS_WITH_INPUT=1', 'end the command when the pipe to its standard input closes; `runTests` sets this'],
   [
     'LABS_GO_REWRITE=off',
     'skip our optimization of compiled Go code; try this if you think that `labs` runs your code incorrectly',
