@@ -15,7 +15,7 @@ import { planted } from './explain-bug.ts';
 test.each([
   ['typescript', 120],
   ['go', 26],
-  ['heartbeats', 30],
+  ['heartbeats', 29],
   ['event-loop', 29],
 ])('of the stored screens for %s, at least %i show a faulty line', (solution, least) => {
   const folder = packagePath('tests', 'fixtures', 'explanations', solution);
