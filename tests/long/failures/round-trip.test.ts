@@ -46,7 +46,7 @@ async function giveRowsBack(bug: BuggySolution): Promise<void> {
       continue;
     }
     const hasEvent = RegExp(`(#|event )${event}\\b`);
-    const filters = ['--server', who, '--from', time, '--to', time];
+    const filters = ['--server', who, '--from', time, '--to', time, '--no-fold'];
     expect(await ask('--at', time, '--server', who)).toMatch(hasEvent);
     const [, name] = CHANGE.exec(text) ?? [];
     if (name) expect(await ask('--var', name, ...filters), text).toMatch(hasEvent);
