@@ -14,7 +14,7 @@ async function expectTrueScreen(folder: string, ...words: string[]): Promise<str
   return screen;
 }
 
-test.each(['R01', 'R07', 'R13', 'R16', 'R01', 'K03', 'K13'])(
+test.each(['R01', 'R07', 'R13', 'R16', 'R27', 'K03', 'K13'])(
   'the screen for %s agrees with ordinary prints',
   async (name) => {
     const { scenario, patches } = LAB_BUGS.find(({ id }) => id === name);
