@@ -75,7 +75,7 @@ function drawWork(draws: Draws): MemoryWork {
 
 export const kvappendSearch: LabTest = defineSearch(KVAPPEND, {
   part: 'kvappend',
-  runs: { typeScript: 6, go: 4 },
+  runs: { typeScript: 2, go: 2 },
   events: 40_000,
   property: oneAtATime,
   minimum: { operations: 12 },

@@ -13,6 +13,6 @@ const LAB: ServiceLab<KvClerk> = {
 };
 
 export const KVRAFT_SEARCHES = [
-  serviceSearch(LAB, { part: 'kvraft/service', runs: { typeScript: 24, go: 32 }, takesSnapshots: false }),
-  serviceSearch(LAB, { part: 'kvraft/snapshots', runs: { typeScript: 15, go: 20 }, takesSnapshots: true }),
+  serviceSearch(LAB, { part: 'kvraft/service', runs: { typeScript: 12, go: 20 }, takesSnapshots: false }),
+  serviceSearch(LAB, { part: 'kvraft/snapshots', runs: { typeScript: 4, go: 10 }, takesSnapshots: true }),
 ] as const;

@@ -166,7 +166,7 @@ function prepare(world: World, maxRaftState: number): PreparedTest {
 
 export const rsmSearch = defineSearch(
   { entry: RSM_ENTRY, prepare: (world) => prepare(world, -1) },
-  { part: 'rsm', property: ownResult, events: 40_000, premises: SERVICE_PREMISES, runs: { typeScript: 4, go: 7 } },
+  { part: 'rsm', property: ownResult, events: 40_000, premises: SERVICE_PREMISES, runs: { typeScript: 1, go: 3 } },
 );
 
 /** The same with snapshots, which belong to a later part. */

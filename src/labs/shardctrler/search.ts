@@ -175,6 +175,6 @@ export const shardctrlerSearch = defineSearch(
     property: exactlyOnce,
     events: 40_000,
     premises: SERVICE_PREMISES,
-    runs: { typeScript: 6, go: 14 },
+    runs: { typeScript: 2, go: 8 },
   },
 );

@@ -88,7 +88,7 @@ const series = { what: 'two shards move', property: linearizability, workload: h
 
 export const SHARDKV_RUNS: readonly ShortRuns[] = [
   atEveryPoint({ ...series, faults: [...MESSAGE_FAULTS, ...LEADER_FAULTS, crashedSender, laggingFollower], runs: 20 }),
-  ...storeRuns({ makeStore, faults: SERVICE_FAULTS, runs: { write: 12, otherWrite: 2, get: 2 }, outages: ['write'] }),
+  ...storeRuns({ makeStore, faults: SERVICE_FAULTS, runs: { write: 12, get: 2 }, outages: ['write'] }),
   atEveryPoint({ ...series, faults: [outage], runs: 1 }),
-  runsOfSearch(SHARDKV_SEARCH, 6),
+  runsOfSearch(SHARDKV_SEARCH, 4),
 ];

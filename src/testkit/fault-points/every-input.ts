@@ -7,6 +7,7 @@ import { leaveBehind, untilElected } from './group-faults.ts';
 import type { PointRun } from './point-run.ts';
 import type { SmallWorkload } from './small-workload.ts';
 import type { Store } from './store.ts';
+import { isUsableKey } from './store.ts';
 import { StoreClients } from './store-clients.ts';
 
 /** A short run that takes every kind of key and value along every way that data travels in a service. */
@@ -15,16 +16,17 @@ export function everyInput<Clerk extends Reader>(makeStore: (run: PointRun) => S
     const store = makeStore(run);
     const { cluster, groups, shards } = store;
     const clients = new StoreClients(store, run);
+    const keys = ANY_TEXTS.filter((key) => isUsableKey(store, key));
     const readBack = async () => {
-      for (const key of ANY_TEXTS) await cluster.soon(clients.with((clerk) => clerk.get(key)));
+      for (const key of keys) await cluster.soon(clients.with((clerk) => clerk.get(key)));
       cluster.expectLinearizable();
     };
     const setUp = async () => {
-      await shards?.open(ANY_TEXTS);
+      await shards?.open(keys);
       await untilElected(groups());
       const takeOvers = groups().map((group) => leaveBehind(group));
       const values = run.random.shuffled(ANY_TEXTS);
-      for (const key of ANY_TEXTS) await cluster.soon(clients.write(key, values.pop()));
+      for (const key of keys) await cluster.soon(clients.write(key, values.pop()));
       if (groups().length === 0) return;
       await readBack();
       if (shards) {

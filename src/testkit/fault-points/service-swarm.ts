@@ -43,7 +43,7 @@ export function serviceSwarm<Clerk extends Reader, Group extends AnyGroup & Stor
       return { ...observedOf({ cluster, operations, groups: () => [cluster] }), run };
     },
   };
-  const runs = { write: 24, otherWrite: 4, get: 12 };
+  const runs = takesSnapshots ? { write: 24, get: 4 } : { write: 24, otherWrite: 4, get: 12 };
   return {
     ...SWARM_FACTS,
     holdRuns: 1,

@@ -8,6 +8,7 @@ import { oldRequests } from './message-faults.ts';
 import type { PointRun } from './point-run.ts';
 import type { DrawnEvent, SmallWorkload } from './small-workload.ts';
 import type { Store } from './store.ts';
+import { isUsableKey } from './store.ts';
 
 /** Limits of Raft's state: a snapshot after every entry, or the course's usual one. */
 export const SMALL_LOGS: readonly number[] = [1, 1_000];
@@ -31,7 +32,8 @@ export class StoreClients<Clerk extends Reader> {
     this.#run = run;
     // Values that recur would hide which write has taken effect.
     this.texts = new Texts(run.draws, { clients: Number.POSITIVE_INFINITY, largeShare: 0 });
-    this.key = this.texts.key();
+    const drawn = this.texts.key();
+    this.key = isUsableKey(store, drawn) ? drawn : 'k';
     const keys = uniqueBy([this.key, ...'abcdefgh'], (key) => store.shards?.shardOf(key) ?? key);
     this.otherKeys = keys.slice(1, store.shards ? 3 : 2);
   }

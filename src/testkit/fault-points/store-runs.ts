@@ -21,7 +21,7 @@ export interface StoreSeries<Clerk extends Reader> {
   makeStore(run: PointRun): Store<Clerk>;
   faults: readonly PointFault<OneOperation>[];
   /** The number of runs with one of these faults, for each kind of operation. */
-  runs: { write: number; otherWrite: number; get: number };
+  runs: { write: number; otherWrite?: number; get: number };
   /** The operations that also meet an outage. */
   outages: readonly OperationName[];
 }
@@ -45,9 +45,9 @@ export function storeRuns<Clerk extends Reader>({ makeStore, faults, runs, outag
     workload: (run: PointRun) => oneOperation(makeStore(run), run, name),
   });
   return [
-    ...(['write', 'get', 'otherWrite'] as const).map((name) =>
-      atEveryPoint({ ...series(name), faults, runs: runs[name] }),
-    ),
+    ...(['write', 'get', 'otherWrite'] as const)
+      .filter((name) => runs[name] !== undefined)
+      .map((name) => atEveryPoint({ ...series(name), faults, runs: runs[name] ?? 0 })),
     everyInput(makeStore),
     ...outages.map((name) => atEveryPoint({ ...series(name), faults: [outage], runs: 1 })),
   ];

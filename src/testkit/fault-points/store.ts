@@ -102,3 +102,8 @@ export const VERSIONS: Operations<VersionedClerk> = {
     () => clerk.get('b'),
   ],
 };
+
+/** Go finds the shard of a key by its bytes, and our checks by its UTF-16 units. So a sharded store gets only keys for which these agree. */
+export function isUsableKey({ shards }: Pick<Store<Reader>, 'shards'>, key: string): boolean {
+  return shards === undefined || Buffer.byteLength(key) === key.length;
+}

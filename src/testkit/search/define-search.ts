@@ -8,7 +8,7 @@ import { RuleWatch } from '../servers/rules/rule-watch.ts';
 
 export interface SearchSize {
   part: string;
-  /** The runs for each seed of the part's tests. They should take about two fifths of the time of those tests. */
+  /** The runs for each seed of the part's tests. Together with its short runs, they should take about two fifths of the time of those tests. */
   runs: NonNullable<LabTest['searchRuns']>;
 }
 

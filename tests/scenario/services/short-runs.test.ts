@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { judgeRun } from '../../../src/execution/judge-run.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
+import { key2shard } from '../../../src/sdk/shardkv.ts';
+import { isUsableKey } from '../../../src/testkit/fault-points/store.ts';
 import { playWhole } from '../../../src/testkit/lab-test/short-runs.ts';
+import { ANY_TEXTS } from '../../../src/testkit/search/services/texts.ts';
 import { runReference } from './run-scenario.ts';
 
 const patchesOf = (id) => LAB_BUGS.find((bug) => bug.id === id).patches;
@@ -41,7 +44,7 @@ test.each([
   ['kvraft1/service/swarm', 'sleeps ever longer', 'rsm/server-group.ts', 'await pause(10 + Date.now() - sinceMs);'],
 ])('the outages of %s pass a clerk that %s', async (name, _, file, replace) => {
   const { shortRuns, ...labTest } = definedTest(name);
-  const outages = { ...labTest, shortRuns: shortRuns.slice(-3, -1) };
+  const outages = { ...labTest, shortRuns: shortRuns.slice(4, 6) };
   expect((await runReference(outages, [{ file, find: 'await pause(RETRY_PAUSE_MS);', replace }])).failure).toBeNull();
 });
 
@@ -62,4 +65,10 @@ test('a write behind a new configuration is found with a Raft that gives up its 
     (await runReference(definedTest('shardkv/old-owner'), patches, {}, seed)).status;
   for (const seed of [1, 2, 3]) expect(await statusWith([...patchesOf('S31'), impatient], seed)).toBe('failed');
   expect(await statusWith([impatient], 1)).toBe('passed');
+});
+
+test('the keys of a sharded store are in the same shards in Go as in our checks', () => {
+  const differs = (key) => key2shard(key) !== (Buffer.from(key)[0] ?? 0) % 10;
+  expect(ANY_TEXTS.some(differs)).toBe(true);
+  expect(ANY_TEXTS.filter((key) => isUsableKey({ shards: {} }, key)).filter(differs)).toEqual([]);
 });

@@ -5,6 +5,7 @@ import { tests as kvraft1 } from './kvraft1.ts';
 import { tests as kvsrv } from './kvsrv.ts';
 import { tests as lateSteps } from './late-steps.ts';
 import { tests as oldOwner } from './old-owner.ts';
+import { tests as partitionRecovery } from './partition-recovery.ts';
 import { tests as rsm } from './rsm.ts';
 import { tests as shardctrler } from './shardctrler.ts';
 import { tests as shardkv } from './shardkv.ts';
@@ -18,6 +19,7 @@ export const EDITION_9: readonly TestList[] = [
   kvsrv,
   lateSteps,
   oldOwner,
+  partitionRecovery,
   rsm,
   shardctrler,
   shardkv,

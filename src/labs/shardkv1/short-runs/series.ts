@@ -35,15 +35,15 @@ export const GROUP_RUNS: readonly ShortRuns[] = [
   atEveryPoint({
     ...change(),
     faults: [lostRequest, lostReply, ...[delayedRequest, lateRequest].map(atGroups), uncommittedEntry, laggingFollower],
-    runs: 28,
+    runs: 24,
   }),
   ...storeRuns({
     makeStore: (run) => new Changes(run).store,
     faults: [lostReply, delayedRequest, uncommittedEntry, interruptedLeader],
-    runs: { write: 16, otherWrite: 1, get: 4 },
+    runs: { write: 12, get: 2 },
     outages: ['write', 'get'],
   }),
-  runsOfSearch(groupSearch, 2),
+  runsOfSearch(groupSearch, 1),
 ];
 
 export const OUTAGE_RUNS: readonly ShortRuns[] = [
@@ -60,8 +60,8 @@ export const RECOVERY_RUNS: readonly ShortRuns[] = [
 ];
 
 export const RIVAL_RUNS: readonly ShortRuns[] = [
-  atEveryPoint({ ...change({ rivals: 'race' }), faults: [lostRequest, lostReply].map(atConfigServer), runs: 20 }),
-  atEveryPoint({ ...change({ rivals: 'overtake' }), faults: [lostRequest, lostReply, delayedRequest], runs: 30 }),
+  atEveryPoint({ ...change({ rivals: 'race' }), faults: [lostRequest, lostReply].map(atConfigServer), runs: 16 }),
+  atEveryPoint({ ...change({ rivals: 'overtake' }), faults: [lostRequest, lostReply, delayedRequest], runs: 24 }),
   runsOfSearch(recoverySearch, 1),
   runsOfSearch(rivalSearch, 2),
 ];
