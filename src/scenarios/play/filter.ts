@@ -8,7 +8,7 @@ import { expectValue } from '../expect-value.ts';
 import { ScenarioPromise } from '../realms/bridge.ts';
 import type { Driver } from './driver.ts';
 import { type Handles, namesOf } from './handles.ts';
-import { hasValueWith } from './has-value-with.ts';
+import { hasValueWith, hasWord } from './has-value-with.ts';
 import { type RaftMethods, withoutType } from './raft-methods.ts';
 
 export interface FilteredRun {
@@ -24,7 +24,10 @@ export class Filter {
   readonly messages: Message[];
   /** The messages that it has caught and not delivered. `hasFailed` is true if the sender has stopped waiting. */
   caught: (SentRequest & { direction: Direction; hasFailed: boolean })[] = [];
-  /** The methods of the messages that only `method` or `where` has ruled out. Empty once a message has matched. */
+  /**
+   * The methods of the messages that only `method` or `where` has ruled out, or that have the text of `containing` only outside
+   * of their strings. Empty once a message has matched.
+   */
   readonly missedMethods = new Set<string>();
   /** A line of the script. */
   readonly line: number | undefined;
@@ -144,13 +147,15 @@ export class Filter {
   /** Adds a message to the list if it matches. */
   #notes(rpc: Rpc, direction: Direction, json: string): boolean {
     const { driver, handles } = this.#run;
-    const { kind = direction, count } = this.given;
+    const { kind = direction, count, containing = '' } = this.given;
     const [from, to] = direction === 'request' ? [rpc.from, rpc.to] : [rpc.to, rpc.from];
     if (this.messages.length === count || kind !== direction || !this.#hasEnds(from, to)) return false;
-    if (!this.#hasText(json) && !(direction === 'reply' && this.#hasText(rpc.args))) return false;
+    const texts = direction === 'reply' ? [json, rpc.args] : [json];
+    const hasText = texts.some((text) => this.#hasText(text));
     const method = withoutType(rpc.method);
-    if (this.messages.length === 0) this.missedMethods.add(method);
-    if (!this.#hasMethod(rpc)) return false;
+    if (this.messages.length === 0 && (hasText || texts.some((text) => hasWord(text, containing))))
+      this.missedMethods.add(method);
+    if (!hasText || !this.#hasMethod(rpc)) return false;
     const message = driver.strict<Message>('a message', {
       kind: direction,
       from: handles.of(from),

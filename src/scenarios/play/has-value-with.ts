@@ -18,3 +18,11 @@ export function hasValueWith(json: string, text: string): boolean {
   }
   return false;
 }
+
+/** Also finds a number or the name of a field, but no part of one. */
+export function hasWord(json: string, text: string): boolean {
+  const escaped = JSON.stringify(text).slice(1, -1);
+  for (let at = json.indexOf(escaped); at >= 0 && at < json.length; at = json.indexOf(escaped, at + 1))
+    if (!/\w/.test(json.charAt(at - 1) + json.charAt(at + escaped.length))) return true;
+  return false;
+}

@@ -9,7 +9,7 @@ import { SCENARIO_WORKS } from './verdicts.ts';
 
 const METHODS_TOLD = 8;
 
-/** A warning about the first filter whose `method` or `where` has ruled out every message. */
+/** A warning about the first filter that may have matched nothing only because of the solution's names or encoding. */
 export function unmatchedFilter({ filters, driver: { world } }: Context, scenario: UserScenario): Finding | undefined {
   const [filter] = filters.unmatched;
   if (filter === undefined || !world.behaviour.hasFairScenarios) return undefined;
@@ -27,7 +27,7 @@ export function unmatchedFilter({ filters, driver: { world } }: Context, scenari
     ),
     expected: '',
     actual: '',
-    hint: 'only the methods RequestVote, AppendEntries and InstallSnapshot fit every solution, and no field does; `containing` needs no names',
+    hint: 'only the methods RequestVote, AppendEntries and InstallSnapshot fit every solution, and no field does; `containing` finds commands and values, but no numbers or names of fields',
     atMs: world.nowMs,
     event: world.event,
     stack: '',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { packedBytes } from '../../../src/base/packed-text.ts';
-import { hasValueWith } from '../../../src/scenarios/play/has-value-with.ts';
+import { hasValueWith, hasWord } from '../../../src/scenarios/play/has-value-with.ts';
 import { RaftMethods } from '../../../src/scenarios/play/raft-methods.ts';
 
 const snapshot = (command) => JSON.stringify({ lastIncludedIndex: 1, commands: [JSON.stringify(command)] });
@@ -18,6 +18,15 @@ test.for([
   [{ value: '{"a":1}' }, '{"a":1}', true],
 ])('%j contains %s: %s', ([message, text, expected]) => {
   expect(hasValueWith(JSON.stringify(message), text)).toBe(expected);
+});
+
+test.for([
+  [{ prevLogIndex: 1 }, 'x', false],
+  [{ index: 1, data: JSON.stringify({ x: 'a' }) }, 'x', true],
+  [{ term: 1 }, '1', true],
+  [{ term: 11 }, '1', false],
+])('%j has the word %s: %s', ([message, text, expected]) => {
+  expect(hasWord(JSON.stringify(message), text)).toBe(expected);
 });
 
 const [CANDIDATE, LEADER] = ['G1\t0\n', 'G1\t1\n'];

@@ -91,6 +91,7 @@ describe('a mistake is shown at its line, and gives no verdict', () => {
       'never matched (methods seen: AppendEntries, RequestVote)',
     ],
     ['const h = $.hold({ where: (m) => m.body.Term }); await $.until(() => h.messages.length, 2000);', 'never matched'],
+    ["const h = $.hold({ containing: 'candidateId' }); await $.until(() => h.messages.length, 2000);", 'never matched'],
     ['$.restart($.servers[0]);', 'needs persistence'],
     ["const clerk = $.clerk(); $.partition([clerk]); await clerk.get('x');", 'clerk 0 is cut off', KV],
     ["const clerk = $.clerk(); clerk.put('x', '1'); await clerk.get('x');", 'still busy with put()', KV],
