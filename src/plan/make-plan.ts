@@ -134,12 +134,14 @@ function forCi({ tests, names, options }: Choice, setting: Setting): Selection {
     (gate.isNamed(run.test.id) && !isHeldOriginal(run));
   const { runs, notes } = gate.runsToMake(runsFor(tests, setting).filter(isWanted));
   const required = runs.filter(({ test }) => gate.counts(test.id));
-  const planned = (all: PlannedRun[]) =>
-    plannedTests(
-      all.filter(isWanted),
-      setting,
-      ({ id, scenario }) => gate.counts(id) || (scenario !== undefined && scenario.points === undefined),
-    );
+  const optionalFiles = config.scenarioFiles?.filter(
+    ({ isOwn }) => isOwn && options.scenarios !== false && options.scenarios?.isOwnOptional,
+  );
+  const isRequired = ({ id, scenario }: LabTest): boolean =>
+    optionalFiles?.some(({ script }) => script === scenario?.script)
+      ? gate.isNamed(id)
+      : gate.counts(id) || (scenario !== undefined && scenario.points === undefined);
+  const planned = (all: PlannedRun[]) => plannedTests(all.filter(isWanted), setting, isRequired);
   return {
     tests: planned([...runs, ...runsOfOriginals(required, setting)]),
     standIns: planned(runsOfStandIns(required, setting)),

@@ -26,6 +26,8 @@ export interface ScenarioOrigins {
   own?: readonly string[];
   /** True if a file of the code's own that is missing or does not load is only reported. */
   skipsBroken?: boolean;
+  /** True if the code's own scenarios have to pass only where they are named. */
+  isOwnOptional?: boolean;
 }
 
 /** The options that decide which code runs, as commander delivers them. */

@@ -16,7 +16,7 @@ import type { Changes } from '../go/changed-reference.ts';
  */
 export function plannedChange(cwd: string, changes: Changes, { isUndecided = (_run) => false, ...given } = {}) {
   changeFiles(cwd, changes);
-  const options = { machine: 'wasm', reporter: 'json', ...given };
+  const options = { base: 'HEAD', machine: 'wasm', reporter: 'json', ...given };
   const plans: Plan[] = [];
   const run = async (plan: Plan) => {
     plans.push(plan);

@@ -21,7 +21,12 @@ export function originsFor(options: CodeOptions & { base?: string }, command?: P
   const own = isCi ? [top, checkoutOf(code)] : [top];
   if (base !== undefined) return { submissions: [], own: [...own, checkoutOf(process.cwd())], skipsBroken: true };
   const isGraded = submission !== undefined && config !== undefined && !liesInAny(own, config);
-  return { submissions: isGraded || !liesInAny(own, process.cwd()) ? own : [], own };
+  return {
+    submissions: isGraded || !liesInAny(own, process.cwd()) ? own : [],
+    own,
+    skipsBroken: isCi,
+    isOwnOptional: isCi,
+  };
 }
 
 /** The origins in grading, which always uses the sandbox. */

@@ -67,7 +67,25 @@ test.for([
   const { tests } = await inFolder(join(top, cwd), () => makePlan(command, ['raft/log'], options));
   const scenarios = tests.filter(({ test }) => test.scenario);
   expect(Object.fromEntries(scenarios.map(({ test, points }) => [test.id, points]))).toEqual(expected);
-  expect(scenarios.every(({ isRequired }) => isRequired)).toBe(true);
+});
+
+test.for([
+  [[], {}, []],
+  [[], { config: 'grading.config.json', submission: 'code' }, []],
+  [['code/own.scenario.ts'], {}, ['2B/own']],
+  [[], { host: 'vm' }, ['2B/named', '2B/own']],
+  [[], { base: 'main' }, ['2B/named', '2B/own']],
+  [[], { submission: 'code', config }, ['2B/staff']],
+  [[], { findCode: true, submission: 'code', config }, ['2B/staff']],
+])('the plan of labs ci 2B %j with %j requires the scenarios %j', async ([names, options, expected]) => {
+  const { tests } = await inFolder(join(top, 'ann'), () => makePlan('ci', ['raft/log', ...names], options));
+  expect(tests.flatMap(({ test, isRequired }) => (test.scenario && isRequired ? test.id : []))).toEqual(expected);
+});
+
+test('labs ci goes on without a scenario of the workspace that does not load', async () => {
+  const cwd = folderWith({ 'raft.ts': '', 'a.scenario.ts': scenarioFile('raft/log/a', '(') });
+  const { workspace } = await inFolder(cwd, () => makePlan('ci', ['raft/log'], {}));
+  expect(workspace.config.skippedScenarios).toEqual([expect.stringContaining('a.scenario.ts does not load')]);
 });
 
 const staffConfig = (text, more) =>
