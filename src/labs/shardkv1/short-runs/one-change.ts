@@ -18,7 +18,7 @@ export interface OneChange extends SmallWorkload {
 }
 
 export interface ChangeOptions {
-  /** True for the part about recovery. Its runs leave out what only tests the groups, so that their bugs do not cost its points, too. */
+  /** True for the part about recovery. Its runs have no late requests and no clerks at former owners, which the part before it tests. */
   isPlain?: boolean;
   /** True if the controller finishes the change of one that has crashed. */
   recovers?: boolean;
