@@ -88,7 +88,12 @@ export async function runCoverage(part: string, options: ExplainOptions): Promis
   }
   const sum = (count: (file: FileCoverage) => number) => showNumber(files.reduce((all, file) => all + count(file), 0));
   const summary = `${plannedRuns.length === 1 ? '1 test reaches' : `${plannedRuns.length} tests reach`} ${sum(countReached)} of ${sum((file) => file.reached.size)} lines`;
-  const caveat = failed === 0 ? '' : `${failed} of the tests failed, and may have ended before they got further.`;
+  const caveat = [
+    failed > 0 && `${failed} of the tests failed, and may have ended before they got further.`,
+    plannedRuns.some(({ test }) => test.shortRuns) && 'Short runs that pass are not counted, and may reach more lines.',
+  ]
+    .filter(Boolean)
+    .join(' ');
   console.log(
     [...files.flatMap(formatFile), chalk.bold(`${part}: ${summary}`), ...(caveat ? [hanging('', caveat)] : [])].join(
       '\n',

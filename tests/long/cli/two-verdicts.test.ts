@@ -35,6 +35,25 @@ async function report(folder, ...args) {
   return { runs: parts.flatMap(({ tests }) => tests), summary, exitCode };
 }
 
+/** Edition 9 holds TypeScript only to the course's pages, as all editions do with Go. */
+async function byCourseRules(folder, names) {
+  const runs = [];
+  for (const name of names) {
+    const { stdout } = await labs([
+      'replay',
+      `${name}@1v9`,
+      '--course',
+      '2022',
+      '--submission',
+      folder,
+      '--reporter',
+      'json',
+    ]);
+    runs.push(JSON.parse(stdout).parts[0].tests[0]);
+  }
+  return runs;
+}
+
 describe('the course’s verdict', () => {
   it('has a row of its own in the list for a test that only a stricter check fails, which still costs its points', async () => {
     const { stdout, exitCode } = await test(
@@ -154,12 +173,9 @@ describe('a finding', () => {
     expect(explained.stdout).toMatch(/ ms +run the clock.*^ {2}conditions +the clock of server \d runs at 0.4 times/ms);
   });
 
-  it('is advice if the failure needs a copy of a request that the clerk’s next one has overtaken', async () => {
-    const tests = ['shardctrler/duplicated-requests', 'shardctrler/late-copies', '--course', '2022'];
-    const runsOf = async (bug) => {
-      const options = ['--seeds', '1', '--jobs', '1', '--reporter', 'json', '--submission', buggyReference(bug)];
-      return JSON.parse((await labs(['test', ...tests, ...options])).stdout).parts[0].tests;
-    };
+  it('is advice by the course’s rules if the failure needs a copy of a request that the clerk’s next one has overtaken', async () => {
+    const tests = ['shardctrler/duplicated-requests', 'shardctrler/late-copies'];
+    const runsOf = (bug) => byCourseRules(buggyReference(bug), tests);
     const advice = { reason: 'advice', conditions: expect.stringContaining('after the clerk’s next request') };
     const passes = { status: 'passed', findings: [advice] };
     expect(await runsOf(remembersOnlyLastRequest)).toMatchObject([passes, passes]);
@@ -170,13 +186,15 @@ describe('a finding', () => {
 
   it('is no advice if the code fails without the foreign fault, too', async () => {
     const idle = { file: 'mapreduce/worker.ts', from: 'await runMap(env, assignment);', to: 'await pause(1e9);' };
-    const { runs } = await report(buggyReference(idle), '1/unreliable');
+    const runs = await byCourseRules(buggyReference(idle), ['1/unreliable']);
     expect(runs).toMatchObject([{ status: 'failed', failure: { conditions: 'messages are lost' } }]);
   });
 
-  it('is advice if output is written in place', async () => {
-    const { runs, exitCode } = await report(buggyReference(writesOutputInPlace), '1/crash-in-write', '1/straggler');
-    expect(exitCode).toBe(0);
+  it('is advice only by the course’s rules if output is written in place', async () => {
+    const [folder, names] = [buggyReference(writesOutputInPlace), ['1/crash-in-write', '1/straggler']];
+    expect((await report(folder, ...names)).runs.map(({ status }) => status)).toEqual(['failed', 'failed']);
+    const runs = await byCourseRules(folder, names);
+    expect(runs.map(({ status }) => status)).toEqual(['passed', 'passed']);
     expect(runs.map(({ findings }) => findings.map(({ property }) => property))).toEqual([
       ['atomic output'],
       ['stable output'],

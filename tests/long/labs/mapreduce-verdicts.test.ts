@@ -154,17 +154,20 @@ test.each([
 test.each([
   ['mapreduce/late-map', 1],
   ['mapreduce/search', 1],
-])('in %s, a stray file that only a straggler leaves behind is advice', async (id, seed) => {
-  const yieldsToFirst = {
-    "'tmp-' + env.pid": "'mr-out-tmp-' + env.pid",
-    'await env.files.rename': 'if (!(await env.files.list()).includes(name)) await env.files.rename',
-  };
-  expect((await runLab(yieldsToFirst, [id], seed, {}))[id]).toMatchObject({
-    status: 'passed',
-    findings: [{ reason: 'advice', property: 'clean output' }],
-  });
-  expect((await runLab(yieldsToFirst, [id], seed))[id]?.failure?.property).toBe('clean output');
-});
+])(
+  'in %s, a stray file that only a straggler leaves behind fails, and was advice up to edition 9',
+  async (id, seed) => {
+    const yieldsToFirst = {
+      "'tmp-' + env.pid": "'mr-out-tmp-' + env.pid",
+      'await env.files.rename': 'if (!(await env.files.list()).includes(name)) await env.files.rename',
+    };
+    expect((await runLab(yieldsToFirst, [id], seed, { edition: 9 }))[id]).toMatchObject({
+      status: 'passed',
+      findings: [{ reason: 'advice', property: 'clean output' }],
+    });
+    expect((await runLab(yieldsToFirst, [id], seed, {}))[id]?.failure?.property).toBe('clean output');
+  },
+);
 
 test('an output that was not computed by map and reduce does not count', async () => {
   const runs = await runLab({ '(await env.reduce(key, all))': 'all.length' }, ['mapreduce/wc']);

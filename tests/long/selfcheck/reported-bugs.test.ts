@@ -59,7 +59,7 @@ const CAUGHT_BY: Record<string, string> = {
   'shard-installed-twice': 'shardkv/late-copies',
   'snapshot-merged-into-shards': 'shardkv/miss-change',
   'restarted-group-commits-nothing': 'shardkv/restart-after-handover',
-  'late-install-revives-shard': 'shardkv1/concurrent/partition-controller-join',
+  'late-install-revives-shard': 'shardkv1/concurrent/swarm',
   'clerk-keeps-dead-group': 'shardkv1/groups/join-leave-basic',
   'running-write-passes-freeze': 'shardkv1/groups/many-concurrent-clerk-reliable',
   'move-given-up-while-source-down': 'shardkv1/recovery/join-leave',

@@ -6,13 +6,12 @@ import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import type { KeyEvent } from '../../../src/failures/obligations/key-event.ts';
 import type { RuleName } from '../../../src/failures/obligations/rules.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
-import { hostFor } from '../../../src/harness/nodes/host-for.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import type { SourcePatch } from '../../../src/submission/source-patch.ts';
-import { observedRun } from '../../../src/testkit/lab-test/observed-run/observed-run.ts';
 import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
+import { observeWhole } from '../../play-whole.ts';
 
 /** A rule → planted bugs that break it. */
 export const BROKEN_RULES: Partial<Record<RuleName, readonly string[]>> = {
@@ -70,7 +69,7 @@ export async function recordedRun(
     patches,
   });
   const bundle = readBundle(known(bundleFiles[test.entry.name], 'bundle'));
-  const { run, observations } = await observedRun(test, 'events', () => ({ seed: 1, host: hostFor(bundle) }));
+  const { run, observations } = await observeWhole(bundle, { test, seed: 1 }, 'events');
   return { run: new RecordedRun(known(observations.record, 'record')), failure: run.failure };
 }
 

@@ -7,12 +7,11 @@ import { screenAbove } from '../../../src/cli/explain/screen-above.ts';
 import { storyOf } from '../../../src/cli/explain/story-of.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { explainRun, type FullExplanation } from '../../../src/failures/explain/explain-run.ts';
-import { hostFor } from '../../../src/harness/nodes/host-for.ts';
 import type { Variation } from '../../../src/harness/variation.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
-import { observedRun } from '../../../src/testkit/lab-test/observed-run/observed-run.ts';
+import { observeWhole } from '../../play-whole.ts';
 import { type Bug, buggyReference } from './buggy.ts';
 
 type Explained = FullExplanation & { folder: string };
@@ -28,11 +27,7 @@ export async function explained(
   const config = { ...loadConfig(packagePath()), entries: {} };
   const submission = await findSubmission(buggyReference(...bugs), config).load([entry], { isInstrumented: true });
   const bundle = readBundle(known(submission.bundleFiles[entry.name], 'bundle'));
-  const { run, observations } = await observedRun(definedTest(name), 'steps', () => ({
-    seed,
-    variation,
-    host: hostFor(bundle),
-  }));
+  const { run, observations } = await observeWhole(bundle, { test: definedTest(name), seed, variation }, 'steps');
   const { failure } = submission.explainFailure(entry.name, run);
   const sources = { submission, map: submission.sourceMap(entry.name) };
   return {
