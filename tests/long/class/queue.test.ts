@@ -8,7 +8,7 @@ import { labsVersion } from '../../../src/base/labs-version.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { brokenMembers, buggyMembers, correctMembers, writeClass } from '../../class.ts';
-import { folderWith, labs } from '../../cli/labs.ts';
+import { folderWith, labs, withoutNotes } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { freePort, hasRedis } from '../../redis.ts';
 
@@ -238,7 +238,7 @@ describe.skipIf(!hasRedis())('a queue on a real Redis', () => {
       writeFileSync(join(folder, 'in-go', 'ann', 'src', 'raft', 'more.go'), 'package raft\n');
       const args = ['grade', 'in-go', '--parts', '3A', '--out', 'go-run', '--allow-weaker-jail', ...config];
       const { exitCode, stderr } = await labs(args, { cwd: folder, env: otherGo });
-      expect(`${exitCode} ${stderr}`).toContain(
+      expect(`${exitCode} ${withoutNotes(stderr)}`).toContain(
         `2 error: the run was graded with Go ${version}, but this machine has Go 1.21.99`,
       );
     },
@@ -254,8 +254,8 @@ test('an address where no Redis answers, or that is none, is explained', async (
       cwd: folder,
     });
     const worker = await labs(['worker', '--redis', address, '--allow-weaker-jail'], { cwd: folder });
-    expect([worker.exitCode, worker.stderr]).toEqual([grader.exitCode, grader.stderr]);
-    errors.push(`${grader.exitCode} ${grader.stderr.replaceAll(String(port), 'PORT').trimEnd()}`);
+    expect([worker.exitCode, worker.stderr]).toEqual([grader.exitCode, withoutNotes(grader.stderr)]);
+    errors.push(`${worker.exitCode} ${worker.stderr.replaceAll(String(port), 'PORT').trimEnd()}`);
   }
   expect(errors).toMatchInlineSnapshot(`
     [
