@@ -239,7 +239,7 @@ export const configSchema = z.strictObject({
     .enum(VISIBILITIES)
     .optional()
     .describe(
-      'When Gradescope shows students the results of `hidden` tests. The default is `visible`: at once. With any other value, the other autograders leave these tests out.',
+      'When Gradescope shows students the results of `hidden` tests. The default is `visible`: at once. With any other value, the students’ pages, Moodle’s feedback and the other autograders leave these tests out.',
     ),
   originals: z
     .boolean()

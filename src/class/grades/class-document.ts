@@ -53,6 +53,9 @@ const submission = z.object({
     ),
   problem: text.nullable().describe('The reason, in words, for which the submission could not be read or built.'),
   question: text.exactOptional().describe('Something that the staff must review before there is a score.'),
+  publicQuestion: text
+    .exactOptional()
+    .describe('If tests are withheld: the reason for a review that follows from the files and the other tests alone.'),
   gradedBy: z
     .array(text)
     .exactOptional()

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { feedbackOf } from '../../../src/class/gradebooks/feedback.ts';
 import { submissionPage } from '../../../src/class/pages/submission-page.ts';
 import { testOfSpec } from '../../../src/class/record/grade-spec.ts';
@@ -81,3 +81,24 @@ checkProperty(
   ),
   60,
 );
+
+test.each([
+  [{ absentCode: ['kv (a link)'], problem: 'undefined: Put' }, 'lacks the files of kv (a link)'],
+  [{ absentCode: ['kv (an empty submodule)'], stubs: ['kv'] }, 'lacks the files of kv (an empty submodule)'],
+])('although tests are withheld, a student learns that %j needs review', (handIn, reason) => {
+  const graded = classOf([{ id: 'ann', fate: () => 'failed', ...handIn }], spec);
+  const [grade] = graded.submissions;
+  expect(submissionPage(grade, graded).split('Needs review by the staff')[1]).toContain(reason);
+  expect(feedbackOf(grade)).toContain(reason);
+});
+
+test('a student does not learn of a review that only a withheld test has caused', () => {
+  const [passing, failing] = ['passed', 'failed'].map((secret) => {
+    const fate = ({ testId }) => (WITHHELD.includes(testId) ? secret : 'passed');
+    const graded = classOf([{ id: 'ann', fate, handouts: ['.', 'copy'] }], spec);
+    const [grade] = graded.submissions;
+    return { status: grade.status, seen: [submissionPage(grade, graded), feedbackOf(grade)] };
+  });
+  expect([passing.status, failing.status]).toEqual(['graded', 'incomplete']);
+  expect(failing.seen).toEqual(passing.seen);
+});

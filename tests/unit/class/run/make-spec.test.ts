@@ -67,3 +67,29 @@ it.each([
     openSeeds,
   );
 });
+
+it.each([
+  [undefined, undefined],
+  ['visible', undefined],
+  ['after_due_date', ['kv/TestSecret']],
+  ['after_published', ['kv/TestSecret']],
+  ['hidden', ['kv/TestSecret']],
+])('with hiddenVisibility set to %s, a class run withholds %j', (hiddenVisibility, withheld) => {
+  const keys = {
+    version: 1,
+    handout: 'handout',
+    studentFiles: ['kv/kv.go'],
+    hidden: ['kv/TestSecret'],
+    hiddenVisibility,
+  };
+  const folder = folderWith({
+    'grading.config.json': JSON.stringify(keys),
+    'handout/go.mod': 'module course\n',
+    'handout/kv/kv.go': 'package kv\n',
+    'handout/kv/kv_test.go':
+      'package kv\nimport "testing"\nfunc TestPut(t *testing.T) {}\nfunc TestSecret(t *testing.T) {}\n',
+  });
+  expect(makeSpec({ config: loadConfig(folder), parts: [], host: 'process', secret: undefined }).withheld).toEqual(
+    withheld,
+  );
+});
