@@ -28,7 +28,12 @@ export function findOwnCode(
     if (place === undefined || source === undefined) return -1;
     const [file, line] = [source.name, place.line];
     if (first === undefined) return go?.add(site, { file, line }, name !== undefined) ?? -1;
-    const own = { name: name === '' ? 'function' : (name ?? ''), file, firstLine: line, lastLine: line };
+    const own = {
+      name: name === '' ? 'function' : nameInSource(name ?? '', source.text),
+      file,
+      firstLine: line,
+      lastLine: line,
+    };
     const inFunction = table.functionOf(own, `${file} ${first}`);
     return name === undefined ? table.add(file, line, inFunction, place.column) : -1;
   });
@@ -60,4 +65,9 @@ function withStatements(entries: readonly number[], statementOf: readonly number
     path.push(entryOf(statement, outcomeOf(entry)));
   }
   return path;
+}
+
+/** The bundler adds a number to a name that another module has, too. */
+function nameInSource(name: string, text: string): string {
+  return /\d$/.test(name) && !text.includes(name) ? nameInSource(name.slice(0, -1), text) : name;
 }

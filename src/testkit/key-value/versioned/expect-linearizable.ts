@@ -55,8 +55,9 @@ const EXPLANATIONS: Partial<Record<NotLinearizable['anomaly'], Explanation>> = {
   },
   enclosed: {
     property: knownOutcome,
-    message: 'a put returned ErrMaybe and had no effect, although its version matched the key’s all along',
-    expected: 'the clerk retries until the put is executed or rejected',
+    // The history cannot tell whether the put or that other operation is wrong.
+    message: 'a put returned ErrMaybe, but another operation shows the key still at the put’s version',
+    expected: 'the clerk retries until the put is executed or rejected, and later operations see a newer version',
   },
   phantom: {
     property: wholeValues,
