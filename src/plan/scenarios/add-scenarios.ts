@@ -6,6 +6,7 @@ import { realPath } from '../../base/real-path.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { shownText } from '../../base/shown-text.ts';
 import type { LoadedConfig, LoadedScenarios } from '../../config/load-config.ts';
+import { refuseScenarios } from '../../config/load-config.ts';
 import { findTest } from '../../config/names.ts';
 import { requiredPoints } from '../../config/resolve-config.ts';
 import { type Course, testsOf } from '../../labs/courses/course.ts';
@@ -33,6 +34,7 @@ export interface ScenarioRequest {
 export function addScenarios(config: LoadedConfig, request: ScenarioRequest): LoadedConfig {
   const { origins, found = [], showFrom = homeOf(config), mayLackHidden, checksHidden = true } = request;
   if (found.length === 0 && !config.scenarios?.length) return config;
+  if (config.handout !== undefined) refuseScenarios(config);
   const points = pointsByFile(config);
   const all = [...new Set([...points.keys(), ...found])];
   const isFrom = (folders: readonly string[] | undefined, path: string): boolean =>
