@@ -117,13 +117,10 @@ function inTypeScript(fault: PointFault): PointFault {
   return { ...fault, fits: ({ server }, world) => server !== undefined && world.followsOurInstructions };
 }
 
+const series = { what: 'a worker does a small job', property: sequentialEquivalence, workload: smallJob };
+
 export const MAPREDUCE_RUNS: readonly ShortRuns[] = [
-  atEveryPoint({
-    what: 'a worker does a small job',
-    property: sequentialEquivalence,
-    workload: smallJob,
-    faults: [crashedWorker, stalledWorker, ...[lostRequest, lostReply].map(inTypeScript)],
-    runs: 24,
-  }),
+  atEveryPoint({ ...series, faults: [crashedWorker, ...[lostRequest, lostReply].map(inTypeScript)], runs: 10 }),
+  atEveryPoint({ ...series, faults: [stalledWorker], runs: 14 }),
   runsOfSearch(MAPREDUCE_SEARCH, 9),
 ];

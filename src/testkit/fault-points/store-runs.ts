@@ -7,7 +7,7 @@ import type { ShortRuns } from '../lab-test/lab-test.ts';
 import { atEveryPoint } from './at-every-point.ts';
 import { everyInput } from './every-input.ts';
 import { interruptedLeader, LEADER_FAULTS, laggingFollower, staleLeader } from './group-faults.ts';
-import { MESSAGE_FAULTS, outage } from './message-faults.ts';
+import { lostReply, MESSAGE_FAULTS, outage } from './message-faults.ts';
 import type { PointFault, PointRun } from './point-run.ts';
 import type { DrawnEvent, SmallWorkload } from './small-workload.ts';
 import { watchRpcs } from './small-workload.ts';
@@ -51,6 +51,19 @@ export function storeRuns<Clerk extends Reader>({ makeStore, faults, runs, outag
     everyInput(makeStore),
     ...outages.map((name) => atEveryPoint({ ...series(name), faults: [outage], runs: 1 })),
   ];
+}
+
+/** A write has been executed, and its retry has to follow the shard. Further events would mostly hide a mistake in that. */
+export function retriesAfterMove<Clerk extends Reader>(
+  makeStore: StoreSeries<Clerk>['makeStore'],
+  runs: number,
+): ShortRuns {
+  const workload = (run: PointRun): OneOperation => {
+    const store = makeStore(run);
+    const happen = () => run.attempt(known(store.shards, 'shards of the store').move());
+    return { ...oneOperation(store, run, 'write'), events: [{ what: 'the key’s shard moves', happen }] };
+  };
+  return atEveryPoint({ what: 'a clerk writes a key', property: linearizability, workload, faults: [lostReply], runs });
 }
 
 /** A clerk makes one operation. Its rival has made the same ones so far, so their requests have equal numbers. */

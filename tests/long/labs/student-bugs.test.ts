@@ -46,7 +46,7 @@ const BUGS: readonly StudentBug[] = [
         ...['if isDone(tasks) {', 'if c.reducesDone >= len(c.reduces) {'],
       ],
     },
-    token: '1/search@1040v9',
+    token: '1/search@1040v10',
     message: /exited before the job was finished/,
   },
   {
@@ -62,7 +62,7 @@ const BUGS: readonly StudentBug[] = [
   {
     name: 'retry-hides-no-key',
     changes: { 'kvsrv1/client.go': ['isRetry && reply.Err == rpc.ErrVersion', 'isRetry && reply.Err != rpc.OK'] },
-    token: '2/search@1000v9',
+    token: '2/swarm@1v10',
     message: /^a put returned ErrMaybe, although no server replied with ErrVersion$/,
   },
   {
@@ -119,7 +119,7 @@ func (rf *Raft) unusedTicker() {`,
     changes: {
       'kvraft1/rsm/rsm.go': ['if !isLeader {\n\t\trsm.mu.Unlock()', 'if false && !isLeader {\nrsm.mu.Unlock()'],
     },
-    token: '4A/search@1007v9',
+    token: '4A/swarm@1v10',
     message: /^a request is still blocked at server \d$/,
   },
   {
@@ -138,8 +138,8 @@ func (rf *Raft) unusedTicker() {`,
   {
     name: 'superseded-controller-insists',
     changes: { 'shardkv1/shardctrler/shardctrler.go': ['if sck.Query().Num >= num {', 'if false {'] },
-    token: '5C/search@1013v9',
-    options: { seeds: '2' },
+    token: '5C/search@1013v10',
+    options: { seeds: '5' },
     message: /keeps retrying a group that has left/,
   },
 ];

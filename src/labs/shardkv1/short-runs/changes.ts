@@ -45,10 +45,11 @@ export class Changes implements Shards {
   /** The number of a change that a crashed controller has begun. */
   #owedNum = 0;
 
-  constructor({ world, random }: PointRun) {
+  /** @param shutdownShare the share of the runs in which a group that has left is shut down. */
+  constructor({ world, random }: PointRun, shutdownShare: number = 0.4) {
     this.cluster = new Shardkv1Cluster(world, { maxRaftState: random.pick(SMALL_LOGS), isReliable: true, groups: 2 });
     this.cluster.start(SECOND_GID);
-    this.configs = new ConfigLog(this.cluster, random.chance(0.4));
+    this.configs = new ConfigLog(this.cluster, random.chance(shutdownShare));
     world.observers.add({ onSend: (rpc) => void (this.isStep(rpc) && this.#begun.add(rpc.from)) });
   }
 

@@ -28,7 +28,7 @@ export interface ChangeOptions {
 
 /** A controller moves two shards, which may have moved before. The points are its RPCs, also those to the config server. */
 export function oneChange(run: PointRun, { isPlain, recovers, rivals }: ChangeOptions): OneChange {
-  const changes = new Changes(run);
+  const changes = new Changes(run, rivals === 'overtake' ? 0.65 : undefined);
   const { cluster, store } = changes;
   const clients = new StoreClients(store, run);
   const { random } = run;

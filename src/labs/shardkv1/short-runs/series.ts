@@ -15,7 +15,7 @@ import {
 } from '../../../testkit/fault-points/message-faults.ts';
 import type { PointFault } from '../../../testkit/fault-points/point-run.ts';
 import type {} from '../../../testkit/fault-points/small-workload.ts';
-import { storeRuns } from '../../../testkit/fault-points/store-runs.ts';
+import { retriesAfterMove, storeRuns } from '../../../testkit/fault-points/store-runs.ts';
 import { linearizability } from '../../../testkit/key-value/properties.ts';
 import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
 import { runsOfSearch } from '../../../testkit/search/define-search.ts';
@@ -35,12 +35,13 @@ export const GROUP_RUNS: readonly ShortRuns[] = [
   atEveryPoint({
     ...change(),
     faults: [lostRequest, lostReply, ...[delayedRequest, lateRequest].map(atGroups), uncommittedEntry, laggingFollower],
-    runs: 24,
+    runs: 28,
   }),
+  retriesAfterMove((run) => new Changes(run).store, 6),
   ...storeRuns({
     makeStore: (run) => new Changes(run).store,
     faults: [lostReply, delayedRequest, uncommittedEntry, interruptedLeader],
-    runs: { write: 12, get: 2 },
+    runs: { write: 8, get: 2 },
     outages: ['write', 'get'],
   }),
   runsOfSearch(groupSearch, 1),
@@ -61,7 +62,7 @@ export const RECOVERY_RUNS: readonly ShortRuns[] = [
 
 export const RIVAL_RUNS: readonly ShortRuns[] = [
   atEveryPoint({ ...change({ rivals: 'race' }), faults: [lostRequest, lostReply].map(atConfigServer), runs: 16 }),
-  atEveryPoint({ ...change({ rivals: 'overtake' }), faults: [lostRequest, lostReply, delayedRequest], runs: 24 }),
+  atEveryPoint({ ...change({ rivals: 'overtake' }), faults: [lostRequest, lostReply, delayedRequest], runs: 28 }),
   runsOfSearch(recoverySearch, 1),
   runsOfSearch(rivalSearch, 2),
 ];
