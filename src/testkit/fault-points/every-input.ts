@@ -24,7 +24,7 @@ export function everyInput<Clerk extends Reader>(makeStore: (run: PointRun) => S
     const setUp = async () => {
       await shards?.open(keys);
       await untilElected(groups());
-      const takeOvers = groups().map((group) => leaveBehind(group));
+      const takeOvers = groups().map((group) => leaveBehind(group, shards !== undefined));
       const values = run.random.shuffled(ANY_TEXTS);
       for (const key of keys) await cluster.soon(clients.write(key, values.pop()));
       if (groups().length === 0) return;

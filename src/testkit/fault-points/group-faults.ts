@@ -130,7 +130,7 @@ export const crashedGroup: PointFault = {
 export const laggingFollower: PointFault = {
   what: 'a follower is partitioned meanwhile',
   async prepare(workload, run) {
-    const ends = workload.groups().map((group) => leaveBehind(group));
+    const ends = workload.groups().map((group) => leaveBehind(group, group !== workload.cluster));
     return async () => {
       await run.finish(workload);
       await run.meanwhile(workload, { sparesServers: true });
@@ -148,12 +148,15 @@ function disconnectFollower(group: ServerGroup): SimNode {
 }
 
 /** Disconnects a follower. @returns what lets it catch up, and makes it the leader. */
-export function leaveBehind(group: ServerGroup): () => Promise<void> {
+export function leaveBehind(group: ServerGroup, isSharded: boolean): () => Promise<void> {
   const follower = disconnectFollower(group);
+  // A stale follower may answer ErrWrongGroup, and the course's own clerk then never asks the next server.
+  if (isSharded && !group.world.followsOurInstructions) group.crash(follower);
   return async () => {
     const { lastIndex } = group.log;
     group.heal();
     if (group.running.length === 0) return;
+    if (!follower.isAlive) group.restart(follower);
     await group.watch.until(() => group.log.mayHaveApplied(follower, lastIndex), ELECTION_MS);
     await elect(group, follower);
   };
