@@ -14,7 +14,7 @@ export function plantedBugsPage(): string {
       'see typical mistakes. A _clerk_ is a client of a service. The _duplicate table_ records each client’s latest request, so that',
       'a retry is not executed twice. A _shard_ is a subset of the keys, and a _configuration_ assigns each shard to a _group_ of servers.',
     ].join('\n'),
-    'With the [reference solutions](../internals/reference-solutions.md) installed, you can run any of these bugs:',
+    'With the [reference solutions](../install.md#the-reference-solutions) installed, you can run any of these bugs:',
     [
       '```sh skip=clone',
       'labs demo R21                        # show the failure and its explanation',

@@ -14,6 +14,8 @@ const SYNONYMS: Retired = [
   [/\b(folder|handout)['’]s (own )?(Go )?tests?\b/gi, 'the course’s tests'],
   [/\bour stand-ins?\b/gi, 'our versions'],
   [/\b(secret|hidden) seeds?\b/gi, 'held-out seed'],
+  [/\b((with|without|have|fewer|random) holds|held goroutines?|goroutines? (is|are|can be) held)\b/gi, 'pause'],
+  [/\b(main|random) scenarios?\b/gi, 'a scenario is a user’s own test'],
 ];
 
 /** Names from the source code, which only the pages about the source code may use. */
