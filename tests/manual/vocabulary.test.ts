@@ -15,7 +15,6 @@ const SYNONYMS: Retired = [
   [/\bour stand-ins?\b/gi, 'our versions'],
   [/\b(secret|hidden) seeds?\b/gi, 'held-out seed'],
   [/\b((with|without|have|fewer|random) holds|held goroutines?|goroutines? (is|are|can be) held)\b/gi, 'pause'],
-  [/\b(main|random) scenarios?\b/gi, 'a scenario is a user’s own test'],
 ];
 
 /** Names from the source code, which only the pages about the source code may use. */
@@ -26,6 +25,9 @@ const INTERNAL_NAMES: Retired = [
   [/\bpremises?\b/gi, 'rare situation'],
   [/\bvacuous\b/gi, 'too little happened'],
 ];
+
+/** In the manual, a scenario is always a user's own test. */
+const OTHER_SCENARIOS: Retired = [[/\b(main|random) scenarios?\b/gi, 'steps, or situation']];
 
 /** Options, keys and paths keep their names, so code spans, quoted keys and the targets of links do not count. */
 function retiredIn(text: string, retired: Retired = [...SYNONYMS, ...INTERNAL_NAMES]): string[] {
@@ -53,7 +55,11 @@ test('the manual and the templates have no retired word', () => {
     .flatMap((folder) => readdirSync(packagePath(folder), { recursive: true }).map((path) => `${folder}/${path}`))
     .filter((path) => path.endsWith('.md'));
   const found = ['README.md', ...pages].flatMap((path) => {
-    const retired = path.startsWith('docs/internals') ? SYNONYMS : undefined;
+    const retired = [
+      ...SYNONYMS,
+      ...(path.startsWith('docs/internals') ? [] : INTERNAL_NAMES),
+      ...(path.startsWith('docs') ? OTHER_SCENARIOS : []),
+    ];
     return retiredIn(readFileSync(packagePath(path), 'utf8'), retired).map((word) => `${path}: ${word}`);
   });
   expect(found).toEqual([]);

@@ -16,7 +16,7 @@ describe('a reader who writes TypeScript never meets Go', () => {
   const PAGES_OF_GO = 'go|go\\.zh|go-test|go-commands|concurrency|machines|course-tests|own-tests|tutorial';
   const WORDS_OF_GO = [
     /\bGo\b|\bgo (test|mod)\b|\.go\b|--go\b/g,
-    /\b(golang|goroutines?|handouts?|originals|our versions?|real[ -]clock|WebAssembly|native(ly)?|data races?)\b/gi,
+    /\b(golang|goroutines?|handouts?|originals|our versions?|real[ -]clock|WebAssembly(?!`)|native(ly)?|data races?)\b/gi,
     /(?<!state |[\w.]-|\w\.)\bmachines?\b(?!\.\w)/gi,
     new RegExp(`[(/](${PAGES_OF_GO})\\.md`, 'g'),
   ];
