@@ -4,6 +4,7 @@ import { realPath } from '../base/real-path.ts';
 import { shownPath } from '../base/shown-path.ts';
 import type { PlannedReports } from '../plan/plan-reports.ts';
 import { styleOf } from '../plan/plan-reports.ts';
+import type { Workspace } from '../plan/workspace.ts';
 import type { ReportDocument } from '../report/document.ts';
 import type { ReportFacts } from '../report/facts.ts';
 import { renderReport } from '../report/registry.ts';
@@ -15,13 +16,18 @@ export function checkFiles({ files }: PlannedReports): void {
 }
 
 /** The facts for the report of a run that began at the given time and ends now. */
-export function reportFacts(startedAtMs: number, course: string, { metadata }: PlannedReports): ReportFacts {
+export function reportFacts(
+  startedAtMs: number,
+  { config, submission }: Workspace,
+  { metadata }: PlannedReports,
+): ReportFacts {
   const workingFolder = process.cwd();
   const path = realPath(process.env.GITHUB_WORKSPACE || workingFolder);
   // In a container, the repository may be mounted elsewhere than the variable says.
   const isInRepository = !isAbsolute(shownPath(workingFolder, path));
   return {
-    course,
+    course: config.title,
+    isGo: submission.language === 'Go',
     labsVersion: labsVersion(),
     startedAtMs,
     finishedAtMs: Date.now(),

@@ -40,7 +40,9 @@ export interface TestView {
   /** True for a test of our own. */
   isExtra: boolean;
   isScenario?: true;
-  /** The name in the course's Go suite. */
+  /** The name that the terminal uses, too. */
+  name: string;
+  /** The name in the course's Go suite, which the filter also accepts. */
   goName: string | undefined;
   /** Of a port: the id of the handout's own version of the test, which shares its row. */
   own: string | undefined;

@@ -19,6 +19,7 @@ import { FINDING_WORDS } from './findings.ts';
 import { failsWithHolds } from './judgement.ts';
 import { placeText, sentenceAt } from './place-text.ts';
 import { codeIn, codeParagraphs } from './quoted-code.ts';
+import { testName } from './test-name.ts';
 
 /** Width of a row's name with the spaces around it. */
 const ROW_INDENT = 12;
@@ -200,7 +201,7 @@ export function causeRows(cause: Cause): Row[] {
   if (cause.severity !== 'error' || cause.course === undefined) return ownRows(cause);
   const { run, failure } = cause.course;
   return [
-    ['course', `${run.goName ?? run.id} fails: ${failure.message}\n${testersPlaces(failure)}`],
+    ['course', `${testName(run)} fails: ${failure.message}\n${testersPlaces(failure)}`],
     ['run', `everything else here is from ${otherRunText(cause)}`],
     ...ownRows(cause),
   ];
@@ -256,7 +257,7 @@ export function reachOf(cause: Cause): string | undefined {
   return labelOf(cause) === 'note' ? `${tests} could not be judged` : `fails ${tests}${doubtOf(cause)}`;
 }
 
-/** `TestBackup3B and 4 more tests; costs 8 points`. A test has the course's name only if it fails by the course's verdict. */
+/** `3B/backup and 4 more tests; costs 8 points`. One of the course's tests has its bare name only if it fails by the course's verdict. */
 function failsText(cause: Extract<Cause, { severity: 'error' }>): string {
   const { outcomes, failsCourse = [] } = cause;
   const first = outcomes.find(({ id }) => failsCourse.includes(id)) ?? outcomes[0];
@@ -264,12 +265,12 @@ function failsText(cause: Extract<Cause, { severity: 'error' }>): string {
   const { id, shown, passed, failedSeeds, verdict } = first;
   const isOfCourse = failsCourse.includes(id);
   const isOurs = shown.suite === 'course' && !isOfCourse && verdict === 'failed';
-  const ours = shown.portOf === undefined ? `${shown.goName} in a stricter run` : `our version of ${shown.goName}`;
-  const name = shown.goName === undefined ? id : isOurs ? ours : shown.goName;
+  const name = testName(shown);
+  const ours = shown.portOf === undefined ? `${name} in a stricter run` : `our version of ${name}`;
   // The course's verdict has counted its runs.
   const some = passed > 0 && !isOfCourse ? ` (${failedSeeds.length} of ${passed + failedSeeds.length} runs)` : '';
   const more = outcomes.length > 1 ? ` and ${testsText(outcomes.length - 1, 'more ')}` : '';
-  return `${name}${failsWithHolds(shown) ? ' with holds' : some}${more}${doubtOf(cause)}; ${costText(outcomes)}`;
+  return `${isOurs && shown.goName !== undefined ? ours : name}${failsWithHolds(shown) ? ' with pauses' : some}${more}${doubtOf(cause)}; ${costText(outcomes)}`;
 }
 
 /** The words after the tests of an error, if one fix may not mend all of them. */

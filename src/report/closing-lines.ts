@@ -5,6 +5,7 @@ import { layOut, wrapText } from '../base/wrap-text.ts';
 import type { PartReport, ReportDocument, TestReport } from './document.ts';
 import { judge } from './judgement.ts';
 import type { Terminal } from './test-line.ts';
+import { testName } from './test-name.ts';
 
 /** A command that the report recommends. */
 export interface NextStep {
@@ -41,14 +42,11 @@ export function whole(text: string): Paragraph {
 }
 
 /** The warning that the course's tester passes a test only by luck. */
-export function luckText(
-  { id, goName, luck, portOf }: TestReport,
-  paint: ChalkInstance,
-  terminal?: Terminal,
-): string[] {
+export function luckText(run: TestReport, paint: ChalkInstance, terminal?: Terminal): string[] {
+  const { luck, portOf } = run;
   if (luck === undefined) return [];
   const { failing, seeds, replay } = luck;
-  const sentence = `${portOf ? 'our version of ' : ''}${goName ?? id} passed by luck: the course’s checks fail in ${failing.length} of ${seeds} more seeds`;
+  const sentence = `${portOf ? 'our version of ' : ''}${testName(run)} passed by luck: the course’s checks fail in ${failing.length} of ${seeds} more seeds`;
   const heading = paint.yellow.bold(wrapText('', sentence, terminal?.columns));
   return [`${heading}\n  ${paint.dim('replay'.padEnd(10))} ${asTyped(replay, terminal)}`];
 }

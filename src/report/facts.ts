@@ -4,6 +4,8 @@
  */
 export interface ReportFacts {
   course: string;
+  /** True for code in Go. */
+  isGo?: boolean;
   labsVersion: string;
   /** Unix time, ms. */
   startedAtMs: number;

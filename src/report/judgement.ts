@@ -7,12 +7,13 @@ import { partOf } from '../testkit/lab-test/lab-test.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import { VERDICTS, type Verdict } from './points.ts';
 import type { TestReport } from './schema.ts';
+import { testName } from './test-name.ts';
 
 /** One test as a student counts it. A test of the handout and its port are one. */
 export interface JudgedTest {
   /** The id of the handout's test, if that is among the runs. */
   id: string;
-  /** The course's name for the test, if it has one. */
+  /** The name by which people know the test. */
   name: string;
   runs: readonly TestReport[];
   /** Present for a test of the handout, and for a port whose part has no such tests. */
@@ -80,12 +81,12 @@ function wasMade({ status }: Pick<TestReport, 'status'>): boolean {
 
 /** @param deciding the suite that gives the course's verdict in this part. */
 function judgeTest(runs: readonly [TestReport, ...TestReport[]], deciding: TestReport['suite']): JudgedTest {
-  const { id, goName = id } = runs.find(({ suite }) => suite === 'handout') ?? runs[0];
+  const named = runs.find(({ suite }) => suite === 'handout') ?? runs[0];
   const course = judgeForCourse(runs, deciding);
   const verdict = tallied(runs, ({ status }) => status);
   return {
-    id,
-    name: goName,
+    id: named.id,
+    name: testName(named),
     runs,
     course,
     verdict,

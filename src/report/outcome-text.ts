@@ -8,7 +8,8 @@ import type { FailureReport } from './document.ts';
 import type { ReportFacts } from './facts.ts';
 import type { MetFinding } from './findings.ts';
 import { failureText, findingText } from './formats/list.ts';
-import { SUITE_WORDS } from './test-line.ts';
+import { kindWord } from './test-line.ts';
+import { testName } from './test-name.ts';
 import type { TestOutcome } from './test-outcome.ts';
 
 const PLAIN = new Chalk({ level: 0 });
@@ -44,11 +45,15 @@ export function plainFindingText(met: MetFinding): string {
   return findingText(met, PLAIN).trimEnd();
 }
 
-/** The kind of a test in brackets, after a space: the course's name for it, `stricter` or `stricter check`. */
-export function kindOf({ shown: { suite, goName, isScenario }, isFurtherFailure }: TestOutcome): string {
-  if (isScenario) return ` [${SUITE_WORDS.scenario}]`;
-  if (suite === undefined) return '';
-  return ` [${isFurtherFailure ? 'stricter check' : (goName ?? SUITE_WORDS[suite])}]`;
+/**
+ * What follows a test's id, in brackets: the name of its Go function, its kind, or `stricter check`.
+ *
+ * @param isGo true for code in Go, whose author knows the functions even if only our ports were graded.
+ */
+export function kindOf({ shown, isFurtherFailure }: TestOutcome, isGo = false): string {
+  const name = (isGo && shown.goName) || testName(shown);
+  const word = isFurtherFailure ? 'stricter check' : name === shown.id ? kindWord(shown) : name;
+  return word ? ` [${word}]` : '';
 }
 
 /** The place in the submission's files that a test's failure came from; undefined when none is known. */

@@ -2,6 +2,7 @@ import type { ChalkInstance } from 'chalk';
 import { showNumber } from '../base/show-number.ts';
 import { joinToken } from '../execution/token.ts';
 import type { TestReport } from './document.ts';
+import { testName } from './test-name.ts';
 import type { TestOutcome } from './test-outcome.ts';
 
 export const LABELS: Record<TestReport['status'], string> = {
@@ -17,8 +18,11 @@ export const LABELS: Record<TestReport['status'], string> = {
   'harness-error': 'ERROR',
 };
 
-/** The kinds of tests as people read them. Options and JSON have the keys. */
-export const SUITE_WORDS = { course: 'ours', extra: 'stricter', handout: 'course', scenario: 'scenario' } as const;
+/** The kind of a test as people read it; undefined where all are of one kind. A port needs a word only beside its original. */
+export function kindWord({ suite, portOf, isScenario }: TestReport): string | undefined {
+  if (isScenario) return 'scenario';
+  return suite && { course: portOf === undefined ? '' : 'ours', extra: 'stricter', handout: 'course' }[suite];
+}
 
 /** A terminal in which a person reads the report. */
 export interface Terminal {
@@ -42,7 +46,7 @@ const NAME_WIDTH_MAX = 32;
 /** The cells of a test's line. */
 interface Line {
   status: TestReport['status'];
-  /** One of {@link SUITE_WORDS}; absent where tests are all of one kind. */
+  /** The {@link kindWord}. */
   kind: string | undefined;
   name: string;
   /** Replaces a name that does not fit. */
@@ -57,14 +61,15 @@ interface Line {
  * two: the course's verdict, and the failure.
  */
 export function testLine(outcome: TestOutcome, paint: ChalkInstance, terminal?: Terminal): string {
-  const { id, suite, goName, status, failure, figures, realClock } = outcome.shown;
-  const title = outcome.title === goName ? '' : outcome.title;
+  const { id, suite, status, failure, figures, realClock } = outcome.shown;
+  const name = testName(outcome.shown);
+  const title = outcome.title === name ? '' : outcome.title;
   const token = failure === null || realClock !== undefined ? id : joinToken(outcome.shown);
   const replay = terminal === undefined && failure !== null ? `  ${failure.replay}` : '';
   const own = {
     status,
-    kind: suite && SUITE_WORDS[outcome.shown.isScenario ? 'scenario' : suite],
-    name: goName ?? token,
+    kind: suite && kindWord(outcome.shown),
+    name: name === id ? token : name,
     token,
     title,
     tail: replay,
@@ -72,9 +77,9 @@ export function testLine(outcome: TestOutcome, paint: ChalkInstance, terminal?: 
   const lines: Line[] = [];
   if (failure === null) lines.push({ ...own, tail: figuresOf(outcome) });
   else if (outcome.isFurtherFailure) {
-    lines.push({ ...own, status: 'passed', name: goName ?? id, token: id, tail: '' });
-    lines.push({ ...own, kind: SUITE_WORDS.extra, name: token, title: failure.property });
-  } else lines.push(goName === undefined || terminal === undefined ? own : { ...own, title: `${token}  ${title}` });
+    lines.push({ ...own, status: 'passed', name, token: id, tail: '' });
+    lines.push({ ...own, kind: 'stricter', name: token, title: failure.property });
+  } else lines.push(name === id || terminal === undefined ? own : { ...own, title: `${token}  ${title}` });
   const texts = lines.map((line) => lineText(line, paint, terminal));
   const below = [...new Set([figures ?? [], outcome.asides].flat())];
   return [...texts, ...below.map((text) => ' '.repeat(LABEL_WIDTH) + paint.dim(text))].join('\n');

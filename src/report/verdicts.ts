@@ -45,12 +45,13 @@ export function portsName(year: number | undefined): string {
 /**
  * `The course’s tests: 10 of 10. Our versions of the 2026 tests: 10 of 10. Our stricter tests: 9 of 11.`
  *
- * @param namesPorts false for a reader who knows the course's tests only through their ports.
+ * @param isGo true for code in Go, whose author has the course's own tests, and must not take our ports for them.
  */
 export function verdictsText(
   { course, year, handout, extra, scenarios, furtherFailures }: Verdicts,
-  namesPorts = true,
+  isGo = false,
 ): string {
+  const namesPorts = isGo || handout !== undefined;
   const ports = namesPorts ? `Our ${portsName(year)}` : 'The course’s tests';
   return [
     handout && `The course’s tests: ${handout.passed} of ${handout.tests}.`,

@@ -95,7 +95,7 @@ test('one mistake is told once, with one next step', async () => {
   const { stdout, stderr } = await labs(['test', '2A', '-race', '-count=1', '-parallel', '1'], { cwd });
   expect(stderr).toMatch(/^note: -race has no effect/m);
   expect(stdout.match(/error: /g)).toHaveLength(1);
-  expect(stdout).toMatch(/fails +TestInitialElection2A and \d+ more tests; costs \d+ points/);
+  expect(stdout).toMatch(/fails +2A\/initial-election and \d+ more tests; costs \d+ points/);
   expect(stdout).toMatch(/\nnext: labs explain .*\n0 passed, .*\n$/);
 });
 

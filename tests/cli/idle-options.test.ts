@@ -37,7 +37,7 @@ test('holds have no effect on a test that allows none', () => {
   const { tests } = findCourse('2022');
   const reasonFor = (wanted: string) =>
     whyIdle('holds', { scenarios: [], tests: tests.filter(({ id }) => id === wanted) });
-  expect(reasonFor('2B/basic-agree')).toContain('none of these tests allows holds');
+  expect(reasonFor('2B/basic-agree')).toContain('none of these tests allows pauses');
   expect(reasonFor('2B/swarm')).toBeUndefined();
 });
 

@@ -15,7 +15,7 @@ test('a planted bug runs against its part; the page says which test caught it, a
     caught as expected: 1 of 1; false alarms: 0
     tests that caught none of these bugs: 2A/initial-election
     ✓ R04 self-vote-not-recorded       control: 0 of 1 seeds failed
-    ✓ R09 no-step-down                 scenario 1/1, part 1/1"
+    ✓ R09 no-step-down                 test 1/1, part 1/1"
   `);
   expect(exitCode).toBe(0);
   expect(readFileSync(page, 'utf8').replace(/in \d+ min, on \d+ cores/, 'in N min, on N cores')).toMatchInlineSnapshot(`

@@ -21,7 +21,7 @@ export function classText(document: ClassDocument, paint: ChalkInstance): string
   const verdicts = submissions[0]?.report.summary.verdicts;
   return [
     ...submissions.map((grade) => submissionLine(grade, width, paint)),
-    ...(verdicts?.course.tests
+    ...(verdicts?.course.tests && submissions.some(({ goVersions }) => goVersions !== undefined)
       ? [paint.dim(`  course: our ${portsName(verdicts.year)}; --handout runs the course’s own`)]
       : []),
     '',

@@ -73,7 +73,7 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
   const folder = folderBelow(
     options.submission === undefined ? (found?.folder ?? home) : (given ?? plan.workspace).submission.folder,
   );
-  const factsNow = () => ({ ...reportFacts(startedAtMs, config.title, reports), visibility: visibilityOf(config) });
+  const factsNow = () => ({ ...reportFacts(startedAtMs, plan.workspace, reports), visibility: visibilityOf(config) });
   const files = reports.files.map((file) => ({ ...file, path: resolve(file.path) }));
   const current =
     stopAfterS === undefined

@@ -47,7 +47,9 @@ export function runList(parts: readonly string[], options: ListOptions): string 
       ...(test.courseName !== undefined && { goName: test.courseName }),
     };
   });
-  return options.json ? `${JSON.stringify({ version: 1, tests }, null, 2)}\n` : listText(course, tests);
+  if (options.json) return `${JSON.stringify({ version: 1, tests }, null, 2)}\n`;
+  const isGo = plan.workspace.submission.language === 'Go';
+  return listText(course, isGo ? tests : tests.map(({ goName: _, ...test }) => test));
 }
 
 function listText({ parts }: Course, tests: readonly ListedTest[]): string {

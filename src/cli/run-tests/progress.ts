@@ -14,8 +14,9 @@ import { reportText, type Surroundings } from '../../report/formats/text.ts';
 import { excusingUnjudged } from '../../report/judgement.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
 import { type Terminal, testLine } from '../../report/test-line.ts';
+import { plannedName } from '../../report/test-name.ts';
 import { outcomesOfPart } from '../../report/test-outcome.ts';
-import { isSearch } from '../../testkit/lab-test/lab-test.ts';
+import { isSearch, type LabTest } from '../../testkit/lab-test/lab-test.ts';
 import { labsCommand } from '../labs-command.ts';
 import { terminalSpinner } from '../spinner.ts';
 import { windowColumns } from '../window-columns.ts';
@@ -81,7 +82,8 @@ export async function createProgress({
       ({ test }) => test,
     ),
   );
-  const terminal = terminalFor(plannedRuns);
+  const tests = [...new Set(plannedRuns.map(({ test }) => test))];
+  const terminal = terminalFor(plannedRuns, tests);
   const spinner = hasLog ? undefined : (await terminalSpinner())?.start(`0 of ${plannedRuns.length} runs`);
   const nameRun = () => {
     if (spinner === undefined) return;
@@ -110,8 +112,9 @@ export async function createProgress({
       const isOpen = end >= 0 || (test.ports !== undefined && due.length > 0);
       if (isOpen && !hasFailed) return;
       const ofPorts = [...results.values()].filter(({ plannedRun }) => test.ports?.includes(plannedRun.test));
+      const ofOriginal = [...results.values()].filter(({ plannedRun }) => plannedRun.test.ports?.includes(test));
       if (!settled.every(({ run }) => run.skipReason === 'bail' || run.skipReason === 'no-port'))
-        tell(excusingUnjudged([...settled, ...ofPorts]).slice(0, settled.length));
+        tell(test, [...excusingUnjudged([...settled, ...ofPorts]).slice(0, settled.length), ...ofOriginal]);
       printed++;
     }
   }
@@ -124,19 +127,19 @@ export async function createProgress({
     hasFailure = true;
     spinner?.clear();
     const { test, variation } = plannedRun;
-    const givesVerdict = !plannedRuns.some((each) => each.test.original) && !failure.isBeyondCourse && !variation;
-    const courseName = test.original || givesVerdict ? test.courseName : undefined;
-    const name = style === 'list' && realClock === undefined ? tokenOf(plannedRun) : (courseName ?? test.id);
-    const sentence = `first failure: ${name}${variation && name === courseName ? ' with holds' : ''}: ${failure.message}`;
+    // Nobody knows yet whether a port's original fails, too, so the port goes by its id.
+    const name = `${plannedName(test, [])}${variation && test.original ? ' with pauses' : ''}`;
+    const sentence = `first failure: ${style === 'list' && realClock === undefined ? tokenOf(plannedRun) : name}: ${failure.message}`;
     console.error(chalk.red(wrapText('', sentence, windowColumns(process.stderr), 2)));
   }
 
-  function tell(results: readonly FinishedRun[]): void {
+  /** @param results those of the test, and of the original after which it is named. */
+  function tell({ id }: LabTest, results: readonly FinishedRun[]): void {
     for (const report of makeDocument(results, context).parts) {
       if (part === '' && title !== undefined) write(`${chalk.dim(wrapText('', title, terminal?.columns))}\n`);
       if (report.id !== part) write(`${part === '' ? '' : '\n'}${partHeading(report, chalk)}`);
       part = report.id;
-      for (const test of outcomesOfPart(report)) write(testLine(test, chalk, terminal));
+      for (const test of outcomesOfPart(report)) if (test.id === id) write(testLine(test, chalk, terminal));
     }
   }
 
@@ -203,7 +206,7 @@ export function rowsSoFar(): number {
   return Math.max(1, (process.stderr.rows || ROWS) - 3);
 }
 
-function terminalFor(plannedRuns: readonly PlannedRun[]): Terminal | undefined {
+function terminalFor(plannedRuns: readonly PlannedRun[], tests: readonly LabTest[]): Terminal | undefined {
   const columns = windowColumns();
   if (columns === undefined) return undefined;
   const widest = (text: (plannedRun: PlannedRun) => string) =>
@@ -212,7 +215,10 @@ function terminalFor(plannedRuns: readonly PlannedRun[]): Terminal | undefined {
     columns,
     rows: process.stdout.rows || undefined,
     labs: labsCommand(process.cwd()),
-    tokenWidth: widest(({ test, seed }) => test.courseName ?? tokenOf({ test, seed })),
+    tokenWidth: widest(({ test, seed }) => {
+      const name = plannedName(test, tests);
+      return name === test.id ? tokenOf({ test, seed }) : name;
+    }),
     titleWidth: widest(({ test }) => test.title),
   };
 }

@@ -200,7 +200,7 @@ function line(report: BugReport): string {
   const isRight = entry?.asExpected === true;
   const mark = isRight ? chalk.green('✓') : entry?.onlyWarned ? chalk.yellow('!') : chalk.red('✗');
   if (bug.control !== undefined) return `${mark} ${name} control: ${report.partCaught} of ${seeds} seeds failed`;
-  const counts = `scenario ${report.scenarioCaughtAsExpected}/${seeds}, part ${report.partCaughtAsExpected}/${seeds}`;
+  const counts = `test ${report.scenarioCaughtAsExpected}/${seeds}, part ${report.partCaughtAsExpected}/${seeds}`;
   const others = entry?.properties.filter((property) => !bug.expected.includes(property)) ?? [];
   const aside = others.length === 0 ? '' : chalk.dim(`; also reported: ${others.join(', ')}`);
   const warned = entry?.warnedBy.length ? chalk.dim(`; only a warning in ${entry.warnedBy.join(', ')}`) : '';

@@ -45,7 +45,7 @@ export function whyIdle(
   if (way === 'guided')
     return 'it guides only the search of a whole part, so other tests get priorities and delays instead';
   return suitedFor(way, tests).length === 0
-    ? 'none of these tests allows holds, so they get plain runs instead'
+    ? 'none of these tests allows pauses, so they get plain runs instead'
     : undefined;
 }
 

@@ -17,7 +17,7 @@ export function describeFaults(run: RunResult): string[] {
   }
   const { holds = [] } = run;
   for (const { atMs, hold } of holds.length > MAX_LOSSES ? [] : holds) {
-    lines.push({ atMs, text: `hold a goroutine of ${name(hold.node)} before ${hold.at} for ${formatMs(hold.ms)}` });
+    lines.push({ atMs, text: `pause a goroutine of ${name(hold.node)} before ${hold.at} for ${formatMs(hold.ms)}` });
   }
   const numbered = lines
     .sort((a, b) => a.atMs - b.atMs)
@@ -25,7 +25,7 @@ export function describeFaults(run: RunResult): string[] {
   if (losses.length > shown.length) {
     numbered.push(`${numbered.length + 1}. the network loses ${losses.length} messages at random`);
   }
-  if (holds.length > MAX_LOSSES) numbered.push(`${numbered.length + 1}. goroutines are held ${holds.length} times`);
+  if (holds.length > MAX_LOSSES) numbered.push(`${numbered.length + 1}. goroutines are paused ${holds.length} times`);
   return numbered;
 }
 

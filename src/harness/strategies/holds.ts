@@ -6,6 +6,6 @@ import type { Strategy } from './strategy.ts';
  */
 export const holds: Strategy = {
   name: 'holds',
-  description: 'goroutines are held where they synchronize',
+  description: 'goroutines are paused where they synchronize',
   create: () => ({ delayMs: () => 0 }),
 };

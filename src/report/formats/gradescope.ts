@@ -30,7 +30,7 @@ export const gradescope: ReportFormat = {
     const output = [
       `labs ${facts.labsVersion}, ${facts.course}, seed ${document.seed}`,
       ...(machine === undefined ? [] : [machine]),
-      ...(verdicts === undefined ? [] : [verdictsText(verdicts)]),
+      ...(verdicts === undefined ? [] : [verdictsText(verdicts, facts.isGo)]),
       ...(note === undefined ? [] : [note]),
       ...(late === undefined ? [] : [late.text]),
       ...findingsOf(shown.parts.flatMap(({ tests }) => tests)).map((met) => `\n${plainFindingText(met)}`),

@@ -2,6 +2,7 @@ import { basename, dirname } from 'node:path';
 import { findReference } from '../../base/reference-path.ts';
 import type { Problem, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
 import { earnedShare, roundPoints, VERDICTS } from '../../report/points.ts';
+import { plannedName } from '../../report/test-name.ts';
 import { searchedRuns } from './idle-search.ts';
 import { hasFailed, isCurrent, type Row, type Slot } from './result-grid.ts';
 import { untraced } from './seek-causes.ts';
@@ -96,6 +97,7 @@ function testView(row: Row, { project: { config }, running, grid, building }: Te
     title: test.title,
     isExtra: test.isExtra,
     ...(test.scenario && { isScenario: true }),
+    name: plannedName(test, row.own ? [row.own.test] : []),
     goName: test.courseName,
     own: row.own?.test.id,
     isFurtherFailure:

@@ -86,7 +86,7 @@ describe('action.yml', () => {
     expect(status).toBe(1);
     expect(stdout).toMatch(/^::remove-matcher owner=go::\n/);
     expect(stdout).toContain(
-      '::error file=raft.ts,line=3,col=9,title=2A/initial-election [TestInitialElection2A] and 9 more tests (costs 13 points)::',
+      '::error file=raft.ts,line=3,col=9,title=2A/initial-election and 9 more tests (costs 13 points)::',
     );
     const lines = readFileSync(join(workspace, 'output'), 'utf8').trimEnd().split('\n');
     const outputs = Object.fromEntries(lines.map((line) => line.split('=')));

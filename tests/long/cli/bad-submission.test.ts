@@ -59,7 +59,7 @@ describe('a submission that cannot be loaded is bad input: exit 2', () => {
     const args = ['test', '2A/initial-election', '3A/basic', '3A/speed', '--submission', folder, '--seeds', '1'];
     const path = join(folderWith({}), 'report.json');
     const { exitCode, stdout, stderr } = await labs([...args, '--report', `json=${path}`]);
-    expect([exitCode, stderr]).toEqual([1, expect.stringMatching(/^first failure: TestInitialElection2A: .*\n$/)]);
+    expect([exitCode, stderr]).toEqual([1, expect.stringMatching(/^first failure: 2A\/initial-election: .*\n$/)]);
     const runs = reportedRuns({ stdout: readFileSync(path, 'utf8'), stderr });
     expect(runs.map(({ status }) => status)).toEqual(['failed', 'build-error', 'build-error']);
     expect(stdout.match(/does not build.*fails 2 tests/g)).toHaveLength(1);
@@ -187,11 +187,11 @@ describe('a submission that misbehaves while it runs fails its test, with the re
          8 │     start: () => ({ index: -1, term: 0, isLeader: false }),
         on server 0 at 5 ms
 
-        fails     TestInitialElection2A; costs 2 points
+        fails     2A/initial-election; costs 2 points
 
       2A  Raft: leader election   0 of 2 points
         ✗ the course’s tests: 0 of 1 pass, after 6 runs
-          TestInitialElection2A fails 6 of 6 runs
+          2A/initial-election fails 6 of 6 runs
 
       next: labs explain --submission DIR   # shows what led to this error
       0 passed, 1 failed   0 of 2 points   N s"
@@ -234,11 +234,11 @@ describe('a submission that misbehaves while it runs fails its test, with the re
         details   the code kept running until it was killed; virtual time stood still meanwhile
                   the step of server 0 began at 5 ms, with a timer
         hint      look for a loop that never awaits, or awaits something already settled: wait with setTimeout or a promise that an event resolves
-        fails     TestInitialElection2A; costs 2 points
+        fails     2A/initial-election; costs 2 points
 
       2A  Raft: leader election   0 of 2 points
         ✗ the course’s tests: 0 of 1 pass, after one run
-          TestInitialElection2A fails its one run
+          2A/initial-election fails its one run
 
       0 passed, 1 failed   0 of 2 points   N s"
     `);

@@ -60,7 +60,7 @@ describe('labs ci', () => {
     const obeyed = commands(stdout);
     expect(obeyed).toHaveLength(1);
     expect(obeyed[0]).toMatch(
-      /^::error file=lab\/raft.ts,line=4,col=11,title=2A\/initial-election \[TestInitialElection2A\] and 9 more tests \(costs 13 points\)::server \d crashed: Error: bad ::set-output/,
+      /^::error file=lab\/raft.ts,line=4,col=11,title=2A\/initial-election and 9 more tests \(costs 13 points\)::server \d crashed: Error: bad ::set-output/,
     );
     expect(readFileSync(env.GITHUB_STEP_SUMMARY, 'utf8')).toBe(
       readFileSync(join(cwd, 'labs-report', 'summary.md'), 'utf8'),
@@ -80,8 +80,8 @@ describe('labs ci', () => {
     expect(commands(stdout).map((each) => each.split('%0A')[0])).toMatchInlineSnapshot(
       `
       [
-        "::error file=raft/roles.ts,line=30,col=39,title=2A/many-elections [TestManyElections2A] (costs 2 points)::server 3 crashed: Error: a leader does not stand for election",
-        "::error file=raft/request-vote.ts,line=17,col=1,title=2A/many-elections [TestManyElections2A] and 4 more tests (costs 6 points)::in onRequestVote: server 6 voted for two candidates in term 2",
+        "::error file=raft/roles.ts,line=30,col=39,title=2A/many-elections (costs 2 points)::server 3 crashed: Error: a leader does not stand for election",
+        "::error file=raft/request-vote.ts,line=17,col=1,title=2A/many-elections and 4 more tests (costs 6 points)::in onRequestVote: server 6 voted for two candidates in term 2",
       ]
     `,
     );
@@ -99,7 +99,7 @@ describe('labs ci', () => {
     const annotations = commands((await labs(['ci', '3B'], { cwd, env })).stdout);
     expect(annotations).toHaveLength(1);
     expect(annotations[0]).toMatch(
-      /^::error file=kvraft.ts,line=1,col=18,title=3B\/snapshot-rpc \[TestSnapshotRPC3B\] and \d+ more tests /,
+      /^::error file=kvraft.ts,line=1,col=18,title=3B\/snapshot-rpc and \d+ more tests /,
     );
     expect(stdout).toContain('hint      fix the first error; the others may follow from it');
   });

@@ -17,7 +17,7 @@ describe.skipIf(!HAS_TERMINAL)('in a terminal', () => {
     const screenOf = (options: string) =>
       inTerminal(`labs test 3A --seeds 1 --jobs 1 ${options}`, { columns, cwd: stub() }).screen();
     const [text, list] = [await screenOf(''), await screenOf('--reporter list')];
-    expect(text).toContainEqual(expect.stringMatching(/^ {2}fails +TestInitialElection3A/));
+    expect(text).toContainEqual(expect.stringMatching(/^ {2}fails +3A\/initial-election/));
     expect(list).toContain('  replay     labs replay 3A/initial-election@1v9');
     expect([...text, ...list].filter(({ length }) => length > columns)).toEqual([]);
   });
@@ -62,7 +62,7 @@ describe.skipIf(!HAS_TERMINAL)('in a terminal', () => {
     const text = (await inTerminal('labs test 2A --seeds 1 --jobs 1 --reporter list', { columns: 220 }).screen()).join(
       '\n',
     );
-    expect(text).toMatch(/ok +ours +TestInitialElection2A +initial election/);
+    expect(text).toMatch(/ok +2A\/initial-election +initial election/);
     expect(text).not.toContain('…');
     expect(text).toMatch(/next: labs fuzz 2A .*\nor: +labs test 2B /);
   });

@@ -64,9 +64,9 @@ describe('the course’s verdict', () => {
     );
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(
-      /ok +ours +TestUnreliableAgree3C .*\n +FAIL +stricter 3C\/unreliable-agree@1v9 +persist before/,
+      /ok +3C\/unreliable-agree .*\n +FAIL +stricter 3C\/unreliable-agree@1v9 +persist before/,
     );
-    expect(stdout).toContain('ours       TestUnreliableAgree3C passes: this is a stricter check');
+    expect(stdout).toContain('stricter   3C/unreliable-agree passes the course’s checks: this is a stricter one');
     expect(stable(stdout).split('\n').slice(-2)).toEqual([
       'The course’s tests: 1 of 1. Our stricter tests: 1 of 1. Our stricter checks fail in 1 of the course’s tests.',
       '1 passed, 1 failed   1 of 2 points   N s',
@@ -115,7 +115,7 @@ describe('the course’s verdict', () => {
     );
     const { stdout } = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent]);
     expect(stdout).toMatch(/– the course’s tests: 1 of 1 pass, .*; 1 passed only by luck\n/);
-    const [, replay] = /TestInitialElection2A passed by luck: .* of \d+ more seeds\n +replay +labs (.*)/.exec(stdout);
+    const [, replay] = /2A\/initial-election passed by luck: .* of \d+ more seeds\n +replay +labs (.*)/.exec(stdout);
     expect((await labs(replay.split(' '))).stdout).toContain('The course’s tests: 0 of 1.');
     const strict = await labs(['test', '2A/initial-election', '--jobs', '1', '--submission', silent, '--strict']);
     expect(strict.stdout).toMatch(/passed by luck: .*\n +replay .* --submission \S+ --suite course --no-strict\n/);
@@ -126,7 +126,7 @@ describe('the course’s verdict', () => {
     const { stdout } = await test(buggyReference(followerDoesNotPersist), ...tests, '--bail');
     expect(stdout.match(/✓ the course’s tests: 1 of 1 pass/g)).toHaveLength(2);
     expect(stdout).toContain('✗ labs found 1 bug, which the course’s tests miss\n');
-    expect(stdout).toMatch(/fails +TestUnreliableAgree3C in a stricter run.*1 passed, 1 failed, 1 skipped/s);
+    expect(stdout).toMatch(/fails +3C\/unreliable-agree in a stricter run.*1 passed, 1 failed, 1 skipped/s);
   });
 
   it('refuses a test that is not in the suite', async () => {
@@ -319,7 +319,7 @@ describe('the first hour', () => {
       next: labs test 3B/basic-agree   # runs the first test anyway
       0 passed, 0 failed, 22 skipped   0 of 23 points   N s"
     `);
-    expect((await labs(['test', '3B/basic-agree'], { cwd })).stdout).toMatch(/^ {2}fails +TestBasicAgree3B;/m);
+    expect((await labs(['test', '3B/basic-agree'], { cwd })).stdout).toMatch(/^ {2}fails +3B\/basic-agree;/m);
   });
 
   it('begins its list with the lab that was changed last, and skips the stubs', async () => {

@@ -124,12 +124,12 @@ describe('labs list', () => {
   it('prints text for people', async () => {
     expect(stable((await labs(['list', '2A'])).stdout)).toMatchInlineSnapshot(`
       "2A  Raft: leader election (raft/election, 13 points)
-        2A/initial-election                     2  initial election  [TestInitialElection2A]
+        2A/initial-election                     2  initial election
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
-        2A/re-election                          2  election after network failure  [TestReElection2A]
+        2A/re-election                          2  election after network failure
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
                                                    faults: leader disconnected; two of three servers disconnected
-        2A/many-elections                       2  multiple elections  [TestManyElections2A]
+        2A/many-elections                       2  multiple elections
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
                                                    faults: three servers disconnected at a time, the leader among them
         2A/split-votes                          1  a split vote does not repeat forever  [stricter]

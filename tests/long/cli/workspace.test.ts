@@ -65,11 +65,11 @@ describe('labs init', () => {
 
         leads to  no leader was elected
         hint      a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)
-        fails     TestInitialElection2A; costs 2 points
+        fails     2A/initial-election; costs 2 points
 
       2A  Raft: leader election   0 of 2 points
         ✗ the course’s tests: 0 of 1 pass, after 6 runs
-          TestInitialElection2A fails 6 of 6 runs
+          2A/initial-election fails 6 of 6 runs
 
       next: labs explain   # shows what led to this error
       0 passed, 1 failed   0 of 2 points   N s"
@@ -94,7 +94,7 @@ describe('labs init', () => {
     const { exitCode, stdout: report } = await labs(['test', '2', '--test', 'reliable-put', '--seeds', '1'], {
       cwd: workspace,
     });
-    expect([exitCode, report]).toEqual([1, expect.stringMatching(/fails +TestReliablePut;/)]);
+    expect([exitCode, report]).toEqual([1, expect.stringMatching(/fails +2\/reliable-put;/)]);
   });
 
   it('writes a workspace in Go, with all that its packages import', async () => {

@@ -119,7 +119,7 @@ describe.skipIf(lacksMachine || !HAS_SANDBOX)('in MIT’s handout', () => {
     expect(stdout).toContain('the course’s tests: 1 of 1 pass, in 4 of 4 runs');
     expect(stdout).toMatch(/^rsm\/rsm.go:\d+:2: error: the test fails if a goroutine pauses/m);
     expect(stdout).toMatch(/^> .*the gap/m);
-    expect(stdout).toContain('TestBasic4B with holds; costs no points');
+    expect(stdout).toContain('TestBasic4B with pauses; costs no points');
 
     const { parts, summary } = JSON.parse(readFileSync(join(top, 'report.json'), 'utf8'));
     expect(summary.earned).toBe(summary.points);

@@ -35,17 +35,17 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
   test('the stub fails, and the page says where to begin', async () => {
     await page.getByText('Up to date: 2 runs').waitFor();
     expect(await page.getByRole('region', { name: 'Look at this next' }).innerText()).toMatch(
-      /TestInitialElection2A.*raft\.ts:\d+.*no leader was elected/s,
+      /2A\/initial-election.*raft\.ts:\d+.*no leader was elected/s,
     );
     expect(await page.locator('.part', { hasText: '2A' }).ariaSnapshot()).toMatchInlineSnapshot(`
       "- heading "2A leader election" [level=2]:
         - button "2A leader election" [expanded]
       - switch "Run 2A after each save" [checked]
       - text: 0/2 points
-      - paragraph: "✗ The course’s tests: 0 of 1 pass, after one run TestInitialElection2A fails its one run"
+      - paragraph: "✗ The course’s tests: 0 of 1 pass, after one run 2A/initial-election fails its one run"
       - list:
         - listitem:
-          - 'button "TestInitialElection2A: failed"': TestInitialElection2A
+          - 'button "2A/initial-election: failed"': 2A/initial-election
           - 'button "2A/initial-election, seed 1: failed"'
           - text: 2 points"
     `);

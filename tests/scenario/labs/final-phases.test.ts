@@ -16,7 +16,7 @@ test.each([
 test('a failure in a final phase says what happened there', async () => {
   const { failure } = await runReference(definedTest(labBug('R65').scenario), labBug('R65').patches);
   expect(failure?.actual).toMatch(
-    /\nafter the test’s main scenario, starting at [\d.]+ s: the test starts a fresh cluster of four servers/,
+    /\nafter the test’s main phase, starting at [\d.]+ s: the test starts a fresh cluster of four servers/,
   );
 });
 

@@ -71,20 +71,20 @@ test('an interruption gives no tick, although every test has passed once', () =>
   expect(verdictOf(makeDocument(results, context))).toBe('– 3A: the course’s 3 tests pass so far.');
 });
 
-test('without the handout’s tests, no verdict speaks of our versions', () => {
+test('without the handout’s tests, no verdict speaks of our versions or of Go’s names', () => {
   const runs = { 're-election 1': { ...FAILS, courseStatus: 'passed' } };
   expect(verdictOf(reportOn(runs, { handout: [] }))).toBe(
-    '✗ 3A: the course’s 3 tests pass, but TestReElection3A fails one of our stricter checks.',
+    '✗ 3A: the course’s 3 tests pass, but 3A/re-election fails one of our stricter checks.',
   );
   const stopped = { 're-election 2': runWith('inconclusive', 1_000, { cause: 'repeats' }) };
   for (const each of [{}, { 're-election 1': FAILS }, stopped])
-    expect(text.render(reportOn(each, { handout: [], rules: PIPE }))).not.toMatch(/our version/i);
+    expect(text.render(reportOn(each, { handout: [], rules: PIPE }))).not.toMatch(/our version|Test[A-Z]/);
 });
 
 test('the verdict on a single test names it once', () => {
   const runs = OURS.filter((each) => nameOf(each).startsWith('re-election '));
   const { results } = playAll(runs, TERMINAL, () => ({ ...FAILS, courseStatus: 'passed' }));
-  expect(verdictOf(makeDocument(results, context))).toMatch(/TestReElection3A passes( so far)?, but it fails one of/);
+  expect(verdictOf(makeDocument(results, context))).toMatch(/^✗ 3A\/re-election passes( so far)?, but it fails one of/);
 });
 
 test('the verdict of a pipe quotes the tester, unless the error above it has done so', () => {

@@ -9,7 +9,7 @@ export function FirstCause({ page, cause }: { page: StudentPage; cause: CauseVie
   return (
     <section class={`next ${isOld ? 'old' : ''}`} aria-label="Look at this next">
       <p>
-        Next: <code>{(test && page.courseNameOf(test)) ?? cause.plannedRun.test}</code>
+        Next: <code>{test?.name ?? cause.plannedRun.test}</code>
       </p>
       <h2>{capital(cause.sentence)}</h2>
       <Details cause={cause} />

@@ -41,12 +41,6 @@ export class StudentPage {
     return this.state[`test ${id}`];
   }
 
-  /** The course's name for a test, which the terminal uses, too. Sections of one test would share it, and so have none. */
-  courseNameOf({ id, own, goName }: TestView): string | undefined {
-    const isOnly = goName !== undefined && this.tests.every((each) => each.id === id || each.goName !== goName);
-    return this.test(own)?.title ?? (isOnly ? goName : undefined);
-  }
-
   /** The versions of a test that share a row, that of the handout first. */
   versionsOf(test: TestView): TestView[] {
     return [this.test(test.own) ?? [], test].flat();

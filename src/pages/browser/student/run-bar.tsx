@@ -36,7 +36,7 @@ export function RunBar({ page, plannedRun: { test, seed }, title, replay, childr
           ‹
         </button>
         seed {seed}
-        {hasHolds && ', with held goroutines'}
+        {hasHolds && ', with paused goroutines'}
         <button type="button" aria-label="The next seed" onClick={() => page.openSeed(1)}>
           ›
         </button>

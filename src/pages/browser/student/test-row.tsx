@@ -14,7 +14,7 @@ export const STATE_WORDS: Readonly<Record<SeedView['state'], string>> = {
 };
 
 export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
-  const { id, title, goName, isExtra, isFurtherFailure, points, state } = test;
+  const { id, name, title, isExtra, isFurtherFailure, points, state } = test;
   const ofExtra = test.isScenario ? 'scenario' : 'stricter';
   const versions = page.versionsOf(test);
   const seeds = versions.flatMap((version) => version.seeds.map((seed) => ({ ...seed, test: version.id })));
@@ -27,14 +27,13 @@ export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
   useEffect(() => {
     if (isHere) row.current?.scrollIntoView({ block: 'nearest' });
   }, [isHere]);
-  const name = page.courseNameOf(test) ?? id.slice(id.indexOf('/') + 1);
   return (
     <li ref={row} class={`test ${state} ${isHere ? 'here' : ''} ${seeds.length > SQUARES_MAX ? 'many' : ''}`}>
       <button
         type="button"
         class="name"
         tabIndex={-1}
-        title={goName === undefined ? title : `${goName}: ${title}`}
+        title={`${name}: ${title}`}
         aria-label={`${name}: ${STATE_WORDS[state]}`}
         onClick={() => page.open({ test: first.test, seed: first.seed })}
       >
@@ -49,7 +48,7 @@ export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
             type="button"
             tabIndex={-1}
             class={`square ${each.state} ${each.isOld ? 'old' : ''} ${each.isRunning ? 'runs' : ''} ${own && each.test === id ? 'ours' : ''}`}
-            title={`${own && each.test === id ? 'our version, ' : ''}${each.test}, seed ${each.seed}${each.hasHolds ? ', with held goroutines' : ''}: ${describeSeed(each)}`}
+            title={`${own && each.test === id ? 'our version, ' : ''}${each.test}, seed ${each.seed}${each.hasHolds ? ', with paused goroutines' : ''}: ${describeSeed(each)}`}
             aria-current={plannedRun?.test === each.test && plannedRun.seed === each.seed}
             onClick={() => page.open({ test: each.test, seed: each.seed })}
           />
