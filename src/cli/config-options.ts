@@ -7,7 +7,7 @@ export function addConfigOptions(command: Command): Command {
     .option('--config <file>', 'config file (default: grading.config.json in this folder or above)')
     .option(
       '--course <year>',
-      'year of the labs, such as 2026; `handout` runs only the course’s tests (default: from the config, or detected from your handout)',
+      'year of the labs, such as 2026 (default: from the config, or detected from your code)',
     );
 }
 

@@ -63,7 +63,7 @@ function presentTests({ config: { course, entries }, submission }: Workspace): L
   );
   if (present.length === 0 && !isHandout) {
     throw new LabsError('no-entry', `there is no code for a lab of ${course.name} in ${submission.folder}`, {
-      hint: 'go to your copy of the course’s handout, name it with --submission DIR, or start with `labs init my-labs`',
+      hint: 'go to the folder with your code, name it with --submission DIR, or start with `labs init my-labs`',
     });
   }
   const written = present.filter((lab) => submission.stubOf?.(lab) === undefined);

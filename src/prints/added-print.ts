@@ -14,7 +14,7 @@ export interface AddedPrint {
   statement?: { at: number; isAfter: boolean };
 }
 
-const EXAMPLE = `write it as in --print 'raft.go:272 prev, len(rf.log)'`;
+const EXAMPLE = `write it as in --print 'raft.ts:272 prev, this.log.length'`;
 const CHARS_MAX = 1_000;
 
 /** Reads `FILE:LINE EXPRESSION, …`. @throws LabsError if the text has another form. */

@@ -11,7 +11,7 @@ export interface MetFinding {
 
 /** The reason why a finding costs no points. Reports for people call every finding a warning. */
 export const FINDING_WORDS: Readonly<Record<FindingReason, string>> = {
-  'further check': 'the course’s tester does not check this',
+  'further check': 'the course’s tests do not check this',
   'later part': 'a later part of the lab will check this',
   advice: 'the course does not require this, and its tests never trigger it',
   'data race': 'the course’s grading does not look for data races',

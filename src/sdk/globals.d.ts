@@ -58,7 +58,7 @@ interface Console {
   time(label?: string): void;
   timeEnd(label?: string): void;
   timeLog(label?: string, ...data: unknown[]): void;
-  /** Marks this moment: `labs explain` shows the label where it happened (Go: `tester.Annotate`). */
+  /** Marks this moment: `labs explain` shows the label where it happened. */
   timeStamp(label: string): void;
 }
 declare var console: Console;

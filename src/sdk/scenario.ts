@@ -16,7 +16,7 @@ export interface Message {
   /** The sender of this message. For a reply, that is the server which was called. */
   readonly from: Node;
   readonly to: Node;
-  /** The solution's own name for it, without the name of Go's type. */
+  /** The solution's own name for it, without the name of its service. */
   readonly method: string;
   /** The arguments or the reply, with the solution's own names for the fields. */
   readonly body: unknown;

@@ -32,7 +32,7 @@ if [ -n "${GO_VERSION:-}" ]; then
 fi
 
 npm install --global --no-audit --no-fund "$source_folder/labs.tgz"
-labs doctor
+labs doctor ${GO_VERSION:+--go}
 
 # labs runs no test as another user while that user can read the handout, or the compiled tests in the cache.
 if [ -n "${ALLOW_WEAKER_SANDBOX:-}" ]; then chmod go-rwx "$source_folder" ~; fi

@@ -66,12 +66,12 @@ describe('bad input gets a clear error and exit 2', () => {
     const empty = folderWith({});
     expect((await refusal('test', '2A', '--submission', empty)).replaceAll(empty, 'DIR')).toMatchInlineSnapshot(`
       "error: DIR is an empty folder
-      hint:  \`labs init DIR\` writes a workspace in TypeScript. For Go, run labs in your copy of the course’s handout, or name that with --submission DIR"
+      hint:  \`labs init DIR\` writes a workspace in TypeScript. If your code is in another folder, run labs there, or name it with --submission DIR"
     `);
     const other = folderWith({ 'notes.txt': '' });
     expect((await refusal('test', '2A', '--submission', other)).replaceAll(other, 'DIR')).toMatchInlineSnapshot(`
       "error: DIR has no module for the lab 'raft'
-      hint:  expected raft.ts (or src/raft.ts, or raft/index.ts) that exports makeRaft; \`labs init\` writes one. For Go, run labs in your copy of the course’s handout, or name that with --submission DIR"
+      hint:  expected raft.ts (or src/raft.ts, or raft/index.ts) that exports makeRaft; \`labs init\` writes one. If your code is in another folder, run labs there, or name it with --submission DIR"
     `);
   });
 

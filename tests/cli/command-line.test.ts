@@ -6,7 +6,7 @@ import { packagePath } from '../../src/base/package-path.ts';
 import { completions } from '../../src/cli/completion/completions.ts';
 import { withRawArguments } from '../../src/cli/go/go-command.ts';
 import { readFlags } from '../../src/cli/go/go-test-flags.ts';
-import { EXAMPLES, FIRST_STEPS } from '../../src/cli/help/examples.ts';
+import { EXAMPLES, FIRST_STEPS, GO_EXAMPLES } from '../../src/cli/help/examples.ts';
 import { makeProgram } from '../../src/cli/main.ts';
 import { fromGoTest } from '../../src/cli/run-tests/go-flags.ts';
 import { testCommand } from '../../src/cli/run-tests/test-command.ts';
@@ -112,7 +112,7 @@ test('the examples of --help are valid command lines', () => {
     for (const inner of command.commands) disarm(inner);
     return command.commands.length > 0 ? command : command.action(() => {});
   };
-  for (const [line] of [...Object.values(FIRST_STEPS).flat(), ...EXAMPLES]) {
+  for (const [line] of [...Object.values(FIRST_STEPS).flat(), ...EXAMPLES, ...GO_EXAMPLES]) {
     const words = /labs ([^)|]*)/.exec(line)?.[1].match(/'[^']*'|\S+/g) ?? [];
     const args = words[0] === 'test' ? fromGoTest(words) : words[0] === 'go' ? withRawArguments(words) : words;
     if (words[0] === 'go') expect(() => readFlags(words.slice(2), {}), line).not.toThrow();

@@ -1,6 +1,8 @@
 import { type Command, Help, type Option } from 'commander';
 import { groupBy } from '../../src/base/group-by.ts';
-import { EXAMPLES } from '../../src/cli/help/examples.ts';
+import { examplesOf } from '../../src/cli/help/add-examples.ts';
+import { EXAMPLES, GO_EXAMPLES } from '../../src/cli/help/examples.ts';
+import { FOR_GO } from '../../src/cli/help/group-help.ts';
 import { allCommands, wordsOf } from './commands.ts';
 import { page, table } from './markdown.ts';
 
@@ -58,7 +60,7 @@ function optionsOf(command: Command): Option[] {
 /** The options that a long `--help` puts on its first screen stay in the command's own table. */
 function rarerOptionsOf(command: Command): Option[] {
   const grouped = optionsOf(command).filter(({ helpGroupHeading }) => helpGroupHeading !== undefined);
-  return grouped.length > 0 ? grouped : optionsOf(command);
+  return grouped.some(({ helpGroupHeading }) => helpGroupHeading !== FOR_GO) ? grouped : optionsOf(command);
 }
 
 function rowOf(option: Option): string[] {
@@ -86,7 +88,7 @@ function section(command: Command, shared: readonly Option[]): string[] {
     ...command.registeredArguments.map((each) => [`\`${each.name()}\``, HELP.argumentDescription(each)]),
     ...options.filter((each) => !isShared(each)).map(rowOf),
   ];
-  const examples = EXAMPLES.filter(([line]) => `${line} `.includes(`${words} `));
+  const examples = examplesOf(words, [...EXAMPLES, ...GO_EXAMPLES]);
   const lines = [`${words} ${command.usage()}`, ...examples.map(([line, purpose]) => `${line}   # ${purpose}`)];
   return [
     `## ${words}`,

@@ -64,7 +64,7 @@ export async function checkApart(question: CheckQuestion): Promise<Report> {
   const lacked = lackedMemory(said);
   if (answer === undefined && limit === undefined && lacked === 'heap') {
     throw new LabsError('history-too-large', 'the history does not fit into the memory available to labs', {
-      hint: 'a check takes up to ten times the size of the file: use a larger machine, or record a shorter test',
+      hint: 'a check takes up to ten times the size of the file: use a larger computer, or record a shorter test',
     });
   }
   const isShort =
@@ -72,7 +72,7 @@ export async function checkApart(question: CheckQuestion): Promise<Report> {
       ? signal === 'SIGKILL' || (signal !== null && limit !== undefined) || lacked !== undefined
       : 'result' in answer && answer.result === null;
   if (isShort && !lacksProcesses()) {
-    const remedy = limit === undefined ? 'use a larger machine' : `${limit.message}; lift that limit`;
+    const remedy = limit === undefined ? 'use a larger computer' : `${limit.message}; lift that limit`;
     const reason = `the history does not fit into the memory: a check takes up to ten times the size of the file\n${remedy}, or record a shorter test`;
     const name = question.file === '-' ? 'standard input' : question.file;
     return { name, outcome: 'unknown', anomaly: undefined, reason, witness: [] };

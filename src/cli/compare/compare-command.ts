@@ -12,7 +12,7 @@ export function compareCommand(): Command {
       'systems to compare, or `all` (default: your service with FaRM, Spanner, COPS and Bitcoin; without one, all)',
     )
     .option('--workload <name>', 'kind of requests that the clients send', 'read-heavy')
-    .option('--topology <name>', 'where the machines are (default: three-regions; datacenter with --sweep nodes)')
+    .option('--topology <name>', 'where the servers are (default: three-regions; datacenter with --sweep nodes)')
     .option(
       '--faults <name>',
       'faults to inject; `all` tries each fault that the system tolerates, one after another',

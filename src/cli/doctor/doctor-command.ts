@@ -1,12 +1,14 @@
 import { Command } from 'commander';
 import { writeText } from '../lay-out-console.ts';
+import type { DoctorOptions } from './run-doctor.ts';
 
 /** `labs doctor` */
 export function doctorCommand(): Command {
   return new Command('doctor')
-    .description('check that this machine has what labs needs')
+    .description('check that this computer has what labs needs')
     .option('--json', 'print JSON')
-    .action(async (options: { json?: boolean }) => {
+    .option('--go', 'build and run a program in Go, even if there is no Go code in this folder')
+    .action(async (options: DoctorOptions) => {
       const { runDoctor } = await import('./run-doctor.ts');
       const { text, exitCode } = await runDoctor(options);
       writeText(text);

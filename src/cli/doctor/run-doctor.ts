@@ -1,6 +1,5 @@
 import { availableParallelism, totalmem } from 'node:os';
 import chalk from 'chalk';
-import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { wrapText } from '../../base/wrap-text.ts';
@@ -8,26 +7,26 @@ import { describeMissing } from '../../execution/isolation.ts';
 import { preludeSource } from '../../harness/nodes/prelude-source.ts';
 import { synchronousDrain } from '../../harness/simulation/drain.ts';
 import { openConfig } from '../../plan/open-config.ts';
-import { printWait } from '../../round/load-code.ts';
 import { findSandbox } from '../../sandbox/find-sandbox.ts';
-import { limitsThatDiffer } from '../../sandbox/host-limits.ts';
 import { openCache } from '../../submission/cache.ts';
-import { chooseMachine, wantedMachine, whyNoNativeMachine } from '../../submission/go/go-test/machines.ts';
-import { howToGetGo, isTested } from '../../submission/go/go-versions.ts';
-import { findLabTree } from '../../submission/go/lab-tree.ts';
-import { probeToolchain } from '../../submission/go/probe.ts';
-import { findToolchain } from '../../submission/go/toolchain.ts';
 import { windowColumns } from '../window-columns.ts';
+import type { Check } from './check.ts';
+import { checkGo, checkGoMachine, hasGoCodeNearby } from './check-go.ts';
 
-interface Check {
-  name: string;
-  /** `poor` means that tests work, but are slower or lack a feature. */
-  state: 'good' | 'poor' | 'bad';
-  detail: string;
+export interface DoctorOptions {
+  json?: boolean;
+  /** True to try Go, even without any Go code nearby. */
+  go?: boolean;
 }
 
-/** `labs doctor` lists the features that this machine has and lacks. The exit code is 2 when tests cannot run here. */
-export async function runDoctor(options: { json?: boolean }): Promise<{ text: string; exitCode: number }> {
+/** The names with which two checks were released, and by which scripts know them. */
+const JSON_NAMES: Readonly<Record<string, string>> = { sandbox: 'jail', computer: 'machine' };
+
+/** `labs doctor` lists the features that this computer has and lacks. The exit code is 2 when tests cannot run here. */
+export async function runDoctor({ json, go }: DoctorOptions): Promise<{ text: string; exitCode: number }> {
+  const needsGo = go === true || hasGoCodeNearby();
+  // Scripts find the same checks in every folder.
+  const listsGo = needsGo || json;
   const checks = [
     nodeVersion(),
     await microtaskDrain(),
@@ -39,14 +38,13 @@ export async function runDoctor(options: { json?: boolean }): Promise<{ text: st
     await bundler(),
     config(),
     sandbox(),
-    await go(),
-    machine(),
-    goMachine(),
+    ...(listsGo ? [await checkGo({ builds: needsGo })] : []),
+    computer(),
+    ...(listsGo ? [checkGoMachine()] : []),
   ];
   const exitCode = checks.some(({ state }) => state === 'bad') ? EXIT.usage : EXIT.passed;
-  if (options.json) {
-    // Scripts know the sandbox's check by the name with which it was released.
-    const named = checks.map((check) => (check.name === 'sandbox' ? { ...check, name: 'jail' } : check));
+  if (json) {
+    const named = checks.map((check) => ({ ...check, name: JSON_NAMES[check.name] ?? check.name }));
     return { text: `${JSON.stringify({ version: 1, checks: named }, null, 2)}\n`, exitCode };
   }
   const paint = { good: chalk.green('good'), poor: chalk.yellow('poor'), bad: chalk.red('bad ') };
@@ -56,29 +54,6 @@ export async function runDoctor(options: { json?: boolean }): Promise<{ text: st
     text: checks.map(line).join(''),
     exitCode,
   };
-}
-
-/** Builds and runs a program. Only code in Go needs that to work. */
-async function go(): Promise<Check> {
-  let worksWithoutFiles = false;
-  try {
-    const toolchain = findToolchain();
-    await probeToolchain(toolchain, { usesFiles: true, onWait: printWait }).catch(async (error: unknown) => {
-      await probeToolchain(toolchain, { usesFiles: false, onWait: printWait });
-      worksWithoutFiles = true;
-      throw error;
-    });
-    const { version } = toolchain;
-    if (isTested(version)) return { name: 'go', state: 'good', detail: `go${version}, which built and ran a program` };
-    const detail = `go${version} built and ran a program, but is untested and slower; ${howToGetGo(version)}`;
-    return { name: 'go', state: 'poor', detail };
-  } catch (error) {
-    if (!(error instanceof LabsError)) throw error;
-    const neededBy = worksWithoutFiles ? 'MapReduce and Gossip Glomers in Go' : 'code in Go';
-    const state = worksWithoutFiles || findLabTree('.') === undefined ? 'poor' : 'bad';
-    const detail = `needed only for ${neededBy}; ${error.message.replaceAll(/:?\n+/g, ': ')}; ${error.hint}`;
-    return { name: 'go', state, detail };
-  }
 }
 
 function nodeVersion(): Check {
@@ -105,7 +80,7 @@ async function bundler(): Promise<Check> {
     await esbuild.transform('let x: number', { loader: 'ts' });
     return { name: 'esbuild', state: 'good', detail: esbuild.version };
   } catch (error) {
-    return { name: 'esbuild', state: 'bad', detail: `${(error as Error).message}; reinstall labs on this machine` };
+    return { name: 'esbuild', state: 'bad', detail: `${(error as Error).message}; reinstall labs on this computer` };
   }
 }
 
@@ -122,31 +97,9 @@ function sandbox(): Check {
   };
 }
 
-function machine(): Check {
+function computer(): Check {
   const gigabytes = (totalmem() / 2 ** 30).toFixed(0);
-  return { name: 'machine', state: 'good', detail: `${availableParallelism()} cores, ${gigabytes} GB of memory` };
-}
-
-/** The machine on which a handout's own tests run. */
-function goMachine(): Check {
-  const name = 'go tests';
-  const reason = whyNoNativeMachine();
-  try {
-    if (chooseMachine(wantedMachine(undefined, openConfig())) === 'native') {
-      const warnings = limitsThatDiffer().map((warning) => `; in grading, ${warning}`);
-      return {
-        name,
-        state: warnings.length === 0 ? 'good' : 'poor',
-        detail: `run on the native machine${warnings.join('')}`,
-      };
-    }
-  } catch (error) {
-    if (!(error instanceof LabsError)) throw error;
-    return { name, state: 'poor', detail: error.message.replace(/:?\n.*/s, '') };
-  }
-  return reason === undefined
-    ? { name, state: 'good', detail: 'run on the WebAssembly machine, because of LABS_MACHINE or the config' }
-    : { name, state: 'poor', detail: `run on the WebAssembly machine; the native one is absent, because ${reason}` };
+  return { name: 'computer', state: 'good', detail: `${availableParallelism()} cores, ${gigabytes} GB of memory` };
 }
 
 function config(): Check {

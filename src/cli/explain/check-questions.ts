@@ -19,7 +19,7 @@ export function checkQuestions({ at, var: name, line, rpc, print, json, verbose,
   if (print !== undefined && (name ?? line) !== undefined)
     throw badOption('--print cannot be combined with --var or --line', ONE_AT_A_TIME);
   if (line !== undefined && !/^.+:\d+$/.test(line))
-    throw badOption(`--line expects FILE:LINE, but got '${line}'`, 'write it as in --line raft.go:120');
+    throw badOption(`--line expects FILE:LINE, but got '${line}'`, 'write it as in --line raft.ts:120');
   if (line !== undefined && (name ?? at) !== undefined)
     throw badOption('--line cannot be combined with --var or --at', ONE_AT_A_TIME);
   if (rpc !== undefined && (name ?? line ?? at ?? print) !== undefined)

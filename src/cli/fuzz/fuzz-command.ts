@@ -12,7 +12,7 @@ export function fuzzCommand(): Command {
     .option('--seed <n>', 'seed of the search', '1')
     .option(
       '--strategies, --ways <names>',
-      'ways to vary the runs: plain, priorities, delays, guided; for Go also holds and goroutines (default: all)',
+      'ways to vary the runs, such as plain, priorities, delays and guided (default: all)',
     )
     .option('-j, --jobs <j>', 'number of tests to run in parallel (default: one per core)')
     .option('--corpus <file>', 'file that stores the failures found, to try them first next time', 'fuzz.jsonl');

@@ -45,7 +45,7 @@ export function gradeCommand(): Command {
     .option('--keep-time <ids>', 'keep these students’ earlier submission times even if their code has changed')
     .option(
       '--shard <i/n>',
-      'split the work among n machines, and do share i here; `auto` reads i and n from the environment',
+      'split the work among n computers, and do share i here; `auto` reads i and n from the environment',
     )
     .option('--timings <file>', 'timings.json from an earlier run folder, used to give all shards equal work')
     .option('--anonymous', 'replace names with pseudonyms, except in one private file')

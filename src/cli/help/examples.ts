@@ -5,13 +5,13 @@ export type Example = readonly [line: string, purpose: string];
 export const FIRST_STEPS: Readonly<Record<string, readonly Example[]>> = {
   Students: [
     ['labs demo', 'watch labs find a bug'],
-    ['labs init my-labs', 'start in TypeScript; for Go, enter your handout'],
+    ['labs init my-labs', 'create a workspace in TypeScript'],
     ['labs help raft', 'read a lab’s instructions'],
     ['labs test 2A', 'run the course’s tests, and stricter ones'],
     ['labs test --watch', 'test whenever you save'],
     ['labs explain', 'see a failure’s messages and variables'],
     ['labs compare', 'run your store beside FaRM, Spanner and others'],
-    ['labs doctor', 'check this machine, if something does not start'],
+    ['labs doctor', 'check this computer, if something does not start'],
   ],
   TAs: [
     ['labs grade submissions --parts 2A', 'grade a class'],
@@ -26,7 +26,7 @@ export const EXAMPLES: readonly Example[] = [
   ['labs test 2B', 'test one part'],
   ['labs test 2B --seeds 100', 'look for rare bugs'],
   ['labs test raft --watch --bail', 'test on every save, until one test fails'],
-  ['labs test raft -run Backup -v', 'the flags of go test work, too'],
+  ['labs test 2B/backup -v', 'one test, with your prints'],
   ['labs ui raft --editor cursor', 'test your Raft whenever you save'],
   ['labs ui --lecture 13', 'present a lecture’s questions'],
   ['labs ui --class run', 'watch a class being graded'],
@@ -36,8 +36,7 @@ export const EXAMPLES: readonly Example[] = [
   ['labs list raft/log', 'the tests of one part'],
   ['labs init my-labs', 'in TypeScript'],
   ['labs init my-labs --course 2026', 'with the labs of another year'],
-  ['labs init my-labs --go', 'in Go, without the course’s handout'],
-  ['labs init . --ci', 'test the pull requests of your Go handout'],
+  ['labs init . --ci', 'test the pull requests of code that you already have'],
   ['labs init . --vscode', 'show errors in VS Code whenever you save'],
   ['labs replay -v', 'the first error, with your prints'],
   ['labs replay raft/log/backup@17v9 --inspect', 'debug TypeScript'],
@@ -49,12 +48,11 @@ export const EXAMPLES: readonly Example[] = [
   ['labs explain 2', 'its second error or warning'],
   ['labs explain --var commitIndex', 'every change of a variable'],
   ["labs explain --rpc 'Put key:k1' --server 2", 'some RPCs, with their replies'],
-  ["labs explain --print 'raft.go:272 i, rf.log'", 'two values at line 272'],
+  ["labs explain --print 'raft.ts:272 i, this.log'", 'two values at line 272'],
   ['labs grade submissions --parts raft --out week-4', 'grade one lab'],
   ['labs grade submissions.zip --assignment lab3 --out fall', 'an assignment of a term'],
-  ["labs grade submissions --handout lab1 --student-files 'kv/*.go'", 'grade with the course’s tests'],
   ['labs term fall', 'all scores and late days'],
-  ['labs grade submissions --shard 2/8 --out shard-2', 'on one of 8 machines'],
+  ['labs grade submissions --shard 2/8 --out shard-2', 'on one of 8 computers'],
   ['labs merge-reports shard-1 shard-2 --out week-4', 'join the run folders'],
   ['labs worker --redis redis://localhost:6379', 'work for labs grade --redis'],
   ['labs report week-4', 'write the pages into week-4/report'],
@@ -81,7 +79,7 @@ export const EXAMPLES: readonly Example[] = [
   ['labs go test -run 2A', 'test the current package'],
   ['labs go test ./raft -run Figure8 -count 100', 'how often does a test fail?'],
   ['labs go test -seed random', 'use a new seed every time'],
-  ['labs maelstrom test -w echo --bin ~/go/bin/maelstrom-echo', 'the first challenge of Gossip Glomers'],
+  ['labs maelstrom test -w echo --bin echo.js', 'the first challenge of Gossip Glomers'],
   ['labs help manual', 'list all pages'],
   ['labs help typescript', 'print a page'],
   ['labs help raft', 'print the instructions for a lab'],
@@ -92,4 +90,14 @@ export const EXAMPLES: readonly Example[] = [
   ['eval "$(labs completion bash)"', 'in ~/.bashrc'],
   ['eval "$(labs completion zsh)"', 'in ~/.zshrc'],
   ['labs completion fish | source', 'in ~/.config/fish/config.fish'],
+];
+
+/** The examples that `--help` shows below Go's options. */
+export const GO_EXAMPLES: readonly Example[] = [
+  ['labs test TestBackup2B', 'one of the course’s tests'],
+  ['labs test raft -run Backup -v', 'the flags of go test work, too'],
+  ['labs test --course handout', 'only the tests in your _test.go files'],
+  ['labs init my-labs --go', 'without the course’s handout'],
+  ['labs fuzz raft --strategies holds,goroutines', 'pause and reorder goroutines'],
+  ["labs grade submissions --handout lab1 --student-files 'kv/*.go'", 'grade with the course’s tests'],
 ];

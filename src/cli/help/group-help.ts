@@ -2,32 +2,50 @@ import type { Command, Option } from 'commander';
 
 type Groups = Readonly<Record<string, readonly string[]>>;
 
-/** Headings for the list of commands. Commander orders both headings and commands as `main.ts` adds them. */
-const COMMAND_GROUPS: Groups = {
-  'Start here:': ['test', 'explain', 'ui', 'init', 'demo', 'doctor'],
-  'More testing and debugging:': ['list', 'replay', 'shrink', 'fuzz', 'go', 'maelstrom', 'ci', 'completion', 'help'],
-  'Grading a class:': ['grade', 'regrade', 'verify', 'diff', 'report', 'export', 'term', 'merge-reports', 'worker'],
-  'Lectures and tools:': ['lecture', 'compare', 'check', 'selfcheck', 'cache'],
+/** The last heading of a help. A reader who writes TypeScript needs nothing below it. */
+export const FOR_GO = 'For Go:';
+
+/** The commands that each kind of user needs. Both headings and commands appear in the order in which `main.ts` adds them. */
+export const USERS: Groups = {
+  'Students:': ['init', 'help', 'list', 'test', 'explain', 'ui', 'compare', 'demo', 'doctor'],
+  'TAs:': ['grade', 'regrade', 'export'],
+  'CI:': ['ci'],
+};
+
+const OTHER_COMMANDS: Groups = {
+  'Debugging:': ['replay', 'shrink', 'fuzz'],
+  'Grading:': ['verify', 'diff', 'report', 'term', 'merge-reports', 'worker'],
+  'Beyond the labs:': ['lecture', 'check', 'maelstrom'],
+  'Maintenance:': ['selfcheck', 'cache', 'completion'],
+  [FOR_GO]: ['go'],
+};
+
+/** The options that only code in Go needs, in whichever command has them. */
+const GO_OPTIONS: Groups = {
+  [FOR_GO]: [
+    ...['go', 'example-class', 'run', 'no-originals', 'race', 'no-race', 'coverprofile'],
+    ...['handout', 'student-files', 'machine', 'real-clock', 'allow-weaker-sandbox'],
+  ],
 };
 
 const LOG: Groups = { 'Filtering the log:': ['server', 'from', 'to', 'no-fold'] };
 const VERDICT: Groups = {
-  'What counts as a failure:': ['suite', 'no-originals', 'strict', 'no-strict', 'race', 'no-race'],
+  'What counts as a failure:': ['suite', 'strict', 'no-strict'],
 };
 const CACHING: Groups = { 'Caching:': ['no-cache', 'no-cached-results', 'no-background'] };
 const CODE: Groups = {
-  'Code and course:': ['config', 'course', 'submission', 'with', 'handout', 'student-files', 'machine', 'real-clock'],
+  'Code and course:': ['config', 'course', 'submission', 'with'],
 };
 const REPORTS: Groups = {
   'Reports for other programs:': ['reporter', 'output', 'report', 'reports', 'metadata', 'stop-after'],
 };
-const MACHINES: Groups = {
-  'Machines:': ['jobs', 'shard', 'timings', 'redis', 'strict-isolation', 'allow-weaker-jail'],
+const COMPUTERS: Groups = {
+  'Computers:': ['jobs', 'shard', 'timings', 'redis', 'strict-isolation', 'allow-weaker-jail'],
 };
-const SANDBOX: Groups = { 'Untrusted code:': ['host', 'strict-isolation', 'allow-weaker-sandbox'] };
+const SANDBOX: Groups = { 'Untrusted code:': ['host', 'strict-isolation'] };
 
 const OF_RUNS: Groups = {
-  'Choosing runs:': ['run', 'seed'],
+  'Choosing runs:': ['seed'],
   ...LOG,
   ...VERDICT,
   'Debugging:': ['inspect', 'html', 'hints', 'check-determinism'],
@@ -47,7 +65,7 @@ const OPTION_GROUPS: Readonly<Record<string, Groups>> = {
   explain: {
     'Looking closer:': ['at', 'line', 'lines'],
     ...LOG,
-    'Coverage:': ['coverage', 'lcov', 'coverprofile', 'jobs'],
+    'Coverage:': ['coverage', 'lcov', 'jobs'],
     ...VERDICT,
     ...CACHING,
     ...CODE,
@@ -77,7 +95,7 @@ const OPTION_GROUPS: Readonly<Record<string, Groups>> = {
     ...VERDICT,
     'Grading into an existing run folder:': ['keep-policy', 'fresh', 'forget', 'keep-time'],
     'Secrecy:': ['secret-file', 'anonymous', 'no-anonymous'],
-    ...MACHINES,
+    ...COMPUTERS,
     ...REPORTS,
   },
   regrade: {
@@ -85,10 +103,10 @@ const OPTION_GROUPS: Readonly<Record<string, Groups>> = {
     ...CODE,
     ...VERDICT,
     'Secrecy:': ['secret-file'],
-    ...MACHINES,
+    ...COMPUTERS,
     ...REPORTS,
   },
-  verify: { ...CODE, ...MACHINES, ...REPORTS },
+  verify: { ...CODE, ...COMPUTERS, ...REPORTS },
   'export canvas': { 'Matching students:': ['key', 'by'] },
   'export gradescope': OF_AUTOGRADERS,
   'export classroom50': OF_AUTOGRADERS,
@@ -115,11 +133,10 @@ export function firstHeading({ commands }: Command): string {
 
 /** Divides the long lists of `--help`, so that the few commands and options that everybody needs come first. */
 export function groupHelp(program: Command): void {
-  group(program.commands, COMMAND_GROUPS);
+  group(program.commands, { ...USERS, ...OTHER_COMMANDS });
   for (const command of program.commands.flatMap((each) => [each, ...each.commands])) {
-    const groups =
-      OPTION_GROUPS[command.parent === program ? command.name() : `${command.parent?.name()} ${command.name()}`];
-    if (groups === undefined) continue;
+    const words = command.parent === program ? command.name() : `${command.parent?.name()} ${command.name()}`;
+    const groups = { ...OPTION_GROUPS[words], ...(words !== 'go test' && GO_OPTIONS) };
     group(command.options, groups);
     // Commander prints the headings in the order of their first options.
     const names = Object.values(groups).flat();

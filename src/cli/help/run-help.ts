@@ -34,7 +34,7 @@ export function runHelp(words: readonly string[], options: { course?: string }, 
     return;
   }
   if (page.path.startsWith('instructions/'))
-    printNotes('note', [`these instructions are for ${course.name} in TypeScript. For Go, follow your course’s pages`]);
+    printNotes('note', [`these instructions are for ${course.name} in TypeScript`]);
   printPaged(`${pageText(page, topics, Math.min(windowColumns() ?? COLUMNS_MAX, COLUMNS_MAX))}\n`);
   printOthers(others);
 }

@@ -1,6 +1,7 @@
 import { type Command, Help } from 'commander';
 import { addExamples, examplesText } from './add-examples.ts';
 import { FIRST_STEPS } from './examples.ts';
+import { FOR_GO } from './group-help.ts';
 
 const EXAMPLES_MAX = 2;
 
@@ -25,10 +26,12 @@ function firstSteps(program: Command): string {
 function hideRareOptions(command: Command, above: string): void {
   const words = `${above} ${command.name()}`;
   for (const inner of command.commands) hideRareOptions(inner, words);
-  if (!command.options.some(({ helpGroupHeading }) => helpGroupHeading)) return;
+  const headings = command.options.flatMap(({ helpGroupHeading }) => helpGroupHeading ?? []);
+  if (headings.length === 0) return;
+  const isLong = headings.some((heading) => heading !== FOR_GO);
   command.configureHelp({
     ...command.configureHelp(),
-    commandDescription: () => '',
+    ...(isLong && { commandDescription: () => '' }),
     visibleOptions: () => command.options.filter(({ hidden, helpGroupHeading }) => !hidden && !helpGroupHeading),
     formatHelp: (_, helper) =>
       `${Help.prototype.formatHelp.call(helper, command, helper)}\n\`${words} --help\` lists all options.\n`,

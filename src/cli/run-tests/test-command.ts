@@ -83,7 +83,7 @@ export function testCommand(): Command {
     .description('test a part, a lab, or everything')
     .argument(
       '[part...]',
-      'a part (2B, raft/log), a lab (raft), a test (TestBackup2B), or `all` (default: the parts that you have started)',
+      'a part (2B, raft/log), a lab (raft), a test (2B/backup), or `all` (default: the parts that you have started)',
     )
     .option('--run <pattern>', 'run only the tests that match, like go test -run')
     .option('-t, --test <pattern>', 'run only the tests whose names contain this text')

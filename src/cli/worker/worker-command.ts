@@ -5,7 +5,7 @@ import type { WorkerCommandOptions } from './run-worker.ts';
 /** `labs worker` */
 export function workerCommand(): Command {
   return new Command('worker')
-    .description('run tests for `labs grade --redis` on other machines')
+    .description('run tests for `labs grade --redis` on other computers')
     .requiredOption('--redis <url>', 'address of the Redis or Valkey server with the queue')
     .addOption(machineOption('with wasm, take no jobs for the native machine'))
     .option('--real-clock', 'take only the jobs that run as plain Go')

@@ -37,7 +37,7 @@ export function findCourse(id: string): Course {
   const years = COURSE_IDS.filter((each) => /^\d+$/.test(each));
   const nearest = id > (years.at(-1) ?? '') ? years.at(-1) : years[0];
   const hint = /^\d{4}$/.test(id)
-    ? `labs knows ${years[0]} to ${years.at(-1)}: try ${nearest}. In a handout in Go, \`labs test\` also runs the course’s tests`
+    ? `labs knows ${years[0]} to ${years.at(-1)}: try ${nearest}`
     : suggest(id, COURSE_IDS);
   throw new LabsError('unknown-course', `there is no course '${id}'`, { hint });
 }

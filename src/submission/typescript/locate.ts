@@ -9,7 +9,7 @@ import { findPrograms } from '../glomers/find-programs.ts';
 import { LAB_ENTRIES } from '../lab-entries.ts';
 import { mayBeSolution } from './is-stub.ts';
 
-const IN_GO = 'For Go, run labs in your copy of the course’s handout, or name that with --submission DIR';
+const ELSEWHERE = 'If your code is in another folder, run labs there, or name it with --submission DIR';
 
 const EXTENSIONS = ['.ts', '.mts', '.js', '.mjs'] as const;
 
@@ -43,7 +43,7 @@ export function locateEntry(folder: string, entry: LabEntry, configured: string 
     {
       hint:
         configured === undefined
-          ? `expected ${entry.name}.ts (or src/${entry.name}.ts, or ${entry.name}/index.ts) that exports ${entry.exports.join(' and ')}; \`labs init\` writes one${hasCode ? '' : `. ${IN_GO}`}`
+          ? `expected ${entry.name}.ts (or src/${entry.name}.ts, or ${entry.name}/index.ts) that exports ${entry.exports.join(' and ')}; \`labs init\` writes one${hasCode ? '' : `. ${ELSEWHERE}`}`
           : `grading.config.json names ${configured}, which is not a file`,
     },
   );
@@ -73,7 +73,7 @@ function requireFolder(root: string): void {
   }
   if (readdirSync(root).length === 0) {
     throw new LabsError('empty-submission', `${shownPath(root)} is an empty folder`, {
-      hint: `\`labs init DIR\` writes a workspace in TypeScript. ${IN_GO}`,
+      hint: `\`labs init DIR\` writes a workspace in TypeScript. ${ELSEWHERE}`,
     });
   }
 }

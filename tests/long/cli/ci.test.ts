@@ -118,7 +118,7 @@ describe('labs ci', () => {
     `);
     expect(await logOf(folderWith({}))).toMatchInlineSnapshot(`
       "error: there is no code for a lab of 6.824 (2022) in DIR
-        hint      go to your copy of the course’s handout, name it with --submission DIR, or start with \`labs init my-labs\`
+        hint      go to the folder with your code, name it with --submission DIR, or start with \`labs init my-labs\`
         fails     1/wc and 173 more tests; costs 190 points
 
       0 passed, 174 failed   0 of 190 points   N s

@@ -95,7 +95,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('on a user’s
     const report = type('./no-memfd labs test --reporter json');
     expect(report).toMatch(/^0: .*memfd_create.*"machine": "wasm"/s);
     expect(report).toContain('"edition": 9');
-    expect(type('./no-memfd labs doctor')).toMatch(/poor +go tests .*memfd_create/s);
+    expect(type('./no-memfd labs doctor --go')).toMatch(/poor +go tests .*memfd_create/s);
   });
 
   test('with few open files, tests run in WebAssembly', () => {
@@ -120,7 +120,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('on a user’s
     const output = type('ulimit -n 1024; labs grade modest --out limited --jobs 1', variables);
     expect(output).toMatch(/^0: .*warning: .*limits\.memoryMb.*warning: .*only 1024 files.* to grade/s);
     expect(gradedTest('limited').status).toBe('passed');
-    expect(type('labs doctor', variables)).toMatch(/poor +go tests .*limits\.memoryMb/s);
+    expect(type('labs doctor --go', variables)).toMatch(/poor +go tests .*limits\.memoryMb/s);
   });
 
   test.each([GO_TEST, 'labs test'])('%s names the settings of Go that it ignores', (line) => {

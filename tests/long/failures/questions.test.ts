@@ -129,7 +129,7 @@ test('a wrong question is told what there is', async () => {
       "error: no server of this run has a variable 'votedFro'
     hint:  did you mean 'votedFor'?",
       "error: --line expects FILE:LINE, but got 'raft.ts'
-    hint:  write it as in --line raft.go:120",
+    hint:  write it as in --line raft.ts:120",
       "error: no statement with code of its own begins at raft.ts:1
     hint:  the nearest one is on line 20",
       "error: the record has no server or group 'sever 1'

@@ -100,7 +100,7 @@ describe('labs explain --print', () => {
     expect(new Set(runs.map(({ exitCode }) => exitCode))).toEqual(new Set([2]));
     expect(runs.map(({ stderr }) => stderr).join('')).toMatchInlineSnapshot(`
       "error: --print expects FILE:LINE and expressions on one line, but got 'prev'
-      hint:  write it as in --print 'raft.go:272 prev, len(rf.log)'
+      hint:  write it as in --print 'raft.ts:272 prev, this.log.length'
       error: cannot print 'f(': expected expressions in TypeScript, with commas between them
       hint:  check its brackets and quotes; a statement cannot be printed
       error: cannot print 'a); f(b': expected expressions in TypeScript, with commas between them
