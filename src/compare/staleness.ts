@@ -59,7 +59,7 @@ export function oldValueIn(history: History, finalReads: History): string | null
   const older = value === null ? 'finds no value' : `reads the older ${describeValue(value)}`;
   return lost === undefined
     ? `${written}, and later ${older}`
-    : `an acknowledged write was lost: ${written}, and in the end client ${client} ${older}`;
+    : `a read missed an acknowledged write: ${written}, and in the end client ${client} ${older}`;
 }
 
 /**

@@ -64,18 +64,21 @@ export function notBegun(
       const begun = new Set(tests.slice(0, position).map(({ id }) => partOf(id)));
       const own = all.filter((plannedRun) => !begun.has(partOf(plannedRun.test.id)));
       const note = `Lab ${partOf(first.id)} (${entry.name}) is not begun: ${startText(stub)}.`;
-      return [{ own, id: first.id, note, isPart: ofLab === undefined }];
+      return [{ own, id: first.id, lab: entry.name, note, isPart: ofLab === undefined }];
     }
     return [];
   });
   const sameCode = sameCodeOptions(options);
+  // Options may lead to the code of another year than `labs help` finds here.
+  const year = sameCode.length > 0 ? ['--course', config.course.id] : [];
+  const hasInstructions = submission.language !== 'Go';
   return {
     plannedRuns: stubs.flatMap(({ own }) => own),
     hasStopped: stubs.some(({ isPart }) => isPart),
     notes: stubs.map(({ note }) => note),
-    next: stubs.slice(0, 1).map(({ id }) => ({
-      command: ['labs test', id, ...sameCode].join(' '),
-      purpose: 'runs the first test anyway',
-    })),
+    next: stubs.slice(0, 1).flatMap(({ id, lab }) => [
+      ...(hasInstructions ? [{ command: ['labs help', lab, ...year].join(' '), purpose: 'shows the instructions' }] : []),
+      { command: ['labs test', id, ...sameCode].join(' '), purpose: 'runs the first test anyway' },
+    ]),
   };
 }

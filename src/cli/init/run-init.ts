@@ -66,8 +66,9 @@ export function runInit(folder: string, { isGo = false, course: year }: InitOpti
     '',
     ...(folder === '.' ? [] : [`  cd ${shellWord(folder)}`]),
     examplesText([
+      ...(isGo ? [] : [[`${labs} help raft`, 'shows the instructions for Raft'] as const]),
       [`${labs} test ${electionPart(course)}`, `shows where to start in ${stub}, which is a stub`],
-      [`${labs} list ${electionPart(course)}`, 'what each test checks'],
+      [`${labs} list ${electionPart(course)}`, 'shows what each test checks'],
     ]),
     '',
     ...(year === undefined

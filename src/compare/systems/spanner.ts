@@ -54,7 +54,7 @@ export function spannerWith({
     tradeOff: (topology) =>
       aheadMsIn(topology) < neededMsIn(topology)
         ? `reads may wait for the leader, because promiseAheadMs is below ${neededMsIn(topology)}`
-        : `reads need no leader, but commits wait up to ${aheadMsIn(topology)} ms more (promiseAheadMs)`,
+        : `reads need no leader, but commits wait up to ${aheadMsIn(topology)} ms longer`,
     claims: ['strict-serializability'],
     tolerates: ['crash', 'partition', 'delivery', 'power-cut'],
     steps: ['read', 'write', 'add'],

@@ -18,6 +18,17 @@ export function searchRun(test: LabTest, seed: number, isGo: boolean): PlannedRu
     : { test, seed };
 }
 
+/** The searches that some tests bring along: those of the parts that are whole, unless only the course's tests are wanted. */
+export function searchesFor(tests: readonly LabTest[], course: Course, suite: Suite | undefined): LabTest[] {
+  const planned = new Set(tests);
+  const parts = new Set(tests.map(({ id }) => partOf(id)));
+  const isWhole = (part: string) =>
+    parts.has(part) && testsOf(course, part).every((each) => planned.has(each) || !isInSuite(each, suite));
+  return course.fuzzTests.filter(
+    (test) => isSearch(test) && isInSuite(test, suite) && !planned.has(test) && isWhole(partOf(test.id)),
+  );
+}
+
 /**
  * Ends each part whose tests are all in a plan with the places of its search. Their number grows with the seeds of the tests, and
  * each run has a limit of events. So the search takes a steady share of the time, and its result repeats.
@@ -28,14 +39,13 @@ export function withSearchRuns(
   suite: Suite | undefined,
   isGo: boolean,
 ): PlannedRun[] {
-  const planned = new Set(plannedRuns.map(({ test }) => test));
+  const searches = searchesFor(plannedRuns.map(({ test }) => test), course, suite);
   const lasts = new Map(plannedRuns.map((plannedRun) => [partOf(plannedRun.test.id), plannedRun]));
   return plannedRuns.flatMap((plannedRun) => {
     const id = partOf(plannedRun.test.id);
     if (lasts.get(id) !== plannedRun) return [plannedRun];
-    const test = course.fuzzTests.find((each) => isSearch(each) && partOf(each.id) === id);
-    const isWhole = testsOf(course, id).every((each) => planned.has(each) || !isInSuite(each, suite));
-    if (test === undefined || planned.has(test) || !isWhole) return [plannedRun];
+    const test = searches.find((each) => partOf(each.id) === id);
+    if (test === undefined) return [plannedRun];
     const own = plannedRuns.filter((each) => each.test === plannedRun.test && each.variation === undefined);
     const length = own.length * known(test.searchRuns, `size of ${test.name}`)[isGo ? 'go' : 'typeScript'];
     const first = ((own[0]?.seed ?? 0) % Math.floor(MAX_SEED / SEEDS_APART / 2)) * SEEDS_APART;

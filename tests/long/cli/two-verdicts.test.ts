@@ -316,7 +316,8 @@ describe('the first hour', () => {
         – our stricter tests: 11 skipped
         – scenarios: 1 skipped
 
-      next: labs test 3B/basic-agree   # runs the first test anyway
+      next: labs help raft   # shows the instructions
+      or:   labs test 3B/basic-agree   # runs the first test anyway
       0 passed, 0 failed, 22 skipped   0 of 23 points   N s"
     `);
     expect((await labs(['test', '3B/basic-agree'], { cwd })).stdout).toMatch(/^ {2}fails +3B\/basic-agree;/m);

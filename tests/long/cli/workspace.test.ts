@@ -105,7 +105,7 @@ describe('labs init', () => {
 
         cd DIR
         labs test 2A  # shows where to start in src/raft/raft.go, which is a stub
-        labs list 2A  # what each test checks
+        labs list 2A  # shows what each test checks
 
       Its labs are those of 6.824 (2022). For another year: labs init DIR --go --course 2026"
     `);

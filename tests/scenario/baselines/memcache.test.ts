@@ -26,7 +26,7 @@ test('an old value is all right while clients write, and not afterwards or for i
     'the last value, in the end': reasonOf(writes, [read(3, 'v2', 2_000)]),
   }).toMatchInlineSnapshot(`
     {
-      "another client, in the end": "an acknowledged write was lost: client 2 had written "v2" to k, and in the end client 3 reads the older "v1"",
+      "another client, in the end": "a read missed an acknowledged write: client 2 had written "v2" to k, and in the end client 3 reads the older "v1"",
       "another client, soon": "ok",
       "the last value, in the end": "ok",
       "the writer, soon": "client 2 had written "v2" to k, and later reads the older "v1"",
