@@ -5,10 +5,7 @@ import { SUITES } from '../testkit/lab-test/policy.ts';
 export function addConfigOptions(command: Command): Command {
   return command
     .option('--config <file>', 'config file (default: grading.config.json in this folder or above)')
-    .option(
-      '--course <year>',
-      'year of the labs, such as 2026 (default: from the config, or detected from your code)',
-    );
+    .option('--course <year>', 'year of the labs, such as 2026 (default: from the config, or detected from your code)');
 }
 
 export function addHandoutOptions(command: Command): Command {

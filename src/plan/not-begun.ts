@@ -76,9 +76,13 @@ export function notBegun(
     plannedRuns: stubs.flatMap(({ own }) => own),
     hasStopped: stubs.some(({ isPart }) => isPart),
     notes: stubs.map(({ note }) => note),
-    next: stubs.slice(0, 1).flatMap(({ id, lab }) => [
-      ...(hasInstructions ? [{ command: ['labs help', lab, ...year].join(' '), purpose: 'shows the instructions' }] : []),
-      { command: ['labs test', id, ...sameCode].join(' '), purpose: 'runs the first test anyway' },
-    ]),
+    next: stubs
+      .slice(0, 1)
+      .flatMap(({ id, lab }) => [
+        ...(hasInstructions
+          ? [{ command: ['labs help', lab, ...year].join(' '), purpose: 'shows the instructions' }]
+          : []),
+        { command: ['labs test', id, ...sameCode].join(' '), purpose: 'runs the first test anyway' },
+      ]),
   };
 }

@@ -6,7 +6,12 @@ import type { TestReport } from './schema.ts';
  * Only a test in the student's own `_test.go` files is known by its function, `TestBackup2B`, and so is the port that runs
  * beside it. Commands accept both names, and formats for programs have both.
  */
-export function testName({ id, goName, suite, portOf }: Pick<TestReport, 'id' | 'goName' | 'suite' | 'portOf'>): string {
+export function testName({
+  id,
+  goName,
+  suite,
+  portOf,
+}: Pick<TestReport, 'id' | 'goName' | 'suite' | 'portOf'>): string {
   return (suite === 'handout' || portOf !== undefined ? goName : undefined) ?? id;
 }
 

@@ -77,7 +77,7 @@ export interface Simulation {
   hold(filter: MessageFilter): Held;
 }
 
-/** The faults of a network between machines. */
+/** The faults of a network between computers. */
 export interface Network extends Simulation {
   /** Loses messages from now on, so that their RPCs fail. */
   drop(filter: MessageFilter): Dropped;

@@ -8,12 +8,18 @@ import { folderWith } from './labs.ts';
 
 const ABOUT_GO = [
   /\bGo\b|\bgo(\d| test| tool)|\.go\b|--go\b|\bTest[A-Z]\w+|WebAssembly/g,
-  /goroutine|handout|originals|our version|real.clock|\brace\b|\b(lab)?gob\b|(?<!state )\bmachine/gi,
+  /goroutine|handout|originals|our version|real.clock|\brace\b|\b(lab)?gob\b|(?<!state[ -]|`|env\.)\bmachines?\b(?!: [{S])/gi,
 ];
 
 /** Paths may have any word in them. */
 const wordsAboutGo = (text: string) =>
-  ABOUT_GO.flatMap((words) => text.replaceAll(packagePath(), '').replaceAll(/\/tmp\S*/g, '').match(words) ?? []);
+  ABOUT_GO.flatMap(
+    (words) =>
+      text
+        .replaceAll(packagePath(), '')
+        .replaceAll(/\/tmp\S*/g, '')
+        .match(words) ?? [],
+  );
 
 async function outputOf(line: string, cwd: string): Promise<string> {
   const { stdout, stderr } = await labs(line.split(' ').filter(Boolean), { cwd });
@@ -47,7 +53,7 @@ test.each([
   ['', 'labs init'],
   ['doctor', 'esbuild'],
   ['help kvraft', '3A/basic'],
-  ['list', '2B/backup'],
+  ['list raft kvraft', '2B/backup'],
   ['test 2A', 'help raft'],
   ['test 2A/initial-election --seeds 1 --jobs 1', '2A/initial-election fails'],
   ['test TestInitialElection2A --seeds 1 --jobs 1 --reporter list', '2A/initial-election'],

@@ -1,16 +1,16 @@
 import { existsSync } from 'node:fs';
 import { LabsError, orError } from '../../base/errors.ts';
+import { openConfig } from '../../plan/open-config.ts';
+import { lacksCode } from '../../plan/workspace.ts';
 import { printWait } from '../../round/load-code.ts';
 import { limitsThatDiffer } from '../../sandbox/host-limits.ts';
+import { handoutsBelow } from '../../submission/code-folders.ts';
+import { findSubmission } from '../../submission/find-submission.ts';
 import { chooseMachine, wantedMachine, whyNoNativeMachine } from '../../submission/go/go-test/machines.ts';
 import { howToGetGo, isTested } from '../../submission/go/go-versions.ts';
 import { findLabTree } from '../../submission/go/lab-tree.ts';
 import { probeToolchain } from '../../submission/go/probe.ts';
 import { findToolchain } from '../../submission/go/toolchain.ts';
-import { openConfig } from '../../plan/open-config.ts';
-import { lacksCode } from '../../plan/workspace.ts';
-import { handoutsBelow } from '../../submission/code-folders.ts';
-import { findSubmission } from '../../submission/find-submission.ts';
 import type { Check } from './check.ts';
 
 /**

@@ -120,6 +120,6 @@ function autograder(name: GradingSystem, description: string): Command {
     .option('--config <file>', 'config file to include (default: grading.config.json in this folder or above)')
     .option(
       '--course <year>',
-      'year of the labs, such as 2026 (default: from the config, or detected from the handout in this folder)',
+      'year of the labs, such as 2026 (default: from the config, or detected from the code in this folder)',
     );
 }

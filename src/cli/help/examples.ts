@@ -36,7 +36,7 @@ export const EXAMPLES: readonly Example[] = [
   ['labs list raft/log', 'the tests of one part'],
   ['labs init my-labs', 'in TypeScript'],
   ['labs init my-labs --course 2026', 'with the labs of another year'],
-  ['labs init . --ci', 'test the pull requests of code that you already have'],
+  ['labs init . --ci', 'test the pull requests of existing code'],
   ['labs init . --vscode', 'show errors in VS Code whenever you save'],
   ['labs replay -v', 'the first error, with your prints'],
   ['labs replay raft/log/backup@17v9 --inspect', 'debug TypeScript'],

@@ -39,7 +39,11 @@ export function runList(parts: readonly string[], options: ListOptions): string 
   const isGo = plan.workspace.submission.language === 'Go';
   const named = isGo ? tests : tests.map(({ goName: _, ...test }) => test);
   // `labs test` counts a part's search among the stricter tests.
-  const searches = searchesFor(plan.tests.map(({ test }) => test), course, suite);
+  const searches = searchesFor(
+    plan.tests.map(({ test }) => test),
+    course,
+    suite,
+  );
   return listText(course, [...named, ...searches.map((test) => ({ ...listedTest(test, 0), isUngraded: true }))]);
 }
 

@@ -39,7 +39,11 @@ export function withSearchRuns(
   suite: Suite | undefined,
   isGo: boolean,
 ): PlannedRun[] {
-  const searches = searchesFor(plannedRuns.map(({ test }) => test), course, suite);
+  const searches = searchesFor(
+    plannedRuns.map(({ test }) => test),
+    course,
+    suite,
+  );
   const lasts = new Map(plannedRuns.map((plannedRun) => [partOf(plannedRun.test.id), plannedRun]));
   return plannedRuns.flatMap((plannedRun) => {
     const id = partOf(plannedRun.test.id);

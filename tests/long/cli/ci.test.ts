@@ -98,9 +98,7 @@ describe('labs ci', () => {
     expect(statuses).toEqual([['crashed'], ['build-error']]);
     const annotations = commands((await labs(['ci', '3B'], { cwd, env })).stdout);
     expect(annotations).toHaveLength(1);
-    expect(annotations[0]).toMatch(
-      /^::error file=kvraft.ts,line=1,col=18,title=3B\/snapshot-rpc and \d+ more tests /,
-    );
+    expect(annotations[0]).toMatch(/^::error file=kvraft.ts,line=1,col=18,title=3B\/snapshot-rpc and \d+ more tests /);
     expect(stdout).toContain('hint      fix the first error; the others may follow from it');
   });
 

@@ -63,9 +63,7 @@ describe('the course’s verdict', () => {
       '--reporter=list',
     );
     expect(exitCode).toBe(1);
-    expect(stdout).toMatch(
-      /ok +3C\/unreliable-agree .*\n +FAIL +stricter 3C\/unreliable-agree@1v9 +persist before/,
-    );
+    expect(stdout).toMatch(/ok +3C\/unreliable-agree .*\n +FAIL +stricter 3C\/unreliable-agree@1v9 +persist before/);
     expect(stdout).toContain('stricter   3C/unreliable-agree passes the course’s checks: this is a stricter one');
     expect(stable(stdout).split('\n').slice(-2)).toEqual([
       'The course’s tests: 1 of 1. Our stricter tests: 1 of 1. Our stricter checks fail in 1 of the course’s tests.',

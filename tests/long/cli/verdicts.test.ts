@@ -152,7 +152,10 @@ describe('labs list', () => {
                                                    faults: a candidate can reach only one voter at first, and only a different voter in later terms; one voter’s RequestVote replies take 0.15 or 1.5 s; the voters’ clocks run slow
         2A/swarm                                1  elections under random network faults  [stricter]
                                                    checks: at most one leader is elected in a term (Raft §5.2)
-                                                   faults: random faults, two at a time"
+                                                   faults: random faults, two at a time
+        2A/search                               0  a search for bugs with random faults and workloads  [stricter, not graded]
+                                                   checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
+                                                   faults: random kinds of faults, injected right after events such as an election, a write to disk or an RPC’s arrival"
     `);
   });
 });

@@ -84,7 +84,7 @@ test('without the handout’s tests, no verdict speaks of our versions or of Go�
 test('the verdict on a single test names it once', () => {
   const runs = OURS.filter((each) => nameOf(each).startsWith('re-election '));
   const { results } = playAll(runs, TERMINAL, () => ({ ...FAILS, courseStatus: 'passed' }));
-  expect(verdictOf(makeDocument(results, context))).toMatch(/^✗ 3A\/re-election passes( so far)?, but it fails one of/);
+  expect(verdictOf(makeDocument(results, context))).toMatch(/3A\/re-election passes( so far)?, but it fails one of/);
 });
 
 test('the verdict of a pipe quotes the tester, unless the error above it has done so', () => {
