@@ -2,6 +2,7 @@ import { statSync } from 'node:fs';
 import { LabsError } from '../base/errors.ts';
 import { findTest, namesOneTest } from '../config/names.ts';
 import { tokenOf } from '../execution/token.ts';
+import type { Course } from '../labs/courses/course.ts';
 import { noteYear } from '../plan/note-year.ts';
 import type { CodeOptions } from '../plan/options.ts';
 import { openWorkspace, type Workspace } from '../plan/workspace.ts';
@@ -48,7 +49,7 @@ export function chooseRun<Options extends CodeOptions>(
     };
   };
   if (word === undefined || /^\d+$/.test(word)) {
-    const { token, finding, reason, suite } = causeOf(last, word);
+    const { token, finding, reason, suite } = causeOf(last, config.course, word);
     const preset = reason && needsFailure ? presetThatCounts(reason) : undefined;
     return { ...asReported(token, suite ? { suite, strict: false } : preset && { [preset]: true }), finding };
   }
@@ -58,7 +59,7 @@ export function chooseRun<Options extends CodeOptions>(
   return failed ? asReported(failed.token) : { tokenOrFile: tokenOf({ test, seed: config.seed }), options, workspace };
 }
 
-function causeOf(last: LastRun | undefined, number = '1'): LastRun['causes'][number] {
+function causeOf(last: LastRun | undefined, { tests: [test] }: Course, number = '1'): LastRun['causes'][number] {
   const cause = last?.causes[Number(number) - 1];
   if (cause?.realClock !== undefined) {
     const { test, reason } = cause.realClock;
@@ -71,7 +72,7 @@ function causeOf(last: LastRun | undefined, number = '1'): LastRun['causes'][num
     );
   }
   if (cause !== undefined) return cause;
-  const other = 'name a test, such as raft/log/backup, or a replay token, such as raft/log/backup@17v9';
+  const other = `name a test or a replay token${test ? `, such as ${test.id} or ${tokenOf({ test, seed: 17 })}` : ''}`;
   if (last === undefined)
     throw new LabsError('bad-token', 'no test has run for this folder yet', {
       hint: `run \`labs test\` first, and mend any build errors; or ${other}`,

@@ -86,13 +86,24 @@ export function namesOneTest(course: Course, name: string): boolean {
   return /^Test|\w\/\w/.test(name) && partsCalled(course, name.split(',')[0] ?? '').length === 0;
 }
 
-function unknownPart({ name: year, parts }: Course, text: string): LabsError {
-  const elsewhere = new Set(COURSES.flatMap((course) => partsCalled(course, text)).map(({ name }) => name));
+function unknownPart(course: Course, text: string): LabsError {
+  const { name: year, parts } = course;
+  const elsewhere = new Set(COURSES.flatMap((each) => partsCalled(each, text)).map(({ name }) => name));
   const meant = parts.filter(({ name }) => elsewhere.has(name)).map(({ id }) => id);
   const known = parts.map(({ id, name }) => (/^\d/.test(text) ? id : name));
   return new LabsError('unknown-part', `there is no part '${text}' in ${year}`, {
-    hint: meant.length === 0 ? suggest(text, [...known, 'all']) : `this course calls it ${meant.join(', ')}`,
+    hint:
+      meant.length > 0
+        ? `this course calls it ${meant.join(', ')}`
+        : (namesakesHint(course, text) ?? suggest(text, [...known, 'all'])),
   });
+}
+
+/** The hint for a test's id with a wrong part, or without one; undefined if no part has such a test. */
+function namesakesHint({ tests }: Course, text: string): string | undefined {
+  const end = `/${text.slice(text.lastIndexOf('/') + 1)}`;
+  const ids = tests.map(({ id }) => id).filter((id) => id.endsWith(end));
+  return ids.length === 0 ? undefined : `did you mean the test ${ids.join(' or ')}?`;
 }
 
 /**
@@ -131,10 +142,12 @@ function testsNamed(course: Course, id: string): LabTest[] {
   const part = /\d[A-D]?$/.exec(id)?.[0] ?? partOf(id);
   const sameParts = tests.filter((candidate) => partOf(candidate.id) === part);
   throw new LabsError('unknown-test', `there is no test '${id}'`, {
-    hint: suggest(
-      id,
-      (sameParts.length > 0 ? sameParts : tests).map((candidate) => candidate.id),
-    ),
+    hint:
+      namesakesHint(course, id) ??
+      suggest(
+        id,
+        (sameParts.length > 0 ? sameParts : tests).map((candidate) => candidate.id),
+      ),
   });
 }
 

@@ -70,7 +70,7 @@ export function notBegun(
   });
   const sameCode = sameCodeOptions(options);
   // Options may lead to the code of another year than `labs help` finds here.
-  const year = sameCode.length > 0 ? ['--course', config.course.id] : [];
+  const year = (options.course ?? options.config ?? options.submission) ? ['--course', config.course.id] : [];
   const hasInstructions = submission.language !== 'Go';
   return {
     plannedRuns: stubs.flatMap(({ own }) => own),

@@ -64,6 +64,8 @@ test.each([
   ['watch 2B', '`labs test 2B --watch`'],
   ['test raft.ts', '`labs test raft`'],
   ['test src/kvraft/server.go', '`labs test kvraft`'],
+  ['test backup', 'the test 2B/backup?'],
+  ['test 2A/backup', 'the test 2B/backup?'],
   ['test notes.ts', '`labs test`'],
   ['test 2B -json', "unknown option '--json'"],
 ])('labs %s is refused with %s', async (line, advice) => {

@@ -70,6 +70,23 @@ test.each(['doctor', 'test', 'test 2A --jobs 1'])('in an empty folder, labs %s s
   expect(wordsAboutGo(await outputOf(line, empty))).toEqual([]);
 });
 
+test('away from Go code, labs doctor --json has the checks that scripts know, and builds nothing', async () => {
+  const { checks } = JSON.parse(await outputOf('doctor --json', workspace));
+  expect(checks.slice(-4).map(({ name }) => name)).toEqual(['jail', 'go', 'machine', 'go tests']);
+  for (const at of [-3, -1]) expect(checks.at(at).detail).toMatch(/not tried|needed only for code in Go/);
+});
+
+test('labs demo ignores the config and the scenarios of the folder', async () => {
+  const cwd = folderWith({
+    'grading.config.json': '{"version":1,"ci":{"parts":["3A/late-copies"]}}',
+    'raft.ts': '',
+    'my.scenario.ts': readFileSync(packagePath('templates', 'example.scenario.ts'), 'utf8'),
+  });
+  const output = await outputOf('demo --no-open', cwd);
+  expect(output).toContain('planted at');
+  expect(output).not.toContain('warning');
+});
+
 test('-h says nothing about Go, and --help only below its last heading', async () => {
   for (const words of allCommands().map((command) => wordsOf(command).slice('labs'.length))) {
     if (words.startsWith(' go')) continue;

@@ -96,8 +96,9 @@ export async function runDemo(id: string | undefined, { html, open, exercise, go
   ];
   console.log(head.join('\n'));
   const last = plantedLine(demo);
-  // The user's folder may have a config, which is not about this program.
-  const status = await runExplain(token, { cwd: submission, course, submission, html, head: [...head, last] });
+  // The config and the scenarios in the user's folder are not about this program.
+  const code = { cwd: submission, submission, course, scenarios: false } as const;
+  const status = await runExplain(token, { ...code, html, head: [...head, last] });
   if (status === EXIT.passed) return EXIT.harness;
   console.log(chalk.bold(last));
   if (open && process.stdout.isTTY) await openBrowser(pathToFileURL(html).href);

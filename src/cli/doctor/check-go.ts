@@ -26,16 +26,21 @@ export function hasGoCodeNearby(): boolean {
   return lacksCode({ config, submission }) && (existsSync('go.mod') || handoutsBelow(process.cwd()).length > 0);
 }
 
-/** @param builds true to build and run a program. The first time, that compiles Go's library, which takes a minute or more. */
-export async function checkGo({ builds }: { builds: boolean }): Promise<Check> {
+/** A check of Go that only looks for its command. */
+export function untriedGo(name: string): Check {
+  const toolchain = orError(findToolchain);
+  if (toolchain instanceof LabsError)
+    return { name, state: 'poor', detail: `needed only for code in Go; ${toolchain.message}` };
+  const detail = `go${toolchain.version} is installed, but not tried without Go code; \`labs doctor --go\` tries it`;
+  return { name, state: isTested(toolchain.version) ? 'good' : 'poor', detail };
+}
+
+/** Builds and runs a program. The first time, that compiles Go's library, which takes a minute or more. */
+export async function checkGo(): Promise<Check> {
   let worksWithoutFiles = false;
   try {
     const toolchain = findToolchain();
     const { version } = toolchain;
-    if (!builds) {
-      const detail = `go${version} is installed; \`labs doctor --go\` builds and runs a program with it`;
-      return { name: 'go', state: isTested(version) ? 'good' : 'poor', detail };
-    }
     await probeToolchain(toolchain, { usesFiles: true, onWait: printWait }).catch(async (error: unknown) => {
       await probeToolchain(toolchain, { usesFiles: false, onWait: printWait });
       worksWithoutFiles = true;

@@ -11,7 +11,7 @@ import { findSandbox } from '../../sandbox/find-sandbox.ts';
 import { openCache } from '../../submission/cache.ts';
 import { windowColumns } from '../window-columns.ts';
 import type { Check } from './check.ts';
-import { checkGo, checkGoMachine, hasGoCodeNearby } from './check-go.ts';
+import { checkGo, checkGoMachine, hasGoCodeNearby, untriedGo } from './check-go.ts';
 
 export interface DoctorOptions {
   json?: boolean;
@@ -26,7 +26,7 @@ const JSON_NAMES: Readonly<Record<string, string>> = { sandbox: 'jail', computer
 export async function runDoctor({ json, go }: DoctorOptions): Promise<{ text: string; exitCode: number }> {
   const needsGo = go === true || hasGoCodeNearby();
   // Scripts find the same checks in every folder.
-  const listsGo = needsGo || json;
+  const untried = (name: string) => (json ? [untriedGo(name)] : []);
   const checks = [
     nodeVersion(),
     await microtaskDrain(),
@@ -38,9 +38,9 @@ export async function runDoctor({ json, go }: DoctorOptions): Promise<{ text: st
     await bundler(),
     config(),
     sandbox(),
-    ...(listsGo ? [await checkGo({ builds: needsGo })] : []),
+    ...(needsGo ? [await checkGo()] : untried('go')),
     computer(),
-    ...(listsGo ? [checkGoMachine()] : []),
+    ...(needsGo ? [checkGoMachine()] : untried('go tests')),
   ];
   const exitCode = checks.some(({ state }) => state === 'bad') ? EXIT.usage : EXIT.passed;
   if (json) {

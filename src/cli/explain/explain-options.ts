@@ -14,8 +14,6 @@ export interface Questions {
 export interface ExplainOptions extends CodeOptions, Questions, LogOptions {
   /** Lines that `labs demo` prints around the explanation, and that must stay on the screen. */
   head?: readonly string[];
-  /** Lines that `labs test --watch` prints below the explanation. */
-  tail?: readonly string[];
   cachedResults?: boolean;
   background?: boolean;
   all?: boolean;

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { LabsError } from '../../base/errors.ts';
 import { printNotes } from '../../base/print-notes.ts';
-import { suggest } from '../../base/suggest.ts';
+import { didYouMean } from '../../base/suggest.ts';
 import { partsCalled } from '../../config/names.ts';
 import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { findCourse, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
@@ -70,7 +70,7 @@ function printMentions(topics: readonly Topic[], phrase: string): void {
   if (found.length === 0) {
     const names = topics.map(({ name }) => name);
     throw new LabsError('unknown-name', `no page is called '${phrase}', and none mentions it`, {
-      hint: suggest(phrase, names),
+      hint: `${didYouMean(phrase, names)}\`labs help manual\` lists all pages`,
     });
   }
   console.log(`These pages mention '${phrase}':\n${listText(found)}`);

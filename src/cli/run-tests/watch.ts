@@ -77,7 +77,7 @@ export async function watch(folder: string, { run, explain }: Actions): Promise<
 
   try {
     await saves.include([]);
-    for (let wish: Wish = 'again'; wish !== 'quit'; wish = await wishes.next()) {
+    for (let wish: Wish = 'again'; wish !== 'quit'; wish = await wishes.next(wish)) {
       if (wish === 'all' || wish === 'failed') isFailedOnly = wish === 'failed';
       await (wish === 'explain' ? explain().catch(printError) : runRound());
       await saves.include(last.inputs);

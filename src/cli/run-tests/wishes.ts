@@ -61,12 +61,17 @@ export class Wishes {
     this.#changes.signal();
   }
 
-  async next(): Promise<Wish> {
+  /** @param last the wish that has just been fulfilled. */
+  async next(last: Wish): Promise<Wish> {
     const quit = () => this.make('quit');
     process.once('SIGINT', quit);
     this.#isWaiting = true;
-    if (this.#wish === undefined) console.log(chalk.dim(waitingLine()));
+    // An explanation fills the window, except for the row of the shell's prompt. So the line takes the prompt's place.
+    const isPrompt = last === 'explain' && this.#wish === undefined;
+    if (isPrompt) process.stdout.write(chalk.dim(waitingLine().trim()));
+    else if (this.#wish === undefined) console.log(chalk.dim(waitingLine()));
     await this.#changes.until(() => this.#wish !== undefined);
+    if (isPrompt) console.log();
     this.#isWaiting = false;
     process.off('SIGINT', quit);
     const wish = known(this.#wish, 'wish');

@@ -125,8 +125,10 @@ describe.runIf(hasGo() && HAS_TERMINAL && MACHINES.includes('native'))('in a ter
     terminal.type('e');
     const explained = await terminal.sees('q ends');
     expect(explained).toMatch(/lock\.go:\d+.*--at \d+/s);
-    // The cursor takes the last row.
-    expect(explained.trim().split('\n').length).toBeLessThan(24);
+    // The cursor stays in the last row, so the explanation has as much room as by itself.
+    expect(explained.trim().split('\n').length).toBeLessThanOrEqual(24);
+    const alone = await smallTerminal('labs explain', cwd).screen();
+    expect(alone.filter((line) => !explained.includes(line))).toEqual([]);
     cpSync(join(lockHandout(), 'lock.go'), join(cwd, 'lock.go'));
     expect(await terminal.sees('q ends')).toMatch(/^fixed: TestManyClientsUnreliable\r\n.*^1 passed, 0 failed/ms);
     terminal.type('q');
