@@ -84,7 +84,7 @@ test('puts that were refused, or had no effect', () => {
     not linearizable (wrong-refusal): put("k", "d", 3) → ErrVersion by client 4 [6, 7] was refused, although its version was the right one all the while, as put("k", "c", 2) → OK by client 3 [4, 5] shows
     not linearizable (wrong-refusal): put("k", "a", 1) → ErrVersion by client 1 [0, 1] was refused for its version, although there was no such key
     not linearizable (wrong-refusal): put("k", "a", 0) → ErrNoKey by client 1 [0, 1] was refused for lack of the key that it was to make
-    not linearizable (enclosed): put("k", "d", 3) → ErrMaybe by client 4 [6, 7] had no effect, although its version was the right one all the while, as put("k", "c", 2) → OK by client 3 [4, 5] shows"
+    not linearizable (enclosed): put("k", "d", 3) → ErrMaybe by client 4 [6, 7] had no effect, although its version was the right one all the while, as get("k") → "c" in version 3 by client 5 [8, 9] shows"
   `);
 });
 

@@ -23,3 +23,17 @@ test.each([
   ].map((operation) => ({ clientId: 'clerk 0', ...operation }));
   expect(() => expectVersionsLinearizable(history)).toThrow(message);
 });
+
+test('of a put that returned ErrMaybe and a get that contradicts it, neither is called right or wrong', () => {
+  const node = { id: 0, spec: { name: 'clerk 0' } };
+  const history = [
+    { callAt: 0, returnAt: 1, input: { op: 'put', key: 'k', value: 'a', version: 0 }, output: 'OK' },
+    { callAt: 2, returnAt: 3, input: { op: 'put', key: 'k', value: 'b', version: 1 }, output: 'ErrMaybe' },
+    { callAt: 4, returnAt: 5, input: { op: 'get', key: 'k' }, output: { value: 'a', version: 1 } },
+  ].map((each) => ({ clientId: 'clerk 0', metadata: { returned: { event: each.returnAt, node } }, ...each }));
+  const evidence = [3, 5].map((event) => expect.objectContaining({ event, role: 'consequence' }));
+  const hint = expect.stringMatching(/a server answers from outdated state.*; the clerk returns ErrMaybe/);
+  expect(() => expectVersionsLinearizable(history)).toThrow(
+    expect.objectContaining({ details: expect.objectContaining({ evidence, hint }) }),
+  );
+});

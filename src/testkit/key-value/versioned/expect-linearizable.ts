@@ -2,7 +2,7 @@ import { versionedKvModel } from 'porcupine-ts';
 import { known } from '../../../base/assert.ts';
 import { checkLinearizable, type NotLinearizable } from '../../../checker/check-linearizable.ts';
 import { describeVersioned, type VersionedOperation } from '../../../checker/kv-history.ts';
-import { Inconclusive, type Property, PropertyViolated } from '../../lab-test/failure.ts';
+import { Inconclusive, type Property, PropertyViolated, usualCauses } from '../../lab-test/failure.ts';
 import { durableWrites, freshReads, linearizability, wholeValues } from '../properties.ts';
 import { knownOutcome, maybeAfterRetry, oneWriterPerVersion, rightErrors } from './properties.ts';
 import { versionedEvidence } from './versioned-evidence.ts';
@@ -55,7 +55,6 @@ const EXPLANATIONS: Partial<Record<NotLinearizable['anomaly'], Explanation>> = {
   },
   enclosed: {
     property: knownOutcome,
-    // The history cannot tell whether the put or that other operation is wrong.
     message: 'a put returned ErrMaybe, but another operation shows the key still at the put’s version',
     expected: 'the clerk retries until the put is executed or rejected, and later operations see a newer version',
   },
@@ -65,6 +64,15 @@ const EXPLANATIONS: Partial<Record<NotLinearizable['anomaly'], Explanation>> = {
     expected: 'the value of some put, with the version that it created',
   },
 };
+
+const REFUSED_OR_STALE: Explanation = {
+  property: rightErrors,
+  message: 'a put was rejected, but a get shows the key still at the put’s version',
+  expected: 'a put is rejected only if the key has another version, and later gets see that version',
+};
+
+const STALE_OR_UNSENT =
+  'a server answers from outdated state, such as a former leader that does not put gets into the log; the clerk returns ErrMaybe although no retry got ErrVersion';
 
 const NO_ORDER: Explanation = {
   property: linearizability,
@@ -81,21 +89,25 @@ export function expectVersionsLinearizable(operations: readonly VersionedOperati
   const shown = verdict.witness.map(
     (place) => `  ${describeVersioned(known(operations[place], `operation ${place}`))}`,
   );
+  // The history cannot tell whether a put without an effect or the get that contradicts it is wrong.
+  const isEither = ['enclosed', 'wrong-refusal'].includes(verdict.anomaly) && hasGet(operations, verdict.culprits);
   throw new PropertyViolated(property, {
     message,
     expected,
+    ...(isEither && property === knownOutcome && { hint: usualCauses(STALE_OR_UNSENT) }),
     actual: verdict.reason,
     remarks: [
       { text: [`of ${operations.length} operations, these conflict:`, ...shown].join('\n'), isInExplanation: true },
     ],
-    evidence: versionedEvidence(operations, verdict.culprits),
+    evidence: versionedEvidence(operations, verdict.culprits, isEither),
   });
 }
 
 function explain(operations: readonly VersionedOperation[], { anomaly, culprits }: NotLinearizable): Explanation {
   const known = EXPLANATIONS[anomaly === 'order-read' ? 'stale-read' : anomaly] ?? NO_ORDER;
-  const isAboutGet = culprits.some((place) => operations[place]?.input.op === 'get');
+  const isAboutGet = hasGet(operations, culprits);
   if (anomaly === 'same-version' && isAboutGet) return WRONG_VERSION;
+  if (anomaly === 'wrong-refusal' && isAboutGet) return REFUSED_OR_STALE;
   if (anomaly === 'phantom' && !isAboutGet) return PHANTOM_PUT;
   if (known.property !== freshReads) return known;
   const last = culprits.at(-1) ?? -1;
@@ -103,6 +115,10 @@ function explain(operations: readonly VersionedOperation[], { anomaly, culprits 
   const { input, output } = operations[last] ?? {};
   const isMissing = output === 'ErrNoKey' || (typeof output === 'object' && output.version === 0);
   return isMissing ? { ...known, message: `a ${input?.op} did not find a key that an earlier put had created` } : known;
+}
+
+function hasGet(operations: readonly VersionedOperation[], places: readonly number[]): boolean {
+  return places.some((place) => operations[place]?.input.op === 'get');
 }
 
 /** A get found an older version than others before it. True if later gets have returned, and none with a newer one. */

@@ -65,14 +65,16 @@ interface Contradiction {
   readonly later: number;
   /** The operation that shows that the earlier one made the change, where that does not know by itself. */
   readonly shownBy?: number | undefined;
+  /** If the later one is a put without an effect: an operation that has found its version after it. */
+  readonly stillSeenBy?: number | undefined;
 }
 
 export function outOfOrder(
   { operations }: VersionHistory,
-  { version, earlier, later, shownBy }: Contradiction,
+  { version, earlier, later, shownBy, stillSeenBy }: Contradiction,
 ): Finding {
   const [before, after] = [operations[earlier]!, operations[later]!];
-  if (after.version > version) return idle(after.kind, later, earlier);
+  if (after.version > version) return idle(after.kind, later, stillSeenBy ?? earlier);
   const culprits = shownBy === undefined ? [earlier, later] : [earlier, shownBy, later];
   if (after.kind === 'read') {
     return finding(before.kind === 'read' ? 'order-read' : 'stale-read', culprits, (label) =>

@@ -7,6 +7,8 @@ import type { VersionHistory } from './version-history.ts';
 interface Bound {
   readonly at: number;
   readonly by: number;
+  /** For a put that may have had no effect: the operation that shows that its version was still there afterwards. */
+  readonly stillSeenBy?: number | undefined;
 }
 
 /** A step with its moment. */
@@ -49,10 +51,11 @@ export function placeSteps(history: VersionHistory, steps: readonly Step[]): rea
       if (kind === 'refused' && made > returnAt[place]!) return noVersionToRefuse(place);
       const replaced = placed[version];
       if (version > placed.length || (replaced !== undefined && replaced.at <= returnAt[place]!)) continue;
+      const stillSeenBy = replaced?.by ?? endedBy;
       // With no value there is no version to refuse: that needs a moment between two steps.
-      if (version <= (kind === 'refused' ? 1 : 0)) return idle(kind, place, replaced?.by ?? endedBy);
+      if (version <= (kind === 'refused' ? 1 : 0)) return idle(kind, place, stillSeenBy);
       if (placed[version - 1]!.at >= callAt[place]!) continue;
-      limits.after[version - 1] = { at: callAt[place]!, by: place };
+      limits.after[version - 1] = { at: callAt[place]!, by: place, stillSeenBy };
       isSettled = false;
     }
     if (isSettled) return placed;
@@ -93,14 +96,15 @@ function placeOnce(
     // Steps only ever move later, so a writer that is too early stays so.
     while (returnAt[writers[firstWriter[version]!]!]! < earliest.at) firstWriter[version]!++;
     const writer = writers[firstWriter[version]!];
+    const { stillSeenBy } = earliest;
     if (writer === undefined) {
       if (version > needed) return { placed, endedBy: earliest.by };
-      return outOfOrder(history, { version, earlier: writers.at(-1)!, later: earliest.by, shownBy });
+      return outOfOrder(history, { version, earlier: writers.at(-1)!, later: earliest.by, shownBy, stillSeenBy });
     }
     if (callAt[writer]! > earliest.at) earliest = { at: callAt[writer]!, by: writer };
     const latest = before[version];
     if (latest !== undefined && latest.at < earliest.at)
-      return outOfOrder(history, { version, earlier: latest.by, later: earliest.by });
+      return outOfOrder(history, { version, earlier: latest.by, later: earliest.by, stillSeenBy });
     placed.push({ ...earliest, writer });
   }
   return { placed, endedBy: undefined };
