@@ -16,12 +16,15 @@ const ROUNDS_MAX = 4;
 const CHANGES_MAX = { screen: 3, whole: 100 } as const;
 
 const LABEL_CHARS = 20;
+const CHANGE_INDENT = ' '.repeat(10);
 
 interface Line {
   ran: Ran;
   /** Among the statements that could be shown. */
   position: number;
   writes: Write[];
+  /** The number of times that the statement has run, if the record does not tell in which of them the changes were made. */
+  rounds?: number;
 }
 
 /** True if a step has run statements of a lab other than Raft. */
@@ -43,7 +46,7 @@ export function formatStatements(
     return shown.map((write) =>
       chalk.cyan(
         hanging(
-          ' '.repeat(10),
+          CHANGE_INDENT,
           words.describe(write, { start: 0, isWhole }) + (write === shown.at(-1) ? more : ''),
           4_000,
         ),
@@ -59,7 +62,7 @@ export function formatStatements(
   );
   const foot = loose.length === 0 ? [] : [chalk.dim('  changes without a known line'), ...formatWrites(loose)];
   const width = Math.max(...all.map(({ ran }) => labelOf(ran).length));
-  const rowsOfLine = remembered(({ ran, writes: own }: Line) => {
+  const rowsOfLine = remembered(({ ran, writes: own, rounds }: Line) => {
     const way = isCondition(ran) ? ` → ${ran.outcome === OUTCOME.yes ? 'yes' : 'no'}` : '';
     return [
       hanging(
@@ -68,6 +71,9 @@ export function formatStatements(
           : `  ${labelOf(ran).padEnd(Math.min(width, LABEL_CHARS))}  `,
         code.textOf(ran.statement) + way,
       ),
+      ...(rounds
+        ? [chalk.dim(`${CHANGE_INDENT}this line has run ${rounds} times in this event; in all, it changes:`)]
+        : []),
       ...formatWrites(own),
     ];
   });
@@ -143,17 +149,18 @@ function linesOf(
     // The record does not tell in which round a change was made, unless each round has made one.
     const isOneEach = step.writes !== undefined && made.length === own.length;
     const mine = isOneEach ? [made[own.indexOf(ran)]!] : ran === own.at(-1) ? [...made] : [];
+    const unsure = !isOneEach && own.length > 1 && mine.length > 0 ? { rounds: own.length } : {};
     const last = lines.at(-1);
     // In TypeScript a condition and its statement may share a line.
     const isSameLine =
       last?.ran.statement.function === ran.statement.function && last.ran.statement.line === ran.statement.line;
     if (isSameLine && last.ran === all[at - 1] && !isCondition(ran)) {
-      last.writes.push(...mine);
+      Object.assign(last, unsure).writes.push(...mine);
       continue;
     }
     const isAlike = ({ outcome }: Ran) => outcome === ran.outcome;
     if (own.length <= ROUNDS_MAX || mine.length > 0 || ran === own.find(isAlike) || ran === own.findLast(isAlike))
-      lines.push({ ran, position, writes: mine });
+      lines.push({ ran, position, writes: mine, ...unsure });
     position++;
   }
   return lines;

@@ -68,6 +68,15 @@ test('a crash over the key `constructor` is not blamed on a write that was still
   expect(screen).not.toContain('has not finished when the file is read');
 });
 
+test('a function keeps its name if another module has one of the same name', async () => {
+  const twin = 'function isUpToDate() {\nreturn Object.keys({}).length;\n}\nisUpToDate();\n';
+  const { code } = await explained('raft/election/initial-election', [
+    inFile('raft/roles.ts')('export function becomeFollower', `${twin}export function becomeFollower`),
+  ]);
+  const names = code.code.functions.map(({ name }) => name);
+  expect(names.filter((name) => name.startsWith('isUpToDate'))).toEqual(['isUpToDate', 'isUpToDate']);
+});
+
 test('an empty snapshot counts as saved only if the persister stores what it is given', async () => {
   const bug = inFile('raft/server.ts')('saveState(this.encodeState())', "save(this.encodeState(), '')");
   const { explanation, failure, folder, sources } = await explained('raft/snapshots/snapshot-install', [bug]);

@@ -68,9 +68,11 @@ describe.skipIf(lacksMachine)('the trace of a native service', () => {
         ".kv.tasks: kv.tasks = []*task{{}, {}}",
         ".kv.rounds: kv := KVServer{data: map[string]string{}}",
         ".kv.hits: kv := KVServer{data: map[string]string{}}",
+        ".kv.tester: kv := KVServer{data: map[string]string{}}",
         ".kv.data["mixed"]: kv.data[args.Key] = args.Value",
         ".kv.slots[0]: kv.slots[0] = 7",
         ".kv.slots[1]: kv.slots[1] = 8",
+        ".kv.slots[3]: kv.slots[slot] = 7",
         ".kv.slots[4]: sort.Ints(rest)",
         ".kv.tasks[0].Value: first.Value = "through a pointer"",
         ".kv.tasks[1].Value: kv.tasks[1].Value = "directly"",
@@ -79,6 +81,13 @@ describe.skipIf(lacksMachine)('the trace of a native service', () => {
       ]
     `);
     expect(record.nodes.map(({ name }) => name)).toEqual(['kv server', 'client 0', 'client 1']);
+  });
+
+  test('does not take the tester’s state for that of a server', async () => {
+    const { record } = await traced(built, top, { name: 'TestWithTester' });
+    const paths = record.steps.flatMap(({ changes = [] }) => changes.map(([path]) => path.join('')));
+    expect(paths.filter((path) => path === '.kv.hits')).toHaveLength(3);
+    expect(paths).not.toContain('.kv.tester.others');
   });
 
   test('ends soon after a wrong result that the test notices late', async () => {
@@ -134,12 +143,16 @@ describe.skipIf(lacksMachine)('the trace of a native service', () => {
     const { stdout: history } = await explain('TestMixedWrites', '--var', 'hits');
     expect(history).toMatchInlineSnapshot(`
       "hits, in kv: 2 changes
-        0 ms #1  kv server  hits = 0 [kv/kv.go:32]
-      1.1 ms #5  kv server  hits 0 → 1 [kv/kv.go:69]
+        0 ms #1  kv server  hits = 0 [kv/kv.go:33]
+      1.1 ms #5  kv server  hits 0 → 1 [kv/kv.go:73]
       "
     `);
     const event = known(/#(\d+) .*0 → 1/.exec(history)?.[1], 'event of the write');
-    expect((await explain('TestMixedWrites', '--at', event, '--all')).stdout).toMatch(/args\.Key == "mixed" \{ +→ yes/);
+    const { stdout: step } = await explain('TestMixedWrites', '--at', event, '--all');
+    expect(step).toMatch(/args\.Key == "mixed" \{ +→ yes/);
+    // The record does not tell which round of a loop has made a change.
+    expect(step).toMatch(/kv\.slots\[slot\] = 7\n +this line has run 2 times .*\n +kv\.slots\[3\] 0 → 7/);
+    expect(step).toMatch(/kv\.slots\[0\] = 7\n +kv\.slots\[0\] 0 → 7/);
     const line = source.findIndex((text) => text.includes('!= "lost"')) + 1;
     const { stdout: printed } = await explain('TestLateComplaint', '--print', `kv.go:${line} args.Key`);
     expect(printed).toMatch(/args\.Key = "lost".*only the first \d+ of the run’s .*This is the same run/s);

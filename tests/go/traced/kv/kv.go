@@ -26,6 +26,7 @@ type KVServer struct {
 	tasks  []*task
 	rounds int
 	hits   int64
+	tester interface{}
 }
 
 func StartServer() *KVServer {
@@ -65,6 +66,9 @@ func (kv *KVServer) mix(reply *Reply) int64 {
 	rest[0] = 9
 	sort.Ints(rest)
 	for ; kv.rounds < 20; kv.rounds++ {
+	}
+	for _, slot := range []int{3, 0} {
+		kv.slots[slot] = 7
 	}
 	return atomic.AddInt64(&kv.hits, 1)
 }

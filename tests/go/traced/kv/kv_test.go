@@ -70,6 +70,25 @@ func TestSlowThenStuck(t *testing.T) {
 	ck.Get("never")
 }
 
+// The servers of rsm point to their tester, which has the state of all the others.
+type tester struct {
+	t      *testing.T
+	others int
+}
+
+func TestWithTester(t *testing.T) {
+	server, ts := StartServer(), &tester{t: t}
+	server.tester = ts
+	network := &labrpc.Network{Server: server}
+	network.Connect("first", "server")
+	network.Enable("first", true)
+	ck := MakeClerk(network.MakeEnd("first"))
+	ck.Put("mixed", "1")
+	ts.others++
+	ck.Put("mixed", "2")
+	t.Error("too close")
+}
+
 // The addresses of functions differ between two builds.
 func TestDependsOnBuild(t *testing.T) {
 	ck, _ := twoClerks()
