@@ -43,11 +43,13 @@ export function stepRow(run: RecordedRun, step: RecordedStep, outcomes: readonly
 /** The nodes that a word of `--server` means. A number is that of a group only if no server has it. */
 export function nodesCalled(word: string, run: RecordedRun): number[] {
   const all = [...run.record.nodes.keys()];
-  const named = all.filter((node) => namesNode(word, run.name(node)));
+  const aliasOf = (node: number) => run.record.nodes[node]?.alias;
+  const named = all.filter((node) => namesNode(word, run.name(node)) || word === aliasOf(node));
   const group = /^\d+$/.test(word) ? `group ${word}` : word;
   const isInGroup = (node: number) =>
     [groupLabel(run, node), groupName(run, node)].some((name) => namesNode(group, name));
-  return named.length > 0 ? named : all.filter(isInGroup);
+  const hasGid = (node: number) => namesNode(group, `group ${/\d+/.exec(aliasOf(node) ?? '')?.[0]}`);
+  return [named, all.filter(isInGroup), all.filter(hasGid)].find(({ length }) => length > 0) ?? [];
 }
 
 /** The rows that `--server`, `--from` and `--to` leave. */

@@ -14,6 +14,7 @@ import { hasWords, searchable, wordsIn } from '../../../src/questions/words.ts';
 const NODES = ['server-101-0', 'server-101-1', 'clerk 0'].map((name, at) => ({
   name,
   kind: at < 2 ? 'server' : 'client',
+  ...(at < 2 && { alias: `server-55-${at}` }),
 }));
 const TEXTS = ['{"key":"k"}', '{"err":"OK"}', '{"err":"ErrWrongGroup"}', '{"err":"ErrWrongLeader"}'];
 const CODE = {
@@ -60,6 +61,8 @@ test.each([
   ['101', [0, 1]],
   ['group 101', [0, 1]],
   ['clerk 0', [2]],
+  ['server-55-1', [1]],
+  ['55', [0, 1]],
   ['7', []],
 ])('--server %s means the nodes %j', (word, nodes) => {
   expect(nodesCalled(word, runOf([]).run)).toEqual(nodes);
