@@ -1,14 +1,7 @@
 import type { FinishedRun } from '../execution/run-result.ts';
 import { TestRunner } from '../execution/test-runner.ts';
 import type { Explainer } from '../failures/explain/explainer.ts';
-import {
-  boundsFor,
-  courseRunOf,
-  isOfSpeed,
-  type RunToExplain,
-  recordedAs,
-  replayOf,
-} from '../failures/explain/record-for.ts';
+import { boundsFor, courseRunOf, isOfSpeed, type RunToExplain, replayOf } from '../failures/explain/record-for.ts';
 import { rootCauseOf } from '../failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../failures/own-code/source-files.ts';
 import type { Replay } from '../prints/replay.ts';
@@ -33,8 +26,8 @@ export async function addValues(round: TestRound, results: FinishedRun[], cause:
   const { rootCause } = failure;
   if (!hasRunLines(rootCause.excerpts ?? [])) return results;
   const code = await round.builds.codeFor(shown.plannedRun);
-  const [ofFailure = shown] = failure === courseFailure ? courseRunOf(shown) : [];
-  const subject = recordedAs({ ...ofFailure, failure });
+  const [ofCourse] = failure === courseFailure ? courseRunOf(shown) : [];
+  const subject = ofCourse?.recordedAs ?? { ...(ofCourse ?? shown), failure };
   const read = async (explainer: Explainer) => {
     const excerpts =
       explainer.kept.get<Excerpt[]>(subject, TOPIC) ?? (await excerptsWithValues(subject, explainer, round));

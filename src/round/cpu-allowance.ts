@@ -28,11 +28,12 @@ export class CpuAllowance {
     this.#spent.abort();
   }
 
-  async spendOn<Result>(task: () => Promise<Result>): Promise<Result> {
+  /** @param others tells the number of runs that go on beside the task. The clock counts them, too, so each gets an equal share. */
+  async spendOn<Result>(task: () => Promise<Result>, others: () => number = () => 0): Promise<Result> {
     let lastMs = this.#clock();
     const timer = setInterval(() => {
       const nowMs = this.#clock();
-      if (!isBuilding()) this.#leftMs -= Math.max(0, nowMs - lastMs);
+      if (!isBuilding()) this.#leftMs -= Math.max(0, nowMs - lastMs) / (1 + others());
       lastMs = nowMs;
       if (this.#leftMs < 0) this.giveUp();
     }, TICK_MS);

@@ -1,6 +1,5 @@
-import { withCourseStatus } from '../../execution/judge-run.ts';
 import type { Bounds } from '../../execution/work.ts';
-import { boundsFor, isTraceable, recordedAs, replayOf } from '../../failures/explain/record-for.ts';
+import { boundsFor, isTraceable, replayOf } from '../../failures/explain/record-for.ts';
 import { logViewOf } from '../../plan/log-view-of.ts';
 import { type Moment, parseMoment } from './check-questions.ts';
 import { hasQuestion } from './explain-options.ts';
@@ -29,11 +28,7 @@ export async function openRecord(subject: JudgedRun, setting: Omit<Setting, 'bou
   const wantsStory = options.all || options.lines !== undefined || (options.verbose && toMs === undefined);
   if (options.html !== undefined || (wantsStory && !hasQuestion(options)))
     return within(boundsFor(subject, { lastEvent: undefined, mayEndEarly: !options.all && !options.verbose }));
-  const usual = new ExplainedRun(
-    subject,
-    { ...setting, bounds: boundsFor(subject) },
-    await asReported(subject, setting),
-  );
+  const usual = within(boundsFor(subject));
   const { event, atMs = toMs ?? fromMs } = parseMoment(options.at);
   // In WebAssembly, a test of the course is always recorded whole.
   if ((event ?? atMs) === undefined || (subject.plannedRun.test.original && !isTraceable(subject))) return usual;
@@ -41,8 +36,7 @@ export async function openRecord(subject: JudgedRun, setting: Omit<Setting, 'bou
   const limitMs = atMs === undefined || event !== undefined ? undefined : atMs + (isOpen ? OPEN_PERIOD_MS : MARGIN.ms);
   const shortest = boundsUpTo(subject, { atMs: limitMs, event: event && event + MARGIN.events });
   const reaches = (end: Moment) => (event ?? 0) <= (end.event ?? event ?? 0) && (atMs ?? 0) <= (end.atMs ?? atMs ?? 0);
-  const exists = ({ played, setting: { bounds } }: ExplainedRun) =>
-    explainer.runner.hasRecord(replayOf(played), bounds);
+  const exists = ({ setting: { bounds } }: ExplainedRun) => explainer.runner.hasRecord(replayOf(subject), bounds);
   const isShort = subject.run.events <= SHORT_RUN_EVENTS;
   const prefersUsual = isShort || shortest.limitMs === undefined || isOpen || (exists(usual) && !options.print);
   if (prefersUsual && reaches(await endOf(usual))) return usual;
@@ -53,21 +47,6 @@ export async function openRecord(subject: JudgedRun, setting: Omit<Setting, 'bou
     if (earlier === undefined) explainer.kept.set(subject, topic, { bounds: shortest, end: await endOf(explained) });
     if (earlier === undefined || (reaches(earlier.end) && exists(explained) && !options.print)) return explained;
   }
-}
-
-/** `labs test` records a hang in the run that has gone on for the course's verdict, which begins in the same way. */
-async function asReported(
-  subject: JudgedRun,
-  { explainer: { runner } }: Pick<Setting, 'explainer'>,
-): Promise<JudgedRun> {
-  const { plannedRun, failure } = subject;
-  if (failure === null || subject.run.hangShownAt === undefined) return subject;
-  let isKnown = true;
-  const run = await withCourseStatus(plannedRun, subject.run, async (longer) => {
-    isKnown = runner.isCached(longer);
-    return isKnown ? (await runner.run(longer)).run : subject.run;
-  });
-  return isKnown ? { ...subject, plannedRun: recordedAs({ plannedRun, run, failure }).plannedRun } : subject;
 }
 
 function boundsUpTo(subject: JudgedRun, { event, atMs }: Moment): Bounds {

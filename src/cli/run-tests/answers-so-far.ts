@@ -2,6 +2,7 @@ import chalk from 'chalk';
 import { uniqueBy } from '../../base/group-by.ts';
 import { type FinishedRun, isFailure, isPending } from '../../execution/run-result.ts';
 import type { Schedule } from '../../execution/schedule/schedule.ts';
+import { tokenOf } from '../../execution/token.ts';
 import { causesOf } from '../../report/causes.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import { textSoFar } from '../../report/formats/text.ts';
@@ -22,7 +23,10 @@ export class AnswersSoFar {
   readonly #round: TestRound;
   readonly #context: RunContext;
   readonly #show: ShowSoFar;
+  #schedule: Schedule | undefined;
   #results: FinishedRun[] = [];
+  /** The first failure, if it was known before the course's verdict on its run. */
+  #early: FinishedRun | undefined;
   #endedCount = 0;
   #explained: FinishedRun | undefined;
   #withPlace: ((result: FinishedRun) => FinishedRun) | undefined;
@@ -36,10 +40,12 @@ export class AnswersSoFar {
     this.#show = show;
   }
 
-  note({ results, due, unsettled, isStopping }: Schedule): void {
+  note(schedule: Schedule): void {
+    this.#schedule = schedule;
+    const { results, due, unsettled, isStopping } = schedule;
     const all = [...results.values()];
     const endedCount = all.filter(({ work }) => work !== undefined).length;
-    const failureCount = all.filter(({ run }) => isFailure(run)).length;
+    const failureCount = all.filter((result) => isFailure(this.#orEarly(result).run)).length;
     const isFirstFailure = failureCount > 0 && this.#failureCount === 0;
     this.#failureCount = failureCount;
     this.#hasEnded = due.length === 0;
@@ -49,12 +55,16 @@ export class AnswersSoFar {
     this.#endedCount = endedCount;
     // The error of a build ends the command, or is in its report. One pending run of a test says as much as all of them.
     const built = all.filter(({ run }) => run.status !== 'build-error');
-    this.#results = uniqueBy(built, (result) => (isPending(result.run) ? result.plannedRun.test : result));
+    this.#results = uniqueBy(built, (result) =>
+      isPending(this.#orEarly(result).run) ? result.plannedRun.test : result,
+    );
     const document = this.#draw();
     if (failureCount > 0) this.#placing ??= this.#addPlaces();
     const first = this.explaining === undefined && !this.#hasEnded ? this.#firstError(document) : undefined;
     // In a moment, it is known whether an earlier test fails, too.
     if (first === undefined || (isStopping && unsettled.has(first.plannedRun))) return;
+    const hasSpareCore = this.#round.running.count < this.#round.plan.settings.jobs;
+    if (first.work === undefined && !hasSpareCore) return;
     // The report explains the failure again, and tells of an error.
     this.explaining = explainOne(this.#round, first)
       .catch(() => first)
@@ -65,10 +75,27 @@ export class AnswersSoFar {
     this.#draw();
   }
 
+  /** Shows a failure at once, because the course's verdict on a hang takes several times as long. */
+  noteEarly(result: FinishedRun): void {
+    if (this.#schedule === undefined || this.#failureCount > 0) return;
+    this.#early = result;
+    this.note(this.#schedule);
+  }
+
   /** A result with all that has been found out about it. */
-  known(result: FinishedRun): FinishedRun {
-    if (result.plannedRun === this.#explained?.plannedRun) return { ...result, run: this.#explained.run };
-    return isFailure(result.run) ? (this.#withPlace?.(result) ?? result) : result;
+  known(given: FinishedRun): FinishedRun {
+    const result = this.#orEarly(given);
+    if (result.plannedRun !== this.#explained?.plannedRun)
+      return isFailure(result.run) ? (this.#withPlace?.(result) ?? result) : result;
+    const { courseStatus } = result.run;
+    return { ...result, run: { ...result.run, ...this.#explained.run, ...(courseStatus && { courseStatus }) } };
+  }
+
+  #orEarly(result: FinishedRun): FinishedRun {
+    const early = this.#early;
+    if (early?.plannedRun.test !== result.plannedRun.test || !isPending(result.run)) return result;
+    const isSameRun = tokenOf(early.plannedRun) === tokenOf(result.plannedRun);
+    return isSameRun ? { ...result, run: { ...early.run, courseStatus: 'skipped' } } : result;
   }
 
   async #addPlaces(): Promise<void> {
@@ -82,20 +109,22 @@ export class AnswersSoFar {
     if (cause?.severity !== 'error') return undefined;
     const { id, seed, suite } = cause.run;
     if (suite === 'handout' && judge(document).tests.some((test) => test.id === id && test.isPending)) return undefined;
-    return this.#results.find(
-      ({ plannedRun, run }) => plannedRun.test.id === id && plannedRun.seed === seed && isFailure(run),
-    );
+    return this.#results
+      .map((result) => this.#orEarly(result))
+      .find(({ plannedRun, run }) => plannedRun.test.id === id && plannedRun.seed === seed && isFailure(run));
   }
 
   #draw(): ReportDocument {
     const explained = this.#explained;
-    const results = this.#results.map((result) => this.known(result));
-    const document = presentable(makeDocument(results, this.#context), MAX_TEXT_CHARS);
+    const documentOf = (results: FinishedRun[]) => presentable(makeDocument(results, this.#context), MAX_TEXT_CHARS);
+    const document = documentOf(this.#results.map((result) => this.known(result)));
+    const hasEarly = this.#results.some((result) => this.#orEarly(result) !== result);
     this.#show(
       textSoFar(document, chalk, {
         columns: windowColumns(process.stderr),
         rows: rowsSoFar(),
         explainedId: explained?.plannedRun.test.id,
+        verdicts: hasEarly ? documentOf(this.#results) : document,
       }),
       this.#hasEnded || (this.explaining !== undefined && explained === undefined),
     );

@@ -66,11 +66,16 @@ export async function openScreen(
     onBusyLoop(place) {
       if (style !== undefined) progress.note(`the loop around ${shownLine(place)} ${NEVER_SLEEPS}`);
     },
+    onRealClock(reason) {
+      // The report gives the reason, too, so only somebody who is watching needs it now.
+      if (answers) progress.note(`a test runs on the real clock, which is slow, because ${reason}`);
+    },
+    onEarlyFailure: (result) => answers?.noteEarly(result),
     beforeRun: () => answers?.explaining,
     resultsSoFar: () =>
-      [...(latest?.results.values() ?? [])].map((result) =>
-        isPending(result.run) ? skippedResult(result.plannedRun, 'interrupted') : (answers?.known(result) ?? result),
-      ),
+      [...(latest?.results.values() ?? [])]
+        .map((result) => answers?.known(result) ?? result)
+        .map((result) => (isPending(result.run) ? skippedResult(result.plannedRun, 'interrupted') : result)),
     stop: progress.stop,
     finish(document, notes) {
       const causes = causesOf(document);

@@ -83,6 +83,11 @@ export class ScheduledRuns {
     }
   }
 
+  /** The number of runs that are being played. */
+  get count(): number {
+    return this.#playing.size;
+  }
+
   /** The run that has been going on for the longest time. */
   get oldest(): RunningTest | undefined {
     const [first] = this.#playing;

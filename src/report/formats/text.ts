@@ -92,16 +92,22 @@ function verdictsOf(part: PartReport, causes: readonly Cause[], paint: ChalkInst
  * The answers that are known while tests still run: the verdicts so far, and the first error.
  *
  * @param explainedId the test whose failure has its cause.
+ * @param verdicts the same document without a failure whose verdict is still open.
  */
 export function textSoFar(
   document: ReportDocument,
   paint: ChalkInstance,
-  { columns, rows, explainedId }: { columns: number | undefined; rows: number; explainedId: string | undefined },
+  {
+    columns,
+    rows,
+    explainedId,
+    verdicts = document,
+  }: { columns: number | undefined; rows: number; explainedId: string | undefined; verdicts?: ReportDocument },
 ): string {
   const errors = causesOf(document).filter((cause) => cause.severity === 'error');
   const explained = errors.filter(({ outcomes }) => outcomes.some(({ id }) => id === explainedId));
   const first = [...explained, ...errors].slice(0, 1);
-  const parts = document.parts.flatMap((part) => {
+  const parts = verdicts.parts.flatMap((part) => {
     const lines = verdictsOf(part, first, paint, columns);
     return lines.length === 0 ? [] : [partHeading(part, paint), ...lines];
   });

@@ -28,8 +28,14 @@ export const makeClerk = () => ({ get: forever, put: forever });`,
 
 test.runIf(HAS_TERMINAL)('a failure is drawn before it is explained, and Ctrl-C then leaves its report', async () => {
   const { folder: cwd } = planted(new Map(IN_TYPESCRIPT).get('typescript/S17')!);
-  const terminal = inTerminal('labs test shardkv/miss-change --seeds 1 --course 2022', { cwd, env: process.env });
-  expect(await terminal.sees('explaining the failure; Ctrl-C skips')).toContain('error: clerk 0 has been waiting');
+  const terminal = inTerminal('labs test shardkv/miss-change --seeds 1 --jobs 2 --course 2022', {
+    cwd,
+    env: process.env,
+  });
+  const drawn = await terminal.sees('explaining the failure; Ctrl-C skips');
+  expect(drawn).toContain('error: clerk 0 has been waiting');
+  // The course's verdict needs a run that is four times as long.
+  expect(drawn).not.toContain('the course’s tests:');
   terminal.type('\u0003');
   expect(await terminal.sees('next: labs explain')).toMatch(/Interrupted.*error: clerk 0 has been waiting/s);
 });

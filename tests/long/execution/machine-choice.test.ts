@@ -6,6 +6,7 @@ import { readFlags } from '../../../src/cli/go/go-test-flags.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { labs } from '../../cli/in-process.ts';
+import { HAS_TERMINAL, smallTerminal } from '../../cli/in-terminal.ts';
 import { folderWith, reportedRuns } from '../../cli/labs.ts';
 import { gradesIn } from '../../example-class.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -102,6 +103,13 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('a handout’s o
     expect(stdout).toContain('kv/TestReal: the real clock decided the run');
     expect(stdout).not.toMatch(/cached|labs explain/);
     expect((await labs(['explain'], { cwd })).stderr).toContain('so it cannot be repeated');
+  });
+
+  test.runIf(HAS_TERMINAL)('tell a terminal why they move to the real clock', async () => {
+    const screen = await smallTerminal('labs test TestPart', cwd).screen();
+    expect(screen.join(' ').replaceAll(/ +/g, ' ')).toContain(
+      'note: a test runs on the real clock, which is slow, because the test was skipped on the virtual clock',
+    );
   });
 
   test('keep the machine of their run folder, whose reports tell skips and the real clock', async () => {
