@@ -8,6 +8,7 @@ export const BENCHMARKS = [
   'search',
   'races',
   'edit-loop',
+  'questions',
   'builds',
   'go-test',
   'ports',

@@ -11,7 +11,7 @@ import { wholeNumber } from '../scripts/whole-number.mjs';
 import { chosenClone, userPath } from './bugs/chosen-clone.mjs';
 import { histories } from './results/histories.mjs';
 import { withMachine } from './results/machine.mjs';
-import { withGroup } from './results/page.mjs';
+import { sourceLink, withGroup } from './results/page.mjs';
 import { ports } from './results/ports.mjs';
 import { readSample, referenceSample } from './results/sample.mjs';
 import { speed } from './results/speed.mjs';
@@ -30,8 +30,10 @@ import { sized } from './sized.mjs';
 
 /** @type {Record<string, Group>} */
 const GROUPS = { speed, typescript, ports, histories };
-const NEED_SAMPLE = ['speed', 'ports'];
+/** The part of the sample whose commits a group lists. */
+const SAMPLED = { speed: 'solutions', ports: 'pairs' };
 const PAGE = packagePath('docs', 'reference', 'results.md');
+const SAMPLES = packagePath('bench', 'samples.md');
 
 export async function run(words) {
   const names = Object.keys(GROUPS);
@@ -54,7 +56,7 @@ async function benchmark(folder, options) {
       hint: 'unset LABS_BENCH_BASELINE',
     });
   }
-  const needy = options.only.find((name) => NEED_SAMPLE.includes(name));
+  const needy = options.only.find((name) => name in SAMPLED);
   if (folder === undefined && needy !== undefined && sized(true, false)) {
     throw new LabsError('bad-option', `the group ${needy} needs a folder of students’ code`, {
       hint: 'name a sample, as bench/README.md describes, or choose other groups with --only',
@@ -71,6 +73,12 @@ async function benchmark(folder, options) {
   for (const name of options.only) {
     const paragraphs = await withMachine(() => GROUPS[name](sample, labs, results));
     console.log(`\n${paragraphs.join('\n\n')}\n`);
-    if (sized(true, false)) writeFileSync(PAGE, withGroup(readFileSync(PAGE, 'utf8'), name, paragraphs));
+    if (sized(false, true)) continue;
+    rewrite(PAGE, name, paragraphs);
+    if (name in SAMPLED) rewrite(SAMPLES, name, [sample[SAMPLED[name]].subjects.map(sourceLink).join(', ')]);
   }
+}
+
+function rewrite(page, name, paragraphs) {
+  writeFileSync(page, withGroup(readFileSync(page, 'utf8'), name, paragraphs));
 }

@@ -11,7 +11,7 @@ export function withGroup(page, name, paragraphs) {
   const [first, last] = [`<!-- measured: ${name} -->`, `<!-- end: ${name} -->`];
   const [start, end] = [page.indexOf(first), page.indexOf(last)];
   if (start < 0 || end < start) {
-    throw new LabsError('bad-page', `results.md has no place for the group '${name}'`, {
+    throw new LabsError('bad-page', `the page has no place for the group '${name}'`, {
       hint: `add the lines ${first} and ${last}`,
     });
   }

@@ -3,7 +3,7 @@ import { compare, formatComparisons, kindOf } from '../ports/compare.mjs';
 import { UNCHANGED } from '../ports/copies.mjs';
 import { inOrderOfLot, pairsOf } from '../ports/pairs-of.mjs';
 import { testersOf } from '../ports/testers.mjs';
-import { share, sourceLink, table } from './page.mjs';
+import { share, table } from './page.mjs';
 
 const TESTS = 2;
 const SEEDS_MAX = 3;
@@ -30,8 +30,7 @@ export async function ports({ pairs, solutions }, labs, results) {
   const others = ['flaky', 'cut off', 'not built'].map((kind) => `${count(kind)} ${kind}`).join(', ');
   return [
     table(['figure', 'value'], rows),
-    `The sample has ${TESTS} random tests for each solution above and each faulty program below, without MapReduce.\nTests left out of the count: ${others}.`,
+    `The sample has ${TESTS} random tests for each finished solution and each faulty program, without MapReduce.\nTests left out of the count: ${others}.`,
     pairs.description,
-    pairs.subjects.map(sourceLink).join(', '),
   ];
 }

@@ -8,7 +8,7 @@ import { fileOf, warmUp } from '../edit-loop/verdict-measures.mjs';
 import { agreements, BUILD_ONLY, verdictsOf } from '../go-test.mjs';
 import { median } from '../median.mjs';
 import { LABS, timeCommand } from '../time-command.mjs';
-import { megabytes, seconds, share, sourceLink, table } from './page.mjs';
+import { megabytes, seconds, share, table } from './page.mjs';
 
 /** @typedef {import('../bugs/read-subjects.mjs').Subject} Subject */
 
@@ -46,8 +46,7 @@ export async function speed({ solutions }, labs) {
       megabytes(Math.max(...all.map(({ edited }) => edited.workerBytes))),
     ],
   ];
-  const sources = solutions.subjects.map((subject) => `- ${sourceLink(subject)}`).join('\n');
-  return [...times, table(['figure', 'value'], figures), solutions.description, sources];
+  return [...times, table(['figure', 'value'], figures), solutions.description];
 }
 
 /** @param {Student} student @param {Subject} subject @param {string} part */

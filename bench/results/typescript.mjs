@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { packagePath } from '../../dist/base/package-path.js';
+import { writePatched } from '../../dist/submission/source-patch.js';
 import { Student } from '../edit-loop/student.mjs';
 import { median } from '../median.mjs';
 import { sized } from '../sized.mjs';
@@ -16,10 +17,17 @@ const PARTS = sized(
   [['2A', 'elections', 'raft.ts']],
 );
 const EDITS = sized(3, 1);
+/** Our reference encodes only the new entries of its log. Most solutions encode all of them whenever they save. */
+const SAVES_WHOLE_LOG = {
+  file: 'raft/saved-state.ts',
+  find: 'this.writeLog(log)',
+  replace: 'JSON.stringify(log.map(({ term, command }) => [term, command])).slice(1, -1)',
+};
 
 /** @type {import('../results.mjs').Group} */
 export async function typescript(_sample, labs) {
   const student = new Student(labs.clone, packagePath('reference', 'labs'), join(labs.scratch, 'student'));
+  writePatched(student.folder, [SAVES_WHOLE_LOG]);
   const rows = [];
   try {
     for (const [part, title, file] of PARTS) rows.push([`${part}, ${title}`, ...(await timePart(student, part, file))]);
