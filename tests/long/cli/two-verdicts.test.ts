@@ -330,8 +330,8 @@ describe('the first hour', () => {
     expect(stdout.match(/^\d\w? {2}.*/gm)).toEqual(['2  Key/value server and lock', '1  MapReduce']);
   });
 
-  it('has advice for both languages in an empty folder', async () => {
+  it('has advice for a new student and for one with code, in an empty folder', async () => {
     const { stderr } = await labs(['test', '2B'], { cwd: folderWith({}) });
-    expect(stderr).toMatch(/labs init.*For Go/);
+    expect(stderr).toMatch(/labs init.*--submission DIR/);
   });
 });
