@@ -79,7 +79,7 @@ describe('labs init', () => {
   it('writes the stubs and the numbers of another course', async () => {
     const workspace = join(freshFolder(), 'my-labs');
     const { stdout } = await labs(['init', '--course', '2026', workspace]);
-    expect(stdout).toContain(' test 3A  # shows where to start');
+    expect(stdout).toMatch(/ test 3A +# shows where to start/);
     expect(readdirSync(workspace).filter((name) => name.endsWith('.ts'))).toEqual([
       'example.scenario.ts',
       'kvraft1.ts',
