@@ -1,8 +1,9 @@
+import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
 import { joinToken } from '../execution/token.ts';
 import type { CodeOptions } from '../plan/options.ts';
 import type { Cause } from '../report/causes.ts';
-import type { ReportDocument } from '../report/document.ts';
+import type { ReportDocument, TestReport } from '../report/document.ts';
 import { judge } from '../report/judgement.ts';
 import { outcomesOf } from '../report/test-outcome.ts';
 import { digestOf, readCachedJson, writeCached } from '../submission/cache.ts';
@@ -91,11 +92,17 @@ export function noteLastRun(
     token: joinToken(run),
     ...(run.realClock && { realClock: { test: run.id, reason: run.realClock } }),
     // Only a run without the stricter checks gets as far as this failure.
-    ...(failure === run.courseFailure && { suite: 'course' }),
+    ...(failure === run.courseFailure && !isSameHang(run) && { suite: 'course' }),
     ...(severity === 'warning' && { finding: failure.key, reason: failure.reason }),
   }));
   writeCached(nameFor(folder), JSON.stringify({ command, options, causes, tests: Object.fromEntries(tests) }));
   return changes;
+}
+
+/** The course's tester may only have waited longer for the same hang. The record is then that of the shorter run. */
+function isSameHang({ failure, courseFailure }: TestReport): boolean {
+  const [own, longer] = [failure, courseFailure].map((each) => each?.rootCause?.table ?? each?.rootCause?.stall);
+  return own !== undefined && isDeepStrictEqual(own, longer);
 }
 
 /** Stores the reports of `labs ui`, but only one with other failures: an idle page must not replace a later `labs test`. */

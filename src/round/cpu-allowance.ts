@@ -3,6 +3,8 @@ import { treeOf, usageOf } from '../sandbox/process-tree.ts';
 
 const TICK_MS = 250;
 
+type Workers = { readonly pid?: number | undefined } | undefined;
+
 /** The CPU time that some tasks may take together. Builds do not count, because later commands reuse them. */
 export class CpuAllowance {
   readonly #spent = new AbortController();
@@ -28,12 +30,11 @@ export class CpuAllowance {
     this.#spent.abort();
   }
 
-  /** @param others tells the number of runs that go on beside the task. The clock counts them, too, so each gets an equal share. */
-  async spendOn<Result>(task: () => Promise<Result>, others: () => number = () => 0): Promise<Result> {
+  async spendOn<Result>(task: () => Promise<Result>): Promise<Result> {
     let lastMs = this.#clock();
     const timer = setInterval(() => {
       const nowMs = this.#clock();
-      if (!isBuilding()) this.#leftMs -= Math.max(0, nowMs - lastMs) / (1 + others());
+      if (!isBuilding()) this.#leftMs -= Math.max(0, nowMs - lastMs);
       lastMs = nowMs;
       if (this.#leftMs < 0) this.giveUp();
     }, TICK_MS);
@@ -41,9 +42,28 @@ export class CpuAllowance {
   }
 }
 
-/** The CPU time of this process, its children and its borrowed workers. Only Linux tells that, so elsewhere real time stands in. */
-export function cpuClock(workers: { readonly pid?: number | undefined } | undefined): () => number {
+/**
+ * The CPU time of this process, its children and its borrowed workers. Only Linux tells that, so elsewhere real time stands in.
+ *
+ * @param others tells the number of runs that go on beside the timed task. Each is taken to use as much as the task.
+ */
+export function cpuClock(workers: Workers, others: () => number): () => number {
   if (process.platform !== 'linux') return () => performance.now();
+  return sharedClock(usageClock(workers), others);
+}
+
+export function sharedClock(clock: () => number, others: () => number): () => number {
+  let lastMs: number | undefined;
+  let ownMs = 0;
+  return () => {
+    const nowMs = clock();
+    ownMs += (nowMs - (lastMs ?? nowMs)) / (1 + others());
+    lastMs = nowMs;
+    return ownMs;
+  };
+}
+
+function usageClock(workers: Workers): () => number {
   let borrowedAtMs: number | undefined;
   return () => {
     const ownMs = usageOf(process.pid).cpuMs;

@@ -63,7 +63,8 @@ export class AnswersSoFar {
     const first = this.explaining === undefined && !this.#hasEnded ? this.#firstError(document) : undefined;
     // In a moment, it is known whether an earlier test fails, too.
     if (first === undefined || (isStopping && unsettled.has(first.plannedRun))) return;
-    const hasSpareCore = this.#round.running.count < this.#round.plan.settings.jobs;
+    // While other runs go on, one of them may become the first error instead.
+    const hasSpareCore = this.#round.running.count === 1 && this.#round.plan.settings.jobs > 1;
     if (first.work === undefined && !hasSpareCore) return;
     // The report explains the failure again, and tells of an error.
     this.explaining = explainOne(this.#round, first)

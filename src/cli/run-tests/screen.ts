@@ -68,14 +68,17 @@ export async function openScreen(
     },
     onRealClock(reason) {
       // The report gives the reason, too, so only somebody who is watching needs it now.
-      if (answers) progress.note(`a test runs on the real clock, which is slow, because ${reason}`);
+      if (answers) progress.note(`a test moves to the real clock, which is slow: ${reason}`);
     },
     onEarlyFailure: (result) => answers?.noteEarly(result),
     beforeRun: () => answers?.explaining,
     resultsSoFar: () =>
-      [...(latest?.results.values() ?? [])]
-        .map((result) => answers?.known(result) ?? result)
-        .map((result) => (isPending(result.run) ? skippedResult(result.plannedRun, 'interrupted') : result)),
+      [...(latest?.results.values() ?? [])].flatMap((result) => {
+        const known = answers?.known(result) ?? result;
+        if (!isPending(result.run)) return known;
+        // A run may have failed already, while the course's verdict on it is still open.
+        return [...(isPending(known.run) ? [] : [known]), skippedResult(result.plannedRun, 'interrupted')];
+      }),
     stop: progress.stop,
     finish(document, notes) {
       const causes = causesOf(document);

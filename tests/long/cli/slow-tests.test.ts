@@ -37,7 +37,10 @@ test.runIf(HAS_TERMINAL)('a failure is drawn before it is explained, and Ctrl-C 
   // The course's verdict needs a run that is four times as long.
   expect(drawn).not.toContain('the course’s tests:');
   terminal.type('\u0003');
-  expect(await terminal.sees('next: labs explain')).toMatch(/Interrupted.*error: clerk 0 has been waiting/s);
+  await terminal.ended;
+  const report = (await terminal.sees('next: labs explain')).replace(/.*(?=Interrupted)/s, '');
+  expect(report).toMatch(/Interrupted.*error: clerk 0 has been waiting.*next: labs explain/s);
+  expect(report).not.toMatch(/[✓✗] the course’s tests|tests miss|skipped test|points/);
 });
 
 describe.skipIf(!hasGo()).each(whyNoNativeMachine() ? ['wasm'] : ['native', 'wasm'])('on the machine %s', (machine) => {

@@ -108,7 +108,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('a handout’s o
   test.runIf(HAS_TERMINAL)('tell a terminal why they move to the real clock', async () => {
     const screen = await smallTerminal('labs test TestPart', cwd).screen();
     expect(screen.join(' ').replaceAll(/ +/g, ' ')).toContain(
-      'note: a test runs on the real clock, which is slow, because the test was skipped on the virtual clock',
+      'note: a test moves to the real clock, which is slow: the test was skipped on the virtual clock',
     );
   });
 

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { whileBuilding } from '../../../src/base/share-cores.ts';
-import { CpuAllowance } from '../../../src/round/cpu-allowance.ts';
+import { CpuAllowance, sharedClock } from '../../../src/round/cpu-allowance.ts';
 
-test('an allowance counts the CPU time of all its tasks, but not builds, other runs or the time between tasks', async () => {
+test('an allowance counts the CPU time of all its tasks, but neither builds nor the time between tasks', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   let cpuMs = 0;
@@ -14,8 +14,19 @@ test('an allowance counts the CPU time of all its tasks, but not builds, other r
   await allowance.spendOn(work);
   await work();
   await allowance.spendOn(() => whileBuilding(work));
-  await allowance.spendOn(work, () => 2);
   expect(allowance.signal.aborted).toBe(false);
   await allowance.spendOn(work);
   expect(allowance.signal.aborted).toBe(true);
+});
+
+test('runs that go on beside a task take their share of the CPU time', () => {
+  const [totalsMs, others] = [
+    [500, 1_100, 1_700],
+    [0, 2, 0],
+  ];
+  const clock = sharedClock(
+    () => totalsMs.shift(),
+    () => others.shift(),
+  );
+  expect([clock(), clock(), clock()]).toEqual([0, 200, 800]);
 });
