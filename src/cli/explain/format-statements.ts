@@ -5,6 +5,7 @@ import { remembered } from '../../base/remembered.ts';
 import { type CodeOfRun, isCondition, type Ran } from '../../failures/own-code/code-of-run.ts';
 import { inSourceOrder } from '../../failures/own-code/in-source-order.ts';
 import type { ParsedCode } from '../../failures/own-code/parsed-code.ts';
+import { shapeOf } from '../../failures/own-code/variable.ts';
 import { isOfRaft } from '../../failures/source/is-of-raft.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import { ValueWords, type Write, writesIn } from '../../questions/writes.ts';
@@ -72,7 +73,7 @@ export function formatStatements(
         code.textOf(ran.statement) + way,
       ),
       ...(rounds
-        ? [chalk.dim(`${CHANGE_INDENT}this line has run ${rounds} times in this event; in all, it changes:`)]
+        ? [chalk.dim(`${CHANGE_INDENT}this line ran ${rounds} times in this event, and made these changes:`)]
         : []),
       ...formatWrites(own),
     ];
@@ -147,7 +148,10 @@ function linesOf(
     const own: readonly Ran[] = rounds.get(ran.statement) ?? [];
     const made = written.get(ran.statement) ?? [];
     // The record does not tell in which round a change was made, unless each round has made one.
-    const isOneEach = step.writes !== undefined && made.length === own.length;
+    const isOneEach =
+      step.writes !== undefined &&
+      made.length === own.length &&
+      new Set(made.map(({ path }) => shapeOf(path))).size === 1;
     const mine = isOneEach ? [made[own.indexOf(ran)]!] : ran === own.at(-1) ? [...made] : [];
     const unsure = !isOneEach && own.length > 1 && mine.length > 0 ? { rounds: own.length } : {};
     const last = lines.at(-1);

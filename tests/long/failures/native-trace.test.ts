@@ -151,7 +151,7 @@ describe.skipIf(lacksMachine)('the trace of a native service', () => {
     const { stdout: step } = await explain('TestMixedWrites', '--at', event, '--all');
     expect(step).toMatch(/args\.Key == "mixed" \{ +→ yes/);
     // The record does not tell which round of a loop has made a change.
-    expect(step).toMatch(/kv\.slots\[slot\] = 7\n +this line has run 2 times .*\n +kv\.slots\[3\] 0 → 7/);
+    expect(step).toMatch(/kv\.slots\[slot\] = 7\n +this line ran 2 times .*\n +kv\.slots\[3\] 0 → 7/);
     expect(step).toMatch(/kv\.slots\[0\] = 7\n +kv\.slots\[0\] 0 → 7/);
     const line = source.findIndex((text) => text.includes('!= "lost"')) + 1;
     const { stdout: printed } = await explain('TestLateComplaint', '--print', `kv.go:${line} args.Key`);

@@ -71,8 +71,7 @@ const REFUSED_OR_STALE: Explanation = {
   expected: 'a put is rejected only if the key has another version, and later gets see that version',
 };
 
-const STALE_OR_UNSENT =
-  'a server answers from outdated state, such as a former leader that does not put gets into the log; the clerk returns ErrMaybe although no retry got ErrVersion';
+const STALE_GET = 'a server answers from outdated state, such as a former leader that does not put gets into the log';
 
 const NO_ORDER: Explanation = {
   property: linearizability,
@@ -90,11 +89,11 @@ export function expectVersionsLinearizable(operations: readonly VersionedOperati
     (place) => `  ${describeVersioned(known(operations[place], `operation ${place}`))}`,
   );
   // The history cannot tell whether a put without an effect or the get that contradicts it is wrong.
-  const isEither = ['enclosed', 'wrong-refusal'].includes(verdict.anomaly) && hasGet(operations, verdict.culprits);
+  const isEither = isContradictedByGet(operations, verdict);
   throw new PropertyViolated(property, {
     message,
     expected,
-    ...(isEither && property === knownOutcome && { hint: usualCauses(STALE_OR_UNSENT) }),
+    ...(isEither && { hint: usualCauses(`${STALE_GET}; ${property.hint}`) }),
     actual: verdict.reason,
     remarks: [
       { text: [`of ${operations.length} operations, these conflict:`, ...shown].join('\n'), isInExplanation: true },
@@ -105,9 +104,9 @@ export function expectVersionsLinearizable(operations: readonly VersionedOperati
 
 function explain(operations: readonly VersionedOperation[], { anomaly, culprits }: NotLinearizable): Explanation {
   const known = EXPLANATIONS[anomaly === 'order-read' ? 'stale-read' : anomaly] ?? NO_ORDER;
-  const isAboutGet = hasGet(operations, culprits);
+  const isAboutGet = culprits.some((place) => operations[place]?.input.op === 'get');
   if (anomaly === 'same-version' && isAboutGet) return WRONG_VERSION;
-  if (anomaly === 'wrong-refusal' && isAboutGet) return REFUSED_OR_STALE;
+  if (anomaly === 'wrong-refusal' && isContradictedByGet(operations, { anomaly, culprits })) return REFUSED_OR_STALE;
   if (anomaly === 'phantom' && !isAboutGet) return PHANTOM_PUT;
   if (known.property !== freshReads) return known;
   const last = culprits.at(-1) ?? -1;
@@ -117,8 +116,14 @@ function explain(operations: readonly VersionedOperation[], { anomaly, culprits 
   return isMissing ? { ...known, message: `a ${input?.op} did not find a key that an earlier put had created` } : known;
 }
 
-function hasGet(operations: readonly VersionedOperation[], places: readonly number[]): boolean {
-  return places.some((place) => operations[place]?.input.op === 'get');
+/** A put has had no effect, and yet a get that was called afterwards has found the put's version. */
+function isContradictedByGet(
+  operations: readonly VersionedOperation[],
+  { anomaly, culprits }: Pick<NotLinearizable, 'anomaly' | 'culprits'>,
+): boolean {
+  const [other, put] = culprits.map((place) => operations[place]);
+  const isIdle = anomaly === 'enclosed' || anomaly === 'wrong-refusal';
+  return isIdle && other?.input.op === 'get' && other.callAt >= (put?.returnAt ?? Number.POSITIVE_INFINITY);
 }
 
 /** A get found an older version than others before it. True if later gets have returned, and none with a newer one. */
