@@ -16,7 +16,6 @@ export interface Player {
 
 /** The parts of a variation that refer to the events of one run. */
 const OF_ONE_RUN = [
-  'calm',
   'omittedFaults',
   'keptLosses',
   'holds',

@@ -64,11 +64,6 @@ export class StepEffects implements EffectSink {
     return () => this.#crashPoints.delete(point);
   }
 
-  /** From now on no node crashes at a point that was added before. */
-  clearCrashPoints(): void {
-    this.#crashPoints.clear();
-  }
-
   send(to: number, rpcId: number, method: string, args: string): boolean {
     const target = this.#world.nodes[to];
     if (target === undefined) throw new ProtocolViolation(`a message to node ${to}, which does not exist`);
