@@ -10,7 +10,3 @@ export function observeWhole(bundle, main, aspect?) {
   });
   return playTest({ variation: {}, ...main }, aspect !== undefined, { bundle, play });
 }
-
-export async function playWhole(bundle, main) {
-  return (await observeWhole(bundle, main)).run;
-}

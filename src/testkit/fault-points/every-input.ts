@@ -3,7 +3,7 @@ import type { Reader } from '../key-value/read-without-minorities.ts';
 import type { ShortRuns } from '../lab-test/lab-test.ts';
 import { ANY_TEXTS } from '../search/services/texts.ts';
 import { atEveryPoint } from './at-every-point.ts';
-import { leaveBehind, untilElected } from './group-faults.ts';
+import { leaveFollowersBehind, untilElected } from './group-faults.ts';
 import type { PointRun } from './point-run.ts';
 import type { SmallWorkload } from './small-workload.ts';
 import type { Store } from './store.ts';
@@ -24,7 +24,7 @@ export function everyInput<Clerk extends Reader>(makeStore: (run: PointRun) => S
     const setUp = async () => {
       await shards?.open(keys);
       await untilElected(groups());
-      const takeOvers = groups().map((group) => leaveBehind(group, shards !== undefined));
+      const takeOver = leaveFollowersBehind(store);
       const values = run.random.shuffled(ANY_TEXTS);
       for (const key of keys) await cluster.soon(clients.write(key, values.pop()));
       if (groups().length === 0) return;
@@ -35,7 +35,7 @@ export function everyInput<Clerk extends Reader>(makeStore: (run: PointRun) => S
         await readBack();
       }
       run.tell('a follower that has missed all this stands for election');
-      await Promise.all(takeOvers.map((takeOver) => takeOver()));
+      await takeOver();
       await readBack();
       run.tell('all servers restart');
       for (const group of groups()) group.restartAll();

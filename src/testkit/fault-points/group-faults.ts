@@ -128,14 +128,14 @@ export const crashedGroup: PointFault = {
 
 /** With snapshots, the new leader knows the workload only from one that it has installed over an older state. */
 export const laggingFollower: PointFault = {
-  what: 'a follower is partitioned meanwhile',
+  what: 'a follower is left behind meanwhile',
   async prepare(workload, run) {
-    const ends = workload.groups().map((group) => leaveBehind(group, group !== workload.cluster));
+    const takeOver = leaveFollowersBehind(workload);
     return async () => {
       await run.finish(workload);
       await run.meanwhile(workload, { sparesServers: true });
       run.tell('the follower comes back, and stands for election');
-      await Promise.all(ends.map((takeOver) => takeOver()));
+      await takeOver();
     };
   },
   strike: (_point, { cluster }) => cluster.elapse(0),
@@ -147,11 +147,21 @@ function disconnectFollower(group: ServerGroup): SimNode {
   return follower;
 }
 
-/** Disconnects a follower. @returns what lets it catch up, and makes it the leader. */
-export function leaveBehind(group: ServerGroup, isSharded: boolean): () => Promise<void> {
-  const follower = disconnectFollower(group);
+/** Disconnects a follower of each group. @returns what lets these catch up, and makes them the leaders. */
+export function leaveFollowersBehind({
+  cluster,
+  groups,
+}: Pick<SmallWorkload, 'cluster' | 'groups'>): () => Promise<unknown> {
+  const isSharded = groups().some((group) => group !== cluster);
   // A stale follower may answer ErrWrongGroup, and the course's own clerk then never asks the next server.
-  if (isSharded && !group.world.followsOurInstructions) group.crash(follower);
+  const crashes = isSharded && !cluster.world.followsOurInstructions;
+  const takeOvers = groups().map((group) => leaveBehind(group, crashes));
+  return () => Promise.all(takeOvers.map((takeOver) => takeOver()));
+}
+
+function leaveBehind(group: ServerGroup, crashes: boolean): () => Promise<void> {
+  const follower = disconnectFollower(group);
+  if (crashes) group.crash(follower);
   return async () => {
     const { lastIndex } = group.log;
     group.heal();

@@ -8,7 +8,7 @@ import { isUncounted } from './is-uncounted.ts';
 import type { LabTest } from './lab-test.ts';
 import type { TestRun } from './test-run.ts';
 
-/** No further short run begins after so many events. Our solutions need a third of them, but correct code may be chatty. */
+/** No further short run begins after so many events. Our solutions stay well below it, but correct code may be chatty. */
 const EVENTS_MAX = 200_000;
 
 /** One run of a test: its main run, or one of its short runs. */

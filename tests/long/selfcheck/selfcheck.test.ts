@@ -11,7 +11,7 @@ import { checkBug } from '../../../src/selfcheck/selfcheck.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
-import { playWhole } from '../../play-whole.ts';
+import { observeWhole } from '../../play-whole.ts';
 import { SELFCHECK_COURSES } from '../../selfcheck-courses.ts';
 
 const config = { ...loadConfig(packagePath()), entries: {} };
@@ -29,7 +29,7 @@ describe('a planted bug costs the points of its own test unless it is listed as 
     const labTest = definedTest(bug.scenario);
     const { bundleFiles } = await load(bug, [labTest]);
     const bundle = readBundle(known(bundleFiles[labTest.entry.name], 'bundle'));
-    const play = (run) => playWhole(bundle, run);
+    const play = async (main) => (await observeWhole(bundle, main)).run;
     const plannedRun = { test: labTest, seed: 1 };
     const run = await judgeRun(plannedRun, await play(plannedRun), play);
     expect(run.status === 'passed').toBe(bug.onlyWarns === true);

@@ -7,7 +7,7 @@ import { BUNDLE_NAME } from '../../../src/submission/typescript/bundle-source-ma
 import { locateEntry } from '../../../src/submission/typescript/locate.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 import type { TestRun } from '../../../src/testkit/lab-test/test-run.ts';
-import { playWhole } from '../../play-whole.ts';
+import { observeWhole } from '../../play-whole.ts';
 
 const ROOT = packagePath('reference', 'labs');
 const SEED = 1;
@@ -30,5 +30,5 @@ export async function runReference(
   const { entry } = labTest;
   const entryPath = locateEntry(root, entry, undefined);
   const { code } = await bundleSubmission({ entry, entryPath, root, replacements: {}, patches });
-  return playWhole({ code, fileName: BUNDLE_NAME }, { test: labTest, seed, variation });
+  return (await observeWhole({ code, fileName: BUNDLE_NAME }, { test: labTest, seed, variation })).run;
 }

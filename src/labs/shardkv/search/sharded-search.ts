@@ -138,7 +138,7 @@ export class ShardedSearch<Clerk extends Reader> {
 
   /** Waits for calls that nothing hinders. If they seem stuck, only one clerk goes on for now: retries cost many events. */
   async #soon(calls: Promise<unknown>): Promise<void> {
-    const { world, history, faults } = this.#cluster;
+    const { world, history } = this.#cluster;
     const returned = calls.then(() => true);
     if (await within(world, STUCK_MS, returned)) return;
     this.#sleepers.wake(1);
@@ -147,9 +147,9 @@ export class ShardedSearch<Clerk extends Reader> {
     const [first, ...others] = waiting;
     const isWaiting = () => history.pending.some(({ client }) => client === first?.spec.name);
     const oneFirst = async () => {
-      for (const { id } of others) faults.inject({ kind: 'pause', node: id, isPaused: true });
+      const resumes = others.map((node) => this.#cluster.pause(node));
       while (isWaiting()) await world.sleep(10 * POLL_MS);
-      for (const { id } of others) faults.inject({ kind: 'pause', node: id, isPaused: false });
+      for (const resume of resumes) resume();
     };
     await this.#cluster.soon(Promise.all([returned, oneFirst()]));
   }
