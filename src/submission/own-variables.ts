@@ -5,9 +5,19 @@ import { packagePath } from '../base/package-path.ts';
 /** Variables that would make a simulated program differ from machine to machine, or that Go's runtime reads. */
 const NOT_INHERITED = /^(GO[A-Z]+|PWD|PATH|HOME|TMPDIR|TZ|_)$/;
 
+/** Many Rafts have a log topic of this name, and the terminal's variable would change every replay. So code has to ask for it by name. */
+const TOPIC = /(?<!(?:Getenv|LookupEnv|env\.get)\(|env\[)(["'`])TERM\1/g;
+const SCRIPT = /\.[cm]?[jt]sx?$/;
+
+interface Source {
+  path: string;
+  text: string;
+}
+
 /** The names that a source may ask the environment for: words in quotes, and in JavaScript also the fields of `env`. */
-export function namesIn(path: string, text: string): string[] {
-  if (!/\.[cm]?[jt]sx?$/.test(path)) return text.match(/(?<=")\w+(?=")/g) ?? [];
+function namesIn({ path, text: whole }: Source): string[] {
+  const text = whole.replaceAll(TOPIC, '');
+  if (!SCRIPT.test(path)) return text.match(/(?<=")\w+(?=")/g) ?? [];
   const unpacked =
     text
       .match(/\{[^{}]*\}(?=\s*=\s*[\w.?]*\benv\b)/g)
@@ -20,7 +30,8 @@ export function namesIn(path: string, text: string): string[] {
  * The user's variables among those that some code names, such as `VERBOSE`. Any other would change the memory of a program,
  * and with it the run of a seed.
  */
-export function ownVariables(names: ReadonlySet<string>): Record<string, string> {
+export function ownVariables(sources: readonly Source[]): Record<string, string> {
+  const names = new Set(literalNames(sources) ?? sources.flatMap(namesIn));
   const inherited = [...names].sort().flatMap((name) => {
     const value = Object.hasOwn(process.env, name) ? process.env[name] : undefined;
     return value === undefined || NOT_INHERITED.test(name) ? [] : [[name, value]];
@@ -39,21 +50,17 @@ export function variablesFor(inputs: readonly string[]): Record<string, string> 
     .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
   if (!sources.some(({ text }) => /\b(Getenv|LookupEnv|Environ|ExpandEnv)\b|\b(process|Deno|Bun)\b/.test(text)))
     return undefined;
-  const names = literalNames(sources) ?? sources.flatMap(({ path, text }) => namesIn(path, text));
   let bytes = 0;
-  const fitting = Object.entries(ownVariables(new Set(names)))
+  const fitting = Object.entries(ownVariables(sources))
     .map((variable) => ({ variable, size: Buffer.byteLength(variable.join('=')) + 16 }))
     .sort((a, b) => a.size - b.size)
     .filter(({ size }) => (bytes += size) <= ENVIRONMENT_BYTES_MAX);
   return fitting.length === 0 ? undefined : Object.fromEntries(fitting.map(({ variable }) => variable));
 }
 
-/**
- * The names that Go code asks for, if each call spells its name out. Other words in quotes then do not count: many Rafts
- * read VERBOSE and have a log topic "TERM", and that variable would change every replay in a terminal.
- */
-function literalNames(sources: readonly { path: string; text: string }[]): string[] | undefined {
-  if (!sources.every(({ path }) => path.endsWith('.go'))) return undefined;
+/** The names that Go code asks for, if each call spells its name out. Other words in quotes then do not count. */
+function literalNames(sources: readonly Source[]): string[] | undefined {
+  if (sources.some(({ path }) => SCRIPT.test(path))) return undefined;
   const names = sources.flatMap(({ text }) =>
     [...text.matchAll(/\b(?:Getenv|LookupEnv|Environ|ExpandEnv)\b(?:\("(\w+)"\))?/g)].map(([, name]) => name),
   );

@@ -7,6 +7,7 @@ test.each([
   ['os.Getenv("VERBOSE"); topic := "TERM"', ['VERBOSE']],
   ['os.LookupEnv("TERM")', ['TERM']],
   ['name := "VERBOSE"; os.Getenv(name); os.Getenv("TERM")', ['TERM', 'VERBOSE']],
+  ['name := "VERBOSE"; os.Getenv(name); topic := "TERM"', ['VERBOSE']],
   ['topic := "TERM" // of this process', []],
 ])('Go code with `%s` gets the variables %j', (code, names) => {
   vi.stubEnv('TERM', 'xterm');
