@@ -5,7 +5,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import type { World } from '../../harness/world.ts';
 import type { TaskKind } from '../../sdk/programs/worker.ts';
-import { beyondCourse } from '../../testkit/lab-test/checks.ts';
+import { beyondCourse, type CheckKind } from '../../testkit/lab-test/checks.ts';
 import { type Evidence, evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { reduceAfterMaps, runOnce } from './properties.ts';
@@ -45,6 +45,8 @@ export class TaskLog implements Observer {
   readonly calls: TaskCall[] = [];
   /** Must every file be mapped and every key be reduced just once? */
   mustRunOnce = false;
+  /** The kind of that check. Absent: as in the course's tester, which counts only maps. */
+  repeatCheck: CheckKind | undefined;
   /** Workers whose tasks may run again all the same, because a fault has hit them. */
   readonly excused = new Set<SimNode>();
   readonly #world: World;
@@ -143,9 +145,11 @@ export class TaskLog implements Observer {
   }
 
   #begin(worker: SimNode, kind: TaskKind, name: string): void {
-    // The course's tester counts maps only.
-    if (this.mustRunOnce && kind === 'map') this.#requireFirst(worker, kind, name);
-    else if (this.mustRunOnce) beyondCourse(this.#world, 'further check', () => this.#requireFirst(worker, kind, name));
+    if (this.mustRunOnce) {
+      const requireFirst = () => this.#requireFirst(worker, kind, name);
+      if (kind === 'map' && this.repeatCheck === undefined) requireFirst();
+      else beyondCourse(this.#world, this.repeatCheck ?? 'further check', requireFirst);
+    }
     const call: TaskCall = {
       worker,
       kind,

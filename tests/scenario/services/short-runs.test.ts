@@ -4,6 +4,10 @@ import { judgeRun } from '../../../src/execution/judge-run.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { key2shard } from '../../../src/sdk/shardkv.ts';
 import { isUsableKey } from '../../../src/testkit/fault-points/store.ts';
+import { linearizability } from '../../../src/testkit/key-value/properties.ts';
+import { titleAt } from '../../../src/testkit/lab-test/edition.ts';
+import { PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
+import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import { playWhole } from '../../../src/testkit/lab-test/short-runs.ts';
 import { ANY_TEXTS } from '../../../src/testkit/search/services/texts.ts';
 import { runReference } from './run-scenario.ts';
@@ -27,6 +31,22 @@ test.each([
   const main = { test: { shortRuns: [() => [{}, {}, {}]] }, seed: 1, variation: {} };
   const { run } = await playWhole(main, play, { isGo: false });
   expect([run.status, seeds.size]).toEqual([status, runs]);
+});
+
+test.each([
+  ['a limit', { kind: 'performance' }],
+  ['a rule that only our instructions state', { kind: 'safety', isOnlyOurs: true }],
+])('a short run in Go that ends at %s gets a warning, unless its history is wrong', async (_, facts) => {
+  const violate = (property) => {
+    throw new PropertyViolated(property, { message: '', expected: '', actual: '' });
+  };
+  const runWith = (judge) => {
+    const prepare = () => ({ run: async () => violate({ ...linearizability, name: 'mild', ...facts }), judge, stats });
+    return runTest({ ...definedTest('kvsrv/swarm'), isShortRun: true, prepare }, { seed: 1, host: { explains: true } });
+  };
+  const stats = () => ({ peers: 0, commits: 0, faults: [] });
+  expect(await runWith(() => {})).toMatchObject({ failure: null, findings: [{ reason: 'advice', property: 'mild' }] });
+  expect((await runWith(() => violate(linearizability))).failure?.property).toBe(linearizability.name);
 });
 
 test.each([
@@ -55,6 +75,14 @@ test.each([
   const play = (run) => runReference(run.test, patchesOf('K13'), run.variation);
   const plannedRun = { test: definedTest('kvraft/service/duplicated-requests'), seed: 1, variation: { edition } };
   expect((await judgeRun(plannedRun, await play(plannedRun), play)).status).toBe(status);
+});
+
+test.each([
+  [{ edition: 9 }, 'a random mix of faults'],
+  [{}, 'small workloads with a fault at every point, and random faults'],
+  [{ strategy: { name: 'holds', salt: 1 } }, 'small workloads with a fault at every point, and random faults'],
+])('with the variation %j, a swarm has the title “%s”', (variation, title) => {
+  expect(titleAt(definedTest('kvraft1/service/swarm'), variation)).toBe(title);
 });
 
 test('a write behind a new configuration is found with a Raft that gives up its calls after 50 ms', async () => {

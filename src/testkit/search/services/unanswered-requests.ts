@@ -1,7 +1,5 @@
-import type { Rpc } from '../../../harness/network/rpc.ts';
-import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import type { Observer } from '../../../harness/observer.ts';
 import { evidence } from '../../lab-test/evidence.ts';
+import { OpenRequests } from '../../lab-test/open-requests.ts';
 import { within } from '../../lab-test/within.ts';
 import { submissionsReturn } from '../../servers/properties.ts';
 import type { ServerGroup } from '../../servers/server-group.ts';
@@ -12,38 +10,23 @@ const PATIENCE_MS = 30_000;
  * The requests of clients whose handlers have not returned. A clerk that gives up on a server hides a call of `submit()`
  * that is blocked for ever. The links of the clients must never be disabled: the network then discards replies unseen.
  */
-export class UnansweredRequests implements Observer {
+export class UnansweredRequests {
   readonly #group: ServerGroup;
-  /** Request → the event of its arrival. */
-  readonly #open = new Map<Rpc, number>();
-  #onAnswered: (() => void) | undefined;
+  readonly #open: OpenRequests;
 
   constructor(group: ServerGroup) {
     this.#group = group;
-    group.world.observers.add(this);
-  }
-
-  onArrival(rpc: Rpc): void {
-    const { servers, world } = this.#group;
-    if (!servers.includes(rpc.from) && rpc.to.isAlive) this.#open.set(rpc, world.event);
-  }
-
-  onReply(rpc: Rpc): void {
-    if (this.#open.delete(rpc) && this.#open.size === 0) this.#onAnswered?.();
-  }
-
-  onStop(node: SimNode): void {
-    for (const rpc of this.#open.keys()) if (rpc.to === node) this.#open.delete(rpc);
+    this.#open = new OpenRequests(group.world, ({ from }) => !group.servers.includes(from));
   }
 
   /** Call it when every server has applied an entry of the latest term. @throws PropertyViolated if a handler stays blocked. */
   async expectNone(): Promise<void> {
     const group = this.#group;
     const answered = new Promise<void>((resolve) => {
-      this.#onAnswered = resolve;
+      this.#open.onAnswered = resolve;
     });
-    if (this.#open.size > 0) await within(group.world, PATIENCE_MS, answered);
-    const [first] = this.#open;
+    if (this.#open.all.size > 0) await within(group.world, PATIENCE_MS, answered);
+    const [first] = this.#open.all;
     if (first === undefined) return;
     const [{ from, to, method, deliveredAtMs }, event] = first;
     group.fail(submissionsReturn, {
