@@ -1,5 +1,6 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { parseFileOperation } from '../../harness/storage/file-operation.ts';
+import type { TaskKind } from '../../sdk/programs/worker.ts';
 import { atEveryPoint } from '../../testkit/fault-points/at-every-point.ts';
 import { lostReply, lostRequest } from '../../testkit/fault-points/message-faults.ts';
 import type { PointFault, PointRun } from '../../testkit/fault-points/point-run.ts';
@@ -11,7 +12,7 @@ import { prepareJob } from './lab.ts';
 import { sequentialEquivalence } from './properties.ts';
 import { BusyWaiting } from './search/busy-waiting.ts';
 import { drawTexts } from './search/draw-job.ts';
-import { MAPREDUCE_SEARCH } from './search/search.ts';
+import { COUNTED_SEARCH } from './search/search.ts';
 import { TASK_TIMEOUT_MS } from './task-log.ts';
 import { WorkerCrashes } from './worker-crashes.ts';
 
@@ -119,8 +120,36 @@ function inTypeScript(fault: PointFault): PointFault {
 
 const series = { what: 'a worker does a small job', property: sequentialEquivalence, workload: smallJob };
 
+/** Two workers finish the same task, while the other task of its phase is neither finished nor overdue. */
+function finishedTwice(kind: TaskKind): ShortRuns {
+  const workload = (run: PointRun): SmallJob => {
+    const job = smallJob(run);
+    const { cluster } = job;
+    const act = async () => {
+      const straggler = cluster.launch([kind]);
+      const hasBegun = cluster.tasks.until((tasks) => tasks.callsOf(kind).length > 0);
+      await Promise.race([hasBegun, cluster.untilEnded(cluster.coordinator)]);
+      // Texts without words leave nothing to reduce.
+      if (!cluster.coordinator.isAlive) return;
+      await cluster.elapse(OVERDUE_MS / 2);
+      const slow = cluster.launch([kind]);
+      await cluster.elapse(OVERDUE_MS / 2);
+      cluster.launch();
+      await cluster.elapse(OVERTAKING_MS / 10);
+      await cluster.release(straggler, kind);
+      await cluster.elapse(OVERTAKING_MS);
+      await cluster.release(slow, kind);
+    };
+    return { ...job, act };
+  };
+  const what = `two workers finish the same ${kind} task, while a third one is busy with another`;
+  return atEveryPoint({ ...series, what, workload, faults: [], runs: 0 });
+}
+
 export const MAPREDUCE_RUNS: readonly ShortRuns[] = [
   atEveryPoint({ ...series, faults: [crashedWorker, ...[lostRequest, lostReply].map(inTypeScript)], runs: 10 }),
   atEveryPoint({ ...series, faults: [stalledWorker], runs: 14 }),
-  runsOfSearch(MAPREDUCE_SEARCH, 9),
+  runsOfSearch(COUNTED_SEARCH, 9),
+  finishedTwice('map'),
+  finishedTwice('reduce'),
 ];

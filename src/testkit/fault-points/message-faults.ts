@@ -6,6 +6,7 @@ import { someOf } from '../search/draws.ts';
 import type { SentRequest } from '../search/stale-requests.ts';
 import { deliverAgain } from '../search/stale-requests.ts';
 import type { Cluster } from '../servers/cluster.ts';
+import { nextMessage } from '../servers/next-message.ts';
 import type { PointFault } from './point-run.ts';
 import type { DrawnEvent, Point, SmallWorkload } from './small-workload.ts';
 
@@ -14,6 +15,8 @@ const HANDLED_MS = 30;
 /** A sender has tried all servers of a group by then, so one of its requests will find a later leader. */
 const TOUR_MS = 250;
 const PAUSED_SHARE = 0.75;
+/** A sender that has been silent for this long is taken to have no timeout. */
+const SILENCE_MS = 3_000;
 
 function isRpc({ node, server = node }: Point): boolean {
   return server !== node;
@@ -99,6 +102,26 @@ export const MESSAGE_FAULTS: readonly PointFault[] = [
   delayedReply,
   lateRequest,
 ];
+
+/** Any answer would show the sender that it is retrying, even a follower's refusal. So it gets none until it is back. */
+export const overdueReply: PointFault = {
+  what: 'all replies are delayed until the sender times out and asks that server again',
+  fits: isRpc,
+  async strike(point, { cluster }, { world }) {
+    const { node, server = node, group } = point;
+    const servers = group?.servers ?? [server];
+    intercept(cluster, point, { action: 'delay', direction: 'reply' });
+    for (const other of group?.others(server) ?? []) cluster.delay('reply', node, other);
+    await cluster.elapse(0);
+    const matches = ({ from, to }: Rpc) => from === node && servers.includes(to);
+    for (const _ of servers) {
+      const retry = await nextMessage(world, 'onSend', { matches, withinMs: SILENCE_MS });
+      if (retry === undefined || retry.to === server) break;
+    }
+    await cluster.elapse(HANDLED_MS);
+    cluster.deliverDelayed();
+  },
+};
 
 export const outage: PointFault = {
   what: 'no server answers any more',

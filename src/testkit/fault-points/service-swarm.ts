@@ -13,6 +13,7 @@ import type { PointRun } from './point-run.ts';
 import type { Operations, Store } from './store.ts';
 import { observedOf, SMALL_LOGS } from './store-clients.ts';
 import { SERVICE_FAULTS, storeRuns } from './store-runs.ts';
+import { unchangedStore } from './unchanged-store.ts';
 
 interface Service<Clerk extends Reader, Group> {
   group: new (world: World, options: ServiceGroupOptions) => Group;
@@ -55,6 +56,7 @@ export function serviceSwarm<Clerk extends Reader, Group extends AnyGroup & Stor
       ...storeRuns({ makeStore, faults: SERVICE_FAULTS, runs, outages: takesSnapshots ? [] : ['write', 'get'] }),
       () => [crowd],
       runsOfSearch(search, 6),
+      ...(takesSnapshots ? [unchangedStore(makeStore)] : []),
     ],
   };
 }

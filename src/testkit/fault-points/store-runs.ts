@@ -7,13 +7,16 @@ import type { ShortRuns } from '../lab-test/lab-test.ts';
 import { atEveryPoint } from './at-every-point.ts';
 import { everyInput } from './every-input.ts';
 import { interruptedLeader, LEADER_FAULTS, laggingFollower, staleLeader } from './group-faults.ts';
-import { lostReply, MESSAGE_FAULTS, outage } from './message-faults.ts';
+import { lostReply, MESSAGE_FAULTS, outage, overdueReply } from './message-faults.ts';
 import type { PointFault, PointRun } from './point-run.ts';
 import type { DrawnEvent, SmallWorkload } from './small-workload.ts';
 import { watchRpcs } from './small-workload.ts';
-import type { Store } from './store.ts';
+import type { Shards, Store } from './store.ts';
 import { reading } from './store.ts';
 import { StoreClients } from './store-clients.ts';
+
+/** A clerk has noticed a failed call by then, and has found the leader again, in most designs. */
+const RETRY_MS = 500;
 
 type OneOperation = SmallWorkload & { client(): SimNode };
 
@@ -22,7 +25,7 @@ export interface StoreSeries<Clerk extends Reader> {
   faults: readonly PointFault<OneOperation>[];
   /** The number of runs with one of these faults, for each kind of operation. */
   runs: { write: number; otherWrite?: number; get: number };
-  /** The operations that also meet an outage. */
+  /** The operations that also meet an outage. A write then meets its clerk's timeout, too. */
   outages: readonly OperationName[];
 }
 
@@ -49,25 +52,59 @@ export function storeRuns<Clerk extends Reader>({ makeStore, faults, runs, outag
       .filter((name) => runs[name] !== undefined)
       .map((name) => atEveryPoint({ ...series(name), faults, runs: runs[name] ?? 0 })),
     everyInput(makeStore),
-    ...outages.map((name) => atEveryPoint({ ...series(name), faults: [outage], runs: 1 })),
+    ...outages.map((name) => {
+      const waits = name === 'write' ? [outage, overdueReply] : [outage];
+      return atEveryPoint({ ...series(name), faults: waits, runs: waits.length });
+    }),
   ];
 }
 
 /** A write has been executed, and its retry has to follow the shard. Further events would mostly hide a mistake in that. */
 export function retriesAfterMove<Clerk extends Reader>(
-  makeStore: StoreSeries<Clerk>['makeStore'],
+  makeStore: (run: PointRun) => Store<Clerk> & { shards: Required<Shards> },
   runs: number,
 ): ShortRuns {
-  const workload = (run: PointRun): OneOperation => {
+  const workload = (run: PointRun) => {
     const store = makeStore(run);
-    const happen = () => run.attempt(known(store.shards, 'shards of the store').move());
-    return { ...oneOperation(store, run, 'write'), events: [{ what: 'the key’s shard moves', happen }] };
+    return { ...oneOperation(store, run, 'write'), shards: store.shards };
   };
-  return atEveryPoint({ what: 'a clerk writes a key', property: linearizability, workload, faults: [lostReply], runs });
+  type Workload = ReturnType<typeof workload>;
+  const moved: PointFault<Workload> = {
+    ...lostReply,
+    strike(point, own, run) {
+      const happen = () => run.attempt(own.shards.move());
+      return lostReply.strike(point, { ...own, events: [{ what: 'the key’s shard moves', happen }] }, run);
+    },
+  };
+  const frozen: PointFault<Workload> = {
+    ...lostReply,
+    what: 'the reply is lost',
+    async strike(point, own, run) {
+      let finishMove: (() => Promise<unknown>) | undefined;
+      const happen = async () => {
+        finishMove = await own.shards.beginMove(own.key);
+      };
+      await lostReply.strike(point, { ...own, events: [{ what: 'the retry finds the shard frozen', happen }] }, run);
+      await own.cluster.elapse(RETRY_MS);
+      run.tell('the shard moves');
+      await finishMove?.();
+    },
+  };
+  return atEveryPoint({
+    what: 'a clerk writes a key',
+    property: linearizability,
+    workload,
+    faults: [moved, frozen],
+    runs,
+  });
 }
 
 /** A clerk makes one operation. Its rival has made the same ones so far, so their requests have equal numbers. */
-function oneOperation<Clerk extends Reader>(store: Store<Clerk>, run: PointRun, name: OperationName): OneOperation {
+function oneOperation<Clerk extends Reader>(
+  store: Store<Clerk>,
+  run: PointRun,
+  name: OperationName,
+): OneOperation & { key: string } {
   const { cluster, operations, groups } = store;
   const clients = new StoreClients(store, run);
   const { key, otherKeys, texts } = clients;
@@ -91,6 +128,7 @@ function oneOperation<Clerk extends Reader>(store: Store<Clerk>, run: PointRun, 
   return {
     ...clients.workload,
     events: [rivalry, ...clients.makeEvents()],
+    key,
     client: () => clerk.node,
     async setUp() {
       await clients.open();

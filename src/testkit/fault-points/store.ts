@@ -27,6 +27,8 @@ export interface Shards {
   /** False while a move is under way, if moves may not overlap. */
   mayMove(): boolean;
   move(): Promise<unknown>;
+  /** Begins to move a key's shard, and stalls once it is frozen. Absent if no controller moves shards. @returns what finishes the move. */
+  beginMove?(key: string): Promise<() => Promise<unknown>>;
   /** Tells whether an RPC to a group is a step of a move. */
   isStep(rpc: Rpc): boolean;
 }

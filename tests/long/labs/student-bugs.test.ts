@@ -46,8 +46,8 @@ const BUGS: readonly StudentBug[] = [
         ...['if isDone(tasks) {', 'if c.reducesDone >= len(c.reduces) {'],
       ],
     },
-    token: '1/search@1040v10',
-    message: /exited before the job was finished/,
+    token: '1/crash-in-write@1v10',
+    message: /^when the coordinator exited, the job’s output files had missing or wrong lines$/,
   },
   {
     name: 'get-without-mutex',

@@ -6,6 +6,7 @@ import { tests as kvsrv } from './kvsrv.ts';
 import { tests as lateSteps } from './late-steps.ts';
 import { tests as oldOwner } from './old-owner.ts';
 import { tests as partitionRecovery } from './partition-recovery.ts';
+import { tests as raft } from './raft.ts';
 import { tests as rsm } from './rsm.ts';
 import { tests as shardctrler } from './shardctrler.ts';
 import { tests as shardkv } from './shardkv.ts';
@@ -20,6 +21,7 @@ export const EDITION_9: readonly TestList[] = [
   lateSteps,
   oldOwner,
   partitionRecovery,
+  raft,
   rsm,
   shardctrler,
   shardkv,

@@ -11,6 +11,7 @@ import type { VersionedClerk } from '../../../testkit/key-value/versioned/versio
 import { background } from '../../../testkit/lab-test/background.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { awaitAnswer } from '../../../testkit/servers/await-answer.ts';
+import { nextMessage } from '../../../testkit/servers/next-message.ts';
 import { Shardkv1Cluster, slowChange } from '../cluster.ts';
 import { FIRST_GID } from '../configs.ts';
 import type { Controller } from '../controller.ts';
@@ -20,6 +21,8 @@ import { ConfigLog } from '../search/config-log.ts';
 const SECOND_GID = FIRST_GID + 1;
 /** The course's pages let a controller fail. So in Go, one that has waited for this long may leave its change to a successor. */
 const GIVING_UP_MS = 1_000;
+/** If a controller needs longer to freeze a shard, it stalls wherever it is. */
+const FREEZING_MS = 2_000;
 
 interface MoveOptions {
   controller?: Controller;
@@ -53,7 +56,7 @@ export class Changes implements Shards {
     world.observers.add({ onSend: (rpc) => void (this.isStep(rpc) && this.#begun.add(rpc.from)) });
   }
 
-  get store(): Store<VersionedClerk> {
+  get store(): Store<VersionedClerk> & { shards: Changes } {
     return { cluster: this.cluster, operations: VERSIONS, groups: () => this.configs.groups, shards: this };
   }
 
@@ -88,6 +91,20 @@ export class Changes implements Shards {
       if (!this.#isContested) configs.expectMade(controller, next, current);
       configs.onReturn(next, current);
     });
+  }
+
+  /** The controller stalls as soon as it has sent something to the shard's new group. */
+  async beginMove(key: string): Promise<() => Promise<unknown>> {
+    const { cluster, configs, inCharge } = this;
+    const owner = cluster.group(known(configs.latest.shards[key2shard(key)], 'owner of a shard'));
+    const matches = (rpc: Rpc) => this.isStep(rpc) && !owner.servers.includes(rpc.to);
+    const moved = this.move({ keys: [key] });
+    await nextMessage(cluster.world, 'onSend', { matches, withinMs: FREEZING_MS });
+    const resume = cluster.pause(inCharge.node);
+    return () => {
+      resume();
+      return cluster.changed(moved);
+    };
   }
 
   /** Puts a new controller in charge, and lets it finish what others have begun. */

@@ -14,8 +14,8 @@ import {
   outage,
 } from '../../../testkit/fault-points/message-faults.ts';
 import type { PointFault } from '../../../testkit/fault-points/point-run.ts';
-import type {} from '../../../testkit/fault-points/small-workload.ts';
 import { retriesAfterMove, storeRuns } from '../../../testkit/fault-points/store-runs.ts';
+import { unchangedStore } from '../../../testkit/fault-points/unchanged-store.ts';
 import { linearizability } from '../../../testkit/key-value/properties.ts';
 import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
 import { runsOfSearch } from '../../../testkit/search/define-search.ts';
@@ -37,7 +37,7 @@ export const GROUP_RUNS: readonly ShortRuns[] = [
     faults: [lostRequest, lostReply, ...[delayedRequest, lateRequest].map(atGroups), uncommittedEntry, laggingFollower],
     runs: 28,
   }),
-  retriesAfterMove((run) => new Changes(run).store, 6),
+  retriesAfterMove((run) => new Changes(run).store, 8),
   ...storeRuns({
     makeStore: (run) => new Changes(run).store,
     faults: [lostReply, delayedRequest, uncommittedEntry, interruptedLeader],
@@ -45,6 +45,7 @@ export const GROUP_RUNS: readonly ShortRuns[] = [
     outages: ['write', 'get'],
   }),
   runsOfSearch(groupSearch, 1),
+  unchangedStore((run) => new Changes(run).store),
 ];
 
 export const OUTAGE_RUNS: readonly ShortRuns[] = [
