@@ -24,8 +24,10 @@ export interface ScenarioOrigins {
   submissions: readonly string[];
   /** The folders of the code under test, to which its own scenarios are confined. Absent if loading needs no sandbox. */
   own?: readonly string[];
-  /** True if a file of the code's own that is missing or does not load is only reported. */
-  skipsBroken?: boolean;
+  /** Present if a named config says where the code is. It may then be a student's, whose scenarios can import only from these folders and the code's. */
+  aroundConfig?: readonly string[];
+  /** How a file of the code's own is reported if it is missing or does not load; absent: as an error. */
+  reportsBroken?: 'in-summary' | 'as-warning';
   /** True if the code's own scenarios have to pass only where they are named. */
   isOwnOptional?: boolean;
 }

@@ -4,7 +4,7 @@ import { LabsError, orError } from '../../base/errors.ts';
 import { matchesGlobs } from '../../base/globs.ts';
 import { realPath } from '../../base/real-path.ts';
 import { shownPath } from '../../base/shown-path.ts';
-import { shownText } from '../../base/shown-text.ts';
+import { shownLine, shownText } from '../../base/shown-text.ts';
 import type { LoadedConfig, LoadedScenarios } from '../../config/load-config.ts';
 import { refuseScenarios } from '../../config/load-config.ts';
 import { findTest } from '../../config/names.ts';
@@ -15,7 +15,7 @@ import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { DeclaredScenario, ScenarioFile } from '../../testkit/lab-test/user-scenario.ts';
 import type { ScenarioOrigins } from '../options.ts';
 import { loadScenarioFiles } from './load-files.ts';
-import { liesInAny } from './origins.ts';
+import { liesInAny, topOfCode } from './origins.ts';
 import type { Confinement } from './run-steps.ts';
 
 export interface ScenarioRequest {
@@ -46,10 +46,17 @@ export function addScenarios(config: LoadedConfig, request: ScenarioRequest): Lo
   const ofOwn: Confinement = { folders: origins.own?.map(realPath) ?? [], hasSharedCode: false };
   const homes = [homeOf(config), ...all.filter((path) => counts(path) && !isOwn(path)).map(dirname)];
   const ofOthers: Confinement = { folders: [...new Set(homes)], hasSharedCode: true };
+  const ofAll: Confinement | undefined = origins.aroundConfig && {
+    folders: [...origins.aroundConfig, topOfCode(config.submissionFolder)].map(realPath).filter(existsSync),
+    hasSharedCode: false,
+  };
+  const confinementOf = (path: string): Confinement | undefined =>
+    origins.own && (ofAll ?? (isOwn(path) ? ofOwn : ofOthers));
   const load = (paths: readonly string[]): LoadedScenarios[] => {
-    const loaded = loadScenarioFiles(paths, showFrom, (path) => origins.own && (isOwn(path) ? ofOwn : ofOthers)).map(
-      (file) => ({ ...graded(config, file, points.get(file.path)), isOwn: isOwn(file.path) }),
-    );
+    const loaded = loadScenarioFiles(paths, showFrom, confinementOf).map((file) => ({
+      ...graded(config, file, points.get(file.path)),
+      isOwn: isOwn(file.path),
+    }));
     for (const file of loaded) refuseImports(file, [...origins.submissions, ...(file.isOwn ? [] : ofOwn.folders)]);
     requireNewNames(
       config.course,
@@ -57,7 +64,7 @@ export function addScenarios(config: LoadedConfig, request: ScenarioRequest): Lo
     );
     return loaded;
   };
-  const maySkip = (path: string): boolean => origins.skipsBroken === true && isOwn(path);
+  const maySkip = (path: string): boolean => origins.reportsBroken !== undefined && isOwn(path);
   const present = all.filter((path) => existsSync(path) && counts(path));
   const { files, problems } = loadWorking(present, load, maySkip);
 
@@ -78,7 +85,17 @@ export function addScenarios(config: LoadedConfig, request: ScenarioRequest): Lo
     points.size > 0 && unmatched.length === 0 && [...points.keys()].every((path) => counts(path) && !maySkip(path));
   if (checksHidden && knowsNames) refuseIdle(idle, files);
   const skippedScenarios = [...problems, ...skipped.map(noSuchFile)];
-  return { ...withScenarioTests(config, files), scenarioFiles: files, submittedScenarios, skippedScenarios };
+  const broken = [...problems, ...skipped.filter((path) => !withheld.includes(path)).map(noSuchFile)];
+  const warnings = [
+    ...config.warnings,
+    ...(origins.reportsBroken === 'as-warning' ? broken.map((each) => shownLine(each)) : []),
+  ];
+  return {
+    ...withScenarioTests({ ...config, warnings }, files),
+    scenarioFiles: files,
+    submittedScenarios,
+    skippedScenarios,
+  };
 }
 
 /** The real path of each file that a config names → the points of each of its scenarios. */

@@ -18,13 +18,18 @@ export function originsFor(options: CodeOptions & { base?: string }, command?: P
   if (!isCi && !wantsSandbox(options))
     return { submissions: isHere ? [] : [top], ...(command === 'list' && { own: [] }) };
   // A change can edit every file of the repository.
-  const own = isCi ? [top, checkoutOf(code)] : [top];
-  if (base !== undefined) return { submissions: [], own: [...own, checkoutOf(process.cwd())], skipsBroken: true };
+  const around = (place: string): string[] => [topOfCode(place), ...(isCi ? [checkoutOf(resolve(place))] : [])];
+  const own = around(code);
+  const common = {
+    reportsBroken: isCi ? 'in-summary' : 'as-warning',
+    ...(config !== undefined && submission === undefined && { aroundConfig: around(dirname(config)) }),
+  } as const;
+  if (base !== undefined) return { ...common, submissions: [], own: [...own, checkoutOf(process.cwd())] };
   const isGraded = submission !== undefined && config !== undefined && !liesInAny(own, config);
   return {
+    ...common,
     submissions: isGraded || !liesInAny(own, process.cwd()) ? own : [],
     own,
-    skipsBroken: isCi,
     isOwnOptional: isCi,
   };
 }
@@ -39,7 +44,7 @@ function checkoutOf(place: string): string {
 }
 
 /** Whoever wrote a package has the whole handout, and whoever wrote `src` has the folder around it. */
-function topOfCode(place: string): string {
+export function topOfCode(place: string): string {
   const root = findLabTree(place)?.root;
   // The search also finds the staff's own handout beside a folder of submissions.
   const code = root !== undefined && liesIn(root, place) ? root : resolve(place);

@@ -35,13 +35,31 @@ describe.skipIf(!HAS_SANDBOX)('a scenario that tries to write a file and to exit
     for (const [line, exitCode] of [
       ['ci --find-code --submission . --config ../../grading.config.json', 1],
       ['ci --find-code --submission . --config grading.config.json', 2],
-      ['test 2A/initial-election --host process', 2],
+      ['test 2A/initial-election --host process', 1],
       ['list', 2],
       ['test', 2],
       ['grade .', 2],
       ['help raft', 0],
     ])
       expect([line, (await labs(line.split(' '), { cwd: eve })).exitCode, hasRun()]).toEqual([line, exitCode, false]);
+  });
+
+  test.for([
+    ['test 2A --host process', '.'],
+    ['test 2A --host process', 'staff'],
+    ['ci', '.'],
+    ['ci', 'staff'],
+  ])('reads no more than its solution if labs %s in %s names only its config', async ([line, from]) => {
+    const top = folderWith({
+      'staff/answers.ts': "export const answer = 'canary';",
+      'class/eve/raft.ts': raftModule(`return ${IDLE_RAFT};`),
+      'class/eve/grading.config.json': smallConfig({ scenarios: [{ file: 'a.scenario.ts', points: 1 }] }),
+      'class/eve/a.scenario.ts': `import { answer } from '../../staff/answers.ts'; ${scenarioFile('raft/election/a', 'assert.fail(answer);')}`,
+    });
+    const config = join(top, 'class', 'eve', 'grading.config.json');
+    const { stdout, stderr } = await labs([...line.split(' '), '--config', config], { cwd: join(top, from) });
+    expect(stdout + stderr).toContain('Could not resolve');
+    expect(stdout + stderr).not.toContain('canary');
   });
 
   test('does not help a pull request, which has to pass the base’s scenarios with the base’s imports', async () => {

@@ -88,6 +88,14 @@ test('labs ci goes on without a scenario of the workspace that does not load', a
   expect(workspace.config.skippedScenarios).toEqual([expect.stringContaining('a.scenario.ts does not load')]);
 });
 
+test('in the sandbox, labs test warns of a scenario that does not load, and goes on', async () => {
+  const cwd = folderWith({ 'raft.ts': '', 'a.scenario.ts': scenarioFile('raft/log/a', '(') });
+  const planFor = (name) => inFolder(cwd, async () => makePlan('test', [name], { host: 'process' }));
+  const { workspace } = await planFor('2A/initial-election');
+  expect(workspace.config.warnings).toEqual([expect.stringContaining('a.scenario.ts does not load')]);
+  await expect(planFor('a.scenario.ts')).rejects.toThrow('has no scenario that this command can run');
+});
+
 const staffConfig = (text, more) =>
   loadConfig(
     folderWith({ 'grading.config.json': naming('a.scenario.ts', more), ...(text && { 'a.scenario.ts': text }) }),

@@ -5,7 +5,7 @@ import { isOutside } from '../../../base/is-outside.ts';
 import { realPath } from '../../../base/real-path.ts';
 import { findAssignment } from '../../../config/assignments.ts';
 import { makePlan } from '../../../plan/make-plan.ts';
-import type { TestOptions } from '../../../plan/options.ts';
+import type { ScenarioOrigins, TestOptions } from '../../../plan/options.ts';
 import type { Plan } from '../../../plan/plan.ts';
 import { openWorkspace } from '../../../plan/workspace.ts';
 import { begunParts } from '../begun-parts.ts';
@@ -28,12 +28,12 @@ const UNKNOWN_NAME = ['unknown-part', 'unknown-test', 'no-points'];
 export async function basePlan(base: Base, change: Plan, { names, options }: Request): Promise<Plan | undefined> {
   const lent = lendOutsideRules(base, change);
   const repository = base.tree.pathOf(base.repository);
-  const scenarios = {
+  const scenarios: ScenarioOrigins = {
     // The change's config has a say in which folders are lent.
     submissions: lent.filter((path) => statSync(path).isDirectory()),
     own: [repository],
     // A broken scenario can be merged, and must not keep its own correction out.
-    skipsBroken: true,
+    reportsBroken: 'in-summary',
   };
   const { metadata: _, ...moved } = { ...options, scenarios };
   for (const key of ['config', 'submission', 'handout'] as const) {
