@@ -59,7 +59,7 @@ export async function currentLeader(
   return server && { server, term: termAt(side.indexOf(server)) };
 }
 
-async function electedLeader(context: Context, group: ServerGroup): Promise<SimNode> {
+export async function electedLeader(context: Context, group: ServerGroup): Promise<SimNode> {
   const deadlineMs = group.world.nowMs + ANSWER_MS;
   while (group.world.nowMs < deadlineMs) {
     const leader = await currentLeader(context, group);

@@ -53,7 +53,11 @@ function replicated<Client>(driver: Driver, cluster: AnyGroup, newClerk: NewCler
   return { verbs, ...historyChecks(context, cluster), lag: () => lagOf(cluster) };
 }
 
-function single<Client>(driver: Driver, cluster: OneServer, newClerk: NewClerk<Client>): Setup<KvServer<Client>> {
+function single<Client>(
+  driver: Driver,
+  cluster: OneServer & Service,
+  newClerk: NewClerk<Client>,
+): Setup<KvServer<Client>> {
   const context = new Context(driver, cluster, [[cluster.server]]);
   const verbs = {
     ...networkVerbs(context),
@@ -63,10 +67,14 @@ function single<Client>(driver: Driver, cluster: OneServer, newClerk: NewClerk<C
   return { verbs, ...historyChecks(context, cluster) };
 }
 
-export function historyChecks(context: Context, service: Service): Pick<Setup<never>, 'context' | 'judge' | 'stats'> {
+export function historyChecks(
+  context: Context,
+  service: Service,
+): Pick<Setup<never>, 'context' | 'probe' | 'judge' | 'stats'> {
   const { faults, cluster } = context;
   return {
     context,
+    probe: () => service.soon(service.newClerk().get('probe')),
     judge: () => service.expectLinearizable(),
     stats: () => ({
       peers: faults.groups.flat().length,

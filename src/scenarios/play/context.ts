@@ -41,6 +41,8 @@ export interface Setup<Verbs> extends Pick<PreparedTest, 'judge' | 'lag' | 'stat
   verbs: Verbs;
   before?(): Promise<void>;
   after?(): Promise<void>;
+  /** An operation that every correct solution completes without faults. */
+  probe(): Promise<unknown>;
   /** The virtual time that the scenario may take, if that is less than usual. */
   limitMs?: number;
 }

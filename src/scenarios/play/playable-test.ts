@@ -14,7 +14,7 @@ import { openVmRealm } from '../realms/vm-realm.ts';
 import type { Setup, Shape } from './context.ts';
 import { Driver } from './driver.ts';
 import { excusedBy, unmatchedFilter } from './unmatched-filters.ts';
-import { brokenScenario, isAssertion } from './verdicts.ts';
+import { afterUnmetCondition, brokenScenario, isAssertion } from './verdicts.ts';
 
 const SCENARIO_MS = 300_000;
 /** As in the course's tests. */
@@ -23,7 +23,8 @@ const NO_SNAPSHOTS = { maxRaftState: -1 } as const;
 
 const SETUPS: { [Part in keyof Parts]: (driver: Driver, shape: Shape) => Setup<Parts[Part]> } = {
   mapreduce: mapReduce,
-  'raft/election': (driver, shape) => raft(driver, { ...shape, persists: false, takesSnapshots: false }),
+  'raft/election': (driver, shape) =>
+    raft(driver, { ...shape, persists: false, takesSnapshots: false, onlyElects: true }),
   'raft/log': (driver, shape) => raft(driver, { ...shape, persists: false, takesSnapshots: false }),
   'raft/persistence': (driver, shape) => raft(driver, { ...shape, persists: true, takesSnapshots: false }),
   'raft/snapshots': (driver, shape) => raft(driver, { ...shape, persists: true, takesSnapshots: true }),
@@ -51,7 +52,7 @@ function prepare(world: World, scenario: UserScenario, openRealm: OpenRealm): Pr
   const part = offeredPartOf(name);
   const driver = new Driver(world, scenario);
   const shape = { servers: options.servers ?? 3, isReliable: !options.unreliable };
-  const { context, verbs, before, after, limitMs = SCENARIO_MS, ...checks } = SETUPS[part](driver, shape);
+  const { context, verbs, before, after, probe, limitMs = SCENARIO_MS, ...checks } = SETUPS[part](driver, shape);
   let isExcused = false;
   return {
     ...checks,
@@ -66,7 +67,9 @@ function prepare(world: World, scenario: UserScenario, openRealm: OpenRealm): Pr
         checks.judge?.();
         const unmatched = unmatchedFilter(context, scenario);
         isExcused = unmatched !== undefined;
-        throw unmatched ? excusedBy(unmatched, error) : error;
+        if (unmatched) throw excusedBy(unmatched, error);
+        const { endedFaults } = context.waits;
+        throw endedFaults === undefined ? error : await afterUnmetCondition(probe(), endedFaults);
       }
       alarm.isCancelled = true;
       await after?.();

@@ -26,13 +26,29 @@ export function failedAssertion({ variation, isFaultFree }: World, details: Fail
 const REMEDY = 'end that fault first, or use completes() for an operation that may hang';
 
 /** Only a person can tell whether correct code has to get past these faults. */
-export function hinderedWait(verb: string, faults: string): Inconclusive {
+export function hinderedWait(
+  verb: string,
+  faults: string,
+  actual: string = 'the scenario went on once labs had ended its faults',
+): Inconclusive {
   return new Inconclusive(SCENARIO_WORKS, `${verb}() times out while ${faults}`, {
     cause: 'broken-scenario',
     expected: '',
-    actual: 'the scenario went on once labs had ended its faults',
+    actual,
     hint: `if correct code gets past such a fault, the solution has a bug; otherwise ${REMEDY}`,
   });
+}
+
+/**
+ * The verdict on an `until` that stays false even after labs has ended the faults. By then they may have decided something for
+ * good, such as who is elected. So only a solution that no longer works at all is proved wrong.
+ */
+export function afterUnmetCondition(probe: Promise<unknown>, faults: string): Promise<unknown> {
+  const actual = 'the condition stayed false after labs had ended these faults, but the servers worked';
+  return probe.then(
+    () => hinderedWait('until', faults, actual),
+    (error: unknown) => (isOfLiveness(error) ? evenWithoutFaults(error, faults) : error),
+  );
 }
 
 export function evenWithoutFaults({ property, details }: PropertyViolated, faults: string): PropertyViolated {

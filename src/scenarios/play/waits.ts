@@ -18,6 +18,8 @@ export interface Wait<Result> {
 export class Waits {
   /** The time limit of each `until`, which cannot time out while its condition waits. */
   readonly deadlines = new WeakMap<Call, number>();
+  /** Names the faults that labs has ended, if it has. */
+  endedFaults: string | undefined;
   readonly #run: Guessed & { driver: Driver };
   readonly #edition9: Edition9 | undefined;
   readonly #waits = new WeakMap<Call, Wait<unknown>>();
@@ -85,6 +87,7 @@ export class Waits {
       const hindered = hinderedWait(call.verb, active);
       driver.overruling = { error: hindered, line: call.line };
       faults.endAll();
+      this.endedFaults = active;
       verdict = await wait.attempt().then(
         () => Promise.reject(hindered),
         (error: unknown) =>

@@ -8,7 +8,7 @@ import { loadScenarioFiles } from '../../../src/plan/scenarios/load-files.ts';
 import { CHILD_SCRIPT } from '../../../src/scenarios/realms/turns.ts';
 import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
-import { folderWith } from '../../cli/labs.ts';
+import { folderWith, IDLE_RAFT, raftModule } from '../../cli/labs.ts';
 import { HAS_SANDBOX, SANDBOX } from '../../hostile/grade-hostile.ts';
 import { compile, IMPORTS, RACES, scenarioFile } from '../../user-scenarios.ts';
 
@@ -81,3 +81,23 @@ describe.skipIf(!HAS_SANDBOX)('in the sandbox, a scenario', () => {
     ).toThrow(words);
   });
 });
+
+const STUCK = "/(a+)+b/.test('a'.repeat(99));";
+
+test.for([
+  [STUCK, '', 'inconclusive'],
+  [FILL_MEMORY, '', 'inconclusive'],
+  ['await cluster.leader();', STUCK, 'livelock'],
+  ['await cluster.leader();', FILL_MEMORY, 'oom'],
+])(
+  'outside the sandbox, "%s" in a scenario and "%s" in a server end as %s',
+  async ([body, code, status], { onTestFinished }) => {
+    const folder = folderWith({ 'raft.ts': raftModule(`${code} return ${IDLE_RAFT};`) });
+    const submission = await findSubmission(folder).load([RAFT_ENTRY]);
+    const runner = new TestRunner({ submission, limits: { memoryMb: 128, stepCpuMs: 1_500, cpuS: 20 } });
+    onTestFinished(() => runner.close());
+    const { script, scenarios } = await compile(scenarioFile('raft/log/mine', body));
+    const { run } = await runner.run({ test: scenarioTest({ ...scenarios[0], script }), seed: 1 });
+    expect([run.status, run.failure.cause === 'broken-scenario']).toEqual([status, code === '']);
+  },
+);

@@ -7,6 +7,7 @@ import { KVRAFT_ENTRY } from '../../../src/labs/kvraft/entry.ts';
 import { KVSRV_ENTRY } from '../../../src/labs/kvsrv/entry.ts';
 import { MAPREDUCE_ENTRY } from '../../../src/labs/mapreduce/entry.ts';
 import { RAFT_ENTRY } from '../../../src/labs/raft/entry.ts';
+import { SHARDKV_ENTRY } from '../../../src/labs/shardkv/entry.ts';
 import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { folderWith, IDLE_RAFT, raftModule } from '../../cli/labs.ts';
@@ -20,7 +21,13 @@ async function runnerOf(folder, entries) {
 
 let correct: TestRunner;
 beforeAll(async () => {
-  correct = await runnerOf(packagePath('reference', 'labs'), [RAFT_ENTRY, KVRAFT_ENTRY, KVSRV_ENTRY, MAPREDUCE_ENTRY]);
+  correct = await runnerOf(packagePath('reference', 'labs'), [
+    RAFT_ENTRY,
+    KVRAFT_ENTRY,
+    KVSRV_ENTRY,
+    MAPREDUCE_ENTRY,
+    SHARDKV_ENTRY,
+  ]);
 });
 afterAll(() => correct.close());
 
@@ -84,6 +91,10 @@ describe('a mistake is shown at its line, and gives no verdict', () => {
       'kvsrv',
     ],
     ['$.pause(...$.servers); void (async () => { for (;;) await $.sleep(7000); })(); await $.leader();', 'are paused'],
+    [
+      'const s = await $.leader(); $.partition([s]); const other = await $.leader(); await $.until(async () => !(await $.state(other)).isLeader, 2000);',
+      'until() times out while server',
+    ],
     ["$.pause($.servers[0]); await $.submit($.servers[0], 'x');", 'which is paused'],
     ["$.drop({ kind: 'reply' }).deliver();", 'cannot be delivered'],
     [
@@ -118,7 +129,6 @@ describe('a mistake is shown at its line, and gives no verdict', () => {
 test.for([
   "assert.equal(await $.agree('x'), 99);",
   'await $.until(() => false, 100);',
-  '$.drop({ from: await $.leader() }); await $.until(() => false, 1000);',
   "const work = (async () => { await $.agree('x'); })(); assert.fail(); await work;",
   'const check = $.sleep(5).then(() => assert.fail());\nawait $.sleep(50); await check;',
 ])('%s fails the test at its line', async (body) => {
@@ -149,6 +159,7 @@ test('no fault excuses a Raft that never commits', async ({ onTestFinished }) =>
     "$.drop({ from: await $.leader(), kind: 'request' })",
     "$.drop({ to: $.others(await $.leader())[0], containing: 'x' })",
     "$.drop({ method: 'Vote' })",
+    '$.drop({ to: $.servers[0] }); await $.until(() => false, 1000)',
     '$.crash($.servers[0])',
   ])
     expect(await play(`${fault}; await $.agree('x');`, { runner }), fault).toMatchObject({
@@ -272,9 +283,12 @@ test.for([
   ['$.drop({ from: await $.leader() });', 'drops messages from server'],
   ["const c = $.clerk(); $.drop({ to: c }); await $.completes(c.get('x'), 500);", 'drops messages to clerk 0', KV],
   ['$.hold({ from: $.worker() }); $.worker();', 'holds messages from worker', 'mapreduce'],
-])('a condition that stays false without the faults fails, and they are named: %s', async ([body, words, part]) => {
+  ['$.partition([$.servers[0]]);', 'is cut off', 'raft/election'],
+  ['$.partition([$.clerk()]);', 'is cut off', 'kvsrv'],
+  ['$.partition($.groups[0].servers);', 'are cut off', 'shardkv'],
+])('a condition that stays false after its faults gives correct code no verdict: %s', async ([body, words, part]) => {
   expect(await play(`${body} await $.until(() => false, 1000);`, { part })).toMatchObject({
-    status: 'failed',
-    failure: { actual: expect.stringContaining(words) },
+    status: 'inconclusive',
+    failure: { message: expect.stringContaining(words), actual: expect.stringContaining('the servers worked') },
   });
 });
