@@ -1,4 +1,4 @@
-import { resolve } from 'node:path';
+import { LabsError, orError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
 import { recountWarnings } from '../../class/grades/class-warnings.ts';
 import { differencesOf } from '../../class/grades/differences.ts';
@@ -7,14 +7,16 @@ import type { GradeSpec } from '../../class/record/grade-spec.ts';
 import { assignmentsOf } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { partsCalled } from '../../config/names.ts';
-import { homeOf, pointsByFile, withScenarioTests } from '../../plan/scenarios/add-scenarios.ts';
+import { withScenarioTests } from '../../plan/scenarios/add-scenarios.ts';
 import { gradedPart } from '../../report/points.ts';
+import { withStaffScenarios } from '../grade/staff-scenarios.ts';
 
 const TOLD_MAX = 3;
 
 /** Warnings about runs that were graded under another policy than the config has now. */
 export function termWarnings(classes: ReadonlyMap<string, GradedClass>, config: LoadedConfig): string[] {
   const planned = new Map(assignmentsOf(config).map((assignment) => [assignment.id, assignment]));
+  const loaded = config.scenarios && orError(() => withStaffScenarios(config));
   const warnings = [...classes].flatMap(([id, { spec }]) => {
     const assignment = planned.get(id);
     if (assignment === undefined)
@@ -24,7 +26,8 @@ export function termWarnings(classes: ReadonlyMap<string, GradedClass>, config: 
       .flatMap((name) => partsCalled(config.course, name.trim()));
     // Each assignment may have had a handout of its own on the command line.
     const isOfOtherHandout = ids.length === 0 && (spec.handout ?? config.handout) !== undefined;
-    const whole = withScenariosOf(spec, config);
+    const whole =
+      loaded === undefined || loaded instanceof LabsError ? withScenarioTests(config, spec.scenarios ?? []) : loaded;
     const parts = isOfOtherHandout ? spec.parts : ids.map((part) => gradedPart(part.id, whole));
     const today = { ...assignment, rule: config.grade.rule, parts };
     const differences = differencesOf(policyOf(spec), policyOf(today));
@@ -36,26 +39,12 @@ export function termWarnings(classes: ReadonlyMap<string, GradedClass>, config: 
   return [
     ...config.warnings,
     ...[...classes.values()].flatMap(({ spec }) => recountWarnings(spec)),
+    ...(loaded instanceof LabsError
+      ? [`the config’s scenarios cannot be compared with the runs’: ${loaded.message}`]
+      : []),
     ...warnings,
     ...(isFree ? ['the config has deadlines, but no grade.latePolicy, so there is no late penalty'] : []),
   ];
-}
-
-/** Adds a run's scenarios, with the points that the config now gives to their files. No scenario has to run for that. */
-function withScenariosOf({ scenarios: files }: GradeSpec, config: LoadedConfig): LoadedConfig {
-  if (files === undefined) return config;
-  const named = [...pointsByFile(config)];
-  const entries = files.map(({ scenarios: [first] }) =>
-    named.find(([path]) => path === resolve(homeOf(config), first?.at.file ?? '')),
-  );
-  // Any other entry may be a file that only imports its scenarios.
-  const isRestRemoved = config.scenarios !== undefined && named.every((entry) => entries.includes(entry));
-  const today = files.flatMap((file, at) => {
-    const [, points] = entries[at] ?? [];
-    if (points === undefined) return isRestRemoved ? [] : file;
-    return { ...file, scenarios: file.scenarios.map((each) => ({ ...each, points })) };
-  });
-  return withScenarioTests(config, today);
 }
 
 function policyOf({ latePolicy, rule, parts }: Pick<GradeSpec, 'latePolicy' | 'rule' | 'parts'>): object {
