@@ -1,6 +1,7 @@
 import { keepTests } from '../../report/combine-documents.ts';
 import { sumPoints } from '../../report/points.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
+import { covers } from '../record/adjustment-targets.ts';
 import { openTests } from './adjusted-points.ts';
 import type { SubmissionGrade } from './class-document.ts';
 
@@ -8,18 +9,24 @@ export function hasWithheldTests({ tests }: Pick<SubmissionGrade, 'tests'>): boo
   return tests.some(({ isWithheld }) => isWithheld);
 }
 
-/** A grade without the withheld tests, and without all that would give them away: the score, the sums and their adjustments. */
+/** A grade without the withheld tests, and without all that would give them away: the score, and the sums and adjustments that include them. */
 export function studentView(grade: SubmissionGrade): SubmissionGrade {
   if (!hasWithheldTests(grade)) return grade;
   const { adjustments: all = [], publicQuestion, question: _, untouched: __, ...rest } = grade;
   const tests = grade.tests.filter(({ isWithheld }) => !isWithheld);
-  const isShown = (id: string | undefined): boolean => tests.some((test) => test.id === id);
-  const sumsOf = (some: typeof tests) => ({
+  const isShown = (id: string): boolean => tests.some((test) => test.id === id);
+  const sumsOf = (some: readonly { points: number; earned: number }[]) => ({
     points: sumPoints(some.map(({ points }) => points)),
     earned: sumPoints(some.map(({ earned }) => earned)),
   });
-  const adjustments = all.filter(({ target }) => isShown(target?.id));
+  const isPublic = (id: string): boolean => !grade.tests.some((test) => test.isWithheld && covers(id, test.id));
+  const adjustments = all.filter(({ target }) => target !== undefined && isPublic(target.id));
   const report = keepTests(grade.report, isShown);
+  const parts = grade.parts
+    .filter(({ id }) => tests.some((test) => partOf(test.id) === id))
+    .map((part) =>
+      isPublic(part.id) ? part : { id: part.id, ...sumsOf(tests.filter(({ id }) => partOf(id) === part.id)) },
+    );
   const unbuilt = report.parts.flatMap((part) => part.tests).find(({ failure }) => failure?.kind === 'build')?.failure;
   const buildError = unbuilt && [...new Set([unbuilt.message, unbuilt.actual])].join('\n');
   return {
@@ -30,9 +37,9 @@ export function studentView(grade: SubmissionGrade): SubmissionGrade {
       problem: [publicQuestion, buildError].filter(Boolean).join('\n\n') || null,
     }),
     ...(adjustments.length > 0 && { adjustments }),
-    ...sumsOf(tests),
+    ...sumsOf(parts),
     tests,
-    parts: report.parts.map(({ id }) => ({ id, ...sumsOf(tests.filter((test) => partOf(test.id) === id)) })),
+    parts,
     score: null,
     report,
   };

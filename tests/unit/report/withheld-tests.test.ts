@@ -92,6 +92,20 @@ test.each([
   expect(feedbackOf(grade)).toContain(reason);
 });
 
+test('a student sees the adjustment of a part only if the part has no withheld test', () => {
+  const adjustments = parts.map(({ id, points }) => ({
+    target: { id, points },
+    points: 0.5,
+    reason: `appeal on ${id}`,
+    digest: 'code of ann',
+  }));
+  const graded = classOf([{ id: 'ann', fate: () => 'failed', adjustments }], { ...spec, withheld: ['kv/TestSecret'] });
+  const [grade] = graded.submissions;
+  expect(feedbackOf(grade)).toMatch(/^kv: 0 of 2 points\nlog: 0.5 of 1 points\n/);
+  for (const text of [feedbackOf(grade), submissionPage(grade, graded)])
+    expect(text.match(/appeal on \w+/g)).toEqual(['appeal on log']);
+});
+
 test('a student does not learn of a review that only a withheld test has caused', () => {
   const [passing, failing] = ['passed', 'failed'].map((secret) => {
     const fate = ({ testId }) => (WITHHELD.includes(testId) ? secret : 'passed');
