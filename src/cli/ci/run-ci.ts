@@ -13,6 +13,7 @@ import { originsFor } from '../../plan/scenarios/origins.ts';
 import { openWorkspace } from '../../plan/workspace.ts';
 import { keepTests, withoutWithheld } from '../../report/combine-documents.ts';
 import type { ReportDocument } from '../../report/document.ts';
+import type { ReportFacts } from '../../report/facts.ts';
 import { judge } from '../../report/judgement.ts';
 import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
@@ -38,6 +39,8 @@ export interface CiOptions extends Omit<TestOptions, 'inspect' | 'watch' | 'chec
   base?: string;
 }
 
+const WITHHELD_NOTE = 'The verdicts of hidden tests are withheld here, but these tests can still fail the job.';
+
 /**
  * `labs ci` runs the parts that the config requires, and writes the reports that CI systems read. When a submission
  * does not build, the command still ends normally, and the reports show its tests as failed. Returns the exit code.
@@ -52,7 +55,8 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
   if (given !== undefined) refuseSubmitted(given.config);
   const found = given && (await (await import('./find-code.ts')).findCode(given));
   const copy = found?.copy;
-  const report = [...standardReports(options), ...(options.report ?? [])];
+  const standard = standardReports(options);
+  const report = [...standard, ...(options.report ?? [])];
   const stopAfterS = secondsIn('--stop-after', options.stopAfter);
   const refereeS = secondsIn('--referee-budget', options.refereeBudget);
   const planned = makePlan(
@@ -75,22 +79,28 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
   );
   const factsNow = () => ({ ...reportFacts(startedAtMs, plan.workspace, reports), visibility: visibilityOf(config) });
   const files = reports.files.map((file) => ({ ...file, path: resolve(file.path) }));
-  const current =
-    stopAfterS === undefined
-      ? undefined
-      : new CurrentReports(stopAfterS, (soFar) => writeReports(soFar, { ...reports, files }, factsNow()));
-  // Such a platform also shows the job's log and its outcome.
+  // Such a platform also shows the job's outcome.
   const showsAll = [reports.reporter, ...files.map(({ format }) => format)].some((format) => format.showsAll);
-  const inPublic = (whole: ReportDocument): ReportDocument => (showsAll ? withoutWithheld(whole, factsNow()) : whole);
+  const inPublic = (whole: ReportDocument): ReportDocument => {
+    const shown = withoutWithheld(whole, factsNow());
+    const hasWithheld = countOf(shown) < countOf(whole);
+    return hasWithheld && !showsAll ? withUnjudged(shown, [WITHHELD_NOTE]) : shown;
+  };
+  // Students can read the log and the standard reports. Any other report is there because the staff have asked for it.
+  const write = (whole: ReportDocument, facts: ReportFacts): void => {
+    writeReports(inPublic(whole), { ...reports, files: files.slice(0, standard.length) }, facts);
+    writeReports(whole, { ...reports, files: files.slice(standard.length) }, facts);
+  };
+  const current =
+    stopAfterS === undefined ? undefined : new CurrentReports(stopAfterS, (soFar) => write(soFar, factsNow()));
   const run = (each: Plan, review?: Review) => runPlan(each, { folder, found, review, current, refereeS });
   const test = async (): Promise<CiResult> => {
     const whole = await withNeededStandIns(plan);
     if (base !== undefined) return judgeChange(whole, { base, names: parts, options: { ...options, report }, run });
     // Paths are then relative to the copy, whose place means nothing to the readers of the reports.
     const { document } = await inFolder(copy ?? home, () => run(whole));
-    const unjudged = [...submittedNote(config.submittedScenarios), ...skippedNotes(config)];
     return {
-      document: { ...document, ...(unjudged.length > 0 && { unjudged }) },
+      document: withUnjudged(document, [...submittedNote(config.submittedScenarios), ...skippedNotes(config)]),
       required: new Set(requiredIds(whole)),
     };
   };
@@ -104,16 +114,24 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
   });
   const facts = factsNow();
   printReport(document, reports, facts);
-  writeReports(document, reports, facts);
+  write(document, facts);
   if (isText) console.log(`reports: ${reports.files.map(({ path }) => path).join(', ')}`);
-  const gated = keepTests(inPublic(document), (id) => required.has(id));
-  reportToGithub({ document: inPublic(document), gated }, facts, { isLog: isText, reportsFolder: options.reports });
-  return judge(gated).exitCode;
+  const shown = inPublic(document);
+  const gated = (whole: ReportDocument): ReportDocument => keepTests(whole, (id) => required.has(id));
+  reportToGithub({ document: shown, gated: gated(shown) }, facts, { isLog: isText, reportsFolder: options.reports });
+  return judge(gated(showsAll ? shown : document)).exitCode;
 }
 
 function withUnrequiredParts({ document, required }: CiResult, { workspace }: Plan): CiResult {
-  const unjudged = [...(document.unjudged ?? []), ...unrequiredPartsNote(workspace, required)];
-  return { document: { ...document, ...(unjudged.length > 0 && { unjudged }) }, required };
+  return { document: withUnjudged(document, unrequiredPartsNote(workspace, required)), required };
+}
+
+function withUnjudged(document: ReportDocument, notes: readonly string[]): ReportDocument {
+  return notes.length === 0 ? document : { ...document, unjudged: [...(document.unjudged ?? []), ...notes] };
+}
+
+function countOf({ parts }: ReportDocument): number {
+  return parts.flatMap(({ tests }) => tests).length;
 }
 
 function secondsIn(option: string, text: string | undefined): number | undefined {

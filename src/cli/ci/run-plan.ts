@@ -94,8 +94,10 @@ export async function runPlan(plan: Plan, { folder, found, review, current, refe
     return found?.withOriginalPaths(made) ?? made;
   };
   const counted = (results: FinishedRun[]) => (settings.code.findCode ? gradedResults(results, plan) : results);
+  const withholds = (workspace.config.hiddenVisibility ?? 'visible') !== 'visible';
   const onSchedule = (schedule: Schedule) => {
-    progress.onSchedule(schedule);
+    const results = new Map([...schedule.results].filter(([, each]) => isPublic(each) || !withholds));
+    progress.onSchedule({ ...schedule, results });
     current?.update(() => documentOf(decidedSoFar(counted([...schedule.results.values()]))));
   };
   const playAside = (further: readonly PlannedRun[]) => {

@@ -68,6 +68,20 @@ describe.skipIf(!HAS_SANDBOX)('a class with a hidden scenario', () => {
     }
   });
 
+  test.for(['text', 'list'])(
+    'has a withheld verdict only in the reports of labs ci that are asked for (%s)',
+    async (reporter) => {
+      const config = { ...JSON.parse(read('grading.config.json')), hiddenVisibility: 'after_published' };
+      writeFiles(cwd, { 'withheld.json': JSON.stringify(config) });
+      const line = `ci --config withheld.json --submission class/wrong --reports ci --report json=all.json --reporter ${reporter} --jobs 1`;
+      const { exitCode, stdout, stderr } = await labs(line.split(' '), { cwd });
+      const open = [stdout + stderr, ...filesBelow(join(cwd, 'ci')).map((path) => read('ci', path))];
+      expect([exitCode, open.length, open.filter((text) => text.includes('2A/late'))]).toEqual([1, 4, []]);
+      expect(stdout).toContain('can still fail the job');
+      expect(read('all.json')).toContain('2A/late');
+    },
+  );
+
   test('is verified and regraded with the run folder’s copy', async () => {
     const elsewhere = folderWith({ 'grading.config.json': smallConfig() });
     const verified = await labs(['verify', join(cwd, 'local'), '--student', 'wrong'], { cwd: elsewhere });
