@@ -7,15 +7,15 @@ import { atFault } from '../../execution/machine-fault.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import type { RunResult } from '../../execution/run-result.ts';
 import { unbuiltRun, unbuiltStatus } from '../../execution/submission-fault.ts';
-import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
-import { explainedFailure, withHint } from '../../failures/explain/add-causes.ts';
-import { Explainer } from '../../failures/explain/explainer.ts';
-import { KeptExplanations } from '../../failures/explain/kept-explanations.ts';
+import { TestRunner } from '../../execution/test-runner.ts';
+import { type Analyse, explainedFailure, withHint } from '../../failures/explain/add-causes.ts';
+import { recordFor } from '../../failures/explain/record-for.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
 import { type GradeSpec, plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { UnitRun } from '../record/journal-record.ts';
 import { isAtLimitOfMachine } from '../record/unit-verdict.ts';
+import { AnalysisProcess } from './analysis-process.ts';
 import type { PendingUnit } from './executor.ts';
 import type { LabCode } from './lab-code.ts';
 
@@ -30,6 +30,7 @@ export class UnitWorker {
   readonly #code: LabCode;
   readonly #limits: GradeSpec['limits'];
   readonly #isolation: ProcessIsolation | undefined;
+  readonly #analysis = new AnalysisProcess();
   #runner: TestRunner | undefined;
   /** The build that the runner has. */
   #built: LoadedSubmission | undefined;
@@ -66,6 +67,7 @@ export class UnitWorker {
   close(): void {
     this.#isClosed = true;
     this.#runner?.close();
+    this.#analysis.close();
   }
 
   async #grade(unit: UnitRequest, loading: Promise<LoadedSubmission> | LoadedSubmission): Promise<ExplainedResult> {
@@ -75,25 +77,37 @@ export class UnitWorker {
     // The race detector takes time and memory, and its findings must not cost points.
     if (plannedRun.seeksRaces && isAtLimitOfMachine(run))
       ({ run } = await this.#runner.grade({ ...plannedRun, seeksRaces: false }));
-    const hinted = run.events <= HINTED_EVENTS_MAX ? await withHint({ plannedRun, run }, this.#runner) : run;
+    const analyse = this.#analyser(this.#runner, unit);
+    const hinted = run.events <= HINTED_EVENTS_MAX ? await withHint({ plannedRun, run }, analyse) : run;
     if (unit.explainsWith === undefined || run.failure?.kind === 'build') return hinted;
-    const submission = known(this.#built, 'build of the runner');
-    const kept = new KeptExplanations(submission, false, unit.explainsWith);
-    const explainer = new Explainer({ ...this.#runnerOptions(submission), kept }, this.#runner);
     // A submission can send anything. Its grade stands without an explanation.
-    const failure = await explainedFailure({ plannedRun, run }, explainer).catch(() => undefined);
+    const failure = await explainedFailure({ plannedRun, run }, analyse).catch(() => undefined);
     return failure?.rootCause
       ? { ...hinted, explanation: { rootCause: failure.rootCause, hint: worded(failure).hint } }
       : hinted;
   }
 
-  #runnerOptions(submission: LoadedSubmission): TestRunnerOptions {
-    return { submission, limits: this.#limits, consoleFd: undefined, isolation: this.#isolation };
+  #analyser(runner: TestRunner, { explainsWith: hints }: UnitRequest): Analyse {
+    const submission = known(this.#built, 'build of the runner');
+    const { folder, texts, showFrom } = submission;
+    return async (failed, depth) => {
+      if (this.#analysis.hasEnded) return undefined;
+      const record = depth && (await recordFor(failed, runner, { depth }))?.observations.record;
+      if (depth !== undefined && record === undefined) return undefined;
+      const code = depth === 'events' ? undefined : { sources: { folder, texts, showFrom }, hints };
+      const map = submission.sourceMap(failed.plannedRun.test.entry.name);
+      return this.#analysis.analyse({ failure: failed.failure, record, code }, map);
+    };
   }
 
   #start(submission: LoadedSubmission): TestRunner {
     this.#built = submission;
-    const runner = new TestRunner(this.#runnerOptions(submission));
+    const runner = new TestRunner({
+      submission,
+      limits: this.#limits,
+      consoleFd: undefined,
+      isolation: this.#isolation,
+    });
     if (this.#isClosed) runner.close();
     return runner;
   }
