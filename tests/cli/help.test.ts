@@ -67,6 +67,7 @@ test.each([
   ['test backup', 'the test 2B/backup?'],
   ['test 2A/backup', 'the test 2B/backup?'],
   ['test notes.ts', '`labs test`'],
+  ['grade class --seeds 2', 'grade.seeds'],
   ['test 2B -json', "unknown option '--json'"],
 ])('labs %s is refused with %s', async (line, advice) => {
   expect(await labs(line.split(' '))).toMatchObject({ exitCode: 2, stderr: expect.stringContaining(advice) });

@@ -17,7 +17,7 @@ export interface Review {
 export const HOW_TO_ADJUST =
   'To adjust points, save a table with the columns id, test, points and reason, and run `labs grade --out RUN --adjustments FILE`.';
 
-const ACCEPT = 'an adjustment without a test ends this review, even with 0 points';
+const ACCEPT = 'if it is harmless, end this review with an adjustment of 0 points, and leave the column “test” empty';
 const TESTS_TOLD_MAX = 5;
 
 /** The reviews that no adjustment has ended, the most urgent first. A submission that is still being graded has none. */

@@ -15,6 +15,7 @@ import { judge } from '../../report/judgement.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
 import { VERDICT_MARKS } from '../../report/verdict-lines.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
+import { windowColumns } from '../window-columns.ts';
 import type { CiResult } from './run-plan.ts';
 
 const HEARTBEAT_MS = 120_000;
@@ -75,7 +76,7 @@ function causeInLog(cause: Cause, { document, required }: CiResult): string {
   const { replay, kind } = cause.failure;
   const isListed = document.base?.tests.some(({ id }) => id === cause.run.id);
   const rows = replay === '' || kind === 'build' || isListed ? [] : [`  replay    ${replay}`];
-  return [causeText(cause, { paint: chalk }), ...rows].join('\n');
+  return [causeText(cause, { paint: chalk, columns: windowColumns() }), ...rows].join('\n');
 }
 
 function partLine(part: PartReport, required: CiResult['required']): string {

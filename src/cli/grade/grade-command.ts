@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander';
+import { LabsError } from '../../base/errors.ts';
 import { addConfigOptions, addHandoutOptions, addSuiteOptions } from '../config-options.ts';
 import type { GradeOptions } from './grade-options.ts';
 
@@ -17,7 +18,15 @@ export function addGradeOptions(command: Command): Command {
       '--allow-weaker-sandbox, --allow-weaker-jail',
       'run students’ code even if the sandbox is incomplete; `labs doctor` shows what is missing',
     )
+    .addOption(new Option('--seeds, --seed <n>').hideHelp().argParser(refuseSeeds))
     .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'));
+}
+
+/** The seeds belong to a course's rules, which students have to know, too. */
+function refuseSeeds(): never {
+  throw new LabsError('bad-option', 'grading takes its seeds from the config, and not from the command line', {
+    hint: 'list them under grade.seeds in grading.config.json, as in "grade": { "seeds": [1, 2] }',
+  });
 }
 
 /** `labs grade <dir…>` */

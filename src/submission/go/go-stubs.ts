@@ -51,6 +51,7 @@ const FIRST_OF_PART: Readonly<Record<string, Place>> = {
 
 export function goPartStub(labTree: LabTree, lab: string, test: string): Stub | undefined {
   const folder = folderOf(labTree, lab);
+  if (folder !== undefined && test.startsWith('kvraft/snapshots/')) return withoutSnapshots(join(labTree.root, folder));
   const [, place] = Object.entries(FIRST_OF_PART).find(([start]) => test.startsWith(start)) ?? [];
   if (folder === undefined || place === undefined) return undefined;
   const stub = emptyFunction(join(labTree.root, folder, place[0]), place[1]);
@@ -59,11 +60,20 @@ export function goPartStub(labTree: LabTree, lab: string, test: string): Stub | 
 
 /** No tester calls `persist`, so a function of another name may do its work. */
 function savesState(folder: string): boolean {
+  return hasCode(folder, /\.Save\w*\(/, /^(?:config|server)\.go$|test\.go$/);
+}
+
+function withoutSnapshots(folder: string): Stub | undefined {
+  const path = join(folder, 'server.go');
+  const isBegun = !existsSync(path) || hasCode(folder, /snapshot/i, /^config\.go$|test\.go$/);
+  return isBegun ? undefined : { path, unused: 'rf.Snapshot' };
+}
+
+/** Searches a package without its comments. @param testerFiles matches the names of the files to leave out. */
+function hasCode(folder: string, pattern: RegExp, testerFiles: RegExp): boolean {
   return readdirSync(folder, { withFileTypes: true })
-    .filter(
-      (file) => file.isFile() && file.name.endsWith('.go') && !/^(?:config|server)\.go$|test\.go$/.test(file.name),
-    )
-    .some(({ name }) => /\.Save\w*\(/.test(readFileSync(join(folder, name), 'utf8').replaceAll(/\/\/.*/g, '')));
+    .filter((file) => file.isFile() && file.name.endsWith('.go') && !testerFiles.test(file.name))
+    .some(({ name }) => pattern.test(readFileSync(join(folder, name), 'utf8').replaceAll(/\/\/.*/g, '')));
 }
 
 /** A function is empty if it neither calls, branches nor loops. */

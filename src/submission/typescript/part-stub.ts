@@ -7,10 +7,15 @@ const EMPTY_METHODS: Readonly<Record<string, RegExp>> = {
   'raft/snapshots/': /^[ \t]*(snapshot)\([^()]+\)[^{}()]*\{\s*\}/m,
 };
 
-/** The place to start in a later part of Raft, if the module shows that the part is not begun. */
+/** The place to start in a later part of a lab, if the module shows that the part is not begun. */
 export function partStub(path: string, test: string): Stub | undefined {
-  if (!test.startsWith('raft/')) return undefined;
+  if (!/^(raft|kvraft\/snapshots)\//.test(test)) return undefined;
   const source = readFileSync(path, 'utf8').replaceAll(/^[ \t]*\/\/.*/gm, '');
+  // Any other file but Raft's may take the snapshots.
+  if (test.startsWith('kvraft/'))
+    return /maxRaftState|snapshot|['"]\.\.?\/(?!raft(\.[jt]s)?['"])/i.test(source)
+      ? undefined
+      : { path, unused: 'env.maxRaftState' };
   // Another file may use the persister.
   if (test.startsWith('raft/persistence/'))
     return /persister|['"]\.\.?\//.test(source) ? undefined : { path, unused: 'env.persister' };

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
@@ -10,6 +10,7 @@ import { folderWith } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { testOnlyPorts } from '../../go/only-ports.ts';
+import { withRaft } from '../../pull-requests/repository.ts';
 
 testOnlyPorts();
 
@@ -31,6 +32,26 @@ test.each([
   const folder = folderWith({ 'raft.ts': source });
   expect(skippedParts(folder)).toBe(parts);
   expect([skippedParts(folder, ['raft']), skippedParts(folder, [], 'json')]).toEqual(['', '']);
+});
+
+test.each([
+  ['no snapshots', '3B', ''],
+  ['a limit on Raft’s state', '', 'env.maxRaftState;'],
+  ['another file', '', "import './store.ts';"],
+])('a store with %s skips "%s"', (_what, parts, code) => {
+  const folder = withRaft();
+  const stub = readFileSync(packagePath('templates', 'workspace', 'kvraft.ts'), 'utf8');
+  writeFileSync(join(folder, 'kvraft.ts'), `${stub}\nconst begun = true; ${code}`);
+  expect(skippedParts(folder)).toBe(parts);
+});
+
+test.skipIf(!hasGo())('a store in Go has not begun 3B while it has no code for snapshots', () => {
+  const folder = changedReference({});
+  for (const name of readdirSync(join(folder, 'kvraft'))) {
+    const file = join(folder, 'kvraft', name);
+    writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/snapshot/gi, 'Other'));
+  }
+  expect(skippedParts(folder)).toBe('3B');
 });
 
 test('a bare labs test says where to go on', async () => {
