@@ -1,39 +1,13 @@
 // Does what a student does in the first hour, on whatever system this runs on: node tests/platforms/basics.mjs DIGESTS
 // The file DIGESTS gets the digests of all runs. They are the same on every system that has the same version of Go.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { appendFileSync, closeSync, cpSync, mkdtempSync, openSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { home, labs, project, start } from './labs.mjs';
 
-const PATIENCE_MS = 600_000;
-const project = join(import.meta.dirname, '..', '..');
 const [digestsPath] = process.argv.slice(2);
 assert(digestsPath !== undefined, 'name the file for the digests');
-const home = mkdtempSync(join(tmpdir(), 'my labs '));
-let commands = 0;
-
-/** Output goes to files, because it cannot be a pipe under Wine. */
-function start(cwd, line) {
-  console.log(`labs ${line}`);
-  commands++;
-  const paths = ['stdout', 'stderr'].map((name) => join(home, `${name}-${commands}`));
-  const fds = paths.map((path) => openSync(path, 'w'));
-  const args = [join(project, 'bin', 'labs.js'), ...line.split(' ')];
-  const child = spawn(process.execPath, args, { cwd, stdio: ['ignore', ...fds], timeout: PATIENCE_MS });
-  for (const fd of fds) closeSync(fd);
-  const [stdout, stderr] = paths.map((path) => () => readFileSync(path, 'utf8'));
-  return { child, stdout, output: () => stdout() + stderr() };
-}
-
-async function labs(cwd, line, expectedCode = 0) {
-  const { child, stdout, output } = start(cwd, line);
-  const [code] = await once(child, 'exit');
-  assert.equal(code, expectedCode, output());
-  return stdout();
-}
 
 async function expectOutput({ child, output }, pattern) {
   while (!pattern.test(output())) {
