@@ -1,5 +1,5 @@
 import { render } from 'preact';
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { RunPageData } from '../run-page-data.ts';
 import { KeyEvents } from './run/key-events.tsx';
 import { onKey } from './run/keys.ts';
@@ -13,6 +13,10 @@ import { Toolbar } from './run/toolbar.tsx';
 
 /** Time that an event is shown while the run plays. */
 const PLAY_MS = 700;
+
+/** These windows lack height. The overview moves above the panel, and in a small one the head's cards become a list. */
+const LAPTOP = '(min-width: 761px) and (max-height: 1000px)';
+const SMALL_LAPTOP = '(min-width: 761px) and (max-height: 860px)';
 
 async function readData(): Promise<RunPageData> {
   const packed = atob(document.getElementById('data')?.textContent ?? '');
@@ -43,19 +47,34 @@ function App({ page }: { page: PageState }) {
     return () => clearInterval(timer);
   }, [isPlaying, page]);
   const deck = useDeckHeight();
+  const isOverviewAside = useMedia(LAPTOP);
+  const isShort = useMedia(SMALL_LAPTOP);
   return (
-    <div class="app">
+    <div class={`app ${isShort ? 'short' : ''}`}>
       <main>
         <KeyEvents page={page} />
         <div class="deck" ref={deck}>
-          <Overview page={page} />
+          {isOverviewAside ? null : <Overview page={page} />}
           <Toolbar page={page} />
         </div>
         {page.log.isOpen.value ? <Log page={page} /> : <Lanes page={page} />}
       </main>
+      {isOverviewAside ? <Overview page={page} /> : null}
       <Panel page={page} />
     </div>
   );
+}
+
+function useMedia(query: string): boolean {
+  const [matches, setMatches] = useState(() => matchMedia(query).matches);
+  useLayoutEffect(() => {
+    const media = matchMedia(query);
+    const look = () => setMatches(media.matches);
+    look();
+    media.addEventListener('change', look);
+    return () => media.removeEventListener('change', look);
+  }, [query]);
+  return matches;
 }
 
 /** Tells the style the height of the part that always stays in view. */

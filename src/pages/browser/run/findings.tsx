@@ -6,10 +6,12 @@ import type { QuotedLine } from '../../../testkit/lab-test/root-cause.ts';
 import type { QuotedOnPage, RunPageData } from '../../run-page-data.ts';
 import { capital, formatMoment } from './format.ts';
 import type { PageState } from './page-state.ts';
-import { Coloured, Place } from './source-line.tsx';
+import { Coloured, Place, QuotedCode } from './source-line.tsx';
 
 /** At most this many rows of a history are shown at once. */
 const ROWS_SHOWN = 5;
+/** In a tall window, this height is enough for the diagram. */
+const DIAGRAM_PX = 400;
 
 /** The code, the waits of a hang, the last moments, the history of what failed, and guesses. Each is shown whole, or folded. */
 export function Findings({ page }: { page: PageState }) {
@@ -55,7 +57,7 @@ function Excerpts({ quoted: { text, shortText } }: { quoted: QuotedOnPage }) {
   const [isWhole, setWhole] = useState(false);
   return (
     <>
-      <pre>{isWhole ? text : shortText}</pre>
+      <QuotedCode text={isWhole ? text : shortText} />
       {isWhole || text === shortText ? null : (
         <button type="button" class="all" onClick={() => setWhole(true)}>
           Show all {text.split('\n').length} lines
@@ -101,7 +103,7 @@ function SeenLines({ lines, data }: { lines: readonly (QuotedLine & { role?: str
   ));
 }
 
-/** Opens each finding that leaves the diagram its least height, until the reader opens or closes one. */
+/** Opens each finding that leaves the diagram half of the window, until the reader opens or closes one. */
 function useOpenWhileRoom(content: unknown) {
   const isChosen = useRef(false);
   const ref = useRef<HTMLDivElement>(null);
@@ -109,11 +111,14 @@ function useOpenWhileRoom(content: unknown) {
     const [box, main] = [ref.current, ref.current?.closest('main')];
     if (!box || !main || isChosen.current) return undefined;
     const observer = new ResizeObserver(() => {
+      // A frame shares its window with the page around it.
+      const { innerHeight } = frameElement?.ownerDocument.defaultView ?? window;
+      const wanted = Math.min(innerHeight / 2, DIAGRAM_PX);
       const all = box.querySelectorAll('details');
       for (const finding of all) finding.open = false;
       for (const finding of all) {
         finding.open = true;
-        finding.open = main.scrollHeight <= main.clientHeight;
+        finding.open = (main.lastElementChild?.clientHeight ?? 0) >= wanted;
       }
     });
     for (const part of [main, ...main.querySelectorAll('.deck, .key-events, .verdict')]) observer.observe(part);

@@ -28,6 +28,25 @@ export function Coloured({ text }: { text: string }) {
   return <>{[...parts, line.slice(end)]}</>;
 }
 
+/** A row of `codeText`: its gutter with the line's number, its source, and the note or values that follow. */
+const QUOTED_ROW = /^([ >] +\d* │ )(.*?)((?: +|(?<=│ ))(?:→ |[─^]+ ).*)?$/;
+
+/** Quoted code, as the terminal lays it out. A row without a line's number has values, or continues a long line. */
+export function QuotedCode({ text }: { text: string }) {
+  const rows = text.split('\n').map((row, position) => {
+    const [, gutter, source = '', values = ''] = QUOTED_ROW.exec(row) ?? [];
+    return (
+      <span key={position} class={gutter === undefined ? '' : gutter.startsWith('>') ? 'source marked' : 'source'}>
+        {gutter === undefined ? row : <i>{gutter}</i>}
+        {/\d/.test(gutter ?? '') ? <Coloured text={source} /> : source}
+        {values && <samp>{values}</samp>}
+        {'\n'}
+      </span>
+    );
+  });
+  return <pre class="quoted-code">{rows}</pre>;
+}
+
 /** `file:line`, as a link to the editor where there is one. */
 export function Place({ file, line, data: { editorFolder } }: { file: string; line: number; data: RunPageData }) {
   if (editorFolder === undefined) return `${file}:${line}`;

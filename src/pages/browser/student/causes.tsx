@@ -1,5 +1,6 @@
 import type { CauseView } from '../../student-data.ts';
 import { capital } from '../run/format.ts';
+import { QuotedCode } from '../run/source-line.tsx';
 import type { StudentPage } from './page.ts';
 
 /** The error to fix first, in full. */
@@ -54,7 +55,7 @@ function Details({ cause: { code, lines, rows } }: { cause: CauseView }) {
             ))}
           </dt>
           <dd>
-            <pre>{code}</pre>
+            <QuotedCode text={code} />
           </dd>
         </div>
       )}

@@ -32,7 +32,10 @@ function wordsFor(page: StudentPage): [title: string, text: string] {
   const tests = page.tests.flatMap((test) => page.versionsOf(test));
   const { done, total, building, start } = state.status;
   if (building !== undefined && done === 0)
-    return [`Building ${building}`, 'The tests begin when it is built. The first build of Go code takes longest.'];
+    return [
+      `Building ${building}`,
+      `The tests begin when it is built.${state.folder.language === 'Go' ? ' The first build takes longest.' : ''}`,
+    ];
   if (done < total || building !== undefined)
     return ['Nothing has failed so far', 'Each square is a run. You can open any of them.'];
   if (total === 0 && start !== undefined) return ['Nothing to test yet', start];
