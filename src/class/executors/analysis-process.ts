@@ -1,4 +1,5 @@
 import { type ChildProcess, fork } from 'node:child_process';
+import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { childEnvironment } from '../../base/child-environment.ts';
 import { packagePath } from '../../base/package-path.ts';
@@ -21,9 +22,12 @@ export type Analysis = Pick<RunFailure, 'hint' | 'rootCause'>;
 /** An honest submission needs about a second, and a tenth of this memory. */
 const LIMITS = { timeMs: 30_000, memoryMb: 1_024 };
 
+/** A new process needs about a second to warm up, so submissions share those that have no work. */
+const idle: AnalysisProcess[] = [];
+
 /**
- * Explains a submission's failures in a child process, because its files and records may be made to be slow or large to read. Once
- * an analysis has exceeded a limit, there are no further ones.
+ * Explains failures in a child process, because a submission's files and records may be made to be slow or large to read. The process
+ * ends at a limit, or else together with ours.
  */
 export class AnalysisProcess {
   readonly #limits: typeof LIMITS;
@@ -33,6 +37,15 @@ export class AnalysisProcess {
 
   constructor(limits: typeof LIMITS = LIMITS) {
     this.#limits = limits;
+  }
+
+  static borrow(): AnalysisProcess {
+    const found = idle.pop() ?? new AnalysisProcess();
+    return found.hasEnded ? AnalysisProcess.borrow() : found;
+  }
+
+  giveBack(): void {
+    idle.push(this);
   }
 
   get hasEnded(): boolean {
@@ -70,6 +83,8 @@ export class AnalysisProcess {
     const { stdin, stdout } = child;
     if (!stdin || !stdout) return child;
     stdin.on('error', close);
+    // Only the timer of an analysis keeps our process alive.
+    for (const handle of [child, child.channel, stdin as Socket, stdout as Socket]) handle?.unref();
     // Only this process has the build, and so can map a stack.
     createInterface(stdout).on('line', (line) => {
       try {

@@ -11,11 +11,12 @@ import { TestRunner } from '../../execution/test-runner.ts';
 import { type Analyse, explainedFailure, withHint } from '../../failures/explain/add-causes.ts';
 import { recordFor } from '../../failures/explain/record-for.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
+import type { StackMap } from '../../submission/stack-map.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
 import { type GradeSpec, plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { UnitRun } from '../record/journal-record.ts';
 import { isAtLimitOfMachine } from '../record/unit-verdict.ts';
-import { AnalysisProcess } from './analysis-process.ts';
+import { type Analysis, AnalysisProcess, type AnalysisRequest } from './analysis-process.ts';
 import type { PendingUnit } from './executor.ts';
 import type { LabCode } from './lab-code.ts';
 
@@ -30,7 +31,9 @@ export class UnitWorker {
   readonly #code: LabCode;
   readonly #limits: GradeSpec['limits'];
   readonly #isolation: ProcessIsolation | undefined;
-  readonly #analysis = new AnalysisProcess();
+  #analysis: AnalysisProcess | undefined;
+  /** True once an analysis has reached a limit. The code then gets no further one. */
+  #isTooHardToRead = false;
   #runner: TestRunner | undefined;
   /** The build that the runner has. */
   #built: LoadedSubmission | undefined;
@@ -67,7 +70,7 @@ export class UnitWorker {
   close(): void {
     this.#isClosed = true;
     this.#runner?.close();
-    this.#analysis.close();
+    this.#analysis?.close();
   }
 
   async #grade(unit: UnitRequest, loading: Promise<LoadedSubmission> | LoadedSubmission): Promise<ExplainedResult> {
@@ -91,13 +94,23 @@ export class UnitWorker {
     const submission = known(this.#built, 'build of the runner');
     const { folder, texts, showFrom } = submission;
     return async (failed, depth) => {
-      if (this.#analysis.hasEnded) return undefined;
+      if (this.#isTooHardToRead) return undefined;
       const record = depth && (await recordFor(failed, runner, { depth }))?.observations.record;
       if (depth !== undefined && record === undefined) return undefined;
       const code = depth === 'events' ? undefined : { sources: { folder, texts, showFrom }, hints };
       const map = submission.sourceMap(failed.plannedRun.test.entry.name);
-      return this.#analysis.analyse({ failure: failed.failure, record, code }, map);
+      return this.#analyse({ failure: failed.failure, record, code }, map);
     };
+  }
+
+  async #analyse(request: AnalysisRequest, map: StackMap): Promise<Analysis | undefined> {
+    const borrowed = AnalysisProcess.borrow();
+    this.#analysis = borrowed;
+    return borrowed.analyse(request, map).finally(() => {
+      this.#analysis = undefined;
+      this.#isTooHardToRead = borrowed.hasEnded;
+      borrowed.giveBack();
+    });
   }
 
   #start(submission: LoadedSubmission): TestRunner {

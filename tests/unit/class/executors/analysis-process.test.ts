@@ -18,7 +18,7 @@ test('a failure is explained with the submission’s lines', async ({ onTestFini
 test.for([
   ['time', { timeMs: 1 }, {}],
   ['memory', { memoryMb: 48 }, { record: { steps: Array.from({ length: 2_000_000 }, (_, event) => ({ event })) } }],
-])('an analysis that exceeds its %s ends only its own process, and is the last one', async ([, limits, more]) => {
+])('an analysis that exceeds its %s ends only its own process', async ([, limits, more]) => {
   const analysis = new AnalysisProcess({ ...PATIENT, ...limits });
   expect([await analysis.analyse({ ...request, ...more }), analysis.hasEnded]).toEqual([undefined, true]);
 });
