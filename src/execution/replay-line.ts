@@ -20,7 +20,9 @@ export interface ReplayContext {
 }
 
 /** The overrides of a line that is read elsewhere, beside a config of which nothing is known. */
-export const ANY_CONFIG: ReplayContext['overrides'] = ['suite', 'strict', 'race'];
+export function overridesForAnyConfig(isGo: boolean): ReplayContext['overrides'] {
+  return isGo ? ['suite', 'strict', 'race'] : ['suite', 'strict'];
+}
 
 /** The command that repeats a run: the same test, seed and edition, under the same policy. */
 export function replayLine(

@@ -1,5 +1,5 @@
 import type { ReplayContext } from '../execution/replay-line.ts';
-import { ANY_CONFIG, replayOptions } from '../execution/replay-line.ts';
+import { overridesForAnyConfig, replayOptions } from '../execution/replay-line.ts';
 import { policyOf } from '../testkit/lab-test/policy.ts';
 import type { CodeOptions } from './options.ts';
 import type { Workspace } from './workspace.ts';
@@ -14,7 +14,7 @@ export function replayContext(
   { config, submission: { goVersion } }: Workspace,
   isForOthers = false,
 ): ReplayContext {
-  const keys = ANY_CONFIG.filter((key) => key !== 'race' || goVersion !== undefined);
+  const keys = overridesForAnyConfig(goVersion !== undefined);
   return {
     submission: options.submission,
     config: options.config,
@@ -41,7 +41,7 @@ export function sameCodeOptions({
   host,
   ...presets
 }: CodeOptions): string[] {
-  const overrides = ANY_CONFIG.filter((key) => key !== 'suite' && presets[key] !== undefined);
+  const overrides = overridesForAnyConfig(true).filter((key) => key !== 'suite' && presets[key] !== undefined);
   return [
     ...(machine === undefined ? [] : ['--machine', machine]),
     ...(realClock ? ['--real-clock'] : []),

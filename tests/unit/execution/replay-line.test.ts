@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ANY_CONFIG, replayLine } from '../../../src/execution/replay-line.ts';
+import { overridesForAnyConfig, replayLine } from '../../../src/execution/replay-line.ts';
 import { parseToken } from '../../../src/execution/token.ts';
 import type { Policy } from '../../../src/harness/variation.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
@@ -13,7 +13,9 @@ test.each<[Policy, string, string]>([
 ])('a line names the policy %j, and overrides what a config may say', (variation, alone, besideConfig) => {
   const plannedRun = { ...parseToken(COURSE, '2B/backup@1v9'), variation };
   expect(replayLine(plannedRun, { overrides: [] })).toBe(`labs replay 2B/backup@1v9${alone}`);
-  expect(replayLine(plannedRun, { overrides: ANY_CONFIG })).toBe(`labs replay 2B/backup@1v9${besideConfig}`);
+  expect(replayLine(plannedRun, { overrides: overridesForAnyConfig(true) })).toBe(
+    `labs replay 2B/backup@1v9${besideConfig}`,
+  );
 });
 
 test.each(['2B/backup@1v1', '2B/backup@1v2', '2B/backup@1~delays.3~without.2.9-31'])('%s stays as it is', (token) => {
