@@ -85,3 +85,12 @@ export async function expectMistakeInView(page: Page): Promise<void> {
   await expect.poll(() => page.frames().at(-1)?.evaluate(UNSEEN_OR_RED), { interval: 300 }).toEqual([]);
   if (before !== null) await page.setViewportSize(before);
 }
+
+/** In a browser: code that its box or the window cuts off at the side. */
+const CLIPPED_CODE = `[...document.querySelectorAll('pre, code, .code')]
+  .filter((each) => each.scrollWidth > each.clientWidth + 1 || each.getBoundingClientRect().right > innerWidth + 1)
+  .map((each) => each.textContent)`;
+
+export async function clippedCode(page: Page): Promise<string[]> {
+  return (await Promise.all(page.frames().map((frame) => frame.evaluate<string[]>(CLIPPED_CODE)))).flat();
+}

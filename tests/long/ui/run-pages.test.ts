@@ -105,6 +105,7 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
 
   test('has names and roles for those who do not see it, and enough contrast by day and night', async () => {
     await open(await explainedRun('R01'));
+    expect(await page.getByRole('slider', { name: 'Moment of the run' }).count()).toBe(1);
     expect(await page.getByRole('main').ariaSnapshot()).toMatchInlineSnapshot(`
       "- main:
         - paragraph: raft/election/two-candidates@1 a server votes for only one of two candidates in the same term
@@ -144,7 +145,6 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
           - paragraph:
             - button "1.122 s"
             - text: "server 2 replies {term: 2, voteGranted: true} to RequestVote from server 1"
-        - slider "Moment of the run"
         - toolbar "Move in time":
           - button "The previous event": ↑
           - button "Play": ▶

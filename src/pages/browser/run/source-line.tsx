@@ -36,8 +36,8 @@ export function QuotedCode({ text }: { text: string }) {
   const rows = text.split('\n').map((row, position) => {
     const [, gutter, source = '', values = ''] = QUOTED_ROW.exec(row) ?? [];
     return (
-      <span key={position} class={gutter === undefined ? '' : gutter.startsWith('>') ? 'source marked' : 'source'}>
-        {gutter === undefined ? row : <i>{gutter}</i>}
+      <span key={position} class={gutter?.startsWith('>') ? 'marked' : ''}>
+        {gutter === undefined ? row : <span class="gutter">{gutter}</span>}
         {/\d/.test(gutter ?? '') ? <Coloured text={source} /> : source}
         {values && <samp>{values}</samp>}
         {'\n'}
