@@ -35,14 +35,14 @@ const QUOTED_ROW = /^([ >] +\d* │ )(.*?)((?: +|(?<=│ ))(?:→ |[─^]+ ).*)?
 export function QuotedCode({ text }: { text: string }) {
   const rows = text.split('\n').map((row, position) => {
     const [, gutter, source = '', values = ''] = QUOTED_ROW.exec(row) ?? [];
-    return (
+    return [
       <span key={position} class={gutter?.startsWith('>') ? 'marked' : ''}>
         {gutter === undefined ? row : <span class="gutter">{gutter}</span>}
         {/\d/.test(gutter ?? '') ? <Coloured text={source} /> : source}
         {values && <samp>{values}</samp>}
-        {'\n'}
-      </span>
-    );
+      </span>,
+      '\n',
+    ];
   });
   return <pre class="quoted-code">{rows}</pre>;
 }
