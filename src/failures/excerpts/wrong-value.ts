@@ -33,7 +33,7 @@ export function ofKeyStory(trace: Trace, story: KeyStory, answer: Request | unde
   if (turn.write && isOverwrite(turn)) return ofOverwrite(trace, turn, turn.write);
   const sender = ofSender(trace, turn.carrier, first.path);
   const [stored, changed] = [ofChange(trace, first), ofChange(trace, turn)];
-  if (turn.carrier === undefined || isOneGroup(trace, first, turn)) return [...changed, ...stored, ...sender];
+  if (turn.carrier === undefined || isOneGroup(trace, first, turn)) return [...bothChanges(changed, stored), ...sender];
   return turn.carrier.left < first.step.event ? [...stored, ...sender, ...changed] : [...sender, ...changed, ...stored];
 }
 
@@ -97,6 +97,12 @@ function ofChange(trace: Trace, { replicas, step }: GroupChange): Passage[] {
   return withGuards(trace, writerOf(trace, replicas), `The change at ${timeOf(trace.run, step.event)}`);
 }
 
+/** If one statement has made both changes, the table's rows say so, and the statement is quoted for the first. */
+function bothChanges(one: Passage[], other: Passage[]): Passage[] {
+  const [own, others] = [one, other].map(([main]) => main?.subjects[0].execution?.stmt);
+  return own === others ? one : [...one, ...other];
+}
+
 /** Between two stores of one write, the clerk's entry has been changed, or has stayed behind in a move, or has been ignored. */
 function ofRepeated(
   trace: Trace,
@@ -109,7 +115,7 @@ function ofRepeated(
   if (noted === undefined || remembered?.whole === noted.whole) return second;
   const isLater = remembered !== undefined && remembered.step.event > first.step.event;
   const sender = ofSender(trace, turn?.carrier, noted.path, first.path);
-  if (isLater && remembered.site === noted.site) return [...second, ...ofChange(trace, remembered)];
+  if (isLater && remembered.site === noted.site) return bothChanges(second, ofChange(trace, remembered));
   if (isLater) return [...ofChange(trace, remembered), ...sender, ...second];
   if (turn === undefined) return second;
   // The move has left the clerk's entry as it was, so its lines about that table matter more than those about the key.
