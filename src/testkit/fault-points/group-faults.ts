@@ -27,12 +27,13 @@ export async function elect(group: ServerGroup, server: SimNode): Promise<void> 
  * Cuts a leader off from everybody but one node, until it has a successor.
  *
  * @param sendsForMs its entries still reach the followers for so long, although it hears no reply.
+ * @param answersFirst its replies get through before its requests do, so that its log is repaired without a pause.
  * @returns what reconnects it.
  */
 async function depose(
   group: ServerGroup,
   leader: SimNode,
-  { sender, sendsForMs }: { sender: SimNode; sendsForMs: number },
+  { sender, sendsForMs, answersFirst }: { sender: SimNode; sendsForMs: number; answersFirst?: boolean },
 ): Promise<() => Promise<void>> {
   const letHear = group.cut(
     group.world.nodes.filter((node) => node !== sender && node !== leader),
@@ -44,8 +45,13 @@ async function depose(
   return async () => {
     // It learns of its successor from the new entries, and so applies them while its requests still wait.
     letHear();
+    if (answersFirst) {
+      group.mute(leader);
+      letSend();
+    }
     await group.watch.until(() => !group.watch.leads(leader), 2 * HEARTBEAT_MS);
-    letSend();
+    if (answersFirst) group.heal();
+    else letSend();
   };
 }
 
@@ -80,7 +86,7 @@ export const staleLeader: PointFault<SmallWorkload & { client(): SimNode }> = {
   what: 'before that, the leader is partitioned and replaced',
   fits: hasGroup,
   async prepare(workload, run) {
-    const options = { sender: workload.client(), sendsForMs: 0 };
+    const options = { sender: workload.client(), sendsForMs: 0, answersFirst: true };
     const ends = await Promise.all(
       workload.groups().map((group) => group.leader && depose(group, group.leader, options)),
     );
