@@ -23,6 +23,7 @@ const CHANGED = [
   ['raft/log/leader-again', 'f130261a8536'],
   ['raft/log/overtaken-append', '65df1a96836c'],
   ['raft/log/slow-service', 'fccf2391056f'],
+  ['raft/log/stale-campaigner', '1fddf7a4758c'],
   ['raft/persistence/term-survives-crash', '9056bbecfa99'],
   ['raft/persistence/crash-between-effects', '52c04a716271'],
   ['raft/snapshots/snapshot-in-turn', '1b696fb8d179'],
