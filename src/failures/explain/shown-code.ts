@@ -56,9 +56,11 @@ export function subjectsIn(excerpts: readonly Excerpt[]): Line[] {
   );
 }
 
-/** The same for the first excerpt and its helpers. A small window may have no room for the others. */
+/** The same for the first excerpt and its helpers. A small window may have no room for the others, or for a late guess. */
 export function leadingLines(excerpts: readonly Excerpt[]): Line[] {
-  return subjectsIn(excerpts.slice(0, GUESSES_MAX).filter(({ lead }, at) => at === 0 || lead === undefined));
+  const isLeading = ({ lead, isGuess }: Excerpt, at: number) =>
+    at === 0 || (lead === undefined && (at === 1 || !isGuess));
+  return subjectsIn(excerpts.slice(0, GUESSES_MAX).filter(isLeading));
 }
 
 /** The first suspects, unless an excerpt or the history shows them already. */

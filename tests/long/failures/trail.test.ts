@@ -117,7 +117,7 @@ describe('the explanation of a sharded service follows the shard', () => {
       ),
     );
     const { stdout } = await labs(['test', '4B/join-leave', '--submission', folder, '--seeds', '1']);
-    expect(stdout).toMatch(/The groups at \d s:\n +controller +config 2 gives/);
+    expect(stdout).toMatch(/The groups at \d s:\n +#\d+ +controller +config 2 gives/);
     expect(stdout).toMatch(/group 100 .*repeats InstallShard\{configNum: 2, shard: \d\} to group 101: ErrNotReady/);
     expect(stdout).toMatch(/group 101 answers InstallShard here.*this\.machine\.configNum = 2/s);
     expect(stdout).not.toContain('clerk.ts');
