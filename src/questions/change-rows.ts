@@ -22,7 +22,10 @@ type NamedWrite = Write & Pick<ChangeRow, 'variable'>;
  * @returns also the segments with which all variables begin. The rows leave these out.
  */
 export function changeRows(name: string, run: RecordedRun, code: CodeOfRun): { rows: ChangeRow[]; shared: Path } {
-  const all = withoutAliases(writesTo(new VariableName(name), run, code));
+  const named = writesTo(new VariableName(name), run, code);
+  // The table of a hang prints the field of `shards[0-4].state` as `state[0-4]`.
+  const [, field, indices] = (named.length === 0 && /^(\w+)(\[[\d,-]+\])$/.exec(name)) || [];
+  const all = withoutAliases(field ? writesTo(new VariableName(`${indices}.${field}`), run, code) : named);
   const isOfService = ({ site }: Write) => code.statementAt(site) !== undefined && !isOfRaft(code.statementAt(site));
   const shapes = [...groupBy(all, ({ variable }) => shapeOf(variable)).values()];
   const depth = Math.min(...shapes.map(([first]) => first!.variable.length));

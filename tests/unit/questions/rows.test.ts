@@ -125,3 +125,9 @@ test.each([
   const { run, code } = runOf([{ node: 2, sends: [0] }, { changes: [set('1')] }, { ran: 0 }], [answered(2)]);
   expect(run.record.steps.filter(stepSearch(run, code)(search)).map(({ event }) => event)).toEqual(events);
 });
+
+test('a field of some shards is found by the name that a table gives it', () => {
+  const shard = (index) => [['.state', `[${index}]`], { kind: 'struct', keys: ['num'], items: ['4'] }, 0];
+  const { run, code } = runOf([{ writes: [shard(1), shard(3)] }]);
+  expect(changeRows('num[0-2]', run, code).rows.map(({ variable }) => variable.join(''))).toEqual(['.state[1].num']);
+});
