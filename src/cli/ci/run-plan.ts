@@ -6,7 +6,7 @@ import { askReferee } from '../../execution/go-test/ask-referee.ts';
 import { describeMissing, findIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import type { PlannedRun } from '../../execution/plan.ts';
-import type { FinishedRun } from '../../execution/run-result.ts';
+import { type FinishedRun, isFailure } from '../../execution/run-result.ts';
 import type { Schedule } from '../../execution/schedule/schedule.ts';
 import { unbuiltRun } from '../../execution/submission-fault.ts';
 import { chooseTests } from '../../plan/choose-tests.ts';
@@ -102,7 +102,9 @@ export async function runPlan(plan: Plan, { folder, found, review, current, refe
   };
   const playAside = (further: readonly PlannedRun[]) => {
     const budgetMs = further.find(({ together }) => together)?.together?.budgetMs;
-    if (budgetMs !== undefined)
+    // The note would reveal that a withheld test has failed.
+    const isTold = !withholds || ran.some((each) => isPublic(each) && isFailure(each.run));
+    if (budgetMs !== undefined && isTold)
       console.error(
         `checking the failures with plain Go, on the real clock; a test that hangs gets ${budgetMs / 1_000} s`,
       );
