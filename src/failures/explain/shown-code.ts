@@ -56,10 +56,13 @@ export function subjectsIn(excerpts: readonly Excerpt[]): Line[] {
   );
 }
 
-/** The same for the first excerpt and its helpers. A small window may have no room for the others, or for a late guess. */
+/**
+ * The same for the first excerpt and its helpers. A small window may have no room for the others, or for a guess that
+ * another observation has pushed back.
+ */
 export function leadingLines(excerpts: readonly Excerpt[]): Line[] {
-  const isLeading = ({ lead, isGuess }: Excerpt, at: number) =>
-    at === 0 || (lead === undefined && (at === 1 || !isGuess));
+  const isLateGuess = (at: number) => at > 1 && excerpts[at]?.isGuess && !excerpts[at - 1]?.isGuess;
+  const isLeading = ({ lead }: Excerpt, at: number) => at === 0 || (lead === undefined && !isLateGuess(at));
   return subjectsIn(excerpts.slice(0, GUESSES_MAX).filter(isLeading));
 }
 

@@ -77,7 +77,7 @@ it('a finding is new unless the code without the bug has its key, in any test', 
 });
 
 it('the line of a failed test gives its token, and the closing text gives none', () => {
-  const outcome = { shown: failed({}, { suite: 'extra' }) } as unknown as TestOutcome;
+  const outcome = { title: 'backup', shown: failed({}, { suite: 'extra' }) } as unknown as TestOutcome;
   expect(failedTokenIn(testLine(outcome, new Chalk({ level: 0 })))).toBe('3B/backup@1');
   expect(failedTokenIn(`  replay     ${FAILURE.replay}`)).toBeUndefined();
 });
