@@ -17,6 +17,7 @@ test.each([
   ['sandbox', '# The sandbox'],
   ['docs/teaching/sandbox.md', '# The sandbox'],
   ['guide/go', '# Solutions in Go'],
+  ['internals/search', '# The search'],
   ['manual', '# The labs manual'],
   ['instructions', '# The labs'],
   ['raft', '# Raft (from part 2A)'],

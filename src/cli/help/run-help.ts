@@ -13,6 +13,8 @@ import { type Topic, topicsCalled, topicsMentioning, topicsOf } from './topics.t
 
 /** Longer lines are hard to read, however wide the window is. */
 const COLUMNS_MAX = 100;
+/** The path that a page had in a release still leads to it. */
+const MOVED_PAGE = ['internals/search', 'reference/search'] as const;
 
 /** Runs `labs help`. A command comes before a page of the same name. @throws LabsError if no page has the words. */
 export function runHelp(words: readonly string[], options: { course?: string }, program: Command): void {
@@ -26,7 +28,7 @@ export function runHelp(words: readonly string[], options: { course?: string }, 
   const topics = topicsFor(program, course);
   const phrase = words.join(' ');
   const [page, ...others] = new Set([
-    ...topicsCalled(topics, words.join('-')),
+    ...topicsCalled(topics, words.join('-').replace(...MOVED_PAGE)),
     ...labsOf(course, phrase).flatMap((lab) => topicsCalled(topics, `instructions/${lab}`)),
   ]);
   if (page === undefined) {
