@@ -20,6 +20,7 @@ import { machineFor } from './machine-for.ts';
 import { machineWithClock, type OpenRequest, openConfig } from './open-config.ts';
 import type { CodeOptions } from './options.ts';
 import { wantsSandbox } from './options.ts';
+import { refuseWideSubmission } from './refuse-wide-submission.ts';
 import { addScenarios } from './scenarios/add-scenarios.ts';
 import { findScenarioFiles } from './scenarios/find-files.ts';
 import { originsFor } from './scenarios/origins.ts';
@@ -58,6 +59,8 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
     courseOf: (found) => find(found).courseId,
   };
   const loaded = openConfig(request);
+  const origins = options.scenarios || originsFor(options);
+  refuseWideSubmission(loaded, origins);
   const [only, other] =
     !options.findCode && lacksCode({ config: loaded, submission: find(loaded) })
       ? handoutsBelow(find(loaded).folder)
@@ -93,7 +96,7 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
     options.scenarios === false
       ? checked
       : addScenarios(checked, {
-          origins: options.scenarios ?? originsFor(options),
+          origins,
           found: ownScenarioFiles({ config: checked, submission: find(loaded) }, labTree, options),
           showFrom: process.cwd(),
           mayLackHidden: !options.findCode,

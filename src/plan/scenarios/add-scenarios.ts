@@ -46,12 +46,16 @@ export function addScenarios(config: LoadedConfig, request: ScenarioRequest): Lo
   const ofOwn: Confinement = { folders: origins.own?.map(realPath) ?? [], hasSharedCode: false };
   const homes = [homeOf(config), ...all.filter((path) => counts(path) && !isOwn(path)).map(dirname)];
   const ofOthers: Confinement = { folders: [...new Set(homes)], hasSharedCode: true };
-  const ofAll: Confinement | undefined = origins.aroundConfig && {
-    folders: [...origins.aroundConfig, topOfCode(config.submissionFolder)].map(realPath).filter(existsSync),
+  const { aroundConfig } = origins;
+  const within = (...folders: string[]): Confinement => ({
+    folders: folders.map(realPath).filter(existsSync),
     hasSharedCode: false,
-  };
+  });
+  // The config's author may not have written the code that it names.
+  const ofConfig = aroundConfig && within(...aroundConfig);
+  const ofCode = aroundConfig && within(...aroundConfig, topOfCode(config.submissionFolder));
   const confinementOf = (path: string): Confinement | undefined =>
-    origins.own && (ofAll ?? (isOwn(path) ? ofOwn : ofOthers));
+    origins.own && ((liesInAny(aroundConfig, path) ? ofConfig : ofCode) ?? (isOwn(path) ? ofOwn : ofOthers));
   const load = (paths: readonly string[]): LoadedScenarios[] => {
     const loaded = loadScenarioFiles(paths, showFrom, confinementOf).map((file) => ({
       ...graded(config, file, points.get(file.path)),

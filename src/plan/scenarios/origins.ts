@@ -20,9 +20,11 @@ export function originsFor(options: CodeOptions & { base?: string }, command?: P
   // A change can edit every file of the repository.
   const around = (place: string): string[] => [topOfCode(place), ...(isCi ? [checkoutOf(resolve(place))] : [])];
   const own = around(code);
+  const aroundConfig = config !== undefined && submission === undefined && around(dirname(config));
   const common = {
     reportsBroken: isCi ? 'in-summary' : 'as-warning',
-    ...(config !== undefined && submission === undefined && { aroundConfig: around(dirname(config)) }),
+    ...(aroundConfig && { aroundConfig }),
+    ...(wantsSandbox(options) && submission === undefined && { outermost: aroundConfig || own }),
   } as const;
   if (base !== undefined) return { ...common, submissions: [], own: [...own, checkoutOf(process.cwd())] };
   const isGraded = submission !== undefined && config !== undefined && !liesInAny(own, config);

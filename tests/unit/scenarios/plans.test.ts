@@ -1,3 +1,4 @@
+import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runTests } from '../../../src/api/run-tests.ts';
@@ -80,6 +81,47 @@ test.for([
 ])('the plan of labs ci 2B %j with %j requires the scenarios %j', async ([names, options, expected]) => {
   const { tests } = await inFolder(join(top, 'ann'), () => makePlan('ci', ['raft/log', ...names], options));
   expect(tests.flatMap(({ test, isRequired }) => (test.scenario && isRequired ? test.id : []))).toEqual(expected);
+});
+
+const LINK_TO_CLASS = 'everybody';
+
+test.for([
+  ['test', '.', 'eve/g.json', '..', {}, 'refused'],
+  ['test', '.', 'eve/g.json', '/', {}, 'refused'],
+  ['test', '.', 'eve/g.json', '../src', {}, 'refused'],
+  ['test', '.', 'eve/g.json', LINK_TO_CLASS, {}, 'refused'],
+  ['test', 'eve', undefined, '..', {}, 'refused'],
+  ['ci', 'eve', undefined, '../..', {}, 'refused'],
+  ['ci', '.', 'eve/g.json', '..', {}, 'planned'],
+  ['test', '.', 'eve/g.json', '.', {}, 'planned'],
+  ['test', '.', 'eve/g.json', '../bob', {}, 'planned'],
+  ['test', '.', 'eve/g.json', '..', { submission: '.' }, 'planned'],
+  ['test', '.', 'eve/g.json', '..', { host: 'vm' }, 'planned'],
+])(
+  'in the sandbox, labs %s in %s with the config %s, whose submission is %s, and with %j is %s',
+  async ([command, cwd, config, submission, more, expected]) => {
+    const text = JSON.stringify({ version: 1, submission });
+    const files = { '.git/HEAD': '', 'raft.ts': '', 'bob/raft.ts': '', 'eve/raft.ts': '' };
+    const folder = folderWith({ ...files, [config ?? 'eve/grading.config.json']: text });
+    if (submission === LINK_TO_CLASS) symlinkSync(folder, join(folder, 'eve', LINK_TO_CLASS), 'junction');
+    const plan = inFolder(join(folder, cwd), async () =>
+      makePlan(command, ['2A'], { host: 'process', config, ...more }),
+    );
+    if (expected === 'refused') await expect(plan).rejects.toThrow('would let sandboxed code import everything in');
+    else expect((await plan).tests).not.toEqual([]);
+  },
+);
+
+test('a scenario beside a named config cannot import the code that the config names elsewhere', async () => {
+  const cwd = folderWith({
+    'eve/g.json': naming('a.scenario.ts', { submission: '../bob' }),
+    'eve/a.scenario.ts': `import '../bob/raft.ts';\n${scenarioFile('raft/log/a')}`,
+    'bob/raft.ts': 'export const secret = 1;',
+    'staff/README.md': '',
+  });
+  const options = { host: 'process', config: '../eve/g.json' };
+  const plan = inFolder(join(cwd, 'staff'), async () => makePlan('test', ['2B'], options));
+  await expect(plan).rejects.toThrow('../bob/raft.ts');
 });
 
 test('labs ci goes on without a scenario of the workspace that does not load', async () => {
