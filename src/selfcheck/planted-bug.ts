@@ -31,8 +31,6 @@ export interface LabBug extends PlantedBug {
   readonly scenario: string;
   /** Names of the properties that the bug may break; any other failure is for the wrong reason. Empty for a control. */
   readonly expected: readonly string[];
-  /** True if its test gives only a warning, because the harm needs a fault of which students are not told. */
-  readonly onlyWarns?: true;
   /** The reason why no test can tell the difference. Present only for a control, with which every test must pass. */
   readonly control?: string;
 }

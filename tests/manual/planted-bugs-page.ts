@@ -10,7 +10,7 @@ export function plantedBugsPage(): string {
     '# Planted bugs',
     [
       `To check our tests, we plant these ${bugs.length} bugs in the TypeScript reference solutions, one at a time. Each line gives a`,
-      'bug’s id, the mistake, and a test in which it costs points, unless the line says “only a warning”. If your code fails a test, search this page for the test’s name to',
+      'bug’s id, the mistake, and a test in which it costs points. If your code fails a test, search this page for the test’s name to',
       'see typical mistakes. A _clerk_ is a client of a service. The _duplicate table_ records each client’s latest request, so that',
       'a retry is not executed twice. A _shard_ is a subset of the keys, and a _configuration_ assigns each shard to a _group_ of servers.',
     ].join('\n'),
@@ -28,10 +28,7 @@ export function plantedBugsPage(): string {
     ...PARTS.flatMap(({ name: part }) => {
       const lines = bugs
         .filter((bug) => bug.part === part)
-        .map(
-          ({ id, bug, scenario, onlyWarns }) =>
-            `- **${id}** ${bug} (${onlyWarns ? 'only a warning in ' : ''}\`${scenario}\`)`,
-        );
+        .map(({ id, bug, scenario }) => `- **${id}** ${bug} (\`${scenario}\`)`);
       return lines.length === 0 ? [] : [`## ${part}`, lines.join('\n')];
     }),
     '## Controls',

@@ -21,6 +21,10 @@ type Run = Pick<TestRun, 'faults' | 'nodes' | 'hasOvertakenCopies' | 'followsOur
 /** Real clocks drift, and a busy machine delays timers: a rate within this distance of 1 is nothing unusual. */
 const DRIFT = 0.15;
 
+export function isUsualRate(rate: number): boolean {
+  return Math.abs(rate - 1) <= DRIFT;
+}
+
 /**
  * The unusual conditions of a run that failed. Those that only delay progress count while they last. Those that can
  * leave a wrong state behind count for the rest of the run.
@@ -42,7 +46,7 @@ export function conditionsOf(run: Run, entry: LabEntry, behaviour: Behaviour = b
     switch (fault.kind) {
       case 'clock': {
         const text = `the clock of ${name(fault.node)} runs at ${showNumber(fault.rate, 2)} times its usual speed`;
-        set(`clock ${fault.node}`, fault, Math.abs(fault.rate - 1) > DRIFT && text, isOfTiming);
+        set(`clock ${fault.node}`, fault, !isUsualRate(fault.rate) && text, isOfTiming);
         break;
       }
       case 'cut':

@@ -134,7 +134,7 @@ describe('labs list', () => {
                                                    faults: three servers disconnected at a time, the leader among them
         2A/split-votes                          1  a split vote does not repeat forever  [stricter]
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
-                                                   faults: slow links, so that two nearly simultaneous candidates split the vote; clock speeds set so that election timeouts, unless randomized, expire together; leaders disconnected
+                                                   faults: slow links, so that two nearly simultaneous candidates split the vote; restarts and clock speeds chosen so that election timeouts, unless drawn anew for each election, expire together; leaders disconnected
         2A/two-candidates                       1  a server votes for only one of two candidates in the same term  [stricter]
                                                    checks: a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
                                                    faults: two candidates cannot reach each other, but both reach a third server, which only replies to RPCs; one candidate’s clock runs fast

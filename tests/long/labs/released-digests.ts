@@ -1,4 +1,4 @@
-/** The digests of 0.3.0 with seed 1, for the ports of MapReduce and of the labs up to 2024. In some, only faulty code has another run today. */
+/** The digests of 0.3.0 with seed 1, for tests of MapReduce and of the labs up to 2024. In some, only faulty code has another run today. */
 export const PORTS_UNTIL_2024 = [
   ['mapreduce/wc', 'f6b73dae4a4c'],
   ['mapreduce/indexer', '8e1c22a52189'],
@@ -7,6 +7,7 @@ export const PORTS_UNTIL_2024 = [
   ['mapreduce/job-count', 'e7ffbf4ecc63'],
   ['mapreduce/early-exit', '7cb6a52fe978'],
   ['mapreduce/crash', 'cb9ec086fe20'],
+  ['raft/election/split-votes', '70bd37ae68d1'],
   ['kvraft/service/basic', 'ab017f53779e'],
   ['kvraft/service/concurrent', '2b75bc17713a'],
   ['kvraft/service/unreliable', '6bd44cd58b73'],

@@ -24,7 +24,7 @@ function load({ patches }: LabBug, tests: readonly LabTest[]) {
 }
 
 // Most of these runs are shorter than the start of the process that `labs selfcheck` gives to each bug.
-describe('a planted bug costs the points of its own test unless it is listed as a warning, for what it breaks', () => {
+describe('a planted bug costs the points of its own test, for what it breaks', () => {
   test.each(BUGS)('$id $name', async (bug) => {
     const labTest = definedTest(bug.scenario);
     const { bundleFiles } = await load(bug, [labTest]);
@@ -32,9 +32,8 @@ describe('a planted bug costs the points of its own test unless it is listed as 
     const play = async (main) => (await observeWhole(bundle, main)).run;
     const plannedRun = { test: labTest, seed: 1 };
     const run = await judgeRun(plannedRun, await play(plannedRun), play);
-    expect(run.status === 'passed').toBe(bug.onlyWarns === true);
-    const failure = run.failure ?? run.findings?.at(-1);
-    expect(bug.expected, failure?.message).toContain(failure?.property);
+    expect(run.status).not.toBe('passed');
+    expect(bug.expected, run.failure?.message).toContain(run.failure?.property);
   });
 });
 

@@ -21,12 +21,16 @@ interface Terms {
 export class TermMonotonic implements Observer {
   readonly #terms = new Map<SimNode, Terms>();
   readonly #clock: Clock;
+  readonly #persists: boolean;
 
-  constructor(clock: Clock) {
+  /** @param persists false in the parts of the lab that come before persistence, where a restart may forget the term. */
+  constructor(clock: Clock, persists = true) {
     this.#clock = clock;
+    this.#persists = persists;
   }
 
   onBoot(node: SimNode): void {
+    if (!this.#persists) this.#terms.delete(node);
     const terms = this.#of(node);
     terms.current = 0;
     terms.toldBeforeBoot = terms.told;
