@@ -45,7 +45,8 @@ async function restartUntilNear(
   while (timeoutMs !== undefined && !isUsualRate(timeoutMs / commonMs) && cluster.world.nowMs < RESTARTS_UNTIL_MS) {
     seenMs.push(timeoutMs);
     if (seenMs.length === TIMEOUTS && areSame(seenMs)) break;
-    cluster.restart(server);
+    // Reading a saved state belongs to a later part.
+    cluster.faults.inject({ kind: 'restart', node: server.id, erasesDisk: true });
     timeoutMs = await constantTimeoutMs(cluster, server);
   }
   return timeoutMs;
