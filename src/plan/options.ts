@@ -27,7 +27,7 @@ export interface ScenarioOrigins {
   /** Present if a named config says where the code is. It may then be a student's, whose scenarios can import only from these folders. */
   aroundConfig?: readonly string[];
   /** Present if a config says where the code for the sandbox is. A folder of code that contains the config must lie in one of these. */
-  outermost?: readonly string[] | undefined;
+  outermost?: readonly string[];
   /** How a file of the code's own is reported if it is missing or does not load; absent: as an error. */
   reportsBroken?: 'in-summary' | 'as-warning';
   /** True if the code's own scenarios have to pass only where they are named. */

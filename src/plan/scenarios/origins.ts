@@ -10,9 +10,12 @@ import { type CodeOptions, type PlanCommand, type ScenarioOrigins, wantsSandbox 
 export function originsFor(options: CodeOptions & { base?: string }, command?: PlanCommand): ScenarioOrigins {
   const { submission, config, findCode, host, base } = options;
   const code = resolve(submission ?? '');
-  // Unless both are named, an autograder's config has come with the code.
-  if (findCode) return submittedIn(submission && config ? [code] : [code, config ? dirname(config) : '.']);
   const top = topOfCode(code);
+  if (findCode) {
+    // Unless both are named, an autograder's config has come with the code.
+    const origins = submittedIn(submission && config ? [code] : [code, config ? dirname(config) : '.']);
+    return { ...origins, ...(submission === undefined && { outermost: config ? [] : [top] }) };
+  }
   const isHere = liesIn(top, process.cwd());
   const isCi = command === 'ci' && (host !== 'vm' || base !== undefined);
   if (!isCi && !wantsSandbox(options))
@@ -24,7 +27,7 @@ export function originsFor(options: CodeOptions & { base?: string }, command?: P
   const common = {
     reportsBroken: isCi ? 'in-summary' : 'as-warning',
     ...(aroundConfig && { aroundConfig }),
-    ...(wantsSandbox(options) && submission === undefined && { outermost: aroundConfig || own }),
+    ...(host !== 'vm' && submission === undefined && { outermost: aroundConfig || own }),
   } as const;
   if (base !== undefined) return { ...common, submissions: [], own: [...own, checkoutOf(process.cwd())] };
   const isGraded = submission !== undefined && config !== undefined && !liesInAny(own, config);

@@ -92,6 +92,8 @@ test.for([
   ['test', '.', 'eve/g.json', LINK_TO_CLASS, {}, 'refused'],
   ['test', 'eve', undefined, '..', {}, 'refused'],
   ['ci', 'eve', undefined, '../..', {}, 'refused'],
+  ['ci', 'eve', undefined, '../..', { host: undefined }, 'refused'],
+  ['ci', '.', 'eve/g.json', '..', { findCode: true }, 'refused'],
   ['ci', '.', 'eve/g.json', '..', {}, 'planned'],
   ['test', '.', 'eve/g.json', '.', {}, 'planned'],
   ['test', '.', 'eve/g.json', '../bob', {}, 'planned'],
