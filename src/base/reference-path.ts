@@ -17,6 +17,6 @@ export function referencePath(...parts: string[]): string {
   const path = findReference(...parts);
   if (path !== undefined) return path;
   throw new LabsError('no-reference', 'this command needs the labs’ reference solutions, which are not installed', {
-    hint: 'they are the package labs-reference, for the staff of a course: install it beside labs (docs/internals/reference-solutions.md)',
+    hint: 'they are the package labs-reference, for the staff of a course: install it beside labs (docs/install.md)',
   });
 }
