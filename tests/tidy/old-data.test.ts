@@ -23,6 +23,7 @@ test('the fixture of a release never changes', () => {
       "a9a61dd5: b87dfc366e9636f8186e6d51bea894b3, 20 tokens",
       "ac786471: 15667b8445de3a87a7b6458148dffc3a, 23 tokens",
       "b78110e4: 64c31cf510e04e7742e4fc4e081eeede, 15 tokens",
+      "d1f1fd21: 096fa0bbdbaeab340e294dd72de11ceb, 8 tokens",
       "ef122b86: 104667ee22b99fa7cf5149b67b0eea58, 14 tokens",
       "fcf94cb7: a2d9369f2115d4348eed116772432136, 24 tokens",
       "ff4e6b4: ce96a209c16be66c81c7b4af5a3d4606, 0 tokens",

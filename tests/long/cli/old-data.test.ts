@@ -87,6 +87,7 @@ describe.each([
   ['0.8.0', 'a9a61dd5'],
   ['0.9.0', 'b78110e4'],
   ['0.9.0', '4d8786f9'],
+  ['0.10.0', 'd1f1fd21'],
 ])('%s at %s', (release, commit) => {
   test('its term has the same grades when it is reported again', async () => {
     const grades = () => readFileSync(join(folderAt(commit), 'term', 'grades.csv'), 'utf8');
@@ -154,6 +155,7 @@ test.each([
   'a9a61dd5',
   'b78110e4',
   '4d8786f9',
+  'd1f1fd21',
 ])('the commands, options and choices of %s are still there', (version) => {
   const lines = readFileSync(join(folderAt(version), 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
   expect(lines.length).toBeGreaterThan(250);
