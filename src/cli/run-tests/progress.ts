@@ -171,6 +171,8 @@ export async function createProgress({
             spinner.text = isExplaining ? EXPLAINING : runsText;
             const lines = text.split('\n').slice(-rowsSoFar());
             spinner.prefixText = text === '' ? '' : `${lines.join('\n')}\n\n`;
+            // A longer text leaves less room for the name.
+            nameRun();
             spinner.render();
           }
         : undefined,

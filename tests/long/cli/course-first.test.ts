@@ -65,7 +65,9 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
       const ticks = frames.flatMap((frame) => frame.match(/(?<=✓ )the course.*/) ?? []);
       expect(new Set(ticks)).toEqual(new Set([PASSES_AFTER_DOUBT]));
       expect(running[first]).not.toMatch(FOUND);
-      expect(running.slice(first).find((frame) => FOUND.test(frame))).toMatch(/error: .*hint .* of \d+ runs/s);
+      // The error is shown at once, so it may still lack its explanation.
+      const firstError = running.slice(first).find((frame) => FOUND.test(frame));
+      expect(firstError).toMatch(/error: .*client \d has been waiting for too long.* of \d+ runs/s);
       const piped = await labs(['test', '--jobs', '1'], { cwd });
       expect(piped.stdout).toContain(`✓ ${PASSES_AFTER_DOUBT}\n  ✗ labs found`);
       const essentials = piped.stdout.match(/^(\S*error: |\S+ error: | +[✓✗] |\d+ passed, ).*?(?= +[\d.]+ s$|$)/gm);
