@@ -44,7 +44,7 @@ const VERDICTS = {
 };
 
 const verdictsIn = (json: string) =>
-  Object.fromEntries(judge(JSON.parse(json)).tests.map(({ name, verdict }) => [name, verdict]));
+  Object.fromEntries(judge(JSON.parse(json)).tests.map(({ runs, verdict }) => [runs[0].goName, verdict]));
 
 describe.skipIf(!hasGo())('a handout with a renamed method, a new test and a new lab', () => {
   const cwd = nextHandout();
