@@ -13,7 +13,12 @@ const fixture = (name) => readFileSync(packagePath('tests', 'fixtures', 'first-a
 
 /** What the screen shows of each mistake, and the edit that mends it. */
 const MISTAKES = [
-  [/^raft.ts:68:\d+: error: .*unhandled rejection[\s\S]*await sleep/m, '{ signal });', '{ signal }).catch(() => {});'],
+  // The last edit moves this line.
+  [
+    /^raft.ts:(68|71):\d+: error: .*unhandled rejection[\s\S]*await sleep/m,
+    '{ signal });',
+    '{ signal }).catch(() => {});',
+  ],
   [/!this.#votedFor/, '!this.#votedFor', 'this.#votedFor === null'],
   [
     /53 │ +const replies = await Promise.all(.*\n){0,2}.*→ waits since/,
