@@ -20,6 +20,8 @@ import { COURSE_NAMES, OURS, originals, PIPE, runWith, TERMINAL } from '../../un
 
 const context = runContext(makePlan('list', [], { course: '2026', submission: packagePath('reference', 'labs') }));
 
+const HANDOUT_NAMES = [...COURSE_NAMES.slice(0, 2), 'TestWithoutPort3A'];
+
 /** How a run can end → its status and cause, and what that says about the code in the course's test and in ours. */
 const ENDS = {
   pass: { status: 'passed', original: 'good', ours: 'good' },
@@ -49,7 +51,7 @@ const COMMANDS = fc.record({
 
 /** Plays a command whose runs end in any order. */
 function play({ rules, machine, seeds, builds, others, events, picks, interruptedAfter }) {
-  const handout = originals([...COURSE_NAMES.slice(0, 2), 'TestWithoutPort3A'], machine);
+  const handout = originals(HANDOUT_NAMES, machine);
   const ours = OURS.filter(({ test }) => !test.isSearch);
   const plan = [...ours, ...handout.flatMap(({ test }) => seeds.map((seed) => ({ test, seed })))];
   const tests = [...new Set([...handout, ...ours].map(({ test }) => test))];
@@ -99,7 +101,8 @@ checkProperty(
   fc.property(COMMANDS, (command) => {
     const { results, isInterrupted } = play(command);
     const document = makeDocument(results, context);
-    const byName = groupBy(results, ({ plannedRun: { test } }) => test.courseName ?? test.id);
+    const nameOf = ({ id, courseName }) => (HANDOUT_NAMES.includes(courseName) ? courseName : id);
+    const byName = groupBy(results, ({ plannedRun }) => nameOf(plannedRun.test));
     const model = [...byName].map(([name, own]) => ({ name, ...modelOf(own) }));
     const { tests, exitCode } = judge(document);
     const verdictsOf = (some) => Object.fromEntries(some.map(({ name, verdict }) => [name, verdict]));
