@@ -3,7 +3,7 @@ import { sizeOf } from '../../testkit/lab-test/observed-run/saved-text.ts';
 import { groupByNames, type Message, type Step } from '../../testkit/servers/rules/step.ts';
 import { Vocabulary } from '../../testkit/servers/rules/vocabulary.ts';
 import type { RecordedRun } from './recorded-run.ts';
-import { oncePerRun } from './recorded-run.ts';
+import { isFirstBoot, oncePerRun } from './recorded-run.ts';
 
 /** The steps of a Raft group as the rules for single steps take them, and what the whole run teaches about its messages. */
 export interface RaftSteps {
@@ -54,6 +54,7 @@ function stepOf(run: RecordedRun, step: RecordedStep, messages: readonly Message
     atMs,
     node,
     isBoot: told === 'boot',
+    isFirstBoot: isFirstBoot(step),
     isCut,
     arrived: told === 'rpc' ? message : undefined,
     returned: run.messageOf(step)?.returned === event ? message : undefined,

@@ -39,11 +39,23 @@ export class SimNode {
   /** Counts boots; an event for an earlier incarnation is void. */
   incarnation = 0;
   isAlive = false;
+  #firstIncarnationOfDisk = 1;
 
   constructor(id: number, spec: NodeSpec, disk: Disk, load?: Load) {
     this.id = id;
     this.spec = spec;
     this.disk = disk;
     this.load = load;
+  }
+
+  /** True if the current incarnation has the disk of an earlier one, and so has to keep that one's promises. */
+  get isRestarted(): boolean {
+    return this.incarnation > this.#firstIncarnationOfDisk;
+  }
+
+  /** Makes the next boot of a stopped node like its first. */
+  eraseDisk(): void {
+    this.disk.write('', '');
+    this.#firstIncarnationOfDisk = this.incarnation + 1;
   }
 }

@@ -137,7 +137,7 @@ export class Triggers implements Observer {
   }
 
   onBoot(node: SimNode): void {
-    if (node.incarnation > 1) this.fire({ kind: 'restarted', node });
+    if (node.isRestarted) this.fire({ kind: 'restarted', node });
   }
 
   /** Tells whether a request carries more than the shortest one of its method: entries, unlike a heartbeat. */

@@ -101,6 +101,18 @@ test('election timeouts below the round trip are named, and no voter is blamed f
   expect(hint).not.toMatch(/(rejects|refuses) RequestVote/);
 });
 
+test('a server is not blamed for what it forgets when the test erases its disk', async () => {
+  const votesTwice = inFile('raft/request-vote.ts')(' && isVoteFree(server, args.candidateId)', '');
+  const { run, failure } = await recordedRun('raft/election/split-votes', [...labBug('R47').patches, votesTwice]);
+  const boots = run.record.steps.filter(({ told }) => told === 'boot');
+  expect(boots.length).toBeGreaterThan(3);
+  expect(boots.filter(({ isRestart }) => isRestart)).toEqual([]);
+  expect(hintFromExplanation(new Explanation(run, failure), failure)).toMatchInlineSnapshot(`
+    "at 8,415 ms, server 2 also votes for server 1 in term 15
+    set votedFor on every vote, including a candidate’s vote for itself; deny other candidates while it is set, and clear it only when currentTerm increases (Figure 2, RequestVote)"
+  `);
+});
+
 test('a follower that always truncates fails the search of 3B, also if entries travel only with heartbeats', async () => {
   const leader = inFile('raft/leader.ts');
   const patches = [

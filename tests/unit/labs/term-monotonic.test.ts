@@ -34,15 +34,16 @@ test('a server that crashes may forget a term of which it has told nobody', () =
   expect(verdict(() => events.role(0, 4))).toBe('legal');
 });
 
-test('before the part on persistence, it may forget any term', () => {
-  const events = new RaftEvents((clock) => new TermMonotonic(clock, false));
+test('if the test erases its disk, it may forget any term', () => {
+  const events = group();
   events.role(0, 5);
   events.request(0, 1, 'RequestVote', voteArgs(5, 0));
+  events.server(0).eraseDisk();
   events.restart(0);
   expect(verdict(() => events.role(0, 0))).toBe('legal');
 });
 
-test('later, it may forget none that it has sent in a request', () => {
+test('otherwise, it may forget none that it has sent in a request', () => {
   const events = group();
   events.role(0, 5);
   events.request(0, 1, 'RequestVote', voteArgs(5, 0));

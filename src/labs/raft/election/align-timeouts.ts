@@ -29,8 +29,9 @@ export async function alignTimeouts(cluster: RaftCluster): Promise<number | unde
 }
 
 /**
- * A server that draws its timeout only at start-up may draw nearly the same as another one. Its clock then needs no unusual speed,
- * which would excuse the failure. Timeouts that depend only on the server's number stay apart.
+ * Restarts a server until it draws a timeout near the common one, as it could by chance. Ordinary clock drift then makes the
+ * two timeouts equal. A larger difference would need a clock of unusual speed, and a failure with such a clock is only a warning.
+ * The restarts end early if they never change the timeout, for example because it depends only on the server's number.
  *
  * @returns the server's timeout in the end.
  */

@@ -245,7 +245,7 @@ export class RunRecorder implements Observer {
   #addCause(step: RecordedStep, { kind, id, detail, method, json }: NodeEvent): void {
     const node = this.#world.node(step.node);
     if (kind === EVENT.rpc) step.message = this.#placeOf(id);
-    if (kind === EVENT.boot && node.incarnation > 1) step.isRestart = true;
+    if (kind === EVENT.boot && node.isRestarted) step.isRestart = true;
     if (kind === EVENT.timer) {
       const setBy = this.#timers.get(`${node.id} ${id}`);
       if (setBy !== undefined) step.setBy = setBy;

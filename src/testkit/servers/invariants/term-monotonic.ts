@@ -21,16 +21,13 @@ interface Terms {
 export class TermMonotonic implements Observer {
   readonly #terms = new Map<SimNode, Terms>();
   readonly #clock: Clock;
-  readonly #persists: boolean;
 
-  /** @param persists false in the parts of the lab that come before persistence, where a restart may forget the term. */
-  constructor(clock: Clock, persists = true) {
+  constructor(clock: Clock) {
     this.#clock = clock;
-    this.#persists = persists;
   }
 
   onBoot(node: SimNode): void {
-    if (!this.#persists) this.#terms.delete(node);
+    if (!node.isRestarted) this.#terms.delete(node);
     const terms = this.#of(node);
     terms.current = 0;
     terms.toldBeforeBoot = terms.told;

@@ -21,6 +21,8 @@ export interface Step {
   atMs: number;
   node: number;
   isBoot: boolean;
+  /** True for a boot without the disk of an earlier incarnation. */
+  isFirstBoot?: boolean;
   /** True if the server stopped within the step. Its later effects are missing then, and so is its role. */
   isCut: boolean;
   /** The request that has arrived. */
