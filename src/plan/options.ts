@@ -26,8 +26,8 @@ export interface ScenarioOrigins {
   own?: readonly string[];
   /** Present if a named config says where the code is. It may then be a student's, whose scenarios can import only from these folders. */
   aroundConfig?: readonly string[];
-  /** Present if a config says where the code for the sandbox is. A folder of code that contains the config must lie in one of these. */
-  outermost?: readonly string[];
+  /** True if the code runs in the sandbox, and the command line leaves it to a config to name the code's folder. */
+  isCodeFromConfig?: boolean;
   /** How a file of the code's own is reported if it is missing or does not load; absent: as an error. */
   reportsBroken?: 'in-summary' | 'as-warning';
   /** True if the code's own scenarios have to pass only where they are named. */

@@ -14,11 +14,12 @@ import { topOfCode } from './scenarios/origins.ts';
  *
  * @throws LabsError if the folder of the code contains more than the config's author has written.
  */
-export function refuseWideSubmission({ path, submissionFolder }: LoadedConfig, { outermost }: ScenarioOrigins): void {
-  if (path === undefined || outermost === undefined) return;
+export function refuseWideSubmission({ path, submissionFolder }: LoadedConfig, origins: ScenarioOrigins): void {
+  if (path === undefined || !origins.isCodeFromConfig) return;
   const home = dirname(path);
   const top = realPath(topOfCode(realPath(submissionFolder)));
-  const isAllowed = [topOfCode(home), ...outermost].some((folder) => !isOutside(realPath(folder), top));
+  const ofAuthor = [topOfCode(home), ...(origins.aroundConfig ?? origins.own ?? [])];
+  const isAllowed = ofAuthor.some((folder) => !isOutside(realPath(folder), top));
   if (isAllowed || isOutside(top, realPath(home))) return;
   const message = `"submission" in ${shownPath(path)} would let sandboxed code import everything in ${top}, above the config's own folder`;
   throw new LabsError('bad-config', shownText(message), { hint: 'name the folder of the code with --submission DIR' });

@@ -14,8 +14,9 @@ import { withScenarios } from '../../scenarios/with-scenarios.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { DeclaredScenario, ScenarioFile } from '../../testkit/lab-test/user-scenario.ts';
 import type { ScenarioOrigins } from '../options.ts';
+import { confinementOf } from './confinement.ts';
 import { loadScenarioFiles } from './load-files.ts';
-import { liesInAny, topOfCode } from './origins.ts';
+import { liesInAny } from './origins.ts';
 import type { Confinement } from './run-steps.ts';
 
 export interface ScenarioRequest {
@@ -43,25 +44,19 @@ export function addScenarios(config: LoadedConfig, request: ScenarioRequest): Lo
   // A config can lead to code anywhere, whose files must not pass for the staff's.
   const isStray = (path: string): boolean => Boolean(origins.own?.length) && !points.has(path) && !isOwn(path);
   const counts = (path: string): boolean => !isFrom(origins.submissions, path) && !isStray(path);
-  const ofOwn: Confinement = { folders: origins.own?.map(realPath) ?? [], hasSharedCode: false };
-  const homes = [homeOf(config), ...all.filter((path) => counts(path) && !isOwn(path)).map(dirname)];
-  const ofOthers: Confinement = { folders: [...new Set(homes)], hasSharedCode: true };
-  const { aroundConfig } = origins;
-  const within = (...folders: string[]): Confinement => ({
-    folders: folders.map(realPath).filter(existsSync),
-    hasSharedCode: false,
-  });
-  // The config's author may not have written the code that it names.
-  const ofConfig = aroundConfig && within(...aroundConfig);
-  const ofCode = aroundConfig && within(...aroundConfig, topOfCode(config.submissionFolder));
-  const confinementOf = (path: string): Confinement | undefined =>
-    origins.own && ((liesInAny(aroundConfig, path) ? ofConfig : ofCode) ?? (isOwn(path) ? ofOwn : ofOthers));
+  const folders = {
+    code: config.submissionFolder,
+    staff: [homeOf(config), ...all.filter((path) => counts(path) && !isOwn(path)).map(dirname)],
+  };
+  const confine = (path: string): Confinement | undefined =>
+    confinementOf({ path, isOwn: isOwn(path) }, origins, folders);
+  const ownFolders = origins.own?.map(realPath) ?? [];
   const load = (paths: readonly string[]): LoadedScenarios[] => {
-    const loaded = loadScenarioFiles(paths, showFrom, confinementOf).map((file) => ({
+    const loaded = loadScenarioFiles(paths, showFrom, confine).map((file) => ({
       ...graded(config, file, points.get(file.path)),
       isOwn: isOwn(file.path),
     }));
-    for (const file of loaded) refuseImports(file, [...origins.submissions, ...(file.isOwn ? [] : ofOwn.folders)]);
+    for (const file of loaded) refuseImports(file, [...origins.submissions, ...(file.isOwn ? [] : ownFolders)]);
     requireNewNames(
       config.course,
       loaded.flatMap(({ scenarios }) => scenarios),

@@ -3,7 +3,7 @@ import { basename, dirname, relative, resolve, sep } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { buildId } from '../../base/build-id.ts';
 import { LabsError } from '../../base/errors.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupsOf } from '../../base/group-by.ts';
 import { realPath } from '../../base/real-path.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { shownText } from '../../base/shown-text.ts';
@@ -34,7 +34,8 @@ export function loadScenarioFiles(
 ): LoadedScenarios[] {
   const cached = new Map(paths.map((path) => [path, findCompiled(entryOf(path, confinementOf(path)))]));
   const stale = paths.filter((path) => cached.get(path) === undefined);
-  const fresh = new Map([...groupBy(stale, confinementOf)].flatMap(([confinement, own]) => compile(own, confinement)));
+  const groups = groupsOf(stale, (path) => JSON.stringify(confinementOf(path)));
+  const fresh = new Map(groups.flatMap((alike) => compile(alike, confinementOf(alike[0]))));
   return paths.map((path) => {
     const { script, scenarios, inputs } = known(cached.get(path) ?? fresh.get(path), `script of ${path}`);
     const shown = (line: ScenarioLine): ScenarioLine => ({

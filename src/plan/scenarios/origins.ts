@@ -14,7 +14,7 @@ export function originsFor(options: CodeOptions & { base?: string }, command?: P
   if (findCode) {
     // Unless both are named, an autograder's config has come with the code.
     const origins = submittedIn(submission && config ? [code] : [code, config ? dirname(config) : '.']);
-    return { ...origins, ...(submission === undefined && { outermost: config ? [] : [top] }) };
+    return { ...origins, isCodeFromConfig: submission === undefined };
   }
   const isHere = liesIn(top, process.cwd());
   const isCi = command === 'ci' && (host !== 'vm' || base !== undefined);
@@ -27,7 +27,7 @@ export function originsFor(options: CodeOptions & { base?: string }, command?: P
   const common = {
     reportsBroken: isCi ? 'in-summary' : 'as-warning',
     ...(aroundConfig && { aroundConfig }),
-    ...(host !== 'vm' && submission === undefined && { outermost: aroundConfig || own }),
+    isCodeFromConfig: host !== 'vm' && submission === undefined,
   } as const;
   if (base !== undefined) return { ...common, submissions: [], own: [...own, checkoutOf(process.cwd())] };
   const isGraded = submission !== undefined && config !== undefined && !liesInAny(own, config);
