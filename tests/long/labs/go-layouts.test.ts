@@ -133,6 +133,15 @@ describe.skipIf(!hasGo())('the Go reference', () => {
       ['4B/snapshot', 'passed'],
     ]);
 
+    const expectHintAtSyntax = async () => {
+      const broken = join(src, 'raft', 'broken.go');
+      const [path] = readFileSync(join(src, 'raft', 'raft.go'), 'utf8').match(/"[./]*labrpc"/);
+      writeFileSync(broken, `package raft\nimport ${path}\nfunc broken(*labrpc.ClientEnd) {`);
+      expect((await labs(['test', '2B/basic-agree'], { cwd: src })).stderr).toMatch(/broken\.go.*syntax error/s);
+      rmSync(broken);
+    };
+    await expectHintAtSyntax();
+
     // In 2017 messages to the service had other fields, and packages were imported by their names alone.
     rewrite((text) =>
       text
@@ -141,6 +150,7 @@ describe.skipIf(!hasGo())('the Go reference', () => {
         .replaceAll('CommandIndex', 'Index'),
     );
     expect((await runIn({ root }, '.', '3B/snapshot-rpc'))[0]?.status).toBe('passed');
+    await expectHintAtSyntax();
   });
 
   test('its workers survive crashes, with the same digests in both hosts', async () => {
