@@ -200,7 +200,9 @@ const grade = z.strictObject({
 /** The schema of `grading.config.json`, for the course and for a student's workspace. */
 export const configSchema = z.strictObject({
   $schema: z.string().optional(),
-  version: z.literal(1).describe('Version of this format.'),
+  version: z
+    .literal(1, 'expected 1, the version of the format; write "version": 1')
+    .describe('Version of this format.'),
   course: z.enum(COURSE_IDS).optional().describe('Year of the labs. Default: detected from the Go handout.'),
   title: z.string().optional().describe('Title of reports. Default: the course’s name, or `The handout’s tests`.'),
   submission: z.string().default('.').describe('The folder with the code to grade, relative to this file.'),

@@ -106,6 +106,7 @@ describe('bad input gets a clear error and exit 2', () => {
       return stable(stderr);
     };
     expect(await withConfig('{')).toMatch(/^error: cannot read grading\.config\.json: /);
+    expect(await withConfig('{"course": "2022"}')).toContain('write "version": 1');
     expect(await withConfig('{"version": 1, "seeds": "many", "colour": "red"}')).toMatchInlineSnapshot(`
       "error: grading.config.json is not a valid config:
         seeds: Invalid input: expected number, received string
