@@ -78,6 +78,15 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('with the budget
     },
   );
 
+  test.runIf(HAS_TERMINAL)('the first error gets its hint while the other runs go on', async () => {
+    const cwd = unchangedHandout(LOCK_BUGS.missesOwnPut);
+    const terminal = smallTerminal('labs test --suite extra --seeds 1000 --jobs 2 --no-bail', cwd);
+    const frames = () => terminal.raw().split('\u001B[?2026h').slice(0, -1).map(stripVTControlCharacters);
+    await expect.poll(frames).toContainEqual(expect.stringMatching(/error: .*hint .* of [\d,]+ runs/s));
+    terminal.type('\u0003');
+    await terminal.ended;
+  });
+
   test.runIf(HAS_TERMINAL)('an error of our tests ends a terminal’s command, after the course’s verdict', async () => {
     const screen = await smallTerminal('labs test --jobs 1', unchangedHandout(LOCK_BUGS.missesOwnPut)).screen();
     expect(screen.join(' ')).toMatch(
