@@ -37,6 +37,14 @@ export class FieldReader {
     return this.#digits(9);
   }
 
+  /** Any integer, then a tab. A negative one counts as 0. */
+  clampedInteger(): number {
+    const isNegative = this.#text[this.position] === '-';
+    if (isNegative) this.position++;
+    const value = this.integer();
+    return isNegative ? 0 : value;
+  }
+
   /** A non-negative integer, then the end of the line. */
   lastInteger(): number {
     return this.#digits(NEWLINE);

@@ -47,10 +47,11 @@ function readEffect(reader: FieldReader, sink: EffectSink): boolean {
     case EFFECT.apply:
       return sink.apply(reader.integer(), reader.integer(), reader.rest());
     case EFFECT.applySnapshot:
+      // Some Rafts in Go give the empty snapshot before their first entry the index or term -1.
       return sink.applySnapshot(
         reader.integer(),
-        reader.integer(),
-        reader.integer(),
+        reader.clampedInteger(),
+        reader.clampedInteger(),
         reader.lastBlob(reader.integer()),
       );
     case EFFECT.returned:

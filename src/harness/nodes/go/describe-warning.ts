@@ -24,6 +24,11 @@ const VALID_APPLY =
 /** The warning of `src/sdk/go/labrpc/encode.go`. */
 const UNSENT = /^labs warning: (an RPC has lost the value of the field (\S+) of (\S*))/;
 
+/** labgob only warns, so its line is never the reason why a program exits. */
+export function isOfLabgob(line: string): boolean {
+  return /^labgob (error|warning): /.test(line);
+}
+
 export function isWarning(line: string): boolean {
   return (
     [IGNORED, UNSENT, USED_REPLY].some((pattern) => pattern.test(line)) ||
