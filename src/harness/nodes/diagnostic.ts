@@ -29,6 +29,9 @@ export const NOTICE_LEVEL = 'notice';
 /** The notice of a program in TypeScript whose timer has the delay NaN begins with this, and goes on with a stack. */
 export const NAN_DELAY = 'nan-delay\t';
 
+/** The notice of a worker in Go whose own code loads a plugin. */
+export const LOADS_PLUGINS = 'loads-plugins';
+
 /** The level of the notes that are diagnostics. */
 const LEVEL = 'complaint';
 

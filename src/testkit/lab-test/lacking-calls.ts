@@ -1,3 +1,4 @@
+import { LOADS_PLUGINS } from '../../harness/nodes/diagnostic.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import type { TestRun } from './test-run.ts';
@@ -12,6 +13,10 @@ export class LackingCalls implements Observer {
 
   onObserve({ spec }: SimNode, topic: string, value: string): void {
     if (topic === 'lacks' && /^"[\w./ ]{1,30}"$/.test(value)) this.#first ??= `${spec.name} used ${value.slice(1, -1)}`;
+  }
+
+  onNotice({ spec }: SimNode, text: string): void {
+    if (text === LOADS_PLUGINS) this.#first ??= `the code of ${spec.name} uses plugins`;
   }
 
   /** A run that has failed after such a call has no verdict. */

@@ -100,6 +100,18 @@ describe.skipIf(!hasGo())('MapReduce in Go', () => {
     });
   });
 
+  test.each([
+    ['loads the plugin itself gets no verdict', 'load(os.Args[1])', 'inconclusive', 'uses plugins'],
+    ['only has an unused copy of loadPlugin fails', 'panic("its own")', 'crashed', 'its own'],
+  ])('a worker that %s', async (_, statement, status, text) => {
+    const src = changedReference({
+      'mr/load.go':
+        'package mr\nimport "plugin"\nfunc load(name string) { p, _ := plugin.Open(name); f, _ := p.Lookup("Map"); f.(func())() }',
+      'mr/worker.go': ['runMap(next, mapf)', `${statement}; runMap(next, mapf)`],
+    });
+    expect(await run(src)).toMatchObject({ status, failure: { message: expect.stringContaining(text) } });
+  });
+
   test('a system call that only Linux has gives no verdict, and a mistyped one does not compile', async () => {
     const using = (name: string) =>
       changedReference({ 'mr/lock.go': `package mr\nimport "syscall"\nvar _ = syscall.${name}` });
