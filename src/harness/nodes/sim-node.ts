@@ -19,7 +19,7 @@ export interface NodeSpec {
   machine?: Machine;
 }
 
-/** A simulated process: it may crash and be booted again, each time as a new incarnation with the same disk. */
+/** A simulated process: it may crash and be booted again, each time as a new incarnation. Its disk survives a crash. */
 export class SimNode {
   readonly id: number;
   readonly spec: NodeSpec;

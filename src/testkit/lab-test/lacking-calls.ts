@@ -9,21 +9,29 @@ const STATEMENT = 'the simulation has everything that the program uses';
 
 /** Notices that a program in Go has used something that Linux has and the simulation lacks, such as `os/exec`. */
 export class LackingCalls implements Observer {
-  #first: string | undefined;
+  #first: { what: string; remedy: string } | undefined;
 
   onObserve({ spec }: SimNode, topic: string, value: string): void {
-    if (topic === 'lacks' && /^"[\w./ ]{1,30}"$/.test(value)) this.#first ??= `${spec.name} used ${value.slice(1, -1)}`;
+    if (topic !== 'lacks' || !/^"[\w./ ]{1,30}"$/.test(value)) return;
+    this.#first ??= {
+      what: `${spec.name} used ${value.slice(1, -1)}, which labs lacks`,
+      remedy: 'do without it, or run `go test`',
+    };
   }
 
   onNotice({ spec }: SimNode, text: string): void {
-    if (text === LOADS_PLUGINS) this.#first ??= `the code of ${spec.name} uses plugins`;
+    if (text !== LOADS_PLUGINS) return;
+    this.#first ??= {
+      what: `the code of ${spec.name} uses plugins, which our tests lack`,
+      remedy: 'use only the map and reduce functions that Worker receives',
+    };
   }
 
   /** A run that has failed after such a call has no verdict. */
   excuse(run: TestRun): TestRun {
     if (this.#first === undefined || run.failure === null || run.status === 'harness-error') return run;
-    const message = `${this.#first}, which labs lacks; later, ${run.failure.message}`;
-    const hint = 'this may be no mistake of yours. To get a verdict, do without it, or run `go test`';
+    const message = `${this.#first.what}; later, ${run.failure.message}`;
+    const hint = `this may be no mistake of yours. To get a verdict, ${this.#first.remedy}`;
     return {
       ...run,
       status: 'inconclusive',

@@ -37,12 +37,12 @@ export class FieldReader {
     return this.#digits(9);
   }
 
-  /** Any integer, then a tab. A negative one counts as 0. */
-  clampedInteger(): number {
+  /** An integer that may be negative, then a tab. */
+  signedInteger(): number {
     const isNegative = this.#text[this.position] === '-';
     if (isNegative) this.position++;
     const value = this.integer();
-    return isNegative ? 0 : value;
+    return isNegative ? -value : value;
   }
 
   /** A non-negative integer, then the end of the line. */

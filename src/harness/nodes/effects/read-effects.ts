@@ -46,14 +46,14 @@ function readEffect(reader: FieldReader, sink: EffectSink): boolean {
     }
     case EFFECT.apply:
       return sink.apply(reader.integer(), reader.integer(), reader.rest());
-    case EFFECT.applySnapshot:
+    case EFFECT.applySnapshot: {
+      const applyId = reader.integer();
       // Some Rafts in Go give the empty snapshot before their first entry the index or term -1.
-      return sink.applySnapshot(
-        reader.integer(),
-        reader.clampedInteger(),
-        reader.clampedInteger(),
-        reader.lastBlob(reader.integer()),
-      );
+      const index = reader.signedInteger();
+      const term = reader.signedInteger();
+      const snapshot = reader.lastBlob(reader.integer());
+      return sink.applySnapshot(applyId, snapshot === '' ? Math.max(index, 0) : index, term, snapshot);
+    }
     case EFFECT.returned:
       return sink.returned(reader.integer(), reader.rest());
     case EFFECT.role:
