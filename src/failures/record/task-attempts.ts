@@ -2,7 +2,7 @@ import { groupBy } from '../../base/group-by.ts';
 import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field, shorten } from './describe-step.ts';
 import { type FileOperation, fileOperationsOf } from './file-operations.ts';
-import type { RecordedRun } from './recorded-run.ts';
+import type { Json, RecordedRun } from './recorded-run.ts';
 import { oncePerRun } from './recorded-run.ts';
 
 /** The work of a MapReduce worker on a task that a reply of the coordinator has given it. */
@@ -71,8 +71,28 @@ export function showTask(run: RecordedRun, { kind, task, given }: TaskAttempt): 
 }
 
 /** The reply of the coordinator, without the wrapper of Go's `net/rpc`. */
-export function showReply(run: RecordedRun, { value }: RecordedMessage): string {
-  return shorten(field(run.spelled(value), 'reply') ?? run.spelled(value), 90);
+function replyOf(run: RecordedRun, { value }: RecordedMessage): Json {
+  return field(run.spelled(value), 'reply') ?? run.spelled(value);
+}
+
+export function showReply(run: RecordedRun, message: RecordedMessage): string {
+  return shorten(replyOf(run, message), 90);
+}
+
+/**
+ * Tells whether a later reply repeats an attempt's assignment. A worker that skips that task leaves no attempt behind.
+ * A field that is different in every reply, such as a request's id, does not count.
+ */
+export function isReassigned(run: RecordedRun, { given }: TaskAttempt): boolean {
+  const replies = run.record.messages.filter(({ method, value }) => method === given.method && value !== undefined);
+  const textIn = (message: RecordedMessage, name: string): string =>
+    JSON.stringify(Object(replyOf(run, message))[name]);
+  const names = Object.keys(Object(replyOf(run, given))).filter(
+    (name) => new Set(replies.map((each) => textIn(each, name))).size < replies.length,
+  );
+  const isSame = (each: RecordedMessage): boolean =>
+    names.length > 0 && names.every((name) => textIn(each, name) === textIn(given, name));
+  return replies.some((each) => (each.replied ?? 0) > (given.replied ?? 0) && isSame(each));
 }
 
 function stretchesOf(run: RecordedRun): Stretch[] {

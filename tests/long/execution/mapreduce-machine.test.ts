@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { labs } from '../../cli/in-process.ts';
 import { type Changes, changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { testOnlyPorts } from '../../go/only-ports.ts';
@@ -83,6 +84,14 @@ describe.skipIf(!hasGo())('MapReduce in Go', () => {
 
   test.each(Object.entries(UNREACHABLE))('a solution that %s fails', async (_, changes) => {
     expect((await run(changedReference(changes))).failure?.message).toContain('did not finish');
+  });
+
+  test('a coordinator is not blamed if workers skip a reassigned task, and never report it', async () => {
+    const skip = 'if _, err := os.Stat(fmt.Sprintf("mr-out-%d", next.Number)); err == nil { task = Task{}; continue }';
+    const cwd = changedReference({ 'mr/worker.go': ['runReduce(next, reducef)', `${skip}; runReduce(next, reducef)`] });
+    const { stdout } = await labs(['test', '1/crash-in-write', '--course', '2022', '--seeds', '1'], { cwd });
+    expect(stdout).toContain('did not finish');
+    expect(stdout).not.toContain('does not reassign');
   });
 
   test('a job that needs another program gets no verdict', async () => {

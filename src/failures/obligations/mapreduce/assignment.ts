@@ -4,7 +4,14 @@ import type { RecordedMessage } from '../../../testkit/lab-test/observed-run/run
 import type { ParsedCode } from '../../own-code/parsed-code.ts';
 import { field, nameOf, shorten } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { attemptAt, showReply, showTask, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
+import {
+  attemptAt,
+  isReassigned,
+  showReply,
+  showTask,
+  type TaskAttempt,
+  taskAttemptsOf,
+} from '../../record/task-attempts.ts';
 import { statesOf } from '../../trail/job-trail.ts';
 import type { Trail } from '../../trail/trail.ts';
 import type { KeyEvent } from '../key-event.ts';
@@ -145,6 +152,7 @@ function uncounted({ run }: Trail, first: TaskAttempt, second: TaskAttempt): Key
 /** Workers go on asking long after a task was lost. The step that matters is the one in which its time has run out. */
 function neverReassigned(trail: Trail, attempt: TaskAttempt): KeyEvent[] | undefined {
   const { run } = trail;
+  if (isReassigned(run, attempt)) return undefined;
   const since = attempt.given.replied ?? 0;
   const later = stepsOf(run, coordinatorOf(run), since);
   const overdue = later.filter(({ event }) => msBetween(run, since, event) > TIMEOUT_MS - ROUNDING_MS);
