@@ -77,8 +77,8 @@ func callAgain(method string, args, reply any) bool {
       ],
     },
     1,
-    // A worker may exit before the files are removed. The course's script then sees mr-out* change, too.
-    ['mapreduce/early-exit'],
+    // A worker may exit before the files are removed. The course's script then reads them, too, unless -race delays that exit.
+    ['mapreduce/early-exit', 'mapreduce/indexer'],
   ],
   [
     'temporary files are in the folder of the system, and have the names of output and of the host',
@@ -118,8 +118,12 @@ func callAgain(method string, args, reply any) bool {
     },
     3,
     // Leaders change too often on a lossy network. The course's own tester finds no agreement either, in 3 of 40 runs of the
-    // first test and 10 of 120 of the second.
-    ['raft/persistence/figure-8-unreliable', 'raft/snapshots/snapshot-install-unreliable'],
+    // first test, 10 of 120 of the second, and 6 of 1,154 of the third.
+    [
+      'raft/persistence/figure-8-unreliable',
+      'raft/snapshots/snapshot-install-unreliable',
+      'raft/snapshots/snapshot-install-unreliable-crash',
+    ],
   ],
   [
     'a context ends a call after 200 ms',
