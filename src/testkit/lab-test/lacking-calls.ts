@@ -20,7 +20,7 @@ export class LackingCalls implements Observer {
   }
 
   onNotice({ spec }: SimNode, text: string): void {
-    if (text !== LOADS_PLUGINS) return;
+    if (text !== LOADS_PLUGINS || spec.program !== 'worker') return;
     this.#first ??= {
       what: `the code of ${spec.name} uses plugins, which our tests lack`,
       remedy: 'use only the map and reduce functions that Worker receives',

@@ -29,6 +29,8 @@ describe('a failure under a fault that the course never has', () => {
   it.each([
     ['passes', 'passed', PASSED],
     ['has no verdict', 'passed', ended('inconclusive')],
+    ['makes a call that labs lacks', 'inconclusive', ended('inconclusive', { property: SIMULATED_CALLS })],
+    ['has a panic of ours', 'inconclusive', ended('inconclusive', { property: OUR_CODE_WORKS })],
     ['has only a data race', 'passed', ended('failed', { property: NO_DATA_RACE })],
     ['fails', 'failed', ended('failed')],
     ['crashes', 'failed', ended('crashed')],
