@@ -2,7 +2,10 @@ import { SIMULATED_CALLS } from './lacking-calls.ts';
 import { OUR_CODE_WORKS } from './our-fault.ts';
 import type { FailureValues } from './test-run.ts';
 
-/** Such a failure has no verdict, but never counts as a pass: any code can make a call that labs lacks, or imitate a panic of ours. */
+/**
+ * Tells whether a run has failed after a call that labs lacks, or with a panic of ours. Any code can make such a call or imitate
+ * such a panic, so the run must never count as a pass.
+ */
 export function mayBeOurFault({ property }: FailureValues): boolean {
   return [SIMULATED_CALLS, OUR_CODE_WORKS].includes(property);
 }
