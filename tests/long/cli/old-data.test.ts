@@ -88,6 +88,7 @@ describe.each([
   ['0.9.0', 'b78110e4'],
   ['0.9.0', '4d8786f9'],
   ['0.10.0', 'd1f1fd21'],
+  ['0.10.0', '9ea96489'],
 ])('%s at %s', (release, commit) => {
   test('its term has the same grades when it is reported again', async () => {
     const grades = () => readFileSync(join(folderAt(commit), 'term', 'grades.csv'), 'utf8');
@@ -112,6 +113,7 @@ describe.each([
   ['0.8.0', 'a9a61dd5/own-tests', 'v8'],
   ['0.9.0', 'b78110e4/own-tests', 'v9'],
   ['0.9.0', '4d8786f9/own-tests', 'v9'],
+  ['0.10.0', '9ea96489/own-tests', 'v9'],
 ])('a class that %s graded with the handout’s own tests, in %s', (release, cwd, edition) => {
   test('has the same grades when it is reported again', async () => {
     const grades = () => readFileSync(join(folderAt(cwd), 'run', 'grades.csv'), 'utf8');
@@ -134,14 +136,17 @@ describe.each([
   });
 });
 
-test('a class that 4d8786f9 graded with a hidden scenario is verified, and keeps its grades', async () => {
-  const cwd = '4d8786f9/scenarios';
-  const grades = () => readFileSync(join(folderAt(cwd), 'run', 'grades.csv'), 'utf8');
-  const before = grades();
-  expect(await run(cwd, 'verify', 'run', '--student', 'ann', ...VERIFY)).toMatch(/^0: /);
-  expect(await run(cwd, 'report', 'run')).toMatch(/^0: .*the class, with 2 pages of submissions/);
-  expect(grades()).toBe(before);
-});
+test.each(['4d8786f9', '9ea96489'])(
+  'a class that %s graded with a hidden scenario is verified, and keeps its grades',
+  async (commit) => {
+    const cwd = `${commit}/scenarios`;
+    const grades = () => readFileSync(join(folderAt(cwd), 'run', 'grades.csv'), 'utf8');
+    const before = grades();
+    expect(await run(cwd, 'verify', 'run', '--student', 'ann', ...VERIFY)).toMatch(/^0: /);
+    expect(await run(cwd, 'report', 'run')).toMatch(/^0: .*the class, with 2 pages of submissions/);
+    expect(grades()).toBe(before);
+  },
+);
 
 test.each([
   'ac786471',
@@ -156,6 +161,7 @@ test.each([
   'b78110e4',
   '4d8786f9',
   'd1f1fd21',
+  '9ea96489',
 ])('the commands, options and choices of %s are still there', (version) => {
   const lines = readFileSync(join(folderAt(version), 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
   expect(lines.length).toBeGreaterThan(250);

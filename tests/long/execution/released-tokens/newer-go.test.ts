@@ -56,6 +56,9 @@ test.for([
   [9, 'the labs', '6c9b43e423a6338fe6b117d66bff8c21', []],
   [9, 'labs with sockets', '010865e55cf65c3aacef2983bee71aad', NETWORK_PATCHES],
   [9, 'the course’s tests', '9c96277be577bd9bfafc5d9220f8d7fb', TEST_PATCHES],
+  [10, 'the labs', '6c9b43e423a6338fe6b117d66bff8c21', []],
+  [10, 'labs with sockets', '010865e55cf65c3aacef2983bee71aad', NETWORK_PATCHES],
+  [10, 'the course’s tests', '9c96277be577bd9bfafc5d9220f8d7fb', TEST_PATCHES],
 ] as const)('edition %i patches Go 1.26.8 for %s as its release did', ([edition, , digest, further], { skip }) => {
   skip(installedGo !== '1.26.8', 'needs exactly Go 1.26.8');
   const toolchain = findToolchain(edition);
@@ -72,6 +75,8 @@ test.for([
   [8, 'with', '3e69c1d25a9c8fc94a917e5bc5036105'],
   [9, 'without', 'ad5e869426733cf7505e4a60b4bb627e'],
   [9, 'with', 'd52d0c4b7b0ed715340f223285aac77a'],
+  [10, 'without', 'ad5e869426733cf7505e4a60b4bb627e'],
+  [10, 'with', 'd52d0c4b7b0ed715340f223285aac77a'],
 ] as const)(
   'edition %i patches Go 1.26.8 %s the race detector as its release did',
   ([edition, race, digest], { skip }) => {
