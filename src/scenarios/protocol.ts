@@ -30,7 +30,7 @@ export type TheirValue =
   | { kind: 'array'; id: number; items: TheirValue[] }
   | { kind: 'object'; id: number; fields: [key: string, value: TheirValue][] };
 
-export type Operation = 'load' | 'play' | 'ask' | 'watch' | 'settle';
+export type Operation = 'load' | 'play' | 'ask' | 'check' | 'doubt' | 'watch' | 'settle';
 
 /** An operation of the prelude, or the answer to a {@link VerbRequest}. */
 export interface ToScenario {

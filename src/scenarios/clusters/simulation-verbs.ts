@@ -3,6 +3,7 @@ import type { MessageFilter, Random, Simulation } from '../../sdk/scenario.ts';
 import { within } from '../../testkit/lab-test/within.ts';
 import { ANSWER_MS } from '../../testkit/servers/await-answer.ts';
 import { expectValue } from '../expect-value.ts';
+import { Mistake } from '../mistake.ts';
 import type { Context } from '../play/context.ts';
 import { failedAssertion } from '../play/verdicts.ts';
 import type { Wait } from '../play/waits.ts';
@@ -18,7 +19,7 @@ export function simulationVerbs(context: Context, excuses: Omit<Wait<void>, 'att
 
   /** It has callbacks, because a further promise would change the order of concurrent calls in released runs. */
   function poll(condition: () => unknown, deadlineMs: number, onEnd: (holds: boolean) => void): void {
-    const answer = condition();
+    const answer = bridge.enter('check', condition);
     const isAsync = answer instanceof ScenarioPromise;
     const onAnswer = (holds: unknown): void => {
       if (holds || world.nowMs >= deadlineMs) onEnd(Boolean(holds));
@@ -40,7 +41,10 @@ export function simulationVerbs(context: Context, excuses: Omit<Wait<void>, 'att
       waits.deadlines.set(call, deadlineMs);
       const judge = (): Promise<never> => {
         const message = `the scenario’s condition did not come true within ${withinMs / 1000} s`;
-        const failure = failedAssertion(world, { message, expected: '', actual: '' });
+        const doubt = bridge.enter('doubt', condition, call);
+        const failure = Array.isArray(doubt)
+          ? new Mistake(String(doubt[0]), String(doubt[1]))
+          : failedAssertion(world, { message, expected: '', actual: '' });
         const attempt = async (): Promise<void> => {
           const ms = Math.max(withinMs, ANSWER_MS);
           if (!(await within(world, ms, new Promise((resolve) => poll(condition, world.nowMs + ms, resolve)))))

@@ -1,10 +1,11 @@
-import type { AssertionError } from 'node:assert';
-import { library } from '../../harness/nodes/prelude/console.ts';
-import { Mistake, ONE_LINE } from '../mistake.ts';
+import { define } from '../../harness/nodes/prelude/define.ts';
+import { Mistake } from '../mistake.ts';
 import { type Complaint, SCRIPT_NAME } from '../protocol.ts';
+import { assertionDetails, impossibleComparison, isAssertion, showValue } from './assertions.ts';
 import { Call } from './call.ts';
 
 const FRAME = new RegExp(`${SCRIPT_NAME}:(\\d+)`, 'g');
+const SEARCHES = ['every', 'filter', 'find', 'findIndex', 'findLast', 'findLastIndex', 'some'] as const;
 
 /** Follows a scenario's promises, to tell a failed assertion from a forgotten `await`. */
 export class Awaits {
@@ -13,6 +14,8 @@ export class Awaits {
   /** The calls of the scenario's own async functions that are still running, and that nothing can await. */
   readonly #floating = new Set<Error>();
   #returns = 0;
+  /** The first search of an array that has taken a promise for true. Whatever the scenario has concluded since is in doubt. */
+  #asyncSearch: Complaint | undefined;
 
   /** The innermost line of the script in an error's stack. */
   lineOf(error: unknown): number | undefined {
@@ -43,6 +46,35 @@ export class Awaits {
     }
   }
 
+  /** Makes the arrays of this realm note an async function that is used as a predicate. */
+  watchSearches(): void {
+    const note = (name: string): void => {
+      this.#asyncSearch ??= {
+        message: `${name}() does not await its function, and takes every promise for true`,
+        hint: 'get the values first, with `await Promise.all(…)`',
+        line: this.lineOf(new Error()),
+      };
+    };
+    for (const name of SEARCHES) {
+      const search: (...args: never[]) => unknown = Array.prototype[name];
+      define(Array.prototype, name, function (this: unknown, predicate: unknown, self: unknown): unknown {
+        if (typeof predicate !== 'function') return Reflect.apply(search, this, [predicate]);
+        const watched = (...args: unknown[]): unknown => {
+          const answer: unknown = Reflect.apply(predicate, self, args);
+          if (answer instanceof Promise && answer !== args[0]) note(name);
+          return answer;
+        };
+        return Reflect.apply(search, this, [watched]);
+      });
+    }
+  }
+
+  /** A forgotten `await` that may have kept the condition of an `until` false. */
+  complaintDuring(until: Call): Complaint | undefined {
+    const loose = this.#calls.slice(this.#calls.indexOf(until) + 1).find(({ isAwaited }) => !isAwaited);
+    return this.#asyncSearch ?? (loose && unawaited(loose));
+  }
+
   complaintAtEnd(): Complaint | undefined {
     const loose = this.#calls.find(({ isAwaited }) => !isAwaited);
     return loose && unawaited(loose);
@@ -53,6 +85,7 @@ export class Awaits {
     if (thrown instanceof Mistake) return { message: thrown.message, hint: thrown.hint, line };
     if (!(thrown instanceof Error)) return { message: `it threw ${showValue(thrown)}`, hint: '', line };
     if (!isAssertion(thrown)) return { message: `${thrown.name}: ${thrown.message}`, hint: '', line };
+    if (this.#asyncSearch) return this.#asyncSearch;
     const [floating] = this.#floating;
     if (floating !== undefined) {
       return {
@@ -64,6 +97,8 @@ export class Awaits {
     const loose = this.#calls.findLast(({ isAwaited }) => !isAwaited);
     if (loose && (loose.returnsBefore === this.#returns || [thrown.actual, thrown.expected].includes(loose)))
       return unawaited(loose);
+    const mistake = impossibleComparison(thrown);
+    if (mistake) return { message: mistake.message, hint: mistake.hint, line };
     const hint =
       loose?.line && `the ${loose.verb}() in line ${this.sourceLines[loose.line - 1]} has not been awaited yet`;
     return { ...assertionDetails(thrown), hint: hint || '', line };
@@ -72,24 +107,4 @@ export class Awaits {
 
 function unawaited({ verb, line }: Call): Complaint {
   return { message: `${verb}() is not awaited`, hint: 'add `await` before the call', line };
-}
-
-function isAssertion(error: Error): error is AssertionError {
-  return 'code' in error && error.code === 'ERR_ASSERTION';
-}
-
-/** A generated message has several lines, and repeats the values. */
-function assertionDetails(error: AssertionError): Omit<Complaint, 'hint' | 'line'> {
-  const { generatedMessage, message, operator, expected, actual } = error;
-  const hasValues = operator !== 'fail';
-  const negation = /^(not|doesNot|!)/.test(operator) ? 'not ' : '';
-  return {
-    message: `the scenario’s assertion fails${generatedMessage ? '' : `: ${message.split('\n')[0]}`}`,
-    expected: hasValues ? negation + showValue(expected) : '',
-    actual: hasValues ? showValue(actual) : '',
-  };
-}
-
-function showValue(value: unknown): string {
-  return value instanceof Promise ? 'a promise' : library().inspect(value, ONE_LINE);
 }

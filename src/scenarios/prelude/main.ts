@@ -4,6 +4,7 @@ import { define } from '../../harness/nodes/prelude/define.ts';
 import { DISCARD, type Operation, type Services } from '../protocol.ts';
 import { Awaits } from './awaits.ts';
 import type { Call } from './call.ts';
+import { type Condition, Conditions } from './conditions.ts';
 import { installGlobals } from './globals.ts';
 import { Stubs } from './stubs.ts';
 
@@ -22,6 +23,7 @@ export function createPrelude(send: (text: string) => string, script: () => void
   let complain: Services['complain'];
   let hasBegun = false;
   const onThrown = (error: unknown): void => complain(awaits.complaintAbout(error));
+  const conditions = new Conditions(onThrown);
 
   const operations: Record<Operation, (...args: never[]) => unknown> = {
     load(services: Services) {
@@ -29,6 +31,7 @@ export function createPrelude(send: (text: string) => string, script: () => void
       awaits.sourceLines = services.sourceLines;
       installGlobals(services, { hasBegun: () => hasBegun, nowMs: () => stubs.nowMs });
       define(globalThis, DISCARD, (result: unknown) => hasBegun && awaits.onDiscarded(result));
+      awaits.watchSearches();
       script();
     },
     play(body: (cluster: unknown) => unknown, cluster: unknown, finish: () => void) {
@@ -45,6 +48,11 @@ export function createPrelude(send: (text: string) => string, script: () => void
     ask(predicate: (...args: unknown[]) => unknown, ...args: unknown[]) {
       const answer = predicate(...args);
       return answer instanceof Promise ? Promise.resolve(answer) : Boolean(answer);
+    },
+    check: (condition: Condition) => conditions.check(condition),
+    doubt(condition: Condition, until: Call) {
+      const doubt = awaits.complaintDuring(until) ?? conditions.mistakeOf(condition);
+      return doubt && [doubt.message, doubt.hint];
     },
     watch(promise: Promise<unknown>, listener: (isTruthy: boolean) => void) {
       promise.then((value) => listener(Boolean(value)), onThrown);

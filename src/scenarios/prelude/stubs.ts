@@ -30,7 +30,7 @@ export class Stubs {
   receive(text: string, line?: number): { kind: ToScenario['kind']; values: unknown[] } {
     const { kind, values, nowMs, added } = parse(text) as ToScenario;
     this.nowMs = nowMs;
-    if (kind === 'settle' || kind === 'ask') this.#requests = 0;
+    if (kind === 'settle' || kind === 'ask' || kind === 'check') this.#requests = 0;
     const decoded = values.map((value) => this.#decode(value, line));
     for (const [list, item] of added) this.#lists[list]?.push(this.#decode(item));
     return { kind, values: decoded };

@@ -40,6 +40,7 @@ async function play(body, { part = 'raft/log', runner = correct, ...run } = {}) 
 const KV = 'kvraft/service';
 const CUT_OFF =
   "const [s] = $.servers; $.partition([s]); await $.agree('x'); await $.until(() => $.applied(s).length > 0, 500);";
+const LEADERS = '$.servers.filter(async (s) => (await $.state(s)).isLeader)';
 
 describe('a mistake is shown at its line, and gives no verdict', () => {
   test.for([
@@ -56,6 +57,23 @@ describe('a mistake is shown at its line, and gives no verdict', () => {
     ['$.crash($.leader());', 'a server, but got a promise'],
     ["(async () => await $.agree('x'))();\nawait $.sleep(1);", 'agree() is still waiting'],
     ['(async () => { await $.sleep(5); null.x; })();\nawait $.sleep(50);', 'TypeError'],
+    ['await $.until(async () => { await $.leader(); }, 2000);', 'returns undefined'],
+    ['await $.until(() => { $.servers.length > 0; }, 100);', 'returns undefined'],
+    ['let n = 0; await $.until(() => { if (n++ === 0) return false; }, 1000);', 'returns undefined'],
+    ['$.partition([$.servers[0]]); await $.until(() => {}, 100);', 'returns undefined'],
+    ['await $.until(() => { assert.equal($.applied($.servers[0]).length, 1); });', 'not yet returned true or false'],
+    ['await $.until(async () => assert.ok((await $.state($.servers[0])).term));', 'not yet returned true or false'],
+    ['await $.until(async () => $.state($.servers[0]).term > 0, 1000);', 'state() is not awaited'],
+    [`await $.until(async () => ${LEADERS}.length === 1, 1000);`, 'filter() does not await'],
+    [
+      `await $.leader(); const leaders = ${LEADERS}; await $.sleep(1); assert.equal(leaders.length, 1);`,
+      'filter() does not',
+    ],
+    ["const first = async () => await $.agree('x'); assert.equal(first(), 1);", 'compares a promise'],
+    ["await $.agree('x'); assert.equal($.applied($.servers[0]), ['x']);", 'compares the identities'],
+    ["assert.equal(await $.agree('x'), '1');", 'compares a number with a string'],
+    ["await $.agree('x'); assert.deepEqual($.applied($.servers[0]), 'x');", 'compares an array with a string'],
+    ["assert.equal(await $.clerk().get('x'), '');", 'compares an object with a string', 'kvsrv'],
     ['for (;;);', 'without letting time pass'],
     ['const again = async () => again(await 0); await again();', 'without letting time pass'],
     ['while (!(await $.state($.servers[0])).isLeader);', 'without letting time pass'],
@@ -129,6 +147,13 @@ describe('a mistake is shown at its line, and gives no verdict', () => {
 test.for([
   "assert.equal(await $.agree('x'), 99);",
   'await $.until(() => false, 100);',
+  'await $.until(async () => $.applied($.servers[0]).length, 100);',
+  "const op = $.agree('x'); await $.until(() => false, 100); await op;",
+  'const start = Date.now(); await $.until(async () => { assert.ok(Date.now() - start < 50); return false; });',
+  'assert.equal($.servers[0], $.servers[1]);',
+  "await $.agree('x'); assert.deepEqual($.applied($.servers[0]), ['y']);",
+  "assert.equal(await $.submit(await $.leader(), 'x'), undefined);",
+  'await Promise.all([$.sleep(1)].filter((each) => each)); assert.ok(0);',
   "const work = (async () => { await $.agree('x'); })(); assert.fail(); await work;",
   'const check = $.sleep(5).then(() => assert.fail());\nawait $.sleep(50); await check;',
 ])('%s fails the test at its line', async (body) => {

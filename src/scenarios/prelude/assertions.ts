@@ -1,0 +1,50 @@
+import type { AssertionError } from 'node:assert';
+import { library } from '../../harness/nodes/prelude/console.ts';
+import { Mistake, ONE_LINE } from '../mistake.ts';
+import type { Complaint } from '../protocol.ts';
+
+const BY_IDENTITY = ['strictEqual', '=='];
+const BY_CONTENT = ['deepStrictEqual', 'deepEqual'];
+
+export function isAssertion(error: unknown): error is AssertionError {
+  return error instanceof Error && 'code' in error && error.code === 'ERR_ASSERTION';
+}
+
+/** A generated message has several lines, and repeats the values. */
+export function assertionDetails(error: AssertionError): Omit<Complaint, 'hint' | 'line'> {
+  const { generatedMessage, message, operator, expected, actual } = error;
+  const hasValues = operator !== 'fail';
+  const negation = /^(not|doesNot|!)/.test(operator) ? 'not ' : '';
+  return {
+    message: `the scenario’s assertion fails${generatedMessage ? '' : `: ${message.split('\n')[0]}`}`,
+    expected: hasValues ? negation + showValue(expected) : '',
+    actual: hasValues ? showValue(actual) : '',
+  };
+}
+
+/** Finds a comparison that fails because of how it is written, whatever the solution does. */
+export function impossibleComparison({ operator, actual, expected }: AssertionError): Mistake | undefined {
+  if (![...BY_IDENTITY, ...BY_CONTENT].includes(operator)) return undefined;
+  const [actualKind, expectedKind] = [actual, expected].map(kindOf);
+  if ([actualKind, expectedKind].includes('a promise'))
+    return new Mistake('an assertion compares a promise', 'add `await` before the call');
+  if (actualKind === undefined || expectedKind === undefined) return undefined;
+  const values = `${showValue(actual)} and ${showValue(expected)}`;
+  if (actualKind !== expectedKind)
+    return new Mistake(`an assertion compares ${actualKind} with ${expectedKind}`, `the values are ${values}`);
+  if (BY_IDENTITY.includes(operator) && typeof actual === 'object' && showValue(actual) === showValue(expected))
+    return new Mistake(`equal() compares the identities of ${values}`, 'to compare their contents, use deepEqual()');
+  return undefined;
+}
+
+/** Undefined for the values that stand for "none" or "no" beside values of any kind. */
+function kindOf(value: unknown): string | undefined {
+  if (value === undefined || value === null || typeof value === 'boolean') return undefined;
+  if (value instanceof Promise) return 'a promise';
+  if (Array.isArray(value)) return 'an array';
+  return typeof value === 'object' ? 'an object' : `a ${typeof value}`;
+}
+
+export function showValue(value: unknown): string {
+  return value instanceof Promise ? 'a promise' : library().inspect(value, ONE_LINE);
+}
