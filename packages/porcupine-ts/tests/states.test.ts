@@ -1,5 +1,5 @@
 import { runInNewContext, runInThisContext } from 'node:vm';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { accept, checkOperations, type Model, registerModel, reject } from '../src/index.ts';
 
 const inTurn = <Input, Output>(...calls: [Input, Output][]) =>
@@ -26,6 +26,38 @@ test.each([
       { clientId: 0, input: { op: 'read' }, output: runInNewContext(read), callAt: 2, returnAt: 3 },
     ]).outcome;
   expect([outcomeOf(source), outcomeOf(source.replace('1', '2'))]).toEqual(['ok', 'illegal']);
+});
+
+/** The verdict on a register from which `read` comes back after `written`. */
+const outcomeOfRead = (written: unknown, read: unknown) =>
+  checkOperations(
+    registerModel<unknown>(null),
+    inTurn([{ op: 'write', value: written }, undefined], [{ op: 'read' }, read]),
+  ).outcome;
+
+test.each([
+  ['Date', () => new Date(1)],
+  ['ArrayBuffer', () => new ArrayBuffer(1)],
+  ['DataView', () => new DataView(new ArrayBuffer(1))],
+])('a clone equals its original while the global %s is a subclass', (name, make) => {
+  const original = make();
+  onTestFinished(() => void vi.unstubAllGlobals());
+  vi.stubGlobal(name, class Fake extends globalThis[name] {});
+  expect([outcomeOfRead(make(), structuredClone(original)), outcomeOfRead(make(), new Date(2))]).toEqual([
+    'ok',
+    'illegal',
+  ]);
+});
+
+test('a subclass with a tag of its own is compared by content, and a class that only has a built-in name is not', () => {
+  class Zoned extends Date {
+    [Symbol.toStringTag] = 'Zoned';
+  }
+  const { Date: Namesake } = { Date: class {} };
+  expect([outcomeOfRead(new Zoned(1), new Date(1)), outcomeOfRead(new Namesake(), new Namesake())]).toEqual([
+    'ok',
+    'illegal',
+  ]);
 });
 
 test.each([

@@ -1,4 +1,5 @@
 import { HistoryError, type Operation } from './operation.ts';
+import { isA } from './realms.ts';
 
 export interface Times {
   readonly callAt: Float64Array;
@@ -46,7 +47,8 @@ export function shown(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(value);
   if (typeof value === 'bigint') return `${value}n`;
   if (typeof value !== 'object' || value === null) return String(value);
-  if (value instanceof Promise || value instanceof Map || value instanceof Set) return `a ${value[Symbol.toStringTag]}`;
+  const type = (['Promise', 'Map', 'Set'] as const).find((name) => isA(value, name));
+  if (type !== undefined) return `a ${type}`;
   try {
     return JSON.stringify(value) ?? 'an object';
   } catch {

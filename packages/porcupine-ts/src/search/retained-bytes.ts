@@ -1,4 +1,4 @@
-import { isA, isPlain } from './realms.ts';
+import { isA, isPlain } from '../history/realms.ts';
 
 /** Sizes in V8 on a 64-bit machine. An entry of a Map or a Set includes its share of the table's free space. */
 export const ENTRY_BYTES = 48;
@@ -39,14 +39,14 @@ export function retainedBytes(value: unknown, counted: Set<object>): number {
     bytes += OBJECT_BYTES + ENTRY_BYTES;
     if (Array.isArray(object)) object.forEach(count);
     else if (isPlain(object)) countProperties(object);
-    else if (isA(object, ArrayBuffer)) bytes += object.byteLength;
+    else if (isA(object, 'ArrayBuffer')) bytes += object.byteLength;
     else if (ArrayBuffer.isView(object)) {
       bytes += COLLECTION_BYTES;
       count(object.buffer);
-    } else if (isA(object, Map) || isA(object, Set)) {
+    } else if (isA(object, 'Map') || isA(object, 'Set')) {
       bytes += COLLECTION_BYTES + object.size * (ENTRY_BYTES - 2 * SLOT_BYTES);
       for (const key of object.keys()) count(key);
-      if (isA(object, Map)) object.forEach(count);
+      if (isA(object, 'Map')) object.forEach(count);
     } else {
       countProperties(object);
     }

@@ -1,4 +1,4 @@
-import { isA, isPlain } from './realms.ts';
+import { isA, isPlain } from '../history/realms.ts';
 
 /**
  * A text that is equal for two values exactly when they have the same structure: primitives, arrays, bytes, dates, maps and
@@ -50,13 +50,13 @@ function keyOf(value: unknown, order: EntryOrder): string {
 function objectKey(value: object, order: EntryOrder): string {
   if (Array.isArray(value)) return `[${value.map((element) => keyOf(element, order)).join()}]`;
   if (isPlain(value)) return plainKey(value, order);
-  if (isA(value, Map) || isA(value, Set)) {
+  if (isA(value, 'Map') || isA(value, 'Set')) {
     const entries = [...value].map((entry) => keyOf(entry, order));
-    return `${isA(value, Map) ? 'Map' : 'Set'}[${(order === 'sorted' ? entries.sort() : entries).join()}]`;
+    return `${isA(value, 'Map') ? 'Map' : 'Set'}[${(order === 'sorted' ? entries.sort() : entries).join()}]`;
   }
-  if (isA(value, Date)) return `Date(${value.toJSON()})`;
-  if (isA(value, ArrayBuffer)) return `ArrayBuffer[${new Uint8Array(value).join()}]`;
-  if (isA(value, DataView))
+  if (isA(value, 'Date')) return `Date(${value.toJSON()})`;
+  if (isA(value, 'ArrayBuffer')) return `ArrayBuffer[${new Uint8Array(value).join()}]`;
+  if (isA(value, 'DataView'))
     return `DataView[${new Uint8Array(value.buffer, value.byteOffset, value.byteLength).join()}]`;
   if (ArrayBuffer.isView(value)) {
     // A Buffer has the tag of a Uint8Array, so the two are equal if their bytes are.
