@@ -33,6 +33,16 @@ function reasons(...histories: readonly (() => VersionedOperation[])[]): string 
     .join('\n');
 }
 
+test.each([
+  ['x'.repeat(100), 'after 100 equal characters, the first goes on with "xxxxxxxxxxxxxxxxxxxx", and the second ends'],
+  [
+    `${'x'.repeat(50)}y${'x'.repeat(149)}`,
+    'after 50 equal characters, the first goes on with "xxxxxxxxxxxxxxxxxxxx", and the second goes on with "yxx',
+  ],
+])('two long values that look the same when shortened are shown from their first difference', (read, words) => {
+  expect(reasons(() => [put('x'.repeat(200), 0, 'OK', 0), get(read, 1, 2)])).toContain(words);
+});
+
 test('old values', () => {
   expect(
     reasons(

@@ -37,3 +37,37 @@ test('of a put that returned ErrMaybe and a get that contradicts it, neither is 
     expect.objectContaining({ details: expect.objectContaining({ evidence, hint }) }),
   );
 });
+
+test.each([
+  ['is cut short', [['long', 0, 'OK']], ['lo', 1], 'a get returned a value that no put has written'],
+  [
+    'is cut short after ErrMaybe',
+    [['long', 0, 'ErrMaybe']],
+    ['lo', 1],
+    'a get returned a value that no put has written',
+  ],
+  [
+    'belongs to an older version',
+    [
+      ['a', 0, 'OK'],
+      ['b', 1, 'OK'],
+    ],
+    ['a', 2],
+    'a get returned a value with the wrong version',
+  ],
+  [
+    'is that of a rival for the version',
+    [
+      ['a', 0, 'OK'],
+      ['b', 0, 'ErrMaybe'],
+    ],
+    ['b', 1],
+    'one version of a key has two different values',
+  ],
+])('the heading says what was observed if a value %s', (_, puts, [value, version], message) => {
+  const history = [
+    ...puts.map(([value, version, output]) => ({ input: { op: 'put', key: 'k', value, version }, output })),
+    { input: { op: 'get', key: 'k' }, output: { value, version } },
+  ].map((operation, at) => ({ clientId: 'clerk 0', callAt: 2 * at, returnAt: 2 * at + 1, ...operation }));
+  expect(() => expectVersionsLinearizable(history)).toThrow(message);
+});

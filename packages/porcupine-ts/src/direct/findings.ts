@@ -37,7 +37,8 @@ export function forkOrTorn(history: TextHistory, a: number, b: number, from: num
         [...appends, a, b],
         (label) =>
           `two gets disagree on which write came ${where} ${label(a)} shows ` +
-          `${quote(texts[writerA]!)} where ${label(b)} shows ${quote(texts[writerB]!)}`,
+          `${quote(texts[writerA]!)} where ${label(b)} shows ${quote(texts[writerB]!)}` +
+          hiddenDifference(texts[writerA]!, texts[writerB]!),
       );
     }
     at += texts[writerA]!.length;
@@ -197,4 +198,15 @@ const QUOTED_MAX = 40;
 export function quote(text: string): string {
   if (text.length <= QUOTED_MAX) return JSON.stringify(text);
   return `${JSON.stringify(text.slice(0, QUOTED_MAX / 2))}…${JSON.stringify(text.slice(-QUOTED_MAX / 2))}`;
+}
+
+/** Ends a sentence that quotes two texts with their first difference, if the quotes leave that out. */
+export function hiddenDifference(a: string, b: string): string {
+  if (a === b || quote(a) !== quote(b)) return '';
+  let at = 0;
+  while (a[at] === b[at]) at++;
+  const [restA, restB] = [a, b].map((text) =>
+    at === text.length ? 'ends' : `goes on with ${JSON.stringify(text.slice(at, at + QUOTED_MAX / 2))}`,
+  );
+  return `; after ${at} equal characters, the first ${restA}, and the second ${restB}`;
 }

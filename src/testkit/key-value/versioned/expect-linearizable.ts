@@ -25,6 +25,18 @@ const WRONG_VERSION: Explanation = {
   expected: 'the version created by the put of this value',
 };
 
+const NEVER_WRITTEN: Explanation = {
+  property: wholeValues,
+  message: 'a get returned a value that no put has written',
+  expected: 'the value of some put, exactly as it was written',
+};
+
+const TWO_VALUES: Explanation = {
+  property: wholeValues,
+  message: 'one version of a key has two different values',
+  expected: 'the value of the one put that has created this version',
+};
+
 const PHANTOM_PUT: Explanation = {
   property: wholeValues,
   message: 'a put was answered as if the key had a version that no put has created',
@@ -105,7 +117,11 @@ export function expectVersionsLinearizable(operations: readonly VersionedOperati
 function explain(operations: readonly VersionedOperation[], { anomaly, culprits }: NotLinearizable): Explanation {
   const known = EXPLANATIONS[anomaly === 'order-read' ? 'stale-read' : anomaly] ?? NO_ORDER;
   const isAboutGet = culprits.some((place) => operations[place]?.input.op === 'get');
-  if (anomaly === 'same-version' && isAboutGet) return WRONG_VERSION;
+  if (isAboutGet && (anomaly === 'same-version' || anomaly === 'phantom')) {
+    const origins = culprits.map((place) => originOfValue(operations, place));
+    if (origins.includes('no put')) return NEVER_WRITTEN;
+    if (anomaly === 'same-version') return origins.includes('another version') ? WRONG_VERSION : TWO_VALUES;
+  }
   if (anomaly === 'wrong-refusal' && isContradictedByGet(operations, { anomaly, culprits })) return REFUSED_OR_STALE;
   if (anomaly === 'phantom' && !isAboutGet) return PHANTOM_PUT;
   if (known.property !== freshReads) return known;
@@ -114,6 +130,20 @@ function explain(operations: readonly VersionedOperation[], { anomaly, culprits 
   const { input, output } = operations[last] ?? {};
   const isMissing = output === 'ErrNoKey' || (typeof output === 'object' && output.version === 0);
   return isMissing ? { ...known, message: `a ${input?.op} did not find a key that an earlier put had created` } : known;
+}
+
+/** Tells where the value of a get comes from, unless a put has tried to write it with the same version. */
+function originOfValue(
+  operations: readonly VersionedOperation[],
+  place: number,
+): 'no put' | 'another version' | undefined {
+  const { input: get, output } = known(operations[place], `operation ${place}`);
+  if (typeof output !== 'object' || output.version === 0) return undefined;
+  const versions = operations.flatMap(({ input }) =>
+    input.op === 'put' && input.key === get.key && input.value === output.value ? [input.version + 1] : [],
+  );
+  if (versions.length === 0) return 'no put';
+  return versions.includes(output.version) ? undefined : 'another version';
 }
 
 /** A put has had no effect, and yet a get that was called afterwards has found the put's version. */

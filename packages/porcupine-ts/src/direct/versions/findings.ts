@@ -1,5 +1,6 @@
 import type { VersionedOperation } from '../../models/model.ts';
 import type { Finding, Label, Rule } from '../../verdict/finding.ts';
+import { hiddenDifference } from '../findings.ts';
 import type { VersionHistory } from './version-history.ts';
 
 /** Versions say by themselves what came first, so a few operations always show the violation. */
@@ -23,7 +24,8 @@ export function sameVersion({ operations }: VersionHistory, first: number, secon
   return finding('same-version', [first, second], (label) =>
     writes.length === 2
       ? `${label(first)} and ${label(second)} both replaced version ${shown - 1}: only one can have found it`
-      : `${label(first)} and ${label(second)} have different values for version ${shown}`,
+      : `${label(first)} and ${label(second)} have different values for version ${shown}` +
+        hiddenDifference(operations[first]!.value, operations[second]!.value),
   );
 }
 
