@@ -1,4 +1,4 @@
-import { BUILD, fileJob, GO_LIBRARIES, gateFiles, QUICK } from './jobs.mjs';
+import { BUILD, fileJob, GO_LIBRARIES, gateFiles, quickJobs } from './jobs.mjs';
 import { Runner } from './runner.mjs';
 
 /**
@@ -9,6 +9,6 @@ import { Runner } from './runner.mjs';
 export async function runGate(tally) {
   const runner = new Runner('.', tally);
   if (!(await runner.install())) return;
-  const stages = [[BUILD], [...QUICK, GO_LIBRARIES], gateFiles().map(fileJob)];
+  const stages = [[BUILD], [...quickJobs(), GO_LIBRARIES], gateFiles().map(fileJob)];
   for (const jobs of stages) if (!(await runner.run(jobs))) return;
 }

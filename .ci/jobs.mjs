@@ -8,11 +8,27 @@ import { join, posix } from 'node:path';
 /** @type {(line: string) => Job} */
 const plain = (line) => ({ name: line, command: line.split(' ') });
 
+const TEST_LINE = 'npm ci && npm test';
+
 export const NPM_CI = plain('npm ci --no-audit --no-fund --ignore-scripts');
 export const BUILD = plain('npm run build');
 export const GO_LIBRARIES = plain('.ci/compile-go-libraries');
-/** @type {Job[]} */
-export const QUICK = [{ name: 'npm test', command: ['npm', 'test', '--'], isVitest: true }, plain('npm run check')];
+
+/**
+ * The commands that the README gives for a fresh clone, and the checks.
+ *
+ * @returns {Job[]}
+ */
+export function quickJobs() {
+  const readme = readFileSync(join(import.meta.dirname, '..', 'README.md'), 'utf8');
+  const lines = readme.match(/^npm ci && [^#\n]*[^#\s]/gm) ?? [];
+  if (!lines.includes(TEST_LINE)) throw new Error(`README.md has no line '${TEST_LINE}'`);
+  const asNewcomer = (line) =>
+    line === TEST_LINE
+      ? { name: line, command: ['.ci/as-newcomer', `${line} -- "$@"`], isVitest: true }
+      : { name: line, command: ['.ci/as-newcomer', line] };
+  return [...lines.map(asNewcomer), plain('npm run check')];
+}
 
 const CACHE = process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache');
 /** @type {Job} */
@@ -29,7 +45,7 @@ export const isForRelease = (job) => job === WINE || job.name.startsWith('tests/
 export const fileJob = (path) => ({ name: path, command: ['npm', 'run', 'test:long', '--', path], isVitest: true });
 
 /** @type {(files: string[]) => Job[]} */
-export const allJobs = (files) => [...QUICK, ...files.filter(isLongFile).map(fileJob), WINE];
+export const allJobs = (files) => [...quickJobs(), ...files.filter(isLongFile).map(fileJob), WINE];
 
 /** @type {(path: string, top: string) => boolean} */
 export const isBelow = (path, top) => `${path}/`.startsWith(posix.normalize(`${top}/`));

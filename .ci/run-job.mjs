@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
+import { chmodSync, closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -25,6 +25,10 @@ const textOf = (path) => (existsSync(path) ? readFileSync(path, 'utf8') : undefi
 export async function runJob({ command, isVitest }, cwd) {
   const folder = mkdtempSync(join(tmpdir(), 'labs-ci-'));
   const [log, counters, report] = ['log', 'counters', 'report.json'].map((name) => join(folder, name));
+  // The job may run as another user.
+  chmodSync(folder, 0o711);
+  writeFileSync(report, '');
+  chmodSync(report, 0o666);
   const [program, ...args] = [
     ...TIMEOUT,
     // `perf` exits with 0 if a signal ends its command. The shell turns that signal into an exit code.

@@ -7,11 +7,8 @@ const QUICK = readdirSync(packagePath('tests'), { recursive: true, encoding: 'ut
   .filter((path) => path.endsWith('.test.ts') && !/^(long|tidy)\b|node_modules/.test(path))
   .map((path) => ({ path, text: readFileSync(packagePath('tests', path), 'utf8') }));
 
-test('a test that asks for Go, a browser, the sandbox or Redis is a long test', () => {
-  const asking = QUICK.filter(({ text }) =>
-    /has-go\.ts|chromium\.ts|redis-server|(skip|run)If\(.*(jail|sandbox|bubblewrap)/i.test(text),
-  );
-  expect(asking.map(({ path }) => path)).toEqual([]);
+test('a test that asks for a browser is a long test, since the gate’s bare PATH does not hide Chromium', () => {
+  expect(QUICK.filter(({ text }) => text.includes('chromium.ts')).map(({ path }) => path)).toEqual([]);
 });
 
 test('every layer has a quick test, which imports it or is named after it', () => {

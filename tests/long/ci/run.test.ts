@@ -7,13 +7,17 @@ import { PROGRESS } from '../../../.ci/progress.mjs';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { folderWith } from '../../cli/labs.ts';
 
-/** A tiny repository with our scripts for CI. A file in `signals` makes one of its tests fail, wait or skip. */
+/** A tiny repository with our scripts for CI. A file in `signals` makes one of its tests fail, wait, skip or need more than Node. */
 function project() {
   const signals = folderWith({});
-  const testOf = (name) => `import { existsSync } from 'node:fs';
+  chmodSync(signals, 0o755);
+  const testOf = (name) => `import { execFileSync } from 'node:child_process';
+    import { existsSync } from 'node:fs';
     const has = (signal) => existsSync(${JSON.stringify(signals)} + '/${name}-' + signal);
     test.skipIf(has('skips'))('${name}', async () => {
       await expect.poll(() => has('waits'), { timeout: 600_000 }).toBe(false);
+      if (has('needs-go')) execFileSync('go', ['version']);
+      if (has('needs-root')) expect(process.getuid()).toBe(0);
       expect(has('fails')).toBe(false);
     }, 600_000);`;
   const vitest = `node "${packagePath('node_modules', 'vitest', 'vitest.mjs')}" run --globals`;
@@ -22,6 +26,8 @@ function project() {
     'package.json': JSON.stringify({ version: '1.0.0', scripts }),
     'package-lock.json': JSON.stringify({ lockfileVersion: 3, packages: { '': {} } }),
     '.gitignore': PROGRESS,
+    'README.md': 'npm ci && node first.js   # try it\nnpm ci && npm test   # test it\n',
+    'first.js': '',
     'tests/platforms/wine': '#!/bin/sh\n',
     'tests/quick.test.ts': testOf('quick'),
     'tests/long/cli/a.test.ts': testOf('a'),
@@ -61,6 +67,20 @@ test('the gate runs only the files on its list, and stops after a failed quick t
   expect(run()).toMatchObject({ status: 0, files: ['a'], lastLine: 'Tests: 2 passed, 0 failed, 0 skipped' });
   toggle('quick-fails');
   expect(run('--record')).toMatchObject({ status: 1, files: [], lastLine: 'Tests: 0 passed, 1 failed, 0 skipped' });
+});
+
+test.for(['needs-go', 'needs-root'])('the gate fails if a quick test %s, but not if a long one does', (signal) => {
+  const { run, toggle } = project();
+  toggle(`a-${signal}`);
+  expect(run()).toMatchObject({ status: 0, files: ['a'] });
+  toggle(`quick-${signal}`);
+  expect(run()).toMatchObject({ status: 1, lastLine: 'Tests: 0 passed, 1 failed, 0 skipped' });
+});
+
+test('the gate runs the README’s other command too, with the changes that are not committed', () => {
+  const { cwd, run } = project();
+  rmSync(join(cwd, 'first.js'));
+  expect(run()).toMatchObject({ status: 1, stdout: expect.stringContaining('FAILED npm ci && node first.js') });
 });
 
 test('a long run tests the last commit, and starts no file after its time', () => {

@@ -1,7 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { inFolder } from '../../../src/cli/ci/in-folder.ts';
+import { makePlan } from '../../../src/plan/make-plan.ts';
 import { folderWith, IDLE_RAFT, labs, raftModule } from '../../cli/labs.ts';
+import { hasGo } from '../../go/has-go.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 import { plannedChange } from '../../pull-requests/planned-change.ts';
 import { commit, judged, withRaft } from '../../pull-requests/repository.ts';
@@ -100,4 +103,35 @@ describe.skipIf(!HAS_SANDBOX)('a scenario that tries to write a file and to exit
     ]);
     expect(hasRun()).toBe(false);
   });
+});
+
+const naming = (file, more = {}) => JSON.stringify({ version: 1, scenarios: [{ file, points: 2 }], ...more });
+
+test.skipIf(!HAS_SANDBOX)(
+  'a scenario beside a named config cannot import the code that the config names elsewhere',
+  async () => {
+    const cwd = folderWith({
+      'eve/g.json': naming('a.scenario.ts', { submission: '../bob' }),
+      'eve/a.scenario.ts': `import '../bob/raft.ts';\n${scenarioFile('raft/log/a')}`,
+      'bob/raft.ts': 'export const secret = 1;',
+      'staff/README.md': '',
+    });
+    const options = { host: 'process', config: '../eve/g.json' };
+    const plan = inFolder(join(cwd, 'staff'), async () => makePlan('test', ['2B'], options));
+    await expect(plan).rejects.toThrow('../bob/raft.ts');
+  },
+);
+
+test.skipIf(!hasGo())('labs ci plans the scenarios of a named config that lies above a Go handout', async () => {
+  const top = folderWith({
+    'staff/grading.config.json': naming('staff.scenario.ts'),
+    'staff/staff.scenario.ts': scenarioFile('raft/log/staff'),
+    'gus/grading.config.json': naming('named.scenario.ts'),
+    'gus/named.scenario.ts': scenarioFile('raft/log/named'),
+    'gus/src/go.mod': 'module 6.824\n',
+    'gus/src/raft/raft.go': 'package raft\n',
+  });
+  const options = { config: '../gus/grading.config.json' };
+  const { tests } = await inFolder(join(top, 'staff'), () => makePlan('ci', ['raft/log'], options));
+  expect(tests.flatMap(({ test, points }) => (test.scenario ? [[test.id, points]] : []))).toEqual([['2B/named', 2]]);
 });

@@ -57,7 +57,6 @@ test.for([
   ['list', '.', { submission: 'gus/src' }, {}],
   ['list', 'gus', { submission: 'src' }, { '2B/named': 2 }],
   ['list', 'staff', { submission: '../ann/code', config: 'withheld.json' }, { '2B/staff': 0 }],
-  ['ci', 'staff', { config: '../gus/grading.config.json' }, { '2B/named': 2 }],
   ['ci', 'ann', {}, { '2B/named': 2, '2B/own': 0 }],
   ['ci', 'ann', { submission: 'code', config }, { '2B/staff': 2 }],
   ['ci', 'ann', { host: 'vm' }, { '2B/named': 2, '2B/own': 0 }],
@@ -113,18 +112,6 @@ test.for([
     else expect((await plan).tests).not.toEqual([]);
   },
 );
-
-test('a scenario beside a named config cannot import the code that the config names elsewhere', async () => {
-  const cwd = folderWith({
-    'eve/g.json': naming('a.scenario.ts', { submission: '../bob' }),
-    'eve/a.scenario.ts': `import '../bob/raft.ts';\n${scenarioFile('raft/log/a')}`,
-    'bob/raft.ts': 'export const secret = 1;',
-    'staff/README.md': '',
-  });
-  const options = { host: 'process', config: '../eve/g.json' };
-  const plan = inFolder(join(cwd, 'staff'), async () => makePlan('test', ['2B'], options));
-  await expect(plan).rejects.toThrow('../bob/raft.ts');
-});
 
 test('labs ci goes on without a scenario of the workspace that does not load', async () => {
   const cwd = folderWith({ 'raft.ts': '', 'a.scenario.ts': scenarioFile('raft/log/a', '(') });
