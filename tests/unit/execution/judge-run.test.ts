@@ -23,12 +23,16 @@ const ended = (status, failure = {}, more = {}) => ({
   failure: { kind: 'liveness', property: 'a leader is elected', message: 'no leader', ...failure },
   ...more,
 });
+const OUT_OF_EVENTS = ended('inconclusive', { kind: 'vacuous', cause: 'event-limit' });
 const noFurtherRun = () => expect.unreachable('no further run is needed');
 
 describe('a failure under a fault that the course never has', () => {
   it.each([
     ['passes', 'passed', PASSED],
-    ['has no verdict', 'passed', ended('inconclusive')],
+    ['passes all checks, but misses that fault', 'passed', ended('inconclusive', { kind: 'vacuous' })],
+    ['is too hard for the checker', 'inconclusive', ended('inconclusive', { kind: 'safety' })],
+    ['runs out of events', 'inconclusive', OUT_OF_EVENTS],
+    ['ends with an error of labs', 'inconclusive', ended('harness-error')],
     ['makes a call that labs lacks', 'inconclusive', ended('inconclusive', { property: SIMULATED_CALLS })],
     ['has a panic of ours', 'inconclusive', ended('inconclusive', { property: OUR_CODE_WORKS })],
     ['has only a data race', 'passed', ended('failed', { property: NO_DATA_RACE })],
@@ -42,6 +46,11 @@ describe('a failure under a fault that the course never has', () => {
     });
     expect(run.status).toBe(status);
     expect(run.findings?.map(({ reason }) => reason)).toEqual(status === 'passed' ? ['advice'] : undefined);
+  });
+
+  it('stays a warning in the search if the repeat runs out of events, since such a run never counts', async () => {
+    const run = await judgeRun(SEARCH, ended('failed', {}, SLOW_CLOCK), async () => OUT_OF_EVENTS);
+    expect(run).toMatchObject({ status: 'passed', findings: [{ reason: 'advice' }] });
   });
 
   it.each([
