@@ -12,11 +12,27 @@ export function timeWarnings(entries: readonly ClassEntry[], policy: LatePolicy 
     const ids = entries.filter((entry) => entry.digest !== '' && isMeant(entry)).map(({ id }) => id);
     return ids.length === 0 ? [] : [`${what}: ${firstNames(ids, TOLD_MAX).join(', ')}`];
   };
-  if (policy === null)
-    return about('late in Canvas, but the config has no late policy', ({ upload }) => upload?.isLate === true);
+  const outdated = about(
+    'the platform’s table has a later commit than the one that is graded',
+    ({ dating }) => dating?.status === 'listed' && dating.otherTime !== undefined,
+  );
+  if (policy === null) {
+    return [
+      ...outdated,
+      ...about('late in Canvas, but the config has no late policy', ({ upload }) => upload?.isLate === true),
+    ];
+  }
   const judged = (entry: ClassEntry) => judgeLateness(entry, { version: 2, latePolicy: policy });
   const deadlineMs = Date.parse(policy.deadline);
   return [
+    ...outdated,
+    ...about(
+      'dated by the platform’s table, although nothing shows that their code is the commit that it means',
+      (entry) =>
+        entry.dating?.status === 'unchecked' &&
+        entry.commit?.timeMs === undefined &&
+        judged(entry).question === undefined,
+    ),
     ...about(
       'counted as on time, because no roster has their submitted_at',
       (entry) =>

@@ -73,8 +73,9 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
     const together = groupBy(owners, workOf);
     const statedFor = (owner: Owner) => {
       const team = [owner, ...(together.get(workOf(owner)) ?? []).toReversed()];
-      const first = (key: 'time' | 'platformTime') => team.find((each) => each[key])?.[key] ?? owner[key];
-      return owner.time || owner.platformTime ? owner : { time: first('time'), platformTime: first('platformTime') };
+      if (owner.time || owner.platformTime) return owner;
+      const { platformTime, attempts } = team.find((each) => each.platformTime) ?? owner;
+      return { time: team.find((each) => each.time)?.time, platformTime, attempts };
     };
     let entries: ClassEntry[] = [];
     for (const owner of owners) {

@@ -7,6 +7,7 @@ import type { Sign } from '../../submission/submission.ts';
 import { absentCodeIn, listsSubmodules, PROSE } from './absent-code.ts';
 import { OverLimit, TooLarge } from './archive/archive-entry.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
+import { findCommit, type Opened } from './find-commit.ts';
 import { studentsAmong } from './platform-name.ts';
 import { SOURCE_KINDS, type SourceKind, unusable } from './source-kinds.ts';
 import { findStudentFiles, type HandoutLayout } from './student-files.ts';
@@ -94,7 +95,7 @@ async function findCode(
   const kind = SOURCE_KINDS.find((candidate) => candidate.fits(path, stats));
   if (kind === undefined) throw new LabsError('no-submission', `${path} is neither a folder nor an archive`);
   mkdirSync(scratch, { recursive: true });
-  const { read, notUnpacked } = await readWithinLimits(kind, { path, signs, layout }, scratch);
+  const { read, notUnpacked, opened: source } = await readWithinLimits(kind, { path, signs, layout }, scratch);
   for (const each of read.absentCode ?? []) absent.add(each);
   const all = hasCanvasNumbers ? { ...read, ...inOrder(withoutCanvasNumbers(read.files)) } : read;
   const leftOut = [...notUnpacked, ...all.leftOut];
@@ -113,11 +114,13 @@ async function findCode(
     return {
       ...own,
       ...several,
+      commit: findCommit(source, own.files),
       leftOut: told([...leftOut, ...unopened.map((name) => `${name} (an archive beside the code)`), ...own.leftOut]),
     };
   }
   const { part, arranged } = layout === undefined ? labsIn(all, signs, leftOut) : {};
-  if (part !== undefined && arranged === undefined) return { ...part, ...several };
+  if (part !== undefined && arranged === undefined)
+    return { ...part, ...several, commit: findCommit(source, part.files) };
 
   const archives = [...all.files].filter(([name]) => archiveEnding(name) !== undefined);
   const opened = new Map<string, SubmissionFiles>();
@@ -148,10 +151,12 @@ async function findCode(
   }
   const [found] = opened.values();
   if (found === undefined && arranged !== undefined)
-    return { ...inOrder(arranged), leftOut: told(leftOut), isArranged: true };
+    return { ...inOrder(arranged), leftOut: told(leftOut), isArranged: true, commit: findCommit(source, arranged) };
   const others = [...all.files.keys()].filter((name) => !opened.has(name));
   return {
     ...(found ?? all),
+    // An archive that is committed to a clone has the time of the clone's commit.
+    commit: findCommit(source, all.files) ?? found?.commit,
     leftOut: told([
       ...(found?.leftOut ?? []),
       ...leftOut,
@@ -165,26 +170,23 @@ async function readWithinLimits(
   kind: SourceKind,
   upload: Upload,
   scratch: string,
-): Promise<{ read: SubmissionFiles; notUnpacked: string[] }> {
+): Promise<{ read: SubmissionFiles; notUnpacked: string[]; opened: Opened }> {
   let refusal: unknown;
   for (const [attempt, isWanted] of [undefined, ...withoutLitter(upload.layout)].entries()) {
     try {
       const isRead = isWanted && ((path: string) => isWanted(path) || listsSubmodules(path));
-      const {
-        folder,
-        leftOut,
-        links = [],
-      } = await kind.open(upload.path, join(scratch, `unpacked-${attempt}`), isRead);
+      const opened = await kind.open(upload.path, join(scratch, `unpacked-${attempt}`), isRead);
+      const { folder, leftOut, links = [] } = opened;
       const all = readSubmission(folder, isRead);
       const read = {
         ...all,
         ...(isWanted && inOrder(new Map([...all.files].filter(([path]) => isWanted(path))))),
         absentCode: absentCodeIn(all.files, [...links, ...(all.links ?? [])]),
       };
-      if (isWanted === undefined) return { read, notUnpacked: leftOut };
+      if (isWanted === undefined) return { read, opened, notUnpacked: leftOut };
       const mayHaveCode = hasCode(read, upload) || [...read.files.keys()].some((name) => archiveEnding(name));
       if (mayHaveCode && (upload.layout !== undefined || !embedsFiles(read.files)))
-        return { read, notUnpacked: [...leftOut, 'the files that no build reads (the whole is too large)'] };
+        return { read, opened, notUnpacked: [...leftOut, 'the files that no build reads (the whole is too large)'] };
     } catch (error) {
       if (!isTooLarge(error)) throw error;
       refusal ??= error;

@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { archiveEnding, extractArchive } from './archive/extract-archive.ts';
 import type { ArchiveLimits } from './archive/safe-folder.ts';
+import { CommitTraces, type Opened } from './find-commit.ts';
 import { BYTES_MAX, DEPTH_MAX, FILES_MAX, IGNORED_FOLDERS } from './submission-files.ts';
 import type { IsWanted } from './without-litter.ts';
 
@@ -18,11 +19,7 @@ export interface SourceKind {
    * @param isWanted chooses the files to unpack; absent: all.
    * @throws LabsError when it cannot be opened.
    */
-  open(
-    path: string,
-    scratch: string,
-    isWanted?: IsWanted,
-  ): Promise<{ folder: string; leftOut: string[]; links?: string[] }>;
+  open(path: string, scratch: string, isWanted?: IsWanted): Promise<Opened & { leftOut: string[]; links?: string[] }>;
 }
 
 const folder: SourceKind = {
@@ -45,9 +42,17 @@ const archive: SourceKind = {
   nameOf: (path) => basename(path).slice(0, -(archiveEnding(path) ?? '').length),
   async open(path, scratch, isWanted) {
     const links: string[] = [];
-    const onLink = (link: string): void => void links.push(link);
-    const leftOut = await extractArchive(path, scratch, { ...ARCHIVE_LIMITS, onLink, ...(isWanted && { isWanted }) });
-    return { folder: scratch, leftOut, links };
+    const traces = new CommitTraces();
+    const leftOut = await extractArchive(path, scratch, {
+      ...ARCHIVE_LIMITS,
+      ...(isWanted && { isWanted }),
+      onLink: (link) => void links.push(link),
+      onIgnored: (name, entry) => traces.take(name, entry),
+      onLabel: (label) => {
+        traces.label = label;
+      },
+    });
+    return { folder: scratch, leftOut, links, traces };
   },
 };
 

@@ -4,6 +4,7 @@ import { dirname, join, sep } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
 import { isVendored } from '../../base/is-vendored.ts';
+import type { Commit } from '../record/journal-record.ts';
 
 /** Folders that are no part of what a student wrote. */
 export const IGNORED_FOLDERS = new Set(['node_modules', '.git', '.labs', '__MACOSX']);
@@ -32,6 +33,7 @@ export interface SubmissionFiles {
   isArranged?: boolean;
   /** Present if the upload has several copies of the handout: their folders. */
   handouts?: string[] | undefined;
+  commit?: Commit | undefined;
 }
 
 /**

@@ -4,6 +4,7 @@ import type { LatePolicy } from '../record/grade-spec.ts';
 import type { ClassEntry, StatedTime } from '../record/journal-record.ts';
 import { compareTimes, spanOf, statedTime, timeOfEntry } from '../tables/stated-time.ts';
 import type { FoundSubmission } from './found-submission.ts';
+import { timesOfCommit } from './times-of-commit.ts';
 import { uploadOf, uploadOrder } from './upload-order.ts';
 
 export interface TimeSources {
@@ -11,7 +12,7 @@ export interface TimeSources {
   /** The submission that was read at this start. */
   source: FoundSubmission | undefined;
   /** The times in today's rosters. */
-  stated: Pick<RosterEntry, 'time' | 'platformTime'>;
+  stated: Pick<RosterEntry, 'time' | 'platformTime' | 'attempts'>;
   /** True if the staff says that the time which the run had holds for today's code, too. */
   keepsTime: boolean;
   policy: LatePolicy | null;
@@ -41,14 +42,23 @@ export function withTime(entry: ClassEntry, sources: TimeSources): ClassEntry {
   const isAnswered = ofStaff !== undefined || keepsTime;
   const { news, ...platform } = platformTimes({ ofTable, ofDownload, before, isAnswered }, sources);
   const isBlank = !entry.isMissing && (stated.platformTime === '' || before?.submittedAtText === '');
-  const time = ofStaff ?? news ?? kept ?? ofDownload ?? (isBlank ? '' : undefined);
+  const ofStudent = { time: ofStaff ?? news ?? kept ?? ofDownload ?? (isBlank ? '' : undefined), ...platform };
+  const { time, ...evidence } = timesOfCommit(entry, ofStudent, {
+    ofStaff,
+    kept,
+    before,
+    stated,
+    keepsTime,
+    policy,
+    isRead: source !== undefined,
+  });
   const upload = uploadOf(source, earlier, isReplaced && !keepsTime);
   // Code that never had a time keeps that, too.
   const hasPast = replaced.length > 0 && !(keepsTime && time === undefined);
   return {
     ...withoutTime(entry),
     ...timeFields(time, policy),
-    ...platform,
+    ...evidence,
     ...(hasPast && { replaced }),
     ...(upload && { upload }),
   };
@@ -112,7 +122,7 @@ function replacedBy(earlier: ClassEntry | undefined, isReplaced: boolean): Repla
 }
 
 function withoutTime(entry: ClassEntry): ClassEntry {
-  const { submittedAtText, platformTime, conflictingTime, replaced, replacedAtMs, upload, ...rest } = entry;
+  const { submittedAtText, platformTime, conflictingTime, dating, replaced, replacedAtMs, upload, ...rest } = entry;
   return rest;
 }
 

@@ -31,7 +31,14 @@ export interface TakeOptions {
 export type TakenFiles =
   | Pick<
       ClassEntry,
-      'digest' | 'leftOut' | 'changedFiles' | 'isArranged' | 'handouts' | 'absentCode' | 'isFromPossibleDownload'
+      | 'digest'
+      | 'leftOut'
+      | 'changedFiles'
+      | 'isArranged'
+      | 'handouts'
+      | 'absentCode'
+      | 'commit'
+      | 'isFromPossibleDownload'
     >
   | { question: string };
 
@@ -56,6 +63,7 @@ export async function takeFiles(
     const {
       leftOut,
       handouts,
+      commit,
       absentCode = [],
       isArranged: isArrangedNow,
       ...read
@@ -73,6 +81,7 @@ export async function takeFiles(
       digest,
       leftOut: handouts ? [...leftOut, `all but the outermost of the handouts ${handouts.join(', ')}`] : leftOut,
       ...(handouts && { handouts }),
+      ...(commit && { commit }),
       ...(absentCode.length > 0 && { absentCode }),
       ...(layout && !older && { changedFiles: changedFiles(files, layout) }),
       ...(isArranged && { isArranged }),

@@ -2,33 +2,68 @@ import { groupBy, groupsOf } from '../../base/group-by.ts';
 import type { Row, Table } from '../tables/table.ts';
 import type { Person } from './keys.ts';
 
-type Listed = Person & { row: Row };
+type Listed = Person & { row: Row; rows?: readonly Row[] };
 
 /** The platform gives a group no name, so its name lists the members' accounts. */
 const BETWEEN_ACCOUNTS = ', ';
 /** The members of a group have the same cells in these columns. */
 const ATTEMPT_COLUMNS = ['submission_tag', 'submitted_by', 'review_url'];
+/** A link to a commit, or to the changes up to it. */
+const COMMIT_IN_LINK = /\/(?:commit\/|compare\/[^/]+\.\.)([\da-f]{7,64})(?![\w-])/i;
+/** The platform's own tags end with the commit. A student may also push a tag of any other name. */
+const COMMIT_IN_TAG = /submit(?:\/|%2F)\d{4}-[\d-]+T[\d-]+Z-([\da-f]{7,64})$/i;
+const REPOSITORY_IN_LINK = /^https?:\/\/[^/]+\/[^/]+\/([\w.-]+)\/(?:commit|compare|releases|pull)\//;
+const LINK_COLUMNS = ['commit', 'review', 'review_url', 'release'];
+/** A group's repository is called `CLASSROOM-ASSIGNMENT-group-N`, and its archive in a download `group-N.zip`. */
+export const NUMBERED_GROUP = /(?<=^|-)group-\d+$/i;
 
 /**
  * Each student of a table of Classroom 50, once. Its roster also lists the staff. The scores of `gh teacher download` have a row
  * for each attempt and member, and those of the web page one for a whole group.
  */
 export function studentsOfClassroom50(table: Table, rows: readonly Listed[]): Listed[] {
-  const cell = ({ row }: Listed, name: string): string => row.cells[table.header.cells.indexOf(name)] ?? '';
+  const cell = ({ row }: Listed, name: string): string => cellIn(table, row, name);
+  const repositoryOf = ({ rows: own = [] }: Listed): string | undefined =>
+    own.map((row) => firstMatch(table, row, LINK_COLUMNS, REPOSITORY_IN_LINK)).find(Boolean);
   const timeOf = (each: Listed): number => Date.parse(cell(each, 'datetime'));
   const attempts = rows.filter((each) => /^(student)?$/i.test(cell(each, 'role'))).flatMap(membersIn);
-  const students = groupsOf(attempts, ({ id }) => id).map((own) =>
-    own.reduce((newest, each) => (timeOf(each) > timeOf(newest) ? each : newest)),
-  );
+  const students = groupsOf(attempts, ({ id }) => id).map((own) => ({
+    ...own.reduce((newest, each) => (timeOf(each) > timeOf(newest) ? each : newest)),
+    rows: own.map(({ row }) => row),
+  }));
   const workOf = (each: Listed): Row | string =>
-    cell(each, 'submitted_by') === '' ? each.row : ATTEMPT_COLUMNS.map((name) => cell(each, name)).join();
+    repositoryOf(each) ??
+    (cell(each, 'submitted_by') === '' ? each.row : ATTEMPT_COLUMNS.map((name) => cell(each, name)).join());
   const teams = groupBy(students, workOf);
   return students.map((each) => {
     const accounts = teams.get(workOf(each))?.flatMap(({ student }) => student.github_username ?? []) ?? [];
-    return accounts.length < 2
-      ? each
-      : { ...each, student: { group: accounts.sort().join(BETWEEN_ACCOUNTS), ...each.student } };
+    const isGroup = accounts.length > 1;
+    const repository = repositoryOf(each) ?? '';
+    const student = {
+      ...(isGroup && { group: accounts.sort().join(BETWEEN_ACCOUNTS) }),
+      // Any other repository is named after its student.
+      ...(repository && (isGroup || NUMBERED_GROUP.test(repository)) && { student_repository_name: repository }),
+      ...each.student,
+    };
+    return { ...each, student };
   });
+}
+
+/** The hash of the commit that a row dates, which may be abbreviated; undefined if the row names none. */
+export function commitIn(table: Table, row: Row): string | undefined {
+  const hash =
+    firstMatch(table, row, LINK_COLUMNS, COMMIT_IN_LINK) ??
+    firstMatch(table, row, ['commit'], /^([\da-f]{7,64})$/i) ??
+    firstMatch(table, row, ['submission_tag', 'release'], COMMIT_IN_TAG);
+  return hash?.toLowerCase();
+}
+
+function firstMatch(table: Table, row: Row, columns: readonly string[], pattern: RegExp): string | undefined {
+  return columns.map((name) => pattern.exec(cellIn(table, row, name).trim())?.[1]).find(Boolean);
+}
+
+function cellIn(table: Table, row: Row, name: string): string {
+  return row.cells[table.header.cells.indexOf(name)] ?? '';
 }
 
 /** The name in a group's row is that of its first member. */
@@ -42,7 +77,7 @@ function membersIn(listed: Listed): Listed[] {
   }));
 }
 
-/** A student's group on Classroom 50, whose repository is named after one of the members. */
+/** A student's group on Classroom 50, whose repository may be named after one of the members. */
 export function classroom50GroupOf({ student: { group, github_username: account = '' } }: Person): string | undefined {
   return group?.split(BETWEEN_ACCOUNTS).includes(account) ? group : undefined;
 }

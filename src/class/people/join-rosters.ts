@@ -37,6 +37,7 @@ export function joinRosters(
       if (entry.path !== undefined) member.path = entry.path ?? member.path ?? null;
       member.time = entry.time ?? (entry.platformTime ? undefined : member.time);
       member.platformTime = entry.platformTime || (member.platformTime ?? entry.platformTime);
+      if (entry.platformTime) member.attempts = entry.attempts && [...(member.attempts ?? []), ...entry.attempts];
       if (entry.platformDeadline !== undefined) member.platformDeadline = entry.platformDeadline;
     }
     const added = pairs.flatMap(([{ id }, member]) => (member === undefined ? [id] : []));

@@ -12,6 +12,8 @@ import { KEY_KINDS, type Person } from './keys.ts';
 /** A person and the row that describes them. */
 export interface PersonRow extends Person {
   row: Row;
+  /** In a table with a row for each attempt: all of the person's rows. `row` is the newest. */
+  rows?: readonly Row[];
 }
 
 /** The assignments of a term, and the id of the one that is being graded. */

@@ -3,9 +3,17 @@ import type { ClassEntry, StatedTime } from '../record/journal-record.ts';
 import type { TimeContext } from '../tables/read-time.ts';
 import { spanOf, statedTime } from '../tables/stated-time.ts';
 import { type Row, Table } from '../tables/table.ts';
+import { commitIn } from './classroom50.ts';
 import type { Person } from './keys.ts';
 import { PERSON_COLUMNS, peopleIn, requireEachOnce, rowsFor, type TermRows, valueIn } from './people-in-table.ts';
 import { platformDeadlines } from './platform-deadlines.ts';
+
+/** A time that belongs to one commit of a student's repository. */
+export interface Attempt {
+  time: StatedTime;
+  /** It may be abbreviated; undefined if the table does not name the commit. */
+  hash: string | undefined;
+}
 
 /** A student of a roster. `student` has all other columns that are not empty. */
 export interface RosterEntry extends Person {
@@ -15,6 +23,8 @@ export interface RosterEntry extends Person {
   time?: StatedTime | undefined;
   /** The time of submission in a platform's table; empty if the platform knows no submission. */
   platformTime?: StatedTime | undefined;
+  /** All of the student's submissions in a table that dates commits. */
+  attempts?: readonly Attempt[] | undefined;
   /** Null if a platform's table shows that the student has no deadline of their own. */
   platformDeadline?: ClassEntry['platformDeadline'] | null;
 }
@@ -40,7 +50,7 @@ export function readRoster(file: string, policy: TimeContext['policy'], term?: T
   const hasTimes = people.some(({ row }) => valueIn(table, row, 'submitted_at') !== '');
   if (hasTimes && table.kind === 'table of Classroom 50' && !hasOwnHeader(table))
     table.notes.add('these times are the dates of commits, which students can set');
-  const entries = people.map(({ id, student, row }): RosterEntry => {
+  const entries = people.map(({ id, student, row, rows = [row] }): RosterEntry => {
     const path = valueIn(table, row, 'path');
     const noPath = table.column('path') < 0 ? undefined : null;
     const repository = valueIn(table, row, 'student_repository_name');
@@ -51,11 +61,19 @@ export function readRoster(file: string, policy: TimeContext['policy'], term?: T
       path: path === '' ? noPath : resolve(dirname(file), path),
       ...(table.kind === 'table' || hasOwnHeader(table)
         ? { time }
-        : { platformTime: time ?? (hasTimes ? '' : undefined) }),
+        : { platformTime: time ?? (hasTimes ? '' : undefined), attempts: attemptsIn(table, rows) }),
       platformDeadline: deadlines.get(row),
     };
   });
   return { file, entries, notes: table.describe([...PERSON_COLUMNS, 'submitted_at']) };
+}
+
+function attemptsIn(table: Table, rows: readonly Row[]): Attempt[] | undefined {
+  if (table.kind !== 'table of Classroom 50' && table.kind !== 'table of GitHub Classroom') return undefined;
+  return rows.flatMap((row) => {
+    const text = valueIn(table, row, 'submitted_at');
+    return text === '' ? [] : [{ time: statedTime(text), hash: commitIn(table, row) }];
+  });
 }
 
 /** The absolute paths of all submissions in a roster, for any assignment. */

@@ -22,6 +22,13 @@ export class OverLimit extends EntryRefused {}
 /** An archive that is too large as a whole, also with the entries that are not unpacked. */
 export class TooLarge extends Error {}
 
+/** `git archive` writes the commit's hash as the comment, and gives every entry the commit's date. */
+export interface ArchiveLabel {
+  comment: string;
+  /** The time of the first entry. */
+  timeMs: number | undefined;
+}
+
 /**
  * Hands the entries of an archive to `receive`, one after the other, in the order of the archive.
  *
@@ -31,4 +38,4 @@ export type ArchiveReader = (
   path: string,
   receive: (entry: ArchiveEntry) => Promise<void>,
   limits: { totalBytes: number; files: number },
-) => Promise<void>;
+) => Promise<ArchiveLabel>;

@@ -41,7 +41,7 @@ export async function extractArchive(path: string, destination: string, limits: 
   try {
     const folder = new SafeFolder(partial, limits);
     let name = '';
-    await form
+    const label = await form
       .read(
         path,
         (entry) => {
@@ -53,6 +53,7 @@ export async function extractArchive(path: string, destination: string, limits: 
       .catch((error: unknown) => {
         throw refused(path, name, error);
       });
+    limits.onLabel?.(label);
     await rename(partial, destination);
     return folder.leftOut;
   } finally {

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createReadStream } from 'node:fs';
 import { createGunzip } from 'node:zlib';
 import { Parser, type ReadEntry } from 'tar';
-import { type ArchiveEntry, type ArchiveReader, TooLarge } from './archive-entry.ts';
+import { type ArchiveEntry, type ArchiveLabel, type ArchiveReader, TooLarge } from './archive-entry.ts';
 
 const BLOCK_BYTES = 512;
 /** Headers, long names and padding of one entry need no more than this. */
@@ -16,10 +16,12 @@ export const readTar: ArchiveReader = async (path, receive, { totalBytes, files 
   const fail = (error: unknown) => {
     failure ??= { error };
   };
+  let label: ArchiveLabel | undefined;
   const parser = new Parser({
     strict: true,
     maxMetaEntrySize: OVERHEAD_BYTES,
     onReadEntry: (entry) => {
+      label ??= { comment: entry.globalExtended?.comment ?? '', timeMs: entry.mtime?.getTime() };
       received = received.then(() => (failure === undefined ? receive(asEntry(entry)) : undefined)).catch(fail);
       // Whatever has not been read, so that the next entry is reached.
       received = received.then(() => void entry.resume());
@@ -37,6 +39,7 @@ export const readTar: ArchiveReader = async (path, receive, { totalBytes, files 
   parser.end();
   await received;
   if (failure !== undefined) throw failure.error;
+  return label ?? { comment: '', timeMs: undefined };
 };
 
 async function unpacked(path: string): Promise<AsyncIterable<Buffer>> {

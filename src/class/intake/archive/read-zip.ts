@@ -6,11 +6,14 @@ import type { ArchiveEntry, ArchiveReader } from './archive-entry.ts';
 /** Of the upper half of an entry's external attributes, where the archive was made on Unix. */
 const FILE_TYPE_MASK = 0o170000;
 const UTF_8_FLAG = 0x800;
+const UNIX_TIME_FIELD = 0x5455;
 
 export const readZip: ArchiveReader = async (path, receive) => {
   const zip = await openPromise(path, { autoClose: false, decodeStrings: false, validateEntrySizes: true });
   try {
+    let first: Entry | undefined;
     for await (const entry of zip.eachEntry()) {
+      first ??= entry;
       const name = nameOf(entry);
       if (entry.isEncrypted()) throw new Error(`'${name}' is encrypted`);
       await receive({
@@ -27,6 +30,9 @@ export const readZip: ArchiveReader = async (path, receive) => {
         },
       });
     }
+    // The usual field for the time has no zone.
+    const hasTime = first?.extraFields.some(({ id }) => id === UNIX_TIME_FIELD);
+    return { comment: String(zip.comment), timeMs: hasTime ? first?.getLastModDate().getTime() : undefined };
   } finally {
     zip.close();
   }

@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { mkdir, open } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { type ArchiveEntry, EntryRefused, OverLimit } from './archive-entry.ts';
+import { type ArchiveEntry, type ArchiveLabel, EntryRefused, OverLimit } from './archive-entry.ts';
 
 /** Limits for the contents of an archive. */
 export interface ArchiveLimits {
@@ -20,6 +20,9 @@ export interface ArchiveLimits {
   isWanted?: (path: string) => boolean;
   /** Gets the path of each link that is left out. */
   onLink?: (path: string) => void;
+  /** Gets each entry of the ignored folders, with its path. */
+  onIgnored?: (path: string, entry: ArchiveEntry) => Promise<void>;
+  onLabel?: (label: ArchiveLabel) => void;
 }
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is refused
@@ -52,7 +55,8 @@ export class SafeFolder {
     // macOS keeps a folder's picture in a file whose name ends with a line end.
     if (/(^|\/)(\._)?Icon\r$/.test(entry.name)) return;
     const segments = this.#segmentsOf(entry.name);
-    if (segments.some((segment) => this.#limits.ignoredFolders.has(segment))) return;
+    if (segments.some((segment) => this.#limits.ignoredFolders.has(segment)))
+      return this.#limits.onIgnored?.(segments.join('/'), entry);
     if (entry.kind === 'link' || entry.kind === 'device') {
       const first = entry.sameAs === undefined ? undefined : this.#written.get(entry.sameAs);
       if (first !== undefined) return this.take({ ...entry, kind: 'file', content: () => createReadStream(first) });
