@@ -1,8 +1,11 @@
 import { groupBy } from '../../base/group-by.ts';
-import { classroom50GroupOf } from '../people/classroom50.ts';
+import { classroom50GroupOf, NUMBERED_GROUP } from '../people/classroom50.ts';
 import type { Person } from '../people/keys.ts';
 import { type Match, Register } from '../people/register.ts';
+import type { RosterEntry } from '../people/roster.ts';
 import type { FoundSubmission } from './found-submission.ts';
+
+type Student = Person & Pick<RosterEntry, 'attempts'>;
 
 /** The student whom a name means, and the members of the group that it means. */
 export interface NameMatch<P> {
@@ -15,33 +18,41 @@ interface Reading<P> extends NameMatch<P> {
   assignment: string;
 }
 
+/** GitHub names the archive of a repository after its commit or its branch, too. */
+const VERSION = /-([\da-f]{40}|[\da-f]{7}|main|master)$/;
+
 /**
  * Finds the owners of folders that are named after an assignment and a user or team, as GitHub Classroom names
  * repositories. The name does not show where the assignment ends, and `ann` may be somebody else than `octo-ann`. So the
- * beginning counts with which most folders find an owner. Nothing inside a clone is looked at: its author wrote all of it,
- * also the dates of the commits.
+ * beginning counts with which most folders find an owner. Nothing inside a clone is looked at, because its author wrote it.
  *
  * @param folders the submissions whose names no platform has written.
  */
-export function matchClones<P extends Person>(
+export function matchClones<P extends Student>(
   folders: readonly FoundSubmission[],
   people: readonly P[],
 ): Map<FoundSubmission, NameMatch<P>> {
   const register = new Register(people);
-  const byRepository = groupBy(people, ({ student }) =>
-    student.student_repository_name?.split('/').at(-1)?.toLowerCase(),
-  );
+  const usersOf = repositoriesOf(people);
+  const named = matchPlainNames(folders, register);
   const matches = new Map<FoundSubmission, NameMatch<P>>();
   const open: FoundSubmission[] = [];
   for (const folder of folders) {
-    const group = byRepository.get(folder.id.toLowerCase());
-    if (group !== undefined) matches.set(folder, { match: { kind: 'unknown' }, group });
+    const group = usersOf(folder.id);
+    const plain = named.get(folder);
+    if (group.length > 0) matches.set(folder, { match: { kind: 'unknown' }, group });
+    else if (plain !== undefined) matches.set(folder, plain);
     else if (register.find({ id: folder.id }).kind === 'unknown' && register.membersOf(folder.id).length === 0)
       open.push(folder);
   }
   // Beside `ann` and `bob`, `old-ann` is no clone.
   const mayUseIds = 2 * open.length > folders.length;
-  const readings = new Map(open.map((folder) => [folder, readingsOf(folder.id, register, mayUseIds)]));
+  const readings = new Map(
+    open.map((folder) => {
+      const all = readingsOf(folder.id, register, mayUseIds);
+      return [folder, all.some(hasOwner) ? all : readingsOf(folder.id.replace(VERSION, ''), register, mayUseIds)];
+    }),
+  );
   const owned = groupBy([...readings.values()].flat().filter(hasOwner), ({ assignment }) => assignment);
   const votes = ({ assignment }: Reading<P>) => owned.get(assignment)?.length ?? 0;
   const best = [...readings].map(([folder, all]) => {
@@ -64,6 +75,56 @@ export function matchClones<P extends Person>(
     }
   }
   return matches;
+}
+
+/**
+ * The owners in a download whose names are plain accounts, as `USER.zip` of Classroom 50 is; empty for any other. An
+ * account may be another student's id, and a group may have only its founder's.
+ */
+function matchPlainNames<P extends Student>(
+  folders: readonly FoundSubmission[],
+  register: Register<P>,
+): Map<FoundSubmission, NameMatch<P>> {
+  const found: { folder: FoundSubmission; match: Match<P>; team: string | undefined }[] = [];
+  for (const folder of folders.filter(({ id }) => register.find({ id }).kind !== 'unknown')) {
+    const match = register.find({ github_username: folder.id });
+    if (match.kind !== 'found' || register.membersOf(folder.id).length > 0) return new Map();
+    if (match.person.attempts !== undefined) found.push({ folder, match, team: classroom50GroupOf(match.person) });
+  }
+  const byTeam = groupBy(found, ({ team }) => team);
+  return new Map(
+    found.map(({ folder, match, team }) => {
+      const isShared = team !== undefined && byTeam.get(team)?.length === 1;
+      return [folder, { match, group: isShared ? register.membersOf(team) : [] }];
+    }),
+  );
+}
+
+/** Tells whether a submission of some name may be the work of one of these people. */
+export function ownerTest(people: readonly Person[]): (name: string) => boolean {
+  const register = new Register(people);
+  const usersOf = repositoriesOf(people);
+  return (name) =>
+    register.find({ id: name }).kind !== 'unknown' ||
+    register.membersOf(name).length > 0 ||
+    usersOf(name).length > 0 ||
+    [name, name.replace(VERSION, '')].some((each) => readingsOf(each, register, true).some(hasOwner));
+}
+
+/** Finds the people whose repository, as a table names it, a folder or an archive is called after. */
+function repositoriesOf<P extends Person>(people: readonly P[]): (name: string) => P[] {
+  const repositoryOf = ({ student }: P): string | undefined =>
+    student.student_repository_name?.split('/').at(-1)?.toLowerCase();
+  const byRepository = groupBy(people, repositoryOf);
+  const byNumber = groupBy(people, (person) => NUMBERED_GROUP.exec(repositoryOf(person) ?? '')?.[0]);
+  return (text) => {
+    const name = text.toLowerCase();
+    const whole = byRepository.get(name) ?? byNumber.get(name);
+    if (whole !== undefined || !VERSION.test(name)) return whole ?? [];
+    // The organization may stand in front.
+    const words = name.replace(VERSION, '').split('-');
+    return words.map((_, i) => byRepository.get(words.slice(i).join('-'))).find(Boolean) ?? [];
+  };
 }
 
 function readingsOf<P extends Person>(name: string, register: Register<P>, mayUseIds: boolean): Reading<P>[] {

@@ -1,8 +1,9 @@
 import { mkdirSync, rmSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { timeWarnings } from '../grades/time-warnings.ts';
+import { NUMBERED_GROUP } from '../people/classroom50.ts';
 import { type Extensions, withExtensions } from '../people/extensions.ts';
 import { joinRosters } from '../people/join-rosters.ts';
 import { isTestStudent } from '../people/keys.ts';
@@ -10,6 +11,7 @@ import { Register } from '../people/register.ts';
 import type { Roster } from '../people/roster.ts';
 import type { LatePolicy } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
+import { ownerTest } from './clone-names.ts';
 import { findOwners, hasPath, type Owner } from './find-owners.ts';
 import { findSubmissions } from './find-submissions.ts';
 import type { FoundSubmission } from './found-submission.ts';
@@ -27,6 +29,9 @@ export interface CollectOptions extends TakeOptions {
   /** Those of `before` whose time also holds for code that has changed. */
   keepingTime?: readonly ClassEntry[];
   policy: LatePolicy | null;
+  /** Number of submissions that are read at the same time; absent: 1. */
+  jobs?: number;
+  onProgress?: (read: number, all: number) => void;
 }
 
 export interface CollectedClass {
@@ -61,12 +66,11 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
       layout: options.layout,
       scratch,
       isStudent,
+      hasOwner: members.length === 0 ? undefined : ownerTest(members),
       warn,
     });
     const { owners, strays } = findOwners(members, openPossibleDownloads(members, found, warn), warn);
     for (const { id } of strays) warn(`${id} is not graded, because the roster does not have this name`);
-    // The members of a group in Gradescope's export share their uploads.
-    const taken = new Map<FoundSubmission['uploads'], TakenFiles>();
     // One member's time is that of the whole group, as far as it has handed in together.
     const workOf = ({ id, sources: [source], student: { group }, earlier }: Owner) =>
       source ?? (group && earlier?.digest ? `${group} ${earlier.digest}` : id);
@@ -77,8 +81,7 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
       const { platformTime, attempts } = team.find((each) => each.platformTime) ?? owner;
       return { time: team.find((each) => each.time)?.time, platformTime, attempts };
     };
-    let entries: ClassEntry[] = [];
-    for (const owner of owners) {
+    const handIns = owners.map((owner) => {
       // A roster may have shown that the submission in doubt is somebody else's.
       if (
         options.rosters.length > 0 &&
@@ -88,10 +91,17 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
       ) {
         owner.earlier = { ...owner.earlier, isMissing: true };
       }
-      const { source, question } = newSource(owner, warn);
+      return { owner, ...newSource(owner, warn) };
+    });
+    const taken = await takeAll(
+      handIns.flatMap(({ source }) => source ?? []),
+      (source, place) => take(source, options, join(scratch, `submission-${place}`)),
+      options,
+    );
+    let entries: ClassEntry[] = [];
+    for (const { owner, source, question } of handIns) {
       if (isTestStudent(owner) && (source ?? question ?? owner.earlier) === undefined) continue;
-      const files = source && (taken.get(source.uploads) ?? (await take(source, options, scratch)));
-      if (source !== undefined && files !== undefined) taken.set(source.uploads, files);
+      const files = source && taken.get(source.uploads);
       const { earlier } = owner;
       const keepsTime = earlier !== undefined && (options.keepingTime?.includes(earlier) ?? false);
       const entry = entryOf(owner, question === undefined ? files : { question }, strays.length);
@@ -105,6 +115,29 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
   } finally {
     rmSync(scratch, { recursive: true, force: true });
   }
+}
+
+/** Reads submissions side by side. The members of a group in Gradescope's export share their uploads. */
+async function takeAll(
+  sources: readonly FoundSubmission[],
+  take: (source: FoundSubmission, place: number) => Promise<TakenFiles>,
+  { jobs = 1, onProgress }: CollectOptions,
+): Promise<Map<FoundSubmission['uploads'], TakenFiles>> {
+  const distinct = uniqueBy(sources, ({ uploads }) => uploads);
+  const taken = new Map<FoundSubmission['uploads'], TakenFiles>();
+  const waiting = distinct.entries();
+  const errors: unknown[] = [];
+  const work = async (): Promise<void> => {
+    for (const [place, source] of waiting) {
+      if (errors.length > 0) return;
+      onProgress?.(taken.size, distinct.length);
+      taken.set(source.uploads, await take(source, place));
+    }
+  };
+  // After an error the other readers end first, because their folders are about to be removed.
+  await Promise.all(Array.from({ length: jobs }, () => work().catch((error: unknown) => errors.push(error))));
+  if (errors.length > 0) throw errors[0];
+  return taken;
 }
 
 /** The submission that has to be read for a student. There is none if the run has a newer one, or in case of doubt. */
@@ -160,10 +193,13 @@ function entryOf(owner: Owner, files: TakenFiles | undefined, strays: number): C
 
 function noneFound(id: string, found: readonly FoundSubmission[]): LabsError {
   const names = found.map((submission) => submission.id).slice(0, 5);
+  const groups = names.some((name) => NUMBERED_GROUP.test(name))
+    ? '; for the groups of Classroom 50, collect the scores and add their table with --roster'
+    : '';
   return new LabsError('no-submission', 'no submission belongs to a student of the roster', {
     hint:
       names.length === 0
         ? 'name the folder with the submissions: labs grade DIR --roster FILE'
-        : `the ids of the roster must be the names of the submissions: the first id is '${id}', and the submissions are ${names.join(', ')}`,
+        : `the ids of the roster must be the names of the submissions: the first id is '${id}', and the submissions are ${names.join(', ')}${groups}`,
   });
 }

@@ -14,15 +14,19 @@ const REF_BYTES_MAX = 1_000_000;
 const REFS_MAX = 1_000;
 const MODE = { tree: '40000', submodule: '160000' } as const;
 
+/** True for a file that says what a clone has checked out. */
+export function isRef(path: string): boolean {
+  return /(^|\/)\.git\/(HEAD$|packed-refs$|refs\/heads\/)/.test(path);
+}
+
 /** The evidence in an archive that unpacking leaves out. */
 export class CommitTraces {
   label: ArchiveLabel | undefined;
-  /** Path → text, for the files that say what a clone has checked out. */
+  /** Path → text. */
   readonly refs = new Map<string, string>();
 
   async take(path: string, { kind, sizeBytes, content }: ArchiveEntry): Promise<void> {
-    const isRef = /(^|\/)\.git\/(HEAD$|packed-refs$|refs\/heads\/)/.test(path);
-    if (!isRef || kind !== 'file' || sizeBytes > REF_BYTES_MAX || this.refs.size >= REFS_MAX) return;
+    if (!isRef(path) || kind !== 'file' || sizeBytes > REF_BYTES_MAX || this.refs.size >= REFS_MAX) return;
     const chunks: Uint8Array[] = [];
     for await (const chunk of content()) chunks.push(chunk);
     this.refs.set(path, Buffer.concat(chunks).toString());

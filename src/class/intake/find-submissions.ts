@@ -4,6 +4,7 @@ import { LabsError } from '../../base/errors.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { fileAt } from '../../submission/file-at.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
+import { archiveEnding } from './archive/extract-archive.ts';
 import { asSubmission, type FoundSubmission, joinUploads, looksLikeDownload, type Place } from './found-submission.ts';
 import { gradescopeSubmissions } from './gradescope-export.ts';
 import { GRADESCOPE_LIST, platformName, studentsAmong } from './platform-name.ts';
@@ -18,6 +19,8 @@ export interface Search {
   scratch: string;
   /** True if a student of the class goes by this name. */
   isStudent: (name: string) => boolean;
+  /** True if a submission of this name would be somebody's, also as a clone or a group's work. Absent without a roster. */
+  hasOwner?: ((name: string) => boolean) | undefined;
   warn: (warning: string) => void;
 }
 
@@ -31,6 +34,8 @@ interface Collection {
 
 /** Words in the names that platforms and staff give to downloads. */
 const DOWNLOAD = /(?<![a-z])(submissions|downloads?|canvas|moodle|gradebook|export)(?![a-z])/i;
+/** `CLASSROOM-ASSIGNMENT-submissions`. A browser numbers a second download. */
+const OF_CLASSROOM_50 = /^.+-.+-submissions( ?\(\d+\)|-\d+)?$/;
 
 /**
  * The submissions that these paths stand for. A folder with a lab's module or a config is one submission. In any other
@@ -122,7 +127,7 @@ async function downloadsAmong(places: readonly Place[], search: Search): Promise
 
 async function asDownload(
   { path, shown, name }: Place,
-  { sandbox, scratch }: Search,
+  { sandbox, scratch, hasOwner }: Search,
   { studentsMin, isAlone }: { studentsMin: number; isAlone: boolean },
 ): Promise<Collection | undefined> {
   if (statsOf(path)?.isDirectory())
@@ -130,13 +135,30 @@ async function asDownload(
   if (!/\.zip$/i.test(path)) return undefined;
   const into = mkdtempSync(join(scratch, 'download-'));
   try {
-    const problems = await unpackInSandbox({ path: resolve(path), into, studentsMin }, sandbox);
-    return problems === null ? undefined : { path: into, shown, problems: new Map(problems) };
+    const download = { path: resolve(path), into, studentsMin };
+    let unpacked = await unpackInSandbox(download, sandbox);
+    if ('tops' in unpacked && holdsClass({ name, tops: unpacked.tops, studentsMin }, hasOwner))
+      unpacked = await unpackInSandbox({ ...download, studentsMin: 0 }, sandbox);
+    return 'tops' in unpacked ? undefined : { path: into, shown, problems: new Map(unpacked.problems) };
   } catch (error) {
     // Among others, a damaged zip becomes an incomplete submission, so that the others are graded.
     if (!(error instanceof LabsError) || (isAlone && DOWNLOAD.test(name))) throw error;
     return undefined;
   }
+}
+
+/**
+ * True for a zip whose entries are simply named after students, as Classroom 50's `USER.zip` are. A student's own zip may
+ * have such entries, too. So the zip's name must be nobody's, or, without a roster, the one that the platform gives it.
+ */
+function holdsClass(
+  { name, tops, studentsMin }: { name: string; tops: readonly string[]; studentsMin: number },
+  hasOwner: Search['hasOwner'],
+): boolean {
+  if (hasOwner?.(name) || tops.length === 0) return false;
+  if (OF_CLASSROOM_50.test(name) && tops.every((top) => top.endsWith('.zip'))) return true;
+  const owned = tops.filter((top) => hasOwner?.(top.slice(0, top.length - (archiveEnding(top)?.length ?? 0))));
+  return owned.length >= studentsMin && 2 * owned.length >= tops.length;
 }
 
 /** True for a place that is certainly one student's. Canvas and Blackboard make no folders. */

@@ -20,6 +20,12 @@ export interface PlatformName {
 const MOODLE = /^(.+?)_(\d+)_assignsubmission_(?:file|onlinetext)(?:_(.*))?$/ds;
 /** `leeann_LATE_10233_998877_lab2.zip`: user and upload. A text or a link has no upload. */
 const CANVAS = /^(.+?)(_LATE|_late)?_(\d+)_(?:(\d{4,})_(.+)|((?:text|link)\.html))$/ds;
+/**
+ * With anonymous grading the name is absent: `LATE_10233_998877_lab2.zip`. A date or the course's number in the place of
+ * the upload's is somebody's own name for a file.
+ */
+const CANVAS_ANONYMOUS =
+  /^()(LATE_|late_)?(\d+)_(?:(?!65840_|20\d\d[01]\d[0-3]\d_)(\d{5,})_(.+)|((?:text|link)\.html))$/ds;
 /** `Lab 2_alee_attempt_2026-10-01-20-00-00_lab2.zip`, and a receipt that ends in `.txt`. */
 const BLACKBOARD = /^.+?_([^_]+)_attempt_(\d{4}-\d\d-\d\d)-(\d\d-\d\d-\d\d)(?:_(.+)|\.txt)$/ds;
 /** `ann@example.edu_2_handin.tgz`: address and version. Hand-ins that an old Autolab has stored have the address twice. */
@@ -51,12 +57,13 @@ function moodle(text: string): Reading {
 }
 
 function canvas(text: string): Reading {
-  const match = CANVAS.exec(text);
+  // A student's name may be a number, too.
+  const match = (/^\d+_\d+_\d{4,}_/.test(text) ? null : CANVAS_ANONYMOUS.exec(text)) ?? CANVAS.exec(text);
   if (match === null) return undefined;
   const [, word = '', late, user = '', upload, file, page = ''] = match;
-  const id = word.normalize('NFC');
+  const id = word.normalize('NFC') || user;
   const facts = {
-    student: { canvas_name: id, canvas_id: user },
+    student: { ...(word && { canvas_name: id }), canvas_id: user },
     isLate: late !== undefined,
     ...(upload && { order: Number(upload) }),
   };

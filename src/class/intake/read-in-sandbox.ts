@@ -7,7 +7,7 @@ import { askScript } from '../../sandbox/sandboxed-script.ts';
 import { commitSchema } from '../record/journal-record.ts';
 import type { Upload } from './read-upload.ts';
 import { BYTES_MAX, digestOf, FILES_MAX, type SubmissionFiles } from './submission-files.ts';
-import { type Download, UPLOAD_BYTES_MAX } from './unpack-download.ts';
+import { type Download, type Unpacked, UPLOAD_BYTES_MAX } from './unpack-download.ts';
 
 const answerSchema = z.object({
   /** Relative path and content, Base64, in the order of the paths. */
@@ -57,7 +57,7 @@ export async function readInSandbox(upload: Upload, sandbox: Sandbox): Promise<S
 }
 
 /** Runs `unpackDownload` in the sandbox. @throws LabsError when the zip cannot be unpacked. */
-export async function unpackInSandbox(download: Download, sandbox: Sandbox): Promise<[string, string][] | null> {
+export async function unpackInSandbox(download: Download, sandbox: Sandbox): Promise<Unpacked> {
   const script = {
     name: 'sandboxed-reader.cjs',
     mounts: [
@@ -73,7 +73,10 @@ export async function unpackInSandbox(download: Download, sandbox: Sandbox): Pro
       sandbox,
       script,
       download,
-      z.array(z.tuple([z.string().refine(staysInside), z.string()])).nullable(),
+      z.union([
+        z.object({ problems: z.array(z.tuple([z.string().refine(staysInside), z.string()])) }),
+        z.object({ tops: z.array(z.string()) }),
+      ]),
     );
   } catch (error) {
     if (!(error instanceof ProgramFailed)) throw error;

@@ -2,7 +2,8 @@ import { basename } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { EntryRefused } from './archive/archive-entry.ts';
 import { readZip } from './archive/read-zip.ts';
-import { SafeFolder } from './archive/safe-folder.ts';
+import { type ArchiveLimits, SafeFolder } from './archive/safe-folder.ts';
+import { isRef } from './find-commit.ts';
 import { platformName, studentsAmong } from './platform-name.ts';
 import { ARCHIVE_LIMITS } from './source-kinds.ts';
 
@@ -11,30 +12,39 @@ export interface Download {
   path: string;
   /** An empty folder. */
   into: string;
-  /** Number of students from which on it counts as a download. */
+  /** Number of students with a platform's names from which on it counts as a download; 0 if it is known to be one. */
   studentsMin: number;
 }
+
+/** The names that could not be unpacked, with the reasons; or the names at the top of a zip that was left alone. */
+export type Unpacked = { problems: [string, string][] } | { tops: string[] };
 
 /** An upload may be larger than a submission, because of a `.git` or `node_modules` in it. */
 export const UPLOAD_BYTES_MAX = 200_000_000;
 const DOWNLOAD_BYTES_MAX = 20_000_000_000;
 const LIMITS = { ...ARCHIVE_LIMITS, fileBytes: UPLOAD_BYTES_MAX, totalBytes: UPLOAD_BYTES_MAX };
+/** A zip of clones keeps the few files of each `.git` that name its commit. */
+const OF_CLONES: ArchiveLimits = {
+  ...LIMITS,
+  ignoredFolders: new Set([...LIMITS.ignoredFolders].filter((name) => name !== '.git')),
+  isWanted: (path) => isRef(path) || !path.split('/').includes('.git'),
+};
 
 /**
  * Unpacks the zip in which a platform hands over a class. Each name at its top has limits of its own, so that one
  * student's files cost the others nothing.
  *
- * @returns the names that could not be unpacked, with the reasons; null if the zip is no download.
  * @throws LabsError when the zip is damaged as a whole.
  */
-export async function unpackDownload({ path, into, studentsMin }: Download): Promise<[string, string][] | null> {
+export async function unpackDownload({ path, into, studentsMin }: Download): Promise<Unpacked> {
   const names = await namesIn(path);
   const [only = '', another] = topsOf(names);
   // Gradescope puts everything into one folder, and so do people who pack a download again.
-  const prefix = another === undefined && platformName(only) === undefined ? `${only}/` : '';
+  const isWrapped = another === undefined && platformName(only) === undefined && !names.includes(only);
+  const prefix = isWrapped ? `${only}/` : '';
   const tops = topsOf(names.map((name) => name.slice(prefix.length)));
-  if (studentsAmong(tops) < studentsMin) return null;
-  const folders = new Map(tops.map((top) => [top, new SafeFolder(into, LIMITS)]));
+  if (studentsAmong(tops) < studentsMin) return { tops };
+  const folders = new Map(tops.map((top) => [top, new SafeFolder(into, studentsMin === 0 ? OF_CLONES : LIMITS)]));
   const problems = new Map<string, string>();
   await readZip(
     path,
@@ -54,7 +64,7 @@ export async function unpackDownload({ path, into, studentsMin }: Download): Pro
     },
     LIMITS,
   );
-  return [...problems];
+  return { problems: [...problems] };
 }
 
 async function namesIn(path: string): Promise<string[]> {

@@ -4,6 +4,7 @@ import { known } from '../../../../src/base/assert.ts';
 import { makeClassDocument } from '../../../../src/class/grades/make-class-document.ts';
 import { type GradedClass, type MarkChange, markChanges } from '../../../../src/class/grades/mark-changes.ts';
 import { collectClass } from '../../../../src/class/intake/collect-class.ts';
+import { findCommit } from '../../../../src/class/intake/find-commit.ts';
 import type { FoundSubmission } from '../../../../src/class/intake/found-submission.ts';
 import { readExtensions } from '../../../../src/class/people/extensions.ts';
 import { readRoster } from '../../../../src/class/people/roster.ts';
@@ -76,7 +77,7 @@ export class PaperTerm {
         codeFolder: join(this.#folder, 'code'),
         sandbox: {} as Sandbox,
       },
-      async (source) => ({ digest: codeIn(source), leftOut: [] }),
+      async (source) => ({ digest: codeIn(source), leftOut: [], ...commitIn(source) }),
     );
     this.warnings = collected.warnings;
     this.#store(id, spec, collected.entries);
@@ -128,6 +129,11 @@ export class PaperTerm {
 
 function codeIn({ uploads }: FoundSubmission): string {
   return uploads.map(({ path }) => readFileSync(statSync(path).isFile() ? path : join(path, 'raft.ts'), 'utf8')).join();
+}
+
+function commitIn({ uploads: [upload] }: FoundSubmission): Pick<ClassEntry, 'commit'> {
+  const commit = upload && statSync(upload.path).isDirectory() && findCommit({ folder: upload.path }, new Map());
+  return commit ? { commit } : {};
 }
 
 /** The grades that follow from a journal with these students. */

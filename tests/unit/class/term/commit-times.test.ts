@@ -1,0 +1,151 @@
+import { deflateSync } from 'node:zlib';
+import { describe, expect, test } from 'vitest';
+import type { Files } from '../../../hand-ins.ts';
+import { due, PaperTerm, type Start, times } from './paper-term.ts';
+
+/** A punctual commit, one that is two days late, and one that no table has. */
+const [A, B, C] = ['a1', 'b2', 'c3'].map((pair) => pair.repeat(20)) as [string, string, string];
+const [IN_TIME, LATE] = ['2026-10-01T20:00:00Z', '2026-10-03T20:00:00Z'];
+
+/** A clone whose code earns all 4 points. */
+function clone(hash: string, date?: string, name = 'ds-lab-ann'): Files {
+  const object = `commit 0\0tree 0\ncommitter test <test> ${Date.parse(date ?? '') / 1_000} +0000\n`;
+  return {
+    [`${name}/raft.ts`]: `good ${hash}`,
+    [`${name}/.git/HEAD`]: hash || 'ref: refs/heads/main',
+    ...(date && { [`${name}/.git/objects/${hash.slice(0, 2)}/${hash.slice(2)}`]: deflateSync(object) }),
+  };
+}
+
+const PLAIN = { 'ds-lab-ann/raft.ts': 'good' };
+const tag = (hash: string) => `submit/2026-10-01T20-00-00Z-${hash.slice(0, 7)}`;
+const link = (hash: string, repository = 'ds-lab-ann') => `https://github.com/org/${repository}/compare/${C}...${hash}`;
+const scores = (...rows: string[]) => ['username,datetime,submission_tag,review_url', ...rows].join('\n');
+const row = (hash: string, time: string) => `ann,${time},${tag(hash)},${link(hash)}`;
+const page = (hash: string, time: string) =>
+  `usernames,submissions,submitted_at,commit\nann,2,${time},https://github.com/org/ds-lab-ann/commit/${hash}`;
+const grades = (time: string) =>
+  `github_username,roster_identifier,student_repository_name,submission_timestamp\nann,ann,ds-lab-ann,${time}`;
+const BOTH = scores(row(B, LATE), row(A, IN_TIME));
+
+/** After each start: the marks, and `!` for a warning. */
+async function marksAfter(...starts: Start[]): Promise<string> {
+  const term = new PaperTerm(due('2026-10-01'));
+  const marks: string[] = [];
+  for (const start of starts) {
+    await term.grade('lab', start);
+    marks.push(Object.values(term.marks('lab')).join() + (term.warnings.length > 0 ? '!' : ''));
+  }
+  return marks.join(' ');
+}
+
+test.each<[string, Files, string, string]>([
+  ['the newest commit', clone(B), BOTH, '2'],
+  ['an older commit', clone(A), BOTH, '4!'],
+  ['a commit that the table lacks', clone(B), scores(row(A, IN_TIME)), '?'],
+  ['a commit that the table lacks, with a forged date', clone(B, IN_TIME), scores(row(A, IN_TIME)), '?'],
+  ['a commit that was submitted twice', clone(A), scores(row(A, LATE), row(A, IN_TIME)), '4'],
+  ['a commit that only a tag names', clone(A), scores(`ann,${LATE},${tag(B)},`, `ann,${IN_TIME},${tag(A)},`), '4!'],
+  ['a tag that names another commit than its link', clone(B), scores(`ann,${IN_TIME},${tag(B)},${link(A)}`), '?'],
+  ['a tag of the student’s own', clone(A), scores(`ann,${IN_TIME},submit/final,${link(A.toUpperCase())}`), '4'],
+  [
+    'a row without a commit, which has its date',
+    clone(A, IN_TIME),
+    scores(row(B, LATE), `ann,${IN_TIME},submit/x,`),
+    '4!',
+  ],
+  ['the commit of the web page’s table', clone(B), page(B, LATE), '2'],
+  ['an older commit than that of the web page', clone(A), page(B, LATE), '?'],
+  ['a newer commit than that of the web page', clone(B), page(A, IN_TIME), '?'],
+  ['a clone without a commit', clone(''), BOTH, '?'],
+  [
+    'an abbreviated commit in a folder’s name',
+    { 'ann/org-ds-lab-ann-a1a1a1a/a': '', 'ann/raft.ts': 'good' },
+    BOTH,
+    '4!',
+  ],
+  ['plain files and one row', PLAIN, scores(row(B, LATE)), '2!'],
+  ['plain files and rows that cost the same', PLAIN, scores(row(B, IN_TIME), row(A, '2026-09-30T20:00:00Z')), '4!'],
+  ['plain files and rows that do not', PLAIN, BOTH, '?'],
+  [
+    'an account that looks like a commit',
+    { 'ds-lab-abc1234/raft.ts': 'good' },
+    scores(`abc1234,${LATE},${tag(B)},`),
+    '2!',
+  ],
+  ['GitHub Classroom and a punctual push', clone(A, '2026-09-30T20:00:00Z'), grades(IN_TIME), '4'],
+  ['GitHub Classroom and a clock that is ahead', clone(A, '2026-10-01T20:03:00Z'), grades(IN_TIME), '4'],
+  ['GitHub Classroom and a late push', clone(B, '2026-10-03T19:00:00Z'), grades(LATE), '2'],
+  ['GitHub Classroom and a newer clone', clone(B, LATE), grades(IN_TIME), '?'],
+  ['GitHub Classroom and an older clone', clone(A, IN_TIME), grades(LATE), '?'],
+  ['GitHub Classroom and plain files', PLAIN, grades(LATE), '2!'],
+])('a time belongs to a commit: %s', async (_, files, roster, marks) => {
+  expect(await marksAfter({ files, rosters: [roster] })).toBe(marks);
+});
+
+test('all members of a group get the time of their clone’s commit', async () => {
+  const rows = ['ann', 'bob'].flatMap((user) => [`${user},${IN_TIME},,${link(A, 'ds-lab-group-1')}`]);
+  const start = (hash: string) => ({ files: clone(hash, undefined, 'ds-lab-group-1'), rosters: [scores(...rows)] });
+  expect(await marksAfter(start(A), start(B))).toBe('4,4 ?,?');
+});
+
+describe('in a run that goes on', () => {
+  const OLD = scores(row(A, IN_TIME));
+  const unlisted = { files: clone(B), rosters: [OLD] };
+  const doubtful = { files: clone(A, IN_TIME), rosters: [grades(LATE)] };
+  const answer = (time: string) => ({ rosters: [times(`ann,${time}`)] });
+
+  test.each<[string, Start[], string]>([
+    ['a later table dates the commit', [unlisted, {}, { rosters: [BOTH] }], '? ? 2'],
+    ['an older table changes nothing', [{ files: clone(B), rosters: [BOTH] }, { rosters: [OLD] }], '2 2'],
+    ['the table may come after the clones', [{ files: clone(A, undefined, 'ann') }, { rosters: [BOTH] }], '4! 4!'],
+    ['a listed commit is checked out', [unlisted, { files: clone(A), rosters: [OLD] }], '? 4'],
+    [
+      'the staff goes back to the punctual commit',
+      [B, A].map((hash) => ({ files: clone(hash), rosters: [BOTH] })),
+      '2 4!',
+    ],
+    [
+      'a commit keeps its time when the page shows a later one',
+      [{ files: clone(A), rosters: [page(A, IN_TIME)] }, { rosters: [page(B, LATE)] }],
+      '4 4!',
+    ],
+    ['the rows of two tables count', [{ files: clone(A), rosters: [OLD, page(B, LATE)] }], '4!'],
+    ['the staff’s time outlasts the tables', [unlisted, answer(IN_TIME), unlisted, { rosters: [BOTH] }], '? 4 4 4'],
+    ['the staff confirms the table’s time', [doubtful, answer(LATE), doubtful], '? 2 2'],
+    [
+      '--keep-time accepts a repair',
+      [{ files: clone(A), rosters: [OLD] }, { ...unlisted, keepTime: 'ann' }, unlisted],
+      '4 4 4',
+    ],
+    [
+      'the staff’s time is not that of the next commit',
+      [unlisted, answer(IN_TIME), { files: clone(C), rosters: [OLD] }],
+      '? 4 ?',
+    ],
+  ])('%s', async (_, starts, marks) => {
+    expect(await marksAfter(...starts)).toBe(marks);
+  });
+});
+
+test('a review names the commit and the remedy', async () => {
+  const questions: unknown[] = [];
+  for (const [files, roster] of [
+    [clone(C), BOTH],
+    [clone(''), BOTH],
+    [PLAIN, BOTH],
+    [clone(A, IN_TIME), grades(LATE)],
+  ] as const) {
+    const term = new PaperTerm(due('2026-10-01'));
+    await term.grade('lab', { files, rosters: [roster] });
+    questions.push(term.question('lab', 'ann'));
+  }
+  expect(questions).toMatchInlineSnapshot(`
+    [
+      "the platform’s table has no time for the graded commit c3c3c3c: download the table and the code again, check out a commit that the table has, or set its submitted_at in a roster",
+      "the clone has no commit that can be read, so the platform’s table cannot date it: check out a commit that the table has, or set its submitted_at in a roster",
+      "the platform’s table has submissions from 2026-10-01T20:00:00.000Z to 2026-10-03T20:00:00.000Z, and the code does not show which commit it is: grade the clone, or set its submitted_at in a roster",
+      "the graded commit a1a1a1a is dated 2026-10-01T20:00:00.000Z, but the platform’s table has 2026-10-03T20:00:00.000Z, which may be the time of another commit: update the clone, or set its submitted_at in a roster",
+    ]
+  `);
+});
