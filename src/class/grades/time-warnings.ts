@@ -27,7 +27,7 @@ export function timeWarnings(entries: readonly ClassEntry[], policy: LatePolicy 
   return [
     ...outdated,
     ...about(
-      'dated by the platform’s table, although nothing shows that their code is the commit that it means',
+      'the platform’s time counts, but it could not be checked that it belongs to the graded commit',
       (entry) =>
         entry.dating?.status === 'unchecked' &&
         entry.commit?.timeMs === undefined &&

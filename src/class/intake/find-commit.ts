@@ -9,7 +9,6 @@ const HASH = /^([\da-f]{40}|[\da-f]{64})$/;
 /** GitHub calls the folder in a repository's archive `OWNER-REPOSITORY-HASH`. Digits alone may be a student's number. */
 const HASH_IN_NAME = /-(?!\d+$)([\da-f]{40}|[\da-f]{7})$/;
 const LINKS_MAX = 5;
-const TREES_MAX = 5_000;
 const REF_BYTES_MAX = 1_000_000;
 const REFS_MAX = 1_000;
 const MODE = { tree: '40000', submodule: '160000' } as const;
@@ -106,11 +105,10 @@ function hasOtherCode(files: ReadonlyMap<string, Buffer>, store: GitStore, root:
   const blobs = new Set<string>();
   const names = new Set<string>();
   for (const tree of trees) {
-    if (trees.size > TREES_MAX) return false;
     for (const { mode, name, hash } of entriesOf(store.object(tree), root.length / 2)) {
       // Its files are in another repository.
       if (mode === MODE.submodule) return false;
-      (mode === MODE.tree ? trees : blobs).add(hash);
+      if (name !== 'node_modules') (mode === MODE.tree ? trees : blobs).add(hash);
       names.add(name);
     }
   }

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { Person } from '../people/keys.ts';
-import type { PlatformName } from './platform-name.ts';
+import { OWN_NUMBER, type PlatformName } from './platform-name.ts';
 
 /** A submission that has been found, not read. `id` and `student` say whose it is, as far as its name does. */
 export interface FoundSubmission extends Person, Pick<PlatformName, 'order' | 'isLate' | 'time'> {
@@ -75,9 +75,6 @@ export function asSubmission(all: readonly Place[]): FoundSubmission {
   const problem = places.find((place) => place.problem !== undefined)?.problem;
   return { ...facts, shown, uploads, problem: problem ?? (twice && `two uploads are called ${basename(twice.name)}`) };
 }
-
-/** Numbers in students' own file names, at the place where Canvas has that of the upload: years, dates, the course. */
-const OWN_NUMBER = /^(20\d\d([01]\d[0-3]\d)?|6?5840|6824)$/;
 
 /** True if a platform seems to have named the contents of a folder. `lab_2_2026_final.zip` only has the form of Canvas. */
 export function looksLikeDownload(contents: readonly FoundSubmission[]): boolean {

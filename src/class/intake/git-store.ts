@@ -5,18 +5,21 @@ import { inflateSync } from 'node:zlib';
 const OBJECT_BYTES_MAX = 4_000_000;
 /** Git makes chains of 50 deltas by default. */
 const DELTAS_MAX = 1_000;
+/** Reading a submission may take only a few seconds, however large its repository is. */
+const READS_MAX = 20_000;
 /** Version 2 of a pack's index begins with eight bytes, and a count for each first byte of a hash. */
 const INDEX = { counts: 8, hashes: 8 + 256 * 4 } as const;
 const DELTA = { byOffset: 6, byHash: 7 } as const;
 
 /**
  * The files of a `.git` folder. Git itself is never started, because a repository's config can make it run any program.
- * All methods throw for data that is absent or damaged.
+ * All methods throw for data that is absent or damaged, and at a limit.
  *
  * @see gitformat-pack(5)
  */
 export class GitStore {
   readonly #folder: string;
+  #reads = 0;
 
   constructor(folder: string) {
     this.#folder = folder;
@@ -98,6 +101,7 @@ export class GitStore {
   }
 
   #read(name: string, position: number, bytes: number): Buffer {
+    if (++this.#reads > READS_MAX) throw new Error(`the repository needs more than ${READS_MAX} reads`);
     const path = join(this.#folder, name);
     const stats = lstatSync(path);
     if (!stats.isFile()) throw new Error(`${name} is not a file`);

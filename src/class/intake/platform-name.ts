@@ -20,12 +20,10 @@ export interface PlatformName {
 const MOODLE = /^(.+?)_(\d+)_assignsubmission_(?:file|onlinetext)(?:_(.*))?$/ds;
 /** `leeann_LATE_10233_998877_lab2.zip`: user and upload. A text or a link has no upload. */
 const CANVAS = /^(.+?)(_LATE|_late)?_(\d+)_(?:(\d{4,})_(.+)|((?:text|link)\.html))$/ds;
-/**
- * With anonymous grading the name is absent: `LATE_10233_998877_lab2.zip`. A date or the course's number in the place of
- * the upload's is somebody's own name for a file.
- */
-const CANVAS_ANONYMOUS =
-  /^()(LATE_|late_)?(\d+)_(?:(?!65840_|20\d\d[01]\d[0-3]\d_)(\d{5,})_(.+)|((?:text|link)\.html))$/ds;
+/** With anonymous grading the name is absent: `LATE_10233_998877_lab2.zip`. */
+const CANVAS_ANONYMOUS = /^()(LATE_|late_)?(\d+)_(?:(\d{4,})_(.+)|((?:text|link)\.html))$/ds;
+/** Numbers in students' own file names, at the place where Canvas has that of the upload: years, dates, the course. */
+export const OWN_NUMBER = /^(20\d\d([01]\d[0-3]\d)?|6?5840|6824)$/;
 /** `Lab 2_alee_attempt_2026-10-01-20-00-00_lab2.zip`, and a receipt that ends in `.txt`. */
 const BLACKBOARD = /^.+?_([^_]+)_attempt_(\d{4}-\d\d-\d\d)-(\d\d-\d\d-\d\d)(?:_(.+)|\.txt)$/ds;
 /** `ann@example.edu_2_handin.tgz`: address and version. Hand-ins that an old Autolab has stored have the address twice. */
@@ -57,8 +55,7 @@ function moodle(text: string): Reading {
 }
 
 function canvas(text: string): Reading {
-  // A student's name may be a number, too.
-  const match = (/^\d+_\d+_\d{4,}_/.test(text) ? null : CANVAS_ANONYMOUS.exec(text)) ?? CANVAS.exec(text);
+  const match = anonymousMatch(text) ?? CANVAS.exec(text);
   if (match === null) return undefined;
   const [, word = '', late, user = '', upload, file, page = ''] = match;
   const id = word.normalize('NFC') || user;
@@ -68,6 +65,14 @@ function canvas(text: string): Reading {
     ...(upload && { order: Number(upload) }),
   };
   return [endOf(match, 3), { platform: 'Canvas', id, upload: upload ?? page, file: file ?? page, ...facts }];
+}
+
+/** People begin their own files with two numbers, too. Three numbers are those of a student whose name is a number. */
+function anonymousMatch(text: string): RegExpExecArray | null {
+  const match = CANVAS_ANONYMOUS.exec(text);
+  const [, , late, user = '', upload = '', file = ''] = match ?? [];
+  const isOther = user.length < 3 || OWN_NUMBER.test(upload) || /^\d{4,}_/.test(file);
+  return late === undefined && isOther ? null : match;
 }
 
 function blackboard(text: string): Reading {

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { HAS_TERMINAL, inTerminal } from '../../cli/in-terminal.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { commit, git } from '../../clones.ts';
 import { BUGGY, Desk, GOOD, HAS_SANDBOX } from '../../desk.ts';
@@ -88,6 +89,16 @@ Participant 102,Bo Ek,Submitted,,4,"Monday, 2 November 2026, 8:00 AM"`;
     expect(Object.values(await scoresOf(desk, words))).toEqual(scores);
   });
 });
+
+test.skipIf(!HAS_SANDBOX || !HAS_TERMINAL)(
+  'a terminal shows how many submissions are read, until all are',
+  async () => {
+    const { folder } = new Desk({ 'class/ann.zip': GOOD, 'class/bo.zip': GOOD });
+    const terminal = inTerminal('labs grade class --out run --jobs 1', { cwd: folder });
+    expect((await terminal.screen()).join('\n')).not.toContain('submissions read');
+    expect(terminal.raw()).toContain('1 of 2 submissions read');
+  },
+);
 
 describe.skipIf(!HAS_SANDBOX)('a class on Classroom 50', () => {
   /** Each repository has a punctual commit with a bug, and a late repair. */

@@ -97,6 +97,7 @@ test.each([
   ['2023001_10233_998877_lab.zip', '2023001 10233 false lab.zip'],
   ['2023001_20261015_lab.zip', undefined],
   ['2023001_65840_lab.zip', undefined],
+  ['1_1790000000_test.log', undefined],
 ])('with anonymous grading, Canvas’ name %s means %s', (name, expected) => {
   const read = platformName(name);
   expect(read && `${read.id} ${read.student.canvas_id} ${read.isLate} ${read.file}`).toBe(expected);
