@@ -7,7 +7,7 @@ import { SIGNS } from '../../submission/find-submission.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import { asSubmission, type FoundSubmission, joinUploads, looksLikeDownload, type Place } from './found-submission.ts';
 import { gradescopeSubmissions } from './gradescope-export.ts';
-import { GRADESCOPE_LIST, platformName, studentsAmong } from './platform-name.ts';
+import { GRADESCOPE_LIST, platformName, studentsAmong, withKnownAddress } from './platform-name.ts';
 import { unpackInSandbox } from './read-in-sandbox.ts';
 import { SOURCE_KINDS } from './source-kinds.ts';
 import type { HandoutLayout } from './student-files.ts';
@@ -215,7 +215,7 @@ function attempt<T>(look: () => T): T | undefined {
 }
 
 /**
- * Completes the logins in a download of Blackboard. `Lab_2_b_oneil_attempt_…` does not show where the assignment's title
+ * Corrects Autolab's addresses, and completes Blackboard's logins. `Lab_2_b_oneil_attempt_…` does not show where the assignment's title
  * ends, and `oneil` may be somebody else. The title is what all names begin with, unless the roster has a longer login.
  */
 export function withWholeLogins(places: readonly Place[], isStudent: (name: string) => boolean): Place[] {
@@ -224,7 +224,8 @@ export function withWholeLogins(places: readonly Place[], isStudent: (name: stri
     heads.some((words) => words[i] !== word || i === words.length - 1),
   );
   return places.map((place) => {
-    if (place.platform?.platform !== 'Blackboard') return place;
+    if (place.platform?.platform !== 'Blackboard')
+      return { ...place, platform: place.platform && withKnownAddress(place.platform, isStudent) };
     const words = wordsOf(place);
     // Files of several assignments share no title.
     const logins = words.map((_, i) => words.slice(i).join('_')).slice(1, (titleWords || words.length) + 1);

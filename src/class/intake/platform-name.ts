@@ -91,6 +91,21 @@ function autolab(text: string): Reading {
   return [match.indices?.groups?.email?.[1] ?? 0, { platform: 'Autolab', ...facts }];
 }
 
+/**
+ * Corrects the reading of an Autolab name by the roster. If the hand-in is called `raft_lab_handin.tgz`, the name
+ * `2_raft_ann@example.edu_lab_handin.tgz` does not show where the address begins.
+ */
+export function withKnownAddress(read: PlatformName, isStudent: (name: string) => boolean): PlatformName {
+  if (read.platform !== 'Autolab' || isStudent(read.id)) return read;
+  const [, version, middle = '', end = ''] = /^(\d{1,3})_([^@]+@[^@_]+)_([^_]+_[^_]+)$/s.exec(read.upload) ?? [];
+  const words = middle.split('_');
+  const start = words.findIndex((_, i) => isStudent(words.slice(i).join('_')));
+  if (start < 0) return read;
+  const email = words.slice(start).join('_');
+  const file = [...words.slice(0, start), end].join('_');
+  return { ...read, id: email, student: { email }, file, order: Number(version) };
+}
+
 function endOf({ indices }: RegExpExecArray, group: number): number {
   return indices?.[group]?.[1] ?? 0;
 }

@@ -72,6 +72,12 @@ test.each<[string, Files, string[], string]>([
     ['github\nann\nbob\ncy'],
     'ann:ds-lab-ann bob: cy:',
   ],
+  [
+    'Autolab’s hand-ins with three words',
+    named('1_lab_ann@x.edu_2_handin.zip', '2_lab_ann@x.edu_2_handin.zip', '1_raft_b_o@x.edu_lab_handin.zip'),
+    ['id,email\nann,ann@x.edu\nbo,b_o@x.edu'],
+    'ann:ann@x.edu bo:b_o@x.edu',
+  ],
   ['a student’s zip without a roster', { 'ann.zip': named('lab.zip', 'report.zip') }, [], 'ann:ann'],
 ])('submissions find their students: %s', async (_, files, rosters, expected) => {
   const { entries } = await collectClass(optionsFor(files, rosters), async ({ id }) => ({ digest: id, leftOut: [] }));
