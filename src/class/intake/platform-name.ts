@@ -20,6 +20,10 @@ export interface PlatformName {
 const MOODLE = /^(.+?)_(\d+)_assignsubmission_(?:file|onlinetext)(?:_(.*))?$/ds;
 /** `leeann_LATE_10233_998877_lab2.zip`: user and upload. A text or a link has no upload. */
 const CANVAS = /^(.+?)(_LATE|_late)?_(\d+)_(?:(\d{4,})_(.+)|((?:text|link)\.html))$/ds;
+/** With anonymous grading the name is absent: `LATE_10233_998877_lab2.zip`. */
+const CANVAS_ANONYMOUS = /^()(LATE_|late_)?(\d+)_(?:(\d{4,})_(.+)|((?:text|link)\.html))$/ds;
+/** Numbers in students' own file names, at the place where Canvas has that of the upload: years, dates, the course. */
+export const OWN_NUMBER = /^(20\d\d([01]\d[0-3]\d)?|6?5840|6824)$/;
 /** `Lab 2_alee_attempt_2026-10-01-20-00-00_lab2.zip`, and a receipt that ends in `.txt`. */
 const BLACKBOARD = /^.+?_([^_]+)_attempt_(\d{4}-\d\d-\d\d)-(\d\d-\d\d-\d\d)(?:_(.+)|\.txt)$/ds;
 /** `ann@example.edu_2_handin.tgz`: address and version. Hand-ins that an old Autolab has stored have the address twice. */
@@ -51,16 +55,24 @@ function moodle(text: string): Reading {
 }
 
 function canvas(text: string): Reading {
-  const match = CANVAS.exec(text);
+  const match = anonymousMatch(text) ?? CANVAS.exec(text);
   if (match === null) return undefined;
   const [, word = '', late, user = '', upload, file, page = ''] = match;
-  const id = word.normalize('NFC');
+  const id = word.normalize('NFC') || user;
   const facts = {
-    student: { canvas_name: id, canvas_id: user },
+    student: { ...(word && { canvas_name: id }), canvas_id: user },
     isLate: late !== undefined,
     ...(upload && { order: Number(upload) }),
   };
   return [endOf(match, 3), { platform: 'Canvas', id, upload: upload ?? page, file: file ?? page, ...facts }];
+}
+
+/** People begin their own files with two numbers, too. Three numbers are those of a student whose name is a number. */
+function anonymousMatch(text: string): RegExpExecArray | null {
+  const match = CANVAS_ANONYMOUS.exec(text);
+  const [, , late, user = '', upload = '', file = ''] = match ?? [];
+  const isOther = user.length < 3 || OWN_NUMBER.test(upload) || /^\d{4,}_/.test(file);
+  return late === undefined && isOther ? null : match;
 }
 
 function blackboard(text: string): Reading {
@@ -77,6 +89,21 @@ function autolab(text: string): Reading {
   const { email = '', version, file = '' } = match.groups ?? {};
   const facts = { id: email, student: { email }, upload: text, file, order: Number(version) };
   return [match.indices?.groups?.email?.[1] ?? 0, { platform: 'Autolab', ...facts }];
+}
+
+/**
+ * Corrects the reading of an Autolab name by the roster. If the hand-in is called `raft_lab_handin.tgz`, the name
+ * `2_raft_ann@example.edu_lab_handin.tgz` does not show where the address begins.
+ */
+export function withKnownAddress(read: PlatformName, isStudent: (name: string) => boolean): PlatformName {
+  if (read.platform !== 'Autolab' || isStudent(read.id)) return read;
+  const [, version, middle = '', end = ''] = /^(\d{1,3})_([^@]+@[^@_]+)_([^_]+_[^_]+)$/s.exec(read.upload) ?? [];
+  const words = middle.split('_');
+  const start = words.findIndex((_, i) => isStudent(words.slice(i).join('_')));
+  if (start < 0) return read;
+  const email = words.slice(start).join('_');
+  const file = [...words.slice(0, start), end].join('_');
+  return { ...read, id: email, student: { email }, file, order: Number(version) };
 }
 
 function endOf({ indices }: RegExpExecArray, group: number): number {

@@ -4,9 +4,10 @@ import { LabsError } from '../../base/errors.ts';
 import { ProgramFailed } from '../../sandbox/run-program.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { askScript } from '../../sandbox/sandboxed-script.ts';
+import { commitSchema } from '../record/journal-record.ts';
 import type { Upload } from './read-upload.ts';
 import { BYTES_MAX, digestOf, FILES_MAX, type SubmissionFiles } from './submission-files.ts';
-import { type Download, UPLOAD_BYTES_MAX } from './unpack-download.ts';
+import { type Download, type Unpacked, UPLOAD_BYTES_MAX } from './unpack-download.ts';
 
 const answerSchema = z.object({
   /** Relative path and content, Base64, in the order of the paths. */
@@ -15,6 +16,7 @@ const answerSchema = z.object({
   isArranged: z.boolean(),
   absentCode: z.array(z.string()).optional(),
   handouts: z.array(z.string()).optional(),
+  commit: commitSchema.optional().catch(undefined),
 });
 
 export type ReadAnswer = z.input<typeof answerSchema>;
@@ -55,7 +57,7 @@ export async function readInSandbox(upload: Upload, sandbox: Sandbox): Promise<S
 }
 
 /** Runs `unpackDownload` in the sandbox. @throws LabsError when the zip cannot be unpacked. */
-export async function unpackInSandbox(download: Download, sandbox: Sandbox): Promise<[string, string][] | null> {
+export async function unpackInSandbox(download: Download, sandbox: Sandbox): Promise<Unpacked> {
   const script = {
     name: 'sandboxed-reader.cjs',
     mounts: [
@@ -71,7 +73,10 @@ export async function unpackInSandbox(download: Download, sandbox: Sandbox): Pro
       sandbox,
       script,
       download,
-      z.array(z.tuple([z.string().refine(staysInside), z.string()])).nullable(),
+      z.union([
+        z.object({ problems: z.array(z.tuple([z.string().refine(staysInside), z.string()])) }),
+        z.object({ tops: z.array(z.string()) }),
+      ]),
     );
   } catch (error) {
     if (!(error instanceof ProgramFailed)) throw error;
