@@ -34,11 +34,8 @@ export function workflowFor(folder: string): Workflow {
   }
   const input = `folder: ${JSON.stringify(way)}`;
   const text = template
-    .replace(
-      /^( +)run: npm install.*/m,
-      (line, indent) => `${line}\n${indent}working-directory: ${JSON.stringify(way)}`,
-    )
-    .replace(/(?<=uses: )\.\/(node_modules.*)/, (_, path) => JSON.stringify(`./${way}/${path}`))
+    .replace(/^( +)run: /m, (line, indent) => `${indent}working-directory: ${JSON.stringify(way)}\n${line}`)
+    .replace(/(?<=uses: )\.\/(\.labs\/node_modules.*)/, (_, path) => JSON.stringify(`./${way}/${path}`))
     .replaceAll(/^( +)base: .*/gm, (line, indent) => `${line}\n${indent}${input}`);
   // Other folders may have workflows, too. Two with the same name would cancel each other.
   for (let count = 1; ; count++) {

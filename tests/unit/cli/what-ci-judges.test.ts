@@ -66,7 +66,7 @@ it('each workspace in a subfolder gets its own workflow at the top, unless git i
   expect(workflow('labs').jobs.labs.steps).toMatchObject([
     {},
     { 'working-directory': odd },
-    { uses: `./${odd}/node_modules/labs-6824`, with: { folder: odd } },
+    { uses: `./${odd}/.labs/node_modules/labs-6824`, with: { folder: odd } },
     {},
     { with: { folder: odd } },
   ]);

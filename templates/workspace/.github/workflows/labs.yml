@@ -26,10 +26,12 @@ jobs:
           fetch-depth: 0
           submodules: recursive
           persist-credentials: false
-      - name: Install your packages, and the copy of labs in .labs
-        run: npm install --no-save --ignore-scripts --no-audit --no-fund --prefix . ./.labs/labs.tgz
+      - name: Install the copy of labs in .labs, and your packages
+        run: |
+          npm install --no-save --ignore-scripts --no-audit --no-fund --prefix .labs ./.labs/labs.tgz
+          bash .labs/node_modules/labs-6824/templates/install-packages.sh
       - if: ${{ vars.LABS_REPOSITORY == '' }}
-        uses: ./node_modules/labs-6824
+        uses: ./.labs/node_modules/labs-6824
         with:
           base: ${{ env.BASE }}
       # A course may name a repository of labs instead. A private one also needs the secret LABS_TOKEN.
