@@ -1,10 +1,13 @@
-import { cpSync, existsSync, symlinkSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { accessSync, constants, cpSync, existsSync, lstatSync, readlinkSync, rmSync, symlinkSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { isOutside } from '../../../base/is-outside.ts';
 import { realPath } from '../../../base/real-path.ts';
+import { folderTree } from '../../../submission/folder-tree.ts';
+import { orNothing } from '../../../submission/or-nothing.ts';
 import { foldersAbove } from '../../../submission/typescript/folders-above.ts';
-import { readSettings } from '../../../submission/typescript/read-settings.ts';
+import { isInPackage } from '../../../submission/typescript/npm-packages.ts';
+import { asSettings, readSettings } from '../../../submission/typescript/read-settings.ts';
 import type { Base } from './read-base.ts';
 import { contentOf } from './tester-files.ts';
 
@@ -20,27 +23,95 @@ export function hasOtherPackages({ repository, tree }: Base, folder: string): bo
     ),
     ...LOCK_FILES.map((name) => contentOf(join(place, name))),
   ];
-  return [folder, ...foldersAbove(folder)]
-    .filter((above) => !isOutside(repository, above))
-    .some((above) => {
-      const [before, after] = [wantedIn(tree.pathOf(above)), wantedIn(above)];
+  const below = packagesIn(tree.pathOf(folder)).map((each) => join(folder, relative(tree.pathOf(folder), each)));
+  return [...below, folder, ...foldersAbove(folder)]
+    .filter((place) => !isOutside(repository, place))
+    .some((place) => {
+      const [before, after] = [wantedIn(tree.pathOf(place)), wantedIn(place)];
       // An installation writes a lock file where the repository has none.
-      return before.some((each, place) => each !== undefined && !isDeepStrictEqual(each, after[place]));
+      return before.some((each, at) => each !== undefined && !isDeepStrictEqual(each, after[at]));
     });
 }
 
-/** Gives the base the npm packages that are installed for a folder of the checkout, since git has none of them. */
-export function lendPackages({ repository, tree }: Base, folder: string): void {
-  for (const above of [folder, ...foldersAbove(folder)]) {
-    const packages = join(above, 'node_modules');
-    const target = tree.pathOf(packages);
-    if (!existsSync(packages) || !existsSync(tree.pathOf(above)) || existsSync(target)) continue;
-    // In a copy, the link of an npm workspace leads to the base's own files.
-    if (isOutside(repository, above)) symlinkSync(packages, target, 'junction');
-    else cpSync(realPath(packages), target, { recursive: true, verbatimSymlinks: true, filter: isWanted });
+/**
+ * Gives the base the npm packages that are installed for a folder of the checkout and for the packages in it, since git has
+ * none of them. A package that is part of the repository stays the base's own version.
+ */
+export function lendPackages(base: Base, folder: string): void {
+  const { repository, tree } = base;
+  const ofBase = packagesIn(tree.pathOf(repository));
+  const own = byName(ofBase);
+  const ofChange = byName(packagesIn(repository));
+  const below = ofBase.filter((each) => !isOutside(tree.pathOf(folder), each));
+  for (const place of new Set([...below, ...[folder, ...foldersAbove(folder)].map(tree.pathOf)])) {
+    const same = tree.checkoutPathOf(place);
+    // The change may have moved a package.
+    const home = existsSync(join(same, 'package.json')) ? same : (ofChange.get(nameOf(place)) ?? same);
+    const [packages, target] = [join(home, 'node_modules'), join(place, 'node_modules')];
+    if (!existsSync(packages) || !existsSync(place) || existsSync(target)) continue;
+    if (isOutside(repository, same)) symlinkSync(packages, target, 'junction');
+    else copyPackages(realPath(packages), target, { base, own });
+  }
+  for (const place of ofBase) replaceCopies(place, { base, own });
+}
+
+interface Borrower {
+  base: Base;
+  /** Name → the folder of a package in the base's tree. */
+  own: ReadonlyMap<string, string>;
+}
+
+/** No link of the copy leads into the checkout, where it would find the change's code. */
+function copyPackages(from: string, to: string, { base: { repository, tree }, own }: Borrower): void {
+  const leadOf = (link: string): string => {
+    const target = realPath(resolve(dirname(link), readlinkSync(link)));
+    if (!isOutside(from, target)) return join(to, relative(from, target));
+    if (isOutside(repository, target)) return target;
+    const name = link.split(`node_modules${sep}`).at(-1)?.replaceAll(sep, '/') ?? '';
+    return (isInPackage(relative(repository, target)) ? undefined : own.get(name)) ?? tree.pathOf(target);
+  };
+  const filter = (source: string, target: string): boolean => {
+    if (basename(source) === 'labs-6824') return false;
+    if (!lstatSync(source).isSymbolicLink()) return isReadable(source);
+    symlinkSync(leadOf(source), target, 'junction');
+    return false;
+  };
+  cpSync(from, to, { recursive: true, filter });
+}
+
+/** pnpm and Yarn may install a folder of the repository as a copy, which has the change's code. */
+function replaceCopies(place: string, { base: { repository, tree }, own }: Borrower): void {
+  const isInside = (path: string): boolean => !isOutside(tree.pathOf(repository), path);
+  const dependencies = Object.entries(readSettings(join(place, 'package.json')) ?? {}).flatMap(([key, value]) =>
+    /dependencies$/i.test(key) ? Object.entries(asSettings(value)) : [],
+  );
+  for (const [name, range] of dependencies) {
+    const way = /^(?:file:|(?=\.\.?\/))(.*)/.exec(`${range}`)?.[1];
+    const source = `${range}`.startsWith('workspace:') ? own.get(name) : way && resolve(place, way);
+    const installed = [place, ...foldersAbove(place)].map((each) => join(each, 'node_modules', name)).find(existsSync);
+    if (!source || !isInside(source) || !existsSync(join(source, 'package.json')) || !installed) continue;
+    const copy = realPath(installed);
+    if (!isInside(copy) || !isInPackage(relative(tree.pathOf(repository), copy)) || !isOutside(source, copy)) continue;
+    const { folders, files } = folderTree(copy);
+    for (const path of [...files, ...folders.slice(1)]) rmSync(path, { recursive: true, force: true });
+    cpSync(source, copy, { recursive: true, filter: (path) => basename(path) !== 'node_modules' });
   }
 }
 
-function isWanted(path: string): boolean {
-  return basename(path) !== 'labs-6824';
+/** A build that needs an unreadable file names it. */
+function isReadable(path: string): boolean {
+  return orNothing(() => accessSync(path, constants.R_OK) ?? true) === true;
+}
+
+/** The folders with a package.json, apart from installed ones. */
+function packagesIn(top: string): string[] {
+  return folderTree(top).files.flatMap((path) => (basename(path) === 'package.json' ? dirname(path) : []));
+}
+
+function byName(packages: readonly string[]): Map<string, string> {
+  return new Map(packages.flatMap((folder) => (nameOf(folder) === '' ? [] : [[nameOf(folder), folder]])));
+}
+
+function nameOf(folder: string): string {
+  return `${readSettings(join(folder, 'package.json'))?.name ?? ''}`;
 }
