@@ -9,9 +9,13 @@ const OUTPUT_BYTES_MAX = 500_000_000;
  *
  * @throws LabsError with git's own words.
  */
-export function git(cwd: string, args: readonly string[], variables: NodeJS.ProcessEnv = {}): string {
+export function git(
+  cwd: string,
+  args: readonly string[],
+  { variables, input = '' }: { variables?: NodeJS.ProcessEnv; input?: string | undefined } = {},
+): string {
   const env = { ...process.env, ...variables };
-  const ended = spawnSync('git', args, { cwd, env, encoding: 'utf8', maxBuffer: OUTPUT_BYTES_MAX });
+  const ended = spawnSync('git', args, { cwd, env, input, encoding: 'utf8', maxBuffer: OUTPUT_BYTES_MAX });
   if (ended.status === 0) return ended.stdout.replace(/\n$/, '');
   throw new LabsError('git-failed', `git ${args[0]} has failed: ${ended.error?.message ?? ended.stderr.trim()}`, {
     hint: 'expected git on the PATH, and a folder in a git repository',

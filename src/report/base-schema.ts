@@ -14,6 +14,10 @@ const test = z.strictObject({
     ),
   change: counts,
   base: counts,
+  reason: z
+    .string()
+    .optional()
+    .describe('Why the base could not run the test. A `rare` failure has it if some of its runs were not made.'),
   isNewlyRequired: z.boolean().describe('True if the base does not require the test.'),
   setup: z.array(z.string()).describe('Commands to run at the top of a clone before the test’s replay lines.'),
 });

@@ -79,6 +79,9 @@ function failureLines(tests: readonly ComparedTest[], document: ReportDocument):
       `${firstNames(ids, 1).join(' ')} ${failure.kind === 'build' ? 'cannot be built' : countsText(test)}`,
       `  ${shownLine(`${placeText(place)}${failure.message}`, 400)}`,
       ...(place === undefined ? failure.stack.slice(0, 1).map((frame) => `  ${shownLine(frame, 400)}`) : []),
+      ...(test.reason === undefined
+        ? []
+        : [`  ${test.age === 'rare' ? 'too few runs' : 'not compared'}: ${shownLine(test.reason, 500)}`]),
       ...(failure.replay === '' ? [] : [`  ${failure.replay}`]),
     ];
   });

@@ -31,7 +31,7 @@ function allFilled(values: Values | undefined, contexts: object): Values {
 
 /**
  * Runs the steps of a repository's workflow for one event, as GitHub would for a fork: in a fresh clone, and without secrets. Of
- * our action it runs only the step that tests, since the others set up the runner.
+ * our action it runs only the steps that fetch the base and that test, since the others set up the runner.
  */
 export function runWorkflow(origin: string, github: { event_name: string; sha: string; event: object }) {
   const { on, jobs } = parse(git(origin, 'show', `${github.sha}:.github/workflows/labs.yml`));
@@ -45,6 +45,9 @@ export function runWorkflow(origin: string, github: { event_name: string; sha: s
     GITHUB_WORKSPACE: cwd,
     GITHUB_STEP_SUMMARY: summaryPath,
     GITHUB_OUTPUT: `${summaryPath}-output`,
+    RUNNER_TEMP: folderWith({}),
+    // The submodules of the tests are local.
+    GIT_ALLOW_PROTOCOL: 'file',
     NODE_EXTRA_CA_CERTS: process.env.NPM_EXTRA_CA_CERTS,
     npm_config_prefer_offline: 'true',
   };
@@ -65,10 +68,14 @@ export function runWorkflow(origin: string, github: { event_name: string; sha: s
       git(cwd, 'init');
       git(cwd, 'fetch', ...(depth === '0' ? [] : ['--depth', depth]), origin, github.sha);
       git(cwd, 'checkout', '--detach', github.sha);
+      if (given.submodules) git(cwd, 'submodule', 'update', '--init', '--recursive');
     } else {
       const path = join(cwd, `${step.uses}`);
       const action = parse(readFileSync(join(path, 'action.yml'), 'utf8'));
       expect(Object.keys(action.inputs)).toEqual(expect.arrayContaining(Object.keys(given)));
+      const fetching = action.runs.steps.find(({ id }: Step) => id === 'base');
+      const fetched = given.base ? bash(fetching.run, allFilled(fetching.env, { inputs: given })) : undefined;
+      expect(fetched?.status ?? 0, fetched?.stderr).toBe(0);
       const { run, env } = action.runs.steps.find(({ id }: Step) => id === 'labs');
       const { status, stdout, stderr } = bash(run, { ...allFilled(env, { inputs: given }), GITHUB_ACTION_PATH: path });
       expect(status, stderr).toBeLessThan(2);

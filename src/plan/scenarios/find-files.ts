@@ -7,7 +7,13 @@ import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
 import { orNothing } from '../../submission/or-nothing.ts';
 import { SCENARIO_SUFFIX } from '../../testkit/lab-test/user-scenario.ts';
 
-const SUBFOLDERS: readonly string[] = ['scenarios', 'src', 'test', 'tests', ...LAB_ENTRIES.map(({ name }) => name)];
+export const SCENARIO_FOLDERS: readonly string[] = [
+  'scenarios',
+  'src',
+  'test',
+  'tests',
+  ...LAB_ENTRIES.map(({ name }) => name),
+];
 
 /**
  * The files of scenarios at the usual places of a workspace. There is no deep search, because a TA's folder may hold a whole
@@ -17,7 +23,7 @@ const SUBFOLDERS: readonly string[] = ['scenarios', 'src', 'test', 'tests', ...L
  */
 export function findScenarioFiles(code: string | LabTree, homes: readonly string[]): string[] {
   const ofCode =
-    typeof code === 'string' ? filesIn(code, SUBFOLDERS) : filesIn(code.root, ['scenarios', ...labFolders(code)]);
+    typeof code === 'string' ? filesIn(code, SCENARIO_FOLDERS) : filesIn(code.root, ['scenarios', ...labFolders(code)]);
   const above = typeof code !== 'string' && basename(code.root) === 'src' ? [dirname(code.root)] : [];
   const all = [...ofCode, ...[...above, ...homes].flatMap((home) => filesIn(home, ['scenarios']))];
   // Other tools use the same suffix.

@@ -34,7 +34,7 @@ describe('action.yml', () => {
   it('is a composite action whose scripts name their shell and have no expression in them', () => {
     expect(ACTION.runs.using).toBe('composite');
     const scripts = ACTION.runs.steps.filter(({ run }) => run !== undefined);
-    expect(scripts.map(({ shell }) => shell)).toEqual(['bash', 'bash', 'bash', 'bash']);
+    expect(scripts.map(({ shell }) => shell)).toEqual(['bash', 'bash', 'bash', 'bash', 'bash']);
     // An input in a script would allow code to be injected.
     expect(scripts.filter(({ run }) => run?.includes('${{'))).toEqual([]);
   });
@@ -148,7 +148,10 @@ describe('the action’s cache', () => {
 describe('the workflow of a workspace', () => {
   it('uses the workspace’s own copy of labs, unless the course names a repository', () => {
     const [own, checkout, course] = WORKFLOW.jobs.labs.steps.slice(2) as [Step, Step, Step];
-    expect([own.if, own.uses]).toEqual([expect.stringContaining("LABS_REPOSITORY == ''"), './node_modules/labs-6824']);
+    expect([own.if, own.uses]).toEqual([
+      expect.stringContaining("LABS_REPOSITORY == ''"),
+      './.labs/node_modules/labs-6824',
+    ]);
     for (const step of [checkout, course]) expect(step.if).toContain("LABS_REPOSITORY != ''");
     expect(checkout.with?.token).toContain('secrets.LABS_TOKEN');
     expect(course.uses).toBe(`./${checkout.with?.path}`);
@@ -164,13 +167,25 @@ it.each([
   const page = readFileSync(packagePath('docs', 'guide', 'pull-requests.md'), 'utf8');
   const { script } = parse(`${/```yaml(.*?)```/s.exec(page)?.[1]}`).labs;
   const settings = Object.entries(variables).map(([name, value]) => `CI_MERGE_REQUEST_${name}=${value}`);
-  const lines = ['npm() { :; }', 'node_modules/.bin/labs() { echo "$@"; }', ...settings, ...script];
+  const lines = [
+    'npm() { :; }',
+    'bash() { :; }',
+    '.labs/node_modules/.bin/labs() { echo "$@"; }',
+    ...settings,
+    ...script,
+  ];
   const options = { encoding: 'utf8', env: { PATH: process.env.PATH } } as const;
   expect(execFileSync('bash', ['--norc', '-ec', lines.join('\n')], options)).toBe(`${command}\n`);
 });
 
 it('the scripts for other systems are sound shell', () => {
-  for (const path of ['gradescope/setup.sh', 'gradescope/run_autograder', 'autolab/grade.sh', 'warm-up.sh']) {
+  for (const path of [
+    'gradescope/setup.sh',
+    'gradescope/run_autograder',
+    'autolab/grade.sh',
+    'warm-up.sh',
+    'install-packages.sh',
+  ]) {
     execFileSync('bash', ['-n', packagePath('templates', ...path.split('/'))]);
   }
   expect(existsSync(packagePath('templates', 'autolab', 'autograde-Makefile'))).toBe(true);

@@ -150,6 +150,16 @@ describe('a change of a Go handout', () => {
     expect(readFileSync(join(cwd, 'other', 'expected.go'), 'utf8')).toContain('41');
   });
 
+  it.each([
+    ['src/tester1/data', 'no-base'],
+    ['src/tester1/.#lock', undefined],
+    ['docs/figures', undefined],
+  ])('whose base has a link to nothing at %s ends with the error %s', async (name, code) => {
+    const cwd = commit(project(), { 'docs/README': '' });
+    symlinkSync(join(folderWith({}), 'absent'), join(cwd, name));
+    expect((await plannedChange(commit(cwd), BUG).catch((error) => error)).code).toBe(code);
+  });
+
   it('has to pass the test that it adds', async () => {
     const { required, document } = await plannedChange(project(), { 'src/raft1/new_test.go': testOf('TestNew3A') });
     expect(required).toContain('3A/TestNew3A');

@@ -7,9 +7,11 @@ import { findAssignment } from '../../../config/assignments.ts';
 import { makePlan } from '../../../plan/make-plan.ts';
 import type { ScenarioOrigins, TestOptions } from '../../../plan/options.ts';
 import type { Plan } from '../../../plan/plan.ts';
-import { openWorkspace } from '../../../plan/workspace.ts';
+import { pointsByFile } from '../../../plan/scenarios/add-scenarios.ts';
+import { openWorkspace, type Workspace } from '../../../plan/workspace.ts';
 import { begunParts } from '../begun-parts.ts';
 import { inFolder } from '../in-folder.ts';
+import { gapsInRules, gapsInSources, refuseGaps } from './gaps.ts';
 import type { Base } from './read-base.ts';
 
 /** A command line of `labs ci`. */
@@ -41,9 +43,11 @@ export async function basePlan(base: Base, change: Plan, { names, options }: Req
     if (path !== undefined && isAbsolute(path)) moved[key] = base.tree.pathOf(realPath(path));
   }
   const plan = await inFolder(base.tree.workingFolder, () =>
-    orError(() => planHere({ names, options: moved }, change.workspace.config.warnings)),
+    orError(() => planHere(base, { names, options: moved }, change.workspace.config.warnings)),
   );
   if (!(plan instanceof LabsError)) return plan;
+  if (plan.code === 'no-base') throw plan;
+  refuseGaps(base, gapsInSources(base));
   const reason = base.tree.withCheckoutPaths(plan.message);
   throw new LabsError('bad-base', `cannot read the rules of the base ${base.commit}: ${reason}`, {
     hint: 'correct this on the base’s branch; `labs ci` without --base tests the correction',
@@ -68,8 +72,23 @@ function lendOutsideRules({ repository, tree }: Base, { settings, workspace }: P
   return copies;
 }
 
-function planHere({ names, options: { assignment, ...given } }: Request, told: readonly string[]): Plan | undefined {
-  const { config } = openWorkspace(given, told);
+/** The base's config may name scenarios outside the repository, even if the change's config no longer does. */
+function lendNamedScenarios({ repository, tree }: Base, { config }: Workspace): void {
+  for (const path of pointsByFile(config).keys()) {
+    const original = tree.checkoutPathOf(path);
+    if (isOutside(repository, original) && existsSync(original) && !existsSync(path)) cpSync(realPath(original), path);
+  }
+}
+
+function planHere(
+  base: Base,
+  { names, options: { assignment, ...given } }: Request,
+  told: readonly string[],
+): Plan | undefined {
+  const workspace = openWorkspace(given, told);
+  const { config } = workspace;
+  refuseGaps(base, gapsInRules(base, workspace));
+  lendNamedScenarios(base, workspace);
   // Naming the assumed year spares a second note about it.
   const options = config.isCourseAssumed ? { ...given, course: config.course.id } : given;
   const planFor = (parts: readonly string[], more = {}) =>

@@ -1,13 +1,15 @@
+import { shownLine } from '../../../base/shown-text.ts';
 import type { PlannedRun } from '../../../execution/plan.ts';
 import type { FinishedRun, RunResult } from '../../../execution/run-result.ts';
 import type { PlannedTest } from '../../../plan/plan.ts';
 import type { ComparedTest, RunCounts } from '../../../report/base-schema.ts';
 import type { TestReport } from '../../../report/document.ts';
+import { forStudent } from '../../../report/hide-tests.ts';
 import { VERDICTS } from '../../../report/points.ts';
-import { isSearch } from '../../../testkit/lab-test/lab-test.ts';
+import { isHidden, isSearch } from '../../../testkit/lab-test/lab-test.ts';
 import type { PlanResult } from '../run-plan.ts';
 import { failureAge } from './failure-age.ts';
-import { playQuietly } from './play-quietly.ts';
+import { OUT_OF_TIME, playQuietly } from './play-quietly.ts';
 import type { Side } from './with-code.ts';
 
 /** With fewer runs on each side, even a test that always fails cannot be told from bad luck. */
@@ -16,54 +18,121 @@ const RUNS_MIN = 5;
 const BASE_RUNS = [15, 40, 100];
 /** The job's own limit must not cost the report. After this time, the runs so far are compared. */
 const TIME_MAX_MS = 180_000;
+/** The comparison may take this many times as long as the tests of the change, so that the job takes less than three times as long. */
+const TIME_SHARE = 1.5;
+/** However quick these tests were, it has this time. A rare failure needs far more runs than any other. */
+const TIME_MIN_MS = { usual: 3_000, inDoubt: 15_000 } as const;
+const REASON_CHARS_MAX = 400;
 const SEED_COUNT = 2 ** 32;
+
+type SideName = 'change' | 'base';
 
 /** A failing test with its results on both sides. */
 interface Sample {
   planned: PlannedTest;
   change: FinishedRun[];
   base: FinishedRun[];
+  /** Why some of its runs were not made. */
+  trouble?: string;
+}
+
+export interface Comparison {
+  tests: Omit<ComparedTest, 'isNewlyRequired' | 'setup'>[];
+  /** True if some of the base's code does not build. */
+  hasUnbuiltBase: boolean;
 }
 
 /**
- * Runs failing tests on the base's code: first with the same seeds, and then with further ones as far as needed.
+ * Runs failing tests on the base's code: first with the same seeds, and then with further ones as far as needed. One proof of a
+ * regression says more than a further run of each test, so the quickest test comes first, and the others get the time that is left.
  *
  * @param sides the same plan for both versions of the code, with only the failing tests.
- * @param results those of the change.
+ * @param results those of the change, which took `durationMs`.
  */
 export async function compareFailures(
-  sides: Record<'change' | 'base', Side>,
-  { results, isolation }: PlanResult,
-): Promise<Omit<ComparedTest, 'isNewlyRequired' | 'setup'>[]> {
-  const tools = { isolation, signal: AbortSignal.timeout(TIME_MAX_MS) };
+  sides: Record<SideName, Side>,
+  { results, isolation, durationMs }: PlanResult & { durationMs: number },
+): Promise<Comparison> {
+  const limit = (minMs: number) =>
+    AbortSignal.timeout(Math.ceil(Math.min(TIME_MAX_MS, Math.max(minMs, TIME_SHARE * durationMs))));
+  const time = { first: limit(TIME_MAX_MS), usual: limit(TIME_MIN_MS.usual), inDoubt: limit(TIME_MIN_MS.inDoubt) };
   const samples = sides.change.plan.tests.map(
     (planned): Sample => ({ planned, change: resultsOf(planned, results), base: [] }),
   );
-  const extend = async (side: 'change' | 'base', some: Sample[], runsFor: (sample: Sample) => PlannedRun[]) => {
-    const tests = some.map((sample) => ({ ...sample.planned, runs: runsFor(sample) }));
-    const more = await playQuietly(sides[side], tests, tools);
-    for (const sample of some) sample[side].push(...resultsOf(sample.planned, more));
-  };
-  await extend('base', samples, sameRuns);
-  const open = samples.filter((sample) => ageOf(sample) === 'rare' && !isSearch(sample.planned.test));
-  // If the time does not suffice for all tests, one proof of a regression says more than a further run of each.
-  open.sort((a, b) => msPerRun(a) - msPerRun(b));
-  for (const some of [open.slice(0, 1), open.slice(1)])
+  const extender =
+    (signal: AbortSignal) => async (side: SideName, some: Sample[], runsFor: (sample: Sample) => PlannedRun[]) => {
+      const tests = some.map((sample) => ({ ...sample.planned, runs: runsFor(sample) }));
+      const { results: more, trouble } = await playQuietly(sides[side], tests, { isolation, signal });
+      for (const [at, sample] of some.entries()) {
+        const made = resultsOf(sample.planned, more);
+        sample[side].push(...made);
+        if (trouble !== undefined && made.length < (tests[at]?.runs.length ?? 0)) sample.trouble ??= trouble;
+      }
+    };
+  // The tests of a lab that does not build have one error, so one of them can answer for all.
+  const representativeOf = (sample: Sample): Sample =>
+    (isUnbuilt(sample.change) &&
+      samples.find(({ planned, change }) => planned.test.entry === sample.planned.test.entry && isUnbuilt(change))) ||
+    sample;
+  // Among tests that fail at once, the plan's order is the better guess of what they cost on the base.
+  const byCost = [...new Set(samples.map(representativeOf))].sort((a, b) => secondsPerRun(a) - secondsPerRun(b));
+  for (const [some, signal] of [
+    [byCost.slice(0, 1), time.first],
+    [byCost.slice(1), time.usual],
+  ] as const) {
+    const extend = extender(signal);
+    await extend('base', some, sameRuns);
+    const open = some.filter(isOpen);
     for (const side of ['base', 'change'] as const)
-      await extend(side, some, (sample) => furtherRuns(sample, side, RUNS_MIN));
-  for (const count of BASE_RUNS)
-    await extend('base', samples.filter(isInDoubt), (sample) => furtherRuns(sample, 'base', count));
-  return samples.map((sample) => ({
-    id: sample.planned.test.id,
-    age: ageOf(sample),
-    change: countsOf(sample.change),
-    base: countsOf(ageOf(sample) === 'unknown' ? [] : sample.base),
-  }));
+      await extend(side, open, (sample) => furtherRuns(sample, side, RUNS_MIN));
+  }
+  for (const count of BASE_RUNS) {
+    const doubtful = samples.filter((sample) => sample.trouble === undefined && isInDoubt(sample));
+    await extender(time.inDoubt)('base', doubtful, (sample) => furtherRuns(sample, 'base', count));
+  }
+  return {
+    tests: samples.map((sample) => {
+      const age = ageOf(representativeOf(sample));
+      const reason =
+        age === 'unknown'
+          ? whyUnknown(representativeOf(sample), sides.base)
+          : age === 'rare'
+            ? sample.trouble
+            : undefined;
+      return {
+        id: sample.planned.test.id,
+        age,
+        change: countsOf(sample.change),
+        base: countsOf(age === 'unknown' ? [] : sample.base),
+        ...(reason && { reason }),
+      };
+    }),
+    hasUnbuiltBase: samples.some(({ base }) => isUnbuilt(base)),
+  };
 }
 
-function msPerRun({ change, base }: Sample): number {
-  const all = [...change, ...base];
-  return all.reduce((sum, { run }) => sum + run.durationMs, 0) / all.length;
+/** Students read this, so it says no more about hidden tests than their own results do. */
+function whyUnknown({ base, trouble }: Sample, { plan, tree }: Side): string {
+  const hasHidden = plan.workspace.config.course.tests.some(isHidden);
+  const found = base.find(({ run }) => run.status === 'build-error') ?? base[0];
+  if (found === undefined)
+    return trouble === undefined || (hasHidden && trouble !== OUT_OF_TIME) ? 'no run on the base has ended' : trouble;
+  const { failure, status } = (hasHidden ? forStudent(found, () => false) : found).run;
+  const texts = new Set(failure?.kind === 'build' ? [failure.message, failure.actual] : [failure?.message ?? status]);
+  const what = status === 'build-error' ? 'the base does not build' : 'the base gets no verdict';
+  return shownLine(tree.withCheckoutPaths(`${what}: ${[...texts].join(' ')}`), REASON_CHARS_MAX);
+}
+
+function secondsPerRun({ change }: Sample): number {
+  return Math.floor(change.reduce((sum, { run }) => sum + run.durationMs, 0) / change.length / 1_000);
+}
+
+function isOpen(sample: Sample): boolean {
+  return ageOf(sample) === 'rare' && !isSearch(sample.planned.test);
+}
+
+function isUnbuilt(results: readonly FinishedRun[]): boolean {
+  return results.some(({ run }) => run.status === 'build-error');
 }
 
 /** A test that now fails in every run may have become worse, even if the base fails now and then. */
@@ -76,7 +145,6 @@ function isInDoubt(sample: Sample): boolean {
 }
 
 function ageOf({ change, base }: Sample): ComparedTest['age'] {
-  const isUnbuilt = (results: FinishedRun[]) => results.some(({ run }) => run.status === 'build-error');
   if (isUnbuilt(change) && countsOf(base).runs > 0) return isUnbuilt(base) ? 'old' : 'new';
   // The base may lack the lab, or need a package that the change has removed.
   return isUnbuilt(base) ? 'unknown' : failureAge(countsOf(change), countsOf(base));

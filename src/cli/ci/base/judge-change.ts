@@ -12,8 +12,9 @@ import { inFolder } from '../in-folder.ts';
 import { type CiResult, type PlanResult, type Review, requiredIds, withNeededStandIns } from '../run-plan.ts';
 import { basePlan, type Request } from './base-plan.ts';
 import { changedScenarioFiles, ownScenarioIds, skippedInBase } from './base-scenarios.ts';
-import { compareFailures, hasFailed } from './compare-failures.ts';
+import { type Comparison, compareFailures, hasFailed } from './compare-failures.ts';
 import { PlanComparison } from './compare-plans.ts';
+import { gapsInCode, refuseGaps } from './gaps.ts';
 import { hasOtherPackages, lendPackages } from './lend-packages.ts';
 import { withLostPorts } from './lost-ports.ts';
 import type { Base } from './read-base.ts';
@@ -35,6 +36,7 @@ interface Job extends Request {
 /** The change's code under one side's plan. */
 interface Pass extends PlanResult {
   side: Side;
+  durationMs: number;
   /** The files of the checkout in place of which the base's versions were used. */
   ruleFiles: readonly string[];
   /** The edited scenarios that do not pass. The report has the base's versions under their ids. */
@@ -47,7 +49,7 @@ export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
   const ofBase = await basePlan(base, plan, given);
   const before = ofBase && (await baseSide(ofBase, base));
   const after = { plan, tree: checkoutTree() };
-  const review: Review | undefined = before && ((made) => withLostPorts(before, made));
+  const review = before && portsReview(before, base);
   const job = { ...given, run: (each: Plan) => given.run(each, review) };
   const lost = before && new PlanComparison(before, after);
   const passes =
@@ -74,7 +76,7 @@ export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
       if (test.age !== 'old' || language === 'Go' || !hasOtherPackages(base, pass.side.tree.checkoutPathOf(folder)))
         return test;
       unjudged.add(OTHER_PACKAGES);
-      return { ...test, age: 'unknown', base: { failed: 0, runs: 0 } };
+      return { ...test, age: 'unknown', base: { failed: 0, runs: 0 }, reason: 'the base asks for other npm packages' };
     });
     const setup = compared.length === 0 ? [] : replaySetup(base, pass.ruleFiles);
     tests.push(...compared.map((test) => ({ ...test, isNewlyRequired: !requiredBefore.includes(test.id), setup })));
@@ -86,6 +88,15 @@ export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
     ...(unjudged.size > 0 && { unjudged: [...unjudged] }),
   };
   return { document: { ...document, ...comparison }, required };
+}
+
+function portsReview(before: Side, base: Base): Review {
+  return async (made) => {
+    const results = await withLostPorts(before, made);
+    const isExcused = results.some(({ run }) => run.skipReason === 'no-port');
+    if (isExcused) refuseGaps(base, gapsInCode(base, before.plan.workspace));
+    return results;
+  };
 }
 
 /** The base's plan tests the change's code, so that code decides whether the plan needs its stand-ins. */
@@ -131,11 +142,12 @@ async function runBoth(
 }
 
 async function runSide(side: Side, ruleFiles: readonly string[], { base, run }: Job): Promise<Pass> {
+  const startedAtMs = performance.now();
   const result = await inFolder(side.tree.workingFolder, () => run(side.plan));
   const document = JSON.parse(JSON.stringify(result.document), (_, value) =>
     typeof value === 'string' ? base.tree.withCheckoutPaths(side.tree.withCheckoutPaths(value)) : value,
   );
-  return { ...result, document, side, ruleFiles };
+  return { ...result, document, side, ruleFiles, durationMs: performance.now() - startedAtMs };
 }
 
 function requireFolderOf({ plan, tree }: Side): void {
@@ -159,11 +171,7 @@ function redIds(document: ReportDocument): string[] {
 }
 
 /** A test of the handout and its ports count as one. If it fails itself, it stands for them. */
-async function compareWithBase(
-  pass: Pass,
-  required: ReadonlySet<string>,
-  base: Base,
-): ReturnType<typeof compareFailures> {
+async function compareWithBase(pass: Pass, required: ReadonlySet<string>, base: Base): Promise<Comparison['tests']> {
   const failing = outcomesOf(pass.document).flatMap(({ id, shown }) =>
     hasFailed(shown) && required.has(id) ? id : [],
   );
@@ -174,5 +182,8 @@ async function compareWithBase(
   const change = { ...pass.side, plan: withOnlyTests(pass.side.plan, ids) };
   const { language, folder } = change.plan.workspace.submission;
   if (language !== 'Go') lendPackages(base, folder);
-  return compareFailures({ change, base: withCode(change, base.tree, base.repository) }, pass);
+  const sides = { change, base: withCode(change, base.tree, base.repository) };
+  const { tests, hasUnbuiltBase } = await compareFailures(sides, pass);
+  if (hasUnbuiltBase) refuseGaps(base, gapsInCode(base, sides.base.plan.workspace, sides.base.tree));
+  return tests;
 }

@@ -27,7 +27,7 @@ export async function withLostPorts(
   );
   const wanted = base.plan.tests.filter(({ test, isRequired }) => isRequired && skipped.has(test.id));
   const trials = uniqueBy(wanted, ({ test }) => test.entry).map((each) => ({ ...each, runs: each.runs.slice(0, 1) }));
-  const onBase = await playQuietly(base, trials, { isolation });
+  const { results: onBase } = await playQuietly(base, trials, { isolation });
   const tried = onBase.filter(({ run }) => !isPending(run) && run.status !== 'harness-error');
   return results.map((result) => {
     const planned = wanted.find(({ test }) => test.id === result.plannedRun.test.id);

@@ -9,6 +9,14 @@ import { openRound } from '../../run-tests/open-round.ts';
 import { inFolder } from '../in-folder.ts';
 import type { Side } from './with-code.ts';
 
+export interface Played {
+  results: FinishedRun[];
+  /** Why some results are missing. */
+  trouble: string | undefined;
+}
+
+export const OUT_OF_TIME = 'the comparison has run out of time';
+
 /**
  * Makes exactly these runs, for no report. After an error or the signal it returns the results so far, because trouble with
  * the base must not cost the change its report. A lab that this machine has failed to build has no results.
@@ -17,17 +25,22 @@ export async function playQuietly(
   { plan, tree }: Side,
   all: readonly PlannedTest[],
   tools: Pick<RoundTools, 'isolation' | 'signal'>,
-): Promise<FinishedRun[]> {
+): Promise<Played> {
   const tests = all.filter(({ runs }) => runs.length > 0);
-  if (tests.length === 0 || tools.signal?.aborted) return [];
+  if (tests.length === 0) return { results: [], trouble: undefined };
+  if (tools.signal?.aborted) return { results: [], trouble: OUT_OF_TIME };
   const rules = { ...plan.settings.rules, addsSeeds: false, seeksLuck: false, endsAtLimits: false };
-  const settings = { ...plan.settings, rules, log: undefined };
+  // Without a list to print, each test gets its first run before any gets its second, in case the time runs out.
+  const settings = { ...plan.settings, rules, log: undefined, isBrief: true };
   let soFar: FinishedRun[] = [];
   const onSchedule = ({ results }: Schedule) => {
     soFar = [...results.values()];
   };
-  const noteGap = (reason: string) =>
-    printNotes('note', [`the comparison with the base is incomplete: ${tree.withCheckoutPaths(reason)}`]);
+  let trouble: string | undefined;
+  const noteTrouble = ({ message }: Error) => {
+    trouble = tree.withCheckoutPaths(message);
+    printNotes('note', [`the comparison with the base is incomplete: ${trouble}`]);
+  };
   let builds: Builds | undefined;
   try {
     soFar = await inFolder(tree.workingFolder, () => {
@@ -36,13 +49,14 @@ export async function playQuietly(
       return round.run({ onSchedule });
     });
   } catch (error) {
-    noteGap(tools.signal?.aborted ? 'its time is up' : (error as Error).message);
+    if (tools.signal?.aborted) trouble = OUT_OF_TIME;
+    else noteTrouble(error as Error);
   }
   for (const lab of new Set(tests.flatMap((each) => (builds?.hasError(each) ? each.test.entry : [])))) {
     const error = await builds?.errorOf(lab);
     if (error === undefined || !mayBuildElsewhere(error)) continue;
-    noteGap(error.message);
+    noteTrouble(error);
     soFar = soFar.filter(({ plannedRun }) => plannedRun.test.entry !== lab);
   }
-  return soFar;
+  return { results: soFar, trouble };
 }

@@ -1,12 +1,10 @@
-import { existsSync, mkdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync } from 'node:fs';
 import { LabsError, orError } from '../../../base/errors.ts';
 import { realPath } from '../../../base/real-path.ts';
 import { shellWord } from '../../../base/shell-word.ts';
-import { shownPath } from '../../../base/shown-path.ts';
-import { temporaryFolder } from '../../../base/temporary-folder.ts';
 import { git } from '../../git.ts';
 import { type Tree, temporaryTree } from './tree.ts';
+import { type Gap, usualRemote, writeCommit } from './write-commit.ts';
 
 /** The commit into which a change is to be merged. */
 export interface Base {
@@ -14,9 +12,8 @@ export interface Base {
   /** The top of the checkout. */
   repository: string;
   tree: Tree;
+  gaps: readonly Gap[];
 }
-
-const SUBMODULE = /^160000 commit (\w+)\t(.*)$/s;
 
 /**
  * Copies a commit's files out of the repository of the working directory. The repository is only read.
@@ -37,9 +34,9 @@ export function readBase(ref: string): Base {
     });
   }
   const tree = temporaryTree();
-  writeCommit(repository, commit, tree);
+  const gaps = writeCommit(repository, commit, tree);
   mkdirSync(tree.workingFolder, { recursive: true });
-  return { commit, repository, tree };
+  return { commit, repository, tree, gaps };
 }
 
 export function findCommit(repository: string, ref: string): string | undefined {
@@ -52,7 +49,7 @@ function fetchArguments(ref: string): string[] {
   const remotes = git('.', ['remote']).split('\n');
   const name = ref.replace(/[~^].*/, '').replace(/^refs\/remotes\//, '');
   const named = remotes.find((each) => name.startsWith(`${each}/`));
-  const remote = named ?? (remotes.includes('origin') ? 'origin' : remotes[0] || 'origin');
+  const remote = named ?? usualRemote('.');
   const deepen = git('.', ['rev-parse', '--is-shallow-repository']) === 'true' ? ['--unshallow'] : [];
   const descendant = findCommit('.', name);
   if (descendant !== undefined) return [...deepen, remote, descendant];
@@ -61,33 +58,4 @@ function fetchArguments(ref: string): string[] {
   // A server does not look up an abbreviated hash.
   if (/^[\da-f]{7,}$/.test(name)) return [...deepen, remote, `refs/heads/*:refs/remotes/${remote}/*`];
   return [remote, `${name}:${name}`];
-}
-
-/** `git archive` would not do, because it leaves out the files with the attribute `export-ignore`, which are often tests. */
-function writeCommit(repository: string, commit: string, tree: Tree): void {
-  const folder = tree.pathOf(repository);
-  mkdirSync(folder, { recursive: true });
-  const variables = {
-    GIT_DIR: git(repository, ['rev-parse', '--absolute-git-dir']),
-    GIT_WORK_TREE: folder,
-    GIT_INDEX_FILE: join(temporaryFolder('labs-index-'), 'index'),
-    GIT_LFS_SKIP_SMUDGE: '1',
-  };
-  git(folder, ['read-tree', '--no-sparse-checkout', '--no-recurse-submodules', commit], variables);
-  git(folder, ['checkout-index', '--all'], variables);
-  if (!existsSync(join(folder, '.gitmodules'))) return;
-  for (const entry of git(repository, ['ls-tree', '-r', '-z', commit]).split('\0')) {
-    const [, pinned, path] = SUBMODULE.exec(entry) ?? [];
-    if (pinned !== undefined && path !== undefined) writeSubmodule(join(repository, path), pinned, tree);
-  }
-}
-
-function writeSubmodule(folder: string, commit: string, tree: Tree): void {
-  if (!existsSync(join(folder, '.git'))) return;
-  if (findCommit(folder, commit) === undefined) {
-    throw new LabsError('no-base', `the submodule ${shownPath(folder)} lacks the commit that the base has`, {
-      hint: `fetch it: \`git -C ${shellWord(shownPath(folder))} fetch origin ${commit}\``,
-    });
-  }
-  writeCommit(folder, commit, tree);
 }

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { join, posix, sep } from 'node:path';
 import { matchesGlobs } from '../../../base/globs.ts';
 import { realPath } from '../../../base/real-path.ts';
 import { studentGlobs } from '../../../config/handout/student-globs.ts';
@@ -40,6 +40,11 @@ export function changedTesterFiles({ workspace, tests }: Plan, own: Tree, other:
     .filter((path) => isOfTester(path) && contentOf(join(folder, path)) !== contentOf(join(other.pathOf(top), path)))
     .map((path) => join(top, path))
     .sort();
+}
+
+/** @param way a path from the top of the tests. */
+export function isIgnoredByTester(way: string): boolean {
+  return way.split(sep).some((name) => IGNORED.test(name));
 }
 
 export function isTestFile(path: string): boolean {

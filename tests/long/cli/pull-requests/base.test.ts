@@ -92,6 +92,14 @@ describe('the code of the base', () => {
   it('is not blamed if it needs a package that is gone', async () => {
     const job = await judged(withPackage(), { ...VOTES_TWICE, node_modules: null, 'raft.ts': ["import 'tiny';", ''] });
     expect(job).toMatchObject({ exitCode: 1, ages: { [FAILING]: 'unknown' } });
+    for (const text of [job.summary, job.stdout]) expect(text).toMatch(/not compared: the base does not build.*tiny/s);
+  });
+
+  it('runs only one of the tests of a lab that the change keeps from building', async () => {
+    const { report } = await judged(commit(withRaft(), requiring(['2A'])), { 'raft.ts': 'const = ;' }, ...IN_VM);
+    const tests = report?.base?.tests ?? [];
+    expect([...new Set(tests.map(({ age }) => age))]).toEqual(['new']);
+    expect(tests.filter(({ base }) => base.runs > 0)).toHaveLength(1);
   });
 
   it('is not blamed for the update of a package', async () => {
