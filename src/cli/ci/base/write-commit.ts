@@ -55,7 +55,7 @@ type Run = (args: readonly string[], input?: string) => string;
 
 const MODES = { submodule: '160000', link: '120000' } as const;
 const ENTRY = /^(\d+) \w+ (\w+)\t(.*)$/s;
-/** @see https://github.com/git-lfs/git-lfs/blob/main/docs/spec.md */
+/** What git stores in place of a file in Git LFS. It names the content by its hash. */
 const LFS_POINTER = /^version https:\/\/git-lfs\.github\.com\/spec\/v1\r?\n(?:.*\r?\n)*?oid sha256:([\da-f]{64})\r?\n/;
 const LFS_POINTER_BYTES_MAX = 1_024;
 const REFETCH = 'fetch --refetch --no-filter';
