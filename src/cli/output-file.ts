@@ -26,11 +26,16 @@ export function checkOutput(path: string): void {
  */
 export function writeOutput(path: string, text: string): void {
   try {
-    if (existsSync(path) && !statSync(path).isFile()) writeFileSync(path, text);
+    if (isStream(path)) writeFileSync(path, text);
     else writeWhole(path, text);
   } catch (cause) {
     throw cannotWrite(path, cause);
   }
+}
+
+/** True for a pipe or a terminal, where a second text does not replace the first. */
+export function isStream(path: string): boolean {
+  return existsSync(path) && !statSync(path).isFile();
 }
 
 function cannotWrite(path: string, cause: unknown): LabsError {

@@ -40,6 +40,8 @@ export interface GradedRun {
   page: string;
   /** Did the run go exactly as it did when it was graded? */
   isAsGraded: boolean;
+  /** Present if the page has no explanation, because that has met a limit. */
+  note?: string | undefined;
 }
 
 /** The things that the page asks for, with their answers. */

@@ -1,6 +1,8 @@
 import { firstNames } from '../base/first-names.ts';
 import { groupBy } from '../base/group-by.ts';
+import { showNumber } from '../base/show-number.ts';
 import { shownLine } from '../base/shown-text.ts';
+import type { ExplainingLimit } from '../testkit/lab-test/root-cause.ts';
 import type { Asides } from '../testkit/lab-test/test-run.ts';
 import type { ReportDocument } from './document.ts';
 
@@ -8,9 +10,18 @@ const NAMES_MAX = 5;
 
 const SKIPS = { test: 'the test has skipped itself', subtest: 'a subtest was skipped' } as const;
 
+interface Explained {
+  message: string;
+  rootCause?: { leftOutAt?: ExplainingLimit } | undefined;
+  replay?: string;
+}
+
+type Run = Asides & { failure?: Explained | null; courseFailure?: Explained; findings?: readonly Explained[] };
+
 /** The asides of a run, one sentence each. */
-export function asidesOf({ skip, realClock, lack, unlistedTests, noVerdict, whyNoPort }: Asides): string[] {
-  return [
+export function asidesOf(run: Run): string[] {
+  const { skip, realClock, lack, unlistedTests, noVerdict, whyNoPort } = run;
+  const asides = [
     skip && SKIPS[skip],
     noVerdict && `labs could not judge a run, so use \`go test\`: ${noVerdict}`,
     whyNoPort && `our tests cannot run, so the course’s tests decide: ${whyNoPort}`,
@@ -20,10 +31,25 @@ export function asidesOf({ skip, realClock, lack, unlistedTests, noVerdict, whyN
     unlistedTests &&
       `the package has tests that labs has not listed, and does not run: ${firstNames(unlistedTests, NAMES_MAX).join(', ')}`,
   ].flatMap((sentence) => (sentence ? shownLine(sentence, 400) : []));
+  const leftOut = leftOutIn(run);
+  const limit = leftOut?.rootCause?.leftOutAt;
+  return limit ? [...asides, leftOutNote(limit, leftOut.replay)] : asides;
+}
+
+/** The first failure or finding of a run whose explanation has met a limit. */
+export function leftOutIn({ failure, courseFailure, findings = [] }: Run): Explained | undefined {
+  return [failure ?? undefined, courseFailure, ...findings].find((each) => each?.rootCause?.leftOutAt);
+}
+
+/** @param replay empty or absent if the reader must not get the run's seed. */
+export function leftOutNote(limit: ExplainingLimit, replay: string | undefined): string {
+  const amount = 'memoryMb' in limit ? `${showNumber(limit.memoryMb)} MB of memory` : `${showNumber(limit.timeS)} s`;
+  const remedy = replay ? `; to see it, run \`${shownLine(replay, 4_096)}\`` : '';
+  return `the explanation was left out, because it met its limit of ${amount}${remedy}`;
 }
 
 /** Each aside of some runs once, behind the tests that have it. */
-export function asideLines(runs: readonly (Asides & { id: string })[], namesMax = NAMES_MAX): string[] {
+export function asideLines(runs: readonly (Run & { id: string })[], namesMax = NAMES_MAX): string[] {
   const all = runs.flatMap((run) => asidesOf(run).map((sentence) => ({ id: run.id, sentence })));
   return [...groupBy(all, ({ sentence }) => sentence)].map(
     ([sentence, own]) => `${firstNames([...new Set(own.map(({ id }) => id))], namesMax).join(', ')}: ${sentence}`,

@@ -1,14 +1,14 @@
+import { LabsError } from '../base/errors.ts';
 import type { FinishedRun } from '../execution/run-result.ts';
 import { TestRunner } from '../execution/test-runner.ts';
 import type { Explainer } from '../failures/explain/explainer.ts';
-import { boundsFor, courseRunOf, isOfSpeed, type RunToExplain, replayOf } from '../failures/explain/record-for.ts';
-import { rootCauseOf } from '../failures/explain/root-cause-of.ts';
-import { SourceFiles } from '../failures/own-code/source-files.ts';
+import { boundsFor, courseRunOf, type Failed, isOfSpeed, replayOf } from '../failures/explain/record-for.ts';
 import type { Replay } from '../prints/replay.ts';
 import type { Cause } from '../report/causes.ts';
 import { type Excerpt, hasRunLines } from '../testkit/lab-test/excerpt.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
 import { onError, resultOf } from './explain-results.ts';
+import { LimitedExplainer } from './limited-explainer.ts';
 import { loadProbed } from './load-probed.ts';
 import type { TestRound } from './test-round.ts';
 
@@ -48,34 +48,32 @@ export async function addValues(round: TestRound, results: FinishedRun[], cause:
 }
 
 async function excerptsWithValues(
-  subject: RunToExplain & { failure: RunFailure },
+  subject: Failed,
   explainer: Explainer,
   round: TestRound,
 ): Promise<Excerpt[] | undefined> {
-  const { plannedRun, failure } = subject;
   explainer.options.signal?.throwIfAborted();
-  const { full, run } = (await explainer.examined(subject)) ?? {};
-  if (full === undefined || run === undefined) return undefined;
   const { submission: code } = explainer.options;
-  const build = {
-    code,
-    options: round.builds.options,
-    workspace: round.plan.workspace,
-    sandbox: round.tools.isolation?.sandbox,
+  const play: Replay['play'] = async (probed, more) => {
+    const { budget, builds, plan, tools } = round;
+    const submission = await loadProbed(subject.plannedRun, probed, {
+      code,
+      options: { ...builds.options, ...(budget && { signal: budget.signal }) },
+      workspace: plan.workspace,
+      sandbox: tools.isolation?.sandbox,
+    });
+    const options = { ...explainer.options, submission, cache: undefined };
+    const runner = budget?.runnerFor(options) ?? new TestRunner(options);
+    const depth = subject.plannedRun.test.original ? 'steps' : 'log';
+    return runner.run(replayOf(subject), depth, { ...boundsFor(subject), ...more }).finally(() => runner.close());
   };
-  const replay: Replay = {
-    run,
-    record: full.explanation.run.record,
-    submission: code,
-    sources: full.code?.code.sources,
-    async play(probed, more) {
-      const submission = await loadProbed(plannedRun, probed, build);
-      const runner = new TestRunner({ ...explainer.options, submission, cache: undefined });
-      const depth = plannedRun.test.original ? 'steps' : 'log';
-      return runner.run(replayOf(subject), depth, { ...boundsFor(subject), ...more }).finally(() => runner.close());
-    },
-  };
-  const { withValues } = await import('../prints/with-values.ts');
-  const files = new SourceFiles(code.folder, code.texts);
-  return withValues(full, replay, (valuesAt) => rootCauseOf(failure, files, full, { valuesAt }).excerpts);
+  if (explainer instanceof LimitedExplainer) return explainer.excerptsWithValues(subject, play).catch(unlessUnbuilt);
+  const examined = await explainer.examined(subject);
+  const { excerptsWithValuesOf } = await import('../prints/with-values.ts');
+  return examined && excerptsWithValuesOf(subject.failure, examined, { submission: code, play });
+}
+
+/** Probes are chosen without types, so one may not compile. */
+function unlessUnbuilt(error: unknown): undefined {
+  if (!(error instanceof LabsError)) throw error;
 }

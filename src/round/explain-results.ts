@@ -29,16 +29,19 @@ export async function explainAll(
 ): Promise<FinishedRun[]> {
   const shown: FinishedRun[] = [];
   for (const result of results)
-    shown.push(shrinksFinds && result.isFind ? { ...result, ...(await shrinkFind(result, explainer.runner)) } : result);
+    shown.push(shrinksFinds && result.isFind ? await shrunk(result, explainer).catch(unlessAborted(result)) : result);
   // A run that was shrunk has been bisected with that.
   const held = shown.filter(
     (each, at) => each.run === results[at]?.run && hasHolds(each) && endOf(each.run) !== undefined,
   );
   // Students do not see the hold of a hidden test.
   const kindOf = ({ plannedRun, run }: FinishedRun) => `${isHidden(plannedRun.test)} ${signatureOf(endOf(run)!)}`;
-  for (const first of uniqueBy(held, kindOf)) shown[shown.indexOf(first)] = await bisected(first, explainer);
+  for (const first of uniqueBy(held, kindOf))
+    shown[shown.indexOf(first)] = await bisected(first, explainer).catch(unlessAborted(first));
   const explained = await addCauses(shown, explainer, { onError });
-  return context.course.hints === 'off' ? explained : addHarm(explained, explainer.runner);
+  return context.course.hints === 'off'
+    ? explained
+    : addHarm(explained, explainer.runner).catch(unlessAborted(explained));
 }
 
 /**
@@ -84,6 +87,10 @@ export function resultOf({ run: shown }: Cause, results: readonly FinishedRun[])
   return results.find(({ plannedRun, run }) => run.status === shown.status && tokenOf(plannedRun) === joinToken(shown));
 }
 
+async function shrunk(result: FinishedRun, { runner }: Explainer): Promise<FinishedRun> {
+  return { ...result, ...(await shrinkFind(result, runner)) };
+}
+
 async function refined(result: FinishedRun, explainer: Explainer): Promise<FinishedRun> {
   const smaller = result.isFind ? await shrinkFind(result, explainer.runner) : result;
   return smaller === result && hasHolds(result) ? bisected(result, explainer) : { ...result, ...smaller };
@@ -101,8 +108,8 @@ async function bisected(result: FinishedRun, { runner }: Explainer): Promise<Fin
   return isSame ? { ...result, run } : result;
 }
 
-/** When the time for explanations is used up, the report shows what is known by then. */
-function unlessAborted<Known>(known: Known): (error: unknown) => Known {
+/** When the time or memory for explanations is used up, the report shows what is known by then. */
+export function unlessAborted<Known>(known: Known): (error: unknown) => Known {
   return (error) => {
     if (isAbort(error)) return known;
     throw error;

@@ -10,13 +10,12 @@ import { unbuiltRun, unbuiltStatus } from '../../execution/submission-fault.ts';
 import { TestRunner } from '../../execution/test-runner.ts';
 import { type Analyse, explainedFailure, withHint } from '../../failures/explain/add-causes.ts';
 import { recordFor } from '../../failures/explain/record-for.ts';
+import { AnalysisProcess, LimitMet, leftOutCause } from '../../round/analysis-process.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
-import type { StackMap } from '../../submission/stack-map.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
 import { type GradeSpec, plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { UnitRun } from '../record/journal-record.ts';
 import { isAtLimitOfMachine } from '../record/unit-verdict.ts';
-import { type Analysis, AnalysisProcess, type AnalysisRequest } from './analysis-process.ts';
 import type { PendingUnit } from './executor.ts';
 import type { LabCode } from './lab-code.ts';
 
@@ -32,8 +31,8 @@ export class UnitWorker {
   readonly #limits: GradeSpec['limits'];
   readonly #isolation: ProcessIsolation | undefined;
   #analysis: AnalysisProcess | undefined;
-  /** True once an analysis has reached a limit. The code then gets no further one. */
-  #isTooHardToRead = false;
+  /** Present once an analysis has met a limit. The code then gets no further one. */
+  #limitMet: LimitMet | undefined;
   #runner: TestRunner | undefined;
   /** The build that the runner has. */
   #built: LoadedSubmission | undefined;
@@ -83,8 +82,7 @@ export class UnitWorker {
     const analyse = this.#analyser(this.#runner, unit);
     const hinted = run.events <= HINTED_EVENTS_MAX ? await withHint({ plannedRun, run }, analyse) : run;
     if (unit.explainsWith === undefined || run.failure?.kind === 'build') return hinted;
-    // A submission can send anything. Its grade stands without an explanation.
-    const failure = await explainedFailure({ plannedRun, run }, analyse).catch(() => undefined);
+    const failure = await explainedFailure({ plannedRun, run }, analyse);
     return failure?.rootCause
       ? { ...hinted, explanation: { rootCause: failure.rootCause, hint: worded(failure).hint } }
       : hinted;
@@ -93,25 +91,36 @@ export class UnitWorker {
   #analyser(runner: TestRunner, { explainsWith: hints }: UnitRequest): Analyse {
     const submission = known(this.#built, 'build of the runner');
     const { folder, texts, showFrom } = submission;
-    return async (failed, depth) => {
-      if (this.#isTooHardToRead) return undefined;
-      const record = depth && (await recordFor(failed, runner, { depth }))?.observations.record;
-      if (depth !== undefined && record === undefined) return undefined;
-      const code = depth === 'events' ? undefined : { sources: { folder, texts, showFrom }, hints };
-      const map = submission.sourceMap(failed.plannedRun.test.entry.name);
-      return this.#analyse({ failure: failed.failure, record, code }, map);
+    const sources = { folder, texts, showFrom };
+    const analyse: Analyse = async (failed, depth) => {
+      if (this.#limitMet !== undefined) throw this.#limitMet;
+      const { failure, plannedRun } = failed;
+      if (depth === undefined) {
+        const [rootCause] = (await this.#analyse('ownCauses', { failures: [failure], sources })) ?? [];
+        return rootCause && { hint: failure.hint, rootCause };
+      }
+      const record = (await recordFor(failed, runner, { depth }))?.observations.record;
+      // The hint of a verdict is stored whatever the level, which only a report applies.
+      const request = record && { failure, record, sources, depth, hints: depth === 'events' ? undefined : hints };
+      return request && this.#analyse('cause', request, submission.sourceMap(plannedRun.test.entry.name));
     };
+    return (failed, depth) =>
+      analyse(failed, depth).catch((error: unknown) => {
+        // A submission can send anything. Its other failures may still have explanations.
+        if (!(error instanceof LimitMet)) return undefined;
+        this.#limitMet = error;
+        return { hint: failed.failure.hint, rootCause: leftOutCause(error) };
+      });
   }
 
-  async #analyse(request: AnalysisRequest, map: StackMap): Promise<Analysis | undefined> {
+  readonly #analyse: AnalysisProcess['analyse'] = async (kind, request, map) => {
     const borrowed = AnalysisProcess.borrow();
     this.#analysis = borrowed;
-    return borrowed.analyse(request, map).finally(() => {
+    return borrowed.analyse(kind, request, map).finally(() => {
       this.#analysis = undefined;
-      this.#isTooHardToRead = borrowed.hasEnded;
       borrowed.giveBack();
     });
-  }
+  };
 
   #start(submission: LoadedSubmission): TestRunner {
     this.#built = submission;

@@ -10,8 +10,21 @@ import { killEach, treeOf } from '../../sandbox/process-tree.ts';
 
 /** A pause between two writings is this many times as long as the first of them took. */
 const PAUSE_PER_WRITING = 10;
-/** A package on the real clock ends this long before its job, which leaves time for the report. */
+/** A package on the real clock and the explanations end this long before their job, which leaves time for the report. */
 const REPORT_MS = 10_000;
+/** The time for all explanations of a job. */
+const EXPLAINING_S = 600;
+
+/** Counts from the start of the process. */
+function workEndsAtMs(stopAfterS: number): number {
+  return 1_000 * stopAfterS - Math.min(REPORT_MS, 250 * stopAfterS);
+}
+
+/** Starts the clock for a job's explanations, which tells the whole seconds that are left. */
+export function explainingClock(stopAfterS = Number.POSITIVE_INFINITY): () => number {
+  const endMs = Math.min(performance.now() + 1_000 * EXPLAINING_S, workEndsAtMs(stopAfterS));
+  return () => Math.max(0, Math.round((endMs - performance.now()) / 1_000));
+}
 
 /**
  * The plan of an autograder, which counts as `labs grade` does: a test runs once on the real clock.
@@ -21,7 +34,7 @@ const REPORT_MS = 10_000;
 export function gradingPlan(plan: Plan, stopAfterS: number | undefined): Plan {
   const limits = stopAfterS && {
     budgetMs: (1_000 * stopAfterS) / 2,
-    endsAtMs: Math.round(performance.timeOrigin + 1_000 * stopAfterS - Math.min(REPORT_MS, 250 * stopAfterS)),
+    endsAtMs: Math.round(performance.timeOrigin + workEndsAtMs(stopAfterS)),
   };
   const tests = plan.tests.map((planned) => {
     const [first] = planned.runs;
@@ -64,6 +77,8 @@ export class CurrentReports {
   /** Makes the document that has not been written yet. */
   #news: (() => ReportDocument) | undefined;
   #pause: NodeJS.Timeout | undefined;
+  /** Present once the files have all verdicts. */
+  #exitCode: number | undefined;
 
   /** @param stopAfterS counts from the start of the process. */
   constructor(stopAfterS: number, write: (document: ReportDocument) => void) {
@@ -74,6 +89,12 @@ export class CurrentReports {
   update(makeDocument: () => ReportDocument): void {
     this.#news = makeDocument;
     if (this.#pause === undefined) this.#flush();
+  }
+
+  /** From now on, the end of the time costs only the explanations. */
+  settle(exitCode: number): void {
+    this.#exitCode = exitCode;
+    this.#news = undefined;
   }
 
   close(): void {
@@ -97,8 +118,9 @@ export class CurrentReports {
   /** A build or a hostile test cannot be relied on to end when it is asked to. */
   #stop(afterS: number): never {
     if (this.#news !== undefined) this.#write(this.#news());
-    printNotes('warning', [`stopped after ${afterS} s: the reports show the remaining tests as not run`]);
+    const loss = this.#exitCode === undefined ? 'show the remaining tests as not run' : 'have no explanations';
+    printNotes('warning', [`stopped after ${afterS} s: the reports ${loss}`]);
     killEach(treeOf(process.pid).slice(1));
-    process.exit(EXIT.inconclusive);
+    process.exit(this.#exitCode ?? EXIT.inconclusive);
   }
 }

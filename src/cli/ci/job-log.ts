@@ -3,7 +3,7 @@ import { groupBy } from '../../base/group-by.ts';
 import { untestedGoNote } from '../../execution/seeking-races.ts';
 import { whereToStart } from '../../plan/not-begun.ts';
 import { type Plan, runsOf } from '../../plan/plan.ts';
-import { asideLines } from '../../report/asides.ts';
+import { asideLines, leftOutIn } from '../../report/asides.ts';
 import { baseSections } from '../../report/base-sections.ts';
 import { causeHeading, causeText } from '../../report/cause-text.ts';
 import { type Cause, causesOf } from '../../report/causes.ts';
@@ -18,6 +18,8 @@ import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { windowColumns } from '../window-columns.ts';
 import type { CiResult } from './run-plan.ts';
 
+type Outcome = Pick<CiResult, 'document' | 'required'>;
+
 const HEARTBEAT_MS = 120_000;
 
 /** Prints a line now and then, because some systems end a job whose log is silent for long. */
@@ -27,13 +29,13 @@ export async function withHeartbeat<Result>(work: () => Promise<Result>): Promis
 }
 
 /** The end of a job's log: each error once, the comparison with the base, a line for each part, and the tally. */
-export function jobLog({ document: exact, required }: CiResult, plan: Plan): string {
+export function jobLog({ document: exact, required }: Outcome, plan: Plan): string {
   const document = presentable(exact, MAX_TEXT_CHARS);
   const runs = document.parts.flatMap(({ tests }) => tests);
   const isList = plan.settings.style === 'list';
   const notes = [
     // The rows of the list have the other asides.
-    ...asideLines(isList ? runs.filter(({ whyNoPort }) => whyNoPort) : runs),
+    ...asideLines(isList ? runs.filter((run) => run.whyNoPort ?? leftOutIn(run)) : runs),
     ...untestedGoNote(plan.workspace.submission.goVersion, runsOf(plan)),
   ];
   // A stub that may hide the solution has no verdicts, and its error says why.
@@ -69,7 +71,7 @@ function stubsOf({ tests, standIns, workspace, settings }: Plan): { ids: string[
 }
 
 /** What does not fail the job gets one line. The summary has the rest. */
-function causeInLog(cause: Cause, { document, required }: CiResult): string {
+function causeInLog(cause: Cause, { document, required }: Outcome): string {
   if (cause.severity === 'warning') return causeHeading(cause, chalk);
   if (!cause.outcomes.some(({ id }) => required.has(id)))
     return causeHeading(cause, chalk, undefined, `(in ${cause.run.id}, which may fail)`);

@@ -18,14 +18,15 @@ import { judge } from '../../report/judgement.ts';
 import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import { refuseSubmitted } from '../grade/staff-scenarios.ts';
+import { isStream } from '../output-file.ts';
 import { checkFiles, printReport, reportFacts, writeReports } from '../reports.ts';
-import { CurrentReports, gradingPlan } from './autograder-job.ts';
+import { CurrentReports, explainingClock, gradingPlan } from './autograder-job.ts';
 import { judgeChange } from './base/judge-change.ts';
 import { readBase } from './base/read-base.ts';
 import { reportToGithub, withoutCommands } from './github-actions.ts';
 import { inFolder } from './in-folder.ts';
 import { jobLog, withHeartbeat } from './job-log.ts';
-import { type CiResult, type Review, requiredIds, runPlan, withNeededStandIns } from './run-plan.ts';
+import { type CiResult, explainingIn, type Review, requiredIds, runPlan, withNeededStandIns } from './run-plan.ts';
 import { unrequiredPartsNote } from './unrequired-parts.ts';
 
 /** The options as commander delivers them. */
@@ -87,26 +88,40 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
     return hasWithheld && !showsAll ? withUnjudged(shown, [WITHHELD_NOTE]) : shown;
   };
   // Students can read the log and the standard reports. Any other report is there because the staff have asked for it.
-  const write = (whole: ReportDocument, facts: ReportFacts): void => {
-    writeReports(inPublic(whole), { ...reports, files: files.slice(0, standard.length) }, facts);
-    writeReports(whole, { ...reports, files: files.slice(standard.length) }, facts);
+  const write = (whole: ReportDocument, facts: ReportFacts, isWritten = (_path: string) => true): void => {
+    const only = (some: typeof files) => ({ ...reports, files: some.filter(({ path }) => isWritten(path)) });
+    writeReports(inPublic(whole), only(files.slice(0, standard.length)), facts);
+    writeReports(whole, only(files.slice(standard.length)), facts);
   };
-  const current =
-    stopAfterS === undefined ? undefined : new CurrentReports(stopAfterS, (soFar) => write(soFar, factsNow()));
+  const writeSoFar = (soFar: ReportDocument): void => write(soFar, factsNow(), (path) => !isStream(path));
+  const current = stopAfterS === undefined ? undefined : new CurrentReports(stopAfterS, writeSoFar);
   const run = (each: Plan, review?: Review) => runPlan(each, { folder, found, review, current, refereeS });
   const test = async (): Promise<CiResult> => {
     const whole = await withNeededStandIns(plan);
     if (base !== undefined) return judgeChange(whole, { base, names: parts, options: { ...options, report }, run });
     // Paths are then relative to the copy, whose place means nothing to the readers of the reports.
-    const { document } = await inFolder(copy ?? home, () => run(whole));
+    const { document, explain } = await inFolder(copy ?? home, () => run(whole));
+    const withNotes = (each: ReportDocument) =>
+      withUnjudged(each, [...submittedNote(config.submittedScenarios), ...skippedNotes(config)]);
     return {
-      document: withUnjudged(document, [...submittedNote(config.submittedScenarios), ...skippedNotes(config)]),
+      document: withNotes(document),
       required: new Set(requiredIds(whole)),
+      explain: explainingIn(copy ?? home, explain, withNotes),
     };
   };
-  const { document, required } = await withoutCommands(isText, async () => {
-    const tested = await withHeartbeat(test).finally(() => current?.close());
-    const result = options.findCode ? tested : withUnrequiredParts(tested, plan);
+  const testAndExplain = async () => {
+    const { document: tested, required, explain } = await test();
+    const unrequired = options.findCode ? [] : unrequiredPartsNote(plan.workspace, required);
+    const verdicts = withUnjudged(tested, unrequired);
+    const { exitCode } = judge(gated(showsAll ? inPublic(verdicts) : verdicts, required));
+    if (explain === undefined) return { document: verdicts, required, exitCode };
+    writeSoFar(verdicts);
+    current?.settle(exitCode);
+    const explained = await explain(explainingClock(stopAfterS)).catch(onError);
+    return { document: explained ? withUnjudged(explained, unrequired) : verdicts, required, exitCode };
+  };
+  const { document, required, exitCode } = await withoutCommands(isText, async () => {
+    const result = await withHeartbeat(testAndExplain).finally(() => current?.close());
     const seconds = ((Date.now() - startedAtMs) / 1000).toFixed(1);
     if (isText)
       console.log(`${jobLog({ ...result, document: inPublic(result.document) }, plan)}   ${chalk.dim(`${seconds} s`)}`);
@@ -117,13 +132,17 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
   write(document, facts);
   if (isText) console.log(`reports: ${reports.files.map(({ path }) => path).join(', ')}`);
   const shown = inPublic(document);
-  const gated = (whole: ReportDocument): ReportDocument => keepTests(whole, (id) => required.has(id));
-  reportToGithub({ document: shown, gated: gated(shown) }, facts, { isLog: isText, reportsFolder: options.reports });
-  return judge(gated(showsAll ? shown : document)).exitCode;
+  const forGithub = { document: shown, gated: gated(shown, required) };
+  reportToGithub(forGithub, facts, { isLog: isText, reportsFolder: options.reports });
+  return exitCode;
 }
 
-function withUnrequiredParts({ document, required }: CiResult, { workspace }: Plan): CiResult {
-  return { document: withUnjudged(document, unrequiredPartsNote(workspace, required)), required };
+function gated(document: ReportDocument, required: CiResult['required']): ReportDocument {
+  return keepTests(document, (id) => required.has(id));
+}
+
+function onError(error: unknown): undefined {
+  printNotes('note', [`the failures have no explanations, because of an error: ${String(error)}`]);
 }
 
 function withUnjudged(document: ReportDocument, notes: readonly string[]): ReportDocument {

@@ -1,4 +1,5 @@
 import { relative, sep } from 'node:path';
+import { known } from '../../base/assert.ts';
 import { LabsError, orError } from '../../base/errors.ts';
 import { matchesGlobs } from '../../base/globs.ts';
 import { printNotes } from '../../base/print-notes.ts';
@@ -16,7 +17,8 @@ import { runContext } from '../../plan/run-context.ts';
 import type { Workspace } from '../../plan/workspace.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import type { IsOwnFile } from '../../report/hide-tests.ts';
-import { explainRound, layersOf } from '../../round/explain-round.ts';
+import { VERDICTS } from '../../report/points.ts';
+import { explainRound, layersOf, wantsExplanation } from '../../round/explain-round.ts';
 import { finalPlan } from '../../round/stand-ins.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import { isolationOf } from '../run-tests/isolation-of.ts';
@@ -24,22 +26,41 @@ import { openRound } from '../run-tests/open-round.ts';
 import { createProgress } from '../run-tests/progress.ts';
 import { type CurrentReports, decidedSoFar, gradedResults } from './autograder-job.ts';
 import type { FoundCode } from './find-code.ts';
+import { inFolder } from './in-folder.ts';
+
+/**
+ * Makes a document again, with the same verdicts and with their explanations. It is undefined where nothing needs one.
+ *
+ * @param timeS tells the time that is left for this.
+ */
+export type Explain = (timeS: () => number) => Promise<ReportDocument>;
 
 /** The outcome of a whole job. */
 export interface CiResult {
   document: ReportDocument;
   /** The ids of the tests that have to pass. */
   required: ReadonlySet<string>;
+  explain: Explain | undefined;
 }
 
 export interface PlanResult {
   document: ReportDocument;
   results: readonly FinishedRun[];
   isolation: ProcessIsolation | undefined;
+  explain: Explain | undefined;
 }
 
 /** Revises the results before they become a document. */
-export type Review = (made: Omit<PlanResult, 'document'>) => Promise<FinishedRun[]>;
+export type Review = (made: Pick<PlanResult, 'results' | 'isolation'>) => Promise<FinishedRun[]>;
+
+/** Explains in the folder in which a plan has run, and then changes the document as that of the verdicts was changed. */
+export function explainingIn(
+  folder: string,
+  explain: Explain | undefined,
+  change: (document: ReportDocument) => ReportDocument,
+): Explain | undefined {
+  return explain && (async (timeS) => change(await inFolder(folder, () => explain(timeS))));
+}
 
 export function requiredIds({ tests }: Plan): string[] {
   return tests.flatMap(({ test, isRequired }) => (isRequired ? test.id : []));
@@ -66,7 +87,7 @@ interface Job {
   refereeS: number | undefined;
 }
 
-/** Runs, referees and explains a plan of `labs ci`. */
+/** Runs and referees a plan of `labs ci`. Its explanations are left for later. */
 export async function runPlan(plan: Plan, { folder, found, review, current, refereeS }: Job): Promise<PlanResult> {
   const { settings, workspace } = plan;
   // The readers of the reports have the submission, but not this machine's folders and files.
@@ -118,13 +139,23 @@ export async function runPlan(plan: Plan, { folder, found, review, current, refe
     }),
   );
   current?.update(() => documentOf(refereed));
-  // Explanations share a budget, so a hidden failure could change what the report says about a public one.
-  const ofPublic = (await explainRound(round, refereed.filter(isPublic), context)).values();
-  const explained = refereed.map((result) => (isPublic(result) ? (ofPublic.next().value ?? result) : result));
-  const results = (await review?.({ results: explained, isolation })) ?? explained;
-  const document = documentOf(results, await layersOf(round, results.filter(isPublic)));
+  const results = (await review?.({ results: refereed, isolation })) ?? refereed;
+  const document = documentOf(results);
   printNotes('note', round.notesOn(document, context));
-  return { document, results, isolation };
+  // Explanations share a budget, so a hidden failure could change what the report says about a public one.
+  const ofPublic = results.filter(isPublic);
+  const explain: Explain = (timeS) =>
+    known(round.budget, 'budget of labs ci').spendOn(timeS(), async () => {
+      const explained = await explainRound(round, ofPublic, context);
+      const next = explained.values();
+      const all = results.map((result) => {
+        const told = isPublic(result) ? next.next().value : undefined;
+        // A find may have been shrunk to another run.
+        return told && VERDICTS[told.run.status] === VERDICTS[result.run.status] ? told : result;
+      });
+      return documentOf(all, await layersOf(round, explained));
+    });
+  return { document, results, isolation, explain: ofPublic.some(wantsExplanation) ? explain : undefined };
 }
 
 function isPublic({ plannedRun }: FinishedRun): boolean {

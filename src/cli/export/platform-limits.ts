@@ -1,5 +1,6 @@
 import type { AutograderFile } from '../../class/autograders/autograder.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
+import { jobMemoryMb, OWN_MEMORY_MB } from '../../round/explaining-budget.ts';
 import type { GradingSystem } from './describe-machine.ts';
 
 interface Platform {
@@ -20,8 +21,6 @@ export const PLATFORMS: Readonly<Record<GradingSystem, Platform>> = {
   autolab: { name: 'Autolab', minutes: 3, marginS: 15 },
 };
 
-/** What `labs` needs beside a test. */
-const OWN_MEMORY_MB = 256;
 /** A platform's core may be slower than the staff's, and a student's code slower than the solution. */
 const SLOWDOWN = 4;
 
@@ -53,7 +52,7 @@ export function limitWarnings(
   }: { minutes: number; limits: LoadedConfig['limits']; solutionMs?: number | undefined },
 ): string[] {
   const { name, marginS, memoryMb = Number.POSITIVE_INFINITY } = PLATFORMS[system];
-  const neededMb = 2 * limits.memoryMb + OWN_MEMORY_MB;
+  const neededMb = jobMemoryMb(limits);
   const solutionS = Math.ceil(solutionMs / 1_000);
   const neededMinutes = Math.ceil((SLOWDOWN * solutionS + marginS) / 60);
   return [

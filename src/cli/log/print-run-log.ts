@@ -1,10 +1,11 @@
 import { groupBy } from '../../base/group-by.ts';
 import type { LogFile } from '../../execution/log-file.ts';
 import type { FinishedRun } from '../../execution/run-result.ts';
-import { explainAgain } from '../../failures/explain/add-causes.ts';
+import { repetitionForLog } from '../../failures/explain/add-causes.ts';
 import type { Explainer } from '../../failures/explain/explainer.ts';
 import type { LogView } from '../../report/log/log-view.ts';
-import { byTime, markedSteps, runLog } from '../../report/log/run-log.ts';
+import { addedEntries, byTime } from '../../report/log/run-log.ts';
+import { LimitedExplainer } from '../../round/limited-explainer.ts';
 import type { LogEntry } from '../../testkit/lab-test/observed-run/log-entry.ts';
 import { formatLog } from './format-log.ts';
 
@@ -23,8 +24,7 @@ export async function printRunLog(result: FinishedRun, output: LogOutput, explai
   const { file, view, stream, hasMarks } = output;
   const isOriginal = result.plannedRun.test.original !== undefined;
   // The report tells of an error in the explanation.
-  const full = await (isOriginal || hasMarks ? explainAgain(result, explainer).catch(() => undefined) : undefined);
-  const recorded = full === undefined ? [] : (isOriginal ? runLog : markedSteps)(full.explanation);
+  const recorded = isOriginal || hasMarks ? await recordedEntries(result, explainer).catch(() => []) : [];
   const others = recorded.filter(({ kind }) => kind === 'fault' || (hasMarks && kind !== 'print'));
   const entries = merged(isOriginal ? attributed(file.entries(), recorded) : file.entries(), others);
   // A reader may be slow, or stop early: `labs test -v | less`.
@@ -37,6 +37,14 @@ export async function printRunLog(result: FinishedRun, output: LogOutput, explai
     text = '';
   }
   if (text !== '') await write(text);
+}
+
+async function recordedEntries(result: FinishedRun, explainer: Explainer): Promise<LogEntry[]> {
+  const { subject, bounds } = repetitionForLog(result) ?? {};
+  if (subject === undefined) return [];
+  if (explainer instanceof LimitedExplainer) return (await explainer.logOf(subject, bounds)) ?? [];
+  const full = await explainer.explain(subject, 'steps', bounds);
+  return full ? addedEntries(full.explanation) : [];
 }
 
 /** All servers of a handout's own test share one output. Its record has fewer lines, but knows who has printed them. */

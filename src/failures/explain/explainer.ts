@@ -2,6 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
 import type { Bounds } from '../../execution/work.ts';
 import type { RootCause } from '../../testkit/lab-test/root-cause.ts';
+import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { SourceFiles } from '../own-code/source-files.ts';
 import type { FullExplanation } from './explain-run.ts';
 import { type Examined, KeptExplanations } from './kept-explanations.ts';
@@ -23,33 +24,48 @@ export interface ExplainerOptions extends TestRunnerOptions {
   onExplained?: (subject: RunToExplain, full: FullExplanation, kept: KeptExplanations) => Promise<void>;
 }
 
+/** The bounds of the record from which a report gets a cause. */
+export function causeBounds(subject: RunToExplain): Bounds {
+  const { ports = [] } = subject.plannedRun.test;
+  const tracedEventsMax = TRACED_EVENTS_MAX[ports.length > 0 ? 'withPort' : 'alone'];
+  return { ...boundsFor(subject), ...(isTraceable(subject) && { tracedEventsMax }) };
+}
+
 /** Repeats runs, and explains each failure once. */
 export class Explainer {
   readonly options: ExplainerOptions;
-  readonly runner: TestRunner;
   readonly kept: KeptExplanations;
+  readonly #runner: TestRunner;
   #lastTurn: Promise<unknown> = Promise.resolve();
 
   constructor(options: ExplainerOptions, runner: TestRunner = new TestRunner(options)) {
     this.options = options;
-    this.runner = runner;
+    this.#runner = runner;
     this.kept = options.kept ?? new KeptExplanations(options.submission, false);
+  }
+
+  get runner(): TestRunner {
+    return this.#runner;
   }
 
   /** Undefined if the run cannot be repeated or read. */
   async causeOf(subject: RunToExplain, depth: Depth): Promise<ExplainedCause | undefined> {
-    const { ports = [] } = subject.plannedRun.test;
-    const tracedEventsMax = TRACED_EVENTS_MAX[ports.length > 0 ? 'withPort' : 'alone'];
-    const bounds = { ...boundsFor(subject), ...(isTraceable(subject) && { tracedEventsMax }) };
-    if (this.kept.get(subject, depth) === undefined) await this.explain(subject, depth, bounds);
+    if (this.kept.get(subject, depth) === undefined) await this.explain(subject, depth, causeBounds(subject));
     return this.kept.get<ExplainedCause | null>(subject, depth) ?? undefined;
+  }
+
+  /** The causes that failures show without a repetition of their runs. */
+  async ownCauses(failures: readonly RunFailure[]): Promise<RootCause[]> {
+    const { rootCauseOf } = await import('./root-cause-of.ts');
+    const files = SourceFiles.of(this.options.submission);
+    return failures.map((failure) => rootCauseOf(failure, files));
   }
 
   /** Explains a run anew, and keeps its cause. */
   async explain(subject: RunToExplain, depth: Depth, bounds?: Bounds): Promise<FullExplanation | undefined> {
     const { submission, onExplained } = this.options;
     const { plannedRun, failure } = subject;
-    const recorded = await this.#inTurn(() => recordFor(subject, this.runner, { depth, bounds }));
+    const recorded = await this.inTurn(() => recordFor(subject, this.runner, { depth, bounds }));
     const record = recorded?.observations.record;
     // A run that was too long to trace would be so again.
     if (recorded !== undefined && record === undefined && bounds?.tracedEventsMax) this.kept.set(subject, depth, null);
@@ -80,7 +96,7 @@ export class Explainer {
   }
 
   /** The runner makes one run at a time. The next one begins before the caller goes on, because an analysis blocks this thread. */
-  async #inTurn<Result>(task: () => Promise<Result>): Promise<Result> {
+  protected async inTurn<Result>(task: () => Promise<Result>): Promise<Result> {
     const turn = this.#lastTurn.then(task);
     this.#lastTurn = turn.catch(() => undefined);
     return setImmediate(await turn);

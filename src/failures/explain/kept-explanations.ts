@@ -100,9 +100,13 @@ export class KeptExplanations {
 }
 
 /** An explanation gives its failure a cause and another hint, but it stays the same failure. */
-function heldKeyOf({ failure, ...rest }: RunToExplain): string {
+export function unexplained({ failure, ...rest }: RunToExplain): RunToExplain {
   const withoutCause = ({ rootCause: _, ...plain }: RunFailure) => ({ ...plain, hint: '' });
-  return keyOf({ ...rest, failure: failure && withoutCause(failure) }, 'held');
+  return { ...rest, failure: failure && withoutCause(failure) };
+}
+
+function heldKeyOf(subject: RunToExplain): string {
+  return keyOf(unexplained(subject), 'held');
 }
 
 /** The digest stands for the run, under whichever options it was made. */

@@ -22,6 +22,7 @@ export interface LayerSearch {
   jobs: number;
   /** The isolation of the nodes in the failing runs. */
   isolation: ProcessIsolation | undefined;
+  signal?: AbortSignal | undefined;
 }
 
 /**
@@ -59,7 +60,7 @@ export async function whichLayer({ results, ...search }: LayerSearch): Promise<M
 async function layerOf(
   plannedRun: PlannedRun,
   original: RunResult,
-  { submission, snapshot, limits, jobs, isolation }: Omit<LayerSearch, 'results'>,
+  { submission, snapshot, limits, jobs, isolation, signal }: Omit<LayerSearch, 'results'>,
 ): Promise<string | undefined> {
   const { test, seed } = plannedRun;
   const reference = findReference('labs');
@@ -69,12 +70,18 @@ async function layerOf(
     const substitutes = new Map([[replaced, reference]]);
     const plannedRuns = Array.from({ length: SEEDS }, (_, i) => ({ ...plannedRun, seed: seed + i }));
     const results = await runPlan({
-      submission: await loadVersion(submission, [test.entry], { snapshot, substitutes, sandbox: isolation?.sandbox }),
+      submission: await loadVersion(submission, [test.entry], {
+        snapshot,
+        substitutes,
+        sandbox: isolation?.sandbox,
+        signal,
+      }),
       plannedRuns,
       jobs,
       limits,
       consoleFd: undefined,
       isolation,
+      signal,
     });
     if (results.every(({ run }) => run.status === 'passed')) return 'passes';
     const others = results.filter(({ run }) => run.status !== 'passed');

@@ -25,6 +25,11 @@ export function runLog(explanation: ExplainedEvents, { steps }: RunRecord = expl
   return [...prints, ...faults, ...markedSteps(explanation)].sort(byTime);
 }
 
+/** The entries that an explanation adds to what a run has logged by itself. */
+export function addedEntries(explanation: ExplainedEvents): LogEntry[] {
+  return explanation.run.record.original ? runLog(explanation) : markedSteps(explanation);
+}
+
 export function byTime(a: LogEntry, b: LogEntry): number {
   return a.atMs - b.atMs || a.moment - b.moment;
 }

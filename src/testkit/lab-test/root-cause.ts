@@ -64,6 +64,9 @@ export interface FactTable {
   heading?: string;
 }
 
+/** The limit that an explanation has met. */
+export type ExplainingLimit = { memoryMb: number } | { timeS: number };
+
 /** The mistake behind a failure, as far as a repetition of its run shows it. */
 export interface RootCause {
   /** Two failures have one cause if they share a key. Empty if nothing is known. */
@@ -87,6 +90,8 @@ export interface RootCause {
   breaks?: 'safety' | 'liveness';
   /** Present if something was printed in the run. */
   hasOutput?: true;
+  /** Present if the explanation was given up at this limit. Only the lines of the failure's own stack may then be known. */
+  leftOutAt?: ExplainingLimit;
 }
 
 /** A line as it is quoted: without its indentation, and with the column at which it begins. */

@@ -56,8 +56,9 @@ export function classSite(path: string, allowWeaker: boolean): Site {
     if (graded === undefined || unit === undefined)
       throw new LabsError('nothing-to-show', `this student has no failed run of '${test}'`);
     const page = `run/${unit.key}`;
-    const { isAsGraded } = runs.get(page) ?? runs.set(page, await sandboxedRun(graded, unit, { allowWeaker, signal }));
-    return { page, isAsGraded };
+    const { isAsGraded, note } =
+      runs.get(page) ?? runs.set(page, await sandboxedRun(graded, unit, { allowWeaker, signal }));
+    return { page, isAsGraded, note };
   }
 
   return {

@@ -1,26 +1,30 @@
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { runInNewContext } from 'node:vm';
+import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
+import { temporaryFolder } from '../../base/temporary-folder.ts';
 import { LabCode } from '../../class/executors/lab-code.ts';
 import { plannedRunOfSpec } from '../../class/record/grade-spec.ts';
 import type { Unit } from '../../class/record/units.ts';
 import { requireIsolation } from '../../execution/isolation.ts';
 import { TestRunner } from '../../execution/test-runner.ts';
 import { tokenOf } from '../../execution/token.ts';
-import { renderRunPage } from '../../pages/render-run-page.ts';
+import { leftOutNote } from '../../report/asides.ts';
+import { type Analyses, AnalysisProcess, LimitMet } from '../../round/analysis-process.ts';
+import type { StackMap } from '../../submission/stack-map.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import { shownFailure } from '../../testkit/lab-test/test-run.ts';
 import type { GradedClass } from './graded-class.ts';
 
-/** Limits for a run that was made to be too large, or slow to read. */
+/** A run whose messages are larger together is not recorded. */
 const BYTES_MAX = 100_000_000;
-const RENDERING_MS_MAX = 30_000;
-/** A search that is given up leaves time to render the page without its findings. */
-const SEARCH_MS_MAX = RENDERING_MS_MAX / 3;
+
+let recordsFolder: string | undefined;
 
 export interface SandboxedRun {
   html: string;
   isAsGraded: boolean;
+  note: string | undefined;
 }
 
 /**
@@ -29,7 +33,7 @@ export interface SandboxedRun {
  * @throws LabsError when the sandbox is incomplete and a weaker one is not allowed, or when the run leaves no record.
  */
 export async function sandboxedRun(
-  { folder, results }: GradedClass,
+  { folder, results, document }: GradedClass,
   unit: Unit,
   { allowWeaker, signal }: { allowWeaker: boolean; signal: AbortSignal },
 ): Promise<SandboxedRun> {
@@ -51,7 +55,8 @@ export async function sandboxedRun(
     staff: folder.handout,
   }).load(isolation.sandbox, true);
   signal.throwIfAborted();
-  const runner = new TestRunner({ submission, limits, consoleFd: undefined, isolation });
+  recordsFolder ??= temporaryFolder('labs-records-');
+  const runner = new TestRunner({ submission, limits, consoleFd: undefined, isolation, recordsFolder });
   signal.addEventListener('abort', () => runner.close());
   const {
     run,
@@ -63,18 +68,52 @@ export async function sandboxedRun(
       'this run cannot be shown: the process that ran the submission ended before sending its trace',
     );
   const token = unit.isHeldOut ? id : tokenOf(plannedRun);
-  const render = () =>
-    renderRunPage({
-      token,
-      title,
-      failure: shownFailure(run),
-      record,
-      submission,
-      map: submission.sourceMap(entry.name),
-      searchMsMax: SEARCH_MS_MAX,
-    });
-  return {
-    html: runInNewContext('render()', { render }, { timeout: RENDERING_MS_MAX }),
-    isAsGraded: run.digest === graded?.digest,
+  const sources = { folder: submission.folder, texts: submission.texts, showFrom: submission.showFrom };
+  // The replay line of a held-out seed is empty.
+  const replay = document.submissions
+    .filter((each) => results.entries.some(({ id, digest }) => id === each.id && digest === unit.submissionDigest))
+    .flatMap(({ report }) => report.parts.flatMap(({ tests }) => tests))
+    .find((each) => !unit.isHeldOut && each.id === id && each.seed === unit.seed)?.failure?.replay;
+  try {
+    const request = { token, title, failure: shownFailure(run), record, sources };
+    const page = await pageWithinLimits(request, { map: submission.sourceMap(entry.name), replay, signal });
+    return { ...page, isAsGraded: run.digest === graded?.digest };
+  } finally {
+    if (record.restIn !== undefined) rmSync(record.restIn, { force: true });
+  }
+}
+
+/** A run whose explanation meets a limit is drawn without it. @throws LabsError if that meets a limit, too. */
+export async function pageWithinLimits(
+  request: Analyses['page']['request'],
+  { map, replay, signal, open = AnalysisProcess.borrow }: PageTools,
+): Promise<Pick<SandboxedRun, 'html' | 'note'>> {
+  const draw = async (isUnexplained: boolean): Promise<string | LimitMet> => {
+    signal.throwIfAborted();
+    const analysis = open();
+    const close = (): void => analysis.close();
+    signal.addEventListener('abort', close);
+    try {
+      return known(await analysis.analyse('page', { ...request, isUnexplained }, map), 'page of a run');
+    } catch (error) {
+      if (error instanceof LimitMet) return error;
+      throw error;
+    } finally {
+      signal.removeEventListener('abort', close);
+      analysis.giveBack();
+    }
   };
+  const explained = await draw(false);
+  if (typeof explained === 'string') return { html: explained, note: undefined };
+  const note = leftOutNote(explained.limit, replay);
+  const html = await draw(true);
+  if (typeof html !== 'string') throw new LabsError('nothing-to-show', `this run is too large to draw: ${note}`);
+  return { html, note };
+}
+
+interface PageTools {
+  map: StackMap;
+  replay: string | undefined;
+  signal: AbortSignal;
+  open?: () => AnalysisProcess;
 }

@@ -9,7 +9,15 @@ import type { ReportDocument } from '../../../report/document.ts';
 import { judge } from '../../../report/judgement.ts';
 import { outcomesOf } from '../../../report/test-outcome.ts';
 import { inFolder } from '../in-folder.ts';
-import { type CiResult, type PlanResult, type Review, requiredIds, withNeededStandIns } from '../run-plan.ts';
+import {
+  type CiResult,
+  type Explain,
+  explainingIn,
+  type PlanResult,
+  type Review,
+  requiredIds,
+  withNeededStandIns,
+} from '../run-plan.ts';
 import { basePlan, type Request } from './base-plan.ts';
 import { changedScenarioFiles, ownScenarioIds, skippedInBase } from './base-scenarios.ts';
 import { compareFailures, hasFailed } from './compare-failures.ts';
@@ -85,7 +93,19 @@ export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
     base: { commit: base.commit, tests, weakened },
     ...(unjudged.size > 0 && { unjudged: [...unjudged] }),
   };
-  return { document: { ...document, ...comparison }, required };
+  const explain: Explain = async (timeS) => {
+    const documents: ReportDocument[] = [];
+    for (const pass of passes) documents.push(await explainedPass(pass, timeS));
+    return { ...documents.reduce(joinDocuments), ...comparison };
+  };
+  const hasFailures = passes.some((pass) => pass.explain);
+  return { document: { ...document, ...comparison }, required, explain: hasFailures ? explain : undefined };
+}
+
+/** The document of a pass may lack tests that it has run. */
+async function explainedPass({ document, explain }: Pass, timeS: () => number): Promise<ReportDocument> {
+  const ids = new Set(outcomesOf(document).map(({ id }) => id));
+  return explain ? keepTests(await explain(timeS), (id) => ids.has(id)) : document;
 }
 
 /** The base's plan tests the change's code, so that code decides whether the plan needs its stand-ins. */
@@ -132,10 +152,12 @@ async function runBoth(
 
 async function runSide(side: Side, ruleFiles: readonly string[], { base, run }: Job): Promise<Pass> {
   const result = await inFolder(side.tree.workingFolder, () => run(side.plan));
-  const document = JSON.parse(JSON.stringify(result.document), (_, value) =>
-    typeof value === 'string' ? base.tree.withCheckoutPaths(side.tree.withCheckoutPaths(value)) : value,
-  );
-  return { ...result, document, side, ruleFiles };
+  const inCheckout = (document: ReportDocument): ReportDocument =>
+    JSON.parse(JSON.stringify(document), (_, value) =>
+      typeof value === 'string' ? base.tree.withCheckoutPaths(side.tree.withCheckoutPaths(value)) : value,
+    );
+  const explain = explainingIn(side.tree.workingFolder, result.explain, inCheckout);
+  return { ...result, document: inCheckout(result.document), explain, side, ruleFiles };
 }
 
 function requireFolderOf({ plan, tree }: Side): void {

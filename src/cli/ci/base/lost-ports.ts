@@ -20,7 +20,7 @@ const UNTRIED = {
  */
 export async function withLostPorts(
   base: Side,
-  { results, isolation }: Omit<PlanResult, 'document'>,
+  { results, isolation }: Pick<PlanResult, 'results' | 'isolation'>,
 ): Promise<FinishedRun[]> {
   const skipped = new Set(
     results.flatMap(({ plannedRun, run }) => (run.skipReason === 'no-port' ? plannedRun.test.id : [])),

@@ -66,6 +66,7 @@ export function Student({ server, student: { key, label, status, notes, failures
           said: {failure?.message}
         </p>
       ) : null}
+      {answer?.note === undefined ? null : <p class="warning">{capital(answer.note)}</p>}
       {answer === undefined ? (
         <div class="message" role="status">
           {failure === undefined ? null : <h2>{capital(failure.message)}</h2>}
