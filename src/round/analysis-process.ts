@@ -68,7 +68,7 @@ interface AnalysisLimits {
 
 /** For a class. An honest submission needs about a second, and a tenth of this memory. */
 const LIMITS: AnalysisLimits = { timeS: 30, memoryMb: 1_024 };
-export const MEMORY_CHECK_MS = 25;
+export const MEMORY_CHECK_MS = 50;
 
 /** A new process needs about a second to warm up, so submissions share those that have no work. */
 const idle: AnalysisProcess[] = [];
@@ -118,7 +118,7 @@ export class AnalysisProcess {
     const timer = setTimeout(() => this.close(new LimitMet({ timeS })), 1_000 * timeS);
     // The limit of the heap does not cover the parser's memory.
     const watch = setInterval(() => {
-      if (child.pid !== undefined && residentMb(child.pid) > memoryMb) this.close(new LimitMet({ memoryMb }));
+      if (child.pid !== undefined && residentMb([child.pid]) > memoryMb) this.close(new LimitMet({ memoryMb }));
     }, MEMORY_CHECK_MS);
     try {
       const { answer, error } = await new Promise<AnalysisReply>((resolve, reject) => {

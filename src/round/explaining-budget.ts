@@ -2,17 +2,19 @@ import { isBuilding } from '../base/share-cores.ts';
 import { temporaryFolder } from '../base/temporary-folder.ts';
 import { TestRunner, type TestRunnerOptions } from '../execution/test-runner.ts';
 import type { Plan } from '../plan/plan.ts';
-import { residentMb } from '../sandbox/process-tree.ts';
+import { residentMb, treeOf } from '../sandbox/process-tree.ts';
 import { AnalysisProcess, LimitMet, MEMORY_CHECK_MS } from './analysis-process.ts';
 
 /** What `labs` needs beside a test's nodes: the command, its worker, and Node itself in each process. */
 export const OWN_MEMORY_MB = 384;
 /** A job has 500 MB (`usualJobs`), and memory still grows between two checks. Go's servers and compilers need more. */
 const TYPESCRIPT_JOB_MB = 480;
+/** The usual size of the command itself. If a large plan has made it larger, the explanations do not pay for that. */
+const COMMAND_MB = 120;
 /** Above this share of the memory, a process without work is ended. Below it, the time for a new one is saved. */
 const CROWDED_SHARE = 0.85;
 /** A process that has been killed needs a moment to give its memory back. */
-const CHECKS_AFTER_KILL = 4;
+const CHECKS_AFTER_KILL = 2;
 /** A long native run takes a minute to analyse on a slow machine. */
 const ANALYSIS_S = 180;
 
@@ -77,7 +79,11 @@ export class ExplainingBudget {
   /** Watches the time and the memory of all explanations of a round. */
   async spendOn<Result>(timeS: number, task: () => Promise<Result>): Promise<Result> {
     const timer = setTimeout(() => this.#abort(new LimitMet({ timeS })), 1_000 * timeS);
-    const watch = setInterval(() => this.#checkMemory(), MEMORY_CHECK_MS);
+    // The workers of the tests have been ended, but may not be gone yet.
+    const earlier = new Set(treeOf(process.pid).slice(1));
+    const surplusMb = Math.max(0, residentMb([process.pid]) - COMMAND_MB);
+    const usedMb = () => residentMb(treeOf(process.pid).filter((pid) => !earlier.has(pid))) - surplusMb;
+    const watch = setInterval(() => this.#checkMemory(usedMb()), MEMORY_CHECK_MS);
     try {
       return await task();
     } finally {
@@ -116,9 +122,8 @@ export class ExplainingBudget {
     this.#analysis = undefined;
   }
 
-  #checkMemory(): void {
+  #checkMemory(usedMb: number): void {
     if (this.#checksToSkip-- > 0) return;
-    const usedMb = residentMb(process.pid);
     if (usedMb < CROWDED_SHARE * this.#memoryMb) return;
     if (this.#isAnalysing && this.#lent) this.endRunner();
     else if (!this.#isAnalysing && this.#analysis) this.#endAnalysis();

@@ -103,10 +103,10 @@ export function usageOf(pid: number, strays: readonly number[] = []): Usage {
   return usage;
 }
 
-/** The resident memory of a process and of those that it has started, with their mapped files. 0 where /proc does not tell. */
-export function residentMb(pid: number): number {
+/** The resident memory of some processes, with their mapped files. 0 where /proc does not tell. */
+export function residentMb(pids: readonly number[]): number {
   const kbOf = (each: number) => /^VmRSS:\s*(\d+)/m.exec(readFileSync(`/proc/${each}/status`, 'utf8'))?.[1] ?? 0;
-  return sumOf(pid, (each) => Number(kbOf(each))) / 1_024;
+  return pids.reduce((sum, each) => sum + unlessGone(() => Number(kbOf(each)), 0), 0) / 1_024;
 }
 
 /** Tells whether all threads of a process, and of those that it has started, wait for something else than a core or a disk. */
