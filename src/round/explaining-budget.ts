@@ -3,10 +3,11 @@ import { temporaryFolder } from '../base/temporary-folder.ts';
 import { TestRunner, type TestRunnerOptions } from '../execution/test-runner.ts';
 import type { Plan } from '../plan/plan.ts';
 import { residentMb, treeOf } from '../sandbox/process-tree.ts';
+import { childDataMb } from '../sandbox/sandbox.ts';
 import { AnalysisProcess, LimitMet, MEMORY_CHECK_MS } from './analysis-process.ts';
 
-/** What `labs` needs beside a test's nodes: the command, its worker, and Node itself in each process. */
-export const OWN_MEMORY_MB = 384;
+/** The command, its worker and a spare sandbox, and the files that a test's process has mapped. */
+const BESIDE_TEST_MB = 320;
 /** A job has 500 MB (`usualJobs`), and memory still grows between two checks. Go's servers and compilers need more. */
 const TYPESCRIPT_JOB_MB = 480;
 /** The usual size of the command itself. If a large plan has made it larger, the explanations do not pay for that. */
@@ -18,9 +19,9 @@ const CHECKS_AFTER_KILL = 2;
 /** A long native run takes a minute to analyse on a slow machine. */
 const ANALYSIS_S = 180;
 
-/** The memory of all processes of a job. A test's buffers may be as large as its heap. */
+/** The memory of all processes of a job whose test takes all that the sandbox allows. */
 export function jobMemoryMb(limits: { memoryMb: number }): number {
-  return 2 * limits.memoryMb + OWN_MEMORY_MB;
+  return childDataMb(limits) + BESIDE_TEST_MB;
 }
 
 interface ExplainingRoom {
@@ -33,7 +34,7 @@ interface ExplainingRoom {
 
 /** The memory that all processes of `labs ci` may have together while it explains. */
 export function explainingMemoryMb({ limits, jobs, isGo, containerMb }: ExplainingRoom): number {
-  const perJob = isGo ? jobMemoryMb(limits) : Math.min(jobMemoryMb(limits), TYPESCRIPT_JOB_MB);
+  const perJob = isGo ? jobMemoryMb(limits) : TYPESCRIPT_JOB_MB;
   return Math.floor(Math.min(jobs * perJob, containerMb));
 }
 

@@ -102,10 +102,15 @@ export interface ChildCommand {
   env: Record<string, string>;
 }
 
+/** The memory that a child can write to. */
+export function childDataMb({ memoryMb, nodesMb = 0 }: Omit<ChildLimits, 'cpuS'>): number {
+  return 2 * memoryMb + nodesMb + NODE_DATA_MB;
+}
+
 /** The command that starts a child in this sandbox. Its standard input and output are its only way out. */
 export function childCommand(sandbox: Sandbox, limits: ChildLimits): ChildCommand {
   const { main } = sandbox;
-  const { memoryMb, nodesMb = 0, cpuS } = limits;
+  const { cpuS } = limits;
   const node = sandbox.hasBubblewrap ? `${HOME}/node` : process.execPath;
   const script = sandbox.hasBubblewrap ? `${HOME}/main.cjs` : main;
   return programCommand(sandbox, {
@@ -117,7 +122,7 @@ export function childCommand(sandbox: Sandbox, limits: ChildLimits): ChildComman
       { path: main, at: script, as: 'readable' },
     ],
     limits: {
-      dataMb: 2 * memoryMb + nodesMb + NODE_DATA_MB,
+      dataMb: childDataMb(limits),
       cpuS,
       fileBytes: STDERR_BYTES_MAX,
       openFiles: OPEN_FILES_MAX,

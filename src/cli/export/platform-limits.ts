@@ -1,6 +1,6 @@
 import type { AutograderFile } from '../../class/autograders/autograder.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
-import { jobMemoryMb, OWN_MEMORY_MB } from '../../round/explaining-budget.ts';
+import { jobMemoryMb } from '../../round/explaining-budget.ts';
 import type { GradingSystem } from './describe-machine.ts';
 
 interface Platform {
@@ -52,12 +52,13 @@ export function limitWarnings(
   }: { minutes: number; limits: LoadedConfig['limits']; solutionMs?: number | undefined },
 ): string[] {
   const { name, marginS, memoryMb = Number.POSITIVE_INFINITY } = PLATFORMS[system];
+  // A limits.memoryMb that fits the default container could fail correct code, so only a larger container is advised.
   const neededMb = jobMemoryMb(limits);
   const solutionS = Math.ceil(solutionMs / 1_000);
   const neededMinutes = Math.ceil((SLOWDOWN * solutionS + marginS) / 60);
   return [
     neededMb > memoryMb &&
-      `code that leaks memory can exhaust the ${memoryMb} MB of ${name}’s default container: choose one with at least ${neededMb} MB, or set limits.memoryMb to ${(memoryMb - OWN_MEMORY_MB) / 2}`,
+      `code that leaks memory can exhaust the ${memoryMb} MB of ${name}’s default container: choose one with at least ${neededMb} MB`,
     SLOWDOWN * solutionS > timeoutSOf(system, minutes) &&
       `your solution takes ${solutionS} s here, so correct code may run out of time: allow ${neededMinutes} minutes in ${name} and export with --timeout ${neededMinutes}, or use fewer seeds`,
   ].filter((warning) => typeof warning === 'string');

@@ -311,10 +311,10 @@ describe('labs export', () => {
   });
 
   it('says what to set where the platform’s defaults are too small', () => {
-    const fitting = { minutes: 10, limits: { memoryMb: 256 }, solutionMs: 100_000 };
+    const fitting = { minutes: 10, limits: { memoryMb: 64 }, solutionMs: 100_000 };
     expect(limitWarnings('gradescope', fitting)).toEqual([]);
     expect(limitWarnings('gradescope', { ...fitting, limits: { memoryMb: 512 }, solutionMs: 200_000 })).toEqual([
-      expect.stringContaining('at least 1280 MB, or set limits.memoryMb to 256'),
+      expect.stringContaining('at least 1664 MB'),
       expect.stringContaining('--timeout 14'),
     ]);
     const handout = new Map([['big.txt', Buffer.alloc(11_000_000)]]);
