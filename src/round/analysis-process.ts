@@ -146,7 +146,7 @@ export class AnalysisProcess {
       execArgv: [...LITTLE_GARBAGE, `--max-old-space-size=${memoryMb}`],
       env: childEnvironment(),
       serialization: 'advanced',
-      stdio: ['pipe', 'pipe', 'ignore', 'ipc'],
+      stdio: ['ignore', 'ignore', 'ignore', 'ipc', 'pipe', 'pipe'],
     });
     child.on('message', (reply: AnalysisReply) => this.#current?.resolve(reply));
     // V8 aborts when its heap is full, and the system kills a process when memory runs out.
@@ -156,15 +156,16 @@ export class AnalysisProcess {
     // The pipes of a dying process fail before its exit tells the reason.
     child.on('error', (error) => (child.pid === undefined ? this.close(error) : child.kill('SIGKILL')));
     // A process that could not be started may have no pipes.
-    const { stdin, stdout } = child;
-    if (!stdin || !stdout) return child;
-    stdin.on('error', () => child.kill('SIGKILL'));
+    const [questions, answers] = (child.stdio?.slice(4) ?? []) as (Socket | undefined)[];
+    if (!questions || !answers) return child;
+    const lines = createInterface(questions);
+    for (const pipe of [lines, questions, answers]) pipe.on('error', () => child.kill('SIGKILL'));
     // Only the timer of an analysis keeps our process alive.
-    for (const handle of [child, child.channel, stdin as Socket, stdout as Socket]) handle?.unref();
+    for (const handle of [child, child.channel, questions, answers]) handle?.unref();
     // Only this process has the build, and so can map a stack.
-    createInterface(stdout).on('line', (line) => {
+    lines.on('line', (line) => {
       try {
-        stdin.write(`${JSON.stringify(this.#current?.map?.mapStack(JSON.parse(line) as string))}\n`);
+        answers.write(`${JSON.stringify(this.#current?.map?.mapStack(JSON.parse(line) as string))}\n`);
       } catch (error) {
         this.close(error as Error);
       }

@@ -80,6 +80,8 @@ export class ExplainingBudget {
   /** Watches the time and the memory of all explanations of a round. */
   async spendOn<Result>(timeS: number, task: () => Promise<Result>): Promise<Result> {
     const timer = setTimeout(() => this.#abort(new LimitMet({ timeS })), 1_000 * timeS);
+    // A log's marks may have left one behind.
+    this.#endAnalysis();
     // The workers of the tests have been ended, but may not be gone yet.
     const earlier = new Set(treeOf(process.pid).slice(1));
     const surplusMb = Math.max(0, residentMb([process.pid]) - COMMAND_MB);

@@ -10,8 +10,9 @@ import { addedEntries } from '../../report/log/run-log.ts';
 import type { Analyses, AnalysisReply } from '../../round/analysis-process.ts';
 import type { StackMap } from '../../submission/stack-map.ts';
 
-const STDIN = 0;
-const STDOUT = 1;
+/** Not the standard streams, which stop blocking as soon as a package imports `node:process`. */
+const QUESTIONS_FD = 4;
+const ANSWERS_FD = 5;
 const NEWLINE = 10;
 /** Only the parent limits the time, because it can say that it has done so. */
 const NO_TIMEOUT_MS = 2 ** 31;
@@ -96,11 +97,11 @@ function parentsMap(): StackMap {
 /** The question and its answer are each one line of JSON. */
 function askParent(stack: string): ReturnType<StackMap['mapStack']> {
   const question = Buffer.from(`${JSON.stringify(stack)}\n`);
-  for (let sent = 0; sent < question.length; ) sent += writeSync(STDOUT, question, sent);
+  for (let sent = 0; sent < question.length; ) sent += writeSync(QUESTIONS_FD, question, sent);
   const pieces: Buffer[] = [];
   while (pieces.at(-1)?.at(-1) !== NEWLINE) {
     const piece = Buffer.allocUnsafe(4_000);
-    const length = readSync(STDIN, piece);
+    const length = readSync(ANSWERS_FD, piece);
     if (length === 0) process.exit(0);
     pieces.push(piece.subarray(0, length));
   }
