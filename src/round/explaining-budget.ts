@@ -1,9 +1,11 @@
 import { isBuilding } from '../base/share-cores.ts';
 import { temporaryFolder } from '../base/temporary-folder.ts';
+import type { RunResult } from '../execution/run-result.ts';
 import { TestRunner, type TestRunnerOptions } from '../execution/test-runner.ts';
 import type { Plan } from '../plan/plan.ts';
 import { residentMb, treeOf } from '../sandbox/process-tree.ts';
 import { childDataMb } from '../sandbox/sandbox.ts';
+import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 import { AnalysisProcess, LimitMet, MEMORY_CHECK_MS } from './analysis-process.ts';
 
 /** The command, its worker and a spare sandbox, and the files that a test's process has mapped. */
@@ -22,6 +24,12 @@ const ANALYSIS_S = 180;
 /** The memory of all processes of a job whose test takes all that the sandbox allows. */
 export function jobMemoryMb(limits: { memoryMb: number }): number {
   return childDataMb(limits) + BESIDE_TEST_MB;
+}
+
+/** A repeated run, whose record is stored in a file. */
+export interface Recorded {
+  run: RunResult;
+  record: RunRecord;
 }
 
 interface ExplainingRoom {
@@ -55,6 +63,8 @@ export function budgetFor({ settings, workspace }: Plan): ExplainingBudget {
  * are held to one limit of memory together with this process. Only Linux tells their memory; elsewhere each heap has its limit.
  */
 export class ExplainingBudget {
+  /** The runs that were recorded with their statements, which the search for values needs again. */
+  readonly records = new Map<string, Recorded>();
   readonly #memoryMb: number;
   #stop = new AbortController();
   #folder: string | undefined;

@@ -1,25 +1,16 @@
 import { storeRecord } from '../execution/record-file.ts';
-import type { RunResult } from '../execution/run-result.ts';
 import type { Observed, TestRunner } from '../execution/test-runner.ts';
 import type { Bounds } from '../execution/work.ts';
 import { causeBounds, type ExplainedCause, Explainer, type ExplainerOptions } from '../failures/explain/explainer.ts';
-import { unexplained } from '../failures/explain/kept-explanations.ts';
+import { heldKeyOf } from '../failures/explain/kept-explanations.ts';
 import { type Depth, type Failed, type RunToExplain, recordFor } from '../failures/explain/record-for.ts';
 import type { Replay } from '../prints/replay.ts';
 import type { Excerpt } from '../testkit/lab-test/excerpt.ts';
 import type { LogEntry } from '../testkit/lab-test/observed-run/log-entry.ts';
-import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 import type { RootCause } from '../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
 import { type Analyses, LimitMet, leftOutCause } from './analysis-process.ts';
-import type { ExplainingBudget } from './explaining-budget.ts';
-
-const RECORD = 'record';
-
-interface Recorded {
-  run: RunResult;
-  record: RunRecord;
-}
+import type { ExplainingBudget, Recorded } from './explaining-budget.ts';
 
 /** Explains as an {@link Explainer} does, but in other processes and within a budget. This process reads no record and no source. */
 export class LimitedExplainer extends Explainer {
@@ -37,12 +28,16 @@ export class LimitedExplainer extends Explainer {
   /** At a limit, the cause says so, and has only what the failure itself shows. */
   override async causeOf(subject: Failed, depth: Depth): Promise<ExplainedCause | undefined> {
     const { failure } = subject;
+    const kept = this.kept.get<ExplainedCause | null>(subject, depth);
+    if (kept !== undefined) return kept ?? undefined;
     return this.inTurn(async () => {
       try {
         const recorded = await this.#record(subject, depth, causeBounds(subject));
         if (recorded === undefined) return undefined;
-        if (depth === 'steps') this.kept.set(unexplained(subject), RECORD, recorded);
-        return await this.#analyse('cause', subject, { ...this.#about(recorded), failure, depth });
+        if (depth === 'steps') this.#budget.records.set(heldKeyOf(subject), recorded);
+        const cause = await this.#analyse('cause', subject, { ...this.#about(recorded), failure, depth });
+        if (cause !== undefined) this.kept.set(subject, depth, cause);
+        return cause;
       } catch (error) {
         if (!(error instanceof LimitMet)) throw error;
         const [own] = await this.ownCauses([failure]);
@@ -63,7 +58,7 @@ export class LimitedExplainer extends Explainer {
 
   /** The excerpts of a cause with the values of their operands. @throws LimitMet */
   async excerptsWithValues(subject: Failed, play: Replay['play']): Promise<Excerpt[] | undefined> {
-    const recorded = this.kept.get<Recorded>(unexplained(subject), RECORD) ?? (await this.#record(subject, 'steps'));
+    const recorded = this.#budget.records.get(heldKeyOf(subject)) ?? (await this.#record(subject, 'steps'));
     if (recorded === undefined) return undefined;
     const { inputs } = this.options.submission;
     const request = { ...this.#about(recorded), failure: subject.failure, run: recorded.run, inputs };

@@ -100,13 +100,9 @@ export class KeptExplanations {
 }
 
 /** An explanation gives its failure a cause and another hint, but it stays the same failure. */
-export function unexplained({ failure, ...rest }: RunToExplain): RunToExplain {
+export function heldKeyOf({ failure, ...rest }: RunToExplain): string {
   const withoutCause = ({ rootCause: _, ...plain }: RunFailure) => ({ ...plain, hint: '' });
-  return { ...rest, failure: failure && withoutCause(failure) };
-}
-
-function heldKeyOf(subject: RunToExplain): string {
-  return keyOf(unexplained(subject), 'held');
+  return keyOf({ ...rest, failure: failure && withoutCause(failure) }, 'held');
 }
 
 /** The digest stands for the run, under whichever options it was made. */
