@@ -100,7 +100,7 @@ export class KeptExplanations {
 }
 
 /** An explanation gives its failure a cause and another hint, but it stays the same failure. */
-function heldKeyOf({ failure, ...rest }: RunToExplain): string {
+export function heldKeyOf({ failure, ...rest }: RunToExplain): string {
   const withoutCause = ({ rootCause: _, ...plain }: RunFailure) => ({ ...plain, hint: '' });
   return keyOf({ ...rest, failure: failure && withoutCause(failure) }, 'held');
 }
