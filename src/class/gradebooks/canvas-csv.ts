@@ -1,10 +1,11 @@
 import { LabsError } from '../../base/errors.ts';
+import { shownLine } from '../../base/shown-text.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { SubmissionGrade } from '../grades/class-document.ts';
 import { differingKinds, foldedKey, shownPerson } from '../people/keys.ts';
-import { PERSON_COLUMNS, type PersonRow, peopleIn } from '../people/people-in-table.ts';
+import { type PersonRow, peopleIn } from '../people/people-in-table.ts';
 import type { Match } from '../people/register.ts';
-import { CANVAS_ASSIGNMENT } from '../tables/columns.ts';
+import { CANVAS_ASSIGNMENT, lettersOf } from '../tables/columns.ts';
 import { numberIn, type Row, type Table } from '../tables/table.ts';
 import { type FilledCells, type FilledExport, type FillOptions, fillGradebook, type Sheet } from './fill-gradebook.ts';
 import { type Gradebook, keyOf } from './gradebook.ts';
@@ -23,11 +24,14 @@ const LOCKED: ReadonlyMap<string, string> = new Map([
   ['N/A', 'not assigned in Canvas'],
 ]);
 
+const POINTS_ROW = 'Points Possible';
+const TOTALS = /(Current|Final) (Score|Points|Grade)|Override (Score|Grade)/;
+
 /**
  * Fills an assignment's column of Canvas' own export of a gradebook. Importing a column that Canvas does not know would
  * make a new assignment.
  *
- * @throws LabsError when the export has no such column, other points, or no student of this class.
+ * @throws LabsError when the export has no such column, no ids, other points, or no student of this class.
  */
 export function fillCanvasExport(table: Table, gradebook: Gradebook, request: CanvasRequest): FilledExport {
   const filled = fillColumn(table, gradebook, request);
@@ -69,21 +73,51 @@ interface FilledColumn extends FilledCells {
 
 /** Canvas posts every imported cell that differs from its current mark, even a blank (`lib/gradebook_importer.rb`). */
 function importText(table: Table, filled: readonly FilledColumn[], students: readonly Row[]): string {
-  const rows = [...filled.flatMap(({ pointsRow }) => pointsRow ?? []), ...students];
-  const changes = new Map(
-    rows.map((row) => [row, new Map(filled.flatMap(({ cells }) => [...(cells.get(row) ?? [])]))]),
-  );
-  const columns = [...table.header.cells.keys()].filter(
-    (column) => identifiesStudent(table, column) || filled.some((each) => each.column === column),
-  );
-  return table.excerpt(changes, columns);
+  const header = new Map(studentColumns(table));
+  const [first = 0] = header.keys();
+  for (const { column } of filled) header.set(column, assignmentHeader(table.header.cells[column] ?? ''));
+  const changes = new Map<Row, Map<number, string>>([[table.header, header]]);
+  for (const row of [...filled.flatMap(({ pointsRow }) => pointsRow ?? []), ...students])
+    changes.set(row, new Map(filled.flatMap(({ cells }) => [...(cells.get(row) ?? [])])));
+  // In any other language, Canvas takes that row for a student.
+  for (const { pointsRow } of filled)
+    if (pointsRow && !pointsRow.cells[first]?.includes(POINTS_ROW)) changes.get(pointsRow)?.set(first, POINTS_ROW);
+  return table.excerpt(changes, [...header.keys()]);
 }
 
-/** Canvas counts the columns up to "Section". Those after it have notes and marks. */
-function identifiesStudent({ header, meanings }: Table, column: number): boolean {
-  const section = meanings.indexOf('section');
-  if (section < 0) return PERSON_COLUMNS.some((meaning) => meaning === meanings[column]);
-  return column <= section && !CANVAS_ASSIGNMENT.test(header.cells[column] ?? '');
+/**
+ * The positions and headers of the columns with which an import has to begin. Canvas demands their order and spelling, but
+ * needs only one id of each student. So a column that the table lacks is added empty, beyond the others.
+ *
+ * @throws LabsError if the table has no id that Canvas knows.
+ */
+function studentColumns(table: Table): [position: number, name: string][] {
+  const { cells } = table.header;
+  const positionOf = (name: string): number =>
+    name === 'ID' ? table.column('canvas_id') : cells.findIndex((cell) => lettersOf(cell) === lettersOf(name));
+  const has = (name: string): boolean => positionOf(name) >= 0;
+  if (!['ID', 'SIS User ID', 'SIS Login ID'].some(has)) {
+    throw table.wrong(
+      table.header,
+      undefined,
+      `Canvas needs the columns Student, ID and Section of its own export, but the columns are ${shownLine(cells.join(', '))}`,
+      'export the gradebook from Canvas again, and keep its first columns',
+    );
+  }
+  const ofSis = ['SIS User ID', 'Integration ID', 'Root Account'].some(has)
+    ? ['SIS User ID', 'SIS Login ID', ...['Integration ID', 'Root Account'].filter(has)]
+    : ['SIS Login ID'].filter(has);
+  const ofName = !has('Student') && has('LastName') ? ['LastName', 'FirstName'] : ['Student'];
+  return [...ofName, 'ID', ...ofSis, 'Section'].map((name, i) => [
+    has(name) ? positionOf(name) : cells.length + i,
+    name,
+  ]);
+}
+
+/** Canvas finds an assignment by its number, but skips a column whose title sounds like one of its totals. */
+function assignmentHeader(header: string): string {
+  const [, title = '', number] = CANVAS_ASSIGNMENT.exec(header) ?? [];
+  return `${TOTALS.test(title) ? 'Assignment' : title} (${number})`;
 }
 
 function fillColumn(table: Table, { submissions }: Gradebook, request: CanvasRequest): FilledColumn {

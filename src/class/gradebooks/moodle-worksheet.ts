@@ -1,4 +1,5 @@
 import { peopleIn } from '../people/people-in-table.ts';
+import { lettersOf } from '../tables/columns.ts';
 import { answerIn, numberIn, type Table } from '../tables/table.ts';
 import { moodleFeedback } from './feedback.ts';
 import { type FilledExport, type FillOptions, fillGradebook, type Sheet } from './fill-gradebook.ts';
@@ -7,6 +8,8 @@ import type { Gradebook } from './gradebook.ts';
 /** These lines enclose our feedback, so that the next export replaces only that. They are plain text, which survives any editor. */
 const BEGINNING = 'Results from labs:';
 const END = 'End of the results from labs.';
+
+const NEEDED_COLUMNS = ['Identifier', 'Grade', 'Last modified (grade)'];
 
 /**
  * Fills grades and feedback into the grading worksheet of an assignment in Moodle.
@@ -47,6 +50,20 @@ export function fillMoodleWorksheet(
   };
   const { cells, ...filled } = fillGradebook(sheet, submissions, { scale });
   return { ...filled, text: table.excerpt(cells) };
+}
+
+/** What would make Moodle refuse the upload of this worksheet (`mod/assign/feedback/offline/importgradeslib.php`). */
+export function worksheetWarnings({ file, header, separator }: Table): string[] {
+  // Moodle expects the headers in the user's language.
+  const isEnglish = header.cells.some((name) => lettersOf(name) === 'maximumgrade');
+  const absent = isEnglish ? NEEDED_COLUMNS.filter((name) => !header.cells.includes(name)) : [];
+  return [
+    ...absent.map(
+      (name) =>
+        `Moodle will refuse the upload, because ${file} has no column '${name}'; download the worksheet again, and keep its columns`,
+    ),
+    ...(separator === ';' ? [`${file} has semicolons, so choose that separator when you upload the worksheet`] : []),
+  ];
 }
 
 /** Puts our feedback into a comment, and keeps what the staff have written around it. */

@@ -20,6 +20,7 @@ export interface Row {
 export type CellChanges = ReadonlyMap<Row, ReadonlyMap<number, string>>;
 
 const SEPARATORS = [',', ';', '\t', '|'] as const;
+const LINE_END = /(\r\n|\n|\r)$/;
 /** Number of lines among which the header is looked for. */
 const TITLE_LINES_MAX = 20;
 /** Excel may save all of its 1,048,576 rows or 16,384 columns, though nearly all are empty. */
@@ -43,8 +44,8 @@ export class Table {
   readonly rows: readonly Row[];
   /** Assumptions that were made in reading, for the person who gave the file. */
   readonly notes = new Set<string>();
-  readonly #title: string;
-  readonly #separator: string;
+  readonly separator: string;
+  readonly #byteOrderMark: string;
 
   /** @throws LabsError when the file cannot be read, or is no table. */
   static read(file: string): Table {
@@ -71,8 +72,8 @@ export class Table {
     refuseHuge(file, lines);
     const { skipped, separator } = findHeader(lines);
     const body = lines.slice(skipped).join('');
-    this.#title = text.slice(0, text.length - body.length);
-    this.#separator = separator;
+    this.#byteOrderMark = text.startsWith('\ufeff') ? '\ufeff' : '';
+    this.separator = separator;
     const filled = this.#parse(body, skipped).filter(({ cells }) => cells.some((cell) => cell !== ''));
     if (isOfAutolab(filled[0]?.cells ?? [])) {
       filled.unshift({ line: 0, cells: AUTOLAB_HEADER, raw: '' });
@@ -136,26 +137,32 @@ export class Table {
   }
 
   /**
-   * The text of the header and of the rows in `changes`, with some cells replaced. The other cells keep their characters.
+   * The text of the header and of the rows in `changes`, with some cells replaced, for a platform's strict reader. It begins
+   * with the header, has commas or semicolons and one kind of line end, and its rows are equally long. The other cells keep
+   * their characters, unless only a spreadsheet would understand them.
    *
-   * @param columns those to keep, in ascending order; absent: all.
+   * @param columns those to write; absent: all. One beyond the header is a new column.
    */
-  excerpt(changes: CellChanges, columns?: readonly number[]): string {
-    const rows = [this.header, ...this.rows.filter((row) => changes.has(row))];
-    return this.#title + rows.map((row) => this.#rewrite(row, changes.get(row) ?? new Map(), columns)).join('');
+  excerpt(changes: CellChanges, columns: readonly number[] = [...this.header.cells.keys()]): string {
+    const lineEnd = LINE_END.exec(this.header.raw)?.[0] ?? '\n';
+    const lines = [this.header, ...this.rows.filter((row) => changes.has(row))].map(
+      (row) => this.#rewrite(row, changes.get(row), columns) + (LINE_END.test(row.raw) ? lineEnd : ''),
+    );
+    return this.#byteOrderMark + lines.join('');
   }
 
-  #rewrite({ raw }: Row, changes: ReadonlyMap<number, string>, columns: readonly number[] | undefined): string {
-    const separator = this.#separator;
-    const body = raw.replace(/(\r\n|\n|\r)$/, '');
-    const cell = new RegExp(`([^\\S\\t]*(?:"[^"]*")*[^${separator}]*)[${separator}]`, 'gy');
-    const cells = [...(body + separator).matchAll(cell)].map(([, text = '']) => text);
-    for (const [column, text] of changes) {
-      // A spreadsheet may have dropped empty cells at the end.
-      while (cells.length <= column) cells.push('');
-      cells[column] = text.includes(separator) || /["\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
-    }
-    return (columns?.map((column) => cells[column] ?? '') ?? cells).join(separator) + raw.slice(body.length);
+  #rewrite(row: Row, changes: ReadonlyMap<number, string> | undefined, columns: readonly number[]): string {
+    const [from, to] = [this.separator, this.separator === ';' ? ';' : ','];
+    const cell = new RegExp(`([^\\S\\t]*(?:"[^"]*")*[^${from}]*)[${from}]`, 'gy');
+    const raws = [...(row.raw.replace(LINE_END, '') + from).matchAll(cell)].map(([, text = '']) => text);
+    const isWellFormed = new RegExp(`^(?:(?:"[^"]*")+|(?!'\\d)[^"${to}]*)$`);
+    const written = (column: number): string => {
+      const [changed, raw = ''] = [changes?.get(column), raws[column]];
+      if (changed === undefined && isWellFormed.test(raw)) return raw;
+      const text = changed ?? row.cells[column] ?? '';
+      return text.includes(to) || /["\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+    };
+    return columns.map(written).join(to);
   }
 
   #parse(text: string, skipped: number): Row[] {
@@ -169,7 +176,7 @@ export class Table {
     };
     try {
       parse(bytes, {
-        delimiter: this.#separator,
+        delimiter: this.separator,
         record_delimiter: ['\r\n', '\n', '\r'],
         relax_column_count: true,
         relax_quotes: true,

@@ -45,7 +45,7 @@ describe.skipIf(!HAS_SANDBOX).each(['ff4e6b4', '40df7da'])('a run of %s', (versi
 });
 
 test('an anonymous run of the first release fills a gradebook', async () => {
-  const gradebook = 'Student,ID,SIS Login ID,Lab (9)\nPoints Possible,,,12\n"Ames, Alice",1,alice,';
+  const gradebook = 'Student,ID,SIS Login ID,Section,Lab (9)\nPoints Possible,,,,12\n"Ames, Alice",1,alice,A,';
   const desk = new Desk({ 'canvas.csv': gradebook }, oldData('ff4e6b4'));
   const { stdout, stderr } = await desk.labs('export canvas anonymous-run --roster canvas.csv --assignment 9');
   expect(stdout, stderr).toBe(`${gradebook}12`);

@@ -36,8 +36,8 @@ const each = (students: Student[], file: (student: Student) => [string, Files[st
   Object.fromEntries(students.map(file));
 const gradebook = (cells: (student: Student) => string) =>
   table(
-    `Student,ID,SIS Login ID,${LABS.map((_, lab) => `Lab ${lab + 1} (90${lab})`).join()}\nPoints Possible,,,4,4,4,4,4`,
-    (student) => `"${student.last}, Jo",${1000 + student.i},u${student.i},${cells(student)}`,
+    `Student,ID,SIS Login ID,Section,${LABS.map((_, lab) => `Lab ${lab + 1} (90${lab})`).join()}\nPoints Possible,,,,4,4,4,4,4`,
+    (student) => `"${student.last}, Jo",${1000 + student.i},u${student.i},A,${cells(student)}`,
   );
 const inGradescope = LEADERS.filter(({ late }) => late[2] !== undefined);
 /** Autolab knows no teams. The members of the first one hand in one by one, and all others get their leader's path. */

@@ -14,7 +14,7 @@ function fill(
   students: Student[],
   { points = '3.00', ...request }: Partial<CanvasRequest> & { points?: string } = {},
 ) {
-  const head = `Student,ID,SIS Login ID,Lab (9),Next (10)\n    Points Possible,,,${points},5.00\n`;
+  const head = `Student,ID,SIS Login ID,Section,Lab (9),Next (10)\n    Points Possible,,,,${points},5.00\n`;
   const filled = fillCanvasExport(new Table('export.csv', head + rows), classOf(students), {
     assignment: 'Lab',
     ...request,
@@ -23,36 +23,36 @@ function fill(
 }
 
 it('other points in Canvas are refused, until somebody says what to do', () => {
-  const row = 'Ann Lee,1,alee,,';
+  const row = 'Ann Lee,1,alee,A,,';
   expect(() => fill(row, [ANN], { points: '100.00' })).toThrow('100 points in export.csv, but labs graded it out of 3');
-  expect(fill(row, [ANN], { points: '"1,000.00"', scale: true }).text).toBe('Ann Lee,1,alee,1000');
-  expect(fill(row, [ANN], { points: '100.00', scale: false }).text).toBe('Ann Lee,1,alee,3');
+  expect(fill(row, [ANN], { points: '"1,000.00"', scale: true }).text).toBe('Ann Lee,1,alee,A,1000');
+  expect(fill(row, [ANN], { points: '100.00', scale: false }).text).toBe('Ann Lee,1,alee,A,3');
 });
 
 it('a name that two students have gets no score', () => {
-  const rows = 'Wei Wang,1,w1,,\nWei Wang,2,w2,,';
+  const rows = 'Wei Wang,1,w1,A,,\nWei Wang,2,w2,A,,';
   const { text, reviewItems } = fill(rows, [passing('a', { name: 'Wei Wang' })], { key: 'Student', by: 'name' });
   expect([text, reviewItems]).toEqual(['', ["a (Wei Wang): several students have the same 'Student'"]]);
 });
 
 it('a namesake does not get the score of a student who has left', () => {
-  expect(fill('Wei Wang,1,w1,,', [passing('w2', { name: 'Wei Wang' })])).toMatchObject({
+  expect(fill('Wei Wang,1,w1,A,,', [passing('w2', { name: 'Wei Wang' })])).toMatchObject({
     changes: [],
     reviewItems: ['w2 (Wei Wang): only the name matches 1 (Wei Wang)'],
   });
 });
 
 it('Li Na’s score does not go to the login lina, also from a run without Canvas’ ids', () => {
-  const rows = '"Li, Na",1,nli,,\n"Smith, Lina",2,lina,,';
+  const rows = '"Li, Na",1,nli,A,,\n"Smith, Lina",2,lina,A,,';
   const li = passing('lina', { canvas_name: 'lina', canvas_id: '1' });
-  expect(fill(rows, [li]).text).toBe('"Li, Na",1,nli,3\n');
+  expect(fill(rows, [li]).text).toBe('"Li, Na",1,nli,A,3\n');
   expect(fill(rows, [li], { by: 'id' }).text).toBe('');
   expect(fill(rows, [passing('lina')]).text).toBe('');
 });
 
 it('an empty first cell and missing last cells move nothing', () => {
-  expect(fill(',1,alee,,\n', [ANN]).text).toBe(',1,alee,3\n');
-  expect(fill(',1', [ANN]).text).toBe(',1,,3');
+  expect(fill(',1,alee,A,,\n', [ANN]).text).toBe(',1,alee,A,3\n');
+  expect(fill(',1', [ANN]).text).toBe(',1,,,3');
 });
 
 it.each<[string, string, Partial<Student>]>([
@@ -62,14 +62,14 @@ it.each<[string, string, Partial<Student>]>([
   ['incomplete', '2', { question: 'the archive is damaged' }],
   ['the submission could not be read', '', { digest: '', problem: 'as version 0.1.0 recorded it' }],
 ])('a cell is left alone: %s', (reason, cell, facts) => {
-  const row = `Ann Lee,1,alee,${cell},`;
+  const row = `Ann Lee,1,alee,A,${cell},`;
   expect(fill(row, [{ ...ANN, ...facts }])).toMatchObject({ text: '', leftAlone: new Map([[reason, ['leeann']]]) });
 });
 
 it('an export with semicolons gets decimal commas', () => {
-  const text = 'Student;ID;SIS Login ID;Lab (9)\n    Mögliche Punkte;;;7,50\nLee, Ann;1;alee;';
+  const text = 'Student;ID;SIS Login ID;Section;Lab (9)\n    Mögliche Punkte;;;;7,50\nLee, Ann;1;alee;A;';
   expect(fillCanvasExport(new Table('', text), classOf([ANN]), { assignment: '9', scale: true }).text).toBe(
-    `${text}7,5`,
+    `${text.replace('    Mögliche Punkte', 'Points Possible')}7,5`,
   );
 });
 

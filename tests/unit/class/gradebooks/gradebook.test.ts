@@ -139,8 +139,8 @@ describe('canvas', () => {
       const quote = (text: string) => (/[,"\n\r ]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
       const end = isWindows ? '\r\n' : '\n';
       const row = (...marks: string[]) =>
-        [`n${cells[0]}`, cells[1], 'ada', cells[2], ...marks].map((text) => quote(text ?? '')).join(',');
-      const head = 'Student,x,SIS Login ID,Section,L (1)';
+        [`n${cells[0]}`, '11', 'ada', `${cells[1]}${cells[2]}`, ...marks].map((text) => quote(text ?? '')).join(',');
+      const head = 'Student,ID,SIS Login ID,Section,L (1)';
       const filled = fillCanvasExport(
         new Table('export.csv', `${head},${quote(`z${cells[5]}`)},w${end}${row('5', cells[3], cells[4])}${end}`),
         CLASS,
