@@ -51,9 +51,14 @@ export function reportedRuns({ stdout, stderr }: Omit<CliRun, 'exitCode'>): Test
   return (JSON.parse(stdout) as ReportDocument).parts.flatMap(({ tests }) => tests);
 }
 
+/** Leaves out the warning about an old Node, which depends on the date. A terminal may have wrapped it. */
+function withoutOldNode(output: string): string {
+  return output.replaceAll(/^warning: Node \d+ has had no security updates.*?supported\s+version\r?\n/gms, '');
+}
+
 /** Leaves out the notes on a command's progress, which depend on what earlier tests have built, and on the order of runs. */
 export function withoutProgress(stderr: string): string {
-  return stderr.replaceAll(
+  return withoutOldNode(stderr).replaceAll(
     /^note: (compiling Go’s library|(compiling|downloading|looking for) the modules|so far in).*\n/gm,
     '',
   );

@@ -12,6 +12,8 @@ import { BYTES_MAX, digestOf, OF_VENDOR, readWithVendor, storeFiles } from '../i
 import { sha256 } from '../record/grade-spec.ts';
 
 const KEPT_S = 7 * 24 * 60 * 60;
+/** A grader renews the staff's solution during its trial. So the solution also leaves if that grader is killed. */
+const TRIAL_KEPT_S = 30;
 /** Limit of a packed submission. Base64 and the names take space beyond the content. */
 const PACKED_BYTES_MAX = 1.5 * (BYTES_MAX + OF_VENDOR.bytes);
 
@@ -24,17 +26,35 @@ const unpack = promisify(gunzip);
 /** The code of submissions in Redis, by digest. Graders put it there, and each worker that needs it fetches it once. */
 export class CodeStore {
   readonly #redis: Redis;
+  readonly #isTrial: boolean;
+  readonly #keptS: number;
   readonly #packageFolders = new Map<string, string>();
 
-  constructor(redis: Redis) {
+  /** @param isTrial true for the store of the staff's solutions, which is separate because a student may have the same files. */
+  constructor(redis: Redis, isTrial = false) {
     this.#redis = redis;
+    this.#isTrial = isTrial;
+    this.#keptS = isTrial ? TRIAL_KEPT_S : KEPT_S;
   }
 
   async put(digest: string, folder: string): Promise<void> {
-    if (await this.#redis.expire(keyOf(digest), KEPT_S)) return;
+    if (await this.renew(digest)) return;
     const { files } = readWithVendor(folder);
     const texts: z.infer<typeof filesSchema> = [...files].map(([path, content]) => [path, content.toString('base64')]);
-    await this.#redis.set(keyOf(digest), await pack(JSON.stringify(texts)), 'EX', KEPT_S);
+    await this.#redis.set(this.#keyOf(digest), await pack(JSON.stringify(texts)), 'EX', this.#keptS);
+  }
+
+  /** Keeps code for another period. Returns false if Redis does not have it. */
+  async renew(digest: string): Promise<boolean> {
+    return (await this.#redis.expire(this.#keyOf(digest), this.#keptS)) === 1;
+  }
+
+  async has(digest: string): Promise<boolean> {
+    return (await this.#redis.exists(this.#keyOf(digest))) === 1;
+  }
+
+  async remove(digest: string): Promise<void> {
+    await this.#redis.del(this.#keyOf(digest));
   }
 
   /**
@@ -45,7 +65,7 @@ export class CodeStore {
   async fetch(digest: string, folder: string): Promise<string | undefined> {
     const target = join(folder, digest);
     if (existsSync(target)) return target;
-    const packed = await this.#redis.getBuffer(keyOf(digest));
+    const packed = await this.#redis.getBuffer(this.#keyOf(digest));
     if (packed === null) return undefined;
     const text = await unpack(packed, { maxOutputLength: PACKED_BYTES_MAX });
     const texts = filesSchema.parse(JSON.parse(text.toString()));
@@ -88,6 +108,10 @@ export class CodeStore {
       mkdirSync(dirname(file), { recursive: true });
       writeWhole(file, content);
     }
+  }
+
+  #keyOf(digest: string): string {
+    return this.#isTrial ? `labs:solution:${digest}` : keyOf(digest);
   }
 }
 

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { Worker } from 'bullmq';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import { releaseCache } from '../../submission/cache.ts';
+import { PrivateFolder } from '../../submission/cached-build.ts';
 import { BuildBudget } from '../executors/build-budget.ts';
 import { asResult } from '../executors/executor.ts';
 import { LabCode } from '../executors/lab-code.ts';
@@ -34,6 +35,13 @@ export interface QueueWorkerOptions {
   onDone: (job: UnitJob, done: UnitJobResult) => void;
 }
 
+/** The staff's solution on this worker's disk. */
+interface Solution {
+  folder: PrivateFolder;
+  /** Number of its jobs that are running. */
+  jobs: number;
+}
+
 /** Number of builds that a worker remembers: all labs of the submissions that a grader has under way. */
 const BUILDS_KEPT = 100;
 
@@ -44,6 +52,9 @@ const BUILDS_KEPT = 100;
 export class QueueWorker {
   readonly #options: QueueWorkerOptions;
   readonly #code: CodeStore;
+  readonly #trialCode: CodeStore;
+  /** By digest. */
+  readonly #solutions = new Map<string, Solution>();
   /** One for each queue whose jobs this machine can run. */
   readonly #workers: Worker<UnitJob, UnitJobAnswer>[];
   readonly #announcing: NodeJS.Timeout;
@@ -63,6 +74,7 @@ export class QueueWorker {
     const { bullmq, redis } = connection;
     const tell = (error: Error) => connection.tell(error);
     this.#code = new CodeStore(redis);
+    this.#trialCode = new CodeStore(redis, true);
     const settings = {
       connection: redis,
       concurrency: jobs,
@@ -79,6 +91,7 @@ export class QueueWorker {
     const id = randomUUID();
     const announce = () => {
       if (redis.status === 'ready') announceWorker(redis, id, tools).catch(tell);
+      this.#removeSolutions().catch(tell);
     };
     redis.on('ready', announce);
     this.#announcing = setInterval(announce, CHECK_MS);
@@ -100,7 +113,8 @@ export class QueueWorker {
     if (this.#running < this.#options.jobs) this.#running++;
     else await new Promise<void>((resolve) => this.#waiting.push(resolve));
     try {
-      return await this.#process(job);
+      if (job.isTrial) return await this.#try(job);
+      return await this.#process(job, await this.#code.fetch(job.unit.submissionDigest, this.#options.codeFolder));
     } finally {
       const next = this.#waiting.shift();
       if (next === undefined) this.#running--;
@@ -108,10 +122,38 @@ export class QueueWorker {
     }
   }
 
-  async #process(data: UnitJob): Promise<UnitJobAnswer> {
+  async #try(job: UnitJob): Promise<UnitJobAnswer> {
+    const digest = job.unit.submissionDigest;
+    const solution = this.#solutions.get(digest) ?? { folder: new PrivateFolder('labs-solution-'), jobs: 0 };
+    this.#solutions.set(digest, solution);
+    solution.jobs++;
+    try {
+      return await this.#process(job, await this.#trialCode.fetch(digest, solution.folder.path));
+    } finally {
+      solution.jobs--;
+    }
+  }
+
+  /** Removes each solution that Redis no longer has, with its builds and processes. A Redis that is gone has none. */
+  async #removeSolutions(): Promise<void> {
+    for (const [digest, solution] of this.#solutions) {
+      const isWanted = this.#options.connection.redis.status === 'ready' && (await this.#trialCode.has(digest));
+      if (isWanted || solution.jobs > 0 || this.#solutions.get(digest) !== solution) continue;
+      this.#solutions.delete(digest);
+      const isOwn = (name: string): boolean => name.startsWith(solution.folder.path);
+      for (const name of [...this.#codes.keys()].filter(isOwn)) this.#codes.delete(name);
+      for (const name of [...this.#idle.keys()].filter(isOwn)) {
+        this.#idle.get(name)?.close();
+        this.#idle.delete(name);
+      }
+      solution.folder.remove();
+    }
+  }
+
+  /** @param folder that of the job's code; undefined if Redis has lost it. */
+  async #process(data: UnitJob, folder: string | undefined): Promise<UnitJobAnswer> {
     const { unit, spec } = data;
     const { codeFolder } = this.#options;
-    const folder = await this.#code.fetch(unit.submissionDigest, codeFolder);
     if (folder === undefined) return null;
     if (spec.handout && (await this.#code.fetch(spec.handout.digest, codeFolder)) === undefined) return null;
     const staff = handoutIn(spec, (digest) => join(codeFolder, digest));
@@ -119,7 +161,7 @@ export class QueueWorker {
     const packages = data.packages && (await this.#code.fetchPackages(data.packages));
     if (data.packages && packages === undefined) return null;
     const { entry } = testOfSpec(spec, unit.testId);
-    const name = `${unit.submissionDigest} ${entry.name} ${data.packages} ${JSON.stringify(spec)}`;
+    const name = `${folder} ${entry.name} ${data.packages} ${JSON.stringify(spec)}`;
     // A second run has to confirm a failure in a process that has not seen the first run.
     const known = unit.attempt === 1 ? this.#idle.get(name) : undefined;
     if (known !== undefined) this.#idle.delete(name);

@@ -57,7 +57,15 @@ export async function runSolution(
   const units = [...graded, ...further];
   const options: SettleOptions = {
     spec,
-    executor,
+    // An explanation quotes the code, and a queue keeps a log of its results.
+    executor: {
+      run: (pending, onRun) =>
+        executor.run(
+          pending.map(({ explainsWith: _, ...unit }) => unit),
+          onRun,
+        ),
+      close: () => executor.close(),
+    },
     onResult,
     units,
     results,

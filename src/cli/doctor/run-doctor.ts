@@ -1,6 +1,7 @@
 import { availableParallelism, totalmem } from 'node:os';
 import chalk from 'chalk';
 import { EXIT } from '../../base/exit-code.ts';
+import { oldNodeWarning } from '../../base/node-support.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import { describeMissing } from '../../execution/isolation.ts';
@@ -57,7 +58,10 @@ export async function runDoctor({ json, go }: DoctorOptions): Promise<{ text: st
 }
 
 function nodeVersion(): Check {
-  return { name: 'node', state: 'good', detail: `${process.versions.node} (needed: 20.19 or newer)` };
+  const detail = `${process.versions.node} (needed: 20.19 or newer)`;
+  const warning = oldNodeWarning(process.versions.node, new Date());
+  // Tests work all the same, so a student has nothing to mend.
+  return { name: 'node', state: 'good', detail: warning === undefined ? detail : `${detail}. ${warning}` };
 }
 
 async function microtaskDrain(): Promise<Check> {

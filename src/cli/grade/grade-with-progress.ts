@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import chalk from 'chalk';
 import { EXIT } from '../../base/exit-code.ts';
 import { labsVersion } from '../../base/labs-version.ts';
+import { warnOfOldNode } from '../../base/node-support.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { shownPath } from '../../base/shown-path.ts';
@@ -41,7 +42,7 @@ export interface ClassOptions extends ConfigOptions {
 }
 
 /** The exit code with which a shell reports a process that SIGINT has ended. */
-const INTERRUPTED = 130;
+export const INTERRUPTED = 130;
 
 export function hostOf({ strictIsolation }: ClassOptions): GradeSpec['host'] {
   return strictIsolation ? 'process-per-node' : 'process';
@@ -112,7 +113,7 @@ export function isolationFor({ limits }: Pick<GradeSpec, 'limits'>, options: Cla
 
 /** The executor of a class run: processes of this machine, or the workers of a queue. */
 export async function executorFor(
-  folder: Pick<RunFolder, 'spec' | 'codeFolder' | 'path'>,
+  folder: Pick<RunFolder, 'spec' | 'codeFolder' | 'path'> & { isTrial?: boolean },
   options: ClassOptions,
   goVersion: string | undefined,
 ): Promise<Executor> {
@@ -122,7 +123,8 @@ export async function executorFor(
     noteNoEffect(options.jobs, '--jobs', 'with --redis: give it to `labs worker`');
     noteNoEffect(options.allowWeakerJail, '--allow-weaker-sandbox', 'with --redis: give it to `labs worker`');
     const onWaiting = (reason: string) => console.error(reason);
-    return new QueueExecutor({ connection, spec: folder.spec, folderOf, runPath: folder.path, goVersion, onWaiting });
+    const { spec, path: runPath, isTrial = false } = folder;
+    return new QueueExecutor({ connection, spec, folderOf, runPath, isTrial, goVersion, onWaiting });
   }
   const isolation = isolationFor(folder.spec, options);
   const jobs = parseJobs(options.jobs);
@@ -137,6 +139,7 @@ function printStart({ units, settled, cutBytes, changes }: ClassRunStart, folder
       `labs ${folder.spec.labsVersion} began this run; labs ${labsVersion()} keeps its results, tests, seeds and limits`,
     ]);
   }
+  if (settled < units) warnOfOldNode();
   const known = settled === 0 ? '' : `; ${settled} ${settled === 1 ? 'is' : 'are'} in its journal already`;
   console.error(`grading into ${shown(folder)}: ${units} ${units === 1 ? 'run' : 'runs'} to grade${known}`);
 }

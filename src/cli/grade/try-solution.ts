@@ -4,7 +4,6 @@ import { LabsError } from '../../base/errors.ts';
 import { filesBelow } from '../../base/files-below.ts';
 import { matchesGlobs } from '../../base/globs.ts';
 import { shownPath } from '../../base/shown-path.ts';
-import { temporaryFolder } from '../../base/temporary-folder.ts';
 import type { Executor } from '../../class/executors/executor.ts';
 import { lookInFolder } from '../../class/intake/class-code.ts';
 import { submissionAt } from '../../class/intake/find-submissions.ts';
@@ -16,8 +15,10 @@ import { solutionError } from '../../class/trials/solution-error.ts';
 import { passesAll, runSolution, type SolutionTrial, solutionUnits } from '../../class/trials/solution-trial.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
+import { PrivateFolder } from '../../submission/cached-build.ts';
 import { terminalSpinner } from '../spinner.ts';
 import { GradeProgress } from './grade-progress.ts';
+import { INTERRUPTED } from './grade-with-progress.ts';
 
 interface TrialSetting {
   spec: GradeSpec;
@@ -32,6 +33,8 @@ interface TrialSetting {
   /** The digest of a solution that has passed these tests before. */
   passedDigest?: string | undefined;
 }
+
+type Trial = SolutionTrial & { isHandoutSolved: boolean };
 
 /** The path of the staff's solution; undefined if none is named. @throws LabsError if it does not exist. */
 export function solutionPath(option: string | undefined, { solution, path = '' }: LoadedConfig): string | undefined {
@@ -48,12 +51,17 @@ export function solutionPath(option: string | undefined, { solution, path = '' }
  * @returns undefined if it has passed before. `isHandoutSolved`: the handout has the same files, or passes too.
  * @throws LabsError unless it passes every test that has points.
  */
-export async function trySolution(
-  path: string,
-  setting: TrialSetting,
-): Promise<(SolutionTrial & { isHandoutSolved: boolean }) | undefined> {
+export async function trySolution(path: string, setting: TrialSetting): Promise<Trial | undefined> {
+  const folder = new PrivateFolder('labs-solution-');
+  try {
+    return await tryIn(folder.path, path, setting);
+  } finally {
+    folder.remove();
+  }
+}
+
+async function tryIn(codeFolder: string, path: string, setting: TrialSetting): Promise<Trial | undefined> {
   const { spec, handout, sandbox } = setting;
-  const codeFolder = temporaryFolder('labs-solution-');
   const taken = await takeFiles(
     submissionAt(path),
     { entries: spec.entries, codeFolder, sandbox, layout: handout?.layout },
@@ -75,7 +83,8 @@ export async function trySolution(
   console.error(`trying your solution: ${units} ${units === 1 ? 'run' : 'runs'}`);
   const progress = new GradeProgress({ units, settled: 0 }, await terminalSpinner());
   try {
-    const trial = await runSolution(code, { spec, executor, onResult: (settled) => progress.onResult(settled) });
+    const onResult = (settled: number) => progress.onResult(settled);
+    const trial = await untilInterrupted(runSolution(code, { spec, executor, onResult }));
     if (trial.failures.length > 0) throw solutionError(trial.failures, setting);
     const addsFiles = filesBelow(folder).some(
       (file) => !handout?.files.has(file) && matchesGlobs(handout?.layout.studentFiles ?? [], file),
@@ -90,4 +99,19 @@ export async function trySolution(
     progress.finish();
     await executor.close();
   }
+}
+
+/** Turns Ctrl-C into an error, so that the executor can take the solution back from its queue. */
+function untilInterrupted<T>(work: Promise<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const onInterrupt = () =>
+      reject(
+        new LabsError('interrupted', 'the trial of your solution was interrupted', {
+          hint: 'the same command starts it again',
+          exitCode: INTERRUPTED,
+        }),
+      );
+    process.once('SIGINT', onInterrupt);
+    work.then(resolve, reject).finally(() => process.off('SIGINT', onInterrupt));
+  });
 }

@@ -84,7 +84,8 @@ async function regrade(
           config,
           handout: config.handout && readHandout(config.handout, spec.handout?.digest),
           sandbox: isolationFor(spec, options).sandbox,
-          executorIn: (codeFolder) => executorFor({ spec, codeFolder, path: old.path }, options, undefined),
+          executorIn: (codeFolder) =>
+            executorFor({ spec, codeFolder, path: old.path, isTrial: true }, options, undefined),
         });
   const holdsStill = !isWholeRegrade(options) || specDigest(spec) === specDigest(old.spec);
   const solution = trial?.record ?? (holdsStill ? results.solution : undefined);

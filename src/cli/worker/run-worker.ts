@@ -1,5 +1,6 @@
 import { EXIT } from '../../base/exit-code.ts';
 import { labsVersion } from '../../base/labs-version.ts';
+import { warnOfOldNode } from '../../base/node-support.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
@@ -38,6 +39,7 @@ export async function runWorker({
   noteNoEffect(realClock && !isNative, '--real-clock', 'without the native machine');
   if (isNative) printNotes('warning', limitsThatDiffer());
   const connection = await Connection.open(redis);
+  warnOfOldNode();
   const codeFolder = temporaryFolder('labs-worker-');
   const worker = new QueueWorker({ connection, tools, jobs: atATime, codeFolder, isolationOf, onDone: tell });
   try {

@@ -1,13 +1,15 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, chmodSync, cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { filesBelow } from '../../../src/base/files-below.ts';
 import { labsVersion } from '../../../src/base/labs-version.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
-import { brokenMembers, buggyMembers, correctMembers, writeClass } from '../../class.ts';
+import { orNothing } from '../../../src/submission/or-nothing.ts';
+import { brokenMembers, buggyMembers, type ClassMember, correctMembers, writeClass } from '../../class.ts';
 import { folderWith, labs, withoutNotes } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { freePort, hasRedis } from '../../redis.ts';
@@ -203,6 +205,62 @@ describe.skipIf(!hasRedis())('a queue on a real Redis', () => {
       child.kill('SIGINT');
     }
     expect([await worker.exitCode, await grader.exitCode]).toEqual([0, 130]);
+  });
+
+  describe('the staff’s solution', () => {
+    const MARK = 'only the staff know this';
+    const trialArgs = (solution: string, out: string) => [
+      packagePath('bin', 'labs.js'),
+      ...`grade submissions --parts 3A --out ${out} --redis ${url} --solution ${solution}`.split(' '),
+    ];
+
+    function marked(member: ClassMember): string {
+      const path = join(folderWith({}), 'solution');
+      member.write(path);
+      appendFileSync(join(path, 'raft.ts'), `\nglobalThis.mark = '${MARK}';\n`);
+      return path;
+    }
+
+    /** The environment of a machine, and the files in its cache and its temporary folder that have the solution. */
+    function machine() {
+      const disk = folderWith({ 'tmp/empty': '' });
+      const hasMark = (file: string) => orNothing(() => readFileSync(join(disk, file)).includes(MARK));
+      return {
+        env: { TMPDIR: join(disk, 'tmp'), XDG_CACHE_HOME: disk },
+        copies: () => filesBelow(disk).filter(hasMark),
+      };
+    }
+
+    test.each([
+      ['passes', correctMembers(REFERENCE, 1)[0], 0],
+      ['fails', buggyMembers(REFERENCE, ['2A'])[0], 2],
+    ])('leaves Redis and the worker’s disk when it %s', async (fate, member, exitCode) => {
+      const { env, copies } = machine();
+      await startRedis();
+      await startWorker(env);
+      const grader = await start(process.execPath, trialArgs(marked(member), `${fate}/run`), /trying your/, env);
+      await expect.poll(() => ask('keys', 'labs:solution:*')).not.toBe('');
+      await expect.poll(grader.output).toMatch(/grading into|error:/);
+      expect(ask('keys', 'labs:solution:*')).toBe('');
+      expect(await grader.exitCode, grader.output()).toBe(exitCode);
+      expect(ask('keys', 'labs:code:*').split('\n').filter(Boolean)).toHaveLength(exitCode === 0 ? 4 : 0);
+      await expect.poll(copies).toEqual([]);
+    });
+
+    test('leaves Redis with its jobs at Ctrl-C, and expires if the grader is killed', async () => {
+      await startRedis();
+      const args = trialArgs(marked(correctMembers(REFERENCE, 1)[0]), 'stopped/run');
+      const stopWith = async (signal: NodeJS.Signals) => {
+        const grader = await start(process.execPath, args, /no worker is connected/);
+        grader.child.kill(signal);
+        return grader.exitCode;
+      };
+      expect(await stopWith('SIGINT')).toBe(130);
+      expect([ask('keys', 'labs:solution:*'), ask('keys', 'bull:*:wait')]).toEqual(['', '']);
+      await stopWith('SIGKILL');
+      expect(ask('keys', 'labs:solution:*')).not.toBe('');
+      await expect.poll(() => ask('keys', 'labs:solution:*')).toBe('');
+    });
   });
 
   test('a Redis without memory ends the grader with that reason', async () => {
