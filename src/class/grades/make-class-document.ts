@@ -15,7 +15,8 @@ const HISTOGRAM_BUCKETS = 10;
 /** Makes the document of a class, a pure function of the run's spec and its journal. */
 export function makeClassDocument(spec: GradeSpec, results: ClassResults): ClassDocument {
   const keys = new UnitKeys(spec);
-  const submissions = results.entries.map((entry) => gradeSubmission(entry, results, { spec, keys }));
+  const graded = results.entries.map((entry) => ({ entry, grade: gradeSubmission(entry, results, { spec, keys }) }));
+  const submissions = graded.map(({ grade }) => grade);
   const goVersions = [...new Set(submissions.flatMap((grade) => grade.goVersions ?? []))].sort();
   return {
     version: 1,
@@ -37,13 +38,7 @@ export function makeClassDocument(spec: GradeSpec, results: ClassResults): Class
     submissions,
     summary: {
       ...summarize(submissions),
-      suspects: findSuspects(
-        submissions,
-        (grade) => portDifferences(grade, results, { spec, keys }),
-        (grade) => results.entries[submissions.indexOf(grade)]?.changedFiles ?? [],
-        results.bundled?.digests,
-        results.units.filter(({ run }) => run.passesWithPaxos),
-      ),
+      suspects: findSuspects(graded, { spec, results }, (grade) => portDifferences(grade, results, { spec, keys })),
     },
   };
 }

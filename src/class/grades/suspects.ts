@@ -2,8 +2,10 @@ import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { TestReport } from '../../report/document.ts';
 import { VERDICTS } from '../../report/points.ts';
-import type { UnitRecord } from '../record/journal-record.ts';
+import type { ClassResults } from '../record/class-results.ts';
+import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassSummary, SubmissionGrade } from './class-document.ts';
+import { comparedRuns, type Graded, type Others, withSameFiles, withSameRuns } from './copies.ts';
 
 type Suspect = ClassSummary['suspects'][number];
 
@@ -16,33 +18,19 @@ export interface PortDifferences {
 }
 
 /** One function for each kind of suspicion. Each returns a reason to look at the submission, or undefined. */
-const SUSPICIONS: readonly ((
-  grade: SubmissionGrade,
-  withSameFiles: readonly SubmissionGrade[],
-) => string | undefined)[] = [ranDifferently, failsHeldOutOnly, interfered, lostItsProcess, sameFiles];
+const SUSPICIONS: readonly ((grade: SubmissionGrade) => string | undefined)[] = [
+  ranDifferently,
+  failsHeldOutOnly,
+  interfered,
+  lostItsProcess,
+];
 
-/**
- * Submissions that a person should look at, with the reasons, in the order of their ids.
- *
- * @param changedFiles the handout's files that a submission has changed.
- * @param bundled test → the digest of a run of the solutions that come with the lectures.
- * @param withPaxos the units that passed with the messages of the lectures' Paxos.
- */
+/** Submissions that a person should look at, with the reasons, in the order of their ids. */
 export function findSuspects(
-  submissions: readonly SubmissionGrade[],
-  differences: (grade: SubmissionGrade) => PortDifferences = () => ({ failedPorts: [], failedOriginals: [] }),
-  changedFiles: (grade: SubmissionGrade) => readonly string[] = () => [],
-  bundled: Readonly<Record<string, string>> = {},
-  withPaxos: readonly UnitRecord[] = [],
+  submissions: readonly Graded[],
+  { spec, results }: { spec: GradeSpec; results: ClassResults },
+  differences: (grade: SubmissionGrade) => PortDifferences,
 ): Suspect[] {
-  const withCode = submissions.filter(({ digest }) => digest !== '');
-  const byDigest = groupBy(withCode, ({ digest }) => digest);
-  // A group whose members all have the same files has worked together. A tutorial group has not.
-  for (const [group, members] of groupBy(withCode, ({ student }) => student.group ?? '')) {
-    const digest = members[0]?.digest ?? '';
-    const isTeam = group !== '' && members.every((member) => member.digest === digest);
-    if (isTeam && byDigest.get(digest)?.length === members.length) byDigest.delete(digest);
-  }
   const failsPorts = (grade: SubmissionGrade) =>
     reason('passes some of the course’s tests, but fails our versions of them', differences(grade).failedPorts);
   const failsOriginals = (grade: SubmissionGrade) =>
@@ -51,28 +39,32 @@ export function findSuspects(
       differences(grade).failedOriginals,
     );
   // Whoever hands in the starter code says nothing about which files are the students'.
-  const changes = withCode.map(changedFiles).filter((paths) => paths.length > 0);
+  const changes = submissions.map(({ entry }) => entry.changedFiles ?? []).filter((paths) => paths.length > 0);
   const changers = groupBy(changes.flat(), (path) => path);
   const isLeftAloneByMost = (path: string) => 2 * ((changers.get(path)?.length ?? 1) - 1) < changes.length - 1;
-  const changesStaffFiles = (grade: SubmissionGrade) =>
-    reason('changed files that most other students left alone', changedFiles(grade).filter(isLeftAloneByMost));
   const runsAsOurs = (grade: SubmissionGrade) =>
     reason(
       'runs exactly as the compiled solution in the archive of labs does',
-      testsWhere(grade, ({ id, digest }) => bundled[id] === digest),
+      testsWhere(grade, ({ id, digest }) => results.bundled?.digests[id] === digest),
     );
+  const withPaxos = new Set(
+    results.units.filter(({ run }) => run.passesWithPaxos).map((unit) => `${unit.submissionDigest} ${unit.testId}`),
+  );
   const runsOnPaxos = (grade: SubmissionGrade): string | undefined =>
     reason(
       'its servers exchange messages like those of the Paxos in the archive of labs',
-      testsWhere(grade, ({ id }) =>
-        withPaxos.some((unit) => unit.submissionDigest === grade.digest && unit.testId === id),
-      ),
+      testsWhere(grade, ({ id }) => withPaxos.has(`${grade.digest} ${id}`)),
     );
-  return submissions.flatMap((grade) =>
-    [runsAsOurs, runsOnPaxos, failsPorts, failsOriginals, changesStaffFiles, ...SUSPICIONS].flatMap((suspicion) => {
-      const found = suspicion(grade, byDigest.get(grade.digest) ?? []);
-      return found === undefined ? [] : [{ id: grade.id, reason: found }];
-    }),
+  const sameFiles = withSameFiles(submissions, spec);
+  const sameRuns = withSameRuns(submissions, spec);
+  return submissions.flatMap(({ entry: { changedFiles = [] }, grade }) =>
+    [
+      ...[runsAsOurs, runsOnPaxos, failsPorts, failsOriginals].map((suspicion) => suspicion(grade)),
+      reason('changed files that most other students left alone', changedFiles.filter(isLeftAloneByMost)),
+      ...SUSPICIONS.map((suspicion) => suspicion(grade)),
+      resembles('has the same files as', sameFiles.get(grade.id)),
+      resembles(`has ${runsInWords(grade)} with exactly the same messages and timing as`, sameRuns.get(grade.id)),
+    ].flatMap((found) => (found === undefined ? [] : { id: grade.id, reason: found })),
   );
 }
 
@@ -104,12 +96,15 @@ function lostItsProcess(grade: SubmissionGrade): string | undefined {
   return reason('its process ended for an unknown reason, which may not be the student’s fault', tests);
 }
 
-function sameFiles({ id }: SubmissionGrade, same: readonly SubmissionGrade[]): string | undefined {
-  const others = same.filter((other) => other.id !== id);
-  return reason(
-    'has the same files as',
-    others.map((other) => other.id),
-  );
+function runsInWords(grade: SubmissionGrade): string {
+  const { length } = comparedRuns(grade);
+  return `${length} ${length === 1 ? 'run' : 'runs'}`;
+}
+
+function resembles(what: string, others: Others | undefined): string | undefined {
+  if (others === undefined) return undefined;
+  const { firstIds, count } = others;
+  return `${what}: ${firstIds.join(', ')}${count > firstIds.length ? `, and ${count - firstIds.length} more` : ''}`;
 }
 
 /** Ids of the tests that have such a run. */

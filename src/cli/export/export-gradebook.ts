@@ -3,19 +3,22 @@ import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
-import { shownLine } from '../../base/shown-text.ts';
+import { ERROR_MAX, shownLine } from '../../base/shown-text.ts';
 import { type CanvasRequest, fillCanvasExport, fillCanvasTerm } from '../../class/gradebooks/canvas-csv.ts';
 import type { FilledExport } from '../../class/gradebooks/fill-gradebook.ts';
 import { type CappedScore, type Gradebook, whyNoMark } from '../../class/gradebooks/gradebook.ts';
 import { cappedScores, moodleCsv, moodleTermCsv } from '../../class/gradebooks/moodle-csv.ts';
-import { fillMoodleWorksheet } from '../../class/gradebooks/moodle-worksheet.ts';
+import { fillMoodleWorksheet, worksheetWarnings } from '../../class/gradebooks/moodle-worksheet.ts';
 import { plainCsv } from '../../class/gradebooks/plain-csv.ts';
+import type { ClassDocument } from '../../class/grades/class-document.ts';
 import { classWarnings, recountWarnings } from '../../class/grades/class-warnings.ts';
+import { openReviews } from '../../class/grades/open-reviews.ts';
 import { findGrades, readClassDocument } from '../../class/grades/read-class-document.ts';
 import { withNames } from '../../class/run/private-names.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
 import { numberIn, Table } from '../../class/tables/table.ts';
 import { termCsv } from '../../class/term/term-csv.ts';
+import type { TermDocument } from '../../class/term/term-document.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { writeOutput } from '../output-file.ts';
 
@@ -50,6 +53,7 @@ export function exportCsv(run: string, { out, bom: hasBom = false }: CsvExportOp
   const folder = TermFolder.find(run);
   const term = folder?.readDocument();
   printNotes('warning', folder?.runs().flatMap(({ spec }) => recountWarnings(spec)) ?? []);
+  for (const each of gradedRuns(run, term) ?? []) warnOfSuspects(readClassDocument(each));
   write(term === undefined ? plainCsv(readGradebook(run), { hasBom }) : termCsv(term, { hasBom }), out);
 }
 
@@ -64,7 +68,9 @@ export function exportMoodle(run: string, options: MoodleOptions): number {
     noteNoEffect(hasBom, '--bom', 'on a worksheet, which keeps the form that Moodle gave it');
     noteNoEffect(by === 'id', '--by', 'on a worksheet, whose students are found by all their ids');
     const table = Table.read(roster);
-    return deliver(fillMoodleWorksheet(table, gradebook, options), table, options);
+    const filled = fillMoodleWorksheet(table, gradebook, options);
+    printNotes('warning', worksheetWarnings(table));
+    return deliver(filled, table, options);
   }
   if (dryRun || scale) {
     throw new LabsError('bad-option', `${dryRun ? '--dry-run' : '--scale'} needs to know what Moodle has now`, {
@@ -188,13 +194,30 @@ function readGradebook(run: string): TitledGradebook {
   const outside =
     assignment !== undefined && !counts ? [`${folder} is not the run that counts as ${assignment} in a term`] : [];
   printNotes('warning', [...classWarnings(gradebook, RunFolder.specIn(folder)), ...outside]);
+  warnOfSuspects(gradebook);
   return { ...gradebook, title };
+}
+
+/** A suspicion changes no score, so nothing in the exported file shows it. */
+function warnOfSuspects(document: ClassDocument): void {
+  const suspects = openReviews(document).filter(({ what }) => what === 'suspect');
+  const [first] = suspects;
+  if (first === undefined) return;
+  const { assignment } = document.run;
+  printNotes('warning', [
+    `these submissions${assignment === undefined ? '' : ` for ${assignment}`} are still listed as suspicious, which changes no score; read the code, and ${first.remedy}`,
+  ]);
+  for (const { id, why } of suspects) console.error(`  ${shownLine(id)}: ${shownLine(why, ERROR_MAX)}`);
+}
+
+/** The folders of a term's graded assignments; undefined without a term. */
+function gradedRuns(path: string, term: TermDocument | undefined): string[] | undefined {
+  return term?.assignments.filter(({ points }) => points !== null).map(({ id }) => join(path, id));
 }
 
 /** The grades of a run, or of all graded assignments of a term, under the students' own names: a platform knows no others. */
 function readGradebooks(path: string): TitledGradebook[] {
-  const assignments = TermFolder.find(path)?.readDocument().assignments;
-  const runs = assignments?.filter(({ points }) => points !== null).map(({ id }) => join(path, id)) ?? [path];
+  const runs = gradedRuns(path, TermFolder.find(path)?.readDocument()) ?? [path];
   if (runs.length === 0) {
     throw new LabsError('no-grades', `no assignment of ${path} has been graded`, {
       hint: `grade one first: labs grade DIR --assignment ID --out ${path}`,

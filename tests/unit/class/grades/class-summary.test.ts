@@ -61,7 +61,8 @@ it('the hardest test comes first', () => {
 
 it('needs review code that knows the public seeds, and at equal files', () => {
   const knows: Student = { id: 'a', fate: ({ isHeldOut }) => (isHeldOut ? 'failed' : 'passed') };
-  expect(classOf([knows, student('b'), { ...student('c'), digest: 'code of b' }]).summary.suspects).toEqual([
+  const b = student('b', 'initial-election');
+  expect(classOf([knows, b, { ...b, id: 'c', digest: 'code of b' }]).summary.suspects).toEqual([
     {
       id: 'a',
       reason: 'passes with the public seeds and fails with held-out ones: 2A/initial-election, 2A/re-election',

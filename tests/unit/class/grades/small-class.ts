@@ -52,11 +52,13 @@ export interface Student extends Partial<ClassEntry> {
   fate?: (unit: Unit) => UnitRun['status'] | undefined;
   /** The verdict of the course's checks on each run, if it differs. */
   courseStatus?: UnitRun['status'];
+  /** The digest of a unit's runs; absent: one that no other student has. */
+  runsAs?: (unit: Unit) => string;
 }
 
 /** The document of a class, made from a journal in which every failure has happened twice. */
 export function classOf(students: readonly Student[], spec = SPEC): ClassDocument {
-  const entries = students.map(({ fate, courseStatus: _, ...facts }) => ({
+  const entries = students.map(({ fate, courseStatus: _, runsAs: __, ...facts }) => ({
     student: {},
     digest: fate === undefined ? '' : `code of ${facts.id}`,
     problem: fate === undefined ? 'nothing was submitted' : null,
@@ -66,11 +68,11 @@ export function classOf(students: readonly Student[], spec = SPEC): ClassDocumen
     extension: null,
     ...facts,
   }));
-  const records = students.flatMap(({ id, fate, courseStatus }) =>
+  const records = students.flatMap(({ id, fate, courseStatus, runsAs }) =>
     unitsOf(spec, fate === undefined ? [] : [{ digest: `code of ${id}` }]).flatMap((unit) => {
       const status = fate?.(unit);
       if (status === undefined) return [];
-      const result = { ...run(status), ...(courseStatus && { courseStatus }) };
+      const result = { ...run(status, runsAs?.(unit) ?? `run of ${id}`), ...(courseStatus && { courseStatus }) };
       return Array.from({ length: status === 'passed' ? 1 : 2 }, () => recordOf(unit, result));
     }),
   );

@@ -1,10 +1,91 @@
 import { expect, it } from 'vitest';
-import { findSuspects } from '../../../../src/class/grades/suspects.ts';
-import { gradeOf } from './small-class.ts';
+import { packagePath } from '../../../../src/base/package-path.ts';
+import { Pseudonyms } from '../../../../src/class/people/pseudonyms.ts';
+import { CourseSecret } from '../../../../src/class/record/course-secret.ts';
+import { makeSpec } from '../../../../src/class/run/make-spec.ts';
+import { loadConfig } from '../../../../src/config/load-config.ts';
+import { classOf, SPEC, type Student } from './small-class.ts';
 
-it('a team may share its files, but two students of a tutorial group may not', () => {
-  const grade = gradeOf({ fate: () => 'passed', student: { group: 'G' } });
-  const suspects = (...digests: string[]) =>
-    findSuspects(digests.map((digest, i) => ({ ...grade, id: `s${i}`, digest }))).map(({ id }) => id);
-  expect([suspects('a', 'a'), suspects('a', 'a', 'b')]).toEqual([[], ['s0', 's1']]);
+const passes = () => 'passed' as const;
+const alike = ({ testId, seed }) => `${testId}@${seed}`;
+const listed = (students: Student[], spec = SPEC) => classOf(students, spec).summary.suspects.map(({ id }) => id);
+const pair = (facts: Partial<Student>): Student[] =>
+  ['a', 'b'].map((id) => ({ id, fate: passes, runsAs: alike, ...facts }));
+
+function specOf(course: string, ...parts: string[]) {
+  return makeSpec({ config: loadConfig(packagePath(), { course }), parts, host: 'process', secret: undefined });
+}
+
+it('each of two submissions with the same runs names the other, and keeps its score', () => {
+  const { summary, submissions } = classOf([...pair({}), { id: 'c', fate: passes }]);
+  expect(summary.suspects).toEqual([
+    { id: 'a', reason: 'has 4 runs with exactly the same messages and timing as: b' },
+    { id: 'b', reason: 'has 4 runs with exactly the same messages and timing as: a' },
+  ]);
+  expect(submissions.map(({ score }) => score)).toEqual([3, 3, 3]);
+});
+
+it.each<[string, boolean, Partial<Student>]>([
+  ['fail the same test', true, { fate: ({ testId }) => (testId === '2A/re-election' ? 'failed' : 'passed') }],
+  ['differ only with held-out seeds', true, { runsAs: (unit) => (unit.isHeldOut ? unit.key : alike(unit)) }],
+  ['differ in one run', false, { runsAs: (unit) => (unit.seed === 2 ? unit.key : alike(unit)) }],
+  ['pass nothing', false, { fate: () => 'failed' }],
+  ['have runs to come', false, { fate: ({ seed }) => (seed === 2 ? undefined : 'passed') }],
+  ['have no digests', false, { runsAs: () => '' }],
+  ['are a team', false, { student: { group: 'G' } }],
+])('two submissions that %s are listed: %s', (_, isListed, facts) => {
+  expect(listed(pair(facts))).toEqual(isListed ? ['a', 'b'] : []);
+});
+
+it.each([
+  ['2022', '1', true],
+  ['2022', '2B', true],
+  ['2024', '2', false],
+  ['2026', '2', false],
+])('in %s, equal runs of part %s are listed: %s', (course, part, isListed) => {
+  expect(listed(pair({}), specOf(course, part))).toHaveLength(isListed ? 2 : 0);
+});
+
+it.each<[string, Partial<Student>]>([
+  ['have not begun', { fate: ({ testId }) => (/^2A|basic/.test(testId) ? 'passed' : 'failed') }],
+  ['solve differently', { runsAs: (unit) => (unit.testId.startsWith('2A') ? alike(unit) : unit.key) }],
+])('students who were given one part are not listed if they %s the next', (_, facts) => {
+  expect(listed(pair(facts), specOf('2022', '2A', '3A'))).toEqual([]);
+});
+
+it.each<[string, boolean, Partial<Student>]>([
+  ['a solution', true, {}],
+  ['a stub that passes a test', false, { stubs: ['raft'] }],
+  ['code that passes nothing', false, { fate: () => 'failed' }],
+  ['the handout', false, { changedFiles: [], fate: ({ seed }) => (seed === 1 ? 'passed' : 'failed') }],
+])('the same files of %s are listed: %s', (_, isListed, facts) => {
+  expect(listed(pair({ digest: 'code of a', ...facts }))).toEqual(isListed ? ['a', 'b'] : []);
+});
+
+it.each([
+  ['files', { digest: 'code of a' }],
+  ['runs', {}],
+])('a team may share its %s, but two students of a tutorial group may not', (_, facts) => {
+  const student = { group: 'G' };
+  expect(listed(pair({ ...facts, student }))).toEqual([]);
+  expect(listed([...pair({ ...facts, student }), { id: 'c', fate: passes, student }])).toEqual(['a', 'b']);
+});
+
+it('the members of a team name only those outside it', () => {
+  const { suspects } = classOf([
+    ...pair({ student: { group: 'G' } }),
+    { id: 'c', fate: passes, runsAs: alike },
+  ]).summary;
+  expect(suspects.map(({ reason }) => reason.split(': ')[1])).toEqual(['c', 'c', 'a, b']);
+});
+
+it('a team is not listed in an anonymous run', () => {
+  const team = pair({ student: { group: 'Reds' } }).map((each) => ({ ...each, problem: null, leftOut: [] }));
+  const { entries } = new Pseudonyms(new CourseSecret('a secret of the staff'), team);
+  expect([listed(entries), JSON.stringify(entries).includes('Reds')]).toEqual([[], false]);
+});
+
+it('a reason names five others, and counts the rest', () => {
+  const { suspects } = classOf([...'abcdefgh'].map((id) => ({ id, fate: passes, runsAs: alike }))).summary;
+  expect(suspects[2].reason).toMatch(/: a, b, d, e, f, and 2 more$/);
 });
