@@ -3,6 +3,7 @@ import type { TestReport } from '../../report/document.ts';
 import { type GradeSpec, sha256, testOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { isAtLimitOfMachine } from '../record/unit-verdict.ts';
+import { testsOfSpec } from '../record/units.ts';
 import type { SubmissionGrade } from './class-document.ts';
 import { isUnfinished } from './is-unfinished.ts';
 
@@ -19,10 +20,18 @@ export interface Others {
 }
 
 /**
- * The labs whose messages the students design. The handout fixes those of a key/value server, and Maelstrom those of its
- * challenges, so independent solutions of these labs have identical runs.
+ * The labs whose runs tell independent solutions apart. In the others, such as the key/value server, the handout fixes
+ * nearly every message, and strangers' solutions have identical runs.
  */
-const DESIGNED_LABS: ReadonlySet<string> = new Set(['mapreduce', 'raft']);
+const TELLING_LABS: ReadonlySet<string> = new Set([
+  'mapreduce',
+  'raft',
+  'kvraft',
+  'kvraft1',
+  'shardctrler',
+  'shardkv',
+  'shardkv1',
+]);
 
 /** Starter code passes a few tests of a part that nobody has begun, such as those of persistence in which no server restarts. */
 const PASSED_SHARE_MIN = 1 / 3;
@@ -52,25 +61,36 @@ export function withSameFiles(submissions: readonly Graded[], spec: GradeSpec): 
  * staff's leader election, agree in the parts that they were given.
  */
 export function withSameRuns(submissions: readonly Graded[], spec: GradeSpec): Map<string, Others> {
-  const isDesigned = ({ id }: TestReport): boolean =>
-    spec.handout === undefined && DESIGNED_LABS.has(testOfSpec(spec, id).entry.name);
+  const telling = new Set(testsOfSpec(spec).flatMap(({ id }) => (TELLING_LABS.has(labOf(spec, id) ?? '') ? id : [])));
   const comparable = submissions.filter(
     ({ grade }) =>
       !isUnfinished(grade) &&
       hasBegunEachPart(grade) &&
-      comparedRuns(grade).some((run) => run.status === 'passed' && isDesigned(run)),
+      comparedRuns(grade).some((run) => run.status === 'passed' && telling.has(run.id)),
   );
   const alike = groupsOf(comparable, ({ grade }) =>
     sha256(JSON.stringify(comparedRuns(grade).map(({ id, seed, digest }) => [id, seed, digest]))),
   );
-  return othersAmong(alike, submissions, ({ grade }) => grade.digest);
+  const begun = alike.filter((members) => members.every(({ grade }) => grade.untouched === undefined));
+  return othersAmong(begun, submissions, ({ grade }) => grade.digest);
 }
 
-/** Held-out seeds depend on the files, a limit of the machine ends a run anywhere, and an exception may mention a local name. */
+/** Undefined for a handout's test that is none of MIT's, or that runs in WebAssembly, where a digest has few details. */
+function labOf(spec: GradeSpec, testId: string): string | undefined {
+  const { entry, original } = testOfSpec(spec, testId);
+  if (original === undefined) return entry.name;
+  const port = spec.handout?.ports?.tests[testId];
+  return port === undefined || original.machine !== 'native' ? undefined : testOfSpec(spec, port).entry.name;
+}
+
+/**
+ * Held-out seeds depend on the files, and a digest on the real clock only on the verdict. A limit of the machine ends a run
+ * anywhere, and an exception may mention a local name.
+ */
 export function comparedRuns({ report }: SubmissionGrade): TestReport[] {
   return report.parts
     .flatMap(({ tests }) => tests)
-    .filter((run) => run.heldOut === undefined && run.digest !== '')
+    .filter((run) => run.heldOut === undefined && run.realClock === undefined && run.digest !== '')
     .filter((run) => run.failure?.kind !== 'crash' && !isAtLimitOfMachine(run));
 }
 

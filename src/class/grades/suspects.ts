@@ -63,7 +63,7 @@ export function findSuspects(
       reason('changed files that most other students left alone', changedFiles.filter(isLeftAloneByMost)),
       ...SUSPICIONS.map((suspicion) => suspicion(grade)),
       resembles('has the same files as', sameFiles.get(grade.id)),
-      resembles(`has ${runsInWords(grade)} with exactly the same messages and timing as`, sameRuns.get(grade.id)),
+      resembles(`behaves in ${runsInWords(grade)} exactly like`, sameRuns.get(grade.id)),
     ].flatMap((found) => (found === undefined ? [] : { id: grade.id, reason: found })),
   );
 }

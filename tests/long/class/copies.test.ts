@@ -34,11 +34,11 @@ test.skipIf(!HAS_SANDBOX)('a disguised copy is listed, and exports name it until
   expect(stderr.match(/no security updates/g) ?? []).toHaveLength(isOld ? 1 : 0);
   expect(desk.scores()).toEqual({ copy: 4, original: 4, stub: 0, 'other-stub': 0 });
   expect(gradesIn(desk.folder, 'run').summary.suspects).toEqual([
-    { id: 'copy', reason: expect.stringMatching(/same messages and timing as: original$/) },
-    { id: 'original', reason: expect.stringMatching(/same messages and timing as: copy$/) },
+    { id: 'copy', reason: expect.stringMatching(/exactly like: original$/) },
+    { id: 'original', reason: expect.stringMatching(/exactly like: copy$/) },
   ]);
 
-  const namedBy = async (command: string) => (await desk.labs(command)).stderr.match(/(?<=^ {2})\S+(?=: has)/gm);
+  const namedBy = async (command: string) => (await desk.labs(command)).stderr.match(/(?<=^ {2})\S+(?=: behaves)/gm);
   expect(await namedBy('export csv run')).toEqual(['copy', 'original']);
   await desk.labs('grade --out run --adjustments reviewed.csv');
   expect(await namedBy('export moodle run --by id')).toEqual(['copy']);

@@ -54,11 +54,12 @@ export interface Student extends Partial<ClassEntry> {
   courseStatus?: UnitRun['status'];
   /** The digest of a unit's runs; absent: one that no other student has. */
   runsAs?: (unit: Unit) => string;
+  runFacts?: Partial<UnitRun>;
 }
 
 /** The document of a class, made from a journal in which every failure has happened twice. */
 export function classOf(students: readonly Student[], spec = SPEC): ClassDocument {
-  const entries = students.map(({ fate, courseStatus: _, runsAs: __, ...facts }) => ({
+  const entries = students.map(({ fate, courseStatus: _, runsAs: __, runFacts: ___, ...facts }) => ({
     student: {},
     digest: fate === undefined ? '' : `code of ${facts.id}`,
     problem: fate === undefined ? 'nothing was submitted' : null,
@@ -68,11 +69,15 @@ export function classOf(students: readonly Student[], spec = SPEC): ClassDocumen
     extension: null,
     ...facts,
   }));
-  const records = students.flatMap(({ id, fate, courseStatus, runsAs }) =>
+  const records = students.flatMap(({ id, fate, courseStatus, runsAs, runFacts }) =>
     unitsOf(spec, fate === undefined ? [] : [{ digest: `code of ${id}` }]).flatMap((unit) => {
       const status = fate?.(unit);
       if (status === undefined) return [];
-      const result = { ...run(status, runsAs?.(unit) ?? `run of ${id}`), ...(courseStatus && { courseStatus }) };
+      const result = {
+        ...run(status, runsAs?.(unit) ?? `run of ${id}`),
+        ...runFacts,
+        ...(courseStatus && { courseStatus }),
+      };
       return Array.from({ length: status === 'passed' ? 1 : 2 }, () => recordOf(unit, result));
     }),
   );

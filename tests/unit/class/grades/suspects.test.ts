@@ -19,8 +19,8 @@ function specOf(course: string, ...parts: string[]) {
 it('each of two submissions with the same runs names the other, and keeps its score', () => {
   const { summary, submissions } = classOf([...pair({}), { id: 'c', fate: passes }]);
   expect(summary.suspects).toEqual([
-    { id: 'a', reason: 'has 4 runs with exactly the same messages and timing as: b' },
-    { id: 'b', reason: 'has 4 runs with exactly the same messages and timing as: a' },
+    { id: 'a', reason: 'behaves in 4 runs exactly like: b' },
+    { id: 'b', reason: 'behaves in 4 runs exactly like: a' },
   ]);
   expect(submissions.map(({ score }) => score)).toEqual([3, 3, 3]);
 });
@@ -32,6 +32,8 @@ it.each<[string, boolean, Partial<Student>]>([
   ['pass nothing', false, { fate: () => 'failed' }],
   ['have runs to come', false, { fate: ({ seed }) => (seed === 2 ? undefined : 'passed') }],
   ['have no digests', false, { runsAs: () => '' }],
+  ['ran on the real clock', false, { runFacts: { realClock: 'it opened a socket' } }],
+  ['behave like the handout', false, { changedFiles: [], fate: ({ seed }) => (seed === 1 ? 'failed' : 'passed') }],
   ['are a team', false, { student: { group: 'G' } }],
 ])('two submissions that %s are listed: %s', (_, isListed, facts) => {
   expect(listed(pair(facts))).toEqual(isListed ? ['a', 'b'] : []);
@@ -40,6 +42,8 @@ it.each<[string, boolean, Partial<Student>]>([
 it.each([
   ['2022', '1', true],
   ['2022', '2B', true],
+  ['2026', '4B', true],
+  ['2026', '4A', false],
   ['2024', '2', false],
   ['2026', '2', false],
 ])('in %s, equal runs of part %s are listed: %s', (course, part, isListed) => {
