@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Worker } from 'bullmq';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import { releaseCache } from '../../submission/cache.ts';
-import { PrivateFolder } from '../../submission/cached-build.ts';
+import { PrivateFolder } from '../../submission/private-folder.ts';
 import { BuildBudget } from '../executors/build-budget.ts';
 import { asResult } from '../executors/executor.ts';
 import { LabCode } from '../executors/lab-code.ts';

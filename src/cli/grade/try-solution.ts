@@ -15,7 +15,7 @@ import { solutionError } from '../../class/trials/solution-error.ts';
 import { passesAll, runSolution, type SolutionTrial, solutionUnits } from '../../class/trials/solution-trial.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
-import { PrivateFolder } from '../../submission/cached-build.ts';
+import { PrivateFolder } from '../../submission/private-folder.ts';
 import { terminalSpinner } from '../spinner.ts';
 import { GradeProgress } from './grade-progress.ts';
 import { INTERRUPTED } from './grade-with-progress.ts';

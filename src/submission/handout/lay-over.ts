@@ -8,6 +8,7 @@ import { shownPath } from '../../base/shown-path.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
 import { digestOf } from '../cache.ts';
 import { CARRIED_MODULES } from '../go/staff-modules.ts';
+import { privateFolderOf } from '../private-folder.ts';
 import type { Places } from '../submission.ts';
 import { placeholdersBelow } from './empty-folders.ts';
 
@@ -88,7 +89,7 @@ function copyWith(student: string, handout: Handout): LaidOver {
   const differs = ([path, content]: [string, Buffer]) => !staff.get(path)?.equals(content);
   for (const [path, content] of laid) files.set(path, content);
   return {
-    top: copyOf(files),
+    top: copyOf(files, student),
     handout,
     own: laid.map(([path]) => path),
     changed: laid.filter(differs).map(([path]) => path),
@@ -97,7 +98,7 @@ function copyWith(student: string, handout: Handout): LaidOver {
         [...contents(student, (path) => mayBeNeeded(path) && !isStudents(path) && !clashes(path))].filter(differs),
       ),
     lacking: () => new Map([...staff].filter(([path]) => isSource(path) && !files.has(path))),
-    topWith: (others) => copyOf(new Map([...files, ...others])),
+    topWith: (others) => copyOf(new Map([...files, ...others]), student),
     homeOf(path) {
       const beside = join(student, path);
       const isOther =
@@ -115,10 +116,11 @@ function contents(folder: string, isWanted: (path: string) => boolean): Map<stri
   return new Map(paths.map((path) => [path, readFileSync(join(folder, path))]));
 }
 
-function copyOf(files: Files): string {
+function copyOf(files: Files, student: string): string {
   copies ??= realPath(temporaryFolder('labs-handout-'));
   const entries = [...files].map(([path, content]) => ({ path, content, digest: digestOf(content) }));
-  const top = join(copies, digestOf(JSON.stringify(entries.map(({ path, digest }) => [path, digest]))), 'handout');
+  const parent = privateFolderOf(student) ?? copies;
+  const top = join(parent, digestOf(JSON.stringify(entries.map(({ path, digest }) => [path, digest]))), 'handout');
   if (finished.has(top)) return top;
   for (const { path, content, digest } of entries) {
     const file = join(top, path);
