@@ -2,6 +2,7 @@ import { known } from '../../base/assert.ts';
 import { EMPTY_RUN, type RunResult } from '../../execution/run-result.ts';
 import { isDecided, VERDICTS } from '../../report/points.ts';
 import { STEPS_END } from '../../testkit/lab-test/failure.ts';
+import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { UnitRun } from './journal-record.ts';
 
 /** Statuses that the machine's limits bring about: where exactly they strike may differ from run to run. */
@@ -59,7 +60,13 @@ export function hasRealClock(runs: readonly UnitRun[]): boolean {
 }
 
 /** Tells whether a run has used up its CPU time or memory. The same run may need less of either the next time. */
-export function isAtLimitOfMachine({ status, failure }: Pick<RunResult, 'status' | 'failure'>): boolean {
+export function isAtLimitOfMachine({
+  status,
+  failure,
+}: {
+  status: UnitRun['status'];
+  failure: Pick<RunFailure, 'cause' | 'property'> | null;
+}): boolean {
   return status === 'oom' || failure?.cause === 'cpu-limit' || failure?.property === STEPS_END;
 }
 
