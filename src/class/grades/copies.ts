@@ -1,9 +1,10 @@
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import type { TestReport } from '../../report/document.ts';
+import type { ClassResults } from '../record/class-results.ts';
 import { type GradeSpec, sha256, testOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { isAtLimitOfMachine } from '../record/unit-verdict.ts';
-import { testsOfSpec } from '../record/units.ts';
+import type { UnitKeys } from '../record/units.ts';
 import type { SubmissionGrade } from './class-document.ts';
 import { isUnfinished } from './is-unfinished.ts';
 
@@ -12,6 +13,15 @@ export interface Graded {
   entry: ClassEntry;
   grade: SubmissionGrade;
 }
+
+/** The results of a class, and what is needed to look them up. */
+export interface Recorded {
+  spec: GradeSpec;
+  results: ClassResults;
+  keys: UnitKeys;
+}
+
+type Run = Pick<TestReport, 'id' | 'seed' | 'status' | 'digest'>;
 
 /** The other submissions that resemble one. Only the first are named, so that a large class takes linear time. */
 export interface Others {
@@ -60,37 +70,36 @@ export function withSameFiles(submissions: readonly Graded[], spec: GradeSpec): 
  * All graded parts have to agree, and each must have been begun. Two students who build on the staff's Raft, or on the
  * staff's leader election, agree in the parts that they were given.
  */
-export function withSameRuns(submissions: readonly Graded[], spec: GradeSpec): Map<string, Others> {
-  const telling = new Set(testsOfSpec(spec).flatMap(({ id }) => (TELLING_LABS.has(labOf(spec, id) ?? '') ? id : [])));
-  const comparable = submissions.filter(
-    ({ grade }) =>
-      !isUnfinished(grade) &&
-      hasBegunEachPart(grade) &&
-      comparedRuns(grade).some((run) => run.status === 'passed' && telling.has(run.id)),
-  );
-  const alike = groupsOf(comparable, ({ grade }) =>
-    sha256(JSON.stringify(comparedRuns(grade).map(({ id, seed, digest }) => [id, seed, digest]))),
+export function withSameRuns(submissions: readonly Graded[], recorded: Recorded): Map<string, Others> {
+  // A handout's test may be so lax that any code runs alike, so there only the ports tell.
+  const isTelling = ({ id, status }: Run): boolean => {
+    const { entry, original } = testOfSpec(recorded.spec, id);
+    return status === 'passed' && original === undefined && TELLING_LABS.has(entry.name);
+  };
+  const comparable = submissions
+    .filter(({ grade }) => !isUnfinished(grade) && hasBegunEachPart(grade))
+    .map((each) => ({ ...each, runs: comparedRuns(each.grade, recorded) }))
+    .filter(({ runs }) => runs.some(isTelling));
+  const alike = groupsOf(comparable, ({ runs }) =>
+    sha256(JSON.stringify(runs.map(({ id, seed, digest }) => [id, seed, digest]))),
   );
   const begun = alike.filter((members) => members.every(({ grade }) => grade.untouched === undefined));
   return othersAmong(begun, submissions, ({ grade }) => grade.digest);
 }
 
-/** Undefined for a handout's test that is none of MIT's, or that runs in WebAssembly, where a digest has few details. */
-function labOf(spec: GradeSpec, testId: string): string | undefined {
-  const { entry, original } = testOfSpec(spec, testId);
-  if (original === undefined) return entry.name;
-  const port = spec.handout?.ports?.tests[testId];
-  return port === undefined || original.machine !== 'native' ? undefined : testOfSpec(spec, port).entry.name;
-}
-
 /**
- * Held-out seeds depend on the files, and a digest on the real clock only on the verdict. A limit of the machine ends a run
- * anywhere, and an exception may mention a local name.
+ * The graded runs, and those of a handout's ports, that a copy repeats. Held-out seeds depend on the files, and a digest on
+ * the real clock only on the verdict. A limit of the machine ends a run anywhere, and an exception may mention a local name.
  */
-export function comparedRuns({ report }: SubmissionGrade): TestReport[] {
-  return report.parts
-    .flatMap(({ tests }) => tests)
-    .filter((run) => run.heldOut === undefined && run.realClock === undefined && run.digest !== '')
+export function comparedRuns({ report, digest }: SubmissionGrade, { spec, results, keys }: Recorded): Run[] {
+  const [seed = 0] = spec.seeds;
+  const ofPorts = Object.values(spec.handout?.ports?.tests ?? {}).flatMap((id) => {
+    const run = results.verdictOf(keys.keyOf(digest, id, seed));
+    return run === undefined ? [] : { ...run, id, seed };
+  });
+  const graded = report.parts.flatMap(({ tests }) => tests).filter(({ heldOut }) => heldOut === undefined);
+  return [...graded, ...ofPorts]
+    .filter((run) => run.realClock === undefined && run.digest !== '')
     .filter((run) => run.failure?.kind !== 'crash' && !isAtLimitOfMachine(run));
 }
 

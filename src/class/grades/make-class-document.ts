@@ -38,7 +38,9 @@ export function makeClassDocument(spec: GradeSpec, results: ClassResults): Class
     submissions,
     summary: {
       ...summarize(submissions),
-      suspects: findSuspects(graded, { spec, results }, (grade) => portDifferences(grade, results, { spec, keys })),
+      suspects: findSuspects(graded, { spec, results, keys }, (grade) =>
+        portDifferences(grade, results, { spec, keys }),
+      ),
     },
   };
 }

@@ -2,10 +2,8 @@ import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { TestReport } from '../../report/document.ts';
 import { VERDICTS } from '../../report/points.ts';
-import type { ClassResults } from '../record/class-results.ts';
-import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassSummary, SubmissionGrade } from './class-document.ts';
-import { comparedRuns, type Graded, type Others, withSameFiles, withSameRuns } from './copies.ts';
+import { comparedRuns, type Graded, type Others, type Recorded, withSameFiles, withSameRuns } from './copies.ts';
 
 type Suspect = ClassSummary['suspects'][number];
 
@@ -28,9 +26,10 @@ const SUSPICIONS: readonly ((grade: SubmissionGrade) => string | undefined)[] = 
 /** Submissions that a person should look at, with the reasons, in the order of their ids. */
 export function findSuspects(
   submissions: readonly Graded[],
-  { spec, results }: { spec: GradeSpec; results: ClassResults },
+  recorded: Recorded,
   differences: (grade: SubmissionGrade) => PortDifferences,
 ): Suspect[] {
+  const { spec, results } = recorded;
   const failsPorts = (grade: SubmissionGrade) =>
     reason('passes some of the course’s tests, but fails our versions of them', differences(grade).failedPorts);
   const failsOriginals = (grade: SubmissionGrade) =>
@@ -56,14 +55,14 @@ export function findSuspects(
       testsWhere(grade, ({ id }) => withPaxos.has(`${grade.digest} ${id}`)),
     );
   const sameFiles = withSameFiles(submissions, spec);
-  const sameRuns = withSameRuns(submissions, spec);
+  const sameRuns = withSameRuns(submissions, recorded);
   return submissions.flatMap(({ entry: { changedFiles = [] }, grade }) =>
     [
       ...[runsAsOurs, runsOnPaxos, failsPorts, failsOriginals].map((suspicion) => suspicion(grade)),
       reason('changed files that most other students left alone', changedFiles.filter(isLeftAloneByMost)),
       ...SUSPICIONS.map((suspicion) => suspicion(grade)),
       resembles('has the same files as', sameFiles.get(grade.id)),
-      resembles(`behaves in ${runsInWords(grade)} exactly like`, sameRuns.get(grade.id)),
+      resembles(`behaves in ${runsInWords(grade, recorded)} exactly like`, sameRuns.get(grade.id)),
     ].flatMap((found) => (found === undefined ? [] : { id: grade.id, reason: found })),
   );
 }
@@ -96,8 +95,8 @@ function lostItsProcess(grade: SubmissionGrade): string | undefined {
   return reason('its process ended for an unknown reason, which may not be the student’s fault', tests);
 }
 
-function runsInWords(grade: SubmissionGrade): string {
-  const { length } = comparedRuns(grade);
+function runsInWords(grade: SubmissionGrade, recorded: Recorded): string {
+  const { length } = comparedRuns(grade, recorded);
   return `${length} ${length === 1 ? 'run' : 'runs'}`;
 }
 

@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
@@ -35,6 +35,17 @@ describe.skipIf(!hasGo())('a class with a changed handout of MIT', () => {
     expect(scoresIn(cwd, 'run')).toEqual({ ann: 2, bob: 2 });
     expect(gradesIn(cwd, 'run').summary.suspects).toEqual([
       { id: 'bob', reason: expect.stringContaining('fails our versions of them: 2A/initial-election@1') },
+    ]);
+  });
+
+  test('a copy with another comment is listed, because its ports run alike', async () => {
+    const cwd = writeClass();
+    cpSync(join(cwd, 'class/ann'), join(cwd, 'class/bob'), { recursive: true });
+    appendFileSync(join(cwd, 'class/bob/src/raft/raft.go'), '\n// My own work.\n');
+    await labs([...GRADE, '--handout', 'handout'], { cwd });
+    expect(gradesIn(cwd, 'run').summary.suspects).toEqual([
+      { id: 'ann', reason: expect.stringMatching(/exactly like: bob$/) },
+      { id: 'bob', reason: expect.stringMatching(/exactly like: ann$/) },
     ]);
   });
 
