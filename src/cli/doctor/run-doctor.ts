@@ -1,7 +1,6 @@
 import { availableParallelism, totalmem } from 'node:os';
 import chalk from 'chalk';
 import { EXIT } from '../../base/exit-code.ts';
-import { oldNodeWarning } from '../../base/node-support.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import { describeMissing } from '../../execution/isolation.ts';
@@ -10,6 +9,7 @@ import { synchronousDrain } from '../../harness/simulation/drain.ts';
 import { openConfig } from '../../plan/open-config.ts';
 import { findSandbox } from '../../sandbox/find-sandbox.ts';
 import { openCache } from '../../submission/cache.ts';
+import { oldNodeWarning } from '../node-support.ts';
 import { windowColumns } from '../window-columns.ts';
 import type { Check } from './check.ts';
 import { checkGo, checkGoMachine, hasGoCodeNearby, untriedGo } from './check-go.ts';

@@ -1,6 +1,5 @@
 import { EXIT } from '../../base/exit-code.ts';
 import { labsVersion } from '../../base/labs-version.ts';
-import { warnOfOldNode } from '../../base/node-support.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
@@ -14,6 +13,7 @@ import { parseJobs } from '../../plan/parse-count.ts';
 import { findSandbox } from '../../sandbox/find-sandbox.ts';
 import { limitsThatDiffer } from '../../sandbox/host-limits.ts';
 import { chooseMachine } from '../../submission/go/go-test/machines.ts';
+import { warnOfOldNode } from '../node-support.ts';
 
 export interface WorkerCommandOptions {
   redis: string;

@@ -1,4 +1,4 @@
-import { printNotes } from './print-notes.ts';
+import { printNotes } from '../base/print-notes.ts';
 
 /**
  * The last day on which a major version of Node gets security updates, as YYYY-MM-DD.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { oldNodeWarning } from '../../../src/base/node-support.ts';
+import { oldNodeWarning } from '../../../src/cli/node-support.ts';
 
 it.each([
   ['20.19.0', '2026-04-30'],
