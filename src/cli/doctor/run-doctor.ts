@@ -9,6 +9,7 @@ import { synchronousDrain } from '../../harness/simulation/drain.ts';
 import { openConfig } from '../../plan/open-config.ts';
 import { findSandbox } from '../../sandbox/find-sandbox.ts';
 import { openCache } from '../../submission/cache.ts';
+import { oldNodeWarning } from '../node-support.ts';
 import { windowColumns } from '../window-columns.ts';
 import type { Check } from './check.ts';
 import { checkGo, checkGoMachine, hasGoCodeNearby, untriedGo } from './check-go.ts';
@@ -57,7 +58,10 @@ export async function runDoctor({ json, go }: DoctorOptions): Promise<{ text: st
 }
 
 function nodeVersion(): Check {
-  return { name: 'node', state: 'good', detail: `${process.versions.node} (needed: 20.19 or newer)` };
+  const detail = `${process.versions.node} (needed: 20.19 or newer)`;
+  const warning = oldNodeWarning(process.versions.node, new Date());
+  // Tests work all the same, so a student has nothing to mend.
+  return { name: 'node', state: 'good', detail: warning === undefined ? detail : `${detail}. ${warning}` };
 }
 
 async function microtaskDrain(): Promise<Check> {

@@ -13,6 +13,7 @@ import { parseJobs } from '../../plan/parse-count.ts';
 import { findSandbox } from '../../sandbox/find-sandbox.ts';
 import { limitsThatDiffer } from '../../sandbox/host-limits.ts';
 import { chooseMachine } from '../../submission/go/go-test/machines.ts';
+import { warnOfOldNode } from '../node-support.ts';
 
 export interface WorkerCommandOptions {
   redis: string;
@@ -38,6 +39,7 @@ export async function runWorker({
   noteNoEffect(realClock && !isNative, '--real-clock', 'without the native machine');
   if (isNative) printNotes('warning', limitsThatDiffer());
   const connection = await Connection.open(redis);
+  warnOfOldNode();
   const codeFolder = temporaryFolder('labs-worker-');
   const worker = new QueueWorker({ connection, tools, jobs: atATime, codeFolder, isolationOf, onDone: tell });
   try {

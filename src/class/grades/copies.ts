@@ -1,0 +1,144 @@
+import { groupBy, groupsOf } from '../../base/group-by.ts';
+import type { TestReport } from '../../report/document.ts';
+import type { ClassResults } from '../record/class-results.ts';
+import { type GradeSpec, sha256, testOfSpec } from '../record/grade-spec.ts';
+import type { ClassEntry } from '../record/journal-record.ts';
+import { isAtLimitOfMachine } from '../record/unit-verdict.ts';
+import type { UnitKeys } from '../record/units.ts';
+import type { SubmissionGrade } from './class-document.ts';
+import { isUnfinished } from './is-unfinished.ts';
+
+/** A submission with its grade. */
+export interface Graded {
+  entry: ClassEntry;
+  grade: SubmissionGrade;
+}
+
+/** The results of a class, and what is needed to look them up. */
+export interface Recorded {
+  spec: GradeSpec;
+  results: ClassResults;
+  keys: UnitKeys;
+}
+
+type Run = Pick<TestReport, 'id' | 'seed' | 'status' | 'digest'>;
+
+/** The other submissions that resemble one. Only the first are named, so that a large class takes linear time. */
+export interface Others {
+  firstIds: string[];
+  count: number;
+}
+
+/**
+ * The labs whose runs tell independent solutions apart. In the others, such as the key/value server, the handout fixes
+ * nearly every message, and strangers' solutions have identical runs.
+ */
+const TELLING_LABS: ReadonlySet<string> = new Set([
+  'mapreduce',
+  'raft',
+  'kvraft',
+  'kvraft1',
+  'shardctrler',
+  'shardkv',
+  'shardkv1',
+]);
+
+/** Starter code passes a few tests of a part that nobody has begun, such as those of persistence in which no server restarts. */
+const PASSED_SHARE_MIN = 1 / 3;
+
+const NAMED_MAX = 5;
+
+/** Id → the submissions of other students and teams that have the same files. Stubs, and code that passes no test, are left out. */
+export function withSameFiles(submissions: readonly Graded[], spec: GradeSpec): Map<string, Others> {
+  const isStarterCode = ({ entry: { stubs = [], changedFiles }, grade }: Graded): boolean =>
+    (changedFiles?.length === 0 && grade.untouched !== undefined) ||
+    !grade.tests.some(({ id, passed }) => passed > 0 && !stubs.includes(testOfSpec(spec, id).entry.name));
+  return othersAmong(
+    groupsOf(
+      submissions.filter((each) => !isStarterCode(each)),
+      ({ grade }) => grade.digest,
+    ),
+    submissions,
+    ({ grade }) => grade.id,
+  );
+}
+
+/**
+ * Id → the submissions of other students and teams that have other files, but the same runs. A run's digest covers every
+ * message, timer and saved byte, so comments, layout and local names do not change it.
+ *
+ * All graded parts have to agree, and each must have been begun. Two students who build on the staff's Raft, or on the
+ * staff's leader election, agree in the parts that they were given.
+ */
+export function withSameRuns(submissions: readonly Graded[], recorded: Recorded): Map<string, Others> {
+  // A handout's test may be so lax that any code runs alike, so there only the ports tell.
+  const isTelling = ({ id, status }: Run): boolean => {
+    const { entry, original } = testOfSpec(recorded.spec, id);
+    return status === 'passed' && original === undefined && TELLING_LABS.has(entry.name);
+  };
+  const comparable = submissions
+    .filter(({ grade }) => !isUnfinished(grade) && hasBegunEachPart(grade))
+    .map((each) => ({ ...each, runs: comparedRuns(each.grade, recorded) }))
+    .filter(({ runs }) => runs.some(isTelling));
+  const alike = groupsOf(comparable, ({ runs }) =>
+    sha256(JSON.stringify(runs.map(({ id, seed, digest }) => [id, seed, digest]))),
+  );
+  const begun = alike.filter((members) => members.every(({ grade }) => grade.untouched === undefined));
+  return othersAmong(begun, submissions, ({ grade }) => grade.digest);
+}
+
+/**
+ * The graded runs, and those of a handout's ports, that a copy repeats. Held-out seeds depend on the files, and a digest on
+ * the real clock only on the verdict. A limit of the machine ends a run anywhere, and an exception may mention a local name.
+ */
+export function comparedRuns({ report, digest }: SubmissionGrade, { spec, results, keys }: Recorded): Run[] {
+  const [seed = 0] = spec.seeds;
+  const ofPorts = Object.values(spec.handout?.ports?.tests ?? {}).flatMap((id) => {
+    const run = results.verdictOf(keys.keyOf(digest, id, seed));
+    return run === undefined ? [] : { ...run, id, seed };
+  });
+  const graded = report.parts.flatMap(({ tests }) => tests).filter(({ heldOut }) => heldOut === undefined);
+  return [...graded, ...ofPorts]
+    .filter((run) => run.realClock === undefined && run.digest !== '')
+    .filter((run) => run.failure?.kind !== 'crash' && !isAtLimitOfMachine(run));
+}
+
+function hasBegunEachPart({ report }: SubmissionGrade): boolean {
+  return report.parts.every(
+    ({ tests }) => tests.filter(({ status }) => status === 'passed').length >= PASSED_SHARE_MIN * tests.length,
+  );
+}
+
+/**
+ * Id → the other members of its set. A group whose members are all in one set is a team that has worked together, and its
+ * members are not named to each other. A tutorial group has members in other sets, too.
+ *
+ * @param ownKeyOf members with the same key are not named to each other either.
+ */
+function othersAmong(
+  sets: readonly (readonly Graded[])[],
+  submissions: readonly Graded[],
+  ownKeyOf: (member: Graded) => string,
+): Map<string, Others> {
+  const groups = groupBy(
+    submissions.filter(({ grade }) => grade.digest !== ''),
+    groupOf,
+  );
+  const others = new Map<string, Others>();
+  for (const members of sets) {
+    const here = groupBy(members, groupOf);
+    const isTeam = (group: string): boolean => group !== '' && here.get(group)?.length === groups.get(group)?.length;
+    const keyOf = (member: Graded): string => (isTeam(groupOf(member)) ? `team ${groupOf(member)}` : ownKeyOf(member));
+    for (const [key, own] of groupBy(members, keyOf)) {
+      if (own.length === members.length) continue;
+      const first = members.slice(0, own.length + NAMED_MAX).filter((member) => keyOf(member) !== key);
+      const firstIds = first.slice(0, NAMED_MAX).map(({ grade }) => grade.id);
+      for (const { grade } of own) others.set(grade.id, { firstIds, count: members.length - own.length });
+    }
+  }
+  return others;
+}
+
+function groupOf({ entry }: Graded): string {
+  return entry.student.group ?? entry.groupPseudonym ?? '';
+}
