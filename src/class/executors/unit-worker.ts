@@ -4,6 +4,7 @@ import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { machineTrouble } from '../../base/machine-trouble.ts';
 import { atFault } from '../../execution/machine-fault.ts';
+import { isAtLimitOfMachine } from '../../execution/machine-limits.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import type { RunResult } from '../../execution/run-result.ts';
 import { unbuiltRun, unbuiltStatus } from '../../execution/submission-fault.ts';
@@ -15,7 +16,6 @@ import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
 import { type GradeSpec, plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { UnitRun } from '../record/journal-record.ts';
-import { isAtLimitOfMachine } from '../record/unit-verdict.ts';
 import type { PendingUnit } from './executor.ts';
 import type { LabCode } from './lab-code.ts';
 

@@ -1,9 +1,9 @@
 import { groupBy, groupsOf } from '../../base/group-by.ts';
+import { isAtLimitOfMachine } from '../../execution/machine-limits.ts';
 import type { TestReport } from '../../report/document.ts';
 import type { ClassResults } from '../record/class-results.ts';
 import { type GradeSpec, sha256, testOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
-import { isAtLimitOfMachine } from '../record/unit-verdict.ts';
 import type { UnitKeys } from '../record/units.ts';
 import type { SubmissionGrade } from './class-document.ts';
 import { isUnfinished } from './is-unfinished.ts';

@@ -1,4 +1,5 @@
 import { IDLE_MACHINE } from '../../execution/go-test/core-waits.ts';
+import { isAtLimitOfMachine } from '../../execution/machine-limits.ts';
 import type {
   BundledRecord,
   ClassEntry,
@@ -7,7 +8,7 @@ import type {
   UnitRecord,
   UnitRun,
 } from './journal-record.ts';
-import { isAtLimitOfMachine, unitVerdict } from './unit-verdict.ts';
+import { unitVerdict } from './unit-verdict.ts';
 
 /** The current contents of a run's journal, by unit. */
 export class ClassResults {

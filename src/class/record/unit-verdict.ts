@@ -1,8 +1,7 @@
 import { known } from '../../base/assert.ts';
+import { hasRealClock } from '../../execution/machine-limits.ts';
 import { EMPTY_RUN, type RunResult } from '../../execution/run-result.ts';
 import { isDecided, VERDICTS } from '../../report/points.ts';
-import { STEPS_END } from '../../testkit/lab-test/failure.ts';
-import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { UnitRun } from './journal-record.ts';
 
 /** Statuses that the machine's limits bring about: where exactly they strike may differ from run to run. */
@@ -52,27 +51,6 @@ export function leadingFailure<Seed>(
 ): Seed | undefined {
   const failed = seeds.filter((seed) => VERDICTS[runOf(seed)?.status ?? 'skipped'] === 'failed');
   return failed.find((seed) => runOf(seed)?.courseStatus !== 'passed') ?? failed[0];
-}
-
-/** Tells whether the real clock has decided one of some runs, which may then differ through nobody's fault. */
-export function hasRealClock(runs: readonly UnitRun[]): boolean {
-  return runs.some(({ realClock }) => realClock !== undefined);
-}
-
-/** Tells whether a run has used up its CPU time or memory. The same run may need less of either the next time. */
-export function isAtLimitOfMachine({
-  status,
-  failure,
-}: {
-  status: UnitRun['status'];
-  failure: Pick<RunFailure, 'cause' | 'property'> | null;
-}): boolean {
-  return status === 'oom' || failure?.cause === 'cpu-limit' || failure?.property === STEPS_END;
-}
-
-/** Tells whether a repeat shows that an earlier run was only cut short. On the real clock, a repeat is another run. */
-export function overrulesLimit(repeat: UnitRun, earlier: readonly UnitRun[]): boolean {
-  return repeat.status === 'passed' && earlier.some(isAtLimitOfMachine) && !hasRealClock([...earlier, repeat]);
 }
 
 function unconfirmed(run: UnitRun, other: UnitRun): UnitRun {

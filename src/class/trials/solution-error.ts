@@ -3,12 +3,12 @@ import { firstNames } from '../../base/first-names.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { realClockLine } from '../../execution/go-test/referee.ts';
+import { isAtLimitOfMachine } from '../../execution/machine-limits.ts';
 import { sumPoints } from '../../report/points.ts';
 import { STEPS_END } from '../../testkit/lab-test/failure.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { showScenarioLine } from '../../testkit/lab-test/user-scenario.ts';
 import { type GradeSpec, machineOfSpec, testOfSpec } from '../record/grade-spec.ts';
-import { isAtLimitOfMachine } from '../record/unit-verdict.ts';
 import type { SolutionFailure } from './solution-trial.ts';
 
 interface Setting {
