@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { Person } from '../people/keys.ts';
-import { OWN_NUMBER, type PlatformName } from './platform-name.ts';
+import { OWN_NUMBER, type PlatformName, uploaderOf } from './platform-name.ts';
 
 /** A submission that has been found, not read. `id` and `student` say whose it is, as far as its name does. */
 export interface FoundSubmission extends Person, Pick<PlatformName, 'order' | 'isLate' | 'time'> {
@@ -39,9 +39,7 @@ export interface Place {
 
 /** The submissions among the files of one folder. The uploads of one student are one submission. */
 export function joinUploads(places: readonly Place[]): FoundSubmission[] {
-  const byStudent = groupBy(places, ({ path, platform }) =>
-    platform === undefined ? path : JSON.stringify(platform.student),
-  );
+  const byStudent = groupBy(places, ({ path, platform }) => (platform === undefined ? path : uploaderOf(platform)));
   const found = [...byStudent.values()].flatMap((own) => {
     // Names that only look like a platform's have the same upload twice.
     if (new Set(own.map(({ platform }) => platform?.upload)).size === own.length) return [asSubmission(own)];
@@ -51,7 +49,7 @@ export function joinUploads(places: readonly Place[]): FoundSubmission[] {
   const byNumber = groupBy(found, ({ student }) => student.canvas_id);
   return found.map((each) => {
     const { id, shown, uploads, problem, platform, student } = each;
-    const isAlike = platform === 'Canvas' && byNumber.get(student.canvas_id)?.length !== 1;
+    const isAlike = student.canvas_id !== undefined && byNumber.get(student.canvas_id)?.length !== 1;
     return isAlike ? { id, shown, uploads, problem, platform: undefined, student: {} } : each;
   });
 }

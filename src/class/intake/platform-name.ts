@@ -20,8 +20,12 @@ export interface PlatformName {
 const MOODLE = /^(.+?)_(\d+)_assignsubmission_(?:file|onlinetext)(?:_(.*))?$/ds;
 /** `leeann_LATE_10233_998877_lab2.zip`: user and upload. A text or a link has no upload. */
 const CANVAS = /^(.+?)(_LATE|_late)?_(\d+)_(?:(\d{4,})_(.+)|((?:text|link)\.html))$/ds;
-/** With anonymous grading the name is absent: `LATE_10233_998877_lab2.zip`. */
-const CANVAS_ANONYMOUS = /^()(LATE_|late_)?(\d+)_(?:(\d{4,})_(.+)|((?:text|link)\.html))$/ds;
+/**
+ * With anonymous grading, a random id stands for name and user: `LATE_anon_aB3xZ_998877_lab2.zip`. A user's number in its
+ * place counts only behind `LATE_`, because people begin their own files with two numbers, too. A student may be called Anon.
+ */
+const CANVAS_ANONYMOUS =
+  /^(?!\d|anon_(?:LATE|late|\d+)_)()(LATE_)?(anon_[A-Za-z\d]+|\d+)_(?:(\d{4,})_(.+)|((?:text|link)\.html))$/ds;
 /** Numbers in students' own file names, at the place where Canvas has that of the upload: years, dates, the course. */
 export const OWN_NUMBER = /^(20\d\d([01]\d[0-3]\d)?|6?5840|6824)$/;
 /** `Lab 2_alee_attempt_2026-10-01-20-00-00_lab2.zip`, and a receipt that ends in `.txt`. */
@@ -55,24 +59,16 @@ function moodle(text: string): Reading {
 }
 
 function canvas(text: string): Reading {
-  const match = anonymousMatch(text) ?? CANVAS.exec(text);
+  const match = CANVAS_ANONYMOUS.exec(text) ?? CANVAS.exec(text);
   if (match === null) return undefined;
   const [, word = '', late, user = '', upload, file, page = ''] = match;
   const id = word.normalize('NFC') || user;
   const facts = {
-    student: { ...(word && { canvas_name: id }), canvas_id: user },
+    student: { ...(word && { canvas_name: id }), ...(!user.startsWith('anon_') && { canvas_id: user }) },
     isLate: late !== undefined,
     ...(upload && { order: Number(upload) }),
   };
   return [endOf(match, 3), { platform: 'Canvas', id, upload: upload ?? page, file: file ?? page, ...facts }];
-}
-
-/** People begin their own files with two numbers, too. Three numbers are those of a student whose name is a number. */
-function anonymousMatch(text: string): RegExpExecArray | null {
-  const match = CANVAS_ANONYMOUS.exec(text);
-  const [, , late, user = '', upload = '', file = ''] = match ?? [];
-  const isOther = user.length < 3 || OWN_NUMBER.test(upload) || /^\d{4,}_/.test(file);
-  return late === undefined && isOther ? null : match;
 }
 
 function blackboard(text: string): Reading {
@@ -113,9 +109,14 @@ function endOf({ indices }: RegExpExecArray, group: number): number {
 /** The file in which Gradescope's export says who handed in which folder. */
 export const GRADESCOPE_LIST = 'submission_metadata.yml';
 
+/** A text that is the same for all uploads of one student. */
+export function uploaderOf({ id, student }: PlatformName): string {
+  return JSON.stringify([id, student]);
+}
+
 /** The number of students that these names of files stand for, if a platform wrote most of them; otherwise 0. */
 export function studentsAmong(names: readonly string[]): number {
   if (names.includes(GRADESCOPE_LIST)) return names.length - 1;
-  const students = names.flatMap((name) => platformName(name) ?? []).map(({ student }) => JSON.stringify(student));
+  const students = names.flatMap((name) => platformName(name) ?? []).map(uploaderOf);
   return 2 * students.length >= names.length ? new Set(students).size : 0;
 }

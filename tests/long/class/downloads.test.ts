@@ -34,8 +34,8 @@ Participant 102,Bo Ek,Submitted,,4,"Monday, 2 November 2026, 8:00 AM"`;
     ['Canvas', { 'leeann_101_90001_lab.zip': GOOD, 'ekbo_LATE_102_90002_lab.zip': GOOD }, CANVAS, [4, 'incomplete']],
     [
       'Canvas with anonymous grading',
-      { '101_90001_lab.zip': GOOD, 'LATE_102_90002_lab.zip': GOOD },
-      CANVAS,
+      { 'anon_aB3xZ_90001_lab.zip': GOOD, 'LATE_anon_k7Qp2_90002_lab.zip': GOOD },
+      '',
       [4, 'incomplete'],
     ],
     [

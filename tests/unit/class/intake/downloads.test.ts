@@ -78,6 +78,18 @@ test.each<[string, Files, string[], string]>([
     ['id,email\nann,ann@x.edu\nbo,b_o@x.edu'],
     'ann:ann@x.edu bo:b_o@x.edu',
   ],
+  [
+    'Canvas’ anonymous uploads',
+    { 'a.zip': named('anon_aB3xZ_9001_a.zip', 'anon_aB3xZ_9002_b.zip', 'LATE_anon_aB4xZ_9003_a.zip') },
+    [],
+    'anon_aB3xZ:anon_aB3xZ anon_aB4xZ:anon_aB4xZ',
+  ],
+  [
+    'names that begin with a date and a time',
+    named('20261030_101500_ann.zip', '20261031_111500_bob.zip'),
+    ['id\nann\nbob'],
+    'ann:20261030_101500_ann bob:20261031_111500_bob',
+  ],
   ['a student’s zip without a roster', { 'ann.zip': named('lab.zip', 'report.zip') }, [], 'ann:ann'],
 ])('submissions find their students: %s', async (_, files, rosters, expected) => {
   const { entries } = await collectClass(optionsFor(files, rosters), async ({ id }) => ({ digest: id, leftOut: [] }));
@@ -96,14 +108,16 @@ test('a zip of clones keeps their commits', async () => {
 });
 
 test.each([
-  ['10233_998877_lab.zip', '10233 10233 false lab.zip'],
+  ['anon_aB3xZ_998877_lab.zip', 'anon_aB3xZ undefined false lab.zip'],
+  ['LATE_anon_aB3xZ_998877_lab.zip', 'anon_aB3xZ undefined true lab.zip'],
+  ['anon_aB3xZ_998877_lab_2_2026_final.zip', 'anon_aB3xZ undefined false lab_2_2026_final.zip'],
+  ['LATE_anon_12345_text.html', 'anon_12345 undefined true text.html'],
   ['LATE_10233_998877_lab.zip', '10233 10233 true lab.zip'],
-  ['10233_998877_lab_2_2026_final.zip', '10233 10233 false lab_2_2026_final.zip'],
-  ['LATE_10233_text.html', '10233 10233 true text.html'],
+  ['anon_10233_998877_lab.zip', 'anon 10233 false lab.zip'],
+  ['anon_LATE_10233_998877_lab.zip', 'anon 10233 true lab.zip'],
   ['2023001_10233_998877_lab.zip', '2023001 10233 false lab.zip'],
-  ['2023001_20261015_lab.zip', undefined],
-  ['2023001_65840_lab.zip', undefined],
-  ['1_1790000000_test.log', undefined],
+  ['20261030_101500_ann.zip', undefined],
+  ['100_1790000000_test.log', undefined],
 ])('with anonymous grading, Canvas’ name %s means %s', (name, expected) => {
   const read = platformName(name);
   expect(read && `${read.id} ${read.student.canvas_id} ${read.isLate} ${read.file}`).toBe(expected);
