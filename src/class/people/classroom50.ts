@@ -1,3 +1,4 @@
+import { known } from '../../base/assert.ts';
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import type { Row, Table } from '../tables/table.ts';
 import type { Person } from './keys.ts';
@@ -23,14 +24,20 @@ export const NUMBERED_GROUP = /(?<=^|-)group-\d+$/i;
  */
 export function studentsOfClassroom50(table: Table, rows: readonly Listed[]): Listed[] {
   const cell = ({ row }: Listed, name: string): string => cellIn(table, row, name);
-  const repositoryOf = ({ rows: own = [] }: Listed): string | undefined =>
-    own.map((row) => firstMatch(table, row, LINK_COLUMNS, REPOSITORY_IN_LINK)).find(Boolean);
-  const timeOf = (each: Listed): number => Date.parse(cell(each, 'datetime'));
+  const repositoryIn = (row: Row): string | undefined => firstMatch(table, row, LINK_COLUMNS, REPOSITORY_IN_LINK);
+  const repositoryOf = ({ rows: own = [] }: Listed): string | undefined => own.map(repositoryIn).find(Boolean);
+  const timeOf = (each: Listed): number => Date.parse(cell(each, 'datetime')) || 0;
   const attempts = rows.filter((each) => /^(student)?$/i.test(cell(each, 'role'))).flatMap(membersIn);
-  const students = groupsOf(attempts, ({ id }) => id).map((own) => ({
-    ...own.reduce((newest, each) => (timeOf(each) > timeOf(newest) ? each : newest)),
-    rows: own.map(({ row }) => row),
-  }));
+  const students = groupsOf(attempts, ({ id }) => id).map((own) => {
+    const newestFirst = own.toSorted((a, b) => timeOf(b) - timeOf(a));
+    const all = newestFirst.map(({ row }) => row);
+    // A student who has changed groups also has rows of the earlier repository.
+    const latest = all.map(repositoryIn).find(Boolean);
+    return {
+      ...known(newestFirst[0], 'newest row'),
+      rows: all.filter((row) => (repositoryIn(row) ?? latest) === latest),
+    };
+  });
   const workOf = (each: Listed): Row | string =>
     repositoryOf(each) ??
     (cell(each, 'submitted_by') === '' ? each.row : ATTEMPT_COLUMNS.map((name) => cell(each, name)).join());

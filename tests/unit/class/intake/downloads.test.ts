@@ -23,8 +23,8 @@ function optionsFor(files: Files, rosters: readonly string[] = []): CollectOptio
   };
 }
 
-const row = (user: string, owner: string) =>
-  `${user},2026-10-01T20:00:00Z,,https://github.com/org/ds-lab-${owner}/compare/abc...def`;
+const row = (user: string, owner: string, { day = '01', classroom = 'ds' } = {}) =>
+  `${user},2026-10-${day}T20:00:00Z,,https://github.com/org/${classroom}-lab-${owner}/compare/abc...def`;
 const scores = (...rows: string[]) => ['username,datetime,submission_tag,review_url', ...rows].join('\n');
 const GROUPS = scores(row('ann', 'group-1'), row('bob', 'group-1'), row('cy', 'group-11'));
 const FOUNDED = scores(row('ann', 'ann'), row('bob', 'ann'));
@@ -40,6 +40,18 @@ test.each<[string, Files, string[], string]>([
   ],
   ['their zip', { 'a.zip': named('group-1.zip', 'group-11.zip') }, [GROUPS], 'ann:group-1 bob:group-1 cy:group-11'],
   ['the zip of a founder’s group', { 'ds-lab-submissions.zip': named('ann.zip') }, [FOUNDED], 'ann:ann bob:ann'],
+  [
+    'a student who has changed groups',
+    named('ds-lab-group-1', 'ds-lab-group-11'),
+    [`${GROUPS}\n${row('bob', 'group-11', { day: '02' })}`],
+    'ann:ds-lab-group-1 bob:ds-lab-group-11 cy:ds-lab-group-11',
+  ],
+  [
+    'a student who has joined another founder',
+    named('ds-lab-ann', 'ds-lab-cy'),
+    [[FOUNDED, row('bob', 'cy', { day: '02' }), row('cy', 'cy', { day: '02' })].join('\n')],
+    'ann:ds-lab-ann bob:ds-lab-cy cy:ds-lab-cy',
+  ],
   ['a copy for each member', named('ann', 'bob'), [FOUNDED], 'ann:ann bob:bob'],
   [
     'a founder who has left',

@@ -54,6 +54,12 @@ test.each<[string, Files, string, string]>([
     scores(row(B, LATE), `ann,${IN_TIME},submit/x,`),
     '4!',
   ],
+  [
+    'a commit that was punctual only in the student’s earlier group',
+    clone(A),
+    scores(`ann,${IN_TIME},,${link(A, 'ds-lab-group-1')}`, row(A, LATE)),
+    '2',
+  ],
   ['the commit of the web page’s table', clone(B), page(B, LATE), '2'],
   ['an older commit than that of the web page', clone(A), page(B, LATE), '?'],
   ['a newer commit than that of the web page', clone(B), page(A, IN_TIME), '?'],
