@@ -1,5 +1,6 @@
+import { basename, dirname } from 'node:path';
 import { groupBy } from '../../base/group-by.ts';
-import { classroom50GroupOf, NUMBERED_GROUP } from '../people/classroom50.ts';
+import { classroom50GroupOf, DOWNLOAD_OF_CLASSROOM_50, NUMBERED_GROUP } from '../people/classroom50.ts';
 import type { Person } from '../people/keys.ts';
 import { type Match, Register } from '../people/register.ts';
 import type { RosterEntry } from '../people/roster.ts';
@@ -40,7 +41,7 @@ export function matchClones<P extends Student>(
   for (const folder of folders) {
     const group = usersOf(folder.id);
     const plain = named.get(folder);
-    if (group.length > 0) matches.set(folder, { match: { kind: 'unknown' }, group });
+    if (group.length > 0) matches.set(folder, matchRepository(folder, group));
     else if (plain !== undefined) matches.set(folder, plain);
     else if (register.find({ id: folder.id }).kind === 'unknown' && register.membersOf(folder.id).length === 0)
       open.push(folder);
@@ -113,8 +114,6 @@ export function ownerTest(people: readonly Person[]): (name: string) => boolean 
 
 /** Finds the people whose repository, as a table names it, a folder or an archive is called after. */
 function repositoriesOf<P extends Person>(people: readonly P[]): (name: string) => P[] {
-  const repositoryOf = ({ student }: P): string | undefined =>
-    student.student_repository_name?.split('/').at(-1)?.toLowerCase();
   const byRepository = groupBy(people, repositoryOf);
   const byNumber = groupBy(people, (person) => NUMBERED_GROUP.exec(repositoryOf(person) ?? '')?.[0]);
   return (text) => {
@@ -125,6 +124,21 @@ function repositoriesOf<P extends Person>(people: readonly P[]): (name: string) 
     const words = name.replace(VERSION, '').split('-');
     return words.map((_, i) => byRepository.get(words.slice(i).join('-'))).find(Boolean) ?? [];
   };
+}
+
+function repositoryOf({ student }: Person): string | undefined {
+  return student.student_repository_name?.split('/').at(-1)?.toLowerCase();
+}
+
+/** Each classroom has a `group-1.zip`. Only the name of the download around it shows the classroom. */
+function matchRepository<P extends Person>({ id, shown }: FoundSubmission, users: P[]): NameMatch<P> {
+  const download = basename(dirname(shown)).replace(/\.zip$/i, '');
+  const prefix = NUMBERED_GROUP.exec(id)?.index === 0 ? DOWNLOAD_OF_CLASSROOM_50.exec(download)?.[1] : undefined;
+  const group = users.filter((user) => prefix === undefined || repositoryOf(user) === `${prefix}${id}`.toLowerCase());
+  if (new Set(group.map(repositoryOf)).size === 1) return { match: { kind: 'unknown' }, group };
+  const repositories = [...new Set(users.map(repositoryOf))].join(' or ');
+  const reason = `the name of its download does not show that it is ${repositories}`;
+  return { match: { kind: 'unclear', people: users, reason }, group: [] };
 }
 
 function readingsOf<P extends Person>(name: string, register: Register<P>, mayUseIds: boolean): Reading<P>[] {

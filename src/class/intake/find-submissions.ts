@@ -4,6 +4,7 @@ import { LabsError } from '../../base/errors.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { fileAt } from '../../submission/file-at.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
+import { DOWNLOAD_OF_CLASSROOM_50 } from '../people/classroom50.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import { asSubmission, type FoundSubmission, joinUploads, looksLikeDownload, type Place } from './found-submission.ts';
 import { gradescopeSubmissions } from './gradescope-export.ts';
@@ -34,8 +35,6 @@ interface Collection {
 
 /** Words in the names that platforms and staff give to downloads. */
 const DOWNLOAD = /(?<![a-z])(submissions|downloads?|canvas|moodle|gradebook|export)(?![a-z])/i;
-/** `CLASSROOM-ASSIGNMENT-submissions`. A browser numbers a second download. */
-const OF_CLASSROOM_50 = /^.+-.+-submissions( ?\(\d+\)|-\d+)?$/;
 
 /**
  * The submissions that these paths stand for. A folder with a lab's module or a config is one submission. In any other
@@ -156,7 +155,7 @@ function holdsClass(
   hasOwner: Search['hasOwner'],
 ): boolean {
   if (hasOwner?.(name) || tops.length === 0) return false;
-  if (OF_CLASSROOM_50.test(name) && tops.every((top) => top.endsWith('.zip'))) return true;
+  if (DOWNLOAD_OF_CLASSROOM_50.test(name) && tops.every((top) => top.endsWith('.zip'))) return true;
   const owned = tops.filter((top) => hasOwner?.(top.slice(0, top.length - (archiveEnding(top)?.length ?? 0))));
   return owned.length >= studentsMin && 2 * owned.length >= tops.length;
 }

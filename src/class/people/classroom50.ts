@@ -17,6 +17,8 @@ const REPOSITORY_IN_LINK = /^https?:\/\/[^/]+\/[^/]+\/([\w.-]+)\/(?:commit|compa
 const LINK_COLUMNS = ['commit', 'review', 'review_url', 'release'];
 /** A group's repository is called `CLASSROOM-ASSIGNMENT-group-N`, and its archive in a download `group-N.zip`. */
 export const NUMBERED_GROUP = /(?<=^|-)group-\d+$/i;
+/** `CLASSROOM-ASSIGNMENT-submissions`. A browser numbers a second download. */
+export const DOWNLOAD_OF_CLASSROOM_50 = /^(.+-.+-)submissions( ?\(\d+\)|-\d+)?$/;
 
 /**
  * Each student of a table of Classroom 50, once. Its roster also lists the staff. The scores of `gh teacher download` have a row

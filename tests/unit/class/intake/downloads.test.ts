@@ -28,6 +28,7 @@ const row = (user: string, owner: string, { day = '01', classroom = 'ds' } = {})
 const scores = (...rows: string[]) => ['username,datetime,submission_tag,review_url', ...rows].join('\n');
 const GROUPS = scores(row('ann', 'group-1'), row('bob', 'group-1'), row('cy', 'group-11'));
 const FOUNDED = scores(row('ann', 'ann'), row('bob', 'ann'));
+const SECOND = scores(row('di', 'group-1', { classroom: 'os' }));
 const named = (...names: string[]): Files =>
   Object.fromEntries(names.map((name) => (name.endsWith('.zip') ? [name, ''] : [`${name}/raft.ts`, ''])));
 
@@ -39,6 +40,20 @@ test.each<[string, Files, string[], string]>([
     'ann:ds-lab-group-1 bob:ds-lab-group-1 cy:ds-lab-group-11',
   ],
   ['their zip', { 'a.zip': named('group-1.zip', 'group-11.zip') }, [GROUPS], 'ann:group-1 bob:group-1 cy:group-11'],
+  [
+    'the zip of a second classroom',
+    { 'os-lab-submissions (1).zip': named('group-1.zip') },
+    [GROUPS, SECOND],
+    'ann: bob: cy: di:group-1',
+  ],
+  [
+    'the zips of two classrooms',
+    { 'ds-lab-submissions.zip': named('group-1.zip'), 'os-lab-submissions.zip': named('group-1.zip') },
+    [GROUPS, SECOND],
+    'ann:group-1 bob:group-1 cy: di:group-1',
+  ],
+  ['a number that two classrooms have', named('group-1.zip'), [GROUPS, SECOND], 'ann:? bob:? cy: di:?'],
+  ['a classroom without its table', { 'os-lab-submissions.zip': named('group-1.zip') }, [GROUPS], 'ann:? bob:? cy:'],
   ['the zip of a founder’s group', { 'ds-lab-submissions.zip': named('ann.zip') }, [FOUNDED], 'ann:ann bob:ann'],
   [
     'a student who has changed groups',
@@ -105,7 +120,7 @@ test.each<[string, Files, string[], string]>([
   ['a student’s zip without a roster', { 'ann.zip': named('lab.zip', 'report.zip') }, [], 'ann:ann'],
 ])('submissions find their students: %s', async (_, files, rosters, expected) => {
   const { entries } = await collectClass(optionsFor(files, rosters), async ({ id }) => ({ digest: id, leftOut: [] }));
-  expect(entries.map(({ id, digest }) => `${id}:${digest}`).join(' ')).toBe(expected);
+  expect(entries.map(({ id, digest, question }) => `${id}:${question ? '?' : digest}`).join(' ')).toBe(expected);
 });
 
 test('a zip of clones keeps their commits', async () => {
