@@ -19,6 +19,10 @@ export function timeWarnings(entries: readonly ClassEntry[], policy: LatePolicy 
   if (policy === null) {
     return [
       ...outdated,
+      ...about(
+        'the graded code is not a commit of the platform’s table',
+        ({ dating }) => dating?.status === 'unlisted',
+      ),
       ...about('late in Canvas, but the config has no late policy', ({ upload }) => upload?.isLate === true),
     ];
   }

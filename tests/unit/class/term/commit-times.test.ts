@@ -89,6 +89,16 @@ test.each<[string, Files, string, string]>([
   expect(await marksAfter({ files, rosters: [roster] })).toBe(marks);
 });
 
+test.each([
+  ['the newest commit', B, []],
+  ['an older commit', A, ['the platform’s table has a later commit than the one that is graded: ann']],
+  ['a commit that the table lacks', C, ['the graded code is not a commit of the platform’s table: ann']],
+])('without a late policy, a clone that may be outdated only gets a warning: %s', async (_, hash, warnings) => {
+  const term = new PaperTerm({});
+  await term.grade('lab', { files: clone(hash), rosters: [BOTH] });
+  expect([term.marks('lab'), term.warnings]).toEqual([{ ann: 4 }, warnings]);
+});
+
 test('all members of a group get the time of their clone’s commit', async () => {
   const rows = ['ann', 'bob'].flatMap((user) => [`${user},${IN_TIME},,${link(A, 'ds-lab-group-1')}`]);
   const start = (hash: string) => ({ files: clone(hash, undefined, 'ds-lab-group-1'), rosters: [scores(...rows)] });
