@@ -51,15 +51,16 @@ export function timesOfCommit(entry: ClassEntry, ofStudent: Times, sources: Sour
 }
 
 function compareToday(
-  { commit, digest, student }: ClassEntry,
+  { id, commit, digest, student }: ClassEntry,
   { stated: { attempts = [] }, before, isRead, policy }: Sources,
 ): Comparison | undefined {
   const { platformTime: last, dating } = before ?? {};
   // A run may have its time from a release that did not record commits.
   if (attempts.length === 0 || digest === '' || (!isRead && commit === undefined && last !== undefined))
     return undefined;
-  // The folder `lab-abc1234` may be named after an account.
-  const own = commit?.hash === student.github_username?.toLowerCase() ? undefined : commit;
+  // The folder `lab-joe-ab12345` may be named after a student or a group.
+  const names = [id, student.github_username, student.student_repository_name];
+  const own = names.some((name) => commit?.hash && name?.toLowerCase().endsWith(commit.hash)) ? undefined : commit;
   // The same files may have had a row in an earlier table, also under another commit.
   const proven = dating?.status === 'listed' && last !== undefined && own ? [{ time: last, hash: own.hash }] : [];
   return compare(own, [...proven, ...attempts], policy);

@@ -79,6 +79,12 @@ test.each<[string, Files, string, string]>([
     scores(`abc1234,${LATE},${tag(B)},`),
     '2!',
   ],
+  [
+    'an account that ends like a commit, and its partner',
+    { 'ds-lab-joe-ab12345/raft.ts': 'good' },
+    scores(...['joe-ab12345', 'ann'].map((user) => `${user},${LATE},,${link(B, 'ds-lab-joe-ab12345')}`)),
+    '2,2!',
+  ],
   ['GitHub Classroom and a punctual push', clone(A, '2026-09-30T20:00:00Z'), grades(IN_TIME), '4'],
   ['GitHub Classroom and a clock that is ahead', clone(A, '2026-10-01T20:03:00Z'), grades(IN_TIME), '4'],
   ['GitHub Classroom and a late push', clone(B, '2026-10-03T19:00:00Z'), grades(LATE), '2'],
