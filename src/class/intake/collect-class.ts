@@ -1,5 +1,5 @@
-import { mkdirSync, rmSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
+import { basename, dirname, join, resolve, sep } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
 import { timeWarnings } from '../grades/time-warnings.ts';
@@ -93,6 +93,11 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
       }
       return { owner, ...newSource(owner, warn) };
     });
+    const staffPaths = [options.codeFolder, ...options.rosters.map(({ file }) => file)].map((each) => resolve(each));
+    const places = [...staffPaths, ...owners.flatMap(({ path }) => path ?? [])];
+    for (const { owner, source } of handIns) {
+      if (owner.path && source && source.platform === undefined) source.clone = cloneAround(owner.path, places);
+    }
     const taken = await takeAll(
       handIns.flatMap(({ source }) => source ?? []),
       (source, place) => take(source, options, join(scratch, `submission-${place}`)),
@@ -115,6 +120,18 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
   } finally {
     rmSync(scratch, { recursive: true, force: true });
   }
+}
+
+/**
+ * The clone of which a path is a part. A repository that also has another of the class's places, such as a roster or a
+ * classmate's code, is the staff's.
+ */
+function cloneAround(path: string, places: readonly string[]): string | undefined {
+  for (let folder = path; folder !== dirname(folder); folder = dirname(folder)) {
+    if (places.some((place) => place !== path && place.startsWith(folder + sep))) break;
+    if (existsSync(join(folder, '.git'))) return folder === path ? undefined : folder;
+  }
+  return undefined;
 }
 
 /** Reads submissions side by side. The members of a group in Gradescope's export share their uploads. */

@@ -36,6 +36,8 @@ export class CommitTraces {
 export interface Opened {
   folder: string;
   traces?: CommitTraces | undefined;
+  /** The student's clone, if the folder or the archive is only a part of it. */
+  clone?: string | undefined;
 }
 
 /**
@@ -44,7 +46,8 @@ export interface Opened {
  *
  * @param files the files that are graded.
  */
-export function findCommit({ folder, traces }: Opened, files: ReadonlyMap<string, Buffer>): Commit | undefined {
+export function findCommit({ folder, traces, clone }: Opened, files: ReadonlyMap<string, Buffer>): Commit | undefined {
+  if (clone !== undefined) return checkedOut(join(clone, '.git'), traces === undefined ? files : new Map());
   const { comment = '', timeMs } = traces?.label ?? {};
   if (HASH.test(comment)) return { hash: comment, ...(timeMs !== undefined && { timeMs }) };
   const places = wrappersIn(folder);

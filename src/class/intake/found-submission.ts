@@ -17,6 +17,8 @@ export interface FoundSubmission extends Person, Pick<PlatformName, 'order' | 'i
   inside?: readonly FoundSubmission[];
   /** True if the submission comes from such a folder. */
   isFromPossibleDownload?: boolean;
+  /** The student's clone, if a roster's path leads into it. */
+  clone?: string | undefined;
   /** The highest `order` in Gradescope's export, and the times of the student's submissions that are not active. */
   gradescope?: { exportOrder: number; otherTimes: readonly string[] };
 }
@@ -48,7 +50,7 @@ export function joinUploads(places: readonly Place[]): FoundSubmission[] {
   // In `ann_3_2026_lab.zip` and `bob_3_2026_lab.zip`, the 3 is nobody's id in Canvas.
   const byNumber = groupBy(found, ({ student }) => student.canvas_id);
   return found.map((each) => {
-    const { id, shown, uploads, problem, platform, student } = each;
+    const { id, shown, uploads, problem, student } = each;
     const isAlike = student.canvas_id !== undefined && byNumber.get(student.canvas_id)?.length !== 1;
     return isAlike ? { id, shown, uploads, problem, platform: undefined, student: {} } : each;
   });

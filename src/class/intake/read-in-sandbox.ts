@@ -1,4 +1,6 @@
+import { lstatSync } from 'node:fs';
 import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import * as z from 'zod';
 import { LabsError } from '../../base/errors.ts';
 import { ProgramFailed } from '../../sandbox/run-program.ts';
@@ -27,13 +29,15 @@ export type ReadAnswer = z.input<typeof answerSchema>;
  * @throws LabsError when it cannot be read, also when it keeps its reader busy for ever.
  */
 export async function readInSandbox(upload: Upload, sandbox: Sandbox): Promise<SubmissionFiles> {
-  const { path } = upload;
+  const { path, clone } = upload;
+  // A link in the place of `.git` could lead anywhere.
+  const git = clone === undefined ? [] : [join(clone, '.git')].filter((each) => lstatSync(each).isDirectory());
   const script = {
     name: 'sandboxed-reader.cjs',
     // The submission over the folder for temporary files: it may be in there.
     mounts: [
       { path: tmpdir(), as: 'empty' },
-      { path, as: 'readable' },
+      ...[path, ...git].map((each) => ({ path: each, as: 'readable' }) as const),
     ],
     environment: { TMPDIR: tmpdir() },
     // Base64 takes a third more, and names come on top.

@@ -29,6 +29,8 @@ export interface Upload {
   hasCanvasNumbers?: boolean;
   /** Present if the upload is laid over the staff's folder. */
   layout?: HandoutLayout | undefined;
+  /** The student's clone, if the upload is only a part of it. */
+  clone?: string | undefined;
 }
 
 /** Package → its folder in the hand-outs since 2025. Before, each folder was called like its package. */
@@ -87,7 +89,7 @@ function hasCode({ files }: SubmissionFiles, { signs, layout }: Pick<Upload, 'si
 
 /** @param absent collects the absent code of the upload and of its inner archives. */
 async function findCode(
-  { path, signs, hasCanvasNumbers, layout }: Upload,
+  { path, signs, hasCanvasNumbers, layout, clone }: Upload,
   scratch: string,
   { depth, absent }: { depth: number; absent: Set<string> },
 ): Promise<SubmissionFiles> {
@@ -95,7 +97,8 @@ async function findCode(
   const kind = SOURCE_KINDS.find((candidate) => candidate.fits(path, stats));
   if (kind === undefined) throw new LabsError('no-submission', `${path} is neither a folder nor an archive`);
   mkdirSync(scratch, { recursive: true });
-  const { read, notUnpacked, opened: source } = await readWithinLimits(kind, { path, signs, layout }, scratch);
+  const { read, notUnpacked, opened: unpacked } = await readWithinLimits(kind, { path, signs, layout }, scratch);
+  const source = { ...unpacked, clone };
   for (const each of read.absentCode ?? []) absent.add(each);
   const all = hasCanvasNumbers ? { ...read, ...inOrder(withoutCanvasNumbers(read.files)) } : read;
   const leftOut = [...notUnpacked, ...all.leftOut];

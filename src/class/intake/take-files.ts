@@ -44,7 +44,7 @@ export type TakenFiles =
 
 /** Reads a submission in the sandbox, and keeps a copy of its code. */
 export async function takeFiles(
-  { uploads, problem, platform, isFromPossibleDownload }: FoundSubmission,
+  { uploads, problem, platform, clone, isFromPossibleDownload }: FoundSubmission,
   { codeFolder, entries, sandbox, layout, before = [] }: TakeOptions,
   scratch: string,
 ): Promise<TakenFiles> {
@@ -57,6 +57,7 @@ export async function takeFiles(
     const upload = {
       path,
       layout,
+      clone,
       signs: [...SIGNS, ...configured],
       hasCanvasNumbers: platform === 'Canvas' && path === joined,
     };

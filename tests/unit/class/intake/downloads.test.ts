@@ -114,8 +114,8 @@ test.each<[string, Files, string[], string]>([
   [
     'names that begin with a date and a time',
     named('20261030_101500_ann.zip', '20261031_111500_bob.zip'),
-    ['id\nann\nbob'],
-    'ann:20261030_101500_ann bob:20261031_111500_bob',
+    [],
+    '20261030_101500_ann:20261030_101500_ann 20261031_111500_bob:20261031_111500_bob',
   ],
   ['a student’s zip without a roster', { 'ann.zip': named('lab.zip', 'report.zip') }, [], 'ann:ann'],
 ])('submissions find their students: %s', async (_, files, rosters, expected) => {
@@ -132,6 +132,13 @@ test('a zip of clones keeps their commits', async () => {
   };
   const { entries } = await collectClass(optionsFor({ 'a.zip': { ...clone, ...named('bob') } }, ['id\nann\nbob']));
   expect(entries.map(({ commit }) => commit)).toEqual([{ hash }, undefined]);
+});
+
+test('a folder inside a clone has the clone’s commit', async () => {
+  const hash = 'a1'.repeat(20);
+  const folder = folderWith({ 'ann/lab/raft.ts': CODE['raft.ts'], 'ann/.git/HEAD': hash });
+  const { entries } = await collectClass({ ...optionsFor({}, [`id,path\nann,${folder}/ann/lab`]), paths: [] });
+  expect(entries.map(({ commit }) => commit)).toEqual([{ hash }]);
 });
 
 test.each([

@@ -90,6 +90,7 @@ test.each<[string, Files, string, string]>([
   ['GitHub Classroom and a late push', clone(B, '2026-10-03T19:00:00Z'), grades(LATE), '2'],
   ['GitHub Classroom and a newer clone', clone(B, LATE), grades(IN_TIME), '?'],
   ['GitHub Classroom and an older clone', clone(A, IN_TIME), grades(LATE), '?'],
+  ['GitHub Classroom and a clone without a date, as in a zip', clone(B), grades(IN_TIME), '4!'],
   ['GitHub Classroom and plain files', PLAIN, grades(LATE), '2!'],
 ])('a time belongs to a commit: %s', async (_, files, roster, marks) => {
   expect(await marksAfter({ files, rosters: [roster] })).toBe(marks);
@@ -103,6 +104,18 @@ test.each([
   const term = new PaperTerm({});
   await term.grade('lab', { files: clone(hash), rosters: [BOTH] });
   expect([term.marks('lab'), term.warnings]).toEqual([{ ann: 4 }, warnings]);
+});
+
+test.each<[string, Files, string, string]>([
+  ['a part of a clone with a late repair', clone(B), 'ann,in/ds-lab-ann/lab', '?'],
+  ['a part of a punctual clone', clone(A), 'ann,in/ds-lab-ann/lab', '4'],
+  ['a part of the staff’s repository', clone(B), 'ann,in/ds-lab-ann/lab\nbob,in/ds-lab-ann/bob', '4,4!'],
+])('a roster’s path leads to %s', async (_, repository, paths, marks) => {
+  const files = { ...repository, 'ds-lab-ann/lab/raft.ts': 'good', 'ds-lab-ann/bob/raft.ts': 'good, too' };
+  const term = new PaperTerm(due('2026-10-01'));
+  await term.grade('lab', { files, rosters: [`github,path\n${paths}`, scores(row(A, IN_TIME))] });
+  const isUnchecked = term.warnings.some((warning) => warning.includes('could not be checked'));
+  expect(Object.values(term.marks('lab')).join() + (isUnchecked ? '!' : '')).toBe(marks);
 });
 
 test('all members of a group get the time of their clone’s commit', async () => {

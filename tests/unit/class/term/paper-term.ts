@@ -131,8 +131,8 @@ function codeIn({ uploads }: FoundSubmission): string {
   return uploads.map(({ path }) => readFileSync(statSync(path).isFile() ? path : join(path, 'raft.ts'), 'utf8')).join();
 }
 
-function commitIn({ uploads: [upload] }: FoundSubmission): Pick<ClassEntry, 'commit'> {
-  const commit = upload && statSync(upload.path).isDirectory() && findCommit({ folder: upload.path }, new Map());
+function commitIn({ uploads: [upload], clone }: FoundSubmission): Pick<ClassEntry, 'commit'> {
+  const commit = upload && statSync(upload.path).isDirectory() && findCommit({ folder: upload.path, clone }, new Map());
   return commit ? { commit } : {};
 }
 
