@@ -1,6 +1,8 @@
 import { type ErrorPlace, LabsError } from '../base/errors.ts';
 import { shownText } from '../base/shown-text.ts';
+import { itBuilds } from '../contract/all-labs.ts';
 import { showPlace } from '../submission/stack-map.ts';
+import { naming } from '../testkit/lab-test/failure.ts';
 import { EMPTY_RUN, type RunResult } from './run-result.ts';
 
 /** Codes of the errors that a change of the submission can fix. */
@@ -80,8 +82,7 @@ export function unbuiltRun(
     status: 'build-error',
     failure: {
       kind: 'build',
-      property: 'it builds',
-      statement: 'the submission has the lab’s module, which compiles, loads, and exports what the lab needs',
+      ...naming(itBuilds),
       message,
       expected: 'a module that can be run',
       actual: details.join('\n').trim() || message,

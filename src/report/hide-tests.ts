@@ -41,6 +41,7 @@ function verdictOnly({ status, failure, skip, realClock, lack, unlistedTests }: 
     failure: failure && {
       kind: hasFailed ? 'safety' : 'harness',
       ...(failure.cause && CAUSES_KEPT.includes(failure.cause) && { cause: failure.cause }),
+      rule: null,
       property: 'the test passes',
       statement: 'a hidden test shows only its verdict',
       message: hasFailed ? 'this hidden test failed' : 'this hidden test got no verdict',

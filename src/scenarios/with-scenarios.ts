@@ -1,8 +1,8 @@
 import { HarnessBug } from '../base/assert.ts';
+import { scenarioPasses } from '../contract/all-labs.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import type { ScenarioFile, UserScenario } from '../testkit/lab-test/user-scenario.ts';
-import { SCENARIO_PASSES } from '../testkit/lab-test/user-scenario.ts';
 import { OFFERED_PARTS, offeredPartOf } from './parts.ts';
 
 /** The last edition that has changed how scenarios are played. */
@@ -17,7 +17,7 @@ export function scenarioTest(scenario: UserScenario): LabTest {
     title: options.title ?? name.slice(partOf(name).length + 1).replaceAll('-', ' '),
     points,
     isExtra: true,
-    property: SCENARIO_PASSES,
+    property: scenarioPasses,
     faults: options.unreliable ? ['unreliable network'] : [],
     entry: OFFERED_PARTS[offeredPartOf(name)].entry,
     edition: SCENARIO_EDITION,

@@ -6,6 +6,7 @@ import { LABELS } from '../../src/report/test-line.ts';
 import { cliPage } from './cli-page.ts';
 import { configPage } from './config-page.ts';
 import { plantedBugsPage } from './planted-bugs-page.ts';
+import { rulesPage } from './rules-page.ts';
 
 const read = (path: string) => readFileSync(packagePath('docs', path), 'utf8');
 
@@ -13,6 +14,7 @@ test.each([
   ['cli.md', cliPage],
   ['config.md', configPage],
   ['planted-bugs.md', plantedBugsPage],
+  ['rules.md', rulesPage],
 ])('%s is up to date; `npm run manual` writes it', async (name, generate) => {
   await expect(generate()).toMatchFileSnapshot(packagePath('docs', 'reference', name));
 });

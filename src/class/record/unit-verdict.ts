@@ -84,6 +84,7 @@ function nondeterministic(a: UnitRun, b: UnitRun): UnitRun {
     failure: {
       kind: 'determinism',
       cause: 'nondeterministic',
+      rule: null,
       property: 'nondeterministic',
       statement: 'the same code with the same seed runs the same way every time',
       message: `${RAN_DIFFERENTLY}: in one run, ${expected}; in another, ${actual}`,

@@ -1,15 +1,17 @@
 import type { LabsError } from '../../base/errors.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
+import { courseTestPasses, noDataRace } from '../../contract/all-labs.ts';
 import { BLIND, type DataRace } from '../../harness/nodes/data-race.ts';
 import { type Complaint, framesOf } from '../../harness/nodes/go/machine/test-reports.ts';
 import { digestOf } from '../../submission/cache.ts';
-import { describeAccess, NO_DATA_RACE } from '../../testkit/lab-test/data-races.ts';
+import { describeAccess } from '../../testkit/lab-test/data-races.ts';
 import { explainDeath } from '../../testkit/lab-test/explain-death.ts';
+import { naming } from '../../testkit/lab-test/failure.ts';
 import { SIMULATED_CALLS } from '../../testkit/lab-test/lacking-calls.ts';
 import { isSubtest } from '../../testkit/lab-test/original.ts';
 import { ourFault } from '../../testkit/lab-test/our-fault.ts';
 import { blamedFirst, raceAdvice } from '../../testkit/lab-test/race-advice.ts';
-import { PANIC_TITLE, type RunFailure, type RunStatus, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
+import { PANIC_TITLE, type RunFailure, type RunStatus } from '../../testkit/lab-test/test-run.ts';
 import { describeWaiting, waitingGoroutines } from '../../testkit/lab-test/waiting-goroutines.ts';
 import { isSubmissionFault } from '../submission-fault.ts';
 import { IDLE_MACHINE } from './core-waits.ts';
@@ -35,11 +37,6 @@ interface Judged {
 
 type Fault = Partial<RunFailure> & { status: RunStatus; message: string };
 
-const PROPERTY = {
-  kind: 'safety',
-  name: TEST_PASSES,
-  statement: 'the course’s own test runs to its end, and reports no failure',
-} as const;
 const MESSAGE_CHARS_MAX = 300;
 /** A test that has not ended keeps at most this many different stacks. */
 const STACKS_MAX = 4;
@@ -70,9 +67,8 @@ export function judgeOriginal(end: BinaryEnd, test: Judged): OriginalVerdict {
   if (fault === undefined) return { status: end.report.result === 'pass' ? 'passed' : 'skipped', failure: null };
   const { status, message, actual = message, atMs = end.nowMs, ...facts } = fault;
   const failure: RunFailure = {
-    kind: PROPERTY.kind,
-    property: PROPERTY.name,
-    statement: PROPERTY.statement,
+    kind: courseTestPasses.kind,
+    ...naming(courseTestPasses),
     message: shownLine(headlineOf(message), MESSAGE_CHARS_MAX),
     expected: `${test.name} passes`,
     actual: shownText(actual),
@@ -99,7 +95,11 @@ function limitFault({ end, report }: BinaryEnd, { cpuS }: Judged): Fault | undef
     return { status: 'crashed', kind: 'crash', cause: end, atMs: 0, event: 0, ...BEYOND_CAPACITY[end] };
   if (end !== 'stuck' && end !== 'out-of-cpu-time' && end !== 'out-of-memory') return undefined;
   const nowhere = { atMs: 0, event: 0, stack: '', evidence: [] };
-  const [status, failure] = explainDeath({ kind: end, cpuS, stepCpuMs: STEP_CPU_MS }, { property: PROPERTY }, nowhere);
+  const [status, failure] = explainDeath(
+    { kind: end, cpuS, stepCpuMs: STEP_CPU_MS },
+    { property: courseTestPasses },
+    nowhere,
+  );
   return { status, ...failure, ...(end === 'stuck' && { hint: 'look for an endless loop' }) };
 }
 
@@ -235,7 +235,7 @@ function describeRace(race: DataRace): Fault {
   const pair = blamedFirst(race);
   const fault: Fault = {
     status: 'failed',
-    property: NO_DATA_RACE,
+    ...naming(noDataRace),
     statement: 'with -race, a data race fails a test',
     message: `a data race${variable && ` on ${variable}`}`,
   };

@@ -1,4 +1,4 @@
-import { applyOrder } from '../../testkit/servers/properties.ts';
+import { applyOrder } from '../../contract/raft.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { GUESSES_MAX, type Suspect } from '../slice/suspect.ts';
 import { type Execution, endOf, type Trace } from '../slice/trace.ts';

@@ -1,16 +1,19 @@
 import { uniqueBy } from '../../base/group-by.ts';
-import * as job from '../../labs/mapreduce/properties.ts';
+import * as job from '../../contract/mapreduce.ts';
 import {
+  applyOrder,
   commitNeedsMajority,
+  followsPaper,
   leaderCompleteness,
   logCompaction,
   messageEconomy,
   startContract,
-} from '../../labs/raft/properties.ts';
-import { replicasAgree } from '../../labs/rsm/properties.ts';
-import { logIsTrimmed } from '../../testkit/key-value/properties.ts';
-import { applyOrder, stateMachineSafety, termMonotonic, termStability } from '../../testkit/servers/properties.ts';
-import { followsPaper } from '../../testkit/servers/rules/statements.ts';
+  stateMachineSafety,
+  termMonotonic,
+  termStability,
+} from '../../contract/raft.ts';
+import { logIsTrimmed } from '../../contract/replicated.ts';
+import { replicasAgree } from '../../contract/rsm.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { Trail } from '../trail/trail.ts';
 import type { KeyEvent } from './key-event.ts';

@@ -1,6 +1,6 @@
 import { showNumber } from '../../base/show-number.ts';
+import { logIsTrimmed, promptReplication, snapshotsOnlyWhenAsked } from '../../contract/replicated.ts';
 import { showPath } from '../../harness/nodes/variables/value.ts';
-import { logIsTrimmed, promptReplication, snapshotsOnlyWhenAsked } from '../../testkit/key-value/properties.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { cause, msBetween, stepsOf } from '../obligations/obligation.ts';
 import { raftVariables } from '../obligations/raft/raft-variables.ts';

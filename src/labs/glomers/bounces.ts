@@ -1,9 +1,9 @@
+import { wellFormed } from '../../contract/glomers.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { World } from '../../harness/world.ts';
 import { evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { Message } from './message.ts';
-import { wellFormed } from './properties.ts';
 import { formatBody, typeOf } from './words.ts';
 
 const BOUNCES_MAX = 1_000;

@@ -1,3 +1,4 @@
+import { efficientBroadcast } from '../../contract/glomers.ts';
 import { FaultInjector } from '../../harness/faults/injector.ts';
 import type { World } from '../../harness/world.ts';
 import { background } from '../../testkit/lab-test/background.ts';
@@ -8,7 +9,6 @@ import { Client } from './client.ts';
 import { expectAnswers, expectEachTypeAnswered } from './expect-answers.ts';
 import type { Flags } from './flags.ts';
 import { isHealed, partitionNodes } from './partitions.ts';
-import { efficientBroadcast } from './properties.ts';
 import { Router } from './router.ts';
 import { type Demands, readSettings, type Settings } from './settings.ts';
 import { formatCost } from './targets.ts';

@@ -1,8 +1,8 @@
 import { showNumber } from '../../base/show-number.ts';
+import { answersRequests } from '../../contract/glomers.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { type Exchange, shown } from './exchange.ts';
 import { ERROR } from './message.ts';
-import { answersRequests } from './properties.ts';
 import { formatBody, formatTime, typeOf } from './words.ts';
 
 /** @throws PropertyViolated when less than a share of the requests succeeded. */

@@ -1,7 +1,7 @@
 import { showNumber } from '../../base/show-number.ts';
+import { efficientBroadcast } from '../../contract/glomers.ts';
 import { evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { efficientBroadcast } from './properties.ts';
 import { FEWER_MESSAGES, formatCost, type Targets } from './targets.ts';
 import { formatTime } from './words.ts';
 import type { Scene } from './workload.ts';

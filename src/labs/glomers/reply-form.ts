@@ -1,7 +1,7 @@
+import { wellFormed } from '../../contract/glomers.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { type Exchange, shown } from './exchange.ts';
 import { type Body, ENVELOPE, isInteger } from './message.ts';
-import { wellFormed } from './properties.ts';
 import { formatBody, formatValue, typeOf } from './words.ts';
 
 /** The values that a field of a reply may have. */

@@ -1,7 +1,7 @@
 import { showNumber } from '../../base/show-number.ts';
+import { efficientBroadcast } from '../../contract/glomers.ts';
 import type { Evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { efficientBroadcast } from './properties.ts';
 import { formatTime } from './words.ts';
 
 /** Figures of a broadcast, or the limits below which they must stay. */

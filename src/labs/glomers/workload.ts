@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../base/random.ts';
-import type { Property } from '../../testkit/lab-test/failure.ts';
+import type { Rule } from '../../contract/contract.ts';
 import type { Client, ClientScene } from './client.ts';
 import type { Body } from './message.ts';
 import type { ReplyForms } from './reply-form.ts';
@@ -13,7 +13,7 @@ export const RECOVERY_STEPS_MS = [2_000, 8_000, 10_000, 10_000] as const;
 
 /** The requests of clients, and the rules for the replies. To add one, write a file and a line in `workloads/registry.ts`. */
 export interface Workload {
-  readonly property: Property;
+  readonly property: Rule;
   readonly forms: ReplyForms;
   begin(scene: Scene): WorkloadRun;
 }

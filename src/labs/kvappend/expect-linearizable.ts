@@ -2,10 +2,10 @@ import { accept, type KvOutput, kvModel, type Model, reject } from 'porcupine-ts
 import { known } from '../../base/assert.ts';
 import { checkLinearizable } from '../../checker/check-linearizable.ts';
 import { describeKv, type KvInput, type KvOperation } from '../../checker/kv-history.ts';
+import { oneAtATime } from '../../contract/kvappend.ts';
 import { endOf, type OperationEvents } from '../../testkit/key-value/kv-evidence.ts';
 import { evidence } from '../../testkit/lab-test/evidence.ts';
 import { Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { oneAtATime } from './properties.ts';
 
 /** People do not read more operations than this. */
 const SHOWN_MAX = 6;

@@ -1,6 +1,6 @@
+import { oneAtATime } from '../../contract/kvappend.ts';
 import { APPENDS, firstOperations, ODD_TEXTS, TestList } from '../../testkit/verbs.ts';
 import { KVAPPEND } from './lab.ts';
-import { oneAtATime } from './properties.ts';
 import { KVAPPEND_RUNS } from './short-runs.ts';
 
 /** Our own tests of the key/value server. */

@@ -1,6 +1,6 @@
+import { memoryIsFreed } from '../../contract/kvappend.ts';
 import type { AppendClerk, KvappendCluster } from './cluster.ts';
 import { READER_BYTES, WRITER_BYTES } from './limits.ts';
-import { memoryIsFreed } from './properties.ts';
 
 export const SMALL_BYTES = 1_000;
 /** The course has 100,000 clients. Fewer show the same growth. */

@@ -1,4 +1,5 @@
 import { known } from '../../base/assert.ts';
+import { oneAtATime } from '../../contract/kvappend.ts';
 import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
 import { defineSearch } from '../../testkit/search/define-search.ts';
 import { Draws } from '../../testkit/search/draws.ts';
@@ -10,7 +11,6 @@ import { appendWorkload } from '../../testkit/search/services/workloads.ts';
 import type { KvappendCluster } from './cluster.ts';
 import { KVAPPEND } from './lab.ts';
 import { crowdOfReaders, crowdOfWriters, expectGrowth, type MemoryWork } from './memory.ts';
-import { oneAtATime } from './properties.ts';
 
 /** No request is late or duplicated: a server may forget a request as soon as its clerk says that it has the answer. */
 const FAULTS: Readonly<Record<string, SearchFault>> = Object.fromEntries(

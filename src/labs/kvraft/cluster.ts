@@ -1,9 +1,9 @@
 import type { KvOutput } from 'porcupine-ts';
 import type { KvInput } from '../../checker/kv-history.ts';
+import { linearizability } from '../../contract/services.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { expectLinearizable } from '../../testkit/key-value/expect-linearizable.ts';
 import { type ClerkRecords, KvClerk } from '../../testkit/key-value/kv-clerk.ts';
-import { linearizability } from '../../testkit/key-value/properties.ts';
 import { ServiceGroup } from '../../testkit/key-value/service-group.ts';
 import type { FailureDetails } from '../../testkit/lab-test/failure.ts';
 import { within } from '../../testkit/lab-test/within.ts';

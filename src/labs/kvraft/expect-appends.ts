@@ -1,5 +1,6 @@
-import { durableWrites, exactlyOnce, linearizability } from '../../testkit/key-value/properties.ts';
-import { type FailureDetails, type Property, PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import type { Rule } from '../../contract/contract.ts';
+import { durableWrites, exactlyOnce, linearizability } from '../../contract/services.ts';
+import { type FailureDetails, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 
 /**
  * Checks a value to which several clients have appended texts, each client one after the other.
@@ -38,6 +39,6 @@ export function expectAppends(key: string, value: string, appends: readonly (rea
   }
 }
 
-function fail(property: Property, details: FailureDetails): never {
+function fail(property: Rule, details: FailureDetails): never {
   throw new PropertyViolated(property, details);
 }

@@ -1,6 +1,6 @@
+import { progress } from '../../contract/replicated.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
-import { progress } from '../../testkit/key-value/properties.ts';
 import { deafen } from '../../testkit/servers/lose-answers.ts';
 import type { KvCluster } from './cluster.ts';
 

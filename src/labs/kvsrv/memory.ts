@@ -1,6 +1,6 @@
-import { everyCallReturns } from '../../testkit/key-value/one-server.ts';
+import { memoryless } from '../../contract/kvsrv.ts';
+import { everyCallReturns } from '../../contract/services.ts';
 import type { KvsrvCluster } from './cluster.ts';
-import { memoryless } from './properties.ts';
 
 export const CLERKS = 2_000;
 /** One entry for every tenth client may have other reasons. */

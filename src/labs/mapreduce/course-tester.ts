@@ -1,8 +1,14 @@
 import { known } from '../../base/assert.ts';
+import {
+  cleanOutput,
+  exitWhenFinished,
+  jobCompletion,
+  processesExit,
+  sequentialEquivalence,
+} from '../../contract/mapreduce.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { within } from '../../testkit/lab-test/within.ts';
 import { JOB_MS, type MapReduceCluster } from './cluster.ts';
-import { cleanOutput, exitWhenFinished, jobCompletion, processesExit, sequentialEquivalence } from './properties.ts';
 
 /** The script's limit for a program in the handouts of 2024 and 2025. */
 const SHORT_LIMIT_MS = 45_000;

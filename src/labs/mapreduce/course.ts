@@ -1,7 +1,3 @@
-import { beyondCourse, known, scenario, TestList } from '../../testkit/verbs.ts';
-import type { MapReduceCluster } from './cluster.ts';
-import { MAPREDUCE, MAPREDUCE_COURSE } from './lab.ts';
-import { expectParallelMaps, expectParallelReduces } from './parallelism.ts';
 import {
   exitWhenFinished,
   parallelMaps,
@@ -9,7 +5,11 @@ import {
   reExecution,
   runOnce,
   sequentialEquivalence,
-} from './properties.ts';
+} from '../../contract/mapreduce.ts';
+import { beyondCourse, known, scenario, TestList } from '../../testkit/verbs.ts';
+import type { MapReduceCluster } from './cluster.ts';
+import { MAPREDUCE, MAPREDUCE_COURSE } from './lab.ts';
+import { expectParallelMaps, expectParallelReduces } from './parallelism.ts';
 
 /** The course's tests of MapReduce, in its order. */
 export const tests = new TestList();

@@ -1,3 +1,4 @@
+import { sequentialEquivalence } from '../../contract/mapreduce.ts';
 import type { World } from '../../harness/world.ts';
 import type { ApplicationName } from '../../sdk/programs/applications/registry.ts';
 import type { Lab } from '../../testkit/lab-test/define-test.ts';
@@ -7,7 +8,6 @@ import { type FaultCounts, faultMinimums, requireMinimum } from '../../testkit/l
 import { JOB_MS, type JobOptions, MapReduceCluster } from './cluster.ts';
 import { CourseTester } from './course-tester.ts';
 import { MAPREDUCE_ENTRY } from './entry.ts';
-import { sequentialEquivalence } from './properties.ts';
 
 /** Time for a job, for the workers' last long call, and for their exit. */
 const TEST_MS = JOB_MS + 120_000;

@@ -1,7 +1,8 @@
+import type { Rule } from '../../contract/contract.ts';
+import { oneReducePerKey } from '../../contract/mapreduce.ts';
 import type { SharedFolder } from '../../harness/storage/file-operation.ts';
 import type { Evidence } from '../../testkit/lab-test/evidence.ts';
-import { type Property, PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { oneReducePerKey } from './properties.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 
 /**
  * The names that solutions give their output, and that the course's tester accepts. Some number reduce tasks on from the
@@ -59,7 +60,7 @@ export class JobOutput {
    * @param property the property that does not hold if the output is not that of a sequential run.
    * @throws PropertyViolated unless the output is complete and right.
    */
-  expectRight(when: string, property: Property): void {
+  expectRight(when: string, property: Rule): void {
     if (this.isComplete) return;
     this.#expectKeysApart(when);
     const { missing, extra } = this.#difference();

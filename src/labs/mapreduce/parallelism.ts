@@ -1,5 +1,5 @@
+import { parallelMaps, parallelReduces } from '../../contract/mapreduce.ts';
 import type { MapReduceCluster } from './cluster.ts';
-import { parallelMaps, parallelReduces } from './properties.ts';
 
 /**
  * @param written the keys in the output; absent: all. The course's tester learns of a call only from its output.

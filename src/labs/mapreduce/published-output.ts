@@ -1,3 +1,4 @@
+import { stableOutput } from '../../contract/mapreduce.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import { type FileRequest, parseFileOperation, type SharedFolder } from '../../harness/storage/file-operation.ts';
@@ -5,7 +6,6 @@ import type { World } from '../../harness/world.ts';
 import { evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { isOutputName, sortedLinesOf } from './output.ts';
-import { stableOutput } from './properties.ts';
 
 interface Publication {
   worker: SimNode;

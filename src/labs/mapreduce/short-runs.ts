@@ -1,3 +1,4 @@
+import { sequentialEquivalence, unreliableJobNetwork } from '../../contract/mapreduce.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { parseFileOperation } from '../../harness/storage/file-operation.ts';
 import type { TaskKind } from '../../sdk/programs/worker.ts';
@@ -9,7 +10,6 @@ import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';
 import { runsOfSearch } from '../../testkit/search/define-search.ts';
 import type { MapReduceCluster } from './cluster.ts';
 import { prepareJob } from './lab.ts';
-import { sequentialEquivalence } from './properties.ts';
 import { BusyWaiting } from './search/busy-waiting.ts';
 import { drawTexts } from './search/draw-job.ts';
 import { COUNTED_SEARCH } from './search/search.ts';
@@ -113,9 +113,8 @@ const stalledWorker: PointFault<SmallJob> = {
   },
 };
 
-/** The course runs a job on one machine, where no message is lost. */
-function inTypeScript(fault: PointFault): PointFault {
-  return { ...fault, fits: ({ server }, world) => server !== undefined && world.followsOurInstructions };
+function ifInContract(fault: PointFault): PointFault {
+  return { ...fault, fits: ({ server }, world) => server !== undefined && world.demands(unreliableJobNetwork) };
 }
 
 const series = { what: 'a worker does a small job', property: sequentialEquivalence, workload: smallJob };
@@ -147,7 +146,7 @@ function finishedTwice(kind: TaskKind): ShortRuns {
 }
 
 export const MAPREDUCE_RUNS: readonly ShortRuns[] = [
-  atEveryPoint({ ...series, faults: [crashedWorker, ...[lostRequest, lostReply].map(inTypeScript)], runs: 10 }),
+  atEveryPoint({ ...series, faults: [crashedWorker, ...[lostRequest, lostReply].map(ifInContract)], runs: 10 }),
   atEveryPoint({ ...series, faults: [stalledWorker], runs: 14 }),
   runsOfSearch(COUNTED_SEARCH, 9),
   finishedTwice('map'),

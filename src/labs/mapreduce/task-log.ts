@@ -1,4 +1,5 @@
 import { known } from '../../base/assert.ts';
+import { reduceAfterMaps, runOnce } from '../../contract/mapreduce.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import { ProtocolViolation } from '../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
@@ -8,7 +9,6 @@ import type { TaskKind } from '../../sdk/programs/worker.ts';
 import { beyondCourse, type CheckKind } from '../../testkit/lab-test/checks.ts';
 import { type Evidence, evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { reduceAfterMaps, runOnce } from './properties.ts';
 
 /** The lab's time for a task. The coordinator reassigns it after that. */
 export const TASK_TIMEOUT_MS = 10_000;

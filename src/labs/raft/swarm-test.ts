@@ -1,6 +1,6 @@
+import type { Rule } from '../../contract/contract.ts';
 import { drawsHolds } from '../../harness/holds.ts';
 import type { TestDefinition } from '../../testkit/lab-test/define-test.ts';
-import type { Property } from '../../testkit/lab-test/failure.ts';
 import { requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import { Swarm } from '../../testkit/servers/swarm.ts';
 import type { RaftCluster } from './cluster.ts';
@@ -17,7 +17,7 @@ const COMMANDS_WITH_HOLDS = 1;
 
 interface SwarmOptions {
   title: string;
-  property: Property;
+  property: Rule;
   /** Servers crash too: they persist their state. */
   hasCrashes?: boolean;
   /** Leaders get commands all the time. */

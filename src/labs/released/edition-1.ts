@@ -1,15 +1,14 @@
 import { known } from '../../base/assert.ts';
+import { sequentialEquivalence } from '../../contract/mapreduce.ts';
+import { fastBackup, leaderElection } from '../../contract/raft.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { genericDefinition } from '../../testkit/key-value/generic-definition.ts';
 import { type TestDefinition, TestList } from '../../testkit/lab-test/define-test.ts';
-import { leaderElection } from '../../testkit/servers/properties.ts';
 import { disturbUnderLoad, type GenericTestOptions } from '../kvraft1/disturb-under-load.ts';
 import { KVRAFT1, type Kvraft1Scenario } from '../kvraft1/lab.ts';
 import { MAPREDUCE } from '../mapreduce/lab.ts';
-import { sequentialEquivalence } from '../mapreduce/properties.ts';
 import type { RaftCluster } from '../raft/cluster.ts';
 import { VOLATILE_RAFT } from '../raft/lab.ts';
-import { fastBackup } from '../raft/properties.ts';
 
 /** The tests that changed in edition 2, as they were before. */
 export const tests = new TestList();

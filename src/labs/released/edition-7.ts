@@ -1,18 +1,10 @@
+import { durableWrites, exactlyOnce } from '../../contract/services.ts';
+import { shardProgress } from '../../contract/shardkv.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
-import {
-  background,
-  certainRefusal,
-  deafen,
-  durableWrites,
-  EVERYDAY_TEXTS,
-  exactlyOnce,
-  TestList,
-  workUntil,
-} from '../../testkit/verbs.ts';
+import { background, certainRefusal, deafen, EVERYDAY_TEXTS, TestList, workUntil } from '../../testkit/verbs.ts';
 import { GIDS, type Gid } from '../shardkv/cluster.ts';
 import { KnownKeys } from '../shardkv/known-keys.ts';
 import { SHARDKV } from '../shardkv/lab.ts';
-import { shardProgress } from '../shardkv/properties.ts';
 import { withoutGroups } from '../shardkv/without-groups.ts';
 import { SHARDKV1 } from '../shardkv1/lab.ts';
 import { type AfterStepFaults, atEveryStep } from './every-step.ts';

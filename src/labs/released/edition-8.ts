@@ -1,5 +1,7 @@
+import { leaderElection } from '../../contract/raft.ts';
+import { freshReads } from '../../contract/services.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
-import { freshReads, leaderElection, type SimNode, TestList, within } from '../../testkit/verbs.ts';
+import { type SimNode, TestList, within } from '../../testkit/verbs.ts';
 import type { RaftCluster } from '../raft/cluster.ts';
 import { VOLATILE_RAFT } from '../raft/lab.ts';
 import type { Gid } from '../shardkv/cluster.ts';

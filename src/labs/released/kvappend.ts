@@ -1,8 +1,8 @@
+import { memoryIsFreed, oneAtATime } from '../../contract/kvappend.ts';
 import { type Scenario, type TestDefinition, TestList } from '../../testkit/lab-test/define-test.ts';
 import type { AppendClerk, KvappendCluster } from '../kvappend/cluster.ts';
 import { KVAPPEND, type KvappendScenario } from '../kvappend/lab.ts';
 import { expectGrowth, kilobytes, type MemoryWork } from '../kvappend/memory.ts';
-import { memoryIsFreed, oneAtATime } from '../kvappend/properties.ts';
 
 /** The tests of `kvappend` that changed in edition 4, as they were before. */
 export const tests = new TestList();

@@ -1,9 +1,9 @@
-import { durableWrites, logIsTrimmed } from '../../testkit/key-value/properties.ts';
+import { logIsTrimmed } from '../../contract/replicated.ts';
+import { ownResult, replicasAgree, submissionsReturn } from '../../contract/rsm.ts';
+import { durableWrites } from '../../contract/services.ts';
 import { TestList } from '../../testkit/lab-test/define-test.ts';
-import { submissionsReturn } from '../../testkit/servers/properties.ts';
 import type { RsmCluster } from '../rsm/cluster.ts';
 import { RSM } from '../rsm/lab.ts';
-import { ownResult, replicasAgree } from '../rsm/properties.ts';
 
 /** The tests of `rsm` that changed in edition 4, as they were before. */
 export const tests = new TestList();

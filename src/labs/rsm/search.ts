@@ -1,3 +1,4 @@
+import { ownResult, submissionsReturn } from '../../contract/rsm.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { background } from '../../testkit/lab-test/background.ts';
@@ -12,10 +13,8 @@ import { Calls } from '../../testkit/search/services/calls.ts';
 import { playRounds, type ReplicatedLoad, SERVICE_PREMISES } from '../../testkit/search/services/rounds.ts';
 import type { Trigger } from '../../testkit/search/triggers.ts';
 import { lagOf } from '../../testkit/servers/lag.ts';
-import { submissionsReturn } from '../../testkit/servers/properties.ts';
 import { RsmCluster } from './cluster.ts';
 import { RSM_ENTRY } from './entry.ts';
-import { ownResult } from './properties.ts';
 
 /** Elections fit in, and servers that give up waiting only after seconds. */
 const PATIENCE_MS = 30_000;

@@ -1,6 +1,6 @@
-import { durableWrites } from '../../testkit/key-value/properties.ts';
+import { ownResult } from '../../contract/rsm.ts';
+import { durableWrites } from '../../contract/services.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { ownResult } from './properties.ts';
 
 /** A request to add one that returned the sum. Calls and returns have numbers in the order in which they took place. */
 interface Sum {

@@ -1,10 +1,9 @@
+import { ownResult, replicasAgree, submissionsReturn } from '../../contract/rsm.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { CounterRequest } from '../../sdk/programs/rsm.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { awaitAnswer } from '../../testkit/servers/await-answer.ts';
-import { submissionsReturn } from '../../testkit/servers/properties.ts';
 import type { RsmCluster } from './cluster.ts';
-import { ownResult, replicasAgree } from './properties.ts';
 
 /** No further server is asked after this time. */
 const GIVE_UP_MS = 10_000;

@@ -1,10 +1,10 @@
 import { known } from '../../base/assert.ts';
+import { exactlyOnce, exactPlacement, immutableHistory, membership, queryBeyond } from '../../contract/shardctrler.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { expectGroups, expectLeastMoves, expectNewConfig, expectRebalanced, expectSame } from './config-checks.ts';
 import { configText, type Groups, gidsOf } from './config-rules.ts';
 import type { CtrlerClerk } from './ctrler-clerk.ts';
-import { exactlyOnce, exactPlacement, immutableHistory, membership, queryBeyond } from './properties.ts';
 
 /**
  * The only client that changes configurations. So it knows what the next configuration must look like, and looks after

@@ -1,10 +1,17 @@
 import { known } from '../../base/assert.ts';
+import {
+  exactlyOnce,
+  exactPlacement,
+  freshQueries,
+  immutableHistory,
+  membership,
+  queryBeyond,
+} from '../../contract/shardctrler.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
 import type { Evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { expectGroups, expectLeastMoves, expectRebalanced } from './config-checks.ts';
 import { configText, type Groups, gidsOf, groupsText, movedShards } from './config-rules.ts';
-import { exactlyOnce, exactPlacement, freshQueries, immutableHistory, membership, queryBeyond } from './properties.ts';
 
 export type Change =
   | { op: 'join'; groups: Groups }

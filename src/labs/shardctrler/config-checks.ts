@@ -1,5 +1,7 @@
+import type { Rule } from '../../contract/contract.ts';
+import { balance, everyShardServed, exactlyOnce, membership, minimalTransfer } from '../../contract/shardctrler.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
-import { type Property, PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import {
   configText,
   type Groups,
@@ -10,7 +12,6 @@ import {
   movedShards,
   shardsPerGroup,
 } from './config-rules.ts';
-import { balance, everyShardServed, exactlyOnce, membership, minimalTransfer } from './properties.ts';
 
 /** @throws PropertyViolated unless the configuration has exactly these groups, and its shards belong to them. */
 export function expectGroups(config: Config, groups: Groups): void {
@@ -82,7 +83,7 @@ export function expectLeastMoves(before: Config, after: Config): void {
 }
 
 /** @throws PropertyViolated for the given property unless both are the same configuration. */
-export function expectSame(property: Property, config: Config, expected: Config, where: string): void {
+export function expectSame(property: Rule, config: Config, expected: Config, where: string): void {
   if (configText(config) === configText(expected)) return;
   throw new PropertyViolated(property, {
     message: `a query did not return the expected configuration ${expected.num} ${where}`,

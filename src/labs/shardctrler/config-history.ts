@@ -1,7 +1,7 @@
+import { replicaAgreement } from '../../contract/shardctrler.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { configText } from './config-rules.ts';
-import { replicaAgreement } from './properties.ts';
 
 /** All configurations that clerks were told of. Configurations with the same number must be the same. */
 export class ConfigHistory {

@@ -1,10 +1,4 @@
-import { SHARDS } from '../../sdk/shardctrler.ts';
-import { leaderElection, type SimNode, TestList } from '../../testkit/verbs.ts';
-import type { Groups } from './config-rules.ts';
-import { SHARDCTRLER_COURSE } from './lab.ts';
-import { testBasicUpTo } from './originals/test-basic.ts';
-import { testMinimalAgain } from './originals/test-minimal-again.ts';
-import { testMultiUpTo } from './originals/test-multi.ts';
+import { leaderElection } from '../../contract/raft.ts';
 import {
   exactlyOnce,
   exactPlacement,
@@ -12,7 +6,14 @@ import {
   membership,
   minimalTransfer,
   replicaAgreement,
-} from './properties.ts';
+} from '../../contract/shardctrler.ts';
+import { SHARDS } from '../../sdk/shardctrler.ts';
+import { type SimNode, TestList } from '../../testkit/verbs.ts';
+import type { Groups } from './config-rules.ts';
+import { SHARDCTRLER_COURSE } from './lab.ts';
+import { testBasicUpTo } from './originals/test-basic.ts';
+import { testMinimalAgain } from './originals/test-minimal-again.ts';
+import { testMultiUpTo } from './originals/test-multi.ts';
 
 /** The sections of the course's TestBasic, and then those of its TestMulti. */
 export const tests = new TestList();

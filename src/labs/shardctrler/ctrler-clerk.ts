@@ -1,3 +1,4 @@
+import { administration } from '../../contract/shardctrler.ts';
 import { NodeError } from '../../harness/nodes/node-error.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
@@ -9,7 +10,6 @@ import type { AnswerLog } from '../../testkit/servers/answer-log.ts';
 import { awaitAnswer } from '../../testkit/servers/await-answer.ts';
 import type { CommitCheck } from '../../testkit/servers/commit-check.ts';
 import { type Groups, parseConfig, withoutFormerOwners } from './config-rules.ts';
-import { administration } from './properties.ts';
 
 /** A submission's clerk of the controller, in a node of its own. */
 export class CtrlerClerk {

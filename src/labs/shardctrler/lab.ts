@@ -1,3 +1,4 @@
+import { immutableHistory } from '../../contract/shardctrler.ts';
 import type { World } from '../../harness/world.ts';
 import { beyondCourse } from '../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
@@ -11,7 +12,6 @@ import { CtrlerCluster } from './cluster.ts';
 import { expectGroups } from './config-checks.ts';
 import { SHARDCTRLER_ENTRY } from './entry.ts';
 import { Tester } from './originals/tester.ts';
-import { immutableHistory } from './properties.ts';
 
 const SERVERS = 3;
 

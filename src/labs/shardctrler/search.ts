@@ -1,4 +1,5 @@
 import { known } from '../../base/assert.ts';
+import { exactlyOnce } from '../../contract/shardctrler.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { type Config, SHARDS } from '../../sdk/shardctrler.ts';
@@ -16,7 +17,6 @@ import { CtrlerCluster } from './cluster.ts';
 import { ConfigHistory } from './config-history.ts';
 import type { CtrlerClerk } from './ctrler-clerk.ts';
 import { SHARDCTRLER_ENTRY } from './entry.ts';
-import { exactlyOnce } from './properties.ts';
 
 /** Numbers as people choose them: their order as texts is another one. */
 const GIDS = [1, 2, 3, 5, 9, 10, 11, 42, 100, 101, 503, 1_001, 65_536, 2_000_000_000];

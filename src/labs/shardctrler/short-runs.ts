@@ -1,3 +1,4 @@
+import { exactlyOnce } from '../../contract/shardctrler.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { atEveryPoint } from '../../testkit/fault-points/at-every-point.ts';
 import { groupsRestart, untilElected } from '../../testkit/fault-points/group-faults.ts';
@@ -10,7 +11,6 @@ import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';
 import { runsOfSearch } from '../../testkit/search/define-search.ts';
 import { lagOf } from '../../testkit/servers/lag.ts';
 import { CtrlerCluster } from './cluster.ts';
-import { exactlyOnce } from './properties.ts';
 import { Administrators, shardctrlerSearch } from './search.ts';
 
 /** A clerk changes or queries the configuration. Its rival has made as many calls, so their requests have equal numbers. */

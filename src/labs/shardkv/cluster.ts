@@ -1,5 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { KvHistory } from '../../checker/kv-history.ts';
+import { shardProgress } from '../../contract/shardkv.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { ShardKVOptions } from '../../sdk/programs/shardkv.ts';
@@ -16,7 +17,6 @@ import { CtrlerCluster } from '../shardctrler/cluster.ts';
 import type { CtrlerClerk } from '../shardctrler/ctrler-clerk.ts';
 import { expectLinearizable } from './expect-linearizable.ts';
 import { type IsPassage, PassageWatch } from './passage-watch.ts';
-import { shardProgress } from './properties.ts';
 import { ShardOwners } from './shard-owners.ts';
 
 /** The gids of Go's groups 0, 1 and 2. */

@@ -1,19 +1,13 @@
+import { durableWrites, linearizability } from '../../contract/services.ts';
+import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../contract/sharding.ts';
+import { shardProgress } from '../../contract/shardkv.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
-import {
-  background,
-  durableWrites,
-  expectSizes,
-  linearizability,
-  type ServerGroup,
-  TestList,
-  within,
-} from '../../testkit/verbs.ts';
+import { background, expectSizes, type ServerGroup, TestList, within } from '../../testkit/verbs.ts';
 import { appendToOwnKey, ClientLoad } from './client-load.ts';
 import type { ShardKvCluster } from './cluster.ts';
 import { KnownKeys } from './known-keys.ts';
 import { SHARDKV_COURSE } from './lab.ts';
 import { DELETION_KEYS, HOT_KEYS, NEXT_ANSWER_MS, STORED_MAX_BYTES, VALUE_BYTES } from './limits.ts';
-import { shardDeletion, shardProgress, shardsAreSpread, unaffectedShards } from './properties.ts';
 
 /** The course's tests of the sharded service, in its order. */
 export const tests = new TestList();

@@ -1,11 +1,12 @@
 import type { KvOperation } from '../../checker/kv-history.ts';
+import type { Rule } from '../../contract/contract.ts';
+import { durableWrites, exactlyOnce, freshReads } from '../../contract/services.ts';
 import { expectLinearizable as expectKvLinearizable } from '../../testkit/key-value/expect-linearizable.ts';
-import { durableWrites, exactlyOnce, freshReads } from '../../testkit/key-value/properties.ts';
-import { type Property, withCauses } from '../../testkit/lab-test/failure.ts';
+import { withCauses } from '../../testkit/lab-test/failure.ts';
 import type { AppliedLog } from '../../testkit/servers/applied-log.ts';
 
 /** The usual causes where groups disagree, and not replicas. */
-const CAUSES = new Map<Property, string>([
+const CAUSES = new Map<Rule, string>([
   [exactlyOnce, 'the duplicate table does not migrate with the shard, or overwrites newer entries at the new owner'],
   [
     durableWrites,

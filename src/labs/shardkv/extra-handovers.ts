@@ -1,14 +1,12 @@
+import { durableWrites, exactlyOnce, freshReads, linearizability } from '../../contract/services.ts';
+import { shardProgress } from '../../contract/shardkv.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
 import {
   background,
   deafen,
-  durableWrites,
   EVERYDAY_TEXTS,
-  exactlyOnce,
   type FinalPhase,
-  freshReads,
   type LinkQuality,
-  linearizability,
   TestList,
   within,
 } from '../../testkit/verbs.ts';
@@ -17,7 +15,6 @@ import { GIDS, type Gid, type ShardKvCluster } from './cluster.ts';
 import { KnownKeys } from './known-keys.ts';
 import { SHARDKV } from './lab.ts';
 import { moveOddTexts } from './move-odd-texts.ts';
-import { shardProgress } from './properties.ts';
 
 /** Our own tests of requests and messages that cross the handover of a shard. */
 export const tests = new TestList();

@@ -1,9 +1,9 @@
+import type { Rule } from '../../contract/contract.ts';
+import { shardProgress } from '../../contract/shardkv.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
 import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
-import type { Property } from '../../testkit/lab-test/failure.ts';
 import type { ShardKvCluster } from './cluster.ts';
-import { shardProgress } from './properties.ts';
 
 /** Keys that only one clerk writes, one after the other, so that their values are known. */
 export class KnownKeys {
@@ -55,7 +55,7 @@ export class KnownKeys {
   }
 
   /** Reads each key, replaces its value, and reads it again. */
-  async checkAndReplace(keys: readonly string[], property: Property): Promise<void> {
+  async checkAndReplace(keys: readonly string[], property: Rule): Promise<void> {
     for (const key of keys) {
       await this.#check(key, property);
       await this.put(5, [key], property);

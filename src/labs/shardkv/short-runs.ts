@@ -1,3 +1,4 @@
+import { linearizability } from '../../contract/services.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
 import { atEveryPoint } from '../../testkit/fault-points/at-every-point.ts';
@@ -11,7 +12,6 @@ import { APPENDS } from '../../testkit/fault-points/store.ts';
 import { SMALL_LOGS, StoreClients } from '../../testkit/fault-points/store-clients.ts';
 import { SERVICE_FAULTS, storeRuns } from '../../testkit/fault-points/store-runs.ts';
 import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
-import { linearizability } from '../../testkit/key-value/properties.ts';
 import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';
 import { runsOfSearch } from '../../testkit/search/define-search.ts';
 import { ShardKvCluster } from './cluster.ts';

@@ -2,7 +2,7 @@ import { expectPorcupine } from '../../testkit/key-value/versioned/expect-porcup
 import { RacingClients } from '../../testkit/key-value/versioned/racing-clients.ts';
 import { withCauses } from '../../testkit/lab-test/failure.ts';
 import type { Shardkv1Cluster } from './cluster.ts';
-import { MIGRATION_CAUSES } from './properties.ts';
+import { MIGRATION_CAUSES } from './migration-causes.ts';
 
 export const KEY = 'k0';
 const PUTS_PER_SECOND = 10;

@@ -1,3 +1,5 @@
+import { shardsAreSpread } from '../../contract/sharding.ts';
+import { changesEnd, configChanges } from '../../contract/shardkv1.ts';
 import { key2shard, SHARDS, type ShardConfig } from '../../sdk/shardkv1.ts';
 import { expectFound } from '../../testkit/key-value/versioned/expect-answer.ts';
 import type { VersionedClerk } from '../../testkit/key-value/versioned/versioned-clerk.ts';
@@ -6,11 +8,9 @@ import { asFurtherCheck, beyondCourse } from '../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { within } from '../../testkit/lab-test/within.ts';
 import { awaitAnswer } from '../../testkit/servers/await-answer.ts';
-import { shardsAreSpread } from '../shardkv/properties.ts';
 import { type KnownValues, type Shardkv1Cluster, slowChange } from './cluster.ts';
 import { FIRST_GID } from './configs.ts';
 import type { Controller } from './controller.ts';
-import { changesEnd, configChanges } from './properties.ts';
 
 export const KEYS = 5 * SHARDS;
 const BETWEEN_CHANGES_MS = 200;

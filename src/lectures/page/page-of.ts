@@ -21,6 +21,7 @@ export function pageOf(
     failure: {
       kind: 'safety',
       property: rule,
+      rule: null,
       statement: isRuleOff ? `the rule “${rule}” is switched off: ${bug.replace(/[.]$/, '')}` : rule,
       message: question,
       expected: answer,

@@ -1,7 +1,7 @@
+import { leaderElection } from '../../contract/raft.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Group } from '../../sdk/scenario.ts';
 import { ANSWER_MS } from '../../testkit/servers/await-answer.ts';
-import { leaderElection } from '../../testkit/servers/properties.ts';
 import type { ServerGroup } from '../../testkit/servers/server-group.ts';
 import { Mistake } from '../mistake.ts';
 import type { Context } from '../play/context.ts';

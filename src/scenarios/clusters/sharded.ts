@@ -1,5 +1,5 @@
+import { administration } from '../../contract/shardctrler.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { administration } from '../../labs/shardctrler/properties.ts';
 import { GIDS, type Gid, ShardKvCluster } from '../../labs/shardkv/cluster.ts';
 import { CHANGE_MS, Shardkv1Cluster } from '../../labs/shardkv1/cluster.ts';
 import { FIRST_GID, firstConfig } from '../../labs/shardkv1/configs.ts';

@@ -20,6 +20,7 @@ export function unmatchedFilter({ filters, driver: { world } }: Context, scenari
     key: `unmatched ${at.file}:${at.line}`,
     kind: SCENARIO_WORKS.kind,
     cause: 'broken-scenario',
+    rule: null,
     property: 'filters match',
     statement: 'a filter that matches no message injects no fault',
     message: shownLine(

@@ -1,7 +1,8 @@
+import { scenarioPasses } from '../../contract/all-labs.ts';
+import type { Property } from '../../contract/contract.ts';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { World } from '../../harness/world.ts';
-import { type FailureDetails, Inconclusive, type Property, PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { SCENARIO_PASSES } from '../../testkit/lab-test/user-scenario.ts';
+import { type FailureDetails, Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { Mistake } from '../mistake.ts';
 
 export const SCENARIO_WORKS: Property = {
@@ -20,7 +21,7 @@ export function brokenScenario({ message, hint }: Mistake): Inconclusive {
 export function failedAssertion({ variation, isFaultFree }: World, details: FailureDetails): Error {
   if (isFaultFree || variation.omittedFaults?.length || delaysMessages(variation))
     return brokenScenario(new Mistake('this run changes the faults that an assertion may count on'));
-  return new PropertyViolated(SCENARIO_PASSES, { ...details, cause: 'assertion' });
+  return new PropertyViolated(scenarioPasses, { ...details, cause: 'assertion' });
 }
 
 const REMEDY = 'end that fault first, or use completes() for an operation that may hang';
@@ -66,5 +67,5 @@ export function isOfLiveness(error: unknown): error is PropertyViolated {
 
 /** Tells whether one of the scenario's own checks has failed. */
 export function isAssertion(error: unknown): error is PropertyViolated {
-  return error instanceof PropertyViolated && error.property === SCENARIO_PASSES;
+  return error instanceof PropertyViolated && error.property === scenarioPasses;
 }

@@ -1,8 +1,8 @@
 import { known } from '../../base/assert.ts';
 import { groupsOf } from '../../base/group-by.ts';
+import type { Rule } from '../../contract/contract.ts';
 import type { World } from '../../harness/world.ts';
 import { background } from '../lab-test/background.ts';
-import type { Property } from '../lab-test/failure.ts';
 import { SHORT_RUN } from '../lab-test/failure.ts';
 import type { FinalPhase } from '../lab-test/final-phase.ts';
 import type { ShortRun, ShortRuns } from '../lab-test/lab-test.ts';
@@ -20,7 +20,7 @@ const EVENT_SHARES = [0.2, 0.6, 0.6, 1, 1];
 export interface PointSeries<Workload extends SmallWorkload> {
   /** A clause for the student: `a clerk makes a put`. */
   what: string;
-  property: Property;
+  property: Rule;
   workload(run: PointRun): Workload;
   faults: readonly PointFault<Workload>[];
   /** The number of runs with a fault. */

@@ -1,4 +1,4 @@
-import { wholeValues } from '../key-value/properties.ts';
+import { wholeValues } from '../../contract/services.ts';
 import type { Reader } from '../key-value/read-without-minorities.ts';
 import type { ShortRuns } from '../lab-test/lab-test.ts';
 import { ANY_TEXTS } from '../search/services/texts.ts';

@@ -1,4 +1,4 @@
-import { linearizability } from '../key-value/properties.ts';
+import { linearizability } from '../../contract/services.ts';
 import type { Reader } from '../key-value/read-without-minorities.ts';
 import type { Operations, Store } from './store.ts';
 

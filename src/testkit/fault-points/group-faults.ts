@@ -1,4 +1,5 @@
 import { known } from '../../base/assert.ts';
+import { staleFollower } from '../../contract/sharding.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { ServerGroup } from '../servers/server-group.ts';
 import type { PointFault } from './point-run.ts';
@@ -159,8 +160,7 @@ export function leaveFollowersBehind({
   groups,
 }: Pick<SmallWorkload, 'cluster' | 'groups'>): () => Promise<unknown> {
   const isSharded = groups().some((group) => group !== cluster);
-  // A stale follower may answer ErrWrongGroup, and the course's own clerk then never asks the next server.
-  const crashes = isSharded && !cluster.world.followsOurInstructions;
+  const crashes = isSharded && !cluster.world.demands(staleFollower);
   const takeOvers = groups().map((group) => leaveBehind(group, crashes));
   return () => Promise.all(takeOvers.map((takeOver) => takeOver()));
 }

@@ -1,4 +1,5 @@
 import { groupsOf } from '../../base/group-by.ts';
+import { overtakenCopy } from '../../contract/all-labs.ts';
 import type { Direction, Interception } from '../../harness/network/interceptor.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { World } from '../../harness/world.ts';
@@ -78,7 +79,7 @@ export const delayedReply: PointFault = delayed('reply');
 export const lateRequest: PointFault = {
   what: 'the call fails, but its request stays in the network',
   // The course's network never lets a clerk's request arrive after its call has returned.
-  fits: (point, world) => isRpc(point) && (world.followsOurInstructions || !point.node.spec.isClient),
+  fits: (point, world) => isRpc(point) && (world.demands(overtakenCopy) || !point.node.spec.isClient),
   async strike(point, workload, run) {
     const { cluster } = workload;
     const { node, server = node, group } = point;

@@ -1,6 +1,6 @@
+import { linearizability } from '../../contract/services.ts';
 import type { World } from '../../harness/world.ts';
 import type { ServiceScenario } from '../key-value/labs.ts';
-import { linearizability } from '../key-value/properties.ts';
 import type { Reader } from '../key-value/read-without-minorities.ts';
 import type { AnyGroup, ServiceGroupOptions } from '../key-value/service-group.ts';
 import { variedClients } from '../key-value/varied-clients.ts';

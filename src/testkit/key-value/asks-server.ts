@@ -1,15 +1,9 @@
+import { serverHasTheData } from '../../contract/services.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import { type Clock, evidence } from '../lab-test/evidence.ts';
-import { type Property, PropertyViolated } from '../lab-test/failure.ts';
-
-const serverHasTheData: Property = {
-  name: 'the server has the data',
-  kind: 'safety',
-  statement: 'every operation of a client goes to the server, which all clients share (key/value server lab)',
-  hint: 'a clerk stores no keys or values: it sends each operation to the server by RPC, and a lock works through the clerk',
-};
+import { PropertyViolated } from '../lab-test/failure.ts';
 
 /** A clerk knows that a version is outdated once it has seen a later one. */
 const KNOWN_WITHOUT_ASKING = '"ErrVersion"';

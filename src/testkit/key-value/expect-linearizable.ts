@@ -2,17 +2,18 @@ import { kvModel } from 'porcupine-ts';
 import { known } from '../../base/assert.ts';
 import { checkLinearizable, type NotLinearizable } from '../../checker/check-linearizable.ts';
 import { describeKv, type KvOperation } from '../../checker/kv-history.ts';
-import { Inconclusive, type Property, PropertyViolated } from '../lab-test/failure.ts';
+import type { Rule } from '../../contract/contract.ts';
+import { durableWrites, exactlyOnce, freshReads, linearizability, wholeValues } from '../../contract/services.ts';
+import { Inconclusive, PropertyViolated } from '../lab-test/failure.ts';
 import type { AppliedLog } from '../servers/applied-log.ts';
 import { kvEvidence } from './kv-evidence.ts';
 import { fateOf, isReplacedSince, type Miss, missOf, precedes, wasOnceCurrent } from './lost-writes.ts';
-import { durableWrites, exactlyOnce, freshReads, linearizability, wholeValues } from './properties.ts';
 
 /** People do not read more operations than this. */
 const SHOWN_MAX = 8;
 
 interface Explanation {
-  property: Property;
+  property: Rule;
   message: string;
   expected: string;
 }

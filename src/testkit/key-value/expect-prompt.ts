@@ -1,7 +1,7 @@
+import { promptReplication } from '../../contract/replicated.ts';
 import { LABRPC } from '../../harness/network/profile.ts';
 import type { Evidence } from '../lab-test/evidence.ts';
 import type { Cluster } from '../servers/cluster.ts';
-import { promptReplication } from './properties.ts';
 
 /** A request, the entry to a follower, and two answers. They cost next to nothing in the course's own tests. */
 const MESSAGES = 4;

@@ -1,6 +1,7 @@
 import type { PendingCall } from '../../checker/kv-history.ts';
+import type { Rule } from '../../contract/contract.ts';
 import type { World } from '../../harness/world.ts';
-import { type Property, PropertyViolated } from '../lab-test/failure.ts';
+import { PropertyViolated } from '../lab-test/failure.ts';
 import { within } from '../lab-test/within.ts';
 import type { AnswerLog } from '../servers/answer-log.ts';
 import { awaitAnswer } from '../servers/await-answer.ts';
@@ -11,7 +12,7 @@ export interface Expectation {
   history: { readonly pending: readonly PendingCall<{ op: string; key: string }>[] };
   answers: AnswerLog;
   /** The property that does not hold when a client waits for too long. */
-  property: Property;
+  property: Rule;
   /** The condition under which operations complete; absent: a majority of the servers can talk. */
   while?: string;
   /** A limit that the test itself sets. Absent: see {@link awaitAnswer}. */

@@ -1,5 +1,5 @@
+import { linearizability } from '../../contract/services.ts';
 import type { FaultCounts } from '../lab-test/require-minimum.ts';
-import { linearizability } from './properties.ts';
 
 /** The sizes and disturbances in which the tests of one scenario differ. */
 export interface GenericOptions {

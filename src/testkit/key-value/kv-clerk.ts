@@ -1,5 +1,6 @@
 import type { KvOutput } from 'porcupine-ts';
 import type { KvHistory, KvInput } from '../../checker/kv-history.ts';
+import { wholeValues } from '../../contract/services.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
@@ -7,7 +8,6 @@ import { showReturned } from '../lab-test/show-returned.ts';
 import type { AnswerLog } from '../servers/answer-log.ts';
 import type { CommitCheck } from '../servers/commit-check.ts';
 import type { OperationEvents } from './kv-evidence.ts';
-import { wholeValues } from './properties.ts';
 import type { ServiceRecords } from './service-group.ts';
 
 export type ClerkRecords = ServiceRecords<KvInput, KvOutput>;

@@ -1,20 +1,13 @@
+import { everyCallReturns } from '../../contract/services.ts';
 import type { LinkQuality } from '../../harness/faults/link-quality.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { KvsrvClerkOptions } from '../../sdk/programs/kvsrv-clerk.ts';
 import { observingBeyondCourse } from '../lab-test/checks.ts';
-import type { Property } from '../lab-test/failure.ts';
 import { AnswerLog } from '../servers/answer-log.ts';
 import { Cluster } from '../servers/cluster.ts';
 import { AsksServer } from './asks-server.ts';
 import { type Expectation, expectSoon } from './expect-soon.ts';
-
-export const everyCallReturns: Property = {
-  name: 'every call returns',
-  kind: 'liveness',
-  statement: 'a clerk retries until it gets a reply, and then returns (key/value server lab)',
-  hint: 'the clerk does not retry an RPC whose request or reply was lost; it retries forever after a definite answer; it pauses for too long between attempts',
-};
 
 /** A key/value server on one machine and its clients, whichever operations these have. */
 export abstract class OneServer extends Cluster {

@@ -1,4 +1,5 @@
 import { KvHistory } from '../../checker/kv-history.ts';
+import { progress } from '../../contract/replicated.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { ClerkOptions } from '../../sdk/programs/clerk.ts';
@@ -9,7 +10,6 @@ import { idsOf } from '../servers/cluster.ts';
 import { CommitCheck } from '../servers/commit-check.ts';
 import { ServerGroup } from '../servers/server-group.ts';
 import { expectSoon } from './expect-soon.ts';
-import { progress } from './properties.ts';
 import type { Reader } from './read-without-minorities.ts';
 
 export interface ServiceGroupOptions {

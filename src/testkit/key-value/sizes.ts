@@ -1,6 +1,6 @@
+import { logIsTrimmed, smallSnapshots, snapshotsOnlyWhenAsked } from '../../contract/replicated.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
-import { logIsTrimmed, smallSnapshots, snapshotsOnlyWhenAsked } from './properties.ts';
 
 /** Entries come in while a snapshot is made, so the state may be this many times `maxRaftState`. */
 export const SLACK = 8;

@@ -1,12 +1,13 @@
+import { noPanicAfterKill } from '../../contract/all-labs.ts';
 import type { PanicAfterKill } from '../../harness/kills.ts';
 import type { World } from '../../harness/world.ts';
+import { naming } from './failure.ts';
 import type { Finding, RunFailure } from './test-run.ts';
 
 export function failureAfterKill({ node, message, nodeStack, atMs, event }: PanicAfterKill): RunFailure {
   return {
     kind: 'crash',
-    property: 'no panic after Kill',
-    statement: 'a server does not panic after Kill: in the course’s tester, that ends all tests',
+    ...naming(noPanicAfterKill),
     message: `${node.spec.name} crashed after Kill: ${message}`,
     expected: 'the goroutines of a killed server exit, or keep running harmlessly',
     actual: message,

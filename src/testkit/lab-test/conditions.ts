@@ -1,7 +1,11 @@
 import { showNumber } from '../../base/show-number.ts';
+import { overtakenCopy, skewedClock } from '../../contract/all-labs.ts';
+import { type Clause, weightOf } from '../../contract/contract.ts';
+import { unreliableJobNetwork } from '../../contract/mapreduce.ts';
+import { unreliableNetwork } from '../../contract/network.ts';
 import { type Behaviour, behaviourOf } from '../../harness/behaviour.ts';
 import type { AnyFault } from '../../harness/faults/registry.ts';
-import type { Variation } from '../../harness/variation.ts';
+import { USUAL_YEAR, type Variation } from '../../harness/variation.ts';
 import type { LabEntry } from './lab-entry.ts';
 import type { FailureValues, TestRun } from './test-run.ts';
 
@@ -10,11 +14,11 @@ export interface Condition {
   kind: AnyFault['kind'] | 'overtaken-copy';
   /** A clause: `the clock of server 1 runs at 0.4 times its usual speed`. */
   text: string;
-  /** True if no run of the course's tester can be like this, however unlucky it is, and the student was not told to expect it. */
+  /** True if the student's contract does not ask the code to get past it. */
   isForeign: boolean;
 }
 
-type Run = Pick<TestRun, 'faults' | 'nodes' | 'hasOvertakenCopies' | 'followsOurInstructions'> & {
+type Run = Pick<TestRun, 'faults' | 'nodes' | 'hasOvertakenCopies' | 'assignment'> & {
   failure: FailureValues;
 };
 
@@ -30,48 +34,48 @@ export function isUsualRate(rate: number): boolean {
  * leave a wrong state behind count for the rest of the run.
  */
 export function conditionsOf(run: Run, entry: LabEntry, behaviour: Behaviour = behaviourOf()): Condition[] {
-  const { faults, nodes, failure, hasOvertakenCopies, followsOurInstructions } = run;
+  const { faults, nodes, failure, hasOvertakenCopies, assignment } = run;
   const conditions = new Map<string, Condition>();
   const name = (node: number) => nodes[node] ?? `node ${node}`;
-  const set = (key: string, { kind }: Pick<Condition, 'kind'>, text: string | false, isForeign = false) => {
-    // Our instructions name every fault of the network, but no clock that runs at another speed.
-    const isNamed = followsOurInstructions && kind !== 'clock';
+  const set = (key: string, { kind }: Pick<Condition, 'kind'>, text: string | false, clause?: Clause | false) => {
+    const isForeign = !!clause && weightOf(clause, assignment ?? USUAL_YEAR) !== 'error';
     if (text === false) conditions.delete(key);
-    else conditions.set(key, { kind, text, isForeign: isForeign && !isNamed });
+    else conditions.set(key, { kind, text, isForeign });
   };
   // Safety must not depend on timing, and no clock causes a deadlock.
   const isOfTiming = (failure.kind === 'liveness' || failure.kind === 'performance') && failure.cause !== 'deadlock';
   const isLocal = entry.isOnOneMachine === true;
+  const network = isLocal ? unreliableJobNetwork : unreliableNetwork;
   for (const { fault } of faults) {
     switch (fault.kind) {
       case 'clock': {
         const text = `the clock of ${name(fault.node)} runs at ${showNumber(fault.rate, 2)} times its usual speed`;
-        set(`clock ${fault.node}`, fault, !isUsualRate(fault.rate) && text, isOfTiming);
+        set(`clock ${fault.node}`, fault, !isUsualRate(fault.rate) && text, isOfTiming && skewedClock);
         break;
       }
       case 'cut':
-        if (isLocal) set('loss', fault, 'messages are lost', true);
+        if (isLocal) set('loss', fault, 'messages are lost', network);
         break;
       case 'network-mode':
-        if (isLocal) set('unreliable', fault, 'messages are lost', true);
+        if (isLocal) set('unreliable', fault, 'messages are lost', network);
         break;
       case 'link-quality': {
         const { duplicateProbability = 0, holdProbability = 0, latencyMs } = fault.change;
-        if (duplicateProbability > 0) set('copies', fault, 'the network duplicates requests', isLocal);
-        if (holdProbability > 0) set('delays', fault, 'some requests are delayed for a long time', isLocal);
+        if (duplicateProbability > 0) set('copies', fault, 'the network duplicates requests', network);
+        if (holdProbability > 0) set('delays', fault, 'some requests are delayed for a long time', network);
         // JSON drops the undefined latency of a repair.
         if (latencyMs === undefined && duplicateProbability + holdProbability > 0) break;
         const text = latencyMs !== undefined && `a link has a latency of up to ${showNumber(latencyMs[1])} ms`;
-        for (const from of fault.from) for (const to of fault.to) set(`latency ${from} ${to}`, fault, text, isLocal);
+        for (const from of fault.from) for (const to of fault.to) set(`latency ${from} ${to}`, fault, text, network);
         break;
       }
       case 'intercept':
-        if (fault.action === 'duplicate') set('copies', fault, 'the network duplicates requests', isLocal);
-        else if (fault.action === 'delay') set('late', fault, 'some messages are delayed for a long time', isLocal);
-        else if (isLocal) set('dropped', fault, 'messages are lost', true);
+        if (fault.action === 'duplicate') set('copies', fault, 'the network duplicates requests', network);
+        else if (fault.action === 'delay') set('late', fault, 'some messages are delayed for a long time', network);
+        else if (isLocal) set('dropped', fault, 'messages are lost', network);
         break;
       case 'duplicate':
-        set('copies', fault, 'the network duplicates requests', isLocal);
+        set('copies', fault, 'the network duplicates requests', network);
         break;
       case 'crash-point':
         set('crash', fault, 'a server may crash between a persist, a send, a reply and an apply');
@@ -80,7 +84,7 @@ export function conditionsOf(run: Run, entry: LabEntry, behaviour: Behaviour = b
   }
   if (hasOvertakenCopies) {
     const text = 'a copy of a clerk’s request arrives after the clerk’s next request';
-    set('overtaken', { kind: 'overtaken-copy' }, text, behaviour.excusesOvertakenCopies);
+    set('overtaken', { kind: 'overtaken-copy' }, text, behaviour.excusesOvertakenCopies && overtakenCopy);
   }
   return [...conditions.values()];
 }

@@ -1,10 +1,12 @@
 import { known } from '../../base/assert.ts';
 import { showNumber } from '../../base/show-number.ts';
+import { noDataRace } from '../../contract/all-labs.ts';
 import type { RacingAccess } from '../../harness/nodes/data-race.ts';
 import type { Hold } from '../../harness/nodes/hold.ts';
 import type { Moment, RaceLog, SeenRace } from '../../harness/race-log.ts';
 import type { Variation } from '../../harness/variation.ts';
 import { type Evidence, evidence } from './evidence.ts';
+import { naming } from './failure.ts';
 import { counts } from './policy.ts';
 import { blamedFirst, lineOf, raceAdvice } from './race-advice.ts';
 import type { Finding, TestRun } from './test-run.ts';
@@ -15,13 +17,12 @@ const RACES_MAX = 30;
 /** No scheduler pauses a goroutine for longer. */
 const SWAP_MS_MAX = 3_000;
 
-export const NO_DATA_RACE = 'no data race';
+export const NO_DATA_RACE: string = noDataRace.name;
 
 const PROPERTY = {
   kind: 'safety',
   isBeyondCourse: true,
-  property: NO_DATA_RACE,
-  statement: 'of two accesses to a variable, one of them a write, one happens before the other (The Go Memory Model)',
+  ...naming(noDataRace),
   reason: 'data race',
 } as const;
 

@@ -1,6 +1,7 @@
+import { memorySuffices, processStays, runsEnd, stepsEnd } from '../../contract/all-labs.ts';
 import type { Death } from '../../harness/nodes/process/nodes-died.ts';
 import { type Busy, describeBusy } from './describe-busy.ts';
-import { STEPS_END } from './failure.ts';
+import { naming } from './failure.ts';
 import type { LabTest } from './lab-test.ts';
 import type { RunFailure, RunStatus } from './test-run.ts';
 
@@ -18,8 +19,7 @@ export function explainDeath(
         'livelock',
         {
           kind: 'liveness',
-          property: STEPS_END,
-          statement: 'a server’s code finishes handling every timer, RPC and call',
+          ...naming(stepsEnd),
           message: `a server’s code did not return within ${death.stepCpuMs / 1000} s of CPU time`,
           expected: 'each timer, RPC or call is handled in a few milliseconds',
           actual: 'the code kept running until it was killed; virtual time stood still meanwhile',
@@ -35,8 +35,7 @@ export function explainDeath(
         {
           kind: 'liveness',
           ...common,
-          property: 'runs end',
-          statement: 'a run stays within its limit of CPU time',
+          ...naming(runsEnd),
           cause: 'cpu-limit',
           remarks: describeBusy(busy, false),
           message: `the servers used more than ${death.cpuS} s of CPU time`,
@@ -51,6 +50,7 @@ export function explainDeath(
         {
           kind: 'crash',
           ...common,
+          rule: memorySuffices.id,
           message: 'the servers ran out of memory',
           actual: 'the process ran out of memory (limits.memoryMb in grading.config.json)',
           hint: 'look for something that grows without bounds: a log that is never trimmed, timers or calls that pile up',
@@ -63,6 +63,7 @@ export function explainDeath(
         {
           kind: 'crash',
           ...common,
+          rule: processStays.id,
           cause: death.cause,
           message: 'the process that runs the servers ended unexpectedly',
           actual: death.description,

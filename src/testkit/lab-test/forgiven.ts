@@ -1,7 +1,9 @@
 import { shownLine } from '../../base/shown-text.ts';
+import { noSharedVariables, originalHandout } from '../../contract/all-labs.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import type { Clock } from './evidence.ts';
+import { naming } from './failure.ts';
 import type { Finding } from './test-run.ts';
 
 /** Limits for a program that sends notices without end. */
@@ -16,7 +18,7 @@ interface Writes {
   hasVaried: boolean;
 }
 
-type Words = Pick<Finding, 'property' | 'statement' | 'message' | 'expected' | 'actual' | 'hint'>;
+type Words = Pick<Finding, 'rule' | 'property' | 'statement' | 'message' | 'expected' | 'actual' | 'hint'>;
 
 /** Collects what works in the simulation, but not with the course's tester. The notices come from `src/sdk/go/node`. */
 export class Forgiven implements Observer {
@@ -58,8 +60,7 @@ export class Forgiven implements Observer {
 
 function sharedVariable(name: string, first: SimNode, other: SimNode): Words {
   return {
-    property: 'no shared variables',
-    statement: 'servers communicate only through RPCs',
+    ...naming(noSharedVariables),
     message: `several servers write the package variable ${name}`,
     expected: 'each server keeps its state in its own struct',
     actual: `${first.spec.name} and ${other.spec.name} have both changed ${name}`,
@@ -69,8 +70,7 @@ function sharedVariable(name: string, first: SimNode, other: SimNode): Words {
 
 function changedFile(file: string, change: string): Words {
   return {
-    property: 'original handout',
-    statement: 'a solution works with the course’s own tester, labrpc and persister',
+    ...naming(originalHandout),
     message: `your code differs from the handout’s ${file}: ${change}`,
     expected: `the code works with the original ${file}`,
     actual: change,

@@ -35,7 +35,7 @@ export class LackingCalls implements Observer {
     return {
       ...run,
       status: 'inconclusive',
-      failure: { ...run.failure, property: SIMULATED_CALLS, statement: STATEMENT, message, hint },
+      failure: { ...run.failure, rule: null, property: SIMULATED_CALLS, statement: STATEMENT, message, hint },
     };
   }
 }

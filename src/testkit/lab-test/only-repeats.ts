@@ -1,8 +1,9 @@
 import { showTimes } from '../../base/show-number.ts';
+import type { Property } from '../../contract/contract.ts';
 import type { Series } from '../../harness/repeats.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
 import { evidence } from './evidence.ts';
-import { Inconclusive, type Property } from './failure.ts';
+import { Inconclusive } from './failure.ts';
 
 const makesProgress: Property = {
   name: 'makes progress',

@@ -7,8 +7,11 @@ export const OUR_CODE_WORKS = 'labs works';
  * The words for such a run. It is `inconclusive`, and no error of the harness: a program can print what looks like our panic, and
  * that must not stop a class's grading.
  */
-export function ourFault(panic: string): Pick<RunFailure, 'property' | 'statement' | 'message' | 'hint' | 'stack'> {
+export function ourFault(
+  panic: string,
+): Pick<RunFailure, 'rule' | 'property' | 'statement' | 'message' | 'hint' | 'stack'> {
   return {
+    rule: null,
     property: OUR_CODE_WORKS,
     statement: 'the code that labs adds to a program works',
     message: `labs is at fault, not your code: its own Go code ended with ${panic}`,

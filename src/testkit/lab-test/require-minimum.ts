@@ -1,6 +1,7 @@
+import type { Property, Rule } from '../../contract/contract.ts';
 import type { FaultInjector } from '../../harness/faults/injector.ts';
 import type { AnyFault } from '../../harness/faults/registry.ts';
-import { Inconclusive, type Property, PropertyViolated } from './failure.ts';
+import { Inconclusive, PropertyViolated } from './failure.ts';
 
 /** The least number of faults of each kind. */
 export type FaultCounts = Partial<Record<AnyFault['kind'], number>>;
@@ -11,7 +12,7 @@ export interface Minimum {
   least: number;
   count: number;
   /** The property that does not hold with fewer. Absent: a correct submission may have fewer, too. */
-  owedTo?: Property;
+  owedTo?: Rule;
 }
 
 const enoughHappened: Property = {

@@ -1,6 +1,9 @@
 import { createHash } from 'node:crypto';
 import { uniqueBy } from '../../base/group-by.ts';
 import { RandomStream } from '../../base/random.ts';
+import { overtakenCopy, skewedClock } from '../../contract/all-labs.ts';
+import { type Clause, weightOf } from '../../contract/contract.ts';
+import { assignmentOf } from '../../harness/behaviour.ts';
 import { rootOf } from '../../harness/simulation/hidden-seed.ts';
 import type { Variation } from '../../harness/variation.ts';
 import { behaviourOfRun } from './edition.ts';
@@ -61,12 +64,14 @@ export async function playWhole(
 function* shortRunsOf({ test, seed, variation: { races, ...usual } }: SingleRun, isGo: boolean): Iterable<SingleRun> {
   const root = rootOf(seed);
   const random = new RandomStream(root, 'short runs');
+  const assignment = assignmentOf({ isGo }, { ...test.variation, ...usual }, behaviourOfRun(test, usual));
+  const isSpared = (fault: Clause) => weightOf(fault, assignment) !== 'error';
   // A failure that needs a fault of which the student was not told would end the series, and then be excused.
   const variation: Variation = {
     ...usual,
     ...(races === 'failure' && { races }),
-    ...(isGo && { renewsCopies: true }),
-    omittedKinds: [...(usual.omittedKinds ?? []), 'clock'],
+    ...(isSpared(overtakenCopy) && { renewsCopies: true }),
+    omittedKinds: [...(usual.omittedKinds ?? []), ...(isSpared(skewedClock) ? ['clock'] : [])],
   };
   let count = 0;
   for (const series of test.shortRuns ?? []) {

@@ -1,14 +1,7 @@
 import type { ScenarioOptions } from '../../sdk/scenario.ts';
-import type { Property } from './failure.ts';
 import type { QuotedLine } from './root-cause.ts';
 
 export const SCENARIO_SUFFIX = '.scenario.ts';
-
-export const SCENARIO_PASSES: Property = {
-  name: 'the scenario passes',
-  kind: 'safety',
-  statement: 'the scenario’s assertions and the lab’s invariants hold',
-};
 
 export type ScenarioLine = Pick<QuotedLine, 'file' | 'line' | 'column' | 'text'>;
 

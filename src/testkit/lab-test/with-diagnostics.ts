@@ -1,5 +1,7 @@
+import { noDeadlock } from '../../contract/all-labs.ts';
 import type { Diagnostic } from '../../harness/nodes/diagnostic.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { naming } from './failure.ts';
 import type { HeldUp } from './lab-test.ts';
 import type { RunFailure } from './test-run.ts';
 import { withRemark } from './worded.ts';
@@ -14,7 +16,7 @@ export interface Circumstances {
 }
 
 /** The property of a program that the simulator has ended because it cannot go on. It has neither panicked nor exited. */
-const NO_DEADLOCK = { property: 'no deadlock', statement: 'no goroutine keeps a server from answering forever' };
+const NO_DEADLOCK = naming(noDeadlock);
 
 /** Warnings shown of a failure: all servers run the same code. */
 const WARNINGS_MAX = 3;

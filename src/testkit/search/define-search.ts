@@ -1,6 +1,6 @@
+import type { Rule } from '../../contract/contract.ts';
 import { defineTest, type Lab } from '../lab-test/define-test.ts';
 import { SEARCH_EDITION } from '../lab-test/edition.ts';
-import type { Property } from '../lab-test/failure.ts';
 import { SHORT_RUN } from '../lab-test/failure.ts';
 import type { LabTest, PreparedTest, ShortRuns } from '../lab-test/lab-test.ts';
 import type { Premise } from '../servers/rules/premises.ts';
@@ -13,7 +13,7 @@ export interface SearchSize {
 }
 
 interface SearchFacts extends SearchSize {
-  property: Property;
+  property: Rule;
   /** A run that needs more events is judged as far as it has got, and does not count. */
   events: number;
   /** The premises that its nemesis aims at. */

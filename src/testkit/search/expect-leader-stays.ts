@@ -1,5 +1,5 @@
+import { termStability } from '../../contract/raft.ts';
 import { drawsHolds } from '../../harness/holds.ts';
-import { termStability } from '../servers/properties.ts';
 import type { ServerGroup } from '../servers/server-group.ts';
 
 /** An election or two may still come from an RPC that was lost or delayed earlier. */

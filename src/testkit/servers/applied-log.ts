@@ -1,10 +1,10 @@
+import { applyOrder, stateMachineSafety } from '../../contract/raft.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
 import type { SnapshotSighting } from '../../sdk/programs/observe-raft.ts';
 import { type Clock, type Evidence, evidence, type Sighting } from '../lab-test/evidence.ts';
 import { PropertyViolated, usualCauses } from '../lab-test/failure.ts';
-import { applyOrder, stateMachineSafety } from './properties.ts';
 
 /** The command that a group has agreed on at an index: the first that any server applied there. */
 interface Chosen {

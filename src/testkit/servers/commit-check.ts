@@ -1,9 +1,9 @@
+import { commitBeforeReply } from '../../contract/replicated.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import { type Clock, evidence } from '../lab-test/evidence.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
 import type { AppliedLog } from './applied-log.ts';
-import { commitBeforeReply } from './properties.ts';
 
 /**
  * Every change goes through a log. So a client's change cannot have returned unless some entry was applied since its

@@ -1,7 +1,7 @@
 import type { RandomStream } from '../../base/random.ts';
+import { serversKeepUp } from '../../contract/raft.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { idsOf } from './cluster.ts';
-import { serversKeepUp } from './properties.ts';
 import type { ServerGroup } from './server-group.ts';
 
 /** The longest wait for an election. A group that needs longer is disturbed again all the same. */

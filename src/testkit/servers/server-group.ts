@@ -1,3 +1,5 @@
+import type { Rule } from '../../contract/contract.ts';
+import { electionSafety, leaderElection } from '../../contract/raft.ts';
 import type { LinkQuality } from '../../harness/faults/link-quality.ts';
 import { NodeError } from '../../harness/nodes/node-error.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
@@ -5,12 +7,10 @@ import type { CrashableEffect } from '../../harness/step-effects.ts';
 import type { World } from '../../harness/world.ts';
 import type { RaftState } from '../../sdk/raft.ts';
 import { observingBeyondCourse } from '../lab-test/checks.ts';
-import type { Property } from '../lab-test/failure.ts';
 import { isWhole } from '../lab-test/is-whole.ts';
 import { AppliedLog } from './applied-log.ts';
 import { Cluster, idsOf } from './cluster.ts';
 import { GroupWatch } from './group-watch.ts';
-import { electionSafety, leaderElection } from './properties.ts';
 
 const POLL_MS = 20;
 /** Elections and retries fit in, and servers that give up waiting only after seconds. */
@@ -146,7 +146,7 @@ export class ServerGroup extends Cluster {
    * @throws PropertyViolated when it does not come about in time.
    */
   async until(
-    property: Property,
+    property: Rule,
     what: string,
     holds: () => boolean | Promise<boolean>,
     withinMs = PATIENCE_MS,

@@ -1,7 +1,7 @@
+import { replication } from '../../contract/replicated.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { FinalPhase } from '../lab-test/final-phase.ts';
 import { type Cluster, idsOf } from './cluster.ts';
-import { replication } from './properties.ts';
 import { repair } from './repair.ts';
 import type { ServerGroup } from './server-group.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sequentialEquivalence } from '../../../src/labs/mapreduce/properties.ts';
+import { sequentialEquivalence } from '../../../src/contract/mapreduce.ts';
 import { runLab } from '../../unit/mapreduce/small-submission.ts';
 
 /** The result of each test: `passed`, or the broken property. */

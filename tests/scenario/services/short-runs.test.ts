@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
+import { logIsTrimmed } from '../../../src/contract/replicated.ts';
+import { linearizability } from '../../../src/contract/services.ts';
+import { supersededControllerStops } from '../../../src/contract/shardkv1.ts';
 import { judgeRun } from '../../../src/execution/judge-run.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { key2shard } from '../../../src/sdk/shardkv.ts';
 import { isUsableKey } from '../../../src/testkit/fault-points/store.ts';
-import { linearizability } from '../../../src/testkit/key-value/properties.ts';
 import { titleAt } from '../../../src/testkit/lab-test/edition.ts';
 import { PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
@@ -28,24 +30,24 @@ test.each([
     events: 1,
     ...(seeds.add(seed).size === 2 && first),
   });
-  const main = { test: { shortRuns: [() => [{}, {}, {}]] }, seed: 1, variation: {} };
+  const main = { test: { ...definedTest('kvsrv/swarm'), shortRuns: [() => [{}, {}, {}]] }, seed: 1, variation: {} };
   const { run } = await playWhole(main, play, { isGo: false });
   expect([run.status, seeds.size]).toEqual([status, runs]);
 });
 
 test.each([
-  ['a limit', { kind: 'performance' }],
-  ['a rule that only our instructions state', { kind: 'safety', isOnlyOurs: true }],
-])('a short run in Go that ends at %s gets a warning, unless its history is wrong', async (_, facts) => {
+  ['a limit', logIsTrimmed],
+  ['a rule that only our instructions state', supersededControllerStops],
+])('a short run in Go that ends at %s gets a warning, unless its history is wrong', async (_, mild) => {
   const violate = (property) => {
     throw new PropertyViolated(property, { message: '', expected: '', actual: '' });
   };
   const runWith = (judge) => {
-    const prepare = () => ({ run: async () => violate({ ...linearizability, name: 'mild', ...facts }), judge, stats });
-    return runTest({ ...definedTest('kvsrv/swarm'), isShortRun: true, prepare }, { seed: 1, host: { explains: true } });
+    const prepare = () => ({ run: async () => violate(mild), judge, stats });
+    return runTest({ ...definedTest('kvsrv/swarm'), isShortRun: true, prepare }, { seed: 1, host: { isGo: true } });
   };
   const stats = () => ({ peers: 0, commits: 0, faults: [] });
-  expect(await runWith(() => {})).toMatchObject({ failure: null, findings: [{ reason: 'advice', property: 'mild' }] });
+  expect(await runWith(() => {})).toMatchObject({ failure: null, findings: [{ reason: 'advice', rule: mild.id }] });
   expect((await runWith(() => violate(linearizability))).failure?.property).toBe(linearizability.name);
 });
 

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import { progress } from '../../../src/contract/replicated.ts';
+import { linearizability } from '../../../src/contract/services.ts';
 import type { Host } from '../../../src/harness/nodes/host.ts';
 import { KVRAFT_ENTRY } from '../../../src/labs/kvraft/entry.ts';
-import { linearizability, progress } from '../../../src/testkit/key-value/properties.ts';
 import { Inconclusive, PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import type { TestRun } from '../../../src/testkit/lab-test/test-run.ts';

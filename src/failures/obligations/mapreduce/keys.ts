@@ -1,7 +1,7 @@
 import { cutMiddle } from '../../../base/cut-middle.ts';
 import { showTimes } from '../../../base/show-number.ts';
+import { oneReducePerKey } from '../../../contract/mapreduce.ts';
 import { isOutputName } from '../../../labs/mapreduce/output.ts';
-import { oneReducePerKey } from '../../../labs/mapreduce/properties.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { shorten } from '../../record/describe-step.ts';
 import {

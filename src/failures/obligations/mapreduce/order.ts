@@ -1,6 +1,6 @@
 import { showNumber } from '../../../base/show-number.ts';
+import { exitWhenFinished, parallelMaps, reduceAfterMaps } from '../../../contract/mapreduce.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
-import { exitWhenFinished, parallelMaps, reduceAfterMaps } from '../../../labs/mapreduce/properties.ts';
 import type { RecordedMessage } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { describeDifference } from '../../own-code/variable-history.ts';
 import { field, nameOf } from '../../record/describe-step.ts';

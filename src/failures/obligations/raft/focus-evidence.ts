@@ -1,6 +1,5 @@
-import { startContract } from '../../../labs/raft/properties.ts';
+import { applyOrder, persistBeforeReply, startContract, stateMachineSafety } from '../../../contract/raft.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
-import { applyOrder, persistBeforeReply, stateMachineSafety } from '../../../testkit/servers/properties.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { Focus } from '../../slice/focus.ts';

@@ -1,5 +1,5 @@
+import { durability } from '../../../contract/raft.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
-import { durability } from '../../../labs/raft/properties.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { asValue, variableAt } from '../../own-code/variable.ts';
 import { groupOf, raftCalls, raftGroups } from '../../record/raft-calls.ts';

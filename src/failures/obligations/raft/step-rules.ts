@@ -1,11 +1,11 @@
-import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import {
   electionSafety,
   leaderNeedsMajority,
   onlyLeadersSend,
   termMonotonic,
   voteOnce,
-} from '../../../testkit/servers/properties.ts';
+} from '../../../contract/raft.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { Suspicion } from '../../../testkit/servers/rules/suspicion.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';

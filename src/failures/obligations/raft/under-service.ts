@@ -1,5 +1,4 @@
-import { leaderCompleteness } from '../../../labs/raft/properties.ts';
-import { applyOrder, stateMachineSafety } from '../../../testkit/servers/properties.ts';
+import { applyOrder, leaderCompleteness, stateMachineSafety } from '../../../contract/raft.ts';
 import { hasService } from '../../record/requests.ts';
 import { raftWaits } from '../../waits/raft-waits.ts';
 import { type Facts, firstBroken, type Proof } from '../obligation.ts';

@@ -1,12 +1,13 @@
-import { commitNeedsMajority, leaderCompleteness } from '../../../labs/raft/properties.ts';
-import type { Evidence } from '../../../testkit/lab-test/evidence.ts';
-import type { Property } from '../../../testkit/lab-test/failure.ts';
+import type { Rule } from '../../../contract/contract.ts';
 import {
   applyOrder,
+  commitNeedsMajority,
   electionSafety,
+  leaderCompleteness,
   leaderNeedsMajority,
   stateMachineSafety,
-} from '../../../testkit/servers/properties.ts';
+} from '../../../contract/raft.ts';
+import type { Evidence } from '../../../testkit/lab-test/evidence.ts';
 import { showTip } from '../../../testkit/servers/rules/group-model.ts';
 import { showCommand } from '../../record/describe-step.ts';
 import { groupOf, raftCalls } from '../../record/raft-calls.ts';
@@ -21,7 +22,7 @@ const UNELECTED = ['count-voters', 'late-reply', 'step-down'];
 
 /** A property of Raft that a run breaks at an event, with the steps that show it. */
 export interface Violation {
-  property: Property;
+  property: Rule;
   event: number;
   evidence: Evidence[];
 }
@@ -36,7 +37,7 @@ export function violationsIn(run: RecordedRun): Violation[] {
     .sort((a, b) => a.event - b.event);
 }
 
-function violation(property: Property, last: Evidence, ...before: Evidence[]): Violation {
+function violation(property: Rule, last: Evidence, ...before: Evidence[]): Violation {
   return { property, event: last.event, evidence: [...before, last] };
 }
 

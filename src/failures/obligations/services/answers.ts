@@ -1,5 +1,5 @@
 import { showNumber } from '../../../base/show-number.ts';
-import { freshReads } from '../../../testkit/key-value/properties.ts';
+import { freshReads } from '../../../contract/services.ts';
 import { shorten } from '../../record/describe-step.ts';
 import { groupOf } from '../../record/raft-calls.ts';
 import { isSeenLeader } from '../../record/recorded-run.ts';

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../base/group-by.ts';
-import { exactlyOnce, immutableHistory, membership, replicaAgreement } from '../../../labs/shardctrler/properties.ts';
+import { exactlyOnce, immutableHistory, membership, replicaAgreement } from '../../../contract/shardctrler.ts';
 import type { RecordedStep, TextId } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../../own-code/parsed-code.ts';
 import { type Variable, variableAt } from '../../own-code/variable.ts';

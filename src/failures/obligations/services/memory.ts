@@ -1,7 +1,7 @@
 import { showNumber } from '../../../base/show-number.ts';
+import { memoryIsFreed } from '../../../contract/kvappend.ts';
+import { memoryless } from '../../../contract/kvsrv.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
-import { memoryIsFreed } from '../../../labs/kvappend/properties.ts';
-import { memoryless } from '../../../labs/kvsrv/properties.ts';
 import { fieldsOf, type Variable } from '../../own-code/variable.ts';
 import { requestsOf } from '../../record/requests.ts';
 import type { Trail } from '../../trail/trail.ts';

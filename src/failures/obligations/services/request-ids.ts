@@ -1,4 +1,4 @@
-import { exactlyOnce } from '../../../testkit/key-value/properties.ts';
+import { exactlyOnce } from '../../../contract/services.ts';
 import { field } from '../../record/describe-step.ts';
 import type { Json, RecordedRun } from '../../record/recorded-run.ts';
 import { type Attempts, attemptsOf, type Request, showRequest } from '../../record/requests.ts';

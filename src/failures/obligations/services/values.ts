@@ -1,5 +1,5 @@
 import { groupBy, groupsOf, uniqueBy } from '../../../base/group-by.ts';
-import { exactlyOnce } from '../../../testkit/key-value/properties.ts';
+import { exactlyOnce } from '../../../contract/services.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { hasAllStatements } from '../../record/completeness.ts';
 import { field, operationIn, showCommand } from '../../record/describe-step.ts';

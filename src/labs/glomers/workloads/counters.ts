@@ -1,8 +1,8 @@
 import { eventualCounter } from '../../../checker/files/workloads/eventual-counter.ts';
+import { rightSum } from '../../../contract/glomers.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { type Exchange, shownClash, succeeded } from '../exchange.ts';
 import { expectAnswers } from '../expect-answers.ts';
-import { rightSum } from '../properties.ts';
 import { INTEGER } from '../reply-form.ts';
 import { RECOVERY_MS, type Scene, type Workload } from '../workload.ts';
 import { findAnomaly } from './find-anomaly.ts';

@@ -1,7 +1,7 @@
+import { sameEcho } from '../../../contract/glomers.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { shownClash, succeeded } from '../exchange.ts';
 import { expectAnswers } from '../expect-answers.ts';
-import { sameEcho } from '../properties.ts';
 import { ANYTHING } from '../reply-form.ts';
 import { formatValue } from '../words.ts';
 import type { Workload } from '../workload.ts';

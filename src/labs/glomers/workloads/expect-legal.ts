@@ -1,5 +1,6 @@
 import type { Verdict } from '../../../checker/verdict.ts';
-import { Inconclusive, type Property, PropertyViolated } from '../../../testkit/lab-test/failure.ts';
+import type { Rule } from '../../../contract/contract.ts';
+import { Inconclusive, PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { type Exchange, shownClash } from '../exchange.ts';
 
 /** People do not read more requests than this. */
@@ -9,7 +10,7 @@ const WITNESS_MAX = 8;
 export function expectLegal(
   verdict: Verdict,
   exchanges: readonly Exchange[],
-  { property, message, expected }: { property: Property; message: string; expected: string },
+  { property, message, expected }: { property: Rule; message: string; expected: string },
 ): void {
   if (verdict.outcome === 'ok') return;
   if (verdict.outcome === 'unknown') throw new Inconclusive(property, verdict.reason);

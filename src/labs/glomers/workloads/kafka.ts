@@ -1,8 +1,8 @@
+import { oneLog, wellFormed } from '../../../contract/glomers.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import type { Client } from '../client.ts';
 import { type Exchange, shownClash, succeeded } from '../exchange.ts';
 import { isObject } from '../message.ts';
-import { oneLog, wellFormed } from '../properties.ts';
 import { type FieldForm, INTEGER } from '../reply-form.ts';
 import { formatBody } from '../words.ts';
 import { RECOVERY_STEPS_MS, type Workload } from '../workload.ts';

@@ -1,8 +1,8 @@
 import { casRegisterModel } from 'porcupine-ts';
 import { checkLinearizable } from '../../../checker/check-linearizable.ts';
+import { linearizableKeys } from '../../../contract/glomers.ts';
 import type { Exchange } from '../exchange.ts';
 import { mentionsKey } from '../expect-answers.ts';
-import { linearizableKeys } from '../properties.ts';
 import { ANYTHING } from '../reply-form.ts';
 import type { Workload } from '../workload.ts';
 import { expectLegal, timesOf } from './expect-legal.ts';

@@ -1,7 +1,7 @@
+import { oneLog } from '../../../contract/glomers.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { type Exchange, shownClash, succeeded } from '../exchange.ts';
 import { identityOf } from '../message.ts';
-import { oneLog } from '../properties.ts';
 import { formatTime, formatValue } from '../words.ts';
 
 export type Offsets = Record<string, number>;

@@ -1,9 +1,9 @@
 import { known } from '../../../base/assert.ts';
+import { reachesAll } from '../../../contract/glomers.ts';
 import { type Evidence, evidence } from '../../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { type Exchange, inOrder, shown } from '../exchange.ts';
 import { type Body, ENVELOPE, parseMessage } from '../message.ts';
-import { reachesAll } from '../properties.ts';
 import type { Router, Sent } from '../router.ts';
 import { formatBody, formatTime, formatValue } from '../words.ts';
 

@@ -1,12 +1,12 @@
 import { known } from '../../../base/assert.ts';
 import { asValue } from '../../../checker/files/jepsen-values.ts';
 import { eventualSet } from '../../../checker/files/workloads/eventual-set.ts';
+import { nothingInvented, reachesAll } from '../../../contract/glomers.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import type { Client } from '../client.ts';
 import { type Exchange, inOrder, shown, shownClash, succeeded } from '../exchange.ts';
 import { expectAnswers } from '../expect-answers.ts';
 import { expectNoFlood } from '../expect-no-flood.ts';
-import { nothingInvented, reachesAll } from '../properties.ts';
 import { LIST } from '../reply-form.ts';
 import { expectTargets, formatFigures, type Measured, meets, TARGETS, type Targets } from '../targets.ts';
 import { neighboursIn } from '../topologies.ts';

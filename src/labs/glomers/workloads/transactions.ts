@@ -1,9 +1,9 @@
 import type { Access, Operation, Value } from '../../../checker/history.ts';
+import { isolated } from '../../../contract/glomers.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import type { Client } from '../client.ts';
 import { type Exchange, shownClash, succeeded } from '../exchange.ts';
 import { expectAnswers } from '../expect-answers.ts';
-import { isolated } from '../properties.ts';
 import type { FieldForm } from '../reply-form.ts';
 import { formatBody } from '../words.ts';
 import { RECOVERY_STEPS_MS, type Scene, type Workload } from '../workload.ts';

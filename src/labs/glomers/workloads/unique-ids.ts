@@ -1,8 +1,8 @@
 import { idGenerator } from '../../../checker/files/workloads/unique-ids.ts';
+import { distinctIds } from '../../../contract/glomers.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { type Exchange, shownClash } from '../exchange.ts';
 import { identityOf, LONG_NUMBER } from '../message.ts';
-import { distinctIds } from '../properties.ts';
 import { ANYTHING } from '../reply-form.ts';
 import { formatTime, formatValue } from '../words.ts';
 import type { Workload } from '../workload.ts';

@@ -1,13 +1,6 @@
-import {
-  background,
-  beyondCourse,
-  exactlyOnce,
-  freshReads,
-  noMinorityProgress,
-  progress,
-  TestList,
-  within,
-} from '../../../testkit/verbs.ts';
+import { noMinorityProgress, progress } from '../../../contract/replicated.ts';
+import { exactlyOnce, freshReads } from '../../../contract/services.ts';
+import { background, beyondCourse, TestList, within } from '../../../testkit/verbs.ts';
 import type { KvCluster } from '../cluster.ts';
 import { expectAppends } from '../expect-appends.ts';
 import { genericTest } from '../generic-test.ts';

@@ -1,19 +1,16 @@
+import { progress } from '../../../contract/replicated.ts';
+import { durableWrites, exactlyOnce, freshReads, wholeValues } from '../../../contract/services.ts';
 import {
   APPENDS,
   background,
-  durableWrites,
   ELECTION_MS,
-  exactlyOnce,
-  freshReads,
   type KvClerk,
-  progress,
   readAroundConfirmation,
   readWithoutMinorities,
   requireMinimum,
   serviceSwarm,
   TestList,
   usualCauses,
-  wholeValues,
   within,
 } from '../../../testkit/verbs.ts';
 import { KvCluster } from '../cluster.ts';

@@ -1,12 +1,5 @@
-import {
-  catchUpBySnapshot,
-  ELECTION_MS,
-  expectSizes,
-  expectSmallSnapshots,
-  type SimNode,
-  smallSnapshots,
-  TestList,
-} from '../../../testkit/verbs.ts';
+import { catchUpBySnapshot, smallSnapshots } from '../../../contract/replicated.ts';
+import { ELECTION_MS, expectSizes, expectSmallSnapshots, type SimNode, TestList } from '../../../testkit/verbs.ts';
 import type { KvCluster } from '../cluster.ts';
 import { genericTest } from '../generic-test.ts';
 import { KVRAFT } from '../lab.ts';

@@ -1,14 +1,6 @@
-import {
-  APPENDS,
-  durableWrites,
-  ELECTION_MS,
-  exactlyOnce,
-  expectSizes,
-  progress,
-  serviceSwarm,
-  TestList,
-  wholeValues,
-} from '../../../testkit/verbs.ts';
+import { progress } from '../../../contract/replicated.ts';
+import { durableWrites, exactlyOnce, wholeValues } from '../../../contract/services.ts';
+import { APPENDS, ELECTION_MS, expectSizes, serviceSwarm, TestList } from '../../../testkit/verbs.ts';
 import { KvCluster } from '../cluster.ts';
 import { genericTest } from '../generic-test.ts';
 import { KVRAFT } from '../lab.ts';

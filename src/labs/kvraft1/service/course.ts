@@ -1,12 +1,6 @@
-import {
-  asFurtherCheck,
-  background,
-  ELECTION_MS,
-  freshReads,
-  noMinorityProgress,
-  TestList,
-  within,
-} from '../../../testkit/verbs.ts';
+import { noMinorityProgress } from '../../../contract/replicated.ts';
+import { freshReads } from '../../../contract/services.ts';
+import { asFurtherCheck, background, ELECTION_MS, TestList, within } from '../../../testkit/verbs.ts';
 import { genericTest } from '../generic-test.ts';
 import { KVRAFT1_COURSE } from '../lab.ts';
 import { COMPLETION_MS } from '../limits.ts';

@@ -1,10 +1,8 @@
+import { knownOutcome, maybeAfterRetry } from '../../../contract/kvsrv.ts';
+import { durableWrites, freshReads } from '../../../contract/services.ts';
 import {
   background,
   certainRefusal,
-  durableWrites,
-  freshReads,
-  knownOutcome,
-  maybeAfterRetry,
   readAroundConfirmation,
   requireMinimum,
   serviceSwarm,

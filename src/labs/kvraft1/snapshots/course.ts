@@ -1,11 +1,10 @@
+import { catchUpBySnapshot, smallSnapshots } from '../../../contract/replicated.ts';
 import {
-  catchUpBySnapshot,
   ELECTION_MS,
   expectFound,
   expectSizes,
   expectSmallSnapshots,
   type SimNode,
-  smallSnapshots,
   TestList,
   type VersionedClerk,
 } from '../../../testkit/verbs.ts';

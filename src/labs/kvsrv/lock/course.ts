@@ -1,14 +1,14 @@
+import { rightErrors } from '../../../contract/kvsrv.ts';
+import { locksAreFree, mutualExclusion } from '../../../contract/lock.ts';
 import {
   asFurtherCheck,
   background,
-  rightErrors,
   scenario,
   type TestDefinition,
   TestList,
   type VersionedClerk,
   within,
 } from '../../../testkit/verbs.ts';
-import { locksAreFree, mutualExclusion } from '../properties.ts';
 import { LOCK, LOCK_COURSE, type LockScenario } from './lab.ts';
 import type { LockCluster } from './lock-cluster.ts';
 import { takeOnce } from './take-once.ts';

@@ -1,3 +1,4 @@
+import { mutualExclusion } from '../../../contract/lock.ts';
 import { atEveryPoint } from '../../../testkit/fault-points/at-every-point.ts';
 import { lostReply, lostRequest, MESSAGE_FAULTS, outage } from '../../../testkit/fault-points/message-faults.ts';
 import type { PointFault, PointRun } from '../../../testkit/fault-points/point-run.ts';
@@ -5,7 +6,6 @@ import type { SmallWorkload } from '../../../testkit/fault-points/small-workload
 import { watchRpcs } from '../../../testkit/fault-points/small-workload.ts';
 import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
 import { runsOfSearch } from '../../../testkit/search/define-search.ts';
-import { mutualExclusion } from '../properties.ts';
 import { lockSearch } from '../search.ts';
 import type { LockClient } from './lock-cluster.ts';
 import { LockCluster } from './lock-cluster.ts';

@@ -1,3 +1,4 @@
+import { maybeAfterRetry, memoryless, oneWriterPerVersion, rightErrors } from '../../../contract/kvsrv.ts';
 import {
   type AnswerCounts,
   beyondCourse,
@@ -6,13 +7,10 @@ import {
   expectPorcupine,
   expectPutsCounted,
   type FailureDetails,
-  maybeAfterRetry,
   noAnswers,
-  oneWriterPerVersion,
   putNext,
   RacingClients,
   requireMinimum,
-  rightErrors,
   scenario,
   TestList,
   usualCauses,
@@ -20,7 +18,6 @@ import {
 import { KVSRV, KVSRV_COURSE } from '../lab.ts';
 import { PUTS_MS } from '../limits.ts';
 import { expectFewKept, keptForCrowd } from '../memory.ts';
-import { memoryless } from '../properties.ts';
 
 /** The course's tests of the key/value server, in its order. */
 export const tests = new TestList();

@@ -1,16 +1,15 @@
+import { maybeAfterRetry, oneWriterPerVersion } from '../../../contract/kvsrv.ts';
+import { wholeValues } from '../../../contract/services.ts';
 import {
   expectAnswer,
   expectFound,
   firstOperations,
   known,
-  maybeAfterRetry,
   ODD_TEXTS,
-  oneWriterPerVersion,
   putNext,
   SWARM_FACTS,
   TestList,
   VERSIONS,
-  wholeValues,
 } from '../../../testkit/verbs.ts';
 import { KVSRV } from '../lab.ts';
 import { KVSRV_RUNS } from './short-runs.ts';

@@ -1,6 +1,6 @@
+import { catchUp } from '../../../contract/raft.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { RaftCluster } from '../cluster.ts';
-import { catchUp } from '../properties.ts';
 
 /**
  * The time for anything in a final phase, which is not about speed: calls that were lost fail after up to 7 s, and a leader

@@ -1,6 +1,6 @@
+import { commitNeedsMajority } from '../../../contract/raft.ts';
 import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
 import type { RaftCluster } from '../cluster.ts';
-import { commitNeedsMajority } from '../properties.ts';
 import { agreeUntilDue } from '../snapshots/snapshot-rounds.ts';
 import { PATIENTLY } from './expect-caught-up.ts';
 

@@ -1,3 +1,4 @@
+import { repeatedVoteRequest } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
@@ -15,11 +16,11 @@ const PATIENCE = 4;
 
 /**
  * A refused RequestVote must not restart the election timer (Figure 2). Copies show that without a slow clock, which no
- * instructions name. The course's network makes none, so Go is spared.
+ * instructions name.
  */
 export async function repeatedRequest(cluster: RaftCluster, phase: FinalPhase): Promise<void> {
   const { world } = cluster;
-  if (!world.followsOurInstructions) return;
+  if (!world.demands(repeatedVoteRequest)) return;
   await cluster.agree(PATIENTLY);
   const leader = await cluster.electedLeader();
   const [stale, upToDate] = cluster.others(leader) as [SimNode, SimNode];

@@ -1,6 +1,6 @@
+import { termMonotonic } from '../../../contract/raft.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
-import { termMonotonic } from '../../../testkit/servers/properties.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { SNAPSHOT_INTERVAL } from '../snapshot-service.ts';
 import { agreeUntilDue } from '../snapshots/snapshot-rounds.ts';

@@ -1,8 +1,8 @@
+import { commitNeedsMajority } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import type { RaftCluster } from '../cluster.ts';
-import { commitNeedsMajority } from '../properties.ts';
 
 /**
  * Checks that a command is applied only after news of it could have reached a majority. It keeps vector clocks, and reads

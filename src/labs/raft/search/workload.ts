@@ -1,8 +1,8 @@
+import { agreement, startContract } from '../../../contract/raft.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import type { Draws } from '../../../testkit/search/draws.ts';
 import type { RaftCluster } from '../cluster.ts';
-import { agreement, startContract } from '../properties.ts';
 import { CommitReach } from './commit-reach.ts';
 
 /** Commands that careless code takes for no command, or for the same entry twice. */

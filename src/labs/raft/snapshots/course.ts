@@ -1,8 +1,8 @@
+import { leaderCompleteness, logCompaction, snapshotTransfer } from '../../../contract/raft.ts';
 import { type TestDefinition, TestList } from '../../../testkit/verbs.ts';
 import { firstEntriesAgain } from '../final-phases/first-entries.ts';
 import { crashAtInstall } from '../final-phases/snapshot-arrivals.ts';
 import { RAFT, type RaftScenario } from '../lab.ts';
-import { leaderCompleteness, logCompaction, snapshotTransfer } from '../properties.ts';
 import { SNAPSHOT_INTERVAL } from '../snapshot-service.ts';
 import { expectSmallStates, type Interruption, ROUNDS, ROUNDS_LIMITS, snapshotRounds } from './snapshot-rounds.ts';
 

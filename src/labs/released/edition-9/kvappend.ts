@@ -1,6 +1,6 @@
+import { oneAtATime } from '../../../contract/kvappend.ts';
 import { ODD_TEXTS, TestList } from '../../../testkit/verbs.ts';
 import { KVAPPEND } from '../../kvappend/lab.ts';
-import { oneAtATime } from '../../kvappend/properties.ts';
 
 /** The tests that changed in edition 10, as they were before. */
 export const tests = new TestList();

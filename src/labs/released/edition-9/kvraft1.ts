@@ -1,4 +1,4 @@
-import { linearizability } from '../../../testkit/key-value/properties.ts';
+import { linearizability } from '../../../contract/services.ts';
 import { variedClients } from '../../../testkit/key-value/varied-clients.ts';
 import { workUntil } from '../../../testkit/key-value/versioned/work-until.ts';
 import { background } from '../../../testkit/lab-test/background.ts';

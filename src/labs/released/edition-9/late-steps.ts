@@ -1,4 +1,5 @@
-import { background, certainRefusal, durableWrites, ODD_TEXTS, TestList, workUntil } from '../../../testkit/verbs.ts';
+import { durableWrites } from '../../../contract/services.ts';
+import { background, certainRefusal, ODD_TEXTS, TestList, workUntil } from '../../../testkit/verbs.ts';
 import { SHARDKV1 } from '../../shardkv1/lab.ts';
 import type { AfterStepFaults } from '../every-step.ts';
 import { atEveryStep } from '../every-step.ts';

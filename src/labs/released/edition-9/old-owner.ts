@@ -1,5 +1,6 @@
+import { freshReads } from '../../../contract/services.ts';
 import { key2shard } from '../../../sdk/shardkv.ts';
-import { background, type FinalPhase, freshReads, TestList, within } from '../../../testkit/verbs.ts';
+import { background, type FinalPhase, TestList, within } from '../../../testkit/verbs.ts';
 import type { Gid, ShardKvCluster } from '../../shardkv/cluster.ts';
 import { SHARDKV } from '../../shardkv/lab.ts';
 

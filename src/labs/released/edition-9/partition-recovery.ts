@@ -1,11 +1,5 @@
-import {
-  background,
-  type FinalPhase,
-  linearizability,
-  type TestDefinition,
-  TestList,
-  workUntil,
-} from '../../../testkit/verbs.ts';
+import { linearizability } from '../../../contract/services.ts';
+import { background, type FinalPhase, type TestDefinition, TestList, workUntil } from '../../../testkit/verbs.ts';
 import type { KnownValues, Shardkv1Cluster } from '../../shardkv1/cluster.ts';
 import type { Controller } from '../../shardkv1/controller.ts';
 import { SHARDKV1_COURSE, type Shardkv1Scenario } from '../../shardkv1/lab.ts';

@@ -1,3 +1,4 @@
+import { ownResult } from '../../../contract/rsm.ts';
 import { drawsHolds } from '../../../harness/holds.ts';
 import { background } from '../../../testkit/lab-test/background.ts';
 import type { TestDefinition } from '../../../testkit/lab-test/define-test.ts';
@@ -8,7 +9,6 @@ import { Swarm } from '../../../testkit/servers/swarm.ts';
 import type { RsmCluster } from '../../rsm/cluster.ts';
 import type { RsmScenario } from '../../rsm/lab.ts';
 import { RSM } from '../../rsm/lab.ts';
-import { ownResult } from '../../rsm/properties.ts';
 
 /** The tests that changed in edition 10, as they were before. */
 export const tests = new TestList();

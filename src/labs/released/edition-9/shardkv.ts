@@ -1,4 +1,5 @@
-import { background, linearizability, requireMinimum, Swarm, TestList } from '../../../testkit/verbs.ts';
+import { linearizability } from '../../../contract/services.ts';
+import { background, requireMinimum, Swarm, TestList } from '../../../testkit/verbs.ts';
 import { ClientLoad } from '../../shardkv/client-load.ts';
 import { GIDS, type Gid, type ShardKvCluster } from '../../shardkv/cluster.ts';
 import { SHARDKV } from '../../shardkv/lab.ts';

@@ -1,10 +1,10 @@
+import { changesEnd, changeWaitsForGroups, configChanges } from '../../../contract/shardkv1.ts';
 import { asFurtherCheck } from '../../../testkit/lab-test/checks.ts';
 import { background, scenario, TestList, usualCauses, within } from '../../../testkit/verbs.ts';
 import type { Shardkv1Cluster } from '../../shardkv1/cluster.ts';
 import { SHARDKV1, SHARDKV1_COURSE } from '../../shardkv1/lab.ts';
 import { RESUME_MS } from '../../shardkv1/limits.ts';
 import { GROUPS_PER_TURN, partitionController } from '../../shardkv1/partition-controller.ts';
-import { changesEnd, changeWaitsForGroups, configChanges } from '../../shardkv1/properties.ts';
 import { isMember, KEYS, ShardTester, unlimited } from '../../shardkv1/shard-tester.ts';
 import { atEveryStep } from '../every-step.ts';
 import { controllerComesBack, controllerLost, groupsRestart } from '../step-faults.ts';

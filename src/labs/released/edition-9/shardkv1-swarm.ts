@@ -1,4 +1,5 @@
-import { background, linearizability, requireMinimum, Swarm, TestList, workUntil } from '../../../testkit/verbs.ts';
+import { linearizability } from '../../../contract/services.ts';
+import { background, requireMinimum, Swarm, TestList, workUntil } from '../../../testkit/verbs.ts';
 import { SHARDKV1 } from '../../shardkv1/lab.ts';
 import { atEveryStep } from '../every-step.ts';
 import { rivalAppears } from '../step-faults.ts';

@@ -1,4 +1,5 @@
-import { logIsTrimmed, scenario, TestList } from '../../../testkit/verbs.ts';
+import { logIsTrimmed } from '../../../contract/replicated.ts';
+import { scenario, TestList } from '../../../testkit/verbs.ts';
 import type { RsmCluster } from '../cluster.ts';
 import { RSM, RSM_COURSE } from '../lab.ts';
 import { STATE_FACTOR } from '../limits.ts';

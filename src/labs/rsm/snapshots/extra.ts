@@ -1,4 +1,5 @@
-import { submissionsReturn, TestList } from '../../../testkit/verbs.ts';
+import { submissionsReturn } from '../../../contract/rsm.ts';
+import { TestList } from '../../../testkit/verbs.ts';
 import { RSM } from '../lab.ts';
 import { swarmTest } from '../swarm-test.ts';
 

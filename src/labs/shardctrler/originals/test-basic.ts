@@ -1,6 +1,6 @@
+import { exactPlacement, immutableHistory } from '../../../contract/shardctrler.ts';
 import { SHARDS } from '../../../sdk/shardctrler.ts';
 import { expectNewConfig, expectSame } from '../config-checks.ts';
-import { exactPlacement, immutableHistory } from '../properties.ts';
 import type { Section, Tester } from './tester.ts';
 
 /** Five groups that join when there are ten already, so that no shard needs to move. */

@@ -1,7 +1,7 @@
+import { minimalTransfer } from '../../../contract/shardctrler.ts';
 import { type Config, SHARDS } from '../../../sdk/shardctrler.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { movedShards } from '../config-rules.ts';
-import { minimalTransfer } from '../properties.ts';
 import type { Tester } from './tester.ts';
 
 /** The largest share of one of three groups. */

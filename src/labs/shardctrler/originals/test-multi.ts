@@ -1,5 +1,5 @@
-import { leaderElection } from '../../../testkit/servers/properties.ts';
-import { replicaAgreement } from '../properties.ts';
+import { leaderElection } from '../../../contract/raft.ts';
+import { replicaAgreement } from '../../../contract/shardctrler.ts';
 import { LATE_GIDS } from './test-basic.ts';
 import type { Section, Tester } from './tester.ts';
 

@@ -1,5 +1,5 @@
+import type { Rule } from '../../../contract/contract.ts';
 import type { Config } from '../../../sdk/shardctrler.ts';
-import type { Property } from '../../../testkit/lab-test/failure.ts';
 import type { CtrlerCluster } from '../cluster.ts';
 import { expectBalanced, expectGroups, expectSame } from '../config-checks.ts';
 import type { Groups } from '../config-rules.ts';
@@ -71,7 +71,7 @@ export class Tester {
   }
 
   /** Expects that a query returns this configuration (Go: `check_same_config`). */
-  async checkSame(property: Property, num: number, expected: Config, where: string): Promise<void> {
+  async checkSame(property: Rule, num: number, expected: Config, where: string): Promise<void> {
     const config = await this.query(num);
     if (this.isJudged) expectSame(property, config, expected, where);
   }

@@ -1,10 +1,11 @@
+import { durableWrites, linearizability } from '../../../contract/services.ts';
+import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../../contract/sharding.ts';
+import { configChanges } from '../../../contract/shardkv1.ts';
 import { key2shard, type ShardConfig } from '../../../sdk/shardkv1.ts';
 import {
   background,
-  durableWrites,
   type FinalPhase,
   known,
-  linearizability,
   scenario,
   type TestDefinition,
   TestList,
@@ -17,7 +18,6 @@ import type { Controller } from '../controller.ts';
 import { SHARDKV1, SHARDKV1_COURSE, type Shardkv1Scenario } from '../lab.ts';
 import { GETS_MIN, GETS_MS, LEAST_SHARE, PROGRESS_GETS_MS, SLACK_BYTES } from '../limits.ts';
 import { KEY, raceOnOneKey } from '../one-key-clients.ts';
-import { configChanges, shardDeletion, shardsAreSpread, unaffectedShards } from '../properties.ts';
 import { isMember, KEYS, ShardTester, spreadValues } from '../shard-tester.ts';
 
 /** The course's tests of shard groups, in its order. */

@@ -1,9 +1,9 @@
+import { changesEnd, changeWaitsForGroups } from '../../../contract/shardkv1.ts';
 import { background, scenario, TestList, usualCauses, within } from '../../../testkit/verbs.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
 import { SHARDKV1, SHARDKV1_COURSE } from '../lab.ts';
 import { RESUME_MS } from '../limits.ts';
 import { GROUPS_PER_TURN, partitionController } from '../partition-controller.ts';
-import { changesEnd, changeWaitsForGroups } from '../properties.ts';
 import { KEYS, ShardTester, unlimited } from '../shard-tester.ts';
 import { OUTAGE_RUNS, RECOVERY_RUNS } from '../short-runs/series.ts';
 

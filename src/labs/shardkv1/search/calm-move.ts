@@ -1,11 +1,11 @@
 import { known } from '../../../base/assert.ts';
 import type { RandomStream } from '../../../base/random.ts';
+import { shardDeletion, unaffectedShards } from '../../../contract/sharding.ts';
+import { changeWaitsForGroups } from '../../../contract/shardkv1.ts';
 import { key2shard, type ShardConfig } from '../../../sdk/shardkv1.ts';
 import { background } from '../../../testkit/lab-test/background.ts';
 import { within } from '../../../testkit/lab-test/within.ts';
-import { shardDeletion, unaffectedShards } from '../../shardkv/properties.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
-import { changeWaitsForGroups } from '../properties.ts';
 import type { ConfigLog } from './config-log.ts';
 import type { Controllers } from './controllers.ts';
 

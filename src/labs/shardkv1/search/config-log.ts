@@ -1,4 +1,5 @@
 import { known } from '../../../base/assert.ts';
+import { configChanges, oneConfigPerNumber } from '../../../contract/shardkv1.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { ShardConfig } from '../../../sdk/shardkv1.ts';
 import { evidence } from '../../../testkit/lab-test/evidence.ts';
@@ -7,7 +8,6 @@ import type { ServerGroup } from '../../../testkit/servers/server-group.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
 import { FIRST_GID, firstConfig } from '../configs.ts';
 import type { Controller } from '../controller.ts';
-import { configChanges, oneConfigPerNumber } from '../properties.ts';
 
 /**
  * The configurations that controllers were asked for, and those that queries have returned. Like the course's tester, it

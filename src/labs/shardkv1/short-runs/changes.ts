@@ -1,4 +1,10 @@
 import { known } from '../../../base/assert.ts';
+import {
+  changesEnd,
+  configChanges,
+  controllerKeepsWaiting,
+  supersededControllerStops,
+} from '../../../contract/shardkv1.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { ShardConfig } from '../../../sdk/shardkv1.ts';
@@ -15,7 +21,6 @@ import { nextMessage } from '../../../testkit/servers/next-message.ts';
 import { Shardkv1Cluster, slowChange } from '../cluster.ts';
 import { FIRST_GID } from '../configs.ts';
 import type { Controller } from '../controller.ts';
-import { changesEnd, configChanges, supersededControllerStops } from '../properties.ts';
 import { ConfigLog } from '../search/config-log.ts';
 
 const SECOND_GID = FIRST_GID + 1;
@@ -121,12 +126,13 @@ export class Changes implements Shards {
       const current = await configs.query(controller);
       if (current.num < this.#owedNum) {
         cluster.fail(
-          { ...changesEnd, ...(mayGiveUp && { isOnlyOurs: true }) },
+          changesEnd,
           {
             message: 'a new controller did not finish the change that its predecessor had begun',
             expected: `configuration ${this.#owedNum} when initController() returns`,
             actual: `configuration ${current.num}`,
           },
+          mayGiveUp ? controllerKeepsWaiting : changesEnd,
         );
       }
       if (current.num === before.num + 1) configs.onReturn(current, current);
@@ -179,12 +185,13 @@ export class Changes implements Shards {
 
   #failGivenUp(next: ShardConfig, current: ShardConfig): never {
     return this.cluster.fail(
-      { ...configChanges, isOnlyOurs: true },
+      configChanges,
       {
         message: 'changeConfigTo() returned before its change was made',
         expected: `configuration ${next.num}, however long the controller has to wait`,
         actual: `configuration ${current.num}`,
       },
+      controllerKeepsWaiting,
     );
   }
 

@@ -1,3 +1,4 @@
+import { linearizability } from '../../../contract/services.ts';
 import type { PointSeries } from '../../../testkit/fault-points/at-every-point.ts';
 import { atEveryPoint } from '../../../testkit/fault-points/at-every-point.ts';
 import {
@@ -16,7 +17,6 @@ import {
 import type { PointFault } from '../../../testkit/fault-points/point-run.ts';
 import { retriesAfterMove, storeRuns } from '../../../testkit/fault-points/store-runs.ts';
 import { unchangedStore } from '../../../testkit/fault-points/unchanged-store.ts';
-import { linearizability } from '../../../testkit/key-value/properties.ts';
 import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
 import { runsOfSearch } from '../../../testkit/search/define-search.ts';
 import { SHARDKV1_SEARCHES } from '../search/search.ts';

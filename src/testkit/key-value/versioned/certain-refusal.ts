@@ -1,7 +1,7 @@
+import { knownOutcome } from '../../../contract/kvsrv.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { FinalPhase } from '../../lab-test/final-phase.ts';
 import type { Cluster } from '../../servers/cluster.ts';
-import { knownOutcome } from './properties.ts';
 import type { VersionedClerk } from './versioned-clerk.ts';
 
 const KEY = 'refused';

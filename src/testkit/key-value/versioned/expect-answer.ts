@@ -1,7 +1,7 @@
 import type { PutAnswer, VersionedValue } from 'porcupine-ts';
+import { oneWriterPerVersion, rightErrors } from '../../../contract/kvsrv.ts';
+import { wholeValues } from '../../../contract/services.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
-import { wholeValues } from '../properties.ts';
-import { oneWriterPerVersion, rightErrors } from './properties.ts';
 
 /** @throws PropertyViolated when a put that nobody competes with gets another answer. */
 export async function expectAnswer(put: Promise<PutAnswer>, expected: PutAnswer, why: string): Promise<void> {

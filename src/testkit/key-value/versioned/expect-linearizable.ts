@@ -2,13 +2,14 @@ import { versionedKvModel } from 'porcupine-ts';
 import { known } from '../../../base/assert.ts';
 import { checkLinearizable, type NotLinearizable } from '../../../checker/check-linearizable.ts';
 import { describeVersioned, type VersionedOperation } from '../../../checker/kv-history.ts';
-import { Inconclusive, type Property, PropertyViolated, usualCauses } from '../../lab-test/failure.ts';
-import { durableWrites, freshReads, linearizability, wholeValues } from '../properties.ts';
-import { knownOutcome, maybeAfterRetry, oneWriterPerVersion, rightErrors } from './properties.ts';
+import type { Rule } from '../../../contract/contract.ts';
+import { knownOutcome, maybeAfterRetry, oneWriterPerVersion, rightErrors } from '../../../contract/kvsrv.ts';
+import { durableWrites, freshReads, linearizability, wholeValues } from '../../../contract/services.ts';
+import { Inconclusive, PropertyViolated, usualCauses } from '../../lab-test/failure.ts';
 import { versionedEvidence } from './versioned-evidence.ts';
 
 interface Explanation {
-  property: Property;
+  property: Rule;
   message: string;
   expected: string;
 }

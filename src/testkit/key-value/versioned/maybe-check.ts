@@ -1,13 +1,14 @@
+import { knownOutcome } from '../../../contract/kvsrv.ts';
+import { shardedKnownOutcome } from '../../../contract/shardkv1.ts';
 import { drawsHolds } from '../../../harness/holds.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import { EVENT, type NodeEvent } from '../../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import type { World } from '../../../harness/world.ts';
-import { observingBeyondCourse, ourRule } from '../../lab-test/checks.ts';
+import { observingBeyondCourse } from '../../lab-test/checks.ts';
 import { evidence } from '../../lab-test/evidence.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
-import { knownOutcome } from './properties.ts';
 
 /** The messages of a clerk since its last operation returned. */
 interface Attempts {
@@ -95,12 +96,12 @@ export class MaybeCheck implements Observer {
 }
 
 /**
- * Lets the check watch a stricter test or a search. The course's page of the sharded lab allows ErrMaybe after any lost reply.
+ * Lets the check watch a stricter test or a search.
  *
  * @param servers those that have the keys. More may be added later.
  */
 export function watchMaybes(world: World, servers: readonly SimNode[], { isSharded = false } = {}): void {
   if (!world.behaviour.hasAllObservers) return;
-  const check = new MaybeCheck(world, servers, { isSharded: isSharded && !world.followsOurInstructions });
-  world.observers.add(observingBeyondCourse(world, isSharded ? ourRule(world) : 'further check', check));
+  const check = new MaybeCheck(world, servers, { isSharded: isSharded && !world.demands(shardedKnownOutcome) });
+  world.observers.add(observingBeyondCourse(world, isSharded ? shardedKnownOutcome : 'further check', check));
 }

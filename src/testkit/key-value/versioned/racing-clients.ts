@@ -1,8 +1,8 @@
+import { oneWriterPerVersion, rightErrors } from '../../../contract/kvsrv.ts';
+import { durableWrites } from '../../../contract/services.ts';
 import { background } from '../../lab-test/background.ts';
 import { within } from '../../lab-test/within.ts';
 import type { Cluster } from '../../servers/cluster.ts';
-import { durableWrites } from '../properties.ts';
-import { oneWriterPerVersion, rightErrors } from './properties.ts';
 import { type AnswerCounts, noAnswers } from './put-next.ts';
 import type { VersionedClerk } from './versioned-clerk.ts';
 

@@ -1,5 +1,6 @@
 import type { PutAnswer, VersionedKvInput, VersionedKvOutput, VersionedValue } from 'porcupine-ts';
 import type { KvHistory } from '../../../checker/kv-history.ts';
+import { wholeValues } from '../../../contract/services.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { World } from '../../../harness/world.ts';
 import type { GetResult } from '../../../sdk/kvsrv.ts';
@@ -10,7 +11,6 @@ import { showReturned } from '../../lab-test/show-returned.ts';
 import type { AnswerLog } from '../../servers/answer-log.ts';
 import type { CommitCheck } from '../../servers/commit-check.ts';
 import type { OperationEvents } from '../kv-evidence.ts';
-import { wholeValues } from '../properties.ts';
 
 export type VersionedHistory = KvHistory<VersionedKvInput, VersionedKvOutput>;
 

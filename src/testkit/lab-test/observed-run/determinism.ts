@@ -1,5 +1,7 @@
+import { determinism } from '../../../contract/all-labs.ts';
 import { placesOf } from '../../../harness/nodes/effects/read-effects.ts';
 import type { TraceEntry } from '../../../harness/trace/trace.ts';
+import { naming } from '../failure.ts';
 import type { RunOptions } from '../run-test.ts';
 import type { RunFailure, TestRun } from '../test-run.ts';
 
@@ -56,8 +58,7 @@ function failureOf(divergence: Divergence | undefined, second: TestRun, events: 
       : differenceOf(divergence.before, asText(divergence.entry));
   return {
     kind: 'determinism',
-    property: 'determinism',
-    statement: 'the same submission, test and seed give the same run, event for event',
+    ...naming(determinism),
     message:
       divergence === undefined
         ? 'two runs with the same seed differ in length'

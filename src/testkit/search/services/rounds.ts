@@ -1,6 +1,6 @@
+import { serversKeepUp } from '../../../contract/raft.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Cluster } from '../../servers/cluster.ts';
-import { serversKeepUp } from '../../servers/properties.ts';
 import type { ServerGroup } from '../../servers/server-group.ts';
 import { premisesFor } from '../counterexamples/schedules.ts';
 import type { Draws } from '../draws.ts';

@@ -1,7 +1,7 @@
+import { linearizability } from '../../../contract/services.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { World } from '../../../harness/world.ts';
 import { expectPrompt, isPrompt } from '../../key-value/expect-prompt.ts';
-import { linearizability } from '../../key-value/properties.ts';
 import type { Reader } from '../../key-value/read-without-minorities.ts';
 import type { ServiceGroup, ServiceGroupOptions } from '../../key-value/service-group.ts';
 import { expectSizes, expectSmallSnapshots, isTrimmed } from '../../key-value/sizes.ts';

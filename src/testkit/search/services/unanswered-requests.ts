@@ -1,7 +1,7 @@
+import { submissionsReturn } from '../../../contract/rsm.ts';
 import { evidence } from '../../lab-test/evidence.ts';
 import { OpenRequests } from '../../lab-test/open-requests.ts';
 import { within } from '../../lab-test/within.ts';
-import { submissionsReturn } from '../../servers/properties.ts';
 import type { ServerGroup } from '../../servers/server-group.ts';
 
 const PATIENCE_MS = 30_000;

@@ -1,9 +1,9 @@
+import { leaderNeedsMajority } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { type Clock, evidence, type Sighting } from '../../lab-test/evidence.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
-import { leaderNeedsMajority } from '../properties.ts';
 import { asVoteRequest, isVoteRequest, saysWhetherGranted } from './figure-2.ts';
 
 /** The servers that have voted for a candidate, and when. */

@@ -1,8 +1,8 @@
+import { electionSafety } from '../../../contract/raft.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { type Clock, evidence } from '../../lab-test/evidence.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
-import { electionSafety } from '../properties.ts';
 
 /** Two servers of the group must never lead in the same term, at the same time or one after the other. */
 export class ElectionSafety implements Observer {

@@ -1,10 +1,10 @@
 import { known } from '../../../base/assert.ts';
+import { persistBeforeReply } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { type Clock, evidence } from '../../lab-test/evidence.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
-import { persistBeforeReply } from '../properties.ts';
 import type { ElectionSafety } from './election-safety.ts';
 import { asAppendRequest, asVoteRequest, isGranted, isSuccess, snapshotIndex } from './figure-2.ts';
 

@@ -1,9 +1,9 @@
+import { termMonotonic } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { type Clock, evidence } from '../../lab-test/evidence.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
-import { termMonotonic } from '../properties.ts';
 import { messageTerm } from './figure-2.ts';
 
 interface Terms {

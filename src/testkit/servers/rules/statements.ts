@@ -1,12 +1,3 @@
-import type { Property } from '../../lab-test/failure.ts';
-
-/** The property that a note about a suspicion names. No test fails for it. */
-export const followsPaper: Property = {
-  name: 'Raft’s rules',
-  kind: 'safety',
-  statement: 'every step of a server follows Figures 2 and 13 of the Raft paper',
-};
-
 /** The rules that a single step can break, as a hint or a note states them. They fit both languages. */
 export const STEP_RULES = {
   'grant-vote':

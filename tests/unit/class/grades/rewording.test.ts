@@ -5,13 +5,13 @@ import { makeClassDocument } from '../../../../src/class/grades/make-class-docum
 import { ClassResults } from '../../../../src/class/record/class-results.ts';
 import { migratedFailure } from '../../../../src/class/record/migrated-failure.ts';
 import { unitsOf } from '../../../../src/class/record/units.ts';
+import { electionSafety } from '../../../../src/contract/raft.ts';
 import { blameHarness } from '../../../../src/execution/machine-fault.ts';
 import { unbuiltRun, unbuiltStatus } from '../../../../src/execution/submission-fault.ts';
 import { runProgram } from '../../../../src/sandbox/run-program.ts';
 import { unsupportedGo } from '../../../../src/submission/go/go-versions.ts';
 import { unfinishedBuild } from '../../../../src/submission/unfinished-build.ts';
 import { explainDeath } from '../../../../src/testkit/lab-test/explain-death.ts';
-import { electionSafety } from '../../../../src/testkit/servers/properties.ts';
 import { recordOf, run, SPEC } from './small-class.ts';
 
 /** The error of a build whose bundler is this command. */

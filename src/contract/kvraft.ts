@@ -1,0 +1,10 @@
+import { Contract } from './contract.ts';
+import { REPLICATED } from './replicated.ts';
+
+export const KVRAFT: Contract = new Contract('kvraft', 'Key/value service up to 2024', [REPLICATED]);
+
+KVRAFT.input({
+  id: 'equal-calls',
+  sentence: 'two calls may have the same key and value, and both must take effect',
+  source: { instructions: ['kvraft.md#rules', 'Two calls with the same key and value are two operations'] },
+});

@@ -1,0 +1,75 @@
+import { Contract, type Rule } from './contract.ts';
+import { REPLICATED } from './replicated.ts';
+
+export const RSM: Contract = new Contract('rsm', 'Replicated state machine', [REPLICATED]);
+
+RSM.input({
+  id: 'requests',
+  sentence: 'a request or result is any JSON value, and two requests may be equal',
+  source: { instructions: ['rsm.md#what-to-build', 'Requests and results are any JSON values'] },
+});
+
+export const ownResult: Rule = RSM.rule({
+  id: 'own-result',
+  name: 'every submission has its own result',
+  kind: 'safety',
+  sentence: 'submit() returns what doOp() returned for this very request, once it is committed',
+  source: {
+    instructions: ['rsm.md#rules', 'Never return its result, even if the two requests are equal'],
+    page: 'replicated state machine lab',
+  },
+});
+
+export const replicasAgree: Rule = RSM.rule({
+  id: 'replicas-agree',
+  name: 'replicas agree',
+  kind: 'safety',
+  sentence: 'every replica executes every committed request, once and in log order',
+  source: {
+    instructions: ['rsm.md#rules', 'Every replica executes every committed request once, in log order'],
+    page: 'replicated state machine lab',
+  },
+  hint: 'doOp() is skipped on followers, or for entries that no request waits for; the snapshot is not restored after a restart; an entry is executed twice',
+});
+
+export const submissionsReturn: Rule = RSM.rule({
+  id: 'submissions-return',
+  name: 'submissions return',
+  kind: 'liveness',
+  sentence: 'submit() returns when its request has been executed, or can no longer commit at this server',
+  source: {
+    instructions: ['rsm.md#rules', 'A deposed leader’s waiting calls must return'],
+    page: 'replicated state machine lab',
+  },
+});
+
+export const leaderKeepsWaiting: Rule = RSM.rule({
+  id: 'leader-keeps-waiting',
+  name: 'a leader keeps waiting',
+  kind: 'liveness',
+  sentence: 'submit() waits for its entry for as long as its server believes that it leads',
+  source: {
+    instructions: ['rsm.md#rules', 'It waits for as long as its server believes that it leads'],
+    page: 'replicated state machine lab',
+  },
+  hint: 'submit() gives up after a timeout, and not when the term has changed or another entry has appeared at its index',
+});
+
+/** No client is harmed by such a timeout. */
+export const noTimeout: Rule = RSM.rule({
+  id: 'no-timeout',
+  name: 'a leader keeps waiting',
+  kind: 'liveness',
+  sentence: 'submit() has no timeout, not even one that is longer than the course’s tests wait',
+  source: { instructions: ['rsm.md#rules', '**`submit` has no timeout.**'] },
+  weights: { pages: 'allowed' },
+});
+
+export const leaderStaysInMinority: Rule = RSM.rule({
+  id: 'leader-stays-in-minority',
+  name: 'a leader keeps waiting',
+  kind: 'liveness',
+  sentence: 'a leader that has lost its majority does not step down, although Raft allows that',
+  source: { tester: 'TestLeaderPartition4A fails such a leader' },
+  weights: { instructions: 'warning', pages: 'warning' },
+});

@@ -1,0 +1,35 @@
+import { Contract, type Rule } from './contract.ts';
+import { KVRAFT } from './kvraft.ts';
+import { SHARDCTRLER } from './shardctrler.ts';
+import { SHARDING } from './sharding.ts';
+
+export const SHARDKV: Contract = new Contract('shardkv', 'Sharded service up to 2024', [SHARDING, KVRAFT, SHARDCTRLER]);
+
+SHARDKV.input({
+  id: 'configurations',
+  sentence: 'configurations may change faster than shards move, or while a group is down',
+  source: {
+    instructions: ['shardkv.md#rules', 'Configurations may change faster than shards move, or while a group is down.'],
+  },
+});
+
+export const shardProgress: Rule = SHARDKV.rule({
+  id: 'progress',
+  name: 'progress',
+  kind: 'liveness',
+  sentence:
+    'an operation completes when its shard’s group and the controller each have a connected majority, whatever configurations came before',
+  source: {
+    instructions: ['shardkv.md#limits', 'An operation, including the handovers that it waits for'],
+    page: 'sharding lab',
+  },
+});
+
+export const handoverSafety: Rule = SHARDKV.rule({
+  id: 'safe-handover',
+  name: 'safe handover',
+  kind: 'safety',
+  sentence: 'a shard is never lost in transit: its old owner keeps it until the new one has committed it',
+  source: { instructions: ['shardkv.md#rules', 'A shard is never lost, whichever servers crash.'] },
+  hint: 'the new owner acknowledges a shard before its log entry is applied; the old owner deletes the shard before that acknowledgment',
+});

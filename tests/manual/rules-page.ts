@@ -1,0 +1,64 @@
+import { showSource, weightOf } from '../../src/contract/contract.ts';
+import { CONTRACTS } from '../../src/contract/registry.ts';
+import { COURSE_IDS } from '../../src/labs/courses/registry.ts';
+import { page, table } from './markdown.ts';
+
+const YEARS = COURSE_IDS.map(Number).filter(Number.isInteger);
+
+/** The weight in most years, with the exceptions. */
+function weightInGo(clause, where) {
+  const usual = weightOf(clause, 0, where);
+  const others = YEARS.filter((year) => weightOf(clause, year, where) !== usual);
+  return [usual, ...others.map((year) => `${weightOf(clause, year, where)} in ${year}`)].join('; ');
+}
+
+/** A row for each clause that is not always an error. One row has the limits in short runs. */
+function differences() {
+  const rowOf = (what, clause, where) => [what, weightOf(clause, 'instructions', where), weightInGo(clause, where)];
+  const clauses = CONTRACTS.flatMap(({ faults, rules }) => [...faults, ...rules]);
+  const rows = clauses.flatMap((clause) => {
+    const isLimit = clause.kind === 'performance';
+    const inShortRuns = isLimit ? 'any limit of speed or size' : `\`${clause.id}\``;
+    return [
+      ...(clause.weights ? [rowOf(`\`${clause.id}\``, clause)] : []),
+      ...(clause.inShortRuns ? [rowOf(`${inShortRuns}, in a short run`, clause, { isShortRun: true })] : []),
+    ];
+  });
+  return [...new Map(rows.map((row) => [row.join(), row])).values()];
+}
+
+function section({ title, bases, faults, inputs, rules }) {
+  const rowsOf = (what, clauses) => clauses.map((each) => [`\`${each.id}\``, what + each.sentence, showSource(each)]);
+  return [
+    `## ${title}`,
+    ...(bases.length > 0
+      ? [`Everything under ${bases.map((base) => `“${base.title}”`).join(' and ')} holds, too.`]
+      : []),
+    table(
+      ['id', 'clause', 'source'],
+      [...rowsOf('Fault: ', faults), ...rowsOf('Input: ', inputs), ...rowsOf('', rules)],
+    ),
+  ];
+}
+
+/** The contract of every lab. */
+export function rulesPage(): string {
+  return page(
+    '# Rules',
+    [
+      'Each lab has a _contract_: the faults that your code must survive, the inputs that it must accept, and the rules that it must keep.',
+      'A report names the broken rule by its id. A source such as `raft.md#rules` is a section of the instructions that `labs init` writes.',
+    ].join('\n'),
+    '## Weights',
+    [
+      'TypeScript has to follow our instructions. Go has to follow the course’s pages, which demand less. An _error_ costs points, and a',
+      '_warning_ does not. No test looks for what is _allowed_. Every rule and fault that this table does not list is an error in both languages.',
+    ].join('\n'),
+    table(['rule or fault', 'TypeScript', 'Go'], differences()),
+    [
+      'If a fault is a warning, `labs` repeats a failing seed without that fault. The failure costs points if the repeat fails, too.',
+      'If the repeat cannot be judged, the test has no verdict. The search has other runs, so there the failure stays a warning.',
+    ].join('\n'),
+    ...CONTRACTS.flatMap(section),
+  );
+}

@@ -1,0 +1,49 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { packagePath } from '../../src/base/package-path.ts';
+import { type Assignment, type Clause, type Weight, type Weights, weightOf } from '../../src/contract/contract.ts';
+import { electionSafety } from '../../src/contract/raft.ts';
+import { CONTRACTS, contractOf } from '../../src/contract/registry.ts';
+import { COURSE_IDS, findCourse } from '../../src/labs/courses/registry.ts';
+
+const CLAUSES = CONTRACTS.flatMap(({ faults, inputs, rules }): Clause[] => [...faults, ...inputs, ...rules]);
+
+/** The text below a heading of our instructions, in one line. */
+function sectionAt(address: string): string {
+  const [file = '', anchor] = address.split('#');
+  const sections = readFileSync(packagePath('templates', 'instructions', file), 'utf8').split(/^## /m);
+  const section = sections.find((text) => text.split('\n', 1)[0]?.toLowerCase().replaceAll(' ', '-') === anchor);
+  return (section ?? '').replaceAll(/\s+/g, ' ').replaceAll("'", '’');
+}
+
+test('our instructions state each clause that they are the source of', () => {
+  const missing = CLAUSES.filter(({ source: { instructions } }) => {
+    return instructions !== undefined && !sectionAt(instructions[0]).includes(instructions[1]);
+  });
+  expect(missing.map(({ id }) => id)).toEqual([]);
+});
+
+test('the ids are distinct, and stay as reports and run folders have them', async () => {
+  const ids = CLAUSES.map(({ id }) => id);
+  expect(new Set(ids).size).toBe(ids.length);
+  await expect(`${ids.sort().join('\n')}\n`).toMatchFileSnapshot(packagePath('tests', 'fixtures', 'clause-ids.txt'));
+});
+
+test.each(COURSE_IDS)('each test of %s checks a rule of its lab’s contract', (id) => {
+  const strangers = findCourse(id).tests.filter(({ entry, property }) => {
+    return !contractOf(entry).lineage.some(({ rules }) => rules.includes(property));
+  });
+  expect(strangers.map(({ name, property }) => `${name}: ${property.id}`)).toEqual([]);
+});
+
+test.each<[Weights, Assignment, Weight]>([
+  [{}, 'instructions', 'error'],
+  [{}, 2026, 'error'],
+  [{ pages: 'allowed' }, 'instructions', 'error'],
+  [{ pages: 'allowed' }, 2026, 'allowed'],
+  [{ pages: 'allowed', 2026: 'warning' }, 2026, 'warning'],
+  [{ 2026: 'warning' }, 2022, 'error'],
+  [{ 2026: 'warning' }, 'instructions', 'error'],
+])('with the weights %j, a rule under %s is: %s', (weights, assignment, weight) => {
+  expect(weightOf({ ...electionSafety, weights }, assignment)).toBe(weight);
+});
