@@ -1,7 +1,7 @@
 // Decides what counts as the report of a bug.
 import { joinToken } from '../../dist/execution/token.js';
-import { VERDICTS } from '../../dist/report/points.js';
 import { placesIn } from '../../dist/submission/places-in.js';
+import { VERDICTS } from '../../dist/verdict/points.js';
 
 /**
  * A failure or a finding of one run.

@@ -1,7 +1,7 @@
 import { groupBy } from '../../dist/base/group-by.js';
 import { replayLine } from '../../dist/execution/replay-line.js';
 import { replayContext } from '../../dist/plan/replay-context.js';
-import { VERDICTS } from '../../dist/report/points.js';
+import { VERDICTS } from '../../dist/verdict/points.js';
 
 /** @typedef {import('./choose-targets.mjs').Target} Target */
 
@@ -23,7 +23,7 @@ export class SoakReport {
 
   /**
    * @param {Target} target
-   * @param {import('../../src/execution/run-result.ts').FinishedRun} result
+   * @param {import('../../src/verdict/run-result.ts').FinishedRun} result
    * @returns {string[]} the texts to print. A warning costs no points, so it appears only once for each design.
    */
   add(target, { plannedRun, run }) {

@@ -10,7 +10,7 @@ import { FairTurns } from './fair-turns.mjs';
 
 /**
  * @typedef {import('./choose-targets.mjs').Target} Target
- * @typedef {import('../../src/execution/run-result.ts').FinishedRun} FinishedRun
+ * @typedef {import('../../src/verdict/run-result.ts').FinishedRun} FinishedRun
  */
 
 /** A worker stays with a target for this long, because loading other code takes longer than many runs. */

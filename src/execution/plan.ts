@@ -2,49 +2,14 @@ import { known } from '../base/assert.ts';
 import { LabsError } from '../base/errors.ts';
 import { suggest } from '../base/suggest.ts';
 import { testsCalled } from '../config/names.ts';
-import type { Variation } from '../harness/variation.ts';
 import type { Course, Part } from '../labs/courses/course.ts';
 import { isInSuite } from '../labs/courses/suite.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
-import type { Companions } from '../testkit/lab-test/original.ts';
 import type { Suite } from '../testkit/lab-test/policy.ts';
+import type { PlannedRun } from '../verdict/planned-run.ts';
 
 /** The usual number of seeds of a search that is asked for by name. */
 const NAMED_SEARCH_SEEDS = 100;
-
-/** One test with one seed. */
-export interface PlannedRun {
-  test: LabTest;
-  seed: number;
-  /** Absent for the run that follows from test and seed alone. */
-  variation?: Variation;
-  /** Path of the run's file, as the user wrote it. */
-  file?: string;
-  /** Present for a handout's test that runs as plain Go: the tests that run in its process, with its own. */
-  together?: Companions;
-  /** True for a run whose printed lines nobody reads. */
-  isSilent?: boolean;
-  /** Present for a place in a part's search. The search chooses the run, and the seed of its first place is its own. */
-  steered?: { holds: boolean };
-  /** True for a run whose failure is not shown as it is, so that its holds are not analysed. */
-  isTrial?: boolean;
-  /** True for a run whose data races are findings. */
-  seeksRaces?: boolean;
-  /** True for a run that ends without a verdict if it only repeats itself. Never for a grade. */
-  stopsRepeats?: boolean;
-  /** Present for a further seed that the scheduler has added to the plan. */
-  isAdded?: true;
-}
-
-/** True for a further seed of a port, which only tells whether the port has passed the course's checks by luck. */
-export function isLuckTrial({ isAdded, test }: PlannedRun): boolean {
-  return isAdded === true && test.original === undefined;
-}
-
-/** True for a run of a handout's own test with holds. It never gives the course's verdict. */
-export function isHeldOriginal({ test, variation }: PlannedRun): boolean {
-  return test.original !== undefined && variation?.strategy !== undefined;
-}
 
 /** A test of the handout is long if our version of it is. */
 export function isLong({ test }: PlannedRun): boolean {

@@ -1,7 +1,7 @@
 import { shellWord } from '../base/shell-word.ts';
 import type { Policy } from '../harness/variation.ts';
 import type { Presets } from '../testkit/lab-test/policy.ts';
-import type { PlannedRun } from './plan.ts';
+import type { PlannedRun } from '../verdict/planned-run.ts';
 import { tokenOf } from './token.ts';
 
 /** The things that a replay line names beside its run, under the names of their options. */

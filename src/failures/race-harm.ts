@@ -1,12 +1,12 @@
 import { showNumber } from '../base/show-number.ts';
-import type { PlannedRun } from '../execution/plan.ts';
-import type { FinishedRun, RunResult } from '../execution/run-result.ts';
 import type { TestRunner } from '../execution/test-runner.ts';
 import { tokenOf } from '../execution/token.ts';
 import type { Hold } from '../harness/nodes/hold.ts';
 import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
 import { withRemark } from '../testkit/lab-test/worded.ts';
+import type { PlannedRun } from '../verdict/planned-run.ts';
+import type { FinishedRun, RunResult } from '../verdict/run-result.ts';
 
 /** The events of all runs that one command repeats in search of harm. They take a second or two. */
 const EVENTS_MAX = 20_000;

@@ -2,8 +2,8 @@ import { LabsError } from '../base/errors.ts';
 import { firstNames } from '../base/first-names.ts';
 import type { LoadedConfig } from '../config/load-config.ts';
 import { namesOneTest, testsCalled } from '../config/names.ts';
-import type { PlannedRun } from '../execution/plan.ts';
 import { isSearch, type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
+import type { PlannedRun } from '../verdict/planned-run.ts';
 
 const TOLD_MAX = 5;
 

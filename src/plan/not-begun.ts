@@ -1,10 +1,10 @@
 import { shownPath } from '../base/shown-path.ts';
 import { namesOneTest } from '../config/names.ts';
-import type { PlannedRun } from '../execution/plan.ts';
 import type { NextStep } from '../report/closing-lines.ts';
 import type { Stub, Submission } from '../submission/submission.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import { partOf } from '../testkit/lab-test/lab-test.ts';
+import type { PlannedRun } from '../verdict/planned-run.ts';
 import type { TestOptions } from './options.ts';
 import { styleOf } from './plan-reports.ts';
 import { sameCodeOptions } from './replay-context.ts';

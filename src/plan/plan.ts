@@ -1,5 +1,5 @@
-import type { PlannedRun } from '../execution/plan.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
+import type { PlannedRun } from '../verdict/planned-run.ts';
 import type { NotBegun } from './not-begun.ts';
 import type { Settings } from './settings.ts';
 import type { Workspace } from './workspace.ts';

@@ -1,7 +1,7 @@
 import { shownPath } from '../base/shown-path.ts';
 import { hasExtraTests } from '../labs/courses/suite.ts';
 import type { RunContext } from '../report/document.ts';
-import { gradedPart } from '../report/points.ts';
+import { gradedPart } from '../report/graded-part.ts';
 import type { Plan } from './plan.ts';
 import { replayContext } from './replay-context.ts';
 

@@ -1,7 +1,7 @@
 import { groupBy } from '../base/group-by.ts';
 import { withCompanions } from '../execution/go-test/companions.ts';
 import { withHoldRuns } from '../execution/holds/hold-runs.ts';
-import type { PlannedRun, PlanRequest } from '../execution/plan.ts';
+import type { PlanRequest } from '../execution/plan.ts';
 import { withSeeds } from '../execution/plan.ts';
 import { searchRun, withSearchRuns } from '../execution/search/search-runs.ts';
 import { seekingRaces } from '../execution/seeking-races.ts';
@@ -9,6 +9,7 @@ import type { Course } from '../labs/courses/course.ts';
 import { testsOf } from '../labs/courses/course.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import { isSearch, partOf } from '../testkit/lab-test/lab-test.ts';
+import type { PlannedRun } from '../verdict/planned-run.ts';
 import type { Plan } from './plan.ts';
 import { showsOneRun } from './settings.ts';
 

@@ -1,5 +1,4 @@
 import { LabsError } from '../base/errors.ts';
-import type { RunResult } from '../execution/run-result.ts';
 import type { Observed } from '../execution/test-runner.ts';
 import type { Bounds } from '../execution/work.ts';
 import type { SourceVersion } from '../failures/own-code/source-files.ts';
@@ -10,6 +9,7 @@ import type { ProbedFile } from '../submission/probed-file.ts';
 import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 import { endOf } from '../testkit/lab-test/test-run.ts';
 import { withReadings } from '../testkit/servers/noted-run/turns.ts';
+import type { RunResult } from '../verdict/run-result.ts';
 import type { AddedPrint } from './added-print.ts';
 import { type Probe, ProbePlan } from './probe-plan.ts';
 

@@ -1,10 +1,10 @@
 import { basename } from 'node:path';
 import { LabsError } from '../base/errors.ts';
 import { shownLine } from '../base/shown-text.ts';
-import type { RunResult } from '../execution/run-result.ts';
 import { READING_LEVEL, READINGS_MAX } from '../harness/nodes/variables/reading.ts';
 import { ADDED_LEVEL } from '../testkit/lab-test/observed-run/log-entry.ts';
 import type { RecordedStep, RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
+import type { RunResult } from '../verdict/run-result.ts';
 import { type AddedPrint, badPrint } from './added-print.ts';
 import { fileCalled } from './file-called.ts';
 import { describePass, type Pass, passesIn } from './passes.ts';

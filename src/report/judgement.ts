@@ -1,11 +1,8 @@
 import { exitCodeOf } from '../base/exit-code.ts';
 import { groupsOf } from '../base/group-by.ts';
-import { isHeldOriginal } from '../execution/plan.ts';
-import type { FinishedRun } from '../execution/run-result.ts';
-import { isUnfinished, skippedResult } from '../execution/run-result.ts';
 import { partOf } from '../testkit/lab-test/lab-test.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
-import { VERDICTS, type Verdict } from './points.ts';
+import { VERDICTS, type Verdict, verdictOn } from '../verdict/points.ts';
 import type { TestReport } from './schema.ts';
 import { testName } from './test-name.ts';
 
@@ -43,14 +40,6 @@ export interface Judgement {
   /** A test that could not be judged counts as failed. */
   tally: Record<'passed' | 'failed' | 'skipped', number>;
   exitCode: number;
-}
-
-/** One failed run fails a test. A run that was not made is neither a pass nor a failure, so any other run outranks it. */
-const PRECEDENCE: readonly Verdict[] = ['failed', 'undecided', 'passed', 'skipped'];
-
-/** The verdict on some runs of one test. */
-export function verdictOn(statuses: readonly TestReport['status'][]): Verdict {
-  return PRECEDENCE.find((verdict) => statuses.some((status) => VERDICTS[status] === verdict)) ?? 'skipped';
 }
 
 /** Gives the verdicts, the counts and the exit code of a report. The terminal, the page and CI all show these. */
@@ -122,24 +111,6 @@ function judgeForCourse(all: readonly TestReport[], deciding: TestReport['suite'
       ...new Set(plain.flatMap((run) => (run.suite !== deciding && verdictOf(run) === 'failed' ? run.id : []))),
     ],
   };
-}
-
-/**
- * A run of the course's test that labs could not judge counts as skipped, if another seed or a port answers for that test.
- * Otherwise it stays undecided.
- */
-export function excusingUnjudged(results: readonly FinishedRun[]): FinishedRun[] {
-  const answers = ({ plannedRun, run }: FinishedRun) =>
-    !isHeldOriginal(plannedRun) && run.noVerdict === undefined && (run.status !== 'skipped' || isUnfinished(run));
-  const answered = new Set(results.filter(answers).map(({ plannedRun }) => plannedRun.test));
-  return results.map((result) => {
-    const { test } = result.plannedRun;
-    const { noVerdict, failure } = result.run;
-    if (noVerdict === undefined || failure === null) return result;
-    if (![test, ...(test.ports ?? [])].some((each) => answered.has(each))) return result;
-    const { run } = skippedResult(result.plannedRun, failure.cause === 'cpu-limit' ? 'cpu-limit' : 'no-verdict');
-    return { ...result, run: { ...run, noVerdict } };
-  });
 }
 
 /** Tells whether a run is a test of the handout that has failed with paused goroutines. */

@@ -1,5 +1,5 @@
 import { shownLine } from '../base/shown-text.ts';
-import type { FinishedRun } from '../execution/run-result.ts';
+import type { FinishedRun } from '../verdict/run-result.ts';
 import type { ReportDocument, RunContext } from './document.ts';
 import { makeDocument } from './document.ts';
 import { outcomesOf } from './test-outcome.ts';

@@ -77,6 +77,7 @@ export function testLine(outcome: TestOutcome, paint: ChalkInstance, terminal?: 
   const lines: Line[] = [];
   if (failure === null) lines.push({ ...own, tail: figuresOf(outcome) });
   else if (outcome.isFurtherFailure) {
+    // biome-ignore lint/plugin: this line shows the course's verdict, and the next one has the run's status.
     lines.push({ ...own, status: 'passed', name, token: id, tail: '' });
     lines.push({ ...own, kind: 'stricter', name: token, title: failure.property });
   } else lines.push(name === id || terminal === undefined ? own : { ...own, title: `${token}  ${title}` });

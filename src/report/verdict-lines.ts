@@ -1,10 +1,10 @@
 import { firstNames } from '../base/first-names.ts';
 import { groupBy } from '../base/group-by.ts';
 import { shownLine } from '../base/shown-text.ts';
+import type { Verdict } from '../verdict/points.ts';
 import { type Cause, labelOf, lookAlikeOf } from './causes.ts';
 import type { PartReport } from './document.ts';
 import { type CourseVerdict, failsWithHolds, type JudgedTest, judge } from './judgement.ts';
-import type { Verdict } from './points.ts';
 
 /** One answer about a part. The terminal, `labs ui` and the summary for CI all show these. */
 export interface VerdictLine {

@@ -4,7 +4,6 @@ import { createInterface } from 'node:readline';
 import { childEnvironment } from '../base/child-environment.ts';
 import { LITTLE_GARBAGE } from '../base/engine-options.ts';
 import { packagePath } from '../base/package-path.ts';
-import type { RunResult } from '../execution/run-result.ts';
 import type { Observed } from '../execution/test-runner.ts';
 import type { ExplainedCause } from '../failures/explain/explainer.ts';
 import type { HintLevel } from '../failures/explain/hint-for.ts';
@@ -18,6 +17,7 @@ import type { LogEntry } from '../testkit/lab-test/observed-run/log-entry.ts';
 import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 import type { ExplainingLimit, RootCause } from '../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
+import type { RunResult } from '../verdict/run-result.ts';
 
 interface OfRun {
   failure: RunFailure | null;

@@ -2,10 +2,7 @@ import { known } from '../base/assert.ts';
 import type { LabsError } from '../base/errors.ts';
 import { shownPath } from '../base/shown-path.ts';
 import { shownLine } from '../base/shown-text.ts';
-import { judgeOriginalRun } from '../execution/judge-run.ts';
-import type { PlannedRun } from '../execution/plan.ts';
-import type { FinishedRun } from '../execution/run-result.ts';
-import { concernsOneLab, unbuiltRun, unbuiltStatus } from '../execution/submission-fault.ts';
+import { unbuiltRun } from '../execution/unbuilt-run.ts';
 import type { CodeOptions } from '../plan/options.ts';
 import type { Plan } from '../plan/plan.ts';
 import { runsOf } from '../plan/plan.ts';
@@ -18,6 +15,10 @@ import type { Snapshot } from '../submission/snapshot.ts';
 import type { LoadOptions } from '../submission/submission.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
+import { concernsOneLab, judgeUnbuilt } from '../verdict/build-errors.ts';
+import type { PlannedRun } from '../verdict/planned-run.ts';
+import type { FinishedRun } from '../verdict/run-result.ts';
+import { judgeOriginalRun } from '../verdict/run-rulings.ts';
 import { loadCode } from './load-code.ts';
 import { noPortResult, standsInFor } from './stand-ins.ts';
 
@@ -77,14 +78,17 @@ export class Builds {
   async unbuiltResult(plannedRun: PlannedRun): Promise<FinishedRun> {
     const error = known(this.#errors.get(plannedRun.test.entry), 'error of a lab that is not built');
     if (await this.#hasStandIn(plannedRun.test)) return noPortResult(plannedRun, error);
-    const run = { ...unbuiltRun(error.message, error), status: unbuiltStatus(error) };
+    const run = judgeUnbuilt(unbuiltRun(error.message, error), error);
     if (run.failure !== null && error.places.length > 0) {
       const { buildCauseOf } = await import('../failures/explain/root-cause-of.ts');
       const { SourceFiles } = await import('../failures/own-code/source-files.ts');
       const files = new SourceFiles(codeFolderOf(this.#plan.workspace), this.snapshot.texts);
       run.failure = { ...run.failure, rootCause: buildCauseOf(error.places, files) };
     }
-    return { plannedRun, run: judgeOriginalRun(plannedRun.test, run) };
+    return {
+      plannedRun,
+      run: judgeOriginalRun(plannedRun.test, run),
+    };
   }
 
   /** Waits for all builds that have begun, and returns the files that went into them. */

@@ -1,7 +1,5 @@
 import { uniqueBy } from '../base/group-by.ts';
 import { shownLine } from '../base/shown-text.ts';
-import { isHeldOriginal } from '../execution/plan.ts';
-import type { FinishedRun } from '../execution/run-result.ts';
 import { joinToken, tokenOf } from '../execution/token.ts';
 import { addCauses } from '../failures/explain/add-causes.ts';
 import type { Explainer } from '../failures/explain/explainer.ts';
@@ -16,6 +14,8 @@ import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
 import { isHidden } from '../testkit/lab-test/lab-test.ts';
 import { signatureOf } from '../testkit/lab-test/signature.ts';
 import { endOf } from '../testkit/lab-test/test-run.ts';
+import { isHeldOriginal } from '../verdict/planned-run.ts';
+import type { FinishedRun } from '../verdict/run-result.ts';
 
 /** A refined run may turn out to have another cause, so that another run leads the report. At most this many are refined. */
 const REFINED_MAX = 3;

@@ -1,11 +1,11 @@
 import { isBuilding } from '../base/share-cores.ts';
 import { temporaryFolder } from '../base/temporary-folder.ts';
-import type { RunResult } from '../execution/run-result.ts';
 import { TestRunner, type TestRunnerOptions } from '../execution/test-runner.ts';
 import type { Plan } from '../plan/plan.ts';
 import { residentMb, treeOf } from '../sandbox/process-tree.ts';
 import { childDataMb } from '../sandbox/sandbox.ts';
 import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
+import type { RunResult } from '../verdict/run-result.ts';
 import { AnalysisProcess, LimitMet, MEMORY_CHECK_MS } from './analysis-process.ts';
 
 /** The command, its worker and a spare sandbox, and the files that a test's process has mapped. */

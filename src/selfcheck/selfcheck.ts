@@ -1,13 +1,13 @@
-import type { PlannedRun } from '../execution/plan.ts';
 import { runPlan } from '../execution/run-plan.ts';
-import type { FinishedRun, RunResult } from '../execution/run-result.ts';
-import { isFailure } from '../execution/run-result.ts';
 import type { TestRunnerOptions } from '../execution/test-runner.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
 import type { LoadedSubmission } from '../submission/loaded-submission.ts';
 import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import { presetThatCounts } from '../testkit/lab-test/policy.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
+import type { PlannedRun } from '../verdict/planned-run.ts';
+import type { FinishedRun, RunResult } from '../verdict/run-result.ts';
+import { isFailure } from '../verdict/run-result.ts';
 import type { LabBug } from './planted-bug.ts';
 
 /** Least share of the seeds on which a part must catch a planted bug. */

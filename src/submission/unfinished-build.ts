@@ -2,7 +2,7 @@ import { LabsError } from '../base/errors.ts';
 import { machineTrouble, scarcity } from '../base/machine-trouble.ts';
 import type { ProgramFailed, ProgramFault } from '../sandbox/run-program.ts';
 
-/** Only `build-limit` costs points (`unbuiltStatus`). */
+/** Only `build-limit` costs points (`costsPoints`). */
 const CODES: Readonly<Record<ProgramFault, string>> = {
   'not-started': 'machine-exhausted',
   stopped: 'build-stopped',

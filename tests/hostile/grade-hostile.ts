@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { packagePath } from '../../src/base/package-path.ts';
 import { loadConfig } from '../../src/config/load-config.ts';
 import { findIsolation } from '../../src/execution/isolation.ts';
-import type { RunResult } from '../../src/execution/run-result.ts';
 import { TestRunner } from '../../src/execution/test-runner.ts';
 import { definedTest } from '../../src/labs/registry.ts';
 import { findSubmission } from '../../src/submission/find-submission.ts';
 import type { LabEntry } from '../../src/testkit/lab-test/lab-entry.ts';
+import type { RunResult } from '../../src/verdict/run-result.ts';
 import { folderWith } from '../cli/labs.ts';
 
 const config = loadConfig(packagePath());

@@ -3,11 +3,11 @@ import { changeFiles } from '../../bench/change-files.mjs';
 import { judgeChange } from '../../src/cli/ci/base/judge-change.ts';
 import { readBase } from '../../src/cli/ci/base/read-base.ts';
 import { inFolder } from '../../src/cli/ci/in-folder.ts';
-import { EMPTY_RUN } from '../../src/execution/run-result.ts';
 import { makePlan } from '../../src/plan/make-plan.ts';
 import { type Plan, runsOf } from '../../src/plan/plan.ts';
 import { runContext } from '../../src/plan/run-context.ts';
 import { makeDocument } from '../../src/report/document.ts';
+import { EMPTY_RUN } from '../../src/verdict/run-result.ts';
 import type { Changes } from '../go/changed-reference.ts';
 
 /**

@@ -1,6 +1,6 @@
-import type { RunResult } from '../../execution/run-result.ts';
 import type { HintLevel } from '../../failures/explain/hint-for.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
+import type { RunResult } from '../../verdict/run-result.ts';
 import type { UnitRun } from '../record/journal-record.ts';
 import type { Unit } from '../record/units.ts';
 

@@ -1,7 +1,7 @@
 import type { ProcessIsolation } from '../../execution/messages.ts';
-import type { RunResult } from '../../execution/run-result.ts';
 import { type TaskGroup, WorkerPool } from '../../execution/worker-pool.ts';
 import { releaseCache } from '../../submission/cache.ts';
+import type { RunResult } from '../../verdict/run-result.ts';
 import { type GradeSpec, handoutIn, testOfSpec } from '../record/grade-spec.ts';
 import type { Unit } from '../record/units.ts';
 import { BuildBudget } from './build-budget.ts';

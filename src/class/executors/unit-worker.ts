@@ -3,17 +3,18 @@ import { isDeepStrictEqual } from 'node:util';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { machineTrouble } from '../../base/machine-trouble.ts';
-import { atFault } from '../../execution/machine-fault.ts';
-import { isAtLimitOfMachine } from '../../execution/machine-limits.ts';
+import { asErrorOfLabs } from '../../execution/machine-errors.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
-import type { RunResult } from '../../execution/run-result.ts';
-import { unbuiltRun, unbuiltStatus } from '../../execution/submission-fault.ts';
 import { TestRunner } from '../../execution/test-runner.ts';
+import { unbuiltRun } from '../../execution/unbuilt-run.ts';
 import { type Analyse, explainedFailure, withHint } from '../../failures/explain/add-causes.ts';
 import { recordFor } from '../../failures/explain/record-for.ts';
 import { AnalysisProcess, LimitMet, leftOutCause } from '../../round/analysis-process.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
+import { costsPoints, judgeUnbuilt } from '../../verdict/build-errors.ts';
+import { isAtLimitOfMachine } from '../../verdict/repeats.ts';
+import type { RunResult } from '../../verdict/run-result.ts';
 import { type GradeSpec, plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { UnitRun } from '../record/journal-record.ts';
 import type { PendingUnit } from './executor.ts';
@@ -138,7 +139,7 @@ export class UnitWorker {
 /** True for an error that only a build without the cache can confirm. A build that has run into its limits is not repeated. */
 function mayComeFromCache(error: unknown): error is LabsError {
   if (!(error instanceof LabsError) || error.code === 'build-limit') return false;
-  return error.code === 'damaged-cache' || unbuiltStatus(error) === 'build-error';
+  return error.code === 'damaged-cache' || costsPoints(error);
 }
 
 /** Code that cannot be loaded has failed every test; that we could not load it costs no points. */
@@ -146,11 +147,10 @@ function verdictOnLoading(thrown: unknown, code: LabCode): RunResult {
   const error = machineTrouble(thrown) ?? thrown;
   if (error instanceof LabsError) {
     const reason = code.withoutPlace(error.message);
-    const status = unbuiltStatus(error);
-    const told = status === 'build-error' ? reason : reason.replace(/:?$/m, `: ${error.hint}`);
+    const told = costsPoints(error) ? reason : reason.replace(/:?$/m, `: ${error.hint}`);
     const places = error.places.filter(({ file }) => file.startsWith(code.folder + sep));
-    return { ...unbuiltRun(told, { places, showFrom: code.folder }), status };
+    return judgeUnbuilt(unbuiltRun(told, { places, showFrom: code.folder }), error);
   }
   const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  return atFault(unbuiltRun(message), 'the harness could not load the submission');
+  return asErrorOfLabs(unbuiltRun(message), 'the harness could not load the submission');
 }

@@ -1,5 +1,5 @@
-import { roundPoints, sumPoints } from '../../report/points.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
+import { roundPoints, sumPoints, withPointsOfStaff } from '../../verdict/points.ts';
 import { covers, overriderOf, targetIdOf, WHOLE } from '../record/adjustment-targets.ts';
 import type { Adjustment } from '../record/journal-record.ts';
 import type { AppliedAdjustment, SubmissionGrade, TestGrade } from './class-document.ts';
@@ -26,12 +26,7 @@ export function adjustedPoints(byTests: Points, valid: readonly Adjustment[]): P
   const earnedBy = (some: readonly { earned: number }[]) => sumPoints(some.map(({ earned }) => earned));
   const tests = byTests.tests.map((test): TestGrade => {
     if (!valid.some(({ target }) => target?.id === test.id)) return test;
-    const earned = adjust(test.id, test.points, test.earned);
-    return {
-      ...test,
-      earned,
-      status: earned === 0 ? 'failed' : earned < roundPoints(test.points) ? 'partly' : 'passed',
-    };
+    return withPointsOfStaff(test, adjust(test.id, test.points, test.earned));
   });
   const parts = byTests.parts.map((part) => ({
     ...part,

@@ -1,11 +1,11 @@
 import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { realClockLine } from '../../execution/go-test/referee.ts';
 import { asideLines } from '../../report/asides.ts';
 import type { TestReport } from '../../report/document.ts';
-import { sumPoints, VERDICTS } from '../../report/points.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
+import { sumPoints, VERDICTS } from '../../verdict/points.ts';
+import { realClockLine } from '../../verdict/referee.ts';
 import { WHOLE } from '../record/adjustment-targets.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import { openTests } from './adjusted-points.ts';

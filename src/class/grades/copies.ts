@@ -1,6 +1,6 @@
 import { groupBy, groupsOf } from '../../base/group-by.ts';
-import { isAtLimitOfMachine } from '../../execution/machine-limits.ts';
 import type { TestReport } from '../../report/document.ts';
+import { isAtLimitOfMachine } from '../../verdict/repeats.ts';
 import type { ClassResults } from '../record/class-results.ts';
 import { type GradeSpec, sha256, testOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';

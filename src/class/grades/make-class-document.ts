@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
-import { passesFurtherSeed } from '../../execution/go-test/referee.ts';
 import { tokenOf } from '../../execution/token.ts';
-import { isDecided, roundPoints, VERDICTS } from '../../report/points.ts';
+import { isDecided, roundPoints, VERDICTS } from '../../verdict/points.ts';
+import { passesFurtherSeed } from '../../verdict/referee.ts';
 import type { ClassResults } from '../record/class-results.ts';
 import { type GradeSpec, plannedRunOfSpec, specDigest } from '../record/grade-spec.ts';
 import { testRunsOf } from '../record/referee-units.ts';
@@ -15,7 +15,10 @@ const HISTOGRAM_BUCKETS = 10;
 /** Makes the document of a class, a pure function of the run's spec and its journal. */
 export function makeClassDocument(spec: GradeSpec, results: ClassResults): ClassDocument {
   const keys = new UnitKeys(spec);
-  const graded = results.entries.map((entry) => ({ entry, grade: gradeSubmission(entry, results, { spec, keys }) }));
+  const graded = results.entries.map((entry) => ({
+    entry,
+    grade: gradeSubmission(entry, results, { spec, keys }).grade,
+  }));
   const submissions = graded.map(({ grade }) => grade);
   const goVersions = [...new Set(submissions.flatMap((grade) => grade.goVersions ?? []))].sort();
   return {

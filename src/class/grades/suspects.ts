@@ -1,7 +1,7 @@
 import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { TestReport } from '../../report/document.ts';
-import { VERDICTS } from '../../report/points.ts';
+import { VERDICTS } from '../../verdict/points.ts';
 import type { ClassSummary, SubmissionGrade } from './class-document.ts';
 import { comparedRuns, type Graded, type Others, type Recorded, withSameFiles, withSameRuns } from './copies.ts';
 

@@ -1,5 +1,6 @@
-import { IDLE_MACHINE } from '../../execution/go-test/core-waits.ts';
-import { isAtLimitOfMachine } from '../../execution/machine-limits.ts';
+import { IDLE_MACHINE } from '../../verdict/plain-runs.ts';
+import { countedRuns } from '../../verdict/repeats.ts';
+import { judgeSeed, type SeedFacts } from '../../verdict/test-rulings.ts';
 import type {
   BundledRecord,
   ClassEntry,
@@ -8,7 +9,6 @@ import type {
   UnitRecord,
   UnitRun,
 } from './journal-record.ts';
-import { unitVerdict } from './unit-verdict.ts';
 
 /** The current contents of a run's journal, by unit. */
 export class ClassResults {
@@ -56,7 +56,7 @@ export class ClassResults {
         this.bundled = record;
         break;
       case 'resume':
-        if (record.version !== undefined) this.forgetOwnFaults();
+        if (record.version !== undefined) this.forgetUndecided();
         break;
     }
   }
@@ -77,13 +77,19 @@ export class ClassResults {
 
   /** The runs of a unit, except those that a passing repeat has overruled. */
   runsOf(key: string): readonly UnitRun[] {
+    const { runs, isLimitOverruled } = this.factsOf(key);
+    return countedRuns(runs, isLimitOverruled);
+  }
+
+  /** What the judge needs to know about a unit. */
+  factsOf(key: string): SeedFacts<UnitRun> {
     const records = this.recordsOf(key);
-    const runs = records.map(({ run }) => run);
-    return records.some(({ overrulesLimit }) => overrulesLimit) ? runs.filter((run) => !isAtLimitOfMachine(run)) : runs;
+    const isLimitOverruled = records.some(({ overrulesLimit }) => overrulesLimit);
+    return { runs: records.map(({ run }) => run), repeats: 'failures', isLimitOverruled };
   }
 
   /** Lets the units without a verdict run again. Go may have been installed since, or the machine may be less busy. */
-  forgetOwnFaults(): void {
+  forgetUndecided(): void {
     for (const [key, records] of this.#units) {
       const sound = records.filter(
         ({ run }) =>
@@ -95,8 +101,8 @@ export class ClassResults {
     }
   }
 
-  /** The verdict on a unit; undefined while the unit still has to run, for the first or second time. */
+  /** The verdict on a unit, before the referee; undefined while the unit still has to run, for the first or second time. */
   verdictOf(key: string): UnitRun | undefined {
-    return unitVerdict(this.runsOf(key));
+    return judgeSeed(this.factsOf(key)).run;
   }
 }

@@ -6,7 +6,7 @@ const EXITED = /^the (worker )?process ended with /;
 
 /** A failure from a journal of any version, with the fields that it has today. */
 export function migratedFailure(failure: RunFailure): RunFailure {
-  const migrated = { ...failure, evidence: failure.evidence ?? [] };
+  const migrated = { ...failure, rule: failure.rule ?? null, evidence: failure.evidence ?? [] };
   if (failure.cause !== undefined || failure.message !== PROCESS_ENDED) return migrated;
   return { ...migrated, cause: EXITED.test(failure.actual) ? 'exited' : 'broke-protocol' };
 }

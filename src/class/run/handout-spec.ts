@@ -5,7 +5,7 @@ import type { LoadedConfig } from '../../config/load-config.ts';
 import { ungradedBeside } from '../../execution/go-test/companions.ts';
 import { requirePlugins } from '../../labs/courses/original-course.ts';
 import { findCourse } from '../../labs/courses/registry.ts';
-import type { GradedPart } from '../../report/points.ts';
+import type { GradedPart } from '../../report/graded-part.ts';
 import { courseOf } from '../../submission/go/course-of.ts';
 import { findLabTree, folderOf } from '../../submission/go/lab-tree.ts';
 import { misfitOf } from '../../submission/go/signatures/misfit.ts';

@@ -5,7 +5,7 @@ import { LabsError } from '../../base/errors.ts';
 import { writeWhole } from '../../base/write-whole.ts';
 import { assignmentsOf } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
-import { sumPoints } from '../../report/points.ts';
+import { sumPoints } from '../../verdict/points.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
 import { type GradedClass, type MarkChange, markChanges } from '../grades/mark-changes.ts';
 import { writePages } from '../pages/write-pages.ts';

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { sumPoints } from '../../report/points.ts';
+import { sumPoints } from '../../verdict/points.ts';
 import { adjustmentLines } from '../grades/adjusted-points.ts';
 import type { GradedClass } from '../grades/mark-changes.ts';
 import type { TermStudent } from './match-students.ts';

@@ -1,12 +1,11 @@
 import { EXIT } from '../../base/exit-code.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import { printNotes } from '../../base/print-notes.ts';
-import { isCutShort } from '../../execution/go-test/package-budget.ts';
-import { failsTest, isSimulated } from '../../execution/go-test/referee.ts';
-import { type FinishedRun, isPending, skippedResult } from '../../execution/run-result.ts';
 import type { Plan } from '../../plan/plan.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { killEach, treeOf } from '../../sandbox/process-tree.ts';
+import { failsTest, isSimulated } from '../../verdict/referee.ts';
+import { type FinishedRun, isPending, skippedResult } from '../../verdict/run-result.ts';
 
 /** A pause between two writings is this many times as long as the first of them took. */
 const PAUSE_PER_WRITING = 10;
@@ -43,22 +42,6 @@ export function gradingPlan(plan: Plan, stopAfterS: number | undefined): Plan {
     return { ...planned, runs: [{ ...first, together }] };
   });
   return { ...plan, tests };
-}
-
-/** The results as an autograder counts them. */
-export function gradedResults(results: readonly FinishedRun[], { tests }: Plan): FinishedRun[] {
-  return groupsOf(results, ({ plannedRun }) => plannedRun.test).flatMap((own) => {
-    const [first] = own;
-    const { plannedRun, run } = first;
-    if (plannedRun.together?.budgetMs && isCutShort(run, plannedRun.test.original))
-      return skippedResult(plannedRun, 'interrupted');
-    const needsNoVerdict = tests.some(
-      ({ test, points, isRequired }) => test === plannedRun.test && points === 0 && !isRequired,
-    );
-    return (run.realClock === undefined ? own : [first]).map((each) =>
-      needsNoVerdict && each.run.status === 'inconclusive' ? skippedResult(each.plannedRun, 'no-verdict') : each,
-    );
-  });
 }
 
 /** The results before the referee has spoken. A test counts as not run while its points may still change. */

@@ -7,7 +7,6 @@ import { printNotes } from '../../base/print-notes.ts';
 import { realPath } from '../../base/real-path.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
-import { type HandIn, reviewItemOf } from '../../class/grades/review-item.ts';
 import { absentCodeIn, listsSubmodules } from '../../class/intake/absent-code.ts';
 import { stubsIn } from '../../class/intake/class-code.ts';
 import { submissionAt } from '../../class/intake/find-submissions.ts';
@@ -15,13 +14,16 @@ import { readHandout } from '../../class/intake/staff-files.ts';
 import { IGNORED_FOLDERS, readSubmission, TOLD_MAX } from '../../class/intake/submission-files.ts';
 import { takeFiles } from '../../class/intake/take-files.ts';
 import { findIsolation } from '../../execution/isolation.ts';
-import type { FinishedRun } from '../../execution/run-result.ts';
-import { unbuiltRun } from '../../execution/submission-fault.ts';
+import { unbuiltRun } from '../../execution/unbuilt-run.ts';
 import type { Workspace } from '../../plan/workspace.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { handoutsBelow } from '../../submission/code-folders.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
 import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
+import { type HandIn, reviewItemOf } from '../../verdict/hand-in.ts';
+import { ruled } from '../../verdict/ruling.ts';
+import type { FinishedRun } from '../../verdict/run-result.ts';
+import { DOUBTFUL_HAND_IN } from '../../verdict/submission-rulings.ts';
 
 export interface FoundCode {
   /** Undefined if the code is in its usual place, or none could be taken from the submission. */
@@ -95,7 +97,8 @@ function reviewBy(ofUpload: HandIn, byLab: ReadonlyMap<string, HandIn>): FoundCo
       const { failure } = result.run;
       const details = failure && ofUpload.question === undefined ? new Set([failure.message, failure.actual]) : [];
       const hint = 'correct this and submit again, or ask the staff for a review';
-      return { ...result, run: { ...unbuiltRun([item, ...details].join('\n'), { hint }), status: 'inconclusive' } };
+      const run = unbuiltRun([item, ...details].join('\n'), { hint });
+      return { ...result, run: ruled(run, DOUBTFUL_HAND_IN, { is: 'undecided', failure: run.failure }) };
     });
 }
 

@@ -6,10 +6,8 @@ import { printNotes } from '../../base/print-notes.ts';
 import { askReferee } from '../../execution/go-test/ask-referee.ts';
 import { describeMissing, findIsolation } from '../../execution/isolation.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
-import type { PlannedRun } from '../../execution/plan.ts';
-import { type FinishedRun, isFailure } from '../../execution/run-result.ts';
 import type { Schedule } from '../../execution/schedule/schedule.ts';
-import { unbuiltRun } from '../../execution/submission-fault.ts';
+import { unbuiltRun } from '../../execution/unbuilt-run.ts';
 import { chooseTests } from '../../plan/choose-tests.ts';
 import { type Plan, runsOf } from '../../plan/plan.ts';
 import { replayContext } from '../../plan/replay-context.ts';
@@ -17,14 +15,17 @@ import { runContext } from '../../plan/run-context.ts';
 import type { Workspace } from '../../plan/workspace.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import type { IsOwnFile } from '../../report/hide-tests.ts';
-import { VERDICTS } from '../../report/points.ts';
 import { explainRound, layersOf, wantsExplanation } from '../../round/explain-round.ts';
 import { finalPlan } from '../../round/stand-ins.ts';
-import { isHidden } from '../../testkit/lab-test/lab-test.ts';
+import { isHidden, type LabTest } from '../../testkit/lab-test/lab-test.ts';
+import { asInGrading } from '../../verdict/judge-results.ts';
+import type { PlannedRun } from '../../verdict/planned-run.ts';
+import { VERDICTS } from '../../verdict/points.ts';
+import { type FinishedRun, isFailure } from '../../verdict/run-result.ts';
 import { isolationOf } from '../run-tests/isolation-of.ts';
 import { openRound } from '../run-tests/open-round.ts';
 import { createProgress } from '../run-tests/progress.ts';
-import { type CurrentReports, decidedSoFar, gradedResults } from './autograder-job.ts';
+import { type CurrentReports, decidedSoFar } from './autograder-job.ts';
 import type { FoundCode } from './find-code.ts';
 import { inFolder } from './in-folder.ts';
 
@@ -114,7 +115,10 @@ export async function runPlan(plan: Plan, { folder, found, review, current, refe
     });
     return found?.withOriginalPaths(made) ?? made;
   };
-  const counted = (results: FinishedRun[]) => (settings.code.findCode ? gradedResults(results, plan) : results);
+  const isWithoutPoints = (test: LabTest) =>
+    plan.tests.some((each) => each.test === test && each.points === 0 && !each.isRequired);
+  const counted = (results: FinishedRun[]) =>
+    settings.code.findCode ? asInGrading(results, isWithoutPoints) : results;
   const withholds = (workspace.config.hiddenVisibility ?? 'visible') !== 'visible';
   const onSchedule = (schedule: Schedule) => {
     const results = new Map([...schedule.results].filter(([, each]) => isPublic(each) || !withholds));

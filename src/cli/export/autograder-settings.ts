@@ -11,7 +11,7 @@ import { parseJson } from '../../config/parse-json.ts';
 import type { Config } from '../../config/schema.ts';
 import { type OpenRequest, openConfig } from '../../plan/open-config.ts';
 import { requiredParts } from '../../plan/required-parts.ts';
-import { gradedPart } from '../../report/points.ts';
+import { gradedPart } from '../../report/graded-part.ts';
 import { withStaffScenarios } from '../grade/staff-scenarios.ts';
 
 /** A config as its file has it, without defaults. */

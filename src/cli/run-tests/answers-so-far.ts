@@ -1,6 +1,5 @@
 import chalk from 'chalk';
 import { uniqueBy } from '../../base/group-by.ts';
-import { type FinishedRun, isFailure, isPending } from '../../execution/run-result.ts';
 import type { Schedule } from '../../execution/schedule/schedule.ts';
 import { tokenOf } from '../../execution/token.ts';
 import { causesOf } from '../../report/causes.ts';
@@ -10,6 +9,7 @@ import { judge } from '../../report/judgement.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
 import { explainOne, ownPlacesIn } from '../../round/explain-round.ts';
 import type { TestRound } from '../../round/test-round.ts';
+import { type FinishedRun, isFailure, isPending } from '../../verdict/run-result.ts';
 import { windowColumns } from '../window-columns.ts';
 import { rowsSoFar, type ShowSoFar } from './progress.ts';
 

@@ -1,9 +1,7 @@
 import chalk from 'chalk';
 import { groupsOf, uniqueBy } from '../../base/group-by.ts';
 import { wrapText } from '../../base/wrap-text.ts';
-import type { PlannedRun } from '../../execution/plan.ts';
 import type { RunningTest } from '../../execution/run-progress.ts';
-import { type FinishedRun, isFailure, isPending } from '../../execution/run-result.ts';
 import type { Schedule } from '../../execution/schedule/schedule.ts';
 import { tokenOf } from '../../execution/token.ts';
 import type { Style } from '../../plan/plan-reports.ts';
@@ -11,12 +9,14 @@ import { asideLines } from '../../report/asides.ts';
 import { makeDocument, type ReportDocument, type RunContext } from '../../report/document.ts';
 import { closingText, partHeading } from '../../report/formats/list.ts';
 import { reportText, type Surroundings } from '../../report/formats/text.ts';
-import { excusingUnjudged } from '../../report/judgement.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
 import { type Terminal, testLine } from '../../report/test-line.ts';
 import { plannedName } from '../../report/test-name.ts';
 import { outcomesOfPart } from '../../report/test-outcome.ts';
 import { isSearch, type LabTest } from '../../testkit/lab-test/lab-test.ts';
+import { withAnswers } from '../../verdict/judge-results.ts';
+import type { PlannedRun } from '../../verdict/planned-run.ts';
+import { type FinishedRun, isFailure, isPending } from '../../verdict/run-result.ts';
 import { labsCommand } from '../labs-command.ts';
 import { terminalSpinner } from '../spinner.ts';
 import { windowColumns } from '../window-columns.ts';
@@ -114,7 +114,7 @@ export async function createProgress({
       const ofPorts = [...results.values()].filter(({ plannedRun }) => test.ports?.includes(plannedRun.test));
       const ofOriginal = [...results.values()].filter(({ plannedRun }) => plannedRun.test.ports?.includes(test));
       if (!settled.every(({ run }) => run.skipReason === 'bail' || run.skipReason === 'no-port'))
-        tell(test, [...excusingUnjudged([...settled, ...ofPorts]).slice(0, settled.length), ...ofOriginal]);
+        tell(test, [...withAnswers([...settled, ...ofPorts]).slice(0, settled.length), ...ofOriginal]);
       printed++;
     }
   }

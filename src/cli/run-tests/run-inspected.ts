@@ -2,10 +2,8 @@ import inspector from 'node:inspector';
 import { pathToFileURL } from 'node:url';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
-import type { PlannedRun } from '../../execution/plan.ts';
 import type { Player } from '../../execution/play-test.ts';
 import { playTest } from '../../execution/play-test.ts';
-import type { FinishedRun } from '../../execution/run-result.ts';
 import { ScheduledRuns } from '../../execution/schedule/scheduled-runs.ts';
 import { VmHost } from '../../harness/nodes/vm-host.ts';
 import { runsOf } from '../../plan/plan.ts';
@@ -15,6 +13,8 @@ import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { readBundle } from '../../submission/read-bundle.ts';
 import { BUNDLE_NAME } from '../../submission/typescript/bundle-source-map.ts';
 import { observedRun } from '../../testkit/lab-test/observed-run/observed-run.ts';
+import type { PlannedRun } from '../../verdict/planned-run.ts';
+import type { FinishedRun } from '../../verdict/run-result.ts';
 
 /** Waits for a debugger and makes the runs in this process, where breakpoints in the student's files are hit. */
 export async function runInspected(round: TestRound, address: string, listener: RoundListener): Promise<FinishedRun[]> {

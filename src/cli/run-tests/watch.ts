@@ -5,8 +5,8 @@ import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { concernsOneLab } from '../../execution/submission-fault.ts';
 import { watchFolder } from '../../ui/student/watch-folder.ts';
+import { concernsOneLab } from '../../verdict/build-errors.ts';
 import { printError } from '../print-error.ts';
 import { type Wish, Wishes } from './wishes.ts';
 

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { makeFolder } from '../../base/make-folder.ts';
 import { type ReplayContext, replayLine } from '../../execution/replay-line.ts';
-import type { FinishedRun } from '../../execution/run-result.ts';
 import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
 import { tokenOf } from '../../execution/token.ts';
 import type { HintLevel } from '../../failures/explain/hint-for.ts';
 import { renderRunPage } from '../../pages/render-run-page.ts';
+import type { FinishedRun } from '../../verdict/run-result.ts';
 import { writeOutput } from '../output-file.ts';
 
 /**

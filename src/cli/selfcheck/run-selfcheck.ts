@@ -8,7 +8,7 @@ import { suggest } from '../../base/suggest.ts';
 import { loadSystemBugs } from '../../compare/system-bug.ts';
 import { type LoadedConfig, loadConfig } from '../../config/load-config.ts';
 import { partsCalled } from '../../config/names.ts';
-import { type PlannedRun, planRuns } from '../../execution/plan.ts';
+import { planRuns } from '../../execution/plan.ts';
 import { runPlan } from '../../execution/run-plan.ts';
 import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
@@ -22,6 +22,7 @@ import { type BugReport, checkBug } from '../../selfcheck/selfcheck.ts';
 import type { Variant } from '../../selfcheck/variant.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import type { LoadOptions } from '../../submission/submission.ts';
+import type { PlannedRun } from '../../verdict/planned-run.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 
 export interface SelfcheckCommandOptions {

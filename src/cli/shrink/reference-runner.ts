@@ -1,9 +1,9 @@
 import { realpathSync } from 'node:fs';
 import { findReference } from '../../base/reference-path.ts';
-import type { PlannedRun } from '../../execution/plan.ts';
 import { TestRunner } from '../../execution/test-runner.ts';
 import type { Workspace } from '../../plan/workspace.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
+import type { PlannedRun } from '../../verdict/planned-run.ts';
 
 /**
  * A runner of the reference, which passes every test; undefined when the reference is not installed, or is the submission

@@ -8,7 +8,7 @@ import { assignmentsOf } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { partsCalled } from '../../config/names.ts';
 import { withScenarioTests } from '../../plan/scenarios/add-scenarios.ts';
-import { gradedPart } from '../../report/points.ts';
+import { gradedPart } from '../../report/graded-part.ts';
 import { withStaffScenarios } from '../grade/staff-scenarios.ts';
 
 const TOLD_MAX = 3;

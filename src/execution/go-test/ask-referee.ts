@@ -2,11 +2,12 @@ import { known } from '../../base/assert.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import { repeatsTest } from '../../testkit/lab-test/lab-test.ts';
 import type { Original } from '../../testkit/lab-test/original.ts';
-import { isHeldOriginal, type PlannedRun } from '../plan.ts';
-import { type FinishedRun, failsCourse, type RunResult } from '../run-result.ts';
+import { judgeResult } from '../../verdict/judge-results.ts';
+import { isHeldOriginal, type PlannedRun } from '../../verdict/planned-run.ts';
+import { failsTest, refereeRuns, type TestRuns } from '../../verdict/referee.ts';
+import { type FinishedRun, failsCourse, type RunResult } from '../../verdict/run-result.ts';
 import { packageOf, ungradedBeside } from './companions.ts';
 import { USUAL_BUDGET_MS } from './package-budget.ts';
-import { failsTest, refereed, refereeRuns, type TestRuns } from './referee.ts';
 
 /**
  * Makes the runs that the referee needs for the results of one command, and returns these results as they count.
@@ -62,8 +63,6 @@ export async function askReferee(
   }
   return results.map((result) => {
     const test = tests.find(({ labTest }) => labTest === result.plannedRun.test);
-    return test && !isHeldOriginal(result.plannedRun)
-      ? { ...result, run: known(refereed(result.run, test), 'ruling') }
-      : result;
+    return test && !isHeldOriginal(result.plannedRun) ? judgeResult(result, { referee: test }) : result;
   });
 }

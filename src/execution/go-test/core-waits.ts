@@ -1,6 +1,3 @@
-/** The property of a run on the real clock that has failed while other programs had the cores. */
-export const IDLE_MACHINE = 'the machine is idle';
-
 /** A stretch of real time, and the part of it in which a test could have run, but had no core. */
 export interface CoreWait {
   spanMs: number;

@@ -1,6 +1,6 @@
 import type { LabsError } from '../../base/errors.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
-import { courseTestPasses, noDataRace } from '../../contract/all-labs.ts';
+import { courseTestPasses, itBuilds, noDataRace } from '../../contract/all-labs.ts';
 import { BLIND, type DataRace } from '../../harness/nodes/data-race.ts';
 import { type Complaint, framesOf } from '../../harness/nodes/go/machine/test-reports.ts';
 import { digestOf } from '../../submission/cache.ts';
@@ -9,12 +9,14 @@ import { explainDeath } from '../../testkit/lab-test/explain-death.ts';
 import { naming } from '../../testkit/lab-test/failure.ts';
 import { SIMULATED_CALLS } from '../../testkit/lab-test/lacking-calls.ts';
 import { isSubtest } from '../../testkit/lab-test/original.ts';
-import { ourFault } from '../../testkit/lab-test/our-fault.ts';
+import { ourPanic } from '../../testkit/lab-test/our-panic.ts';
 import { blamedFirst, raceAdvice } from '../../testkit/lab-test/race-advice.ts';
 import { PANIC_TITLE, type RunFailure, type RunStatus } from '../../testkit/lab-test/test-run.ts';
 import { describeWaiting, waitingGoroutines } from '../../testkit/lab-test/waiting-goroutines.ts';
-import { isSubmissionFault } from '../submission-fault.ts';
-import { IDLE_MACHINE } from './core-waits.ts';
+import { isSubmissionError } from '../../verdict/build-errors.ts';
+import { DURING_RUN, type Named } from '../../verdict/during-run.ts';
+import { IDLE_MACHINE } from '../../verdict/plain-runs.ts';
+import { ruled } from '../../verdict/ruling.ts';
 import { headlineOf } from './headline-of.ts';
 import { type BinaryEnd, CAPACITY, STEP_CPU_MS } from './messages.ts';
 
@@ -22,6 +24,7 @@ export interface OriginalVerdict {
   /** `skipped`: the test has skipped itself. */
   status: RunStatus | 'skipped';
   failure: RunFailure | null;
+  rulings?: readonly string[];
 }
 
 interface Judged {
@@ -35,7 +38,8 @@ interface Judged {
   unbuilt: LabsError | undefined;
 }
 
-type Fault = Partial<RunFailure> & { status: RunStatus; message: string };
+/** The way in which a test has not passed. A ruling takes its verdict away. */
+type Ending = Partial<RunFailure> & { status: RunStatus; message: string; ruling?: Named };
 
 const MESSAGE_CHARS_MAX = 300;
 /** A test that has not ended keeps at most this many different stacks. */
@@ -59,13 +63,13 @@ export function isCutOff({ end }: BinaryEnd): boolean {
 /** A test passes if package testing has reported that, and the tester has then ended the binary with success. */
 export function judgeOriginal(end: BinaryEnd, test: Judged): OriginalVerdict {
   const own =
-    buildFault(test) ??
-    excused(end, limitFault(end, test) ?? withCause(end, testFault(end, test)) ?? doubtfulSkip(end));
+    buildEnding(test) ??
+    excused(end, limitEnding(end, test) ?? withCause(end, testEnding(end, test)) ?? doubtfulSkip(end));
   const isForRace = own === undefined || (end.report.failsForRace && end.report.panic === undefined);
-  const fault =
-    (test.isRace && isForRace ? raceFault(end) : undefined) ?? (own && withRace(end, unlessStarved(end, own)));
-  if (fault === undefined) return { status: end.report.result === 'pass' ? 'passed' : 'skipped', failure: null };
-  const { status, message, actual = message, atMs = end.nowMs, ...facts } = fault;
+  const ending =
+    (test.isRace && isForRace ? raceEnding(end) : undefined) ?? (own && withRace(end, unlessStarved(end, own)));
+  if (ending === undefined) return { status: end.report.result === 'pass' ? 'passed' : 'skipped', failure: null };
+  const { status, ruling, message, actual = message, atMs = end.nowMs, ...facts } = ending;
   const failure: RunFailure = {
     kind: courseTestPasses.kind,
     ...naming(courseTestPasses),
@@ -79,17 +83,19 @@ export function judgeOriginal(end: BinaryEnd, test: Judged): OriginalVerdict {
     evidence: [],
     ...facts,
   };
-  return { status, failure };
+  if (ruling !== undefined) return ruled({ status, failure }, ruling, { is: 'undecided', failure });
+  return { status, failure: status === 'inconclusive' ? { ...failure, rule: null } : failure };
 }
 
-function buildFault({ unbuilt }: Judged): Fault | undefined {
+function buildEnding({ unbuilt }: Judged): Ending | undefined {
   if (unbuilt === undefined) return undefined;
   const { message, hint = '' } = unbuilt;
-  return { status: isSubmissionFault(unbuilt) ? 'failed' : 'inconclusive', kind: 'build', message, hint };
+  const ruling = !isSubmissionError(unbuilt) && { ruling: DURING_RUN.brokenSetUp };
+  return { status: 'failed', kind: 'build', rule: itBuilds.id, message, hint, ...ruling };
 }
 
 /** A failure that the test has reported counts, whatever limit the run meets afterwards. */
-function limitFault({ end, report }: BinaryEnd, { cpuS }: Judged): Fault | undefined {
+function limitEnding({ end, report }: BinaryEnd, { cpuS }: Judged): Ending | undefined {
   if (report.failure !== undefined) return undefined;
   if (end === 'process-limit' || end === 'disk-limit')
     return { status: 'crashed', kind: 'crash', cause: end, atMs: 0, event: 0, ...BEYOND_CAPACITY[end] };
@@ -103,10 +109,10 @@ function limitFault({ end, report }: BinaryEnd, { cpuS }: Judged): Fault | undef
   return { status, ...failure, ...(end === 'stuck' && { hint: 'look for an endless loop' }) };
 }
 
-function testFault(
+function testEnding(
   { end, report, goroutines, nowMs, realClock }: BinaryEnd,
   { name, isStudents }: Judged,
-): Fault | undefined {
+): Ending | undefined {
   const { result, isDone, failure, panic, exit } = report;
   if (failure !== undefined) return { status: 'failed', ...said(failure, `${name} has failed without a message`) };
   if (typeof end !== 'number') {
@@ -153,87 +159,91 @@ function placesOfHang(
 }
 
 /** A test that misses something in the sandbox may skip itself only there. */
-function doubtfulSkip({ realClock, report: { lack, skippers } }: BinaryEnd): Fault | undefined {
+function doubtfulSkip({ realClock, report: { lack, skippers } }: BinaryEnd): Ending | undefined {
   return realClock && lack && skippers ? { status: 'inconclusive', message: 'the test was skipped' } : undefined;
 }
 
-function absence(name: string): Fault {
+function absence(name: string): Ending {
   const hint = isSubtest(name)
     ? 'the config has to name a subtest as `go test -v` prints it'
     : 'look at the build constraints of its file: tests are built for Linux, without tags';
   return { status: 'inconclusive', message: `Go finds no test ${name} in the package`, hint };
 }
 
-function said({ message, stack, atMs, event }: Complaint, otherwise: string): Omit<Fault, 'status'> {
+function said({ message, stack, atMs, event }: Complaint, otherwise: string): Omit<Ending, 'status'> {
   return { message: message || otherwise, stack, atMs, event };
 }
 
 /** Adds what the tester cannot see: the panic of a server's process, or else goroutines that are stuck. */
-function withCause({ report: { panic }, diagnostics }: BinaryEnd, fault: Fault | undefined): Fault | undefined {
-  if (fault === undefined) return undefined;
-  const stacks = (title: string, stack: string) => [fault.stack, title, stack].filter(Boolean).join('\n');
+function withCause({ report: { panic }, diagnostics }: BinaryEnd, ending: Ending | undefined): Ending | undefined {
+  if (ending === undefined) return undefined;
+  const stacks = (title: string, stack: string) => [ending.stack, title, stack].filter(Boolean).join('\n');
   if (panic?.process !== undefined) {
     const actual = `the process ${panic.process.split(' ', 1)} has ended with ${panic.message}`;
     return {
-      ...fault,
+      ...ending,
       actual,
       thrown: shownText(panic.message),
       stack: stacks(PANIC_TITLE, panic.stack),
     };
   }
   const stall = diagnostics.find(({ kind }) => kind === 'standstill');
-  if (stall === undefined) return fault;
+  if (stall === undefined) return ending;
   const actual = `${stall.message}: ${stall.actual}`;
   // Without a title, the frames of a loop would seem to continue the tester's stack.
   const title = stall.stack.startsWith('goroutine ') ? '' : 'goroutine that is stuck';
-  return { ...fault, actual, cause: 'deadlock', hint: shownText(stall.hint), stack: stacks(title, stall.stack) };
+  return { ...ending, actual, cause: 'deadlock', hint: shownText(stall.hint), stack: stacks(title, stall.stack) };
 }
 
-function excused({ report: { lack, panic } }: BinaryEnd, fault: Fault | undefined): Fault | undefined {
-  if (fault !== undefined && panic?.isOurs)
-    return { status: 'inconclusive', kind: 'harness', ...ourFault(panic.message) };
-  if (fault === undefined || lack === undefined) return fault;
+function excused({ report: { lack, panic } }: BinaryEnd, ending: Ending | undefined): Ending | undefined {
+  if (ending !== undefined && panic?.isOurs)
+    return { status: 'crashed', ruling: DURING_RUN.ourPanic, kind: 'harness', ...ourPanic(panic.message) };
+  if (ending === undefined || lack === undefined) return ending;
   return {
-    ...fault,
-    status: 'inconclusive',
+    ...ending,
+    ruling: DURING_RUN.lackingCall,
     property: SIMULATED_CALLS,
     statement: 'the simulated machine has everything that the test uses',
-    message: `the test used ${lack}, which labs lacks; later: ${fault.message}`,
+    message: `the test used ${lack}, which labs lacks; later: ${ending.message}`,
     hint: 'this may be no mistake of yours. To get a verdict, do without it, or run `go test`',
   };
 }
 
-/** A test that has waited for a core may have missed a deadline through no fault of the code. */
-function unlessStarved(end: BinaryEnd, fault: Fault): Fault {
-  if (!end.isStarved || isCutOff(end) || fault.kind === 'build' || fault.status === 'inconclusive') return fault;
+/** A test that has waited for a core may have missed a deadline although its code is correct. */
+function unlessStarved(end: BinaryEnd, ending: Ending): Ending {
+  const isUndecided = ending.status === 'inconclusive' || ending.ruling !== undefined;
+  if (!end.isStarved || isCutOff(end) || ending.kind === 'build' || isUndecided) return ending;
   return {
-    ...fault,
-    status: 'inconclusive',
+    ...ending,
+    ruling: DURING_RUN.busyMachine,
     property: IDLE_MACHINE,
     statement: 'on the real clock, a test gets a core when it needs one',
-    message: `the machine was too busy for a verdict on the real clock: ${fault.message}`,
+    message: `the machine was too busy for a verdict on the real clock: ${ending.message}`,
     hint: 'this may be no mistake of yours: repeat the command when the machine is idle',
   };
 }
 
-function withRace({ races }: BinaryEnd, fault: Fault): Fault {
+function withRace({ races }: BinaryEnd, ending: Ending): Ending {
   const race = races[0]?.race;
-  if (race === undefined || race === BLIND) return fault;
+  if (race === undefined || race === BLIND) return ending;
   const { message, actual, stack = '' } = describeRace(race);
-  return { ...fault, remarks: [...(fault.remarks ?? []), { text: `the code also has ${message}: ${actual}`, stack }] };
+  return {
+    ...ending,
+    remarks: [...(ending.remarks ?? []), { text: `the code also has ${message}: ${actual}`, stack }],
+  };
 }
 
-function raceFault({ races }: BinaryEnd): Fault | undefined {
+function raceEnding({ races }: BinaryEnd): Ending | undefined {
   const race = races[0]?.race;
   if (race !== BLIND) return race && describeRace(race);
   const hint = '`labs doctor` says which versions of Go work';
   return { status: 'inconclusive', message: 'the race detector does not work with this version of Go', hint };
 }
 
-function describeRace(race: DataRace): Fault {
+function describeRace(race: DataRace): Ending {
   const { variable } = race;
   const pair = blamedFirst(race);
-  const fault: Fault = {
+  const ending: Ending = {
     status: 'failed',
     ...naming(noDataRace),
     statement: 'with -race, a data race fails a test',
@@ -241,9 +251,9 @@ function describeRace(race: DataRace): Fault {
   };
   // One access of a race writes, so the detector's text is missing.
   if (!pair.some(({ isWrite }) => isWrite))
-    return { ...fault, actual: 'Go’s detector has reported it, but that output was discarded' };
+    return { ...ending, actual: 'Go’s detector has reported it, but that output was discarded' };
   return {
-    ...fault,
+    ...ending,
     actual: `one goroutine ${describeAccess(pair[0], variable || 'some memory')}, and another one ${describeAccess(pair[1], 'it')}`,
     hint: raceAdvice(pair),
     stack: pair

@@ -1,12 +1,10 @@
-import { type Companions, type Original, USUAL_TIMEOUT_MS } from '../../testkit/lab-test/original.ts';
-import type { RunResult } from '../run-result.ts';
+import type { Companions } from '../../testkit/lab-test/original.ts';
+import { BUDGET_MS_MIN } from '../../verdict/plain-runs.ts';
 
 /** The referee's budget for a package, unless the staff's solution has shown what the tests need. */
 export const USUAL_BUDGET_MS = 120_000;
 
 const TIMES_THE_SOLUTION = 3;
-/** Leaves room for a busy machine. */
-const BUDGET_MS_MIN = 20_000;
 /** The tests after the end of the budget share this time, so that a quick one can still pass after a deadlock. */
 const GRACE_MS = { all: 20_000, eachMin: 1_000, eachMax: 5_000 } as const;
 /** A test that is stopped at its limit may have run this much less. */
@@ -15,20 +13,6 @@ const STOP_ERROR_MS = 500;
 /** The referee's budget for a package whose tests take the staff's solution this long, in whole seconds. */
 export function budgetFor(solutionMs: number): number {
   return Math.max(BUDGET_MS_MIN, 1_000 * Math.ceil((TIMES_THE_SOLUTION * solutionMs) / 1_000));
-}
-
-/** Tells whether a run on the real clock was stopped before the test's own time limit, which only a package's budget does. */
-export function isCutShort(
-  { status, failure, virtualMs }: Pick<RunResult, 'status' | 'failure' | 'virtualMs'>,
-  { timeoutS }: Pick<Original, 'timeoutS'> = {},
-): boolean {
-  const limitMs = timeoutS ? 1_000 * timeoutS : USUAL_TIMEOUT_MS;
-  return status === 'timeout' && failure?.cause !== 'cpu-limit' && virtualMs < limitMs;
-}
-
-/** Tells whether a run that was cut short has had its package's whole budget, and not just the seconds after another test's hang. */
-export function hadWholeBudget({ virtualMs }: Pick<RunResult, 'virtualMs'>): boolean {
-  return virtualMs >= BUDGET_MS_MIN;
 }
 
 /** The real time of a package's tests. Each graded test gets the whole budget, until one uses it up. Ungraded tests share half as much. */

@@ -7,7 +7,7 @@ import { cpuTimeMs, queuedTimeMs, watchProcess } from '../../sandbox/process-tre
 import { childCommand, type Sandbox, signalBehind } from '../../sandbox/sandbox.ts';
 import { readCached } from '../../submission/cache.ts';
 import { readMachineFile, type ShownModule } from '../../submission/go/go-test/machine-files.ts';
-import { notStarted } from '../machine-fault.ts';
+import { notStarted } from '../machine-errors.ts';
 import { REAL_TIME_FACTOR, type WatchdogReport } from '../messages.ts';
 import { type Exchange, INTERRUPTED, type Worker, type WorkerDeath } from '../worker-process.ts';
 import { type RunLimits, STEP_CPU_MS, type ToGoWorker } from './messages.ts';

@@ -1,7 +1,7 @@
 import type { Hold, TakenHold } from '../../harness/nodes/hold.ts';
 import type { Remark } from '../../testkit/lab-test/failure.ts';
 import type { TestRun } from '../../testkit/lab-test/test-run.ts';
-import type { RunResult } from '../run-result.ts';
+import type { RunResult } from '../../verdict/run-result.ts';
 import { blameHold, type Replays } from './blame-hold.ts';
 import { describeBlame, describePauses } from './describe-blame.ts';
 

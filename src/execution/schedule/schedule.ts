@@ -1,8 +1,15 @@
 import { compareRanks } from '../../base/compare-ranks.ts';
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
-import { isHeldOriginal, isLuckTrial, type PlannedRun } from '../plan.ts';
-import { type FinishedRun, isFailure, isPending, LIMITS, type SkipReason, skippedResult } from '../run-result.ts';
+import { isHeldOriginal, isLuckTrial, type PlannedRun } from '../../verdict/planned-run.ts';
+import {
+  type FinishedRun,
+  isFailure,
+  isPending,
+  LIMITS,
+  type SkipReason,
+  skippedResult,
+} from '../../verdict/run-result.ts';
 import { WORK_OF_DEATH } from '../work.ts';
 import { PartRuns } from './part-runs.ts';
 import type { ScheduleRules } from './rules.ts';

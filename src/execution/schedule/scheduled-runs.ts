@@ -1,7 +1,8 @@
 import { Conditions } from '../../base/conditions.ts';
-import { isLong, type PlannedRun } from '../plan.ts';
+import type { PlannedRun } from '../../verdict/planned-run.ts';
+import type { FinishedRun } from '../../verdict/run-result.ts';
+import { isLong } from '../plan.ts';
 import type { RunningTest } from '../run-progress.ts';
-import type { FinishedRun } from '../run-result.ts';
 import { PlannedSearches } from '../search/planned-searches.ts';
 import { TestRunner, type TestRunnerOptions } from '../test-runner.ts';
 import type { ScheduleRules } from './rules.ts';

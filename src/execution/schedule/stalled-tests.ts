@@ -1,7 +1,7 @@
 import { type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { wasStopped } from '../../testkit/lab-test/only-repeats.ts';
-import type { PlannedRun } from '../plan.ts';
-import type { RunResult } from '../run-result.ts';
+import type { PlannedRun } from '../../verdict/planned-run.ts';
+import type { RunResult } from '../../verdict/run-result.ts';
 
 /** One test that repeats itself says little about the others of its part. */
 const STALLS_MAX = 2;

@@ -2,7 +2,7 @@ import { remembered } from '../../base/remembered.ts';
 import { isSearch, partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { Finding } from '../../testkit/lab-test/test-run.ts';
 import { withRemark } from '../../testkit/lab-test/worded.ts';
-import { type FinishedRun, isFailure, type RunResult } from '../run-result.ts';
+import { type FinishedRun, isFailure, type RunResult } from '../../verdict/run-result.ts';
 import { KnownCauses } from './known-causes.ts';
 
 /** Marks the failures of searches that have a new cause, and leaves out the others. A search without a new one keeps its first. */

@@ -1,6 +1,6 @@
 import { signatureOf } from '../../testkit/lab-test/signature.ts';
-import type { PlannedRun } from '../plan.ts';
-import { isFailure, type RunResult } from '../run-result.ts';
+import type { PlannedRun } from '../../verdict/planned-run.ts';
+import { isFailure, type RunResult } from '../../verdict/run-result.ts';
 
 /**
  * Tells new failures from known ones. Many bugs end in the same violated property, and one bug in several. So the first broken

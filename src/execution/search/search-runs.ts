@@ -3,7 +3,7 @@ import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { isInSuite } from '../../labs/courses/suite.ts';
 import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { Suite } from '../../testkit/lab-test/policy.ts';
-import type { PlannedRun } from '../plan.ts';
+import type { PlannedRun } from '../../verdict/planned-run.ts';
 import { MAX_SEED } from '../token.ts';
 
 /** In Go, one of so many seeds holds goroutines. */

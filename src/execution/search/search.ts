@@ -2,8 +2,8 @@ import { known } from '../../base/assert.ts';
 import { RandomStream } from '../../base/random.ts';
 import type { StrategyName } from '../../harness/strategies/registry.ts';
 import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
-import type { PlannedRun } from '../plan.ts';
-import { isFailure, type RunResult } from '../run-result.ts';
+import type { PlannedRun } from '../../verdict/planned-run.ts';
+import { isFailure, type RunResult } from '../../verdict/run-result.ts';
 import { Leads } from './leads.ts';
 import { searchRun } from './search-runs.ts';
 

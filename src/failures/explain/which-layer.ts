@@ -1,14 +1,14 @@
 import { findReference } from '../../base/reference-path.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
-import type { PlannedRun } from '../../execution/plan.ts';
 import { runPlan } from '../../execution/run-plan.ts';
-import type { FinishedRun, RunResult } from '../../execution/run-result.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import { loadVersion } from '../../submission/load-version.ts';
 import type { Snapshot } from '../../submission/snapshot.ts';
 import type { Submission } from '../../submission/submission.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
+import type { PlannedRun } from '../../verdict/planned-run.ts';
+import type { FinishedRun, RunResult } from '../../verdict/run-result.ts';
 
 /** Number of seeds with which each layer is tried. A single run may pass with other code by chance. */
 const SEEDS = 2;

@@ -1,9 +1,9 @@
-import { isFailure, type RunResult } from '../../execution/run-result.ts';
 import { UNOMITTABLE } from '../../harness/faults/injector.ts';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { Hold } from '../../harness/nodes/hold.ts';
 import { lossId, QUANTITIES, type Variation } from '../../harness/variation.ts';
 import { signatureOf } from '../../testkit/lab-test/signature.ts';
+import { isFailure, type RunResult } from '../../verdict/run-result.ts';
 
 /** Precision with which the search finds the end of the test, ms. */
 const END_PRECISION_MS = 5;

@@ -6,6 +6,7 @@ import { oneAtATime } from '../../contract/kvappend.ts';
 import { endOf, type OperationEvents } from '../../testkit/key-value/kv-evidence.ts';
 import { evidence } from '../../testkit/lab-test/evidence.ts';
 import { Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { DURING_RUN } from '../../verdict/during-run.ts';
 
 /** People do not read more operations than this. */
 const SHOWN_MAX = 6;
@@ -27,7 +28,7 @@ const MODEL: Model<string, KvInput, KvOutput> = {
 export function expectAppendsLinearizable(operations: readonly KvOperation[]): void {
   const verdict = checkLinearizable(MODEL, operations);
   if (verdict.outcome === 'ok') return;
-  if (verdict.outcome === 'unknown') throw new Inconclusive(oneAtATime, verdict.reason);
+  if (verdict.outcome === 'unknown') throw new Inconclusive(DURING_RUN.hardHistory, oneAtATime, verdict.reason);
   const seen = shortestIllegalPast(operations);
   const wrong = known(seen.at(-1), 'operation that no order explains');
   const { op, key } = wrong.input;

@@ -1,6 +1,6 @@
+import type { Verdict } from '../../verdict/points.ts';
 import type { ReportFormat } from '../format.ts';
 import { outcomeLine, outcomeText, placeOf } from '../outcome-text.ts';
-import type { Verdict } from '../points.ts';
 import { countVerdicts, nameOf, outcomesOf, type TestOutcome } from '../test-outcome.ts';
 
 /** A test without a verdict has neither failed nor passed. */

@@ -1,6 +1,6 @@
+import type { Verdict } from '../../verdict/points.ts';
 import type { ReportFormat } from '../format.ts';
 import { outcomeLine, placeOf } from '../outcome-text.ts';
-import type { Verdict } from '../points.ts';
 import { nameOf, outcomesOf, type TestOutcome } from '../test-outcome.ts';
 
 const STATUSES: Record<Verdict, string> = { passed: 'pass', failed: 'fail', undecided: 'error', skipped: 'error' };

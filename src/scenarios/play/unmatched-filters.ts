@@ -3,6 +3,7 @@ import { shownLine } from '../../base/shown-text.ts';
 import { Inconclusive, type PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { Finding } from '../../testkit/lab-test/test-run.ts';
 import type { UserScenario } from '../../testkit/lab-test/user-scenario.ts';
+import { DURING_RUN } from '../../verdict/during-run.ts';
 import { sourceOf } from '../realms/load-script.ts';
 import type { Context } from './context.ts';
 import { SCENARIO_WORKS } from './verdicts.ts';
@@ -40,7 +41,7 @@ export function unmatchedFilter({ filters, driver: { world } }: Context, scenari
 /** A check that may count on such a filter proves nothing. */
 export function excusedBy({ message, hint }: Finding, { details }: PropertyViolated): Inconclusive {
   const { expected, actual } = details;
-  return new Inconclusive(SCENARIO_WORKS, `${details.message}, but ${message}`, {
+  return new Inconclusive(DURING_RUN.doubtfulScenario, SCENARIO_WORKS, `${details.message}, but ${message}`, {
     cause: 'broken-scenario',
     expected,
     actual,

@@ -3,6 +3,7 @@ import type { Property } from '../../contract/contract.ts';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { World } from '../../harness/world.ts';
 import { type FailureDetails, Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { DURING_RUN } from '../../verdict/during-run.ts';
 import { Mistake } from '../mistake.ts';
 
 export const SCENARIO_WORKS: Property = {
@@ -14,7 +15,12 @@ export const SCENARIO_WORKS: Property = {
 /** The end of a run whose scenario has a mistake. */
 export function brokenScenario({ message, hint }: Mistake): Inconclusive {
   const details = { cause: 'broken-scenario', expected: '', actual: '', hint } as const;
-  return new Inconclusive(SCENARIO_WORKS, `the scenario cannot go on: ${message}`, details);
+  return new Inconclusive(
+    DURING_RUN.doubtfulScenario,
+    SCENARIO_WORKS,
+    `the scenario cannot go on: ${message}`,
+    details,
+  );
 }
 
 /** An assertion counts on the faults that its scenario has set up. So it proves nothing if `labs shrink` or `fuzz` has changed them. */
@@ -32,7 +38,7 @@ export function hinderedWait(
   faults: string,
   actual: string = 'the scenario went on once labs had ended its faults',
 ): Inconclusive {
-  return new Inconclusive(SCENARIO_WORKS, `${verb}() times out while ${faults}`, {
+  return new Inconclusive(DURING_RUN.doubtfulScenario, SCENARIO_WORKS, `${verb}() times out while ${faults}`, {
     cause: 'broken-scenario',
     expected: '',
     actual,

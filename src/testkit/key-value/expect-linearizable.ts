@@ -4,6 +4,7 @@ import { checkLinearizable, type NotLinearizable } from '../../checker/check-lin
 import { describeKv, type KvOperation } from '../../checker/kv-history.ts';
 import type { Rule } from '../../contract/contract.ts';
 import { durableWrites, exactlyOnce, freshReads, linearizability, wholeValues } from '../../contract/services.ts';
+import { DURING_RUN } from '../../verdict/during-run.ts';
 import { Inconclusive, PropertyViolated } from '../lab-test/failure.ts';
 import type { AppliedLog } from '../servers/applied-log.ts';
 import { kvEvidence } from './kv-evidence.ts';
@@ -67,7 +68,7 @@ export function expectLinearizable(operations: readonly KvOperation[], logs: rea
   const verdict = checkLinearizable(kvModel, operations);
   if (verdict.outcome === 'ok') return;
   if (verdict.outcome === 'unknown') {
-    throw new Inconclusive(linearizability, verdict.reason);
+    throw new Inconclusive(DURING_RUN.hardHistory, linearizability, verdict.reason);
   }
   const { property, message, expected } = explain(operations, verdict);
   const shown = shownOf(verdict).map((place) => `  ${describeKv(known(operations[place], `operation ${place}`))}`);

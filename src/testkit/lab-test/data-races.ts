@@ -5,11 +5,13 @@ import type { RacingAccess } from '../../harness/nodes/data-race.ts';
 import type { Hold } from '../../harness/nodes/hold.ts';
 import type { Moment, RaceLog, SeenRace } from '../../harness/race-log.ts';
 import type { Variation } from '../../harness/variation.ts';
+import { DURING_RUN } from '../../verdict/during-run.ts';
+import { type Ruled, ruled } from '../../verdict/ruling.ts';
 import { type Evidence, evidence } from './evidence.ts';
 import { naming } from './failure.ts';
 import { counts } from './policy.ts';
 import { blamedFirst, lineOf, raceAdvice } from './race-advice.ts';
-import type { Finding, TestRun } from './test-run.ts';
+import type { Finding } from './test-run.ts';
 
 /** Races reported of one run. */
 const RACES_MAX = 30;
@@ -39,21 +41,17 @@ const BLIND: Finding = {
   evidence: [],
 };
 
-type Verdict = Pick<TestRun, 'status' | 'failure' | 'findings'>;
-
 /** Adds a run's data races to its findings. With `--race`, the first of them fails a run that has no other failure. */
-export function withRaces<Run extends Verdict>(run: Run, log: RaceLog | undefined, variation: Variation): Run {
+export function withRaces<Run extends Ruled>(run: Run, log: RaceLog | undefined, variation: Variation): Run {
   const found = log?.isBlind ? [BLIND] : byCause(log?.races ?? []).map(raceFinding);
   const [first, ...others] = found;
   if (first === undefined) return run;
   const fails = counts('data race', variation) && (run.status === 'passed' || run.status === 'inconclusive');
   const findings = [...(run.findings ?? []), ...(fails ? others : found)];
   const { reason: _, key: __, ...failure } = first;
-  return {
-    ...run,
-    ...(fails && { status: first === BLIND ? 'inconclusive' : 'failed', failure }),
-    ...(findings.length > 0 && { findings }),
-  };
+  const told = { ...run, ...(findings.length > 0 && { findings }) };
+  if (fails) return ruled(told, DURING_RUN.raceCounts, { is: first === BLIND ? 'undecided' : 'failed', failure });
+  return first === BLIND ? told : ruled(told, DURING_RUN.onlyWarns);
 }
 
 /**

@@ -1,3 +1,5 @@
+import { DURING_RUN, type Named } from '../../verdict/during-run.ts';
+
 /**
  * Reasons for which a violation does not fail a test.
  *
@@ -24,3 +26,13 @@ export const FINDING_REASONS = [
 ] as const;
 
 export type FindingReason = (typeof FINDING_REASONS)[number];
+
+/** The ruling by which a violation in a run has become a finding. */
+export const FINDING_RULINGS: Readonly<Partial<Record<FindingReason, Named>>> = {
+  'further check': DURING_RUN.courseChecksOnly,
+  'later part': DURING_RUN.laterPart,
+  advice: DURING_RUN.onlyWarns,
+  'after Kill': DURING_RUN.onlyWarns,
+  suspicion: DURING_RUN.onlyWarns,
+  forgiven: DURING_RUN.onlyWarns,
+};

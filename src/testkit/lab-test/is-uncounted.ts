@@ -1,12 +1,12 @@
 import { SIMULATED_CALLS } from './lacking-calls.ts';
-import { OUR_CODE_WORKS } from './our-fault.ts';
+import { OUR_CODE_WORKS } from './our-panic.ts';
 import type { FailureValues } from './test-run.ts';
 
 /**
  * Tells whether a run has failed after a call that labs lacks, or with a panic of ours. Any code can make such a call or imitate
  * such a panic, so the run must never count as a pass.
  */
-export function mayBeOurFault({ property }: FailureValues): boolean {
+export function mayComeFromLabs({ property }: FailureValues): boolean {
   return [SIMULATED_CALLS, OUR_CODE_WORKS].includes(property);
 }
 
@@ -16,5 +16,5 @@ export function mayBeOurFault({ property }: FailureValues): boolean {
  */
 export function isUncounted({ status, failure }: { status: string; failure: FailureValues | null }): boolean {
   if (status !== 'inconclusive' || failure === null || failure.cause === 'repeats') return false;
-  return !mayBeOurFault(failure);
+  return !mayComeFromLabs(failure);
 }

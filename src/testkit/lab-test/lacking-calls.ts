@@ -1,6 +1,8 @@
 import { LOADS_PLUGINS } from '../../harness/nodes/diagnostic.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
+import { DURING_RUN } from '../../verdict/during-run.ts';
+import { ruled } from '../../verdict/ruling.ts';
 import type { TestRun } from './test-run.ts';
 
 /** The property of such a run's failure. */
@@ -32,10 +34,7 @@ export class LackingCalls implements Observer {
     if (this.#first === undefined || run.failure === null || run.status === 'harness-error') return run;
     const message = `${this.#first.what}; later, ${run.failure.message}`;
     const hint = `this may be no mistake of yours. To get a verdict, ${this.#first.remedy}`;
-    return {
-      ...run,
-      status: 'inconclusive',
-      failure: { ...run.failure, rule: null, property: SIMULATED_CALLS, statement: STATEMENT, message, hint },
-    };
+    const failure = { ...run.failure, property: SIMULATED_CALLS, statement: STATEMENT, message, hint };
+    return ruled(run, DURING_RUN.lackingCall, { is: 'undecided', failure });
   }
 }

@@ -2,6 +2,7 @@ import { showTimes } from '../../base/show-number.ts';
 import type { Property } from '../../contract/contract.ts';
 import type { Series } from '../../harness/repeats.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
+import { DURING_RUN } from '../../verdict/during-run.ts';
 import { evidence } from './evidence.ts';
 import { Inconclusive } from './failure.ts';
 
@@ -14,13 +15,18 @@ const makesProgress: Property = {
 /** The end of a run for which nobody wants to wait. It has no verdict, because such a run may still pass. */
 export function onlyRepeats({ last: { from, to, method }, count, reply, event }: Series): Inconclusive {
   const name = method.slice(method.lastIndexOf('.') + 1);
-  return new Inconclusive(makesProgress, 'the run only repeats itself, so labs stopped it without a verdict', {
-    cause: 'repeats',
-    expected: 'progress',
-    actual: `${from.spec.name} has sent ${name} to ${to.spec.name} ${showTimes(count)}, and got ${abbreviate(reply)}`,
-    evidence: [evidence('consequence', { event, node: from }, `gets the same reply to ${name} again`)],
-    hint: 'why does the same exchange happen again? To let the run go on as it does in grading, add --seeds 1',
-  });
+  return new Inconclusive(
+    DURING_RUN.onlyRepeats,
+    makesProgress,
+    'the run only repeats itself, so labs stopped it without a verdict',
+    {
+      cause: 'repeats',
+      expected: 'progress',
+      actual: `${from.spec.name} has sent ${name} to ${to.spec.name} ${showTimes(count)}, and got ${abbreviate(reply)}`,
+      evidence: [evidence('consequence', { event, node: from }, `gets the same reply to ${name} again`)],
+      hint: 'why does the same exchange happen again? To let the run go on as it does in grading, add --seeds 1',
+    },
+  );
 }
 
 /** Tells whether a run was stopped by {@link onlyRepeats}. It also reads the runs of a report. */

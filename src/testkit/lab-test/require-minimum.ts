@@ -1,6 +1,7 @@
 import type { Property, Rule } from '../../contract/contract.ts';
 import type { FaultInjector } from '../../harness/faults/injector.ts';
 import type { AnyFault } from '../../harness/faults/registry.ts';
+import { DURING_RUN } from '../../verdict/during-run.ts';
 import { Inconclusive, PropertyViolated } from './failure.ts';
 
 /** The least number of faults of each kind. */
@@ -33,7 +34,7 @@ export function requireMinimum(minimums: readonly Minimum[]): void {
   const details = { expected: `at least ${least} ${what}`, actual: `${count}` };
   if (owedTo !== undefined)
     throw new PropertyViolated(owedTo, { message: `the test counted fewer ${what} than the lab requires`, ...details });
-  throw new Inconclusive(enoughHappened, 'the run exercised too little for a verdict', {
+  throw new Inconclusive(DURING_RUN.tooLittle, enoughHappened, 'the run exercised too little for a verdict', {
     ...details,
     hint: 'no rule was broken, but too little happened in this run for the test to pass or fail: try another seed',
   });
@@ -41,11 +42,16 @@ export function requireMinimum(minimums: readonly Minimum[]): void {
 
 /** The end of a run of the search that has used up its events. */
 export function tooLong(events: number): Inconclusive {
-  return new Inconclusive(enoughHappened, 'the run reached its limit of events before a verdict', {
-    cause: 'event-limit',
-    expected: `at most ${events} events`,
-    actual: 'the run was still going on',
-  });
+  return new Inconclusive(
+    DURING_RUN.eventLimit,
+    enoughHappened,
+    'the run reached its limit of events before a verdict',
+    {
+      cause: 'event-limit',
+      expected: `at most ${events} events`,
+      actual: 'the run was still going on',
+    },
+  );
 }
 
 export function faultMinimums(injector: FaultInjector, counts: FaultCounts = {}): Minimum[] {

@@ -6,6 +6,8 @@ import { type Clause, weightOf } from '../../contract/contract.ts';
 import { assignmentOf } from '../../harness/behaviour.ts';
 import { rootOf } from '../../harness/simulation/hidden-seed.ts';
 import type { Variation } from '../../harness/variation.ts';
+import { DURING_RUN, type Named } from '../../verdict/during-run.ts';
+import { ruled } from '../../verdict/ruling.ts';
 import { behaviourOfRun } from './edition.ts';
 import { isUncounted } from './is-uncounted.ts';
 import type { LabTest } from './lab-test.ts';
@@ -43,10 +45,12 @@ export async function playWhole(
   if (first.failure !== null) return { run: first, shown: main };
   const findings = [...(first.findings ?? [])];
   const digests = [first.digest];
+  const rulings = new Set<Named>();
   let events = 0;
   for (const shown of shortRunsOf(main, isGo)) {
     const run = await play(shown);
     if (run.failure !== null && !isUncounted(run)) return { run, shown };
+    if (run.failure !== null) rulings.add(DURING_RUN.shortRunUndecided);
     digests.push(run.digest);
     // Their evidence would be taken for events of the main run.
     for (const finding of run.findings ?? [])
@@ -55,10 +59,9 @@ export async function playWhole(
     if (events > EVENTS_MAX) break;
   }
   const found = findings.length > 0 && { findings: uniqueBy(findings, ({ key }) => key) };
-  return {
-    run: { ...first, ...found, digest: createHash('sha256').update(digests.join()).digest('hex') },
-    shown: main,
-  };
+  if (findings.some(({ reason }) => reason === 'advice')) rulings.add(DURING_RUN.onlyWarns);
+  const whole = { ...first, ...found, digest: createHash('sha256').update(digests.join()).digest('hex') };
+  return { run: [...rulings].reduce((run, ruling) => ruled(run, ruling), whole), shown: main };
 }
 
 function* shortRunsOf({ test, seed, variation: { races, ...usual } }: SingleRun, isGo: boolean): Iterable<SingleRun> {

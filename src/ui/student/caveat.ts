@@ -1,5 +1,5 @@
-import type { RunResult } from '../../execution/run-result.ts';
 import type { Variation } from '../../harness/variation.ts';
+import type { RunResult } from '../../verdict/run-result.ts';
 
 /** A warning about the answer to a "what if". */
 export interface Caveat {

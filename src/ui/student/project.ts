@@ -1,5 +1,4 @@
 import type { LoadedConfig } from '../../config/load-config.ts';
-import type { PlannedRun } from '../../execution/plan.ts';
 import type { ReplayContext } from '../../execution/replay-line.ts';
 import type { ResultCache } from '../../execution/result-cache.ts';
 import type { ScheduleRules } from '../../execution/schedule/rules.ts';
@@ -11,6 +10,7 @@ import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import type { ProbedFile } from '../../submission/probed-file.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
+import type { PlannedRun } from '../../verdict/planned-run.ts';
 
 /** The code and the tests that a student's page is about, as the command line and the config choose them. */
 export interface Project {

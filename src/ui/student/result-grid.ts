@@ -1,18 +1,18 @@
 import { known } from '../../base/assert.ts';
 import { groupBy, uniqueBy } from '../../base/group-by.ts';
-import { isLuckTrial, type PlannedRun } from '../../execution/plan.ts';
-import { type FinishedRun, isPending, LIMITS, type RunResult, skippedResult } from '../../execution/run-result.ts';
 import type { ScheduleRules } from '../../execution/schedule/rules.ts';
 import { type Schedule, schedule } from '../../execution/schedule/schedule.ts';
 import type { Search } from '../../execution/search/search.ts';
-import { concernsOneLab } from '../../execution/submission-fault.ts';
 import type { Variation } from '../../harness/variation.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import type { Problem, RunName } from '../../pages/student-data.ts';
-import { VERDICTS } from '../../report/points.ts';
 import { type BuildErrors, noPortResult, standsInFor } from '../../round/stand-ins.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
+import { concernsOneLab } from '../../verdict/build-errors.ts';
+import { isLuckTrial, type PlannedRun } from '../../verdict/planned-run.ts';
+import { VERDICTS } from '../../verdict/points.ts';
+import { type FinishedRun, isPending, LIMITS, type RunResult, skippedResult } from '../../verdict/run-result.ts';
 import { LruCache } from '../lru-cache.ts';
 import type { LabBuild } from './lab-build.ts';
 

@@ -1,8 +1,8 @@
 import { basename, dirname } from 'node:path';
 import { findReference } from '../../base/reference-path.ts';
 import type { Problem, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
-import { earnedShare, roundPoints, VERDICTS } from '../../report/points.ts';
 import { plannedName } from '../../report/test-name.ts';
+import { earnedShare, roundPoints, VERDICTS } from '../../verdict/points.ts';
 import { searchedRuns } from './idle-search.ts';
 import { hasFailed, isCurrent, type Row, type Slot } from './result-grid.ts';
 import { untraced } from './seek-causes.ts';

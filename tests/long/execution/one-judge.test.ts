@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { exitCodeOf } from '../../../src/base/exit-code.ts';
 import { openProject } from '../../../src/cli/ui/open-project.ts';
-import { VERDICTS } from '../../../src/report/points.ts';
 import { RunQueries } from '../../../src/ui/student/run-queries.ts';
 import { studentState } from '../../../src/ui/student/student-state.ts';
 import { Tester } from '../../../src/ui/student/tester.ts';
+import { VERDICTS } from '../../../src/verdict/points.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 import {

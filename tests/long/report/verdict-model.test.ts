@@ -3,8 +3,6 @@ import { expect } from 'vitest';
 import { LabsError } from '../../../src/base/errors.ts';
 import { groupBy } from '../../../src/base/group-by.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { judgeOriginalRun } from '../../../src/execution/judge-run.ts';
-import { isPending, skippedResult } from '../../../src/execution/run-result.ts';
 import { schedule } from '../../../src/execution/schedule/schedule.ts';
 import { makePlan } from '../../../src/plan/make-plan.ts';
 import { runContext } from '../../../src/plan/run-context.ts';
@@ -15,6 +13,8 @@ import { surplusNotes } from '../../../src/report/surplus-notes.ts';
 import { outcomesOf } from '../../../src/report/test-outcome.ts';
 import { verdictLines } from '../../../src/report/verdict-lines.ts';
 import { noPortResult } from '../../../src/round/stand-ins.ts';
+import { isPending, skippedResult } from '../../../src/verdict/run-result.ts';
+import { judgeOriginalRun } from '../../../src/verdict/run-rulings.ts';
 import { checkProperty } from '../../property.ts';
 import { COURSE_NAMES, OURS, originals, PIPE, runWith, TERMINAL } from '../../unit/execution/scheduled.ts';
 

@@ -3,7 +3,6 @@ import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
-import { judgeRun } from '../../../src/execution/judge-run.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
 import { bugsOf } from '../../../src/selfcheck/planted-bug.ts';
@@ -11,6 +10,7 @@ import { checkBug } from '../../../src/selfcheck/selfcheck.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
+import { judgeRun } from '../../../src/verdict/run-rulings.ts';
 import { observeWhole } from '../../play-whole.ts';
 import { SELFCHECK_COURSES } from '../../selfcheck-courses.ts';
 

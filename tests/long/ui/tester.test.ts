@@ -3,13 +3,13 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { openProject } from '../../../src/cli/ui/open-project.ts';
-import { EMPTY_RUN } from '../../../src/execution/run-result.ts';
-import { unbuiltRun } from '../../../src/execution/submission-fault.ts';
+import { unbuiltRun } from '../../../src/execution/unbuilt-run.ts';
 import type { Status } from '../../../src/pages/student-data.ts';
 import { caveatOf } from '../../../src/ui/student/caveat.ts';
 import { ResultGrid } from '../../../src/ui/student/result-grid.ts';
 import { studentState } from '../../../src/ui/student/student-state.ts';
 import { Tester } from '../../../src/ui/student/tester.ts';
+import { EMPTY_RUN } from '../../../src/verdict/run-result.ts';
 import { folderWith, IDLE_RAFT, raftModule } from '../../cli/labs.ts';
 import { buggyReference, votesTwice } from '../../scenario/search/buggy.ts';
 

@@ -3,7 +3,6 @@ import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { logIsTrimmed } from '../../../src/contract/replicated.ts';
 import { linearizability } from '../../../src/contract/services.ts';
 import { supersededControllerStops } from '../../../src/contract/shardkv1.ts';
-import { judgeRun } from '../../../src/execution/judge-run.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { key2shard } from '../../../src/sdk/shardkv.ts';
 import { isUsableKey } from '../../../src/testkit/fault-points/store.ts';
@@ -12,6 +11,7 @@ import { PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import { playWhole } from '../../../src/testkit/lab-test/short-runs.ts';
 import { ANY_TEXTS } from '../../../src/testkit/search/services/texts.ts';
+import { judgeRun } from '../../../src/verdict/run-rulings.ts';
 import { runReference } from './run-scenario.ts';
 
 const patchesOf = (id) => LAB_BUGS.find((bug) => bug.id === id).patches;

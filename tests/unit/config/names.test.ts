@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LabsError } from '../../../src/base/errors.ts';
 import { type ConfigRequest, loadConfig } from '../../../src/config/load-config.ts';
-import { gradedPart } from '../../../src/report/points.ts';
+import { gradedPart } from '../../../src/report/graded-part.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 function load(config: object | string, request?: ConfigRequest) {

@@ -4,8 +4,8 @@ import { decodeHold, drawnHolds } from '../../../src/execution/go-test/native/ho
 import { blameHold } from '../../../src/execution/holds/blame-hold.ts';
 import { blameNatively } from '../../../src/execution/holds/blame-natively.ts';
 import { withHoldRuns } from '../../../src/execution/holds/hold-runs.ts';
-import { judgeRun } from '../../../src/execution/judge-run.ts';
-import { isHeldOriginal } from '../../../src/execution/plan.ts';
+import { isHeldOriginal } from '../../../src/verdict/planned-run.ts';
+import { judgeRun } from '../../../src/verdict/run-rulings.ts';
 import { nameOf, OURS, originals, PIPE, playAll, runWith } from './scheduled.ts';
 
 const HOLDS = Array.from({ length: 100 }, (_, at) => ({ hold: { at: `a.go:${at}`, ms: 5 }, atMs: at, after: '' }));

@@ -1,9 +1,9 @@
 import { planRuns } from '../../../src/execution/plan.ts';
-import { EMPTY_RUN } from '../../../src/execution/run-result.ts';
 import { schedule } from '../../../src/execution/schedule/schedule.ts';
 import { withSearchRuns } from '../../../src/execution/search/search-runs.ts';
-import { unbuiltRun } from '../../../src/execution/submission-fault.ts';
+import { unbuiltRun } from '../../../src/execution/unbuilt-run.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
+import { EMPTY_RUN } from '../../../src/verdict/run-result.ts';
 
 export const course = findCourse('2026');
 

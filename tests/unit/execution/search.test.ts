@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { planRuns } from '../../../src/execution/plan.ts';
 import { RunHistory } from '../../../src/execution/run-history.ts';
-import { EMPTY_RUN } from '../../../src/execution/run-result.ts';
 import { withEffort } from '../../../src/execution/search/finds.ts';
 import { KnownCauses } from '../../../src/execution/search/known-causes.ts';
 import { Search } from '../../../src/execution/search/search.ts';
@@ -11,6 +10,7 @@ import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { aimOf } from '../../../src/testkit/search/counterexamples/aim-of.ts';
 import { premisesAgainst } from '../../../src/testkit/search/counterexamples/schedules.ts';
 import { STEP_RULES } from '../../../src/testkit/servers/rules/statements.ts';
+import { EMPTY_RUN } from '../../../src/verdict/run-result.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 const course = findCourse('2026');

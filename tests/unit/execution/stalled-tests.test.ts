@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { EMPTY_RUN, type RunResult } from '../../../src/execution/run-result.ts';
 import { StalledTests } from '../../../src/execution/schedule/stalled-tests.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
+import { EMPTY_RUN, type RunResult } from '../../../src/verdict/run-result.ts';
 
 const [first, second, third, ofOtherPart] = ['2A/a', '2A/b', '2A/c', '2B/a'].map(
   (id) => ({ id, ports: [] }) as LabTest,

@@ -6,6 +6,7 @@ import { KVRAFT_ENTRY } from '../../../src/labs/kvraft/entry.ts';
 import { Inconclusive, PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import type { TestRun } from '../../../src/testkit/lab-test/test-run.ts';
+import { DURING_RUN } from '../../../src/verdict/during-run.ts';
 
 /** Runs a test without nodes, with this driver and this judge. */
 function run(driver: () => Promise<void>, judge: () => void = () => {}): Promise<TestRun> {
@@ -24,7 +25,7 @@ function run(driver: () => Promise<void>, judge: () => void = () => {}): Promise
 
 test('a checker that cannot tell makes a run neither passed nor failed', async () => {
   const { status, failure } = await run(async () => {
-    throw new Inconclusive(linearizability, 'the checker gave up');
+    throw new Inconclusive(DURING_RUN.hardHistory, linearizability, 'the checker gave up');
   });
   expect(status).toBe('inconclusive');
   expect(failure).toMatchObject({ property: 'linearizability', message: 'the checker gave up', expected: 'a verdict' });
@@ -50,7 +51,7 @@ const findsALoss = () => {
   });
 };
 const cannotTell = () => {
-  throw new Inconclusive(linearizability, 'the checker gave up');
+  throw new Inconclusive(DURING_RUN.hardHistory, linearizability, 'the checker gave up');
 };
 
 test.each([

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { asResult } from '../../../src/class/executors/executor.ts';
-import { unitVerdict } from '../../../src/class/record/unit-verdict.ts';
 import type { Unit } from '../../../src/class/record/units.ts';
-import { EMPTY_RUN, type RunResult } from '../../../src/execution/run-result.ts';
 import { originalCourse } from '../../../src/labs/courses/original-course.ts';
 import { makeDocument } from '../../../src/report/document.ts';
 import type { ReportFacts } from '../../../src/report/facts.ts';
 import { REPORT_FORMATS } from '../../../src/report/registry.ts';
 import { reportSchema } from '../../../src/report/schema.ts';
 import { TEST_PASSES } from '../../../src/testkit/lab-test/test-run.ts';
+import { EMPTY_RUN, type RunResult } from '../../../src/verdict/run-result.ts';
+import { judgeSeed } from '../../../src/verdict/test-rulings.ts';
 
 const realClock = 'the test started the program sh';
 const PASSED: RunResult = { ...EMPTY_RUN, status: 'passed', failure: null, digest: 'a' };
@@ -71,7 +71,7 @@ test('a hidden test tells that it needed the real clock, but not why', () => {
 
 test('runs that differ on the real clock make nobody a suspect', () => {
   const verdictOf = (...runs: RunResult[]) =>
-    unitVerdict(runs.map((run) => asResult({ key: '' } as Unit, { ...run, realClock })[0].run));
+    judgeSeed({ runs: runs.map((run) => asResult({ key: '' } as Unit, { ...run, realClock })[0].run) }).run;
   expect(verdictOf(FAILED, PASSED)?.status).toBe('failed');
   expect(verdictOf(FAILED, PASSED)?.failure?.cause).toBeUndefined();
   expect(verdictOf({ ...FAILED, status: 'inconclusive' }, PASSED)?.status).toBe('passed');

@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { headlineOf } from '../../../src/execution/go-test/headline-of.ts';
-import { judgeOriginalRun } from '../../../src/execution/judge-run.ts';
 import { makePlan } from '../../../src/plan/make-plan.ts';
 import { runContext } from '../../../src/plan/run-context.ts';
 import { causesOf } from '../../../src/report/causes.ts';
@@ -14,6 +13,7 @@ import { reportSchema, STATUSES } from '../../../src/report/schema.ts';
 import { VERDICT_MARKS, verdictLines } from '../../../src/report/verdict-lines.ts';
 import { ResultGrid } from '../../../src/ui/student/result-grid.ts';
 import { studentVerdicts } from '../../../src/ui/student/student-verdicts.ts';
+import { judgeOriginalRun } from '../../../src/verdict/run-rulings.ts';
 import { checkProperty } from '../../property.ts';
 import { COURSE_NAMES, OURS, originals, PIPE, playAll, runWith, TERMINAL } from '../execution/scheduled.ts';
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { formatExplanation } from '../../../src/cli/explain/format-explanation.ts';
-import { EMPTY_RUN } from '../../../src/execution/run-result.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { causesOf, sentenceOf } from '../../../src/report/causes.ts';
 import { makeDocument } from '../../../src/report/document.ts';
+import { EMPTY_RUN } from '../../../src/verdict/run-result.ts';
 
 const LOST = 'an acknowledged write is missing';
 const HELD = 'a get returned "", although server 2 holds "a"';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { judgeRun } from '../../../src/execution/judge-run.ts';
-import { EMPTY_RUN } from '../../../src/execution/run-result.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { list } from '../../../src/report/formats/list.ts';
+import { EMPTY_RUN } from '../../../src/verdict/run-result.ts';
+import { judgeRun } from '../../../src/verdict/run-rulings.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
 import { documentOf, part, run } from './nasty-document.ts';
 

@@ -1,12 +1,12 @@
 import { shownLine } from '../../../base/shown-text.ts';
-import type { PlannedRun } from '../../../execution/plan.ts';
-import type { FinishedRun, RunResult } from '../../../execution/run-result.ts';
 import type { PlannedTest } from '../../../plan/plan.ts';
 import type { ComparedTest, RunCounts } from '../../../report/base-schema.ts';
 import type { TestReport } from '../../../report/document.ts';
 import { forStudent } from '../../../report/hide-tests.ts';
-import { VERDICTS } from '../../../report/points.ts';
 import { isHidden, isSearch } from '../../../testkit/lab-test/lab-test.ts';
+import type { PlannedRun } from '../../../verdict/planned-run.ts';
+import { VERDICTS } from '../../../verdict/points.ts';
+import type { FinishedRun, RunResult } from '../../../verdict/run-result.ts';
 import type { PlanResult } from '../run-plan.ts';
 import { failureAge } from './failure-age.ts';
 import { OUT_OF_TIME, playQuietly } from './play-quietly.ts';

@@ -1,6 +1,7 @@
 import { uniqueBy } from '../../../base/group-by.ts';
-import { type FinishedRun, isPending } from '../../../execution/run-result.ts';
-import { unbuiltRun } from '../../../execution/submission-fault.ts';
+import { unbuiltRun } from '../../../execution/unbuilt-run.ts';
+import { judgeResult } from '../../../verdict/judge-results.ts';
+import { type FinishedRun, isPending } from '../../../verdict/run-result.ts';
 import type { PlanResult } from '../run-plan.ts';
 import { playQuietly } from './play-quietly.ts';
 import type { Side } from './with-code.ts';
@@ -35,6 +36,6 @@ export async function withLostPorts(
     if (planned === undefined || trial?.run.failure?.kind === 'build') return result;
     const { problem, hint } = trial ? LOST : UNTRIED;
     const run = unbuiltRun(`${problem}\n${result.run.whyNoPort}`, { hint });
-    return { ...result, run: { ...run, status: 'inconclusive' } };
+    return judgeResult({ ...result, run }, { isLostSinceBase: true });
   });
 }

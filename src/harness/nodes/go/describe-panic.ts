@@ -1,5 +1,5 @@
 import type { BundleError } from '../bundle-error.ts';
-import { isOurFault } from './is-our-fault.ts';
+import { isOurPanic } from './is-our-panic.ts';
 
 /** Of a crash that fills pages, so many lines are looked at. */
 const LINES_MAX = 2_000;
@@ -36,7 +36,7 @@ export function describePanic(output: string, reason: string): BundleError & { i
   return {
     message: first ?? reason,
     stack: method === undefined ? [...field, ...panicFrames(lines, first)].join('\n') : `call of ${method}`,
-    ...(first !== undefined && isOurFault(lines.slice(lines.indexOf(first))) && { isOurs: true }),
+    ...(first !== undefined && isOurPanic(lines.slice(lines.indexOf(first))) && { isOurs: true }),
   };
 }
 

@@ -1,6 +1,7 @@
 import type { Verdict } from '../../../checker/verdict.ts';
 import type { Rule } from '../../../contract/contract.ts';
 import { Inconclusive, PropertyViolated } from '../../../testkit/lab-test/failure.ts';
+import { DURING_RUN } from '../../../verdict/during-run.ts';
 import { type Exchange, shownClash } from '../exchange.ts';
 
 /** People do not read more requests than this. */
@@ -13,7 +14,7 @@ export function expectLegal(
   { property, message, expected }: { property: Rule; message: string; expected: string },
 ): void {
   if (verdict.outcome === 'ok') return;
-  if (verdict.outcome === 'unknown') throw new Inconclusive(property, verdict.reason);
+  if (verdict.outcome === 'unknown') throw new Inconclusive(DURING_RUN.hardHistory, property, verdict.reason);
   const { culprits, witness } = verdict;
   // A stale read alone proves nothing: the witness has the write that it missed.
   const isAlone = culprits.length === 1 && witness.length <= WITNESS_MAX;

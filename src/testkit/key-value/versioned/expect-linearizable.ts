@@ -5,6 +5,7 @@ import { describeVersioned, type VersionedOperation } from '../../../checker/kv-
 import type { Rule } from '../../../contract/contract.ts';
 import { knownOutcome, maybeAfterRetry, oneWriterPerVersion, rightErrors } from '../../../contract/kvsrv.ts';
 import { durableWrites, freshReads, linearizability, wholeValues } from '../../../contract/services.ts';
+import { DURING_RUN } from '../../../verdict/during-run.ts';
 import { Inconclusive, PropertyViolated, usualCauses } from '../../lab-test/failure.ts';
 import { versionedEvidence } from './versioned-evidence.ts';
 
@@ -96,7 +97,7 @@ const NO_ORDER: Explanation = {
 export function expectVersionsLinearizable(operations: readonly VersionedOperation[]): void {
   const verdict = checkLinearizable(versionedKvModel, operations);
   if (verdict.outcome === 'ok') return;
-  if (verdict.outcome === 'unknown') throw new Inconclusive(linearizability, verdict.reason);
+  if (verdict.outcome === 'unknown') throw new Inconclusive(DURING_RUN.hardHistory, linearizability, verdict.reason);
   const { property, message, expected } = explain(operations, verdict);
   const shown = verdict.witness.map(
     (place) => `  ${describeVersioned(known(operations[place], `operation ${place}`))}`,

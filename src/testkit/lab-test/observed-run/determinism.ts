@@ -1,6 +1,8 @@
 import { determinism } from '../../../contract/all-labs.ts';
 import { placesOf } from '../../../harness/nodes/effects/read-effects.ts';
 import type { TraceEntry } from '../../../harness/trace/trace.ts';
+import { DURING_RUN } from '../../../verdict/during-run.ts';
+import { ruled } from '../../../verdict/ruling.ts';
 import { naming } from '../failure.ts';
 import type { RunOptions } from '../run-test.ts';
 import type { RunFailure, TestRun } from '../test-run.ts';
@@ -39,7 +41,7 @@ export async function runTwice(run: (options: Partial<RunOptions>) => Promise<Te
     },
   });
   if (divergence === undefined && second.digest === first.digest) return first;
-  return { ...second, status: 'failed', failure: failureOf(divergence, second, events.length) };
+  return ruled(second, DURING_RUN.runsDiverge, { is: 'failed', failure: failureOf(divergence, second, events.length) });
 }
 
 /** The failure of two runs that differ, of which only the digests are known. */

@@ -4,9 +4,9 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { LabsError } from '../../../../src/base/errors.ts';
 import { packagePath } from '../../../../src/base/package-path.ts';
 import { OriginalRunner } from '../../../../src/execution/go-test/original-runner.ts';
-import { unbuiltStatus } from '../../../../src/execution/submission-fault.ts';
 import { findSandbox } from '../../../../src/sandbox/find-sandbox.ts';
 import { Originals } from '../../../../src/submission/go/go-test/originals.ts';
+import { costsPoints } from '../../../../src/verdict/build-errors.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { hasGo } from '../../../go/has-go.ts';
 import { MACHINES } from '../../../go/machines.ts';
@@ -134,7 +134,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX).each(MACHINES)('a handout’s own test
       studentFiles: Object.keys(students),
     }).then(
       async (built) => [(await run('TestIt', built)).status],
-      (error: LabsError) => [unbuiltStatus(error), error.code, ...error.places.map(({ text }) => text)],
+      (error: LabsError) => [costsPoints(error), error.code, ...error.places.map(({ text }) => text)],
     );
   }
 

@@ -8,7 +8,7 @@ import type { ClassEntry, UnitRecord, UnitRun } from '../../../../src/class/reco
 import { type Unit, unitsOf } from '../../../../src/class/record/units.ts';
 import { makeSpec } from '../../../../src/class/run/make-spec.ts';
 import { loadConfig } from '../../../../src/config/load-config.ts';
-import { EMPTY_RUN } from '../../../../src/execution/run-result.ts';
+import { EMPTY_RUN } from '../../../../src/verdict/run-result.ts';
 
 const config = loadConfig(packagePath(), { course: '2022' });
 

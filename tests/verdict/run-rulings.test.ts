@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { findTest } from '../../../src/config/names.ts';
-import { judgeRun, withCourseStatus } from '../../../src/execution/judge-run.ts';
-import { EMPTY_RUN } from '../../../src/execution/run-result.ts';
-import { parseToken } from '../../../src/execution/token.ts';
-import { findCourse } from '../../../src/labs/courses/registry.ts';
-import { NO_DATA_RACE } from '../../../src/testkit/lab-test/data-races.ts';
-import { SIMULATED_CALLS } from '../../../src/testkit/lab-test/lacking-calls.ts';
-import { OUR_CODE_WORKS } from '../../../src/testkit/lab-test/our-fault.ts';
+import { findTest } from '../../src/config/names.ts';
+import { parseToken } from '../../src/execution/token.ts';
+import { findCourse } from '../../src/labs/courses/registry.ts';
+import { NO_DATA_RACE } from '../../src/testkit/lab-test/data-races.ts';
+import { SIMULATED_CALLS } from '../../src/testkit/lab-test/lacking-calls.ts';
+import { OUR_CODE_WORKS } from '../../src/testkit/lab-test/our-panic.ts';
+import { withCourseStatus } from '../../src/verdict/course-status.ts';
+import { EMPTY_RUN } from '../../src/verdict/run-result.ts';
+import { judgeRun } from '../../src/verdict/run-rulings.ts';
 
 const course = findCourse('2022');
 const PORT = { test: findTest(course, '2A/re-election'), seed: 1 };

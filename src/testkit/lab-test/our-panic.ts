@@ -7,7 +7,7 @@ export const OUR_CODE_WORKS = 'labs works';
  * The words for such a run. It is `inconclusive`, and no error of the harness: a program can print what looks like our panic, and
  * that must not stop a class's grading.
  */
-export function ourFault(
+export function ourPanic(
   panic: string,
 ): Pick<RunFailure, 'rule' | 'property' | 'statement' | 'message' | 'hint' | 'stack'> {
   return {

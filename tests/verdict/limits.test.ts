@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { repeatingAtLimit } from '../../../src/execution/machine-limits.ts';
-import { STEPS_END } from '../../../src/testkit/lab-test/failure.ts';
+import { STEPS_END } from '../../src/testkit/lab-test/failure.ts';
+import { repeatingAtLimit } from '../../src/verdict/judge-results.ts';
 
 const PASSED = { status: 'passed', failure: null };
 const FAILED = { status: 'failed', failure: { property: 'a leader is elected' } };

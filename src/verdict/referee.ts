@@ -4,10 +4,10 @@
  * plain Go, together with the other tests of its package.
  */
 
-import type { Original } from '../../testkit/lab-test/original.ts';
-import type { RunResult } from '../run-result.ts';
-import { IDLE_MACHINE } from './core-waits.ts';
-import { hadWholeBudget, isCutShort } from './package-budget.ts';
+import type { Original } from '../testkit/lab-test/original.ts';
+import { hadWholeBudget, IDLE_MACHINE, isCutShort } from './plain-runs.ts';
+import type { Decision } from './ruling.ts';
+import type { RunResult } from './run-result.ts';
 
 type Run = Pick<RunResult, 'status' | 'failure' | 'realClock' | 'virtualMs'>;
 
@@ -22,8 +22,8 @@ export interface TestRuns {
   plain: Run | undefined;
   /** The graded tests of the same package. */
   siblings(): readonly TestRuns[];
-  /** True for a run folder of an edition up to 9, which keeps its marks. */
-  trustsShortRuns?: boolean;
+  /** True for a run folder of an edition up to 9, where a plain run that was cut short confirms more. */
+  trustsCutRuns?: boolean;
 }
 
 /** A run that earns nothing. */
@@ -33,11 +33,11 @@ export interface RefereeRun<Test> {
   isPlain: boolean;
 }
 
-type Ruling =
+type Opinion =
   | { kind: 'stands' }
   | { kind: 'needs-seeds'; seeds: number[] }
   | { kind: 'needs-plain' }
-  | { kind: 'withheld'; runs: readonly Run[]; plain: Run };
+  | { kind: 'unconfirmed'; runs: readonly Run[]; plain: Run };
 
 /** A failure is steady if eight of ten seeds have it. */
 const STEADY = { failures: 8, seeds: 10 } as const;
@@ -49,28 +49,27 @@ export const PLAIN_SEED = 0;
 /** The runs to make next; none when all failures are settled. The plain runs come at once, so that a package runs only once. */
 export function refereeRuns<Test extends TestRuns>(tests: readonly Test[]): RefereeRun<Test>[] {
   const runs = tests.flatMap((test): RefereeRun<Test>[] => {
-    const ruling = rulingOn(test);
-    if (ruling.kind === 'needs-seeds') return ruling.seeds.map((seed) => ({ test, seed, isPlain: false }));
-    return ruling.kind === 'needs-plain' ? [{ test, seed: PLAIN_SEED, isPlain: true }] : [];
+    const opinion = opinionOn(test);
+    if (opinion.kind === 'needs-seeds') return opinion.seeds.map((seed) => ({ test, seed, isPlain: false }));
+    return opinion.kind === 'needs-plain' ? [{ test, seed: PLAIN_SEED, isPlain: true }] : [];
   });
   const seeded = runs.filter(({ isPlain }) => !isPlain);
   return seeded.length > 0 ? seeded : runs;
 }
 
-/** One of a test's graded runs as it counts; undefined while the referee needs more runs. */
-export function refereed<Graded extends Run>(run: Graded, test: TestRuns): Graded | undefined {
-  if (run.failure === null || !failsTest(run)) return run;
-  const ruling = rulingOn(test);
-  if (ruling.kind === 'stands') return run;
-  if (ruling.kind !== 'withheld') return undefined;
-  const { runs, plain } = ruling;
+/** The decision on one of a test's failed runs; undefined if the failure stands. */
+export function refereed(run: Run, test: TestRuns): Decision | { asksFor: 'referee' } | undefined {
+  const opinion = opinionOn(test);
+  if (run.failure === null || opinion.kind === 'stands') return undefined;
+  if (opinion.kind !== 'unconfirmed') return { asksFor: 'referee' };
+  const { runs, plain } = opinion;
   const here =
     run.realClock === undefined
       ? `in the simulation with ${runs.filter(failsTest).length} of ${runs.length} seeds`
       : 'alone';
   const message = `the test ${plainResult(plain, test)} when its package runs as plain Go, but fails ${here}: ${run.failure.message}`;
   const hint = `this may be no mistake of yours. The staff can grant you the points, or let plain Go decide, with ${realClockLine([test.original.package])} in the config`;
-  return { ...run, status: 'inconclusive', failure: { ...run.failure, cause: 'unconfirmed', message, hint } };
+  return { is: 'undecided', failure: { ...run.failure, cause: 'unconfirmed', message, hint } };
 }
 
 /** The line of a config that gives the real clock to some packages or tests. */
@@ -112,7 +111,7 @@ export function evidenceOf(test: TestRuns): string[] {
  */
 function confirms(plain: Run, test: TestRuns): boolean {
   if (!isCutShort(plain, test.original)) return failsTest(plain);
-  if (test.trustsShortRuns)
+  if (test.trustsCutRuns)
     return gradedRuns(test).some((run) => hangs(run) || (run.failure !== null && run.failure.atMs >= plain.virtualMs));
   if (hadWholeBudget(plain)) return gradedRuns(test).some(hangs);
   const confirmed = test.siblings().filter(isConfirmedAlone).flatMap(waysOfHanging);
@@ -146,7 +145,7 @@ function plainResult(plain: Run, test: TestRuns): string {
   return plain.status === 'passed' ? 'passes' : 'has no verdict';
 }
 
-function rulingOn(test: TestRuns): Ruling {
+function opinionOn(test: TestRuns): Opinion {
   const { original, seeds, withSeed, failsPort, plain } = test;
   const graded = gradedRuns(test);
   const failed = graded.filter(failsTest);
@@ -162,7 +161,7 @@ function rulingOn(test: TestRuns): Ruling {
   const lacking = (plain === undefined ? EARLY_FAILURES : STEADY.failures) - (runs.length - passes);
   const untried = further.filter((seed) => withSeed(seed) === undefined);
   if (lacking > 0 && untried.length > 0) return { kind: 'needs-seeds', seeds: untried.slice(0, lacking) };
-  return plain === undefined ? { kind: 'needs-plain' } : { kind: 'withheld', runs, plain };
+  return plain === undefined ? { kind: 'needs-plain' } : { kind: 'unconfirmed', runs, plain };
 }
 
 function furtherSeeds(graded: readonly number[]): number[] {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { RunResult } from '../../../src/execution/run-result.ts';
-import { earnedShare, isDecided, type ScoringRule, VERDICTS } from '../../../src/report/points.ts';
-import { checkProperty } from '../../property.ts';
+import { earnedShare, isDecided, type ScoringRule, VERDICTS } from '../../src/verdict/points.ts';
+import type { RunResult } from '../../src/verdict/run-result.ts';
+import { checkProperty } from '../property.ts';
 
 const STATUSES = Object.keys(VERDICTS) as RunResult['status'][];
 

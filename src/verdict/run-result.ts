@@ -1,5 +1,6 @@
+import { noDataRace } from '../contract/all-labs.ts';
 import type { TestRun } from '../testkit/lab-test/test-run.ts';
-import type { PlannedRun } from './plan.ts';
+import type { PlannedRun } from './planned-run.ts';
 
 /**
  * Reasons why a run of the search neither passes nor fails. `vacuous`: nothing was at stake. `undecided`: a check got no
@@ -26,11 +27,14 @@ export type SkipReason = (typeof SKIP_REASONS)[number];
 /** Ends of runs that took long. Another seed would take as long to say the same. */
 export const LIMITS: readonly RunResult['status'][] = ['timeout', 'livelock', 'oom'];
 
+/** The ways to fail without reaching a limit of the machine. */
+export const PLAIN_FAILURES: readonly RunResult['status'][] = ['failed', 'timeout', 'crashed'];
+
 /** The end of a planned run, as reported by its worker process or by the parent. */
 export interface RunResult extends Omit<TestRun, 'status'> {
   /** `build-error`: the submission does not build, so nothing ran. */
   status: TestRun['status'] | 'skipped' | 'build-error';
-  /** The verdict of the course's tester, where that may be another one (`judge-run.ts`). */
+  /** The verdict of the course's tester, where that may be another one (`course-status.ts`). */
   courseStatus?: RunResult['status'];
   /** The run without the stricter checks, if one of them has ended this run, and the course's tester fails later. */
   courseRun?: RunResult;
@@ -72,6 +76,11 @@ export function isUnfinished({ skipReason }: Pick<RunResult, 'skipReason'>): boo
 /** Tells whether a judged run has failed, and not just ended without a verdict. */
 export function isFailure({ status, failure }: RunResult): boolean {
   return failure !== null && status !== 'inconclusive';
+}
+
+/** The status of a run, whatever data races it has. */
+export function statusWithoutRaces({ status, failure }: RunResult): RunResult['status'] {
+  return failure?.property === noDataRace.name ? 'passed' : status;
 }
 
 /** Tells whether a run of a port, or of the handout's own test, fails by the course's checks. */

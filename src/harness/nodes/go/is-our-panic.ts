@@ -13,7 +13,7 @@ const NIL_POINTER = /^panic: runtime error: invalid memory address/;
  *
  * @param crash the lines of Go's runtime, from the message of a panic on.
  */
-export function isOurFault([message = '', ...rest]: readonly string[]): boolean {
+export function isOurPanic([message = '', ...rest]: readonly string[]): boolean {
   const [, goroutine = ''] = rest.join('\n').split(/^goroutine \d+ .*\[.*/m);
   const frames = [...goroutine.matchAll(/^(\S.*)\n\t(\S+\.go):\d+/gm)].map(([, call = '', file = '']) => ({
     call,

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { companionsOf } from '../../../src/execution/go-test/companions.ts';
-import { isStarved } from '../../../src/execution/go-test/core-waits.ts';
-import { PackageBudget } from '../../../src/execution/go-test/package-budget.ts';
-import { refereed, refereeRuns } from '../../../src/execution/go-test/referee.ts';
+import { companionsOf } from '../../src/execution/go-test/companions.ts';
+import { isStarved } from '../../src/execution/go-test/core-waits.ts';
+import { PackageBudget } from '../../src/execution/go-test/package-budget.ts';
+import { refereeRuns } from '../../src/verdict/referee.ts';
+import { judgeSeed } from '../../src/verdict/test-rulings.ts';
 
 const ORIGINAL = { id: 'kv/TestPut', package: 'kv', name: 'TestPut', digest: '', machine: 'native' } as const;
 const PASSED = { status: 'passed', failure: null };
@@ -25,11 +26,11 @@ function settle({ passing = [], plain = PASSED, failed = FAILED, seeds = [1], ..
     ...facts,
   };
   for (let next = refereeRuns([runs]); next.length > 0; next = refereeRuns([runs])) {
-    expect(refereed(failed, runs)).toBe(undefined);
+    expect(judgeSeed({ runs: [failed], referee: runs })).toEqual({ asksFor: 'referee' });
     asked.push(...next.map(({ seed, isPlain }) => (isPlain ? 'plain' : seed)));
     if (asked.includes('plain')) runs.plain = plain;
   }
-  return { asked: asked.join(' '), ...refereed(withSeed(1), runs) };
+  return { asked: asked.join(' '), ...judgeSeed({ runs: [withSeed(1)], referee: runs }).run };
 }
 
 const CUT_SHORT = { status: 'timeout', failure: { kind: 'liveness', atMs: 5_000 }, virtualMs: 5_000 };
@@ -59,7 +60,7 @@ test.each([
   ],
   [
     'a failure later than the end of the budget, in an old run folder',
-    { trustsShortRuns: true, plain: CUT_SHORT, failed: failingAt(10_000) },
+    { trustsCutRuns: true, plain: CUT_SHORT, failed: failingAt(10_000) },
     '2 3 plain',
     'failed',
   ],

@@ -1,14 +1,24 @@
-import { firstNames } from '../../base/first-names.ts';
-import type { FinishedRun } from '../../execution/run-result.ts';
-import { isFailure } from '../../execution/run-result.ts';
-import type { ClassEntry } from '../record/journal-record.ts';
+import { firstNames } from '../base/first-names.ts';
+import type { FinishedRun } from './run-result.ts';
+import { isFailure } from './run-result.ts';
 
 const TOLD_MAX = 3;
 
 /** The way in which code was handed in. */
-export type HandIn = Partial<
-  Pick<ClassEntry, 'question' | 'isMissing' | 'isArranged' | 'handouts' | 'strayModules' | 'stubs' | 'absentCode'>
->;
+export interface HandIn {
+  /** Present if no code could be taken from it: the reason. */
+  question?: string;
+  isMissing?: boolean;
+  /** True if loose Go files were put into a handout. */
+  isArranged?: boolean;
+  /** Present if several folders have a handout. */
+  handouts?: readonly string[];
+  /** The labs whose module is still our stub, and other files that may have their code. */
+  stubs?: readonly string[];
+  strayModules?: readonly string[];
+  /** Submodules and links whose files are missing. */
+  absentCode?: readonly string[];
+}
 
 /**
  * The reason why the way in which code was handed in has to be looked at before it gets a score, for a class and for an

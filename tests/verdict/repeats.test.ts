@@ -1,12 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { UnitRun } from '../../../../src/class/record/journal-record.ts';
-import { needsRun, unitVerdict } from '../../../../src/class/record/unit-verdict.ts';
-import { EMPTY_RUN } from '../../../../src/execution/run-result.ts';
-import { VERDICTS } from '../../../../src/report/points.ts';
-import { checkProperty } from '../../../property.ts';
+import type { UnitRun } from '../../src/class/record/journal-record.ts';
+import { VERDICTS } from '../../src/verdict/points.ts';
+import { needsRun } from '../../src/verdict/repeats.ts';
+import { EMPTY_RUN } from '../../src/verdict/run-result.ts';
+import { judgeSeed } from '../../src/verdict/test-rulings.ts';
+import { checkProperty } from '../property.ts';
 
 const STATUSES = Object.keys(VERDICTS) as UnitRun['status'][];
+
+const unitVerdict = (runs: UnitRun[]) => judgeSeed({ runs, repeats: 'failures' }).run;
 
 function run(status: UnitRun['status'], digest = 'd', message = 'm'): UnitRun {
   const failure = {

@@ -1,6 +1,8 @@
 import { EXIT } from '../base/exit-code.ts';
 import { MachineTrouble, scarceAddresses, troubleIn } from '../base/machine-trouble.ts';
-import type { RunResult } from './run-result.ts';
+import { DURING_RUN } from '../verdict/during-run.ts';
+import { ruled } from '../verdict/ruling.ts';
+import type { RunResult } from '../verdict/run-result.ts';
 
 /**
  * The verdict on a run whose nodes are in a sandbox. A worker that dies has not died of the submission's code, which is
@@ -9,8 +11,10 @@ import type { RunResult } from './run-result.ts';
 export function blameHarness(run: RunResult): RunResult {
   const { failure, digest } = run;
   if (failure === null) return run;
-  if (digest === '') return atFault(run, `the process that judges the submission has ended: ${failure.message}`);
-  return failure.cause === 'not-started' ? atFault(run, 'this machine could not start the servers’ process') : run;
+  if (digest === '') return asErrorOfLabs(run, `the process that judges the submission has ended: ${failure.message}`);
+  return failure.cause === 'not-started'
+    ? asErrorOfLabs(run, 'this machine could not start the servers’ process')
+    : run;
 }
 
 const MACHINE_HINT =
@@ -19,7 +23,7 @@ const MACHINE_HINT =
 /** Under `ulimit -v`, a lack of memory or the end of the servers' process says nothing about the submission. */
 export function blameLimit(run: RunResult): RunResult {
   const trouble = run.status === 'oom' || run.failure?.cause === 'exited' ? scarceAddresses() : undefined;
-  return trouble === undefined ? run : atFault(run, trouble.message, trouble.hint);
+  return trouble === undefined ? run : asErrorOfLabs(run, trouble.message, trouble.hint);
 }
 
 /** The error for a sandboxed process that has ended before it got any code. @param description ends with its last words. */
@@ -28,9 +32,12 @@ export function notStarted(description: string): MachineTrouble {
   return troubleIn(description) ?? new MachineTrouble({ message, hint: MACHINE_HINT, exitCode: EXIT.harness });
 }
 
-/** A run as a fault of the harness. */
-export function atFault(run: RunResult, message: string, hint = MACHINE_HINT): RunResult {
+/** A run whose failure says nothing about the submission. */
+export function asErrorOfLabs(run: RunResult, message: string, hint = MACHINE_HINT): RunResult {
   if (run.failure === null) return run;
   const { cause: _, ...failure } = run.failure;
-  return { ...run, status: 'harness-error', failure: { ...failure, kind: 'harness', message, hint } };
+  return ruled(run, DURING_RUN.machineError, {
+    is: 'error of labs',
+    failure: { ...failure, kind: 'harness', message, hint },
+  });
 }

@@ -1,0 +1,164 @@
+import { HarnessBug } from '../../base/assert.ts';
+import { machineTrouble } from '../../base/machine-trouble.ts';
+import { noUncaughtError, testsEnd } from '../../contract/all-labs.ts';
+import { PanicAfterKill } from '../../harness/kills.ts';
+import { NodeError } from '../../harness/nodes/node-error.ts';
+import { isOutOfMemory } from '../../harness/nodes/out-of-buffers.ts';
+import { BudgetExceeded } from '../../harness/simulation/budget.ts';
+import { abbreviate } from '../../harness/trace/abbreviate.ts';
+import type { World } from '../../harness/world.ts';
+import { DURING_RUN, type Named } from '../../verdict/during-run.ts';
+import { failureAfterKill } from './after-kill.ts';
+import { toleratedIn } from './checks.ts';
+import { type Evidence, evidence } from './evidence.ts';
+import { explainDeath } from './explain-death.ts';
+import { Inconclusive, naming, PropertyViolated, usualCauses } from './failure.ts';
+import type { LabTest, Lag } from './lab-test.ts';
+import { ourPanic } from './our-panic.ts';
+import type { Finding, RunFailure, RunStatus } from './test-run.ts';
+
+const UNHANDLED_REJECTION =
+  'as in Node, a rejected promise ends the server unless something handles it: fix the cause, and catch only errors that you expect, such as an abort';
+
+export function withLag(failure: RunFailure, lag: Lag, { property }: Judged): RunFailure {
+  const hasMistake = (list: readonly Evidence[]) => list.some(({ role }) => role === 'mistake');
+  const isBetter = failure.evidence.length === 0 || (hasMistake(lag.evidence) && !hasMistake(failure.evidence));
+  const known = isBetter ? lag.evidence : failure.evidence;
+  const slow = lag.isSlow && { isSlow: lag.isSlow, hint: usualCauses(property.hint) };
+  return { ...failure, actual: `${failure.actual}\n${lag.text}`, evidence: known, ...slow };
+}
+
+export function findingsOf(world: World, test: LabTest): Finding[] {
+  return toleratedIn(world).map(({ violation, reason, atMs, event }) => ({
+    ...failureOf(violation, test, { atMs, event, stack: '', evidence: [] }),
+    reason,
+    key: violation.property.name,
+  }));
+}
+
+function failureOf(
+  { property, rule, details, isBeyondCourse }: PropertyViolated,
+  test: Judged,
+  where: Place,
+): RunFailure {
+  const { kind, name, statement } = property;
+  const ofScenario = property === test.property ? test.hint : undefined;
+  return {
+    kind,
+    ...(isBeyondCourse && { isBeyondCourse }),
+    rule: rule.id,
+    property: name,
+    statement,
+    ...where,
+    ...details,
+    evidence: details.evidence ?? where.evidence,
+    hint: ofScenario === undefined ? (details.hint ?? usualCauses(property.hint)) : usualCauses(ofScenario),
+  };
+}
+
+export function explain(error: unknown, test: Judged, world: World): [RunStatus, RunFailure] {
+  const where = placeOf(world);
+  if (error instanceof PropertyViolated) {
+    const { kind } = error.property;
+    const learned = kind === 'safety' || kind === 'performance' ? lastLearned(world) : [];
+    return ['failed', failureOf(error, test, { ...where, evidence: learned })];
+  }
+  if (error instanceof Inconclusive) {
+    const { kind, name, statement } = error.property;
+    return [
+      'inconclusive',
+      {
+        kind,
+        rule: null,
+        property: name,
+        statement,
+        message: error.message,
+        expected: 'a verdict',
+        actual: 'the check was inconclusive',
+        ...where,
+        ...error.details,
+        hint: error.details.hint ?? 'this says nothing about the submission: another seed may get a verdict',
+      },
+    ];
+  }
+  if (error instanceof BudgetExceeded) {
+    return [
+      error.status,
+      {
+        kind: 'liveness',
+        ...naming(test.property),
+        rule: testsEnd.id,
+        message: error.message,
+        expected: `the test ends within ${world.budget.limits.virtualMs / 1000} s of virtual time`,
+        actual: `the test was still running after ${world.budget.events} events`,
+        hint:
+          error.status === 'livelock'
+            ? usualCauses('a loop waits without letting time pass; an RPC is retried without a pause')
+            : '',
+        ...where,
+      },
+    ];
+  }
+  if (error instanceof NodeError && error.isOurs) {
+    const facts = { kind: 'harness', expected: 'a verdict', actual: error.message } as const;
+    return ['inconclusive', { ...facts, ...where, ...ourPanic(error.message) }];
+  }
+  if (error instanceof PanicAfterKill) return ['crashed', failureAfterKill(error)];
+  if (error instanceof NodeError && isOutOfMemory(error.message)) {
+    return explainDeath({ kind: 'out-of-memory' }, test, { ...where, stack: error.nodeStack });
+  }
+  if (error instanceof NodeError) {
+    return [
+      'crashed',
+      {
+        kind: 'crash',
+        ...naming(noUncaughtError),
+        message: `${error.node.spec.name} crashed: ${error.isRejection ? 'unhandled rejection: ' : ''}${error.message}`,
+        expected: 'no error',
+        actual: error.message,
+        hint: error.isRejection ? UNHANDLED_REJECTION : '',
+        ...where,
+        stack: error.nodeStack,
+        thrown: error.message,
+      },
+    ];
+  }
+  const bug = error instanceof Error ? error : new HarnessBug(String(error));
+  const trouble = machineTrouble(bug);
+  return [
+    'harness-error',
+    {
+      kind: 'harness',
+      rule: null,
+      property: 'harness',
+      statement: 'the harness itself works',
+      message: trouble?.message ?? `the harness is at fault, not the submission: ${bug.message}`,
+      expected: 'no error in the harness',
+      actual: trouble?.message ?? bug.stack ?? bug.message,
+      hint: trouble?.hint ?? 'please report this as a bug in labs, and include the command that replays the run',
+      ...where,
+    },
+  ];
+}
+
+/** The call that the test has just judged, where the failure has no evidence of its own. */
+function lastLearned({ lastReturn, event }: World): Evidence[] {
+  if (lastReturn?.event !== event) return [];
+  const { method, value } = lastReturn;
+  return [
+    evidence('consequence', lastReturn, `returns ${value === 'null' ? 'nothing' : abbreviate(value)} from ${method}`),
+  ];
+}
+
+type Judged = Pick<LabTest, 'property' | 'hint'>;
+type Place = Pick<RunFailure, 'atMs' | 'event' | 'stack' | 'evidence'>;
+
+export function placeOf(world: World): Place {
+  return { atMs: world.nowMs, event: world.event, stack: '', evidence: [] };
+}
+
+/** The ruling by which an error leaves its run without a verdict. */
+export function rulingBehind(error: unknown): Named | undefined {
+  if (error instanceof Inconclusive) return error.ruling;
+  return error instanceof NodeError && error.isOurs ? DURING_RUN.ourPanic : undefined;
+}

@@ -1,0 +1,108 @@
+import { weightOf } from '../../contract/contract.ts';
+import { deposedLeaderAnswers } from '../../contract/replicated.ts';
+import { drawsHolds } from '../../harness/holds.ts';
+import { NodeError } from '../../harness/nodes/node-error.ts';
+import { BudgetExceeded } from '../../harness/simulation/budget.ts';
+import type { World } from '../../harness/world.ts';
+import { DURING_RUN, type Named } from '../../verdict/during-run.ts';
+import { beyondCourse } from './checks.ts';
+import { Inconclusive, PropertyViolated } from './failure.ts';
+import type { FinalPhase } from './final-phase.ts';
+import { IdleWaits } from './idle-waits.ts';
+import { isSearch, type LabTest, type PreparedTest } from './lab-test.ts';
+import { tooLong } from './require-minimum.ts';
+
+/** Virtual time for the final phase of a test, however long its scenario took. */
+const FINAL_PHASE_MS = 300_000;
+
+/** Plays a test to its end. @returns the ruling by which it passes although something has ended it. */
+export async function runOrJudge(
+  world: World,
+  prepared: PreparedTest,
+  phase: FinalPhase,
+  test: LabTest,
+): Promise<Named | undefined> {
+  const isGeneric = isSearch(test) || test.isShortRun;
+  if (test.isShortRun) phase.begin();
+  const mayWaitIdle = test.isShortRun && weightOf(deposedLeaderAnswers, world.assignment, test) !== 'error';
+  const idleWaits = mayWaitIdle ? new IdleWaits(world) : undefined;
+  try {
+    await world.run(() => (isGeneric || prepared.leaveScenario ? prepared.run(phase) : play(world, prepared, phase)));
+    return undefined;
+  } catch (error) {
+    if (phase.isOptional && [PropertyViolated, BudgetExceeded, NodeError].some((kind) => error instanceof kind))
+      return DURING_RUN.optionalPhase;
+    // Then the end of time is no failure, but the moment to judge what has happened.
+    const endsEarly = world.variation.endAtMs !== undefined;
+    // Holds cost time, traffic and space.
+    const isExcused = drawsHolds(world.variation) && isOfPerformance(error);
+    if (isExcused || (endsEarly && error instanceof BudgetExceeded && error.status === 'timeout')) {
+      prepared.judge?.();
+      return isExcused ? DURING_RUN.pausesCostTime : undefined;
+    }
+    // A failure that was found only here would not replay without the stop.
+    if (error instanceof Inconclusive && error.details.cause === 'repeats') throw error;
+    if (error instanceof PropertyViolated && isOfLiveness(error) && idleWaits?.explain(error.details.evidence))
+      error.rule = error.rule.inShortRuns ? error.rule : deposedLeaderAnswers;
+    const mayOnlyWarn = error instanceof PropertyViolated && isWeighed(error, test, world);
+    if (mayOnlyWarn || isOfLiveness(error) || error instanceof Inconclusive) judgeSafety(prepared);
+    if (mayOnlyWarn) {
+      beyondCourse(world, test.isShortRun ? 'short run' : 'further check', () => {
+        throw error;
+      });
+      return undefined;
+    }
+    // A correct program may be chatty.
+    if (isGeneric && world.event > world.budget.limits.events) throw tooLong(world.budget.limits.events);
+    throw error;
+  }
+}
+
+/** Plays scenario and final phase. A scenario in which too little happened has its final phase, too, which may find a failure. */
+async function play(world: World, prepared: PreparedTest, phase: FinalPhase): Promise<void> {
+  let tooLittle: Inconclusive | undefined;
+  try {
+    await prepared.run(phase);
+  } catch (error) {
+    if (!(error instanceof Inconclusive && error.property.kind === 'vacuous')) throw error;
+    tooLittle = error;
+  }
+  // The course's tester demands no minimum of work, and has no final phase.
+  if (world.variation.checks === 'course') return;
+  // Final phases count on exact timing.
+  if (drawsHolds(world.variation)) return;
+  if (world.behaviour.hasFinalPhase) {
+    world.budget.limits.virtualMs = world.variation.endAtMs ?? Math.ceil(world.nowMs) + FINAL_PHASE_MS;
+    phase.begin();
+    if (tooLittle !== undefined && world.behaviour.probesProgress) await prepared.expectProgress?.(phase);
+    await prepared.end?.(phase);
+    phase.note = undefined;
+  }
+  if (tooLittle !== undefined) throw tooLittle;
+}
+
+/** Tells whether the contract has a say on a violation that has ended the run. */
+function isWeighed({ rule, isBeyondCourse }: PropertyViolated, { isShortRun }: LabTest, world: World): boolean {
+  if (isShortRun && rule.inShortRuns !== undefined) return true;
+  return !isBeyondCourse && !world.demands(rule);
+}
+
+function isOfPerformance(error: unknown): boolean {
+  return error instanceof PropertyViolated && error.property.kind === 'performance';
+}
+
+function isOfLiveness(error: unknown): boolean {
+  return error instanceof BudgetExceeded || (error instanceof PropertyViolated && error.property.kind === 'liveness');
+}
+
+/**
+ * Judges safety where something else has ended the run. A test may hang because something was lost, and then the loss is
+ * the failure. Nor may a warning hide it.
+ */
+export function judgeSafety(prepared: PreparedTest): void {
+  try {
+    prepared.judge?.();
+  } catch (error) {
+    if (!(error instanceof Inconclusive)) throw error;
+  }
+}

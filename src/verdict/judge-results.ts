@@ -1,0 +1,60 @@
+// The test rulings, for commands that have their results in a list. `labs grade` has them in its journal.
+
+import { known } from '../base/assert.ts';
+import { groupsOf } from '../base/group-by.ts';
+import type { LabTest } from '../testkit/lab-test/lab-test.ts';
+import { isCutShort } from './plain-runs.ts';
+import { isHeldOriginal, type PlannedRun } from './planned-run.ts';
+import { countedSeeds, isAtLimitOfMachine, overrulesLimit } from './repeats.ts';
+import { type FinishedRun, isUnfinished } from './run-result.ts';
+import { judgeSeed, type SeedFacts } from './test-rulings.ts';
+
+/** A result as it counts. The facts must leave no further run to ask for. */
+export function judgeResult(result: FinishedRun, facts: Omit<SeedFacts, 'runs'>): FinishedRun {
+  const run = known(judgeSeed({ ...facts, runs: [result.run] }).run, 'verdict on a result');
+  return run === result.run ? result : { ...result, run };
+}
+
+/** The results, once it is known which of the course's tests have a verdict from some run. */
+export function withAnswers(results: readonly FinishedRun[]): FinishedRun[] {
+  const answers = ({ plannedRun, run }: FinishedRun) =>
+    !isHeldOriginal(plannedRun) && run.noVerdict === undefined && (run.status !== 'skipped' || isUnfinished(run));
+  const answered = new Set(results.filter(answers).map(({ plannedRun }) => plannedRun.test));
+  return results.map((result) => {
+    const { test } = result.plannedRun;
+    return judgeResult(result, { isAnswered: [test, ...(test.ports ?? [])].some((each) => answered.has(each)) });
+  });
+}
+
+/** The results of an autograder. */
+export function asInGrading(
+  results: readonly FinishedRun[],
+  isWithoutPoints: (test: LabTest) => boolean,
+): FinishedRun[] {
+  return groupsOf(results, ({ plannedRun }) => plannedRun.test).flatMap((seeds) => {
+    const counted = countedSeeds(seeds, ({ run }) => [run]);
+    return counted.map((result) => {
+      const { test, together } = result.plannedRun;
+      return judgeResult(result, {
+        isOnlySeed: counted.length < seeds.length,
+        isCutOffByJob: Boolean(together?.budgetMs) && isCutShort(result.run, test.original),
+        isWithoutPoints: isWithoutPoints(test),
+      });
+    });
+  });
+}
+
+/** Makes a run of an autograder, and its repeat if a ruling asks for one. */
+export async function repeatingAtLimit(
+  plannedRun: PlannedRun,
+  finish: (plannedRun: PlannedRun) => Promise<FinishedRun>,
+): Promise<FinishedRun> {
+  const first = await finish(plannedRun);
+  if (judgeSeed({ runs: [first.run], repeats: 'limits' }).run !== undefined) return first;
+  const repeat = await finish({ ...plannedRun, seeksRaces: false });
+  const isLimitOverruled = overrulesLimit(repeat.run, [first.run]);
+  // The race detector takes time and memory, so a run with it cannot contradict one without it.
+  const isReplaced = plannedRun.seeksRaces && repeat.run.status !== 'passed' && !isAtLimitOfMachine(repeat.run);
+  const runs = isReplaced ? [repeat.run] : [first.run, repeat.run];
+  return { ...repeat, run: known(judgeSeed({ runs, isLimitOverruled }).run, 'verdict after a repeat') };
+}

@@ -1,0 +1,104 @@
+import { isLuckTrial, isVaried } from './planned-run.ts';
+import type { FinishedRun, RunResult } from './run-result.ts';
+
+/** How the seeds of a test earn its points. */
+export type ScoringRule = { kind: 'all' } | { kind: 'k-of-n'; k: number } | { kind: 'proportional' };
+
+/**
+ * The meaning of a run's status for points. `failed`: the submission has a bug. `undecided`: the harness failed or a
+ * checker could not decide, which says nothing about the submission. `skipped`: the test was not run.
+ */
+export type Verdict = 'passed' | 'failed' | 'undecided' | 'skipped';
+
+export const VERDICTS: Readonly<Record<RunResult['status'], Verdict>> = {
+  passed: 'passed',
+  failed: 'failed',
+  timeout: 'failed',
+  livelock: 'failed',
+  crashed: 'failed',
+  oom: 'failed',
+  'build-error': 'failed',
+  inconclusive: 'undecided',
+  'harness-error': 'undecided',
+  skipped: 'skipped',
+};
+
+/**
+ * The share of a test's points that its runs earn, one run per seed. Undefined while a run is undecided or was skipped,
+ * because points are then neither given nor taken.
+ */
+export function earnedShare(statuses: readonly RunResult['status'][], rule: ScoringRule): number | undefined {
+  const verdicts = statuses.map((status) => VERDICTS[status]);
+  if (verdicts.length === 0 || !verdicts.every(isDecided)) return undefined;
+  const passed = verdicts.filter((verdict) => verdict === 'passed').length;
+  switch (rule.kind) {
+    case 'all':
+      return passed === verdicts.length ? 1 : 0;
+    case 'k-of-n':
+      // Students may run fewer seeds than the number with which the class is graded.
+      return passed >= Math.min(rule.k, verdicts.length) ? 1 : 0;
+    case 'proportional':
+      return passed / verdicts.length;
+  }
+}
+
+/** Test id → the test's points and the points that its runs earn. */
+export function worthOf(
+  results: readonly FinishedRun[],
+  { parts, rule }: { parts: readonly { tests: readonly { id: string; points: number }[] }[]; rule: ScoringRule },
+): ReadonlyMap<string, { points: number; earned: number }> {
+  const points = new Map(parts.flatMap(({ tests }) => tests.map((test) => [test.id, test.points] as const)));
+  const statuses = new Map<string, RunResult['status'][]>();
+  for (const { plannedRun, run } of results) {
+    const known = statuses.get(plannedRun.test.id) ?? [];
+    if (!isVaried(plannedRun) && !isLuckTrial(plannedRun)) known.push(run.status);
+    statuses.set(plannedRun.test.id, known);
+  }
+  const worth = ([id, runs]: [string, RunResult['status'][]]) => {
+    const full = points.get(id) ?? 0;
+    const share = runs.length === 0 ? 1 : (earnedShare(runs, rule) ?? 0);
+    return [id, { points: full, earned: roundPoints(full * share) }] as const;
+  };
+  return new Map([...statuses].map(worth));
+}
+
+/** One failed run fails a test. A run that was not made is neither a pass nor a failure, so any other run outranks it. */
+const PRECEDENCE: readonly Verdict[] = ['failed', 'undecided', 'passed', 'skipped'];
+
+/** The verdict on some runs of one test. */
+export function verdictOn(statuses: readonly RunResult['status'][]): Verdict {
+  return PRECEDENCE.find((verdict) => statuses.some((status) => VERDICTS[status] === verdict)) ?? 'skipped';
+}
+
+/** The one of a test's seeds whose failure is explained: the first that the course's checks see, or else the first. */
+export function leadingFailure<Seed>(
+  seeds: readonly Seed[],
+  runOf: (seed: Seed) => Pick<RunResult, 'status' | 'courseStatus'> | undefined,
+): Seed | undefined {
+  const failed = seeds.filter((seed) => VERDICTS[runOf(seed)?.status ?? 'skipped'] === 'failed');
+  return failed.find((seed) => runOf(seed)?.courseStatus !== 'passed') ?? failed[0];
+}
+
+/** The status of a test in a class's grades. */
+export function statusOfShare(share: number | undefined): 'passed' | 'partly' | 'failed' | 'incomplete' {
+  return share === undefined ? 'incomplete' : share === 0 ? 'failed' : share < 1 ? 'partly' : 'passed';
+}
+
+/** A test whose points the staff have set, whatever its runs say. */
+export function withPointsOfStaff<Test extends { points: number }>(test: Test, earned: number): Test {
+  return { ...test, earned, status: statusOfShare(earned && earned / roundPoints(test.points)) };
+}
+
+/** Tells whether a verdict says anything about the submission. */
+export function isDecided(verdict: Verdict): boolean {
+  return verdict === 'passed' || verdict === 'failed';
+}
+
+export function sumPoints(points: readonly number[]): number {
+  return roundPoints(points.reduce((sum, each) => sum + each, 0));
+}
+
+/** Rounds points to two decimals, as gradebooks do. */
+export function roundPoints(points: number): number {
+  return Math.round(points * 100) / 100;
+}

@@ -1,0 +1,84 @@
+import type { Finding, RunFailure } from '../testkit/lab-test/test-run.ts';
+import type { Named } from './during-run.ts';
+import { EMPTY_RUN, type RunResult, type SkipReason, type Uncounted } from './run-result.ts';
+
+/** What a ruling makes of a run. */
+export type Decision =
+  /** The status stays. The failure may get other words. */
+  | { is: 'unchanged'; failure?: RunFailure }
+  | { is: 'failed'; failure: RunFailure }
+  /** The run passes, and its failure becomes this finding. */
+  | { is: 'warning'; finding: Finding }
+  /** The run passes, because other runs decide its test. */
+  | { is: 'uncounted'; why: Uncounted }
+  /** No points are given or taken. `mayBeAnswered`: another seed or a port may decide the test instead. */
+  | { is: 'undecided'; failure: RunFailure; mayBeAnswered?: true }
+  /** `isVoid`: no figure of the run can be trusted. */
+  | { is: 'error of labs'; failure: RunFailure; isVoid?: true }
+  | { is: 'skipped'; why: SkipReason; noVerdict?: string };
+
+/** The fields of a run that rulings read and derive. */
+export type Ruled = Pick<RunResult, 'status' | 'failure' | 'findings' | 'rulings' | 'noVerdict'>;
+
+/** A pure function of the facts, and of the run as earlier rulings have left it. It returns false or undefined if it does not apply. */
+export interface Ruling<Facts, Request> extends Named {
+  decide(run: Ruled, facts: Facts): Decision | { asksFor: Request } | false | null | undefined;
+}
+
+export type Judged<Run, Request> = { run: Run } | { run?: undefined; asksFor: Request };
+
+/** Applies a list in its order, until a ruling asks for another run. */
+export function applyRulings<Run extends Ruled, Facts, Request>(
+  rulings: readonly Ruling<Facts, Request>[],
+  given: Run,
+  facts: Facts,
+): Judged<Run, Request> {
+  let run = given;
+  for (const ruling of rulings) {
+    const decision = ruling.decide(run, facts);
+    if (decision && 'asksFor' in decision) return decision;
+    if (decision) run = ruled(run, ruling, decision);
+  }
+  return { run };
+}
+
+/** A copy of a run after a ruling. This function alone derives the stored fields from a decision. */
+export function ruled<Run extends Ruled>(run: Run, { name }: Named, decision: Decision = { is: 'unchanged' }): Run {
+  const rulings = [...new Set([...(run.rulings ?? []), name])];
+  const derived: Ruled = { ...decided(run, decision), rulings };
+  return derived as Run;
+}
+
+function decided(run: Ruled, decision: Decision): Ruled & Partial<RunResult> {
+  const passed = { ...run, status: 'passed', failure: null } as const;
+  switch (decision.is) {
+    case 'unchanged':
+      return { ...run, failure: decision.failure ?? run.failure };
+    case 'failed':
+      return { ...run, status: 'failed', failure: decision.failure };
+    case 'warning':
+      return { ...passed, findings: [...(run.findings ?? []), decision.finding] };
+    case 'uncounted':
+      return { ...passed, uncounted: decision.why };
+    case 'undecided': {
+      const kept = decision.mayBeAnswered ? { ...EMPTY_RUN, noVerdict: decision.failure.message } : run;
+      return { ...kept, status: 'inconclusive', failure: { ...decision.failure, rule: null } };
+    }
+    case 'error of labs':
+      return {
+        ...(decision.isVoid ? EMPTY_RUN : run),
+        status: 'harness-error',
+        failure: { ...decision.failure, rule: null },
+      };
+    case 'skipped': {
+      const { noVerdict } = decision;
+      return {
+        ...EMPTY_RUN,
+        status: 'skipped',
+        failure: null,
+        skipReason: decision.why,
+        ...(noVerdict && { noVerdict }),
+      };
+    }
+  }
+}

@@ -1,0 +1,156 @@
+import { known } from '../base/assert.ts';
+import { delaysMessages } from '../harness/holds.ts';
+import type { Variation } from '../harness/variation.ts';
+import { type Condition, conditionsOf, describeConditions, withoutConditions } from '../testkit/lab-test/conditions.ts';
+import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
+import { behaviourOfRun } from '../testkit/lab-test/edition.ts';
+import { isUncounted, mayComeFromLabs } from '../testkit/lab-test/is-uncounted.ts';
+import { isSearch, type LabTest } from '../testkit/lab-test/lab-test.ts';
+import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
+import { counts } from '../testkit/lab-test/policy.ts';
+import { DELAYED_MESSAGES } from '../testkit/lab-test/test-run.ts';
+import { changed, isHeldOriginal, type PlannedRun } from './planned-run.ts';
+import { applyRulings, type Ruling } from './ruling.ts';
+import { PLAIN_FAILURES, type RunResult, statusWithoutRaces } from './run-result.ts';
+
+/** Makes a run. */
+export type PlayRun = (plannedRun: PlannedRun) => Promise<RunResult>;
+
+interface Facts extends PlannedRun {
+  /** `paused`: one of the course's tests, with paused goroutines. */
+  subject: 'our test' | 'course’s test' | 'paused';
+  /** The test's own differences, with those of the planned run. */
+  variation: Variation;
+  ended: RunResult;
+  /** The faults of a failed run that do not count against this student. */
+  foreign: readonly Condition[];
+  /** The same seed without these faults, once a ruling has asked for it. */
+  repeat?: RunResult;
+}
+
+/** The rulings on a run that has ended. If none applies, a failed check fails the run. */
+export const RUN_RULINGS: readonly Ruling<Facts, Variation>[] = [
+  {
+    name: 'paused-run-cut-off',
+    reason: 'A run of the course’s test with paused goroutines counts only if its failure can be replayed.',
+    decide({ status, failure }, { subject, ended: { events, realClock } }) {
+      // A run without events was cut off, or has left the simulation.
+      const isCutOff = failure === null ? realClock !== undefined : events === 0 || !PLAIN_FAILURES.includes(status);
+      return subject === 'paused' && isCutOff && { is: 'uncounted', why: 'undecided' };
+    },
+  },
+  {
+    name: 'unknown-deadlines',
+    reason: 'The deadlines of an unknown test may be too short for paused goroutines, so its failure is a warning.',
+    decide({ failure }, { subject, test }) {
+      if (subject !== 'paused' || failure === null || test.original?.hasKnownDeadlines) return false;
+      return { is: 'warning', finding: { ...failure, reason: 'holds', key: `holds in ${test.id}` } };
+    },
+  },
+  {
+    name: 'course-test-at-our-limit',
+    reason: 'The course’s tester needs more here than with go test, so a limit or an error of labs gives no verdict.',
+    decide({ status, failure }, { subject, test }) {
+      // Where a handout is the whole course, its staff have chosen the limits.
+      if (subject !== 'course’s test' || failure === null || test.ports === undefined) return false;
+      const isAtLimit = status === 'oom' || ['cpu-limit', 'process-limit', 'disk-limit'].includes(failure.cause ?? '');
+      const isOpen = isAtLimit || status === 'inconclusive' || status === 'harness-error';
+      return isOpen && { is: 'undecided', failure, mayBeAnswered: true };
+    },
+  },
+  {
+    name: 'delayed-messages',
+    reason: 'A strategy that delays messages costs time and traffic, so a failure of that kind has no verdict.',
+    decide({ status, failure }, { subject, variation }) {
+      if (subject !== 'our test' || failure === null || !delaysMessages(variation)) return false;
+      const isOfTime = failure.kind === 'liveness' || failure.kind === 'performance';
+      const isStuck = status === 'livelock' || failure.cause === 'deadlock';
+      return isOfTime && !isStuck && { is: 'undecided', failure: { ...failure, hint: DELAYED_MESSAGES } };
+    },
+  },
+  {
+    name: 'search-run-undecided',
+    reason: 'A run of the search that has no verdict does not count, because the search has others.',
+    decide(run, { subject, test }) {
+      if (subject !== 'our test' || run.failure === null || !isSearch(test) || !isUncounted(run)) return false;
+      const { kind, cause } = run.failure;
+      return { is: 'uncounted', why: cause === 'event-limit' ? cause : kind === 'vacuous' ? kind : 'undecided' };
+    },
+  },
+  {
+    name: 'repeat-undecided',
+    reason: 'The failure may need a fault outside the contract, but the repeat without that fault has no verdict.',
+    decide({ status, failure }, { test, foreign, repeat }) {
+      if (failure === null || foreign.length === 0 || !PLAIN_FAILURES.includes(status)) return false;
+      if (repeat === undefined) return { asksFor: withoutConditions(foreign) };
+      // A search has other runs, so there such a repeat leaves a warning.
+      if (repeat.failure === null || !leavesOpen(repeat) || (isSearch(test) && isUncounted(repeat))) return false;
+      const { property, statement, message, hint } = repeat.failure;
+      return { is: 'undecided', failure: { ...failure, property, statement, message, hint } };
+    },
+  },
+  {
+    name: 'fault-outside-contract',
+    reason:
+      'The seed fails only with a fault that is no error in this student’s contract, so the failure is a warning.',
+    decide({ status, failure }, { foreign, repeat }) {
+      if (failure === null || repeat === undefined || !PLAIN_FAILURES.includes(status)) return false;
+      const finding = { ...failure, reason: 'advice', key: `${failure.property} ${foreign[0]?.kind}` } as const;
+      return ['passed', 'inconclusive'].includes(statusWithoutRaces(repeat)) && { is: 'warning', finding };
+    },
+  },
+];
+
+/** The verdict on a run. It may take another run of the same seed. */
+export async function judgeRun(plannedRun: PlannedRun, ended: RunResult, playRun: PlayRun): Promise<RunResult> {
+  const [run, facts] = caseOf(plannedRun, ended);
+  const judged = applyRulings(RUN_RULINGS, run, facts);
+  if (judged.run !== undefined) return judged.run;
+  // This run decides the verdict, so it is never stopped.
+  const repeat = await playRun({ ...changed(plannedRun, judged.asksFor), stopsRepeats: false });
+  return known(applyRulings(RUN_RULINGS, run, { ...facts, repeat }).run, 'verdict after a repeat');
+}
+
+/** The same for one of the course's tests, and for code that does not build. Neither needs another run. */
+export function judgeOriginalRun(test: LabTest, ended: RunResult): RunResult {
+  const [run, facts] = caseOf({ test, seed: 0 }, ended);
+  return known(applyRulings(RUN_RULINGS, run, facts).run, 'verdict without a repeat');
+}
+
+/** The run with its unusual conditions in words, and the facts for the rulings. */
+function caseOf(plannedRun: PlannedRun, ended: RunResult): [RunResult, Facts] {
+  const { test } = plannedRun;
+  const variation = { ...test.variation, ...plannedRun.variation };
+  const facts = { ...plannedRun, variation, ended, foreign: [] };
+  const { failure } = ended;
+  if (isHeldOriginal(plannedRun)) {
+    const { realClock: _, ...run } = ended;
+    const conditions = 'labs pauses goroutines, as a busy computer may';
+    return [
+      { ...run, failure: failure && { ...failure, conditions } },
+      { ...facts, subject: 'paused' },
+    ];
+  }
+  if (test.original !== undefined) return [ended, { ...facts, subject: 'course’s test' }];
+  const { hasOvertakenCopies: _, assignment: __, ...run } = ended;
+  if (failure === null || mayComeFromLabs(failure) || wasStopped(ended) || failure.property === NO_DATA_RACE)
+    return [run, { ...facts, subject: 'our test' }];
+  const behaviour = behaviourOfRun(test, variation);
+  const conditions = conditionsOf({ ...ended, failure }, test.entry, behaviour);
+  const foreign = counts('advice', variation, behaviour) ? [] : conditions.filter(({ isForeign }) => isForeign);
+  const told = conditions.length === 0 ? failure : { ...failure, conditions: describeConditions(conditions) };
+  return [
+    { ...run, failure: told },
+    { ...facts, subject: 'our test', foreign },
+  ];
+}
+
+/**
+ * Tells whether a repeat without some faults has left it open whether the code needs them to fail. One in which too little
+ * happened has passed all checks: a test that is about a fault always misses it in that repeat.
+ */
+function leavesOpen({ status, failure }: RunResult): boolean {
+  if (failure === null) return false;
+  const hasPassedChecks = failure.kind === 'vacuous' && failure.cause === undefined;
+  return mayComeFromLabs(failure) || status === 'harness-error' || (status === 'inconclusive' && !hasPassedChecks);
+}
