@@ -52,10 +52,17 @@ get() {
 
 # As with npm, an outdated lock file is no error. Code that the project adds to its manager is left out where that is possible.
 case $name@$version in
-npm@*) npm install --no-save --ignore-scripts --no-audit --no-fund ;;
+npm@*)
+  # After an upgrade of labs, the lock file has the old archive's checksum. npm accepts the new archive only if it is named.
+  archive=$(! grep -qF 'file:.labs/labs.tgz' package.json || echo ./.labs/labs.tgz)
+  npm install --no-save --ignore-scripts --no-audit --no-fund ${archive:+"$archive"}
+  ;;
 pnpm@*)
   get "pnpm@$version"
-  pnpm install --no-frozen-lockfile --ignore-scripts --ignore-pnpmfile
+  # Below a workspace that does not list this package, pnpm would install only the others.
+  members=$(pnpm list --recursive --depth -1 --parseable --config.ignore-pnpmfile=true)
+  apart=$(grep -qxF "$(pwd -P)" <<< "$members" || echo --ignore-workspace)
+  pnpm install --no-frozen-lockfile --ignore-scripts --ignore-pnpmfile ${apart:+"$apart"}
   ;;
 yarn@1 | yarn@1.*)
   get "yarn@$version"
@@ -64,7 +71,9 @@ yarn@1 | yarn@1.*)
 yarn@*)
   # Yarn 2 cannot skip builds, and Yarn 3 reads its projects. Our builds need node_modules, which Plug'n'Play does not write.
   get "@yarnpkg/cli-dist@${version/#2*/3}"
-  YARN_IGNORE_PATH=1 YARN_NODE_LINKER=node-modules YARN_ENABLE_IMMUTABLE_INSTALLS=false YARN_ENABLE_SCRIPTS=false \
-    yarn install --mode=skip-build
+  export YARN_IGNORE_PATH=1 YARN_NODE_LINKER=node-modules YARN_ENABLE_IMMUTABLE_INSTALLS=false YARN_ENABLE_SCRIPTS=false
+  # Yarn refuses a package that the project above it does not list, unless the package has a lock file of its own.
+  yarn workspaces list > /dev/null || touch yarn.lock
+  yarn install --mode=skip-build
   ;;
 esac

@@ -4,11 +4,14 @@ import { expect, it } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { folderWith } from '../../cli/labs.ts';
 
-/** Each call prints its manager. For the call of npm that gets another manager, that is the package. */
+/**
+ * Each installation prints its manager. For the call of npm that gets another manager, that is the package. A workspace lists
+ * every folder that has no file `unlisted`.
+ */
 const STAND_INS = `
-  npm() { if [[ $* = *--prefix* ]]; then echo "\${@: -1}"; else echo npm; fi; }
-  pnpm() { echo pnpm; }
-  yarn() { echo yarn; }`;
+  npm() { if [[ $* = *--prefix* ]]; then echo "\${@: -1}"; else echo npm "\${@:6}"; fi; }
+  pnpm() { if [ $1 = install ]; then echo pnpm "\${@:5}"; elif [ ! -f unlisted ]; then pwd -P; fi; }
+  yarn() { if [ $1 = install ] && [[ -f yarn.lock || ! -f unlisted ]]; then echo yarn; else [ ! -f unlisted ]; fi; }`;
 
 const declaring = (settings) => ({ 'package.json': JSON.stringify(settings) });
 const PLAIN = declaring({});
@@ -31,6 +34,17 @@ it.each([
   ['devEngines', declaring({ devEngines: { packageManager: { name: 'pnpm', version: '^9' } } }), 'pnpm@9 pnpm'],
   ['an address instead of a version', declaring({ packageManager: 'yarn@https://example.com/a.js' }), 'yarn@1 yarn'],
   ['a workspace’s root above it', { ...PLAIN, '../package.json': '{}', '../pnpm-lock.yaml': '' }, 'pnpm@10 pnpm'],
+  [
+    'a workspace of pnpm above it that does not list it',
+    { ...PLAIN, unlisted: '', '../pnpm-workspace.yaml': '' },
+    'pnpm@10 pnpm --ignore-workspace',
+  ],
+  ['such a workspace of Yarn', { ...PLAIN, unlisted: '', '../yarn.lock': '__metadata:' }, '@yarnpkg/cli-dist@4 yarn'],
+  [
+    'the archive of labs among its packages',
+    declaring({ devDependencies: { 'labs-6824': 'file:.labs/labs.tgz' } }),
+    'npm ./.labs/labs.tgz',
+  ],
   ['its package above it', { '../package.json': '{}', '../yarn.lock': '' }, 'yarn@1 yarn'],
   ['Go, below a package', { 'src/go.mod': '', '../package.json': '{}' }, ''],
 ])('the workflow chooses the package manager for a folder with %s', (_, files, calls) => {
