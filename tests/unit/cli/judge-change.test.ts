@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, renameSync, symlinkSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, symlinkSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { runsOf } from '../../../src/plan/plan.ts';
@@ -154,10 +154,11 @@ describe('a change of a Go handout', () => {
     ['src/tester1/data', 'no-base'],
     ['src/tester1/.#lock', undefined],
     ['docs/figures', undefined],
-  ])('whose base has a link to nothing at %s ends with the error %s', async (name, code) => {
+  ])('that replaces a link to nothing at %s ends with the error %s', async (name, code) => {
     const cwd = commit(project(), { 'docs/README': '' });
     symlinkSync(join(folderWith({}), 'absent'), join(cwd, name));
-    expect((await plannedChange(commit(cwd), BUG).catch((error) => error)).code).toBe(code);
+    unlinkSync(join(commit(cwd), name));
+    expect((await plannedChange(cwd, { ...BUG, [name]: '' }).catch((error) => error)).code).toBe(code);
   });
 
   it('has to pass the test that it adds', async () => {

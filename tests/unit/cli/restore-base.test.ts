@@ -77,6 +77,10 @@ describe('a part of the base', () => {
       },
     ],
     [
+      'a link to a folder that git does not track',
+      () => commit(commit(linked(folderWith({ 'staff/rule.ts': 'base', '.gitignore': 'staff' }), 'part', 'staff'))),
+    ],
+    [
       'an absolute link into the checkout',
       () => {
         const cwd = folderWith({ 'real/rule.ts': 'base' });
@@ -153,6 +157,11 @@ describe('a part of the base', () => {
     expect(existsSync(tree.pathOf(gaps[0].path))).toBe(false);
   });
 
+  it('is not taken from the change if it is a link whose target only the change has', async () => {
+    const cwd = commit(commit(linked(folderWith({}), 'part', 'real')), { 'real/rule.ts': 'change' });
+    expect(existsSync((await baseOf(cwd)).tree.pathOf(join(cwd, FILE)))).toBe(false);
+  });
+
   it('is fetched without the token in the clone’s address', async () => {
     const cwd = cloneOf(removed());
     git(cwd, 'remote', 'set-url', 'origin', 'https://job:secret@example.com/course/labs.git');
@@ -165,13 +174,16 @@ describe('a gap', () => {
   const CODE = { 'raft.ts': '' };
   const NAMED = { ...CODE, ...config({ scenarios: [{ file: 'staff/a.scenario.ts', points: 1 }] }) };
 
-  /** The base has these files, and a submodule that nobody can fetch. The change has only code and a config. */
-  function judgedWith(files, { submodule = '', link = '' } = {}) {
+  const PICTURE = 'src/raft/design.png';
+  const GO = { ...config(), 'src/go.mod': 'module 6.824\n', 'src/raft/raft.go': 'package raft\n' };
+
+  /** The base has these files, and a submodule that nobody can fetch, or a link to nothing. The change adds code and a config. */
+  function judgedWith(files, { submodule = '', link = '', changes = { ...CODE, ...config() } } = {}) {
     const cwd = folderWith(files);
-    commit(link ? linked(cwd, link, submodule) : cwd);
+    commit(link ? linked(cwd, link, submodule || '/absent/result') : cwd);
     if (submodule) git(cwd, 'update-index', '--add', '--cacheinfo', `160000,${'1'.repeat(40)},${submodule}`);
     git(cwd, 'commit', '--amend', '--no-edit');
-    return plannedChange(cwd, { ...CODE, ...config() });
+    return plannedChange(cwd, changes);
   }
 
   it.each([
@@ -183,6 +195,11 @@ describe('a gap', () => {
     ['code, if there is no config', CODE, { submodule: 'lib' }],
     ['the config', { ...CODE, 'grading.config.json': POINTER }, {}],
     ['one scenario', { ...CODE, ...config(), 'a.scenario.ts': POINTER }, {}],
+    [
+      'the data of a test in Go, which the change replaces',
+      { ...GO, [PICTURE]: POINTER },
+      { changes: { [PICTURE]: '' } },
+    ],
   ])('stops the command if it may hold %s', async (_, files, gap) => {
     await expect(judgedWith(files, gap)).rejects.toMatchObject({
       code: 'no-base',
@@ -194,6 +211,14 @@ describe('a gap', () => {
     ['a submodule in which no rule can lie', { ...CODE, ...config() }, { submodule: 'docs/theme' }],
     ['data that no rule reads', { ...CODE, ...config(), 'data/large.json': POINTER }, {}],
     ['a picture, even without a config', { ...CODE, 'figure.png': POINTER }, {}],
+    ['a picture in a Go module that the change lacks, too', { ...GO, [PICTURE]: POINTER }, { changes: {} }],
+    ['a link to nothing in a Go module', GO, { link: 'src/raft/logs', changes: {} }],
+    ['a link to nothing, even without a config', CODE, { link: 'result' }],
+    [
+      'a link to nothing beside a broken scenario',
+      { ...CODE, ...config(), 'a.scenario.ts': "import 'labs/scenario'; (" },
+      { link: 'result' },
+    ],
   ])('is ignored if it is %s', async (_, files, gap) => {
     expect((await judgedWith(files, gap)).required).toContain('2A/initial-election');
   });

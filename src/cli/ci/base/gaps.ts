@@ -57,10 +57,12 @@ export function gapsInRules(base: Base, workspace: Workspace): Gap[] {
   const homes = inCheckout([base.tree.workingFolder, submission.folder, labTree?.root, config.path]);
   const absent = [...pointsByFile(config).keys()].filter((path) => !existsSync(path));
   const isNamed = ({ path }: Gap): boolean => inCheckout(absent).some((file) => overlaps(file, path));
-  // Go's tests may read any file.
-  const isOfGo = ({ path }: Gap): boolean =>
+  // Go's tests may read any file. But a change cannot have replaced a file that it lacks, too.
+  const isOfGo = ({ path, isLackedByChange }: Gap): boolean =>
     inCheckout([config.handout?.folder, labTree?.moduleFolder]).some(
-      (top) => !isOutside(path, top) || (!isOutside(top, path) && !isIgnoredByTester(relative(top, path))),
+      (top) =>
+        !isOutside(path, top) ||
+        (!isLackedByChange && !isOutside(top, path) && !isIgnoredByTester(relative(top, path))),
     );
   const isSearched = ({ path, isFile }: Gap): boolean => {
     const name = basename(path);

@@ -25,8 +25,10 @@ import type { Tree } from './tree.ts';
 export interface Gap {
   /** Its place in the checkout. */
   path: string;
-  /** False if anything may lie below the path. */
+  /** True if only its name tells what it is for, as with a file or a link to nothing. */
   isFile: boolean;
+  /** True for such a part if the checkout has no more of it than the tree. */
+  isLackedByChange?: boolean;
   /** Completes "it is …". */
   nature: string;
   /** What the user can do. */
@@ -87,6 +89,7 @@ class CommitWriter {
     // The address in a CI job may contain its token.
     this.#writeModule({ folder, commit, store: this.#store, url: url.replace(/^(https?:\/\/)[^/]*@/, '$1') });
     for (const link of this.#links) this.#followLink(link);
+    for (const link of this.#links) this.#mendLink(link);
     return this.#gaps;
   }
 
@@ -170,9 +173,7 @@ class CommitWriter {
   /** Gives a file in Git LFS its content. This needs neither the network nor the program git-lfs. */
   #replacePointer(module: Module, path: string): void {
     const file = this.#tree.pathOf(path);
-    const stats = orNothing(() => lstatSync(file));
-    if (stats === undefined || stats.size > LFS_POINTER_BYTES_MAX) return;
-    const hash = LFS_POINTER.exec(orNothing(() => readFileSync(file, 'latin1')) ?? '')?.[1];
+    const hash = pointedHash(file);
     if (hash === undefined) return;
     const stored = join(module.store, 'lfs', 'objects', hash.slice(0, 2), hash.slice(2, 4), hash);
     for (const source of [stored, path]) {
@@ -183,7 +184,8 @@ class CommitWriter {
     }
     rmSync(file);
     const nature = 'a file in Git LFS whose content this clone lacks';
-    this.#gaps.push({ path, isFile: true, nature, remedy: this.#fetching(module, 'lfs fetch') });
+    const isLackedByChange = pointedHash(path) === hash;
+    this.#gaps.push({ path, isFile: true, isLackedByChange, nature, remedy: this.#fetching(module, 'lfs fetch') });
   }
 
   /** Makes a link lead where it would in a checkout of the commit. A gap behind the link gets a second path. */
@@ -198,13 +200,25 @@ class CommitWriter {
       rmSync(link);
       symlinkSync(leaves ? target : this.#tree.pathOf(target), link);
     }
-    if (leaves && !existsSync(target)) {
-      const nature = `a link to ${target}, which does not exist`;
-      this.#gaps.push({ path, isFile: false, nature, remedy: `put its files at ${target}` });
-    }
     for (const gap of leaves ? [] : [...this.#gaps]) {
       const way = isOutside(gap.path, target) ? relative(target, gap.path) : '';
       if (way.split(sep)[0] !== '..') this.#gaps.push({ ...gap, path: join(path, way) });
+    }
+  }
+
+  /** A link that leads nowhere in the tree may mean files that git does not track, such as those that a workflow fetches. */
+  #mendLink(path: string): void {
+    const link = this.#tree.pathOf(path);
+    const text = orNothing(() => readlinkSync(link));
+    if (text === undefined || existsSync(link) || this.#gaps.some((gap) => gap.path === path)) return;
+    const target = this.#tree.checkoutPathOf(resolve(dirname(link), text));
+    if (!existsSync(target)) {
+      if (!isOutside(this.#repository, target)) return;
+      const [nature, remedy] = [`a link to ${target}, which does not exist`, `put its files at ${target}`];
+      this.#gaps.push({ path, isFile: true, isLackedByChange: !existsSync(path), nature, remedy });
+    } else if (answerOf(this.#repository, ['--literal-pathspecs', 'ls-files', '--', target]) === '') {
+      rmSync(link);
+      symlinkSync(target, link);
     }
   }
 
@@ -229,6 +243,13 @@ export function usualRemote(repository: string): string {
 function answerOf(folder: string, args: readonly string[]): string | undefined {
   const answer = orError(() => git(folder, args));
   return answer instanceof LabsError ? undefined : answer;
+}
+
+/** The hash of a file's content in Git LFS; undefined unless the file is a pointer. */
+function pointedHash(file: string): string | undefined {
+  const stats = orNothing(() => lstatSync(file));
+  if (stats === undefined || stats.size > LFS_POINTER_BYTES_MAX) return undefined;
+  return LFS_POINTER.exec(orNothing(() => readFileSync(file, 'latin1')) ?? '')?.[1];
 }
 
 function entriesIn(listing: string): Entry[] {
