@@ -5,6 +5,7 @@ import type { Complaint } from '../protocol.ts';
 
 const BY_IDENTITY = ['strictEqual', '=='];
 const BY_CONTENT = ['deepStrictEqual', 'deepEqual'];
+const IN_ANY_ORDER = { ...ONE_LINE, sorted: true };
 
 export function isAssertion(error: unknown): error is AssertionError {
   return error instanceof Error && 'code' in error && error.code === 'ERR_ASSERTION';
@@ -25,14 +26,15 @@ export function assertionDetails(error: AssertionError): Omit<Complaint, 'hint' 
 /** Finds a comparison that fails because of how it is written, whatever the solution does. */
 export function impossibleComparison({ operator, actual, expected }: AssertionError): Mistake | undefined {
   if (![...BY_IDENTITY, ...BY_CONTENT].includes(operator)) return undefined;
+  if ([actual, expected].flat().some((value) => value instanceof Promise))
+    return new Mistake('an assertion compares a promise', 'add `await` before the call, or use `await Promise.all(…)`');
   const [actualKind, expectedKind] = [actual, expected].map(kindOf);
-  if ([actualKind, expectedKind].includes('a promise'))
-    return new Mistake('an assertion compares a promise', 'add `await` before the call');
   if (actualKind === undefined || expectedKind === undefined) return undefined;
   const values = `${showValue(actual)} and ${showValue(expected)}`;
   if (actualKind !== expectedKind)
     return new Mistake(`an assertion compares ${actualKind} with ${expectedKind}`, `the values are ${values}`);
-  if (BY_IDENTITY.includes(operator) && typeof actual === 'object' && showValue(actual) === showValue(expected))
+  const [actualLook, expectedLook] = [actual, expected].map((each) => library().inspect(each, IN_ANY_ORDER));
+  if (BY_IDENTITY.includes(operator) && typeof actual === 'object' && actualLook === expectedLook)
     return new Mistake(`equal() compares the identities of ${values}`, 'to compare their contents, use deepEqual()');
   return undefined;
 }
@@ -40,7 +42,6 @@ export function impossibleComparison({ operator, actual, expected }: AssertionEr
 /** Undefined for the values that stand for "none" or "no" beside values of any kind. */
 function kindOf(value: unknown): string | undefined {
   if (value === undefined || value === null || typeof value === 'boolean') return undefined;
-  if (value instanceof Promise) return 'a promise';
   if (Array.isArray(value)) return 'an array';
   return typeof value === 'object' ? 'an object' : `a ${typeof value}`;
 }

@@ -14,8 +14,8 @@ export class Awaits {
   /** The calls of the scenario's own async functions that are still running, and that nothing can await. */
   readonly #floating = new Set<Error>();
   #returns = 0;
-  /** The first search of an array that has taken a promise for true. Whatever the scenario has concluded since is in doubt. */
-  #asyncSearch: Complaint | undefined;
+  /** The first use of a promise in place of its value. Whatever the scenario has concluded since is in doubt. */
+  #misuse: Complaint | undefined;
 
   /** The innermost line of the script in an error's stack. */
   lineOf(error: unknown): number | undefined {
@@ -46,22 +46,27 @@ export class Awaits {
     }
   }
 
-  /** Makes the arrays of this realm note an async function that is used as a predicate. */
-  watchSearches(): void {
-    const note = (name: string): void => {
-      this.#asyncSearch ??= {
-        message: `${name}() does not await its function, and takes every promise for true`,
-        hint: 'get the values first, with `await Promise.all(…)`',
-        line: this.lineOf(new Error()),
-      };
+  /** Makes this realm note a promise that is used as a number, and an async function that is used as a predicate. */
+  watchPromises(): void {
+    const note = (message: string, hint: string): void => {
+      this.#misuse ??= { message, hint, line: this.lineOf(new Error()) };
     };
+    define(Promise.prototype, 'valueOf', function (this: unknown): unknown {
+      // A verb is named by a complaint of its own.
+      if (!(this instanceof Call)) note('a promise is used in place of its value', 'add `await` before the call');
+      return this;
+    });
     for (const name of SEARCHES) {
       const search: (...args: never[]) => unknown = Array.prototype[name];
       define(Array.prototype, name, function (this: unknown, predicate: unknown, self: unknown): unknown {
         if (typeof predicate !== 'function') return Reflect.apply(search, this, [predicate]);
         const watched = (...args: unknown[]): unknown => {
           const answer: unknown = Reflect.apply(predicate, self, args);
-          if (answer instanceof Promise && answer !== args[0]) note(name);
+          if (answer instanceof Promise && answer !== args[0])
+            note(
+              `${name}() does not await its function, and takes every promise for true`,
+              'get the values first, with `await Promise.all(…)`',
+            );
           return answer;
         };
         return Reflect.apply(search, this, [watched]);
@@ -72,7 +77,7 @@ export class Awaits {
   /** A forgotten `await` that may have kept the condition of an `until` false. */
   complaintDuring(until: Call): Complaint | undefined {
     const loose = this.#calls.slice(this.#calls.indexOf(until) + 1).find(({ isAwaited }) => !isAwaited);
-    return this.#asyncSearch ?? (loose && unawaited(loose));
+    return this.#misuse ?? (loose && unawaited(loose));
   }
 
   complaintAtEnd(): Complaint | undefined {
@@ -85,7 +90,7 @@ export class Awaits {
     if (thrown instanceof Mistake) return { message: thrown.message, hint: thrown.hint, line };
     if (!(thrown instanceof Error)) return { message: `it threw ${showValue(thrown)}`, hint: '', line };
     if (!isAssertion(thrown)) return { message: `${thrown.name}: ${thrown.message}`, hint: '', line };
-    if (this.#asyncSearch) return this.#asyncSearch;
+    if (this.#misuse) return this.#misuse;
     const [floating] = this.#floating;
     if (floating !== undefined) {
       return {

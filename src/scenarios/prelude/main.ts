@@ -31,7 +31,7 @@ export function createPrelude(send: (text: string) => string, script: () => void
       awaits.sourceLines = services.sourceLines;
       installGlobals(services, { hasBegun: () => hasBegun, nowMs: () => stubs.nowMs });
       define(globalThis, DISCARD, (result: unknown) => hasBegun && awaits.onDiscarded(result));
-      awaits.watchSearches();
+      awaits.watchPromises();
       script();
     },
     play(body: (cluster: unknown) => unknown, cluster: unknown, finish: () => void) {

@@ -40,6 +40,7 @@ async function play(body, { part = 'raft/log', runner = correct, ...run } = {}) 
 const KV = 'kvraft/service';
 const CUT_OFF =
   "const [s] = $.servers; $.partition([s]); await $.agree('x'); await $.until(() => $.applied(s).length > 0, 500);";
+const TERM = 'const term = async (s) => (await $.state(s)).term; const s = await $.leader();';
 const LEADERS = '$.servers.filter(async (s) => (await $.state(s)).isLeader)';
 
 describe('a mistake is shown at its line, and gives no verdict', () => {
@@ -71,6 +72,10 @@ describe('a mistake is shown at its line, and gives no verdict', () => {
     ],
     ["const first = async () => await $.agree('x'); assert.equal(first(), 1);", 'compares a promise'],
     ["await $.agree('x'); assert.equal($.applied($.servers[0]), ['x']);", 'compares the identities'],
+    [`${TERM} assert.equal(await $.state(s), { isLeader: true, term: await term(s) });`, 'compares the identities'],
+    [`${TERM} assert.ok(term(s) > 0);`, 'in place of its value'],
+    [`${TERM} await $.until(async () => term(s) > 0, 100);`, 'in place of its value'],
+    [`${TERM} assert.deepEqual([s].map(term), [1]);`, 'compares a promise'],
     ["assert.equal(await $.agree('x'), '1');", 'compares a number with a string'],
     ["await $.agree('x'); assert.deepEqual($.applied($.servers[0]), 'x');", 'compares an array with a string'],
     ["assert.equal(await $.clerk().get('x'), '');", 'compares an object with a string', 'kvsrv'],
