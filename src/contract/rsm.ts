@@ -70,6 +70,6 @@ export const leaderStaysInMinority: Rule = RSM.rule({
   name: 'a leader keeps waiting',
   kind: 'liveness',
   sentence: 'a leader that has lost its majority does not step down, although Raft allows that',
-  source: { tester: 'TestLeaderPartition4A fails such a leader' },
+  source: { tester: 'the course’s LeaderPartition fails such a leader' },
   weights: { instructions: 'warning', pages: 'warning' },
 });

@@ -5,7 +5,7 @@ import { TEST_RULINGS } from './test-rulings.ts';
 
 /** All rulings, in the order in which they apply. */
 export const RULINGS: Readonly<Record<string, readonly Named[]>> = {
-  'during a run': Object.values(DURING_RUN),
+  'a run in progress': Object.values(DURING_RUN),
   'a run': RUN_RULINGS,
   'a test': TEST_RULINGS,
   'a submission': SUBMISSION_RULINGS,

@@ -1,6 +1,7 @@
 import { showSource, weightOf } from '../../src/contract/contract.ts';
 import { CONTRACTS } from '../../src/contract/registry.ts';
 import { COURSE_IDS } from '../../src/labs/courses/registry.ts';
+import { RULINGS } from '../../src/verdict/registry.ts';
 import { page, table } from './markdown.ts';
 
 const YEARS = COURSE_IDS.map(Number).filter(Number.isInteger);
@@ -60,5 +61,14 @@ export function rulesPage(): string {
       'If the repeat cannot be judged, the test has no verdict. The search has other runs, so there the failure stays a warning.',
     ].join('\n'),
     ...CONTRACTS.flatMap(section),
+    '## Rulings',
+    [
+      'A broken rule fails its run, and a failed run costs the test’s points, unless a _ruling_ says otherwise. The JSON report and',
+      '`labs verify --student` name the rulings that have applied.',
+    ].join('\n'),
+    table(
+      ['ruling', 'on', 'reason'],
+      Object.entries(RULINGS).flatMap(([on, list]) => list.map(({ name, reason }) => [`\`${name}\``, on, reason])),
+    ),
   );
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { LabsError } from '../../../src/base/errors.ts';
 import { machineTrouble, troubleIn } from '../../../src/base/machine-trouble.ts';
 import { exhaustedMachine } from '../../../src/submission/go/build-error.ts';
-import { costsPoints } from '../../../src/verdict/build-errors.ts';
+import { unbuiltStatus } from '../../unbuilt-status.ts';
 
 const systemError = (code: string, syscall: string) =>
   Object.assign(new Error(code), { code, syscall, path: `${tmpdir()}/gone/file` });
@@ -18,7 +18,7 @@ test.each([
 ])('%s is the trouble of the machine, also as the cause of another error', (cause, message, exitCode) => {
   const trouble = machineTrouble(new LabsError('build-error', 'it does not build', { cause }));
   expect(trouble).toMatchObject({ message, exitCode });
-  expect(costsPoints(trouble)).toBe('harness-error');
+  expect(unbuiltStatus(trouble)).toBe('harness-error');
 });
 
 test.each([
@@ -38,7 +38,7 @@ test('a full heap is no trouble of the machine, but a failed reservation is', ()
 test.each(['disk quota exceeded', 'too many open files', 'cannot allocate memory'])(
   'the words "%s" of the go command cost no points, unless they quote the code',
   (words) => {
-    expect(costsPoints(exhaustedMachine(`compile: open $WORK/b001/_pkg_.a: ${words}`))).toBe('harness-error');
+    expect(unbuiltStatus(exhaustedMachine(`compile: open $WORK/b001/_pkg_.a: ${words}`))).toBe('harness-error');
     expect(exhaustedMachine(`raft/raft.go:3:1: "${words}" is not used`)).toBeUndefined();
   },
 );

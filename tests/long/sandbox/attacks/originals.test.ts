@@ -6,11 +6,11 @@ import { packagePath } from '../../../../src/base/package-path.ts';
 import { OriginalRunner } from '../../../../src/execution/go-test/original-runner.ts';
 import { findSandbox } from '../../../../src/sandbox/find-sandbox.ts';
 import { Originals } from '../../../../src/submission/go/go-test/originals.ts';
-import { costsPoints } from '../../../../src/verdict/build-errors.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { hasGo } from '../../../go/has-go.ts';
 import { MACHINES } from '../../../go/machines.ts';
 import { HAS_SANDBOX } from '../../../hostile/grade-hostile.ts';
+import { unbuiltStatus } from '../../../unbuilt-status.ts';
 
 const SOURCE = packagePath('tests', 'go', 'graded');
 const env = { LABS_COURSE_SECRET: 'secret' };
@@ -134,7 +134,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX).each(MACHINES)('a handout’s own test
       studentFiles: Object.keys(students),
     }).then(
       async (built) => [(await run('TestIt', built)).status],
-      (error: LabsError) => [costsPoints(error), error.code, ...error.places.map(({ text }) => text)],
+      (error: LabsError) => [unbuiltStatus(error), error.code, ...error.places.map(({ text }) => text)],
     );
   }
 

@@ -6,8 +6,8 @@ import { LabCode } from '../../../../src/class/executors/lab-code.ts';
 import { UnitWorker } from '../../../../src/class/executors/unit-worker.ts';
 import { RAFT_ENTRY } from '../../../../src/labs/raft/entry.ts';
 import { explainBuildError } from '../../../../src/submission/go/build-error.ts';
-import { costsPoints } from '../../../../src/verdict/build-errors.ts';
 import { folderWith } from '../../../cli/labs.ts';
+import { unbuiltStatus } from '../../../unbuilt-status.ts';
 import { SPEC } from '../grades/small-class.ts';
 
 /** The error for an output of the `go` command. */
@@ -55,11 +55,11 @@ test.each([
   ['# runtime\nruntime/rand.go:349:92: cannot use rand()', 'inconclusive'],
   ['# 6.824/raft\nruntime/rand.go:1: undefined: x\n# runtime', 'build-error'],
 ])('a compiler that says %j gives %s', (output, status) => {
-  expect(costsPoints(errorOf(output))).toBe(status);
+  expect(unbuiltStatus(errorOf(output))).toBe(status);
 });
 
 test('an error in a module that is named like a folder of Go’s library is the submission’s', () => {
-  expect(costsPoints(errorOf('# database\n./main.go:3:1: undefined: x', 'database'))).toBe('build-error');
+  expect(unbuiltStatus(errorOf('# database\n./main.go:3:1: undefined: x', 'database'))).toBe('build-error');
 });
 
 test('a compile error does not name the temporary copy of a file', () => {

@@ -12,7 +12,7 @@ import { runProgram } from '../../../../src/sandbox/run-program.ts';
 import { unsupportedGo } from '../../../../src/submission/go/go-versions.ts';
 import { unfinishedBuild } from '../../../../src/submission/unfinished-build.ts';
 import { explainDeath } from '../../../../src/testkit/lab-test/explain-death.ts';
-import { costsPoints } from '../../../../src/verdict/build-errors.ts';
+import { unbuiltStatus } from '../../../unbuilt-status.ts';
 import { recordOf, run, SPEC } from './small-class.ts';
 
 /** The error of a build whose bundler is this command. */
@@ -73,7 +73,7 @@ describe('no wording changes a mark or a suspicion', () => {
     const budgets = new Set();
     for (const text of TEXTS) {
       const reworded = new LabsError(error.code, text, { hint: text });
-      expect(outcomeOf({ ...unbuiltRun(text), status: costsPoints(reworded) }), text).toEqual(expected);
+      expect(outcomeOf({ ...unbuiltRun(text), status: unbuiltStatus(reworded) }), text).toEqual(expected);
       const budget = new BuildBudget();
       const build = () => budget.spend('ann', () => Promise.reject(reworded)).catch(({ code }) => code);
       budgets.add([await build(), await build(), await build()].join());

@@ -16,6 +16,7 @@ function record(text: string): JournalRecord {
 
 const FAILURE: NonNullable<UnitRun['failure']> = {
   kind: 'crash',
+  rule: null,
   property: 'p',
   statement: '',
   message: 'm',
@@ -138,7 +139,7 @@ describe('a journal', () => {
 
   it('is read if it is of the first versions, whose failures have no evidence', () => {
     const path = join(folderWith({}), 'journal.jsonl');
-    const { evidence, ...failure } = FAILURE;
+    const { evidence, rule, ...failure } = FAILURE;
     writeFileSync(path, lineOf({ ...UNIT, run: { ...UNIT.run, failure } }));
     expect(readJournal(path).records).toEqual([{ ...UNIT, run: { ...UNIT.run, failure: FAILURE } }]);
   });
