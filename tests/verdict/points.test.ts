@@ -1,10 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { earnedShare, isDecided, type ScoringRule, VERDICTS } from '../../src/verdict/points.ts';
-import type { RunResult } from '../../src/verdict/run-result.ts';
 import { checkProperty } from '../property.ts';
-
-const STATUSES = Object.keys(VERDICTS) as RunResult['status'][];
+import { STATUSES, type Status } from './builders.ts';
 
 const statuses = fc.array(fc.constantFrom(...STATUSES), { minLength: 1, maxLength: 8 });
 const rule: fc.Arbitrary<ScoringRule> = fc.oneof(
@@ -15,7 +13,7 @@ const rule: fc.Arbitrary<ScoringRule> = fc.oneof(
 
 describe('a rule', () => {
   it('all: every run has to pass', () => {
-    const share = (...each: RunResult['status'][]) => earnedShare(each, { kind: 'all' });
+    const share = (...each: Status[]) => earnedShare(each, { kind: 'all' });
     expect([share('passed', 'passed'), share('passed', 'failed')]).toEqual([1, 0]);
   });
 
@@ -35,7 +33,7 @@ checkProperty(
   fc.property(statuses, fc.nat(), rule, (list, at, rule) => {
     const known = list.map((status) => (isDecided(VERDICTS[status]) ? status : 'failed'));
     const better = known.with(at % known.length, 'passed');
-    expect(earnedShare(better, rule)).toBeGreaterThanOrEqual(earnedShare(known, rule) as number);
+    expect(earnedShare(better, rule)).toBeGreaterThanOrEqual(earnedShare(known, rule) ?? Number.NaN);
   }),
 );
 
