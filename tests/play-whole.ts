@@ -1,10 +1,16 @@
-import { playTest } from '../src/execution/play-test.ts';
+import { type Player, playTest } from '../src/execution/play-test.ts';
 import { hostFor } from '../src/harness/nodes/host-for.ts';
-import { observedRun } from '../src/testkit/lab-test/observed-run/observed-run.ts';
+import type { Bundle } from '../src/harness/nodes/vm-host.ts';
+import { type Aspect, observedRun } from '../src/testkit/lab-test/observed-run/observed-run.ts';
+import type { SingleRun } from '../src/testkit/lab-test/short-runs.ts';
 
 /** Plays a test with its short runs, as a worker does, but in this process. */
-export function observeWhole(bundle, main, aspect?) {
-  const play = async ({ test, seed, variation }, isShown) => ({
+export function observeWhole(
+  bundle: Bundle,
+  main: Pick<SingleRun, 'test' | 'seed'> & Partial<SingleRun>,
+  aspect?: Aspect,
+) {
+  const play: Player['play'] = async ({ test, seed, variation }, isShown) => ({
     ...(await observedRun(test, isShown ? aspect : undefined, () => ({ seed, variation, host: hostFor(bundle) }))),
     work: 0,
   });

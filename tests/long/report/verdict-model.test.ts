@@ -1,8 +1,10 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
+import { known } from '../../../src/base/assert.ts';
 import { LabsError } from '../../../src/base/errors.ts';
 import { groupBy } from '../../../src/base/group-by.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
+import type { ScheduleRules } from '../../../src/execution/schedule/rules.ts';
 import { schedule } from '../../../src/execution/schedule/schedule.ts';
 import { makePlan } from '../../../src/plan/make-plan.ts';
 import { runContext } from '../../../src/plan/run-context.ts';
@@ -13,7 +15,10 @@ import { surplusNotes } from '../../../src/report/surplus-notes.ts';
 import { outcomesOf } from '../../../src/report/test-outcome.ts';
 import { verdictLines } from '../../../src/report/verdict-lines.ts';
 import { noPortResult } from '../../../src/round/stand-ins.ts';
-import { isPending, skippedResult } from '../../../src/verdict/run-result.ts';
+import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
+import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
+import type { PlannedRun } from '../../../src/verdict/planned-run.ts';
+import { type FinishedRun, isPending, type RunResult, skippedResult } from '../../../src/verdict/run-result.ts';
 import { judgeOriginalRun } from '../../../src/verdict/run-rulings.ts';
 import { checkProperty } from '../../property.ts';
 import { COURSE_NAMES, OURS, originals, PIPE, runWith, TERMINAL } from '../../unit/execution/scheduled.ts';
@@ -22,7 +27,15 @@ const context = runContext(makePlan('list', [], { course: '2026', submission: pa
 
 const HANDOUT_NAMES = [...COURSE_NAMES.slice(0, 2), 'TestWithoutPort3A'];
 
-/** How a run can end → its status and cause, and what that says about the code in the course's test and in ours. */
+type Saying = 'good' | 'bad' | 'nothing' | 'doubt' | 'stopped';
+type Result = FinishedRun & { says?: Saying | undefined };
+
+/** How a run can end, and what that says about the code in the course's test and in ours. */
+interface End extends Pick<RunResult, 'status'>, Pick<RunFailure, 'cause'> {
+  original?: Saying;
+  ours: Saying;
+}
+
 const ENDS = {
   pass: { status: 'passed', original: 'good', ours: 'good' },
   failure: { status: 'failed', original: 'bad', ours: 'bad' },
@@ -32,16 +45,20 @@ const ENDS = {
   doubt: { status: 'inconclusive', original: 'nothing', ours: 'doubt' },
   repeats: { status: 'inconclusive', cause: 'repeats', ours: 'stopped' },
   unbuilt: { status: 'build-error', original: 'bad', ours: 'bad' },
-};
+} satisfies Record<string, End>;
 
 const COMMANDS = fc.record({
-  rules: fc.constantFrom(PIPE, TERMINAL, { stopsAt: 'any' }, {}),
+  rules: fc.constantFrom<ScheduleRules>(PIPE, TERMINAL, { stopsAt: 'any' }, {}),
   machine: fc.constantFrom('native', 'wasm'),
   seeds: fc.constantFrom([1], [1, 2, 3]),
   builds: fc.constantFrom('all', 'all', 'all', 'originals', 'nothing'),
   /** The few runs that do not pass. */
   others: fc.array(
-    fc.record({ test: fc.nat(7), seed: fc.constantFrom(1, 1, 2, 3), end: fc.constantFrom(...Object.keys(ENDS)) }),
+    fc.record({
+      test: fc.nat(7),
+      seed: fc.constantFrom(1, 1, 2, 3),
+      end: fc.constantFrom<End>(...Object.values(ENDS)),
+    }),
     { maxLength: 5 },
   ),
   events: fc.constantFrom(1_000, 15_000, 60_000),
@@ -49,40 +66,42 @@ const COMMANDS = fc.record({
   interruptedAfter: fc.option(fc.nat(20), { freq: 2 }),
 });
 
+type Command = typeof COMMANDS extends fc.Arbitrary<infer Value> ? Value : never;
+
 /** Plays a command whose runs end in any order. */
-function play({ rules, machine, seeds, builds, others, events, picks, interruptedAfter }) {
+function play({ rules, machine, seeds, builds, others, events, picks, interruptedAfter }: Command) {
   const handout = originals(HANDOUT_NAMES, machine);
   const ours = OURS.filter(({ test }) => !test.isSearch);
   const plan = [...ours, ...handout.flatMap(({ test }) => seeds.map((seed) => ({ test, seed })))];
   const tests = [...new Set([...handout, ...ours].map(({ test }) => test))];
-  const resultOf = (plannedRun) => {
+  const resultOf = (plannedRun: PlannedRun): Result => {
     const { test, seed } = plannedRun;
     const side = test.original ? 'original' : 'ours';
     if (builds === 'originals' && side === 'ours')
       return noPortResult(plannedRun, new LabsError('build-error', 'no GetState'));
-    const drawn = others.find((each) => tests[each.test] === test && each.seed === seed && ENDS[each.end][side]);
-    const { status, cause, [side]: says } = ENDS[builds === 'nothing' ? 'unbuilt' : (drawn?.end ?? 'pass')];
-    return { plannedRun, run: judgeOriginalRun(test, runWith(status, events, { cause })), work: events, says };
+    const drawn = others.find((each) => tests[each.test] === test && each.seed === seed && each.end[side]);
+    const { status, cause, [side]: says }: End = builds === 'nothing' ? ENDS.unbuilt : (drawn?.end ?? ENDS.pass);
+    return { plannedRun, run: judgeOriginalRun(test, runWith(status, events, cause && { cause })), work: events, says };
   };
-  const ended = new Map();
+  const ended = new Map<PlannedRun, Result>();
   for (;;) {
     const { due, results, surplus } = schedule(plan, ended, {
       ...rules,
-      addsSeeds: rules.addsSeeds && seeds.length === 1,
+      addsSeeds: rules.addsSeeds === true && seeds.length === 1,
     });
     if (due.length === 0 || ended.size === interruptedAfter) {
-      const last = [...results.values()].map((each) =>
-        isPending(each.run) ? skippedResult(each.plannedRun, 'interrupted') : each,
+      const last = [...results.values()].map(
+        (each): Result => (isPending(each.run) ? skippedResult(each.plannedRun, 'interrupted') : each),
       );
       return { results: last, ended: [...ended.values()], surplus, isInterrupted: due.length > 0 };
     }
-    const next = due[picks[ended.size % picks.length] % due.length];
+    const next = known(due[known(picks[ended.size % picks.length], 'pick') % due.length], 'due run');
     ended.set(next, resultOf(next));
   }
 }
 
 /** The right answer for a test with its port, from what their runs say. */
-function modelOf(results) {
+function modelOf(results: readonly Result[]) {
   const said = results.map(({ says }) => says);
   const reasons = results.map(({ run }) => run.skipReason);
   if (said.includes('bad')) return { verdict: 'failed', exitCode: 1 };
@@ -92,7 +111,7 @@ function modelOf(results) {
   if (said.includes('nothing') && !reasons.includes('interrupted')) return { verdict: 'undecided', exitCode: 4 };
   return {
     verdict: 'skipped',
-    exitCode: reasons[0] === 'no-port' && reasons.every((each) => ['no-port', 'budget'].includes(each)) ? 0 : 4,
+    exitCode: reasons[0] === 'no-port' && reasons.every((each) => each === 'no-port' || each === 'budget') ? 0 : 4,
   };
 }
 
@@ -101,16 +120,18 @@ checkProperty(
   fc.property(COMMANDS, (command) => {
     const { results, isInterrupted } = play(command);
     const document = makeDocument(results, context);
-    const nameOf = ({ id, courseName }) => (HANDOUT_NAMES.includes(courseName) ? courseName : id);
+    const nameOf = ({ id, courseName = '' }: LabTest) => (HANDOUT_NAMES.includes(courseName) ? courseName : id);
     const byName = groupBy(results, ({ plannedRun }) => nameOf(plannedRun.test));
     const model = [...byName].map(([name, own]) => ({ name, ...modelOf(own) }));
     const { tests, exitCode } = judge(document);
-    const verdictsOf = (some) => Object.fromEntries(some.map(({ name, verdict }) => [name, verdict]));
+    const verdictsOf = (some: readonly { name: string; verdict: string }[]) =>
+      Object.fromEntries(some.map(({ name, verdict }) => [name, verdict]));
     expect(verdictsOf(tests)).toEqual(verdictsOf(model));
     expect(exitCode).toBe([1, 4, 0].find((code) => model.some((each) => each.exitCode === code)));
 
-    const saidBy = (id) => results.flatMap(({ plannedRun, says }) => (plannedRun.test.id === id ? (says ?? []) : []));
-    const passes = (id) =>
+    const saidBy = (id: string) =>
+      results.flatMap(({ plannedRun, says }) => (plannedRun.test.id === id ? (says ?? []) : []));
+    const passes = (id: string) =>
       saidBy(id).includes('good') && saidBy(id).every((says) => ['good', 'nothing'].includes(says));
     for (const { id, verdict } of outcomesOf(document))
       expect([verdict === 'passed', verdict === 'failed'], id).toEqual([passes(id), saidBy(id).includes('bad')]);
@@ -118,8 +139,9 @@ checkProperty(
     const ofHandout = results.filter(({ plannedRun }) => plannedRun.test.original);
     const passing = [...new Set(ofHandout.map(({ plannedRun }) => plannedRun.test.id))].filter(passes).length;
     const lines = verdictLines(document.parts, causesOf(document));
-    expect(Number(/: (\d) of 3 pass/.exec(lines[0].text)?.[1] ?? 0)).toBe(passing);
-    expect(lines[0].state === 'passed').toBe(passing === 3 && !isInterrupted && ofHandout.every(({ says }) => says));
+    const first = known(lines[0], 'verdict line');
+    expect(Number(/: (\d) of 3 pass/.exec(first.text)?.[1] ?? 0)).toBe(passing);
+    expect(first.state === 'passed').toBe(passing === 3 && !isInterrupted && ofHandout.every(({ says }) => says));
     if (isInterrupted) expect(lines.map(({ state }) => state)).not.toContain('passed');
   }),
   400,

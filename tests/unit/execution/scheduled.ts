@@ -1,9 +1,16 @@
+import { expect } from 'vitest';
+import { known } from '../../../src/base/assert.ts';
+import { courseTestPasses } from '../../../src/contract/all-labs.ts';
 import { planRuns } from '../../../src/execution/plan.ts';
-import { schedule } from '../../../src/execution/schedule/schedule.ts';
+import type { ScheduleRules } from '../../../src/execution/schedule/rules.ts';
+import { type Schedule, schedule } from '../../../src/execution/schedule/schedule.ts';
 import { withSearchRuns } from '../../../src/execution/search/search-runs.ts';
 import { unbuiltRun } from '../../../src/execution/unbuilt-run.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
-import { EMPTY_RUN } from '../../../src/verdict/run-result.ts';
+import type { MachineName } from '../../../src/testkit/lab-test/original.ts';
+import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
+import type { PlannedRun } from '../../../src/verdict/planned-run.ts';
+import { EMPTY_RUN, type FinishedRun, type RunResult } from '../../../src/verdict/run-result.ts';
 
 export const course = findCourse('2026');
 
@@ -24,30 +31,44 @@ export const PIPE = {
   endsAtLimits: true,
   skipsStalls: true,
 };
-export const TERMINAL = { ...PIPE, stopsAt: 'course' };
+export const TERMINAL: ScheduleRules = { ...PIPE, stopsAt: 'course' };
 
 export const COURSE_NAMES = ['TestInitialElection3A', 'TestReElection3A', 'TestManyElections3A'];
 
+const OF_EVERY_ORIGINAL = {
+  isExtra: false,
+  points: 0,
+  faults: [],
+  property: courseTestPasses,
+  prepare: () => expect.unreachable('an original is never prepared'),
+};
+
 /** The first runs of some tests of a handout. */
-export function originals(names = COURSE_NAMES, machine = 'native') {
-  const entry = { name: 'raft1', machine };
+export function originals(names = COURSE_NAMES, machine: MachineName = 'native'): PlannedRun[] {
+  const entry = { name: 'raft1', machine, exports: [], programs: {} };
+  const lab = known(OURS[0], 'run of 3A').test.entry;
   return names.map((name) => {
     const id = `${/\d[A-D]$/.exec(name)?.[0] ?? '3A'}/${name}`;
-    const test = { id, name: id, title: name, courseName: name, isExtra: false, entry, original: { name, machine } };
+    const original = { id, name, package: 'src/raft1', digest: '', ...(machine === 'native' && { machine }) };
+    const test = { ...OF_EVERY_ORIGINAL, id, name: id, title: name, courseName: name, entry, original };
     const ports = course.tests.filter(({ courseName }) => courseName === name);
-    return { test: { ...test, ports, lab: OURS[0].test.entry }, seed: 1 };
+    return { test: { ...test, ports, lab }, seed: 1 };
   });
 }
 
 /** @param facts of the failure, if the status has one. */
-export function runWith(status = 'passed', events = 1_000, facts = {}) {
-  const failure = ['passed', 'skipped'].includes(status)
+export function runWith(
+  status: RunResult['status'] = 'passed',
+  events = 1_000,
+  facts: Partial<RunFailure> = {},
+): RunResult {
+  const failure: RunFailure | null = ['passed', 'skipped'].includes(status)
     ? null
     : { ...unbuiltRun(status).failure, kind: 'safety', ...facts };
   return { ...EMPTY_RUN, status, failure, events, virtualMs: 1_000 };
 }
 
-export const nameOf = ({ test, seed }) => `${test.id.slice('3A/'.length)} ${seed}`;
+export const nameOf = ({ test, seed }: PlannedRun) => `${test.id.slice('3A/'.length)} ${seed}`;
 
 /**
  * Makes the runs that are due, until none is left.
@@ -55,8 +76,13 @@ export const nameOf = ({ test, seed }) => `${test.id.slice('3A/'.length)} ${seed
  * @param runOf gives undefined for a run that passes.
  * @param pick chooses the run that ends next.
  */
-export function playAll(plan, rules, runOf, pick = ({ due }) => due[0]) {
-  const ended = new Map();
+export function playAll(
+  plan: readonly PlannedRun[],
+  rules: ScheduleRules,
+  runOf: (plannedRun: PlannedRun) => RunResult | undefined,
+  pick = ({ due }: Schedule) => known(due[0], 'due run'),
+) {
+  const ended = new Map<PlannedRun, FinishedRun>();
   for (;;) {
     const current = schedule(plan, ended, rules);
     if (current.due.length === 0) return { made: [...ended.keys()], results: [...current.results.values()] };
