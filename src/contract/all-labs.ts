@@ -1,6 +1,6 @@
 import { type Clause, Contract, type Rule } from './contract.ts';
 
-/** Breaking one of these rules ends a run, or leaves a finding. So their weights, unlike those of the faults, only report the cost. */
+/** Code that does not build, or exceeds a limit of the machine, leaves no run to weigh. Those rules are always errors. */
 export const ALL_LABS: Contract = new Contract('all', 'All labs');
 
 export const skewedClock: Clause = ALL_LABS.fault({

@@ -80,6 +80,7 @@ export class Contract {
     return [...new Set([this, ...this.bases.flatMap(({ lineage }) => lineage)])];
   }
 
+  /** Unless a fault is an error, a failure of any rule is only a warning if its seed passes without that fault. */
   fault(fault: Clause): Clause {
     return this.#add(this.faults, fault);
   }

@@ -12,9 +12,10 @@ RAFT.fault({
   },
 });
 
+/** It shows whether a refused request restarts the election timer. Without it, only a slow clock does, which gives a warning. */
 export const repeatedVoteRequest: Clause = RAFT.fault({
   id: 'repeated-vote-request',
-  sentence: 'copies of a stale candidate’s RequestVote keep arriving, and must not restart the election timer',
+  sentence: 'copies of a stale candidate’s RequestVote keep arriving at the only server that can win',
   source: {
     instructions: ['raft.md#rules', 'Requests and replies may arrive twice, out of order, or several terms late.'],
   },

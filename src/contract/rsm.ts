@@ -55,10 +55,10 @@ export const leaderKeepsWaiting: Rule = RSM.rule({
   hint: 'submit() gives up after a timeout, and not when the term has changed or another entry has appeared at its index',
 });
 
-/** No client is harmed by such a timeout. */
+/** A timeout of less than a second breaks the rule above, as the course's test shows. A longer one harms no client. */
 export const noTimeout: Rule = RSM.rule({
   id: 'no-timeout',
-  name: 'a leader keeps waiting',
+  name: 'no timeout',
   kind: 'liveness',
   sentence: 'submit() has no timeout, not even one that is longer than the course’s tests wait',
   source: { instructions: ['rsm.md#rules', '**`submit` has no timeout.**'] },
@@ -67,7 +67,7 @@ export const noTimeout: Rule = RSM.rule({
 
 export const leaderStaysInMinority: Rule = RSM.rule({
   id: 'leader-stays-in-minority',
-  name: 'a leader keeps waiting',
+  name: 'a leader stays in a minority',
   kind: 'liveness',
   sentence: 'a leader that has lost its majority does not step down, although Raft allows that',
   source: { tester: 'the course’s LeaderPartition fails such a leader' },

@@ -33,7 +33,7 @@ export const shardProgress: Rule = SHARDKV1.rule({
 /** The course’s page allows ErrMaybe after any lost reply. */
 export const shardedKnownOutcome: Rule = SHARDKV1.rule({
   id: 'maybe-only-in-doubt',
-  name: 'ErrMaybe only when in doubt',
+  name: 'a put follows its shard',
   kind: 'safety',
   sentence: 'a clerk retries at the shard’s new group, instead of returning ErrMaybe',
   source: { instructions: ['shardkv1.md#rules', 'A put follows its shard to the new group.'] },

@@ -10,7 +10,7 @@ export interface Named {
 export const DURING_RUN = {
   brokenSetUp: {
     name: 'broken-set-up',
-    reason: 'Go or the course’s files may have broken the build, so the test has no verdict.',
+    reason: 'Go or the course’s files, and not the code, may be the cause, so the test has no verdict.',
   },
   onlyWarns: {
     name: 'rule-only-warns',
@@ -60,6 +60,10 @@ export const DURING_RUN = {
   machineError: {
     name: 'machine-error',
     reason: 'The machine has run out of resources, or has ended the process that judges the code.',
+  },
+  detectorAtLimit: {
+    name: 'detector-at-limit',
+    reason: 'The race detector takes time and memory, so a run that has met a limit with it is repeated without it.',
   },
   raceCounts: { name: 'race-counts', reason: 'With --race, a data race fails a run that has no other failure.' },
   runsDiverge: { name: 'runs-diverge', reason: 'With --check-determinism, two runs of one seed must be equal.' },

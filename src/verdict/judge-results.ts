@@ -3,10 +3,12 @@
 import { known } from '../base/assert.ts';
 import { groupsOf } from '../base/group-by.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
+import { DURING_RUN } from './during-run.ts';
 import { isCutShort } from './plain-runs.ts';
 import { isHeldOriginal, type PlannedRun } from './planned-run.ts';
 import { countedSeeds, isAtLimitOfMachine, overrulesLimit } from './repeats.ts';
-import { type FinishedRun, isUnfinished } from './run-result.ts';
+import { ruled } from './ruling.ts';
+import { type FinishedRun, isUnfinished, type RunResult } from './run-result.ts';
 import { judgeSeed, type SeedFacts } from './test-rulings.ts';
 
 /** A result as it counts. The facts must leave no further run to ask for. */
@@ -44,17 +46,26 @@ export function asInGrading(
   });
 }
 
-/** Makes a run of an autograder, and its repeat if a ruling asks for one. */
+/** Makes a run for a grade. The findings of the race detector must not cost points, and so neither must its time and memory. */
+export async function sparingDetector<Result extends { run: RunResult }>(
+  plannedRun: PlannedRun,
+  play: (plannedRun: PlannedRun) => Promise<Result>,
+): Promise<Result> {
+  const first = await play(plannedRun);
+  if (!plannedRun.seeksRaces || !isAtLimitOfMachine(first.run)) return first;
+  const without = await play({ ...plannedRun, seeksRaces: false });
+  return { ...without, run: ruled(without.run, DURING_RUN.detectorAtLimit) };
+}
+
+/** Makes a run of an autograder, and its repeat if a ruling asks for one. No seed gets more than two runs. */
 export async function repeatingAtLimit(
   plannedRun: PlannedRun,
   finish: (plannedRun: PlannedRun) => Promise<FinishedRun>,
 ): Promise<FinishedRun> {
+  if (plannedRun.seeksRaces) return sparingDetector(plannedRun, finish);
   const first = await finish(plannedRun);
   if (judgeSeed({ runs: [first.run], repeats: 'limits' }).run !== undefined) return first;
-  const repeat = await finish({ ...plannedRun, seeksRaces: false });
-  const isLimitOverruled = overrulesLimit(repeat.run, [first.run]);
-  // The race detector takes time and memory, so a run with it cannot contradict one without it.
-  const isReplaced = plannedRun.seeksRaces && repeat.run.status !== 'passed' && !isAtLimitOfMachine(repeat.run);
-  const runs = isReplaced ? [repeat.run] : [first.run, repeat.run];
-  return { ...repeat, run: known(judgeSeed({ runs, isLimitOverruled }).run, 'verdict after a repeat') };
+  const repeat = await finish(plannedRun);
+  const facts = { runs: [first.run, repeat.run], isLimitOverruled: overrulesLimit(repeat.run, [first.run]) };
+  return { ...repeat, run: known(judgeSeed(facts).run, 'verdict after a repeat') };
 }

@@ -1,4 +1,7 @@
 import { known } from '../base/assert.ts';
+import { noDataRace, noPanicAfterKill } from '../contract/all-labs.ts';
+import { weightOf } from '../contract/contract.ts';
+import { ruleWithId } from '../contract/registry.ts';
 import { delaysMessages } from '../harness/holds.ts';
 import type { Variation } from '../harness/variation.ts';
 import { type Condition, conditionsOf, describeConditions, withoutConditions } from '../testkit/lab-test/conditions.ts';
@@ -9,6 +12,7 @@ import { isSearch, type LabTest } from '../testkit/lab-test/lab-test.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import { counts } from '../testkit/lab-test/policy.ts';
 import { DELAYED_MESSAGES } from '../testkit/lab-test/test-run.ts';
+import { DURING_RUN } from './during-run.ts';
 import { changed, isHeldOriginal, type PlannedRun } from './planned-run.ts';
 import { applyRulings, type Ruling } from './ruling.ts';
 import { PLAIN_FAILURES, type RunResult, statusWithoutRaces } from './run-result.ts';
@@ -27,6 +31,9 @@ interface Facts extends PlannedRun {
   /** The same seed without these faults, once a ruling has asked for it. */
   repeat?: RunResult;
 }
+
+/** These warnings end a run only if an option has made them errors. */
+const BY_OPTION = [noDataRace, noPanicAfterKill];
 
 /** The rulings on a run that has ended. If none applies, a failed check fails the run. */
 export const RUN_RULINGS: readonly Ruling<Facts, Variation>[] = [
@@ -75,6 +82,18 @@ export const RUN_RULINGS: readonly Ruling<Facts, Variation>[] = [
       if (subject !== 'our test' || run.failure === null || !isSearch(test) || !isUncounted(run)) return false;
       const { kind, cause } = run.failure;
       return { is: 'uncounted', why: cause === 'event-limit' ? cause : kind === 'vacuous' ? kind : 'undecided' };
+    },
+  },
+  {
+    ...DURING_RUN.onlyWarns,
+    // A crash, a timeout or a wrong history ends its run, whatever the weight of its rule.
+    decide({ status, failure }, { test, variation, ended: { assignment } }) {
+      const rule = ruleWithId(failure?.rule ?? '');
+      if (!failure || !rule || !assignment || !PLAIN_FAILURES.includes(status) || BY_OPTION.includes(rule))
+        return false;
+      if (weightOf(rule, assignment) === 'error' || counts('advice', variation, behaviourOfRun(test, variation)))
+        return false;
+      return { is: 'warning', finding: { ...failure, reason: 'advice', key: failure.property } };
     },
   },
   {

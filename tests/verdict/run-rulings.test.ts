@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { noDataRace } from '../../src/contract/all-labs.ts';
+import { atomicOutput } from '../../src/contract/mapreduce.ts';
 import { parseToken } from '../../src/execution/token.ts';
 import { NO_DATA_RACE } from '../../src/testkit/lab-test/data-races.ts';
+import { naming } from '../../src/testkit/lab-test/failure.ts';
 import type { LabTest } from '../../src/testkit/lab-test/lab-test.ts';
 import { SIMULATED_CALLS } from '../../src/testkit/lab-test/lacking-calls.ts';
 import { OUR_CODE_WORKS } from '../../src/testkit/lab-test/our-panic.ts';
@@ -74,10 +77,15 @@ const paused = (test: LabTest): PlannedRun => ({ ...parseToken(COURSE, '2A/re-el
 const WITH_DEADLINES = paused(originalTest({ hasKnownDeadlines: true }, { ports: [] }));
 const AT_OUR_LIMIT = 'inconclusive by course-test-at-our-limit';
 
+const IN_GO = { assignment: 2022 };
+
 const SINGLE_RUNS: [title: string, outcome: string, PlannedRun, RunResult][] = [
   ['a pass', 'passed', OURS, PASSED],
   ['a failure', 'failed', OURS, ended('failed')],
   ['a test without a verdict', 'inconclusive', OURS, ended('inconclusive')],
+  ['a rule that only warns in Go', 'passed by rule-only-warns', OURS, ended('failed', naming(atomicOutput), IN_GO)],
+  ['the same in TypeScript', 'failed', OURS, ended('failed', naming(atomicOutput), { assignment: 'instructions' })],
+  ['a data race under --race', 'failed', OURS, ended('failed', naming(noDataRace), IN_GO)],
   ['a failing search', 'failed', SEARCH, ended('failed')],
   ['a search without a verdict', 'passed by search-run-undecided', SEARCH, ended('inconclusive')],
   ['a search with a call that labs lacks', 'inconclusive', SEARCH, LACKING_CALL],

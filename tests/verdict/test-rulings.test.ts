@@ -137,12 +137,22 @@ const LIMITS: [title: string, outcome: string, runs: RunResult[], seeksRaces?: b
   ['a long step, and then a pass', OVERRULED, [LONG_STEP, PASSED]],
   ['a limit in both runs', 'timeout', [OUT_OF_TIME, OUT_OF_TIME]],
   ['a limit, and then a pass on the real clock', 'oom by single-failure-counts', [OUT_OF_MEMORY, onRealClock(PASSED)]],
-  ['a limit with the race detector, and then a failed check', 'failed', [OUT_OF_TIME, FAILED]],
-  ['a limit with the race detector, and then no verdict', 'inconclusive', [OUT_OF_TIME, UNDECIDED]],
-  ['a limit without it, and then a failed check', 'failed by single-failure-counts', [OUT_OF_TIME, FAILED], false],
+  [
+    'a limit with the race detector, and then a failed check',
+    'failed by detector-at-limit',
+    [OUT_OF_TIME, FAILED],
+    true,
+  ],
+  [
+    'a limit with the race detector, and then no verdict',
+    'inconclusive by detector-at-limit',
+    [OUT_OF_TIME, UNDECIDED],
+    true,
+  ],
+  ['a limit without it, and then a failed check', 'failed by single-failure-counts', [OUT_OF_TIME, FAILED]],
 ];
 
-it.for(LIMITS)('an autograder settles %s as %s', async ([, outcome, runs, seeksRaces = true]) => {
+it.for(LIMITS)('an autograder settles %s as %s', async ([, outcome, runs, seeksRaces = false]) => {
   const made: PlannedRun[] = [];
   const { run } = await repeatingAtLimit({ test: PORT, seed: 1, seeksRaces }, async (plannedRun) => ({
     plannedRun,

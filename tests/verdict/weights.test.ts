@@ -3,6 +3,7 @@ import { LAB_BUGS } from '../../reference/planted-bugs/labs/index.ts';
 import { known } from '../../src/base/assert.ts';
 import type { Rule, Weights } from '../../src/contract/contract.ts';
 import { agreement, termMonotonic } from '../../src/contract/raft.ts';
+import { exactlyOnce } from '../../src/contract/services.ts';
 import { definedTest } from '../../src/labs/registry.ts';
 import { judgeRun, type PlayRun } from '../../src/verdict/run-rulings.ts';
 import { runReference } from '../scenario/services/run-scenario.ts';
@@ -36,6 +37,7 @@ function setWeights(rule: Rule, weights: Weights): void {
 test.for<[string, Rule, string]>([
   ['an observer', termMonotonic, 'R03'],
   ['the test itself', agreement, 'R08'],
+  ['the judge of a history', exactlyOnce, 'K08'],
 ])('a rule that %s checks becomes a warning for one year through its weights alone', async ([, rule, bugId]) => {
   const failed = { outcome: 'failed', rule: rule.id };
   expect(await judgedIn(2022, bugId)).toEqual(failed);

@@ -13,7 +13,7 @@ import { AnalysisProcess, LimitMet, leftOutCause } from '../../round/analysis-pr
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
 import { costsPoints, judgeUnbuilt } from '../../verdict/build-errors.ts';
-import { isAtLimitOfMachine } from '../../verdict/repeats.ts';
+import { sparingDetector } from '../../verdict/judge-results.ts';
 import type { RunResult } from '../../verdict/run-result.ts';
 import { type GradeSpec, plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { UnitRun } from '../record/journal-record.ts';
@@ -76,11 +76,9 @@ export class UnitWorker {
   async #grade(unit: UnitRequest, loading: Promise<LoadedSubmission> | LoadedSubmission): Promise<ExplainedResult> {
     this.#runner ??= this.#start(await loading);
     const plannedRun = plannedRunOfSpec(this.#code.spec, unit);
-    let { run } = await this.#runner.grade(plannedRun);
-    // The race detector takes time and memory, and its findings must not cost points.
-    if (plannedRun.seeksRaces && isAtLimitOfMachine(run))
-      ({ run } = await this.#runner.grade({ ...plannedRun, seeksRaces: false }));
-    const analyse = this.#analyser(this.#runner, unit);
+    const runner = this.#runner;
+    const { run } = await sparingDetector(plannedRun, (each) => runner.grade(each));
+    const analyse = this.#analyser(runner, unit);
     const hinted = run.events <= HINTED_EVENTS_MAX ? await withHint({ plannedRun, run }, analyse) : run;
     if (unit.explainsWith === undefined || run.failure?.kind === 'build') return hinted;
     const failure = await explainedFailure({ plannedRun, run }, analyse);

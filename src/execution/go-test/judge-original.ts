@@ -83,8 +83,7 @@ export function judgeOriginal(end: BinaryEnd, test: Judged): OriginalVerdict {
     evidence: [],
     ...facts,
   };
-  if (ruling !== undefined) return ruled({ status, failure }, ruling, { is: 'undecided', failure });
-  return { status, failure: status === 'inconclusive' ? { ...failure, rule: null } : failure };
+  return ruling ? ruled({ status, failure }, ruling, { is: 'undecided', failure }) : { status, failure };
 }
 
 function buildEnding({ unbuilt }: Judged): Ending | undefined {
@@ -160,14 +159,16 @@ function placesOfHang(
 
 /** A test that misses something in the sandbox may skip itself only there. */
 function doubtfulSkip({ realClock, report: { lack, skippers } }: BinaryEnd): Ending | undefined {
-  return realClock && lack && skippers ? { status: 'inconclusive', message: 'the test was skipped' } : undefined;
+  return realClock && lack && skippers
+    ? { status: 'failed', ruling: DURING_RUN.lackingCall, message: 'the test was skipped' }
+    : undefined;
 }
 
 function absence(name: string): Ending {
   const hint = isSubtest(name)
     ? 'the config has to name a subtest as `go test -v` prints it'
     : 'look at the build constraints of its file: tests are built for Linux, without tags';
-  return { status: 'inconclusive', message: `Go finds no test ${name} in the package`, hint };
+  return { status: 'failed', ruling: DURING_RUN.brokenSetUp, message: `Go finds no test ${name} in the package`, hint };
 }
 
 function said({ message, stack, atMs, event }: Complaint, otherwise: string): Omit<Ending, 'status'> {
@@ -211,8 +212,7 @@ function excused({ report: { lack, panic } }: BinaryEnd, ending: Ending | undefi
 
 /** A test that has waited for a core may have missed a deadline although its code is correct. */
 function unlessStarved(end: BinaryEnd, ending: Ending): Ending {
-  const isUndecided = ending.status === 'inconclusive' || ending.ruling !== undefined;
-  if (!end.isStarved || isCutOff(end) || ending.kind === 'build' || isUndecided) return ending;
+  if (!end.isStarved || isCutOff(end) || ending.kind === 'build' || ending.ruling) return ending;
   return {
     ...ending,
     ruling: DURING_RUN.busyMachine,
@@ -237,7 +237,12 @@ function raceEnding({ races }: BinaryEnd): Ending | undefined {
   const race = races[0]?.race;
   if (race !== BLIND) return race && describeRace(race);
   const hint = '`labs doctor` says which versions of Go work';
-  return { status: 'inconclusive', message: 'the race detector does not work with this version of Go', hint };
+  return {
+    status: 'failed',
+    ruling: DURING_RUN.brokenSetUp,
+    message: 'the race detector does not work with this version of Go',
+    hint,
+  };
 }
 
 function describeRace(race: DataRace): Ending {
