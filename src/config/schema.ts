@@ -287,6 +287,10 @@ export const configSchema = z.strictObject({
     .describe(
       'If true, a data race in Go fails the test. If false, the race detector is off. Without this key, a race is a warning.',
     ),
+  waive: z
+    .array(z.string())
+    .optional()
+    .describe('The ids of rules that are only warnings in your course, such as `mapreduce.clean-output`.'),
   limits: limits.prefault({}).describe('Limits on real memory and CPU time.'),
   hints: z
     .enum(['off', 'rule', 'scenario'])

@@ -10,6 +10,9 @@ import type { SimNode } from './nodes/sim-node.ts';
 import type { ObserverList } from './observer.ts';
 import type { Scheduler } from './simulation/scheduler.ts';
 
+/** That of a program in Go. */
+const PANIC_EXIT_CODE = 2;
+
 const MAX_TIMERS_PER_NODE = 100_000;
 /** More than the busiest server ever waits for, and little enough that all of them have room in memory. */
 const MAX_RPCS_PER_NODE = 50_000;
@@ -30,6 +33,7 @@ interface ChangedWorld {
   readonly observers: ObserverList;
   readonly scheduler: Scheduler;
   readonly holds: Holds;
+  onCrash(error: NodeError): void;
   stop(node: SimNode): void;
   diagnosticsOf(node: SimNode): Diagnostic[];
   completeCall(node: SimNode, callId: number, value: string): void;
@@ -174,10 +178,9 @@ export class StepEffects implements EffectSink {
 
   error(description: string): boolean {
     const { message, stack, isRejection, isOurs } = (parse(description) ?? {}) as Record<string, unknown>;
-    throw new NodeError(this.#node, String(message), String(stack), {
-      isRejection: isRejection === true,
-      isOurs: isOurs === true,
-    });
+    const facts = { isRejection: isRejection === true, isOurs: isOurs === true };
+    this.#world.onCrash(new NodeError(this.#node, String(message), String(stack), facts));
+    return this.exit(PANIC_EXIT_CODE);
   }
 
   exit(code: number): boolean {

@@ -20,6 +20,7 @@ export const FINDING_WORDS: Readonly<Record<FindingReason, string>> = {
   forgiven: 'it works here, but it can fail the course’s tests',
   holds: 'grading pauses no goroutines, and labs does not know whether this test allows for pauses',
   'unmatched filter': 'the scenario may test less than it should',
+  waived: 'your course has made this rule a warning',
 };
 
 /** One bug may break several rules. */

@@ -16,6 +16,7 @@ export const DURING_RUN = {
     name: 'rule-only-warns',
     reason: 'The broken rule is only a warning in this student’s contract.',
   },
+  waived: { name: 'waived', reason: 'The staff have made the broken rule a warning.' },
   courseChecksOnly: {
     name: 'course-checks-only',
     reason: 'Only the course’s own checks count, and its tester lacks this one.',

@@ -1,5 +1,4 @@
-import { isLuckTrial, isVaried } from './planned-run.ts';
-import type { FinishedRun, RunResult } from './run-result.ts';
+import type { RunResult } from './run-result.ts';
 
 /** How the seeds of a test earn its points. */
 export type ScoringRule = { kind: 'all' } | { kind: 'k-of-n'; k: number } | { kind: 'proportional' };
@@ -40,26 +39,6 @@ export function earnedShare(statuses: readonly RunResult['status'][], rule: Scor
     case 'proportional':
       return passed / verdicts.length;
   }
-}
-
-/** Test id → the test's points and the points that its runs earn. */
-export function worthOf(
-  results: readonly FinishedRun[],
-  { parts, rule }: { parts: readonly { tests: readonly { id: string; points: number }[] }[]; rule: ScoringRule },
-): ReadonlyMap<string, { points: number; earned: number }> {
-  const points = new Map(parts.flatMap(({ tests }) => tests.map((test) => [test.id, test.points] as const)));
-  const statuses = new Map<string, RunResult['status'][]>();
-  for (const { plannedRun, run } of results) {
-    const known = statuses.get(plannedRun.test.id) ?? [];
-    if (!isVaried(plannedRun) && !isLuckTrial(plannedRun)) known.push(run.status);
-    statuses.set(plannedRun.test.id, known);
-  }
-  const worth = ([id, runs]: [string, RunResult['status'][]]) => {
-    const full = points.get(id) ?? 0;
-    const share = runs.length === 0 ? 1 : (earnedShare(runs, rule) ?? 0);
-    return [id, { points: full, earned: roundPoints(full * share) }] as const;
-  };
-  return new Map([...statuses].map(worth));
 }
 
 /** One failed run fails a test. A run that was not made is neither a pass nor a failure, so any other run outranks it. */

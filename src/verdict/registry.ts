@@ -6,7 +6,7 @@ import { TEST_RULINGS } from './test-rulings.ts';
 /** All rulings, in the order in which they apply. */
 export const RULINGS: Readonly<Record<string, readonly Named[]>> = {
   'a run in progress': Object.values(DURING_RUN),
-  'a run': RUN_RULINGS.filter(({ name }) => name !== DURING_RUN.onlyWarns.name),
+  'a run': RUN_RULINGS.filter(({ name }) => !Object.values(DURING_RUN).some((early) => early.name === name)),
   'a test': TEST_RULINGS,
   'a submission': SUBMISSION_RULINGS,
 };

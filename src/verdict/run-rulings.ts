@@ -85,6 +85,13 @@ export const RUN_RULINGS: readonly Ruling<Facts, Variation>[] = [
     },
   },
   {
+    ...DURING_RUN.waived,
+    decide({ status, failure }, { variation: { waived = [] } }) {
+      if (!failure?.rule || !waived.includes(failure.rule) || !PLAIN_FAILURES.includes(status)) return false;
+      return { is: 'warning', finding: { ...failure, reason: 'waived', key: failure.property } };
+    },
+  },
+  {
     ...DURING_RUN.onlyWarns,
     // A crash, a timeout or a wrong history ends its run, whatever the weight of its rule.
     decide({ status, failure }, { test, variation, ended: { assignment } }) {

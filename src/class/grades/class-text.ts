@@ -50,7 +50,7 @@ function submissionLine(grade: SubmissionGrade, width: number, paint: ChalkInsta
   return `  ${name}  ${colour(total.padEnd(14))} ${paint.dim(byPart + talliesOf(grade))}${grade.adjustments ? '  adjusted' : ''}${lateness}${paint.dim(reason + others)}`.trimEnd();
 }
 
-/** The numbers of the ports and of the stricter tests that pass. A port can pass by the course's checks, and still lose points. */
+/** The numbers of the ports and of the stricter tests that pass. */
 function talliesOf({ status, report }: SubmissionGrade): string {
   const { verdicts } = report.summary;
   if (verdicts === undefined || status !== 'graded') return '';

@@ -7,6 +7,7 @@ import type { ClassDocument, ClassSummary } from '../grades/class-document.ts';
 import { countedTests, hasHistogram } from '../grades/class-figures.ts';
 import { classWarnings } from '../grades/class-warnings.ts';
 import { shownTitle } from '../grades/shown-title.ts';
+import { brokenRules } from './broken-rules.ts';
 import { heatMap } from './heat-map.ts';
 import { adjustmentsSection, needsALook } from './needs-a-look.ts';
 import { runFacts } from './run-facts.ts';
@@ -38,7 +39,7 @@ ${hasHistogram(summary) ? histogram(summary) : undefined}
 <noscript><p>The map needs JavaScript. The pages of the submissions, in the folder <code>submissions</code>, do not.</p></noscript>
 <div id="heat-map"></div>
 </section>
-${passRates(document)}
+${brokenRules(document, hrefs)}${passRates(document)}
 </main>`;
   return renderPage({
     title: `${run.course} · ${shownLine(run.id)}`,

@@ -21,6 +21,7 @@ export function changedSettings(saved: GradeSpec, today: GradeSpec): string[] {
     suite: spec.suite,
     strict: spec.strict,
     race: spec.race,
+    waive: spec.waive,
     parts: spec.parts.map(({ id }) => id),
     points: Object.fromEntries(testsOfSpec(spec).flatMap(({ id, points }) => (tests.has(id) ? [[id, points]] : []))),
     seeds: today.usualSeeds === undefined ? spec.seeds : spec.seeds[0],

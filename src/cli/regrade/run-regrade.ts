@@ -1,4 +1,5 @@
 import { cpSync, rmSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
 import { LabsError } from '../../base/errors.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { shownPath } from '../../base/shown-path.ts';
@@ -120,8 +121,14 @@ async function regrade(
     wantedCode.has(entry.digest) ? withStubs([entry], folder.codeFolder, { spec }) : entry,
   );
   const keyInNewRun = carriedKeys(spec, entries, grades);
+  // A waiver can change only the runs that have failed, or have met a waived rule.
+  const mayChange = ({ run }: UnitRecord) =>
+    run.status !== 'passed' || run.findings?.some(({ reason }) => reason === 'waived');
+  const outdated = new Set(
+    isDeepStrictEqual(spec.waive, old.spec.waive) ? [] : results.units.filter(mayChange).map(({ key }) => key),
+  );
   const carried = results.units.flatMap(({ labsVersion = old.spec.labsVersion, ...record }) => {
-    if (isWanted(record)) return [];
+    if (isWanted(record) || outdated.has(record.key)) return [];
     const key = keyInNewRun(record);
     return key === undefined
       ? []

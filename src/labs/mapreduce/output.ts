@@ -14,9 +14,15 @@ export function isOutputName(name: string): boolean {
   return OUTPUT_NAME.test(name);
 }
 
+/** The same for a run that overlooks wrong names, such as `mr-out0`. */
+export function isNumberedOutput(name: string): boolean {
+  return /^mr-out[-_.]*\d+(\.\w+)?$/.test(name) && !name.endsWith('.tmp');
+}
+
 /** A job's output, as the Go script reads it: `sort mr-out* | grep .` */
 export class JobOutput {
   readonly #files: SharedFolder;
+  isOutput: (name: string) => boolean = isOutputName;
   /** The last text that was judged, so that a poll of an unchanged output costs little. */
   #judged: { text?: string; isComplete: boolean } = { isComplete: false };
   /** The sorted lines of a sequential run. */
@@ -36,7 +42,7 @@ export class JobOutput {
 
   /** The output files, unfinished ones included: name → non-empty lines, sorted. */
   read(): Map<string, string[]> {
-    const names = this.#files.names().filter((name) => isOutputName(name));
+    const names = this.#files.names().filter((name) => this.isOutput(name));
     return new Map(names.map((name) => [name, sortedLinesOf(this.#files.read(name) ?? '')]));
   }
 
@@ -44,7 +50,7 @@ export class JobOutput {
   get isComplete(): boolean {
     const text = this.#files
       .names()
-      .filter((name) => isOutputName(name))
+      .filter((name) => this.isOutput(name))
       .map((name) => this.#files.read(name))
       .join('\n');
     if (text !== this.#judged.text) {

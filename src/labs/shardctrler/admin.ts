@@ -40,7 +40,7 @@ export class Admin {
         subject: config.num,
       });
     }
-    expectGroups(config, {});
+    expectGroups(config, {}, this.clerk.world);
     this.history.push(config);
   }
 
@@ -48,7 +48,7 @@ export class Admin {
   async takeOver(groups: Groups): Promise<void> {
     if (gidsOf(groups).length > 0) await this.clerk.leave(gidsOf(groups));
     const config = await this.clerk.query(-1);
-    expectGroups(config, {});
+    expectGroups(config, {}, this.clerk.world);
     this.history.push(config);
   }
 
@@ -91,7 +91,7 @@ export class Admin {
       this.#add(config);
     }
     expectSame(immutableHistory, latest, this.latest, 'when asked for by its number');
-    expectGroups(this.latest, groups);
+    expectGroups(this.latest, groups, this.clerk.world);
   }
 
   /** Reads every configuration again, by its number. */
@@ -108,7 +108,7 @@ export class Admin {
 
   async #rebalanced(groups: Groups): Promise<Config> {
     const config = await this.clerk.query(-1);
-    expectGroups(config, groups);
+    expectGroups(config, groups, this.clerk.world);
     this.#add(
       config,
       `after one join or leave, the configuration number went from ${this.latest.num} to ${config.num}`,
@@ -117,7 +117,7 @@ export class Admin {
   }
 
   #add(config: Config, wrongNumber?: string): void {
-    expectRebalanced(this.latest, config, wrongNumber);
+    expectRebalanced(this.latest, config, this.clerk.world, wrongNumber);
     this.#checkMoves?.(() => expectLeastMoves(this.latest, config));
     this.history.push(config);
   }

@@ -7,10 +7,11 @@ import {
   membership,
   queryBeyond,
 } from '../../contract/shardctrler.ts';
+import type { World } from '../../harness/world.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
 import type { Evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { expectGroups, expectLeastMoves, expectRebalanced } from './config-checks.ts';
+import { asShared, expectGroups, expectLeastMoves, expectRebalanced } from './config-checks.ts';
 import { configText, type Groups, gidsOf, groupsText, movedShards } from './config-rules.ts';
 
 export type Change =
@@ -75,7 +76,7 @@ export class ChangeLog {
    * @param configs all configurations by number, read after all changes have returned.
    * @throws PropertyViolated unless each change made one configuration by the rules, between its call and its return.
    */
-  check(configs: readonly Config[]): void {
+  check(configs: readonly Config[], world?: World): void {
     expectGroups(known(configs[0], 'first configuration'), {});
     for (const call of this.#changes) delete call.num;
     const unchanged: Config[] = [];
@@ -86,8 +87,8 @@ export class ChangeLog {
       if (!isRegrouped && movedShards(before, after) === 0) unchanged.push(after);
       else this.#causeOf(before, after).num = num;
       if (!isRegrouped) continue;
-      expectRebalanced(before, after);
-      expectLeastMoves(before, after);
+      expectRebalanced(before, after, world);
+      asShared(world, () => expectLeastMoves(before, after));
     }
     this.#expectAllDone(configs, unchanged);
     this.#expectInTime(configs.length - 1);

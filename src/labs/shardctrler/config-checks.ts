@@ -1,6 +1,8 @@
 import type { Rule } from '../../contract/contract.ts';
 import { balance, everyShardServed, exactlyOnce, membership, minimalTransfer } from '../../contract/shardctrler.ts';
+import type { World } from '../../harness/world.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
+import { shared } from '../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import {
   configText,
@@ -13,8 +15,11 @@ import {
   shardsPerGroup,
 } from './config-rules.ts';
 
-/** @throws PropertyViolated unless the configuration has exactly these groups, and its shards belong to them. */
-export function expectGroups(config: Config, groups: Groups): void {
+/**
+ * @param world present where the placement of the shards is a shared check.
+ * @throws PropertyViolated unless the configuration has exactly these groups, and its shards belong to them.
+ */
+export function expectGroups(config: Config, groups: Groups, world?: World): void {
   if (groupsText(config.groups) !== groupsText(groups)) {
     throw new PropertyViolated(membership, {
       message: `configuration ${config.num} has the wrong groups`,
@@ -23,7 +28,7 @@ export function expectGroups(config: Config, groups: Groups): void {
       subject: config.num,
     });
   }
-  expectServed(config);
+  asShared(world, () => expectServed(config));
 }
 
 /**
@@ -32,7 +37,7 @@ export function expectGroups(config: Config, groups: Groups): void {
  * @param wrongNumber the message if its number is not the next one. The default fits a query by number.
  * @throws PropertyViolated when it is not balanced.
  */
-export function expectRebalanced(before: Config, after: Config, wrongNumber?: string): void {
+export function expectRebalanced(before: Config, after: Config, world?: World, wrongNumber?: string): void {
   if (after.num !== before.num + 1) {
     throw new PropertyViolated(exactlyOnce, {
       message: wrongNumber ?? `a query for the configuration after number ${before.num} returned number ${after.num}`,
@@ -41,8 +46,8 @@ export function expectRebalanced(before: Config, after: Config, wrongNumber?: st
       subject: after.num,
     });
   }
-  expectServed(after);
-  expectBalanced(after);
+  asShared(world, () => expectServed(after));
+  asShared(world, () => expectBalanced(after));
 }
 
 export function expectBalanced(after: Config): void {
@@ -91,6 +96,12 @@ export function expectSame(property: Rule, config: Config, expected: Config, whe
     actual: configText(config),
     subject: expected.num,
   });
+}
+
+/** Without a world, the check is the caller's own. */
+export function asShared(world: World | undefined, check: () => void): void {
+  if (world === undefined) check();
+  else shared(world, check);
 }
 
 function expectServed(config: Config): void {

@@ -14,12 +14,12 @@ import { type Groups, parseConfig, withoutFormerOwners } from './config-rules.ts
 /** A submission's clerk of the controller, in a node of its own. */
 export class CtrlerClerk {
   readonly node: SimNode;
-  readonly #world: World;
+  readonly world: World;
   readonly #commits: CommitCheck;
   readonly #answers: AnswerLog;
 
   constructor(world: World, node: SimNode, { commits, answers }: { commits: CommitCheck; answers: AnswerLog }) {
-    this.#world = world;
+    this.world = world;
     this.#commits = commits;
     this.#answers = answers;
     answers.add(node);
@@ -73,7 +73,7 @@ export class CtrlerClerk {
         actual: `${this.node.spec.name} is still waiting for one`,
         evidence: this.#answers.waitOf(this.node.spec.name),
       });
-    const json = await awaitAnswer(this.#world, this.#world.call(this.node, method, args), late);
+    const json = await awaitAnswer(this.world, this.world.call(this.node, method, args), late);
     // The clerk's process has ended.
     if (json === undefined) throw late('the test’s time');
     return json;

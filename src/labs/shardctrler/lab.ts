@@ -95,7 +95,7 @@ function prepareGroup(world: World, scenario: Omit<ShardCtrlerScenario, 'run'>) 
       client: clerk.node,
       questions: admin.history,
       // Replicas that place the shards differently lose points in the tests of that property only.
-      ask: async ({ num, groups }) => expectGroups(await clerk.query(num), groups),
+      ask: async ({ num, groups }) => expectGroups(await clerk.query(num), groups, world),
     });
     await scenario.end?.(cluster, phase, admin);
   };

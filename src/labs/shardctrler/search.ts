@@ -100,7 +100,7 @@ export class Administrators implements Workload<CtrlerClerk>, ReplicatedLoad {
       const last = Math.min(latest.num, 2 * CHANGES_MAX);
       while (configs.length <= last) configs.push(await this.#query(clerk, configs.length));
     });
-    this.log.check(configs);
+    this.log.check(configs, this.#cluster.world);
   }
 
   commit(): Promise<unknown> {

@@ -37,7 +37,7 @@ export function findingsOf(world: World, test: LabTest): Finding[] {
 }
 
 function failureOf(
-  { property, rule, details, isBeyondCourse }: PropertyViolated,
+  { property, rule, details, isBeyondCourse, isShared }: PropertyViolated,
   test: Judged,
   where: Place,
 ): RunFailure {
@@ -46,6 +46,7 @@ function failureOf(
   return {
     kind,
     ...(isBeyondCourse && { isBeyondCourse }),
+    ...(isShared && { shared: 'check' }),
     rule: rule.id,
     property: name,
     statement,

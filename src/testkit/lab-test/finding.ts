@@ -12,6 +12,7 @@ import { DURING_RUN, type Named } from '../../verdict/during-run.ts';
  * - `forgiven`: the code works in the simulation, but may not with the course's own tester and files.
  * - `holds`: a handout's test fails with holds, but its deadlines may be too short for them.
  * - `unmatched filter`: a filter of a user's scenario has caught no message.
+ * - `waived`: the staff have made the rule a warning.
  */
 export const FINDING_REASONS = [
   'further check',
@@ -23,6 +24,7 @@ export const FINDING_REASONS = [
   'forgiven',
   'holds',
   'unmatched filter',
+  'waived',
 ] as const;
 
 export type FindingReason = (typeof FINDING_REASONS)[number];
@@ -35,4 +37,5 @@ export const FINDING_RULINGS: Readonly<Partial<Record<FindingReason, Named>>> = 
   'after Kill': DURING_RUN.onlyWarns,
   suspicion: DURING_RUN.onlyWarns,
   forgiven: DURING_RUN.onlyWarns,
+  waived: DURING_RUN.waived,
 };

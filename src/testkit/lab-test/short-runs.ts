@@ -54,12 +54,13 @@ export async function playWhole(
     digests.push(run.digest);
     // Their evidence would be taken for events of the main run.
     for (const finding of run.findings ?? [])
-      if (finding.reason === 'advice') findings.push({ ...finding, evidence: [] });
+      if (['advice', 'waived'].includes(finding.reason)) findings.push({ ...finding, evidence: [] });
     events += run.events;
     if (events > EVENTS_MAX) break;
   }
   const found = findings.length > 0 && { findings: uniqueBy(findings, ({ key }) => key) };
   if (findings.some(({ reason }) => reason === 'advice')) rulings.add(DURING_RUN.onlyWarns);
+  if (findings.some(({ reason }) => reason === 'waived')) rulings.add(DURING_RUN.waived);
   const whole = { ...first, ...found, digest: createHash('sha256').update(digests.join()).digest('hex') };
   return { run: [...rulings].reduce((run, ruling) => ruled(run, ruling), whole), shown: main };
 }

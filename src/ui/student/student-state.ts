@@ -2,11 +2,11 @@ import { basename, dirname } from 'node:path';
 import { findReference } from '../../base/reference-path.ts';
 import type { Problem, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
 import { plannedName } from '../../report/test-name.ts';
-import { earnedShare, roundPoints, VERDICTS } from '../../verdict/points.ts';
+import { VERDICTS } from '../../verdict/points.ts';
 import { searchedRuns } from './idle-search.ts';
 import { hasFailed, isCurrent, type Row, type Slot } from './result-grid.ts';
 import { untraced } from './seek-causes.ts';
-import { rowStates, studentCauses, studentVerdicts } from './student-verdicts.ts';
+import { earnedPoints, rowStates, studentCauses, studentVerdicts } from './student-verdicts.ts';
 import type { Tester } from './tester.ts';
 
 /** Everything that the student's page shows. @param problems besides those of the labs. */
@@ -30,13 +30,17 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
     return [{ id, title, tests, verdicts: verdicts.get(id) ?? [], isWatched: grid.watched.has(id), waits: reason }];
   });
   const stateOf = rowStates(tester);
+  const earned = earnedPoints(tester);
   const hasReference = findReference('labs') !== undefined;
   return {
     folder: { name: nameOf(project.folder), course: config.title, language, hasReference },
     parts,
     status: statusOf(tester, active, problems),
     ...Object.fromEntries(
-      grid.rows.map((row) => [`test ${row.test.id}`, { ...testView(row, tester), state: stateOf(row) }]),
+      grid.rows.map((row) => [
+        `test ${row.test.id}`,
+        { ...testView(row, tester), state: stateOf(row), earned: earned.get(row.test.id) ?? 0 },
+      ]),
     ),
   };
 }
@@ -74,10 +78,12 @@ function statusOf(tester: Tester, rows: readonly Row[], others: readonly Problem
   };
 }
 
-function testView(row: Row, { project: { config }, running, grid, building }: Tester): Omit<TestView, 'state'> {
+function testView(
+  row: Row,
+  { project: { config }, running, grid, building }: Tester,
+): Omit<TestView, 'state' | 'earned'> {
   const { test, part, lab, slots } = row;
   const points = config.parts[part]?.tests[test.id] ?? 0;
-  const statuses = slots.flatMap(({ run, isExtra }) => (isExtra ? [] : [run?.status ?? 'skipped']));
   const isOld = (slot: Slot) => slot.run !== undefined && (!isCurrent(slot) || lab.isStale || lab === building);
   const seedView = (slot: Slot): SeedView => {
     const last = slot.run === undefined ? 'open' : VERDICTS[slot.run.status];
@@ -103,7 +109,6 @@ function testView(row: Row, { project: { config }, running, grid, building }: Te
     isFurtherFailure:
       failed !== undefined && slots.filter(hasFailed).every(({ run }) => run?.courseStatus === 'passed'),
     points,
-    earned: roundPoints(points * (earnedShare(statuses, config.grade.rule) ?? 0)),
     seeds: slots.map(seedView),
     build: lab.problem === undefined ? lab.build?.id : undefined,
     hasEarlier: lab.earlier !== undefined,

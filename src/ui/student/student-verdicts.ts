@@ -1,6 +1,6 @@
 import { basename, resolve } from 'node:path';
 import { groupBy } from '../../base/group-by.ts';
-import { hasExtraTests } from '../../labs/courses/suite.ts';
+import { hasExtraTests, stricterIn } from '../../labs/courses/suite.ts';
 import type { CauseView, Status, TestView } from '../../pages/student-data.ts';
 import { asideLines } from '../../report/asides.ts';
 import { causeRows, reachOf } from '../../report/cause-text.ts';
@@ -79,6 +79,13 @@ export function rowStates({ grid, project }: Tester): (row: Row) => TestView['st
   };
 }
 
+/** Test id → the points that its last runs earn. Further seeds do not count. */
+export function earnedPoints({ grid, project }: Tester): Map<string, number> {
+  const slots = grid.rows.flatMap((row) => row.slots.filter(({ isExtra }) => !isExtra));
+  const { parts } = documentOf(slots.map(lastResultOf), project);
+  return new Map(parts.flatMap(({ tests }) => tests.map(({ id, earned }) => [id, earned])));
+}
+
 function lastResultOf(slot: Slot): FinishedRun {
   return slot.run ? { plannedRun: plannedRunOf(slot), run: slot.run } : skippedResult(plannedRunOf(slot), 'pending');
 }
@@ -92,6 +99,7 @@ function documentOf(results: readonly FinishedRun[], { config, replay }: Project
     course: {
       parts: config.course.parts.map(({ id }) => gradedPart(id, config)),
       rule: config.grade.rule,
+      isStricter: stricterIn(config.course),
       hints: config.hints === 'off' ? 'off' : 'rule',
       hasVerdicts: hasExtraTests(config.course),
     },

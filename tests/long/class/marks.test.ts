@@ -1,0 +1,85 @@
+import { cpSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { lostPointsOf } from '../../../src/class/grades/lost-points.ts';
+import { Desk, HAS_SANDBOX } from '../../desk.ts';
+import { gradesIn } from '../../example-class.ts';
+import { buggyReference } from '../../scenario/search/buggy.ts';
+
+/** The course's tests tolerate all of these. */
+const FLAWS = {
+  name: { file: 'mapreduce/files.ts', from: 'mr-out-$', to: 'mr-out$' },
+  panic: {
+    file: 'mapreduce/worker.ts',
+    from: "case 'exit':\n        return;",
+    to: "case 'exit':\n        throw new Error('late');",
+  },
+  balance: {
+    file: 'shardctrler/rebalance.ts',
+    from: 'const room = quotas(shards, gids);',
+    to: 'const room = gids.length > shards.length + 1 ? new Map([[Math.min(...gids), shards.length]]) : quotas(shards, gids);',
+  },
+};
+
+function deskOf(flaws, config = {}) {
+  const desk = new Desk({ 'grading.config.json': JSON.stringify({ version: 1, course: '2022', seeds: 1, ...config }) });
+  for (const id of flaws) cpSync(buggyReference(FLAWS[id]), join(desk.folder, 'class', id), { recursive: true });
+  return desk;
+}
+
+/** Student → the rule behind each lost point. */
+function lossesIn(desk, run) {
+  const { submissions } = gradesIn(desk.folder, run);
+  return Object.fromEntries(
+    submissions.map((grade) => [grade.id, lostPointsOf(grade).map(({ points, loss }) => `${points} ${loss?.rule}`)]),
+  );
+}
+
+test.skipIf(!HAS_SANDBOX)(
+  'a flaw that every test sees costs one point, and the staff can waive it for the class',
+  async () => {
+    const desk = deskOf(['name', 'panic']);
+    await desk.labs('grade class --parts 1 --out run');
+    expect(lossesIn(desk, 'run')).toEqual({ name: ['1 mapreduce.clean-output'], panic: ['1 all.no-uncaught-error'] });
+    expect(desk.scores()).toEqual({ name: 15, panic: 15 });
+    expect(desk.read('run/report/index.html')).toMatch(
+      /Broken rules.*mapreduce\.clean-output.*>name<\/bdi><\/a> \(−1\)/s,
+    );
+    expect(desk.read('run/report/submissions/name.html')).toMatch(
+      /Rule mapreduce\.clean-output: .*\(mapreduce\.md#rules\)/,
+    );
+    const appeal = await desk.labs('verify run --student name');
+    expect(appeal.stdout).toMatch(/charged +the rule mapreduce\.clean-output is broken in 1\/wc,/);
+
+    const waiving = (...waive) =>
+      writeFileSync(
+        join(desk.folder, 'grading.config.json'),
+        JSON.stringify({ version: 1, course: '2022', seeds: 1, waive }),
+      );
+    waiving('mapreduce.clean-outputs');
+    expect((await desk.labs('regrade run --recount --out typo')).stderr).toContain(
+      "did you mean 'mapreduce.clean-output'?",
+    );
+    waiving('mapreduce.clean-output');
+    await desk.labs('regrade run --recount --out waived');
+    expect(desk.scores('waived')).toEqual({ name: 16, panic: 15 });
+    expect(desk.read('waived/report/submissions/name.html')).toContain('your course has made this rule a warning');
+    expect((await desk.labs('test 1 --submission class/name')).exitCode).toBe(0);
+  },
+);
+
+test.skipIf(!HAS_SANDBOX)('the course’s tests earn the same points with and without our stricter checks', async () => {
+  const desk = deskOf(['panic', 'balance']);
+  const ofCourse = async (suite) => {
+    await desk.labs(`grade class --parts 1,4A --suite ${suite} --out ${suite}`);
+    return gradesIn(desk.folder, suite).submissions.map(({ report }) =>
+      report.parts.flatMap(({ tests }) =>
+        tests.flatMap((run) => (run.suite === 'course' ? `${run.id} ${run.earned}` : [])),
+      ),
+    );
+  };
+  expect(await ofCourse('all')).toEqual(await ofCourse('course'));
+  expect(desk.scores('course')).toEqual({ balance: 18, panic: 18 });
+  expect(lossesIn(desk, 'all').balance).toContain('1 shardctrler.balance');
+  expect(lossesIn(desk, 'all').balance.length).toBeLessThanOrEqual(3);
+});
