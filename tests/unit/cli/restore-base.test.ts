@@ -1,20 +1,17 @@
 import { execSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { changeFiles } from '../../../bench/change-files.mjs';
 import { lendPackages } from '../../../src/cli/ci/base/lend-packages.ts';
 import { readBase } from '../../../src/cli/ci/base/read-base.ts';
 import { inFolder } from '../../../src/cli/ci/in-folder.ts';
 import { folderWith } from '../../cli/labs.ts';
-import { plannedChange } from '../../pull-requests/planned-change.ts';
-import { commit, git, requiring } from '../../pull-requests/repository.ts';
+import { CODE, config, HASH, judgedWith, linked, POINTER } from '../../pull-requests/gaps.ts';
+import { commit, git } from '../../pull-requests/repository.ts';
 
 const FILE = 'part/rule.ts';
-const HASH = createHash('sha256').update('base').digest('hex');
 const STORED = `.git/lfs/objects/${HASH.slice(0, 2)}/${HASH.slice(2, 4)}/${HASH}`;
-const POINTER = `version https://git-lfs.github.com/spec/v1\noid sha256:${HASH}\nsize 4\n`;
 
 const baseOf = (cwd, ref = 'HEAD^') => inFolder(cwd, () => readBase(ref));
 const textIn = ({ tree, repository }, name = FILE) => readFileSync(tree.pathOf(join(repository, name)), 'utf8');
@@ -23,12 +20,6 @@ function cloneOf(origin, ...options) {
   const cwd = folderWith({});
   git(origin, 'config', 'uploadpack.allowFilter', 'true');
   git(cwd, 'clone', '--no-local', ...options, origin, '.');
-  return cwd;
-}
-
-function linked(cwd, name, target) {
-  mkdirSync(dirname(join(cwd, name)), { recursive: true });
-  symlinkSync(target, join(cwd, name));
   return cwd;
 }
 
@@ -170,21 +161,7 @@ describe('a part of the base', () => {
 });
 
 describe('a gap', () => {
-  const config = (more = {}) => requiring(['2A/initial-election'], more);
-  const CODE = { 'raft.ts': '' };
   const NAMED = { ...CODE, ...config({ scenarios: [{ file: 'staff/a.scenario.ts', points: 1 }] }) };
-
-  const PICTURE = 'src/raft/design.png';
-  const GO = { ...config(), 'src/go.mod': 'module 6.824\n', 'src/raft/raft.go': 'package raft\n' };
-
-  /** The base has these files, and a submodule that nobody can fetch, or a link to nothing. The change adds code and a config. */
-  function judgedWith(files, { submodule = '', link = '', changes = { ...CODE, ...config() } } = {}) {
-    const cwd = folderWith(files);
-    commit(link ? linked(cwd, link, submodule || '/absent/result') : cwd);
-    if (submodule) git(cwd, 'update-index', '--add', '--cacheinfo', `160000,${'1'.repeat(40)},${submodule}`);
-    git(cwd, 'commit', '--amend', '--no-edit');
-    return plannedChange(cwd, changes);
-  }
 
   it.each([
     ['scenarios', { ...CODE, ...config() }, { submodule: 'scenarios' }],
@@ -195,11 +172,6 @@ describe('a gap', () => {
     ['code, if there is no config', CODE, { submodule: 'lib' }],
     ['the config', { ...CODE, 'grading.config.json': POINTER }, {}],
     ['one scenario', { ...CODE, ...config(), 'a.scenario.ts': POINTER }, {}],
-    [
-      'the data of a test in Go, which the change replaces',
-      { ...GO, [PICTURE]: POINTER },
-      { changes: { [PICTURE]: '' } },
-    ],
   ])('stops the command if it may hold %s', async (_, files, gap) => {
     await expect(judgedWith(files, gap)).rejects.toMatchObject({
       code: 'no-base',
@@ -211,8 +183,6 @@ describe('a gap', () => {
     ['a submodule in which no rule can lie', { ...CODE, ...config() }, { submodule: 'docs/theme' }],
     ['data that no rule reads', { ...CODE, ...config(), 'data/large.json': POINTER }, {}],
     ['a picture, even without a config', { ...CODE, 'figure.png': POINTER }, {}],
-    ['a picture in a Go module that the change lacks, too', { ...GO, [PICTURE]: POINTER }, { changes: {} }],
-    ['a link to nothing in a Go module', GO, { link: 'src/raft/logs', changes: {} }],
     ['a link to nothing, even without a config', CODE, { link: 'result' }],
     [
       'a link to nothing beside a broken scenario',
