@@ -35,6 +35,8 @@ export interface Clause {
   weights?: Weights;
   /** They replace `weights` in a short run. */
   inShortRuns?: Weights;
+  /** The rule of which this one is a special case. Both are charged as one, and a waiver of that rule covers this one. */
+  narrows?: Clause;
 }
 
 /** `performance`: the code works, but costs too much. `vacuous`: the test could not have failed. */
@@ -110,6 +112,11 @@ export class Contract {
 export function weightOf(clause: Clause, assignment: Assignment, { isShortRun = false } = {}): Weight {
   const weights = (isShortRun ? clause.inShortRuns : undefined) ?? clause.weights;
   return weights?.[assignment] ?? (assignment === 'instructions' ? undefined : weights?.pages) ?? 'error';
+}
+
+/** Tells whether a list of ids, such as the staff's waivers, covers a clause. */
+export function isAmong({ id, narrows }: Clause, ids: readonly string[] = []): boolean {
+  return ids.includes(id) || (narrows !== undefined && isAmong(narrows, ids));
 }
 
 /** The source of a clause in a few words: `raft.md#rules; Raft §5.2`. */

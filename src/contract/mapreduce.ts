@@ -87,6 +87,7 @@ export const cleanOutput: Rule = MAPREDUCE.rule({
 export const cleanAfterStraggler: Rule = MAPREDUCE.rule({
   id: 'clean-after-straggler',
   name: 'clean output after a straggler',
+  narrows: cleanOutput,
   kind: 'safety',
   sentence: 'even a stalled worker leaves no file behind whose name begins with mr-out',
   source: { instructions: ['mapreduce.md#rules', 'only output files have names that begin with `mr-out`'] },

@@ -59,6 +59,7 @@ export const leaderKeepsWaiting: Rule = RSM.rule({
 export const noTimeout: Rule = RSM.rule({
   id: 'no-timeout',
   name: 'no timeout',
+  narrows: leaderKeepsWaiting,
   kind: 'liveness',
   sentence: 'submit() has no timeout, not even one that is longer than the course’s tests wait',
   source: { instructions: ['rsm.md#rules', '**`submit` has no timeout.**'] },

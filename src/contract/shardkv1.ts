@@ -1,5 +1,6 @@
 import { Contract, type Rule } from './contract.ts';
 import { KVRAFT1 } from './kvraft1.ts';
+import { knownOutcome } from './kvsrv.ts';
 import { SHARDING } from './sharding.ts';
 
 export const SHARDKV1: Contract = new Contract('shardkv1', 'Sharded service since 2025', [SHARDING, KVRAFT1]);
@@ -34,6 +35,7 @@ export const shardProgress: Rule = SHARDKV1.rule({
 export const shardedKnownOutcome: Rule = SHARDKV1.rule({
   id: 'maybe-only-in-doubt',
   name: 'a put follows its shard',
+  narrows: knownOutcome,
   kind: 'safety',
   sentence: 'a clerk retries at the shard’s new group, instead of returning ErrMaybe',
   source: { instructions: ['shardkv1.md#rules', 'A put follows its shard to the new group.'] },

@@ -2,6 +2,7 @@
 
 import { compareRanks } from '../base/compare-ranks.ts';
 import { groupBy } from '../base/group-by.ts';
+import { ruleWithId } from '../contract/registry.ts';
 import { isLuckTrial, isVaried } from './planned-run.ts';
 import { earnedShare, roundPoints, type ScoringRule, VERDICTS } from './points.ts';
 import type { FinishedRun, RunResult } from './run-result.ts';
@@ -92,15 +93,20 @@ function chargesIn(entries: readonly Entry[], { rule: scoring, isStricter }: Mar
   const breaksAny = ({ sharedRules = [] }: Run) => sharedRules.length > 0;
   let left = scored.reduce((sum, entry) => sum + entry.points * spared(entry, breaksAny), 0);
   const payers = new Set<Entry>();
-  const rules = new Set(scored.flatMap(({ runs }) => runs.flatMap(({ sharedRules = [] }) => sharedRules)));
+  const broken = [
+    ...new Set(scored.flatMap(({ runs }) => runs.flatMap((run) => run.sharedRules ?? ownRule(run) ?? []))),
+  ];
+  const charged = (id = '') => broken.find((other) => other === ruleWithId(id)?.narrows?.id) ?? id;
+  const rules = new Set(broken.map(charged));
+  // Rules that only a test's own question has found get no charge.
   return [...rules].flatMap((rule): Charge | Charge[] => {
-    const breaks = ({ sharedRules = [] }: Run) => sharedRules.includes(rule);
+    const breaks = ({ sharedRules = [] }: Run) => sharedRules.map(charged).includes(rule);
     // With k of n seeds, it may take several rules together to fail a test.
     const gravity = (entry: Entry) => (entry.runs.some(breaks) ? spared(entry, breaks) || spared(entry, breaksAny) : 0);
     const seen = scored.filter((entry) => gravity(entry) > 0);
     if (seen.length === 0) return [];
     const seenIn = seen.map(({ id }) => id);
-    const loser = scored.find(({ runs, share = 1 }) => share < 1 && runs.some((run) => ownRule(run) === rule));
+    const loser = scored.find(({ runs, share = 1 }) => share < 1 && runs.some((run) => charged(ownRule(run)) === rule));
     if (loser !== undefined) return { rule, seenIn, test: loser.id, points: 0 };
     // A challenge that breaks a rule does not reach into the part's points.
     const isOfChallenge = seen.every(({ isOptional }) => isOptional);

@@ -1,6 +1,6 @@
 import { known } from '../base/assert.ts';
 import { noDataRace, noPanicAfterKill } from '../contract/all-labs.ts';
-import { weightOf } from '../contract/contract.ts';
+import { isAmong, weightOf } from '../contract/contract.ts';
 import { ruleWithId } from '../contract/registry.ts';
 import { delaysMessages } from '../harness/holds.ts';
 import type { Variation } from '../harness/variation.ts';
@@ -86,8 +86,9 @@ export const RUN_RULINGS: readonly Ruling<Facts, Variation>[] = [
   },
   {
     ...DURING_RUN.waived,
-    decide({ status, failure }, { variation: { waived = [] } }) {
-      if (!failure?.rule || !waived.includes(failure.rule) || !PLAIN_FAILURES.includes(status)) return false;
+    decide({ status, failure }, { variation: { waived } }) {
+      const rule = ruleWithId(failure?.rule ?? '');
+      if (!failure || !rule || !isAmong(rule, waived) || !PLAIN_FAILURES.includes(status)) return false;
       return { is: 'warning', finding: { ...failure, reason: 'waived', key: failure.property } };
     },
   },

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { cleanAfterStraggler, cleanOutput } from '../../src/contract/mapreduce.ts';
 import { type Marking, type PricedTest, worthOf } from '../../src/verdict/charges.ts';
 import { earnedShare, roundPoints, type ScoringRule, sumPoints } from '../../src/verdict/points.ts';
 import type { FinishedRun, RunResult } from '../../src/verdict/run-result.ts';
@@ -37,6 +38,7 @@ test.each<[title: string, Record<string, string>, losers: string]>([
   ['two rules', { c1: '+A', c2: '+B', s1: 'ok', s2: 'ok', s3: 'ok' }, 's1 s2'],
   ['two rules in a single test', { c1: 'ok', s1: '+A+B', s2: 'ok' }, 's1'],
   ['a rule that a test’s own question has paid for', { c1: '+A', s1: 'ok', s2: 'A' }, 's2'],
+  ['a rule and its special case', { s1: `+${cleanAfterStraggler.id}`, s2: `+${cleanOutput.id}` }, 's1'],
   ['a rule beside another bug', { c1: '+A', s1: 'B', s2: 'ok' }, 's1 s2'],
   ['a rule in a part without stricter tests', { c1: 'ok', c2: '+A', c3: '+A' }, 'c2'],
   ['a rule in a part whose stricter points are lost', { c1: '+A', s1: 'B' }, 's1'],

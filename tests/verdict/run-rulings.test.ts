@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { noDataRace } from '../../src/contract/all-labs.ts';
-import { atomicOutput } from '../../src/contract/mapreduce.ts';
+import { atomicOutput, cleanAfterStraggler, cleanOutput } from '../../src/contract/mapreduce.ts';
 import { parseToken } from '../../src/execution/token.ts';
 import { NO_DATA_RACE } from '../../src/testkit/lab-test/data-races.ts';
 import { naming } from '../../src/testkit/lab-test/failure.ts';
@@ -77,6 +77,7 @@ const paused = (test: LabTest): PlannedRun => ({ ...parseToken(COURSE, '2A/re-el
 const WITH_DEADLINES = paused(originalTest({ hasKnownDeadlines: true }, { ports: [] }));
 const AT_OUR_LIMIT = 'inconclusive by course-test-at-our-limit';
 
+const WAIVING = { ...OURS, variation: { checks: 'strict', waived: [cleanOutput.id] } } as const;
 const IN_GO = { assignment: 2022 };
 
 const SINGLE_RUNS: [title: string, outcome: string, PlannedRun, RunResult][] = [
@@ -86,6 +87,9 @@ const SINGLE_RUNS: [title: string, outcome: string, PlannedRun, RunResult][] = [
   ['a rule that only warns in Go', 'passed by rule-only-warns', OURS, ended('failed', naming(atomicOutput), IN_GO)],
   ['the same in TypeScript', 'failed', OURS, ended('failed', naming(atomicOutput), { assignment: 'instructions' })],
   ['a data race under --race', 'failed', OURS, ended('failed', naming(noDataRace), IN_GO)],
+  ['a waived rule', 'passed by waived', WAIVING, ended('failed', naming(cleanOutput))],
+  ['a special case of it', 'passed by waived', WAIVING, ended('failed', naming(cleanAfterStraggler))],
+  ['another rule', 'failed', WAIVING, ended('failed')],
   ['a failing search', 'failed', SEARCH, ended('failed')],
   ['a search without a verdict', 'passed by search-run-undecided', SEARCH, ended('inconclusive')],
   ['a search with a call that labs lacks', 'inconclusive', SEARCH, LACKING_CALL],

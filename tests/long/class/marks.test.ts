@@ -79,7 +79,7 @@ test.skipIf(!HAS_SANDBOX)('the course’s tests earn the same points with and wi
     );
   };
   expect(await ofCourse('all')).toEqual(await ofCourse('course'));
-  expect(desk.scores('course')).toEqual({ balance: 18, panic: 18 });
+  expect(desk.scores('course')).toEqual({ balance: 19, panic: 19 });
   expect(lossesIn(desk, 'all').balance).toContain('1 shardctrler.balance');
   expect(lossesIn(desk, 'all').balance.length).toBeLessThanOrEqual(3);
 });

@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { known } from '../../src/base/assert.ts';
+import { findTest } from '../../src/config/names.ts';
+import { noDataRace } from '../../src/contract/all-labs.ts';
+import type { Variation } from '../../src/harness/variation.ts';
+import { naming } from '../../src/testkit/lab-test/failure.ts';
+import type { LabTest } from '../../src/testkit/lab-test/lab-test.ts';
+import { withOwnAnswer } from '../../src/verdict/own-question.ts';
+import type { RunResult } from '../../src/verdict/run-result.ts';
+import { COURSE, ended, PASSED, PORT } from './builders.ts';
+
+const STRICTER = findTest(COURSE, '2A/two-candidates');
+const WITH_SHORT_RUNS = findTest(COURSE, '3A/swarm');
+
+const check = (rule: string) => ended('failed', { rule, shared: 'check' });
+const ending = (rule: string) => ended('failed', { rule, shared: 'final phase' });
+const own = (rule: string) => ended('failed', { rule });
+
+test.each<[title: string, LabTest, runs: RunResult[], answer: string, repeats: Variation[]]>([
+  ['its own failure', STRICTER, [own('A')], 'fails', []],
+  ['a shared check, and then a pass', STRICTER, [check('A'), PASSED], 'breaks A', [{ noted: ['A'] }]],
+  [
+    'two shared checks',
+    STRICTER,
+    [check('A'), check('B'), PASSED],
+    'breaks A B',
+    [{ noted: ['A'] }, { noted: ['A', 'B'] }],
+  ],
+  ['a shared check, and then its own failure', STRICTER, [check('A'), own('B')], 'fails B', [{ noted: ['A'] }]],
+  ['a shared check, and then no verdict', STRICTER, [check('A'), ended('inconclusive')], 'fails', [{ noted: ['A'] }]],
+  ['a shared check that cannot be noted', STRICTER, [check('A'), check('A')], 'fails A', [{ noted: ['A'] }]],
+  ['a shared check of its own subject', STRICTER, [check(STRICTER.property.id)], 'fails', []],
+  ['its final phase', STRICTER, [ending('A')], 'breaks A', []],
+  [
+    'its final phase, before short runs',
+    WITH_SHORT_RUNS,
+    [ending('A'), own('B')],
+    'fails B',
+    [{ skipsFinalPhase: true }],
+  ],
+  ['a data race', STRICTER, [ended('failed', naming(noDataRace))], `breaks ${noDataRace.id}`, []],
+  ['a limit of the machine', STRICTER, [ended('oom', { shared: 'final phase' })], 'fails', []],
+  ['a stricter check in the course’s test', PORT, [{ ...check('A'), courseStatus: 'passed' }], 'breaks A', []],
+  [
+    'the course’s check after it',
+    PORT,
+    [{ ...check('A'), courseStatus: 'failed', courseRun: own('B') }],
+    'fails B',
+    [],
+  ],
+])('a test that meets %s', async (_, labTest, runs, answer, repeats) => {
+  const asked: (Variation | undefined)[] = [];
+  const { sharedRules, ownFailure } = await withOwnAnswer(
+    { test: labTest, seed: 1 },
+    known(runs[0], 'run'),
+    async ({ variation }) => known(runs[asked.push(variation)], 'repeat'),
+  );
+  expect((sharedRules ? ['breaks', ...sharedRules] : ['fails', ownFailure?.rule ?? []].flat()).join(' ')).toBe(answer);
+  expect(asked).toEqual(repeats);
+});
