@@ -13,5 +13,6 @@ export const BENCHMARKS = [
   'go-test',
   'ports',
   'bugs',
+  'class',
   'system-bugs',
 ];

@@ -12,6 +12,7 @@ export const WITHOUT_GO: Results = {
   checkers: [/lists, stale +serializability +\d+ ms {2}ok/],
   'large-histories': [/cas-register, 0.1 MB: .*; ok/],
   autograder: [/reference\/labs: ([1-9]\d*) of \1 points/, HAS_SANDBOX],
+  class: [/^labs-2A: 1 of 1\nall: 1 of 1 as expected/m, HAS_SANDBOX],
   questions: [/to the prompt: [\d.]+ s\n--var held: .* times labs list/, process.platform === 'linux'],
   search: [/^all: 1 of 1, median/m],
   'system-bugs': [/^1 .*: labs (lecture|compare) /m],
