@@ -9,6 +9,7 @@ import { parseArgs } from 'node:util';
 import { LabsError } from '../dist/base/errors.js';
 import { EXIT } from '../dist/base/exit-code.js';
 import { packagePath } from '../dist/base/package-path.js';
+import { lostPointsOf } from '../dist/class/grades/lost-points.js';
 import { userPath } from './bugs/chosen-clone.mjs';
 import { sized } from './sized.mjs';
 import { LABS } from './time-command.mjs';
@@ -37,12 +38,9 @@ function configOf({ year, part, tests }) {
   return { version: 1, course: year, ...(points && { parts: { [part]: points } }) };
 }
 
-function outcomeOf({ earned, points, status, tests, report }) {
-  const lost = new Set(tests.filter((test) => test.earned < test.points).map(({ id }) => id));
-  const causes = report.parts.flatMap(
-    (part) => part.charges ?? part.tests.filter(({ id }) => lost.has(id)).map(({ failure }) => failure),
-  );
-  const rules = [...new Set(causes.flatMap((cause) => cause?.rule ?? []))].sort();
+function outcomeOf(grade) {
+  const { earned, points, status } = grade;
+  const rules = [...new Set(lostPointsOf(grade).flatMap(({ loss }) => loss?.rule ?? []))].sort();
   return { earned, of: points, rules, ...(status !== 'graded' && { status }) };
 }
 
