@@ -77,6 +77,18 @@ export const termMonotonic: Rule = RAFT.rule({
   hint: 'the term of a stale request or reply is adopted; currentTerm is not persisted before a message carries it (Figure 2, State)',
 });
 
+export const higherTermWins: Rule = RAFT.rule({
+  id: 'higher-term-wins',
+  name: 'a higher term wins',
+  kind: 'liveness',
+  sentence: 'every reply carries its sender’s term, and a caller with a lower term adopts it',
+  source: {
+    instructions: ['raft.md#read', 'Every line of Figure 2 is a requirement.'],
+    paper: 'Raft, Figure 2, All Servers',
+  },
+  hint: 'a higher term in a reply to RequestVote or AppendEntries is ignored; a rejection does not carry the receiver’s term (Figure 2, All Servers)',
+});
+
 export const termStability: Rule = RAFT.rule({
   id: 'term-stability',
   name: 'term stability',

@@ -1,4 +1,4 @@
-import { Contract, type Rule } from './contract.ts';
+import { type Clause, Contract, type Rule } from './contract.ts';
 import { NETWORK } from './network.ts';
 
 export const SERVICES: Contract = new Contract('services', 'All services', [NETWORK]);
@@ -10,9 +10,23 @@ SERVICES.input({
 });
 
 SERVICES.input({
+  id: 'any-characters',
+  sentence: 'keys and values may contain any characters, and a value may be empty',
+  source: {
+    instructions: ['README.md#rules-for-all-services', 'Every string is a valid key or value'],
+    page: 'key/value labs: keys and values are strings',
+  },
+});
+
+/**
+ * In Go, the empty string also stands for a field that was never set, and the course's pages and tests never use it as a
+ * key. No other string is special there, so the input above covers all of them.
+ */
+export const anyString: Clause = SERVICES.input({
   id: 'any-string',
-  sentence: 'every string is a valid key or value, including the empty one and `__proto__`',
+  sentence: 'every string is a valid key, even the empty one',
   source: { instructions: ['README.md#rules-for-all-services', 'Every string is a valid key or value'] },
+  weights: { pages: 'allowed' },
 });
 
 export const linearizability: Rule = SERVICES.rule({

@@ -1,7 +1,7 @@
 import { oneAtATime } from '../../contract/kvappend.ts';
-import { APPENDS, firstOperations, ODD_TEXTS, TestList } from '../../testkit/verbs.ts';
+import { APPENDS, asKeys, firstOperations, known, ODD_TEXTS, TestList } from '../../testkit/verbs.ts';
 import { KVAPPEND } from './lab.ts';
-import { KVAPPEND_RUNS } from './short-runs.ts';
+import { KVAPPEND_INPUTS, KVAPPEND_RUNS } from './short-runs.ts';
 
 /** Our own tests of the key/value server. */
 export const tests = new TestList();
@@ -43,14 +43,17 @@ tests.add(KVAPPEND, {
   hint: 'a duplicate is recognized by its key and value, not by its request number; an empty value is taken for a missing one',
   isExtra: true,
   minimum: { operations: 3 * ODD_TEXTS.length },
+  shortRuns: KVAPPEND_INPUTS,
   opensPart: true,
   async run({ cluster }) {
     await firstOperations(cluster, APPENDS);
     const [writer, reader] = [cluster.newClerk(), cluster.newClerk()];
-    for (const text of ODD_TEXTS) {
-      await writer.append(text, text);
-      await writer.append(text, text);
+    const keys = asKeys(cluster.world, ODD_TEXTS);
+    for (const [i, key] of keys.entries()) {
+      const text = known(ODD_TEXTS[i], 'odd text');
+      await writer.append(key, text);
+      await writer.append(key, text);
     }
-    for (const text of ODD_TEXTS) await reader.get(text);
+    for (const key of keys) await reader.get(key);
   },
 });

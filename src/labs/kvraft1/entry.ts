@@ -9,5 +9,5 @@ export const KVRAFT1_ENTRY: LabEntry = {
   },
   observesRaft: true,
   edition: 4,
-  stricterEdition: 10,
+  stricterEditions: [10, 11],
 };

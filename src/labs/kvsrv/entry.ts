@@ -8,7 +8,7 @@ export const KVSRV_ENTRY: LabEntry = {
     kvsrvCrowd: { module: 'kvsrv-crowd', factory: 'kvsrvCrowdProgram' },
     kvsrvClerk: { module: 'kvsrv-clerk', factory: 'kvsrvClerkProgram' },
   },
-  stricterEdition: 10,
+  stricterEditions: [10, 11],
 };
 
 export const LOCK_ENTRY: LabEntry = {
@@ -16,5 +16,5 @@ export const LOCK_ENTRY: LabEntry = {
   exports: ['makeLock'],
   programs: { lockClient: { module: 'lock-client', factory: 'lockClientProgram' } },
   companions: [KVSRV_ENTRY],
-  stricterEdition: 10,
+  stricterEditions: [10, 11],
 };

@@ -4,5 +4,6 @@ export const RAFT_ENTRY: LabEntry = {
   name: 'raft',
   exports: ['makeRaft'],
   programs: { raft: { module: 'raft', factory: 'raftProgram' } },
+  partEditions: { 'raft/snapshots': [11] },
   hasCheapPorts: true,
 };

@@ -1,4 +1,4 @@
-import { ODD_TEXTS } from '../../testkit/key-value/everyday-texts.ts';
+import { asKeys, ODD_TEXTS } from '../../testkit/key-value/everyday-texts.ts';
 import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import type { Gid, ShardKvCluster } from './cluster.ts';
 
@@ -12,13 +12,14 @@ export async function moveOddTexts(
   { from, to }: { from: Gid; to: Gid },
 ): Promise<void> {
   phase.stage('keys such as "" and "__proto__" are read and written, and move to another group, which restarts');
+  const keys = asKeys(cluster.world, KEYS);
   const clerk = cluster.newClerk();
   const read = async (): Promise<void> => {
-    for (const key of KEYS) await cluster.soon(clerk.get(key));
+    for (const key of keys) await cluster.soon(clerk.get(key));
     cluster.expectLinearizable();
   };
   await read();
-  for (const key of KEYS) await cluster.soon(clerk.append(key, `x ${key} y`));
+  for (const key of keys) await cluster.soon(clerk.append(key, `x ${key} y`));
   await read();
   await cluster.join(to);
   await cluster.leave(from);

@@ -1,4 +1,5 @@
 import { wholeValues } from '../../contract/services.ts';
+import { asKeys } from '../key-value/everyday-texts.ts';
 import type { Reader } from '../key-value/read-without-minorities.ts';
 import type { ShortRuns } from '../lab-test/lab-test.ts';
 import { ANY_TEXTS } from '../search/services/texts.ts';
@@ -16,7 +17,7 @@ export function everyInput<Clerk extends Reader>(makeStore: (run: PointRun) => S
     const store = makeStore(run);
     const { cluster, groups, shards } = store;
     const clients = new StoreClients(store, run);
-    const keys = ANY_TEXTS.filter((key) => isUsableKey(store, key));
+    const keys = asKeys(cluster.world, ANY_TEXTS).filter((key) => isUsableKey(store, key));
     const readBack = async () => {
       for (const key of keys) await cluster.soon(clients.with((clerk) => clerk.get(key)));
       cluster.expectLinearizable();
@@ -44,4 +45,9 @@ export function everyInput<Clerk extends Reader>(makeStore: (run: PointRun) => S
   };
   const what = 'a clerk writes keys and values such as "" and "__proto__"';
   return atEveryPoint({ what, property: wholeValues, workload, faults: [], runs: 0 });
+}
+
+/** That short run for a test whose subject the odd texts are. Up to edition 10, the lab's `swarm` has it instead. */
+export function oddTextRuns<Clerk extends Reader>(makeStore: (run: PointRun) => Store<Clerk>): ShortRuns {
+  return (random, behaviour) => (behaviour.confinesOddTexts ? everyInput(makeStore)(random, behaviour) : []);
 }

@@ -6,8 +6,9 @@ import type { AnyGroup, ServiceGroupOptions } from '../key-value/service-group.t
 import { variedClients } from '../key-value/varied-clients.ts';
 import type { TestDefinition } from '../lab-test/define-test.ts';
 import type { FinalPhase } from '../lab-test/final-phase.ts';
-import type { LabTest, ShortRun } from '../lab-test/lab-test.ts';
+import type { LabTest, ShortRun, ShortRuns } from '../lab-test/lab-test.ts';
 import { runsOfSearch } from '../search/define-search.ts';
+import { oddTextRuns } from './every-input.ts';
 import { firstOperations, SWARM_FACTS } from './first-operations.ts';
 import type { PointRun } from './point-run.ts';
 import type { Operations, Store } from './store.ts';
@@ -20,20 +21,41 @@ interface Service<Clerk extends Reader, Group> {
   operations: Operations<Clerk>;
   search: LabTest;
   takesSnapshots: boolean;
+  /** True if the lab has no other test of odd keys and values. */
+  hasOddTexts?: boolean;
 }
 
-/** The test of a replicated key/value service that has its short runs. */
-export function serviceSwarm<Clerk extends Reader, Group extends AnyGroup & Store<Clerk>['cluster']>({
+type StoreGroup<Clerk extends Reader> = AnyGroup & Store<Clerk>['cluster'];
+type StoreOptions<Clerk extends Reader, Group> = Pick<Service<Clerk, Group>, 'group' | 'operations' | 'takesSnapshots'>;
+
+function storeMaker<Clerk extends Reader, Group extends StoreGroup<Clerk>>({
   group,
   operations,
-  search,
   takesSnapshots,
-}: Service<Clerk, Group>): TestDefinition<ServiceScenario<Group>> {
-  const makeStore = ({ world, random }: PointRun): Store<Clerk> => {
+}: StoreOptions<Clerk, Group>) {
+  return ({ world, random }: PointRun): Store<Clerk> => {
     const maxRaftState = takesSnapshots ? random.pick(SMALL_LOGS) : -1;
     const cluster = new group(world, { servers: 3, isReliable: true, maxRaftState });
     return { cluster, operations, groups: () => [cluster] };
   };
+}
+
+/** The short runs of a replicated service's test of odd keys and values. */
+export function serviceInputs<Clerk extends Reader, Group extends StoreGroup<Clerk>>(
+  service: StoreOptions<Clerk, Group>,
+): ShortRuns[] {
+  return [oddTextRuns(storeMaker(service))];
+}
+
+/** The test of a replicated key/value service that has its short runs. */
+export function serviceSwarm<Clerk extends Reader, Group extends StoreGroup<Clerk>>({
+  group,
+  operations,
+  search,
+  takesSnapshots,
+  hasOddTexts = false,
+}: Service<Clerk, Group>): TestDefinition<ServiceScenario<Group>> {
+  const makeStore = storeMaker({ group, operations, takesSnapshots });
   const snapshots = takesSnapshots && { maxRaftState: 1_000 };
   const crowd: ShortRun = {
     property: linearizability,
@@ -53,7 +75,13 @@ export function serviceSwarm<Clerk extends Reader, Group extends AnyGroup & Stor
     minimum: { operations: 10 },
     run: ({ cluster }) => firstOperations<Clerk>(cluster, operations),
     shortRuns: [
-      ...storeRuns({ makeStore, faults: SERVICE_FAULTS, runs, outages: takesSnapshots ? [] : ['write', 'get'] }),
+      ...storeRuns({
+        makeStore,
+        faults: SERVICE_FAULTS,
+        runs,
+        outages: takesSnapshots ? [] : ['write', 'get'],
+        hasOddTexts,
+      }),
       () => [crowd],
       runsOfSearch(search, 6),
       ...(takesSnapshots ? [unchangedStore(makeStore)] : []),

@@ -27,6 +27,8 @@ export interface StoreSeries<Clerk extends Reader> {
   runs: { write: number; otherWrite?: number; get: number };
   /** The operations that also meet an outage. A write then meets its clerk's timeout, too. */
   outages: readonly OperationName[];
+  /** True if the lab has no other test of odd keys and values. They then have a short run of their own here. */
+  hasOddTexts?: boolean;
 }
 
 type OperationName = keyof StoreSeries<Reader>['runs'];
@@ -40,8 +42,16 @@ export const SERVICE_FAULTS: readonly PointFault<OneOperation>[] = [
   laggingFollower,
 ];
 
-/** The short runs of a key/value store: every input, and each operation with a fault at every point. */
-export function storeRuns<Clerk extends Reader>({ makeStore, faults, runs, outages }: StoreSeries<Clerk>): ShortRuns[] {
+/** The short runs of a key/value store: each operation with a fault at every point. */
+export function storeRuns<Clerk extends Reader>({
+  makeStore,
+  faults,
+  runs,
+  outages,
+  hasOddTexts,
+}: StoreSeries<Clerk>): ShortRuns[] {
+  const inputs: ShortRuns = (random, behaviour) =>
+    hasOddTexts || !behaviour.confinesOddTexts ? everyInput(makeStore)(random, behaviour) : [];
   const series = (name: OperationName) => ({
     what: `a clerk ${name === 'get' ? 'reads' : 'writes'} a key`,
     property: linearizability,
@@ -51,7 +61,7 @@ export function storeRuns<Clerk extends Reader>({ makeStore, faults, runs, outag
     ...(['write', 'get', 'otherWrite'] as const)
       .filter((name) => runs[name] !== undefined)
       .map((name) => atEveryPoint({ ...series(name), faults, runs: runs[name] ?? 0 })),
-    everyInput(makeStore),
+    inputs,
     ...outages.map((name) => {
       const waits = name === 'write' ? [outage, overdueReply] : [outage];
       return atEveryPoint({ ...series(name), faults: waits, runs: waits.length });

@@ -1,3 +1,6 @@
+import { anyString } from '../../contract/services.ts';
+import type { World } from '../../harness/world.ts';
+
 /**
  * Keys and values as people write them, with the characters that a home-made encoding takes for separators. Each begins
  * with an ASCII character: Go finds the shard of a key by its bytes, and TypeScript by its UTF-16 units.
@@ -36,3 +39,9 @@ export const ODD_TEXTS: readonly string[] = [
   'two\nlines',
   'ключ 🔑',
 ];
+
+/** These texts as keys. Another key stands in for the empty one if the student's contract lacks that. */
+export function asKeys(world: World, texts: readonly string[]): readonly string[] {
+  const hasEmptyKey = !world.behaviour.confinesOddTexts || world.demands(anyString);
+  return hasEmptyKey ? texts : texts.map((text) => text || 'empty');
+}

@@ -30,8 +30,8 @@ export function isUsualRate(rate: number): boolean {
 }
 
 /**
- * The unusual conditions of a run that failed. Those that only delay progress count while they last. Those that can
- * leave a wrong state behind count for the rest of the run.
+ * The unusual conditions of a run that failed, from its whole history. A repair does not undo a fault: the terms, logs and
+ * timers that it has left behind may be the cause. Only a slow link that the contract allows is forgotten after its repair.
  */
 export function conditionsOf(run: Run, entry: LabEntry, behaviour: Behaviour = behaviourOf()): Condition[] {
   const { faults, nodes, failure, hasOvertakenCopies, assignment } = run;
@@ -39,18 +39,20 @@ export function conditionsOf(run: Run, entry: LabEntry, behaviour: Behaviour = b
   const name = (node: number) => nodes[node] ?? `node ${node}`;
   const set = (key: string, { kind }: Pick<Condition, 'kind'>, text: string | false, clause?: Clause | false) => {
     const isForeign = !!clause && weightOf(clause, assignment ?? USUAL_YEAR) !== 'error';
-    if (text === false) conditions.delete(key);
-    else conditions.set(key, { kind, text, isForeign });
+    if (text !== false) conditions.set(key, { kind, text, isForeign });
+    else if (!isForeign) conditions.delete(key);
   };
   // Safety must not depend on timing, and no clock causes a deadlock.
   const isOfTiming = (failure.kind === 'liveness' || failure.kind === 'performance') && failure.cause !== 'deadlock';
   const isLocal = entry.isOnOneMachine === true;
   const network = isLocal ? unreliableJobNetwork : unreliableNetwork;
+  const rates = new Map<number, number[]>();
   for (const { fault } of faults) {
     switch (fault.kind) {
       case 'clock': {
-        const text = `the clock of ${name(fault.node)} runs at ${showNumber(fault.rate, 2)} times its usual speed`;
-        set(`clock ${fault.node}`, fault, !isUsualRate(fault.rate) && text, isOfTiming && skewedClock);
+        const history = [...(rates.get(fault.node) ?? []), fault.rate];
+        rates.set(fault.node, history);
+        set(`clock ${fault.node}`, fault, describeClock(name(fault.node), history), isOfTiming && skewedClock);
         break;
       }
       case 'cut':
@@ -87,6 +89,16 @@ export function conditionsOf(run: Run, entry: LabEntry, behaviour: Behaviour = b
     set('overtaken', { kind: 'overtaken-copy' }, text, behaviour.excusesOvertakenCopies && overtakenCopy);
   }
   return [...conditions.values()];
+}
+
+/** @param rates all that the node's clock has had, in order. @returns false if none is unusual. */
+function describeClock(node: string, rates: readonly number[]): string | false {
+  const last = rates.findLast((rate) => !isUsualRate(rate));
+  if (last === undefined) return false;
+  const lasts = last === rates.at(-1);
+  const shown = lasts ? [last] : [...new Set(rates.filter((rate) => !isUsualRate(rate)))];
+  const speed = `${shown.map((rate) => showNumber(rate, 2)).join(' and ')} times its usual speed`;
+  return lasts ? `the clock of ${node} runs at ${speed}` : `the clock of ${node} ran at ${speed} earlier`;
 }
 
 /** The change that frees a run of these conditions. */

@@ -67,7 +67,8 @@ export async function playWhole(
 function* shortRunsOf({ test, seed, variation: { races, ...usual } }: SingleRun, isGo: boolean): Iterable<SingleRun> {
   const root = rootOf(seed);
   const random = new RandomStream(root, 'short runs');
-  const assignment = assignmentOf({ isGo }, { ...test.variation, ...usual }, behaviourOfRun(test, usual));
+  const behaviour = behaviourOfRun(test, usual);
+  const assignment = assignmentOf({ isGo }, { ...test.variation, ...usual }, behaviour);
   const isSpared = (fault: Clause) => weightOf(fault, assignment) !== 'error';
   // A failure that needs a fault of which the student was not told would end the series, and then be excused.
   const variation: Variation = {
@@ -78,7 +79,7 @@ function* shortRunsOf({ test, seed, variation: { races, ...usual } }: SingleRun,
   };
   let count = 0;
   for (const series of test.shortRuns ?? []) {
-    for (const short of series(random))
+    for (const short of series(random, behaviour))
       yield { test: { ...test, ...short, isShortRun: true }, seed: `${root}/${test.name}/${++count}`, variation };
   }
 }

@@ -25,6 +25,8 @@ interface TesterTraits {
   asksBeforeInstalling: boolean;
   /** Do its tests with snapshots skip a command whose index is too low, such as 0? Otherwise they fail. */
   skipsOldCommands: boolean;
+  /** Does a snapshot in its tests of Raft hold the last index and all commands? Otherwise it holds only the last command. */
+  snapshotsWholeLog: boolean;
   job: JobLayout;
 }
 
@@ -40,13 +42,14 @@ const OF_2020: TesterTraits = {
   readsApplyChEarly: true,
   asksBeforeInstalling: false,
   skipsOldCommands: true,
+  snapshotsWholeLog: false,
   job: { ...INPUTS, coordinatorFolder: 'main/mr-tmp', workerFolder: 'main/mr-tmp', inputPrefix: '../' },
 };
 
 /** Each year with its changes. */
 const CHANGES: readonly (readonly [year: number, changes: Partial<TesterTraits>])[] = [
   [2021, { readsApplyChEarly: false, asksBeforeInstalling: true }],
-  [2022, { skipsOldCommands: false }],
+  [2022, { skipsOldCommands: false, snapshotsWholeLog: true }],
   [2023, { asksBeforeInstalling: false }],
   [
     2026,

@@ -8,6 +8,7 @@ import {
   readAroundConfirmation,
   readWithoutMinorities,
   requireMinimum,
+  serviceInputs,
   serviceSwarm,
   TestList,
   usualCauses,
@@ -418,6 +419,7 @@ tests.add(KVRAFT, {
   isExtra: true,
   faults: ['all servers restarted'],
   minimum: { operations: 4 * ODD_TEXT_COUNT, faults: { restart: 3 } },
+  shortRuns: serviceInputs({ group: KvCluster, operations: APPENDS, takesSnapshots: false }),
   async run({ cluster }) {
     const clerk = cluster.newClerk();
     await writeOddTexts(cluster, clerk);

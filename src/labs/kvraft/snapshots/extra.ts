@@ -1,6 +1,6 @@
 import { progress } from '../../../contract/replicated.ts';
 import { durableWrites, exactlyOnce, wholeValues } from '../../../contract/services.ts';
-import { APPENDS, ELECTION_MS, expectSizes, serviceSwarm, TestList } from '../../../testkit/verbs.ts';
+import { APPENDS, ELECTION_MS, expectSizes, serviceInputs, serviceSwarm, TestList } from '../../../testkit/verbs.ts';
 import { KvCluster } from '../cluster.ts';
 import { genericTest } from '../generic-test.ts';
 import { KVRAFT } from '../lab.ts';
@@ -148,6 +148,7 @@ tests.add(KVRAFT, {
   isExtra: true,
   faults: ['all servers restarted from their snapshots'],
   minimum: { operations: 3 * ODD_TEXT_COUNT, faults: { restart: 3 } },
+  shortRuns: serviceInputs({ group: KvCluster, operations: APPENDS, takesSnapshots: true }),
   async run({ cluster }) {
     const clerk = cluster.newClerk();
     await writeOddTexts(cluster, clerk);

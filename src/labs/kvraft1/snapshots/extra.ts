@@ -8,5 +8,11 @@ export const tests = new TestList();
 
 tests.add(KVRAFT1, {
   name: 'kvraft1/snapshots/swarm',
-  ...serviceSwarm({ group: Kvraft1Cluster, operations: VERSIONS, search: KVRAFT1_SEARCHES[1], takesSnapshots: true }),
+  ...serviceSwarm({
+    group: Kvraft1Cluster,
+    operations: VERSIONS,
+    search: KVRAFT1_SEARCHES[1],
+    takesSnapshots: true,
+    hasOddTexts: true,
+  }),
 });

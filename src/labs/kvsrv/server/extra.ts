@@ -1,6 +1,7 @@
 import { maybeAfterRetry, oneWriterPerVersion } from '../../../contract/kvsrv.ts';
 import { wholeValues } from '../../../contract/services.ts';
 import {
+  asKeys,
   expectAnswer,
   expectFound,
   firstOperations,
@@ -12,7 +13,7 @@ import {
   VERSIONS,
 } from '../../../testkit/verbs.ts';
 import { KVSRV } from '../lab.ts';
-import { KVSRV_RUNS } from './short-runs.ts';
+import { KVSRV_INPUTS, KVSRV_RUNS } from './short-runs.ts';
 
 /** Our own tests of the key/value server. */
 export const tests = new TestList();
@@ -87,13 +88,15 @@ tests.add(KVSRV, {
   hint: 'an empty value is taken for a missing key; in TypeScript, a plain object stands in for a Map, and has inherited keys such as __proto__',
   isExtra: true,
   minimum: { operations: 3 * ODD_TEXTS.length },
+  shortRuns: KVSRV_INPUTS,
   async run({ cluster }) {
     const clerk = cluster.newClerk();
-    for (const key of ODD_TEXTS) await expectFound(cluster.soon(clerk.get(key)), { value: '', version: 0 });
-    for (const [i, key] of ODD_TEXTS.entries()) {
+    const keys = asKeys(cluster.world, ODD_TEXTS);
+    for (const key of keys) await expectFound(cluster.soon(clerk.get(key)), { value: '', version: 0 });
+    for (const [i, key] of keys.entries()) {
       await expectAnswer(cluster.soon(clerk.put(key, valueUnder(i), 0)), 'OK', 'version 0 creates the key');
     }
-    for (const [i, key] of ODD_TEXTS.entries()) {
+    for (const [i, key] of keys.entries()) {
       await expectFound(cluster.soon(clerk.get(key)), { value: valueUnder(i), version: 1 });
     }
   },

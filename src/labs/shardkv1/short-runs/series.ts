@@ -43,6 +43,7 @@ export const GROUP_RUNS: readonly ShortRuns[] = [
     faults: [lostReply, delayedRequest, uncommittedEntry, interruptedLeader],
     runs: { write: 8, get: 2 },
     outages: ['write', 'get'],
+    hasOddTexts: true,
   }),
   runsOfSearch(groupSearch, 1),
   unchangedStore((run) => new Changes(run).store),
