@@ -58,6 +58,8 @@ export async function playWhole(
     events += run.events;
     if (events > EVENTS_MAX) break;
   }
+  // In an earlier edition, the test may have had none.
+  if (digests.length === 1) return { run: first, shown: main };
   const found = findings.length > 0 && { findings: uniqueBy(findings, ({ key }) => key) };
   if (findings.some(({ reason }) => reason === 'advice')) rulings.add(DURING_RUN.onlyWarns);
   const whole = { ...first, ...found, digest: createHash('sha256').update(digests.join()).digest('hex') };

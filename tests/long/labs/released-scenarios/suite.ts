@@ -17,7 +17,7 @@ const reference = join(oldData('ef122b86'), 'reference', 'labs');
 
 export function defineTests(shard: Shard): void {
   test.each(shard(RUNS))('$token with the bug $id keeps its run', async ({ token, patches, end }) => {
-    const [, name, edition, holds] = token.match(/^(.*)@1v(\d)(~holds\.1)?$/);
+    const [, name, edition, holds] = token.match(/^(.*)@1v(\d+)(~holds\.1)?$/);
     const variation = { edition: Number(edition), ...(holds && { strategy: { name: 'holds', salt: 1 } }) };
     const { status, digest } = await runReference(definedTest(name), patches, variation, 1, reference);
     expect(`${status} ${digest.slice(0, 12)}`).toBe(end);
