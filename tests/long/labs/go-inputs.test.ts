@@ -46,7 +46,8 @@ describe.skipIf(!hasGo())('code in Go', () => {
     ['', '3A/odd-texts@1v10', 'failed'],
     ['', '3A/odd-texts@1v11', 'passed'],
     ['', '3A/swarm@1v11', 'passed'],
-    ['user:42:name', '3A/odd-texts@1v11', 'failed'],
+    // Seed 1 gives this key the empty value.
+    ['user:42:name', '3A/odd-texts@2v11', 'failed'],
     ['user:42:name', '3A/swarm@1v11', 'passed'],
   ])('that reserves the key "%s": %s has %s', async (key, token, status) => {
     expect(await statusOf(token, '2022', reserving(key))).toBe(status);
