@@ -58,6 +58,8 @@ export async function playWhole(
     events += run.events;
     if (events > EVENTS_MAX) break;
   }
+  // In an earlier edition, the test may have had none.
+  if (digests.length === 1) return { run: first, shown: main };
   const found = findings.length > 0 && { findings: uniqueBy(findings, ({ key }) => key) };
   if (findings.some(({ reason }) => reason === 'advice')) rulings.add(DURING_RUN.onlyWarns);
   if (findings.some(({ reason }) => reason === 'waived')) rulings.add(DURING_RUN.waived);
@@ -68,7 +70,8 @@ export async function playWhole(
 function* shortRunsOf({ test, seed, variation: { races, ...usual } }: SingleRun, isGo: boolean): Iterable<SingleRun> {
   const root = rootOf(seed);
   const random = new RandomStream(root, 'short runs');
-  const assignment = assignmentOf({ isGo }, { ...test.variation, ...usual }, behaviourOfRun(test, usual));
+  const behaviour = behaviourOfRun(test, usual);
+  const assignment = assignmentOf({ isGo }, { ...test.variation, ...usual }, behaviour);
   const isSpared = (fault: Clause) => weightOf(fault, assignment) !== 'error';
   // A failure that needs a fault of which the student was not told would end the series, and then be excused.
   const variation: Variation = {
@@ -79,7 +82,7 @@ function* shortRunsOf({ test, seed, variation: { races, ...usual } }: SingleRun,
   };
   let count = 0;
   for (const series of test.shortRuns ?? []) {
-    for (const short of series(random))
+    for (const short of series(random, behaviour))
       yield { test: { ...test, ...short, isShortRun: true }, seed: `${root}/${test.name}/${++count}`, variation };
   }
 }
