@@ -89,6 +89,16 @@ export const termStability: Rule = RAFT.rule({
   hint: 'the heartbeat interval is not well below the election timeout; a heartbeat does not reset the election timer; a leader’s own election timer fires (Figure 2)',
 });
 
+/** The course’s page lets a leader have one call underway to each follower. A late reply then costs an election, and nothing else. */
+export const heartbeatsDoNotWait: Rule = RAFT.rule({
+  id: 'heartbeats-do-not-wait',
+  name: 'heartbeats do not wait',
+  kind: 'liveness',
+  sentence: 'a leader sends heartbeats to a follower even while that follower’s reply is late',
+  source: { instructions: ['raft.md#rules', 'A slow or dead peer must not delay elections, heartbeats or commits.'] },
+  weights: { pages: 'warning' },
+});
+
 export const onlyLeadersSend: Rule = RAFT.rule({
   id: 'only-leaders-send-entries',
   name: 'only leaders send entries',

@@ -25,6 +25,21 @@ export const shardProgress: Rule = SHARDKV.rule({
   },
 });
 
+/** The course’s page lets a group pause all operations during a change. Only its challenge 2, which has tests of its own, does not. */
+export const giverKeepsServing: Rule = SHARDKV.rule({
+  id: 'giver-keeps-serving',
+  name: 'a giver keeps serving',
+  kind: 'liveness',
+  sentence: 'a group that cannot hand over some shards keeps serving those that it retains',
+  source: {
+    instructions: [
+      'shardkv.md#rules',
+      'A group that cannot hand over some shards keeps serving those that it retains.',
+    ],
+  },
+  weights: { pages: 'warning' },
+});
+
 export const handoverSafety: Rule = SHARDKV.rule({
   id: 'safe-handover',
   name: 'safe handover',

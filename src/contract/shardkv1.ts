@@ -1,16 +1,16 @@
-import { Contract, type Rule } from './contract.ts';
+import { type Clause, Contract, type Rule } from './contract.ts';
 import { KVRAFT1 } from './kvraft1.ts';
 import { SHARDING } from './sharding.ts';
 
 export const SHARDKV1: Contract = new Contract('shardkv1', 'Sharded service since 2025', [SHARDING, KVRAFT1]);
 
-SHARDKV1.fault({
+export const controllerFailure: Clause = SHARDKV1.fault({
   id: 'controller-failure',
   sentence: 'a controller is cut off at any RPC, and may come back later',
   source: { instructions: ['shardkv1.md#rules', 'A controller may be cut off at any RPC, and come back later.'] },
 });
 
-SHARDKV1.fault({
+export const groupShutdown: Clause = SHARDKV1.fault({
   id: 'group-shutdown',
   sentence: 'a group that has left is shut down forever',
   source: { instructions: ['shardkv1.md#rules', 'A group that has left may be shut down forever'] },

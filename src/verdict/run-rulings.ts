@@ -28,7 +28,9 @@ interface Facts extends PlannedRun {
   ended: RunResult;
   /** The faults of a failed run that do not count against this student. */
   foreign: readonly Condition[];
-  /** The same seed without these faults, once a ruling has asked for it. */
+  /** The faults that may excuse a hang in a stricter test, in words. */
+  hangsUnder?: string | undefined;
+  /** The same seed without both kinds of faults, once a ruling has asked for it. */
   repeat?: RunResult;
 }
 
@@ -99,9 +101,11 @@ export const RUN_RULINGS: readonly Ruling<Facts, Variation>[] = [
   {
     name: 'repeat-undecided',
     reason: 'The failure may need a fault outside the contract, but the repeat without that fault has no verdict.',
-    decide({ status, failure }, { test, foreign, repeat }) {
-      if (failure === null || foreign.length === 0 || !PLAIN_FAILURES.includes(status)) return false;
-      if (repeat === undefined) return { asksFor: withoutConditions(foreign) };
+    decide({ status, failure }, { test, foreign, hangsUnder, repeat }) {
+      if (failure === null || !PLAIN_FAILURES.includes(status)) return false;
+      if (foreign.length === 0 && hangsUnder === undefined) return false;
+      if (repeat === undefined)
+        return { asksFor: { ...(foreign.length > 0 && withoutConditions(foreign)), waitsAgain: true } };
       // A search has other runs, so there such a repeat leaves a warning.
       if (repeat.failure === null || !leavesOpen(repeat) || (isSearch(test) && isUncounted(repeat))) return false;
       const { property, statement, message, hint } = repeat.failure;
@@ -113,9 +117,33 @@ export const RUN_RULINGS: readonly Ruling<Facts, Variation>[] = [
     reason:
       'The seed fails only with a fault that is no error in this student’s contract, so the failure is a warning.',
     decide({ status, failure }, { foreign, repeat }) {
-      if (failure === null || repeat === undefined || !PLAIN_FAILURES.includes(status)) return false;
+      if (failure === null || foreign.length === 0 || repeat === undefined || !PLAIN_FAILURES.includes(status))
+        return false;
       const finding = { ...failure, reason: 'advice', key: `${failure.property} ${foreign[0]?.kind}` } as const;
-      return ['passed', 'inconclusive'].includes(statusWithoutRaces(repeat)) && { is: 'warning', finding };
+      return breaksNoRule(repeat) && { is: 'warning', finding };
+    },
+  },
+  {
+    name: 'hang-ends-with-faults',
+    reason:
+      'The code goes on once the faults end, and neither test nor contract demands progress under them, so the hang is a warning.',
+    decide({ status, failure }, { hangsUnder, repeat }) {
+      if (failure === null || hangsUnder === undefined || repeat === undefined || !PLAIN_FAILURES.includes(status))
+        return false;
+      const actual = `${failure.actual}\nthe code went on once labs had ended the faults`;
+      const conditions = [hangsUnder, failure.conditions].filter(Boolean).join('; ');
+      const finding = { ...failure, actual, conditions, reason: 'advice', key: `${failure.property} hang` } as const;
+      return breaksNoRule(repeat) && { is: 'warning', finding };
+    },
+  },
+  {
+    name: 'fails-without-faults',
+    reason: 'The test has ended the faults that might excuse a hang, and has waited once more, but it still fails.',
+    decide({ status, failure }, { hangsUnder, repeat }) {
+      if (failure === null || hangsUnder === undefined || !repeat?.failure || !PLAIN_FAILURES.includes(status))
+        return false;
+      const note = `labs ended the faults (${hangsUnder}) and waited once more, but the test still failed: ${repeat.failure.message}`;
+      return { is: 'unchanged', failure: { ...failure, actual: `${failure.actual}\n${note}` } };
     },
   },
 ];
@@ -151,17 +179,22 @@ function caseOf(plannedRun: PlannedRun, ended: RunResult): [RunResult, Facts] {
     ];
   }
   if (test.original !== undefined) return [ended, { ...facts, subject: 'course’s test' }];
-  const { hasOvertakenCopies: _, assignment: __, ...run } = ended;
+  const { hasOvertakenCopies: _, assignment: __, hangsUnder, ...run } = ended;
   if (failure === null || mayComeFromLabs(failure) || wasStopped(ended) || failure.property === NO_DATA_RACE)
     return [run, { ...facts, subject: 'our test' }];
   const behaviour = behaviourOfRun(test, variation);
   const conditions = conditionsOf({ ...ended, failure }, test.entry, behaviour);
-  const foreign = counts('advice', variation, behaviour) ? [] : conditions.filter(({ isForeign }) => isForeign);
+  const isStrict = counts('advice', variation, behaviour);
+  const foreign = isStrict ? [] : conditions.filter(({ isForeign }) => isForeign);
   const told = conditions.length === 0 ? failure : { ...failure, conditions: describeConditions(conditions) };
   return [
     { ...run, failure: told },
-    { ...facts, subject: 'our test', foreign },
+    { ...facts, subject: 'our test', foreign, hangsUnder: isStrict ? undefined : hangsUnder },
   ];
+}
+
+function breaksNoRule(repeat: RunResult): boolean {
+  return ['passed', 'inconclusive'].includes(statusWithoutRaces(repeat));
 }
 
 /**

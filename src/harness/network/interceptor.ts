@@ -55,6 +55,14 @@ export class Interceptor {
     return this.#waiting.map(({ receiver }) => receiver);
   }
 
+  /** True while a message is delayed, or a rule may hit one. */
+  get isActive(): boolean {
+    const mayHit = this.#rules.some(
+      ({ rule, hits }) => rule.method === undefined || hits.get(rule.method) !== rule.count,
+    );
+    return mayHit || this.#waiting.length > 0;
+  }
+
   add(rule: Interception): void {
     this.#rules.push({ rule, hits: new Map() });
   }

@@ -1,3 +1,4 @@
+import { controllerFailure, groupShutdown } from '../../contract/shardkv1.ts';
 import { readWithoutMinorities } from '../../testkit/key-value/read-without-minorities.ts';
 import { withFurtherChecks } from '../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
@@ -30,6 +31,7 @@ export interface Shardkv1Scenario extends Scenario {
 /** Shard groups. Whatever a test does, the whole history must be linearizable at its end. */
 export const SHARDKV1: Lab<Shardkv1Scenario> = {
   entry: SHARDKV1_ENTRY,
+  progressUnder: { outage: groupShutdown, pause: controllerFailure },
   prepare(world, scenario) {
     const { maxRaftState = -1, isUnreliable = false, groups, minimum } = scenario;
     const cluster = new Shardkv1Cluster(world, { maxRaftState, isReliable: !isUnreliable, groups });

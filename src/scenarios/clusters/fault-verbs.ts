@@ -1,9 +1,10 @@
+import { isPaused } from '../../harness/faults/majority.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Crashes, MessageFilter, Network } from '../../sdk/scenario.ts';
 import { idsOf } from '../../testkit/servers/cluster.ts';
 import { Mistake } from '../mistake.ts';
 import type { Context } from '../play/context.ts';
-import { isPaused, largestLast } from '../play/scenario-faults.ts';
+import { largestLast } from '../play/scenario-faults.ts';
 import { simulationVerbs } from './simulation-verbs.ts';
 
 export function networkVerbs(context: Context): Network {

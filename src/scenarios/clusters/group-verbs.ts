@@ -1,11 +1,11 @@
 import { leaderElection } from '../../contract/raft.ts';
+import { isPaused } from '../../harness/faults/majority.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Group } from '../../sdk/scenario.ts';
 import { ANSWER_MS } from '../../testkit/servers/await-answer.ts';
 import type { ServerGroup } from '../../testkit/servers/server-group.ts';
 import { Mistake } from '../mistake.ts';
 import type { Context } from '../play/context.ts';
-import { isPaused } from '../play/scenario-faults.ts';
 
 export const ASK_EVERY_MS = 20;
 

@@ -1,3 +1,6 @@
+import { isPaused, majorityOf, reaches } from '../../harness/faults/majority.ts';
+import { endObstacles } from '../../harness/faults/obstacles.ts';
+import type { AnyFault } from '../../harness/faults/registry.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { type Cluster, idsOf } from '../../testkit/servers/cluster.ts';
 import { namesOf } from './handles.ts';
@@ -35,20 +38,18 @@ export class ScenarioFaults {
   /** No fault begins afterwards. */
   endAll(): void {
     const { world, faults } = this.#cluster;
-    faults.mayOmit = () => false;
-    if (this.#smallerSides().length > 0) faults.inject({ kind: 'partition', groups: [idsOf(world.nodes)] });
-    if (this.canRestart) for (const { id } of this.#crashed()) faults.inject({ kind: 'restart', node: id });
+    const repairs: AnyFault[] = [];
+    if (this.#smallerSides().length > 0) repairs.push({ kind: 'partition', groups: [idsOf(world.nodes)] });
+    if (this.canRestart) for (const { id } of this.#crashed()) repairs.push({ kind: 'restart', node: id });
     for (const { id } of this.groups.flat().filter(isPaused))
-      faults.inject({ kind: 'pause', node: id, isPaused: false });
+      repairs.push({ kind: 'pause', node: id, isPaused: false });
+    endObstacles(world, [{ repairs }], faults);
     this.#filters.onlyWatch();
-    world.isFaultFree = true;
   }
 
   /** The working servers on the side that has a majority; empty if there is none. */
   majorityOf(servers: readonly SimNode[]): SimNode[] {
-    const running = servers.filter((server) => server.isAlive && !isPaused(server));
-    const sides = running.map((server) => running.filter((other) => this.#reaches(server, other)));
-    return sides.find(({ length }) => 2 * length > servers.length) ?? [];
+    return majorityOf(this.#cluster.world, servers);
   }
 
   /** Tells in a clause why the majorities of some groups cannot work with each other, and with some other nodes. */
@@ -85,17 +86,13 @@ export class ScenarioFaults {
   }
 
   #reaches(from: SimNode, to: SimNode): boolean {
-    return from === to || this.#cluster.world.network.link(from.id, to.id).isEnabled;
+    return reaches(this.#cluster.world, from, to);
   }
 }
 
 export function largestLast(sides: SimNode[][], servers: readonly SimNode[]): SimNode[][] {
   const sizeOf = (side: readonly SimNode[]): number => side.filter((node) => servers.includes(node)).length;
   return sides.toSorted((a, b) => sizeOf(a) - sizeOf(b));
-}
-
-export function isPaused({ deferred }: SimNode): boolean {
-  return deferred !== undefined;
 }
 
 function clause(nodes: readonly SimNode[], state: string): string | undefined {

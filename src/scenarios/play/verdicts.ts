@@ -3,6 +3,7 @@ import type { Property } from '../../contract/contract.ts';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { World } from '../../harness/world.ts';
 import { type FailureDetails, Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
 import { DURING_RUN } from '../../verdict/during-run.ts';
 import { Mistake } from '../mistake.ts';
 
@@ -65,10 +66,6 @@ export function evenWithoutFaults({ property, details }: PropertyViolated, fault
 
 export function blockedWait(verb: string, obstacle: string): Mistake {
   return new Mistake(`${verb}() waits while ${obstacle}`, REMEDY);
-}
-
-export function isOfLiveness(error: unknown): error is PropertyViolated {
-  return error instanceof PropertyViolated && error.property.kind === 'liveness';
 }
 
 /** Tells whether one of the scenario's own checks has failed. */

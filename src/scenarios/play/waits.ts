@@ -1,7 +1,8 @@
+import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
 import { Mistake } from '../mistake.ts';
 import type { Call, Driver } from './driver.ts';
 import { Edition9, type Guessed } from './edition-9.ts';
-import { blockedWait, evenWithoutFaults, hinderedWait, isAssertion, isOfLiveness } from './verdicts.ts';
+import { blockedWait, evenWithoutFaults, hinderedWait, isAssertion } from './verdicts.ts';
 
 const PASSING_FAULTS = 'the scenario injects faults';
 

@@ -2,6 +2,7 @@ import type { PendingCall } from '../../checker/kv-history.ts';
 import type { Rule } from '../../contract/contract.ts';
 import type { World } from '../../harness/world.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
+import { timedOut } from '../lab-test/hangs.ts';
 import { within } from '../lab-test/within.ts';
 import type { AnswerLog } from '../servers/answer-log.ts';
 import { awaitAnswer } from '../servers/await-answer.ts';
@@ -26,7 +27,7 @@ export async function expectSoon<T>(promise: Promise<T>, expectation: Expectatio
   const done = promise.then((value) => ({ value }));
   const result = await within(world, withinMs, done);
   if (result !== undefined) return result.value;
-  throw tooLate(expectation, `${withinMs / 1000} s`);
+  throw timedOut(world, tooLate(expectation, `${withinMs / 1000} s`), () => expectSoon(promise, expectation));
 }
 
 function tooLate(expectation: Expectation, limit: string): PropertyViolated {

@@ -1,5 +1,6 @@
 import type { Limits } from '../../harness/simulation/budget.ts';
 import type { World } from '../../harness/world.ts';
+import { DESPITE_LOSSES, type ProgressUnder } from './hangs.ts';
 import type { LabEntry } from './lab-entry.ts';
 import type { LabTest, PreparedTest, TestFacts } from './lab-test.ts';
 
@@ -14,6 +15,8 @@ export interface Lab<LabScenario> {
   entry: LabEntry;
   /** The limits of its tests, unless a test has its own. */
   limits?: Partial<Limits>;
+  /** All of its tests declare this, besides their own. */
+  progressUnder?: ProgressUnder;
   prepare(world: World, scenario: LabScenario): PreparedTest;
 }
 
@@ -46,6 +49,7 @@ export function defineTest<LabScenario>(lab: Lab<LabScenario>, definition: Named
     ...(definition.shortRuns && { shortRuns: definition.shortRuns }),
     ...(withHolds && { withHolds }),
     ...(limits && { limits }),
+    progressUnder: { ...(isUnreliable && DESPITE_LOSSES), ...lab.progressUnder, ...definition.progressUnder },
     entry: lab.entry,
     prepare: (world) => lab.prepare(world, definition),
   };

@@ -1,6 +1,7 @@
 import type { World } from '../../harness/world.ts';
 import { beyondCourse } from '../lab-test/checks.ts';
 import type { PropertyViolated } from '../lab-test/failure.ts';
+import { timedOut } from '../lab-test/hangs.ts';
 import { within } from '../lab-test/within.ts';
 
 /** Retries, elections and migrations fit in, and servers that give up waiting only after seconds. */
@@ -30,7 +31,7 @@ export async function awaitAnswer<T>(
   while (prompt === undefined && leftMs() > 0) prompt = await within(world, Math.ceil(leftMs()), done);
   if (prompt !== undefined) return prompt.value;
   beyondCourse(world, 'further check', () => {
-    throw late(`${ANSWER_MS / 1000} s`);
+    throw timedOut(world, late(`${ANSWER_MS / 1000} s`), () => awaitAnswer(world, promise, late));
   });
   const { virtualMs } = world.budget.limits;
   const slow = await within(world, Math.max(0, Math.floor(virtualMs - world.nowMs)), done);

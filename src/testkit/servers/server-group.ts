@@ -44,6 +44,7 @@ export class ServerGroup extends Cluster {
     // The course's tester cannot see what Raft applies to a service.
     this.log = log ?? observingBeyondCourse(world, 'further check', new AppliedLog(world));
     this.watch = new GroupWatch(world, servers, this.log);
+    world.groups.add(this);
     for (const server of servers) world.boot(server);
   }
 
@@ -95,11 +96,15 @@ export class ServerGroup extends Cluster {
       if (leader !== undefined) return leader;
     }
     const names = this.connected.map(({ spec }) => spec.name).join(', ');
-    return this.fail(leaderElection, {
-      message: 'no leader was elected',
-      expected: `one of ${names} becomes leader within ${Math.round((this.world.nowMs - sinceMs) / 1000)} s`,
-      actual: `none of them claims to be leader; terms: ${await this.describeTerms()}`,
-    });
+    return this.timeOut(
+      leaderElection,
+      {
+        message: 'no leader was elected',
+        expected: `one of ${names} becomes leader within ${Math.round((this.world.nowMs - sinceMs) / 1000)} s`,
+        actual: `none of them claims to be leader; terms: ${await this.describeTerms()}`,
+      },
+      () => this.electedLeader(patience),
+    );
   }
 
   /** The connected server that says that it leads, in the highest term if several do. */
@@ -154,11 +159,15 @@ export class ServerGroup extends Cluster {
     const deadlineMs = this.world.nowMs + withinMs;
     while (!(await holds())) {
       if (this.world.nowMs >= deadlineMs) {
-        this.fail(property, {
-          message: `timed out waiting until ${what}`,
-          expected: `${what} within ${withinMs / 1000} s`,
-          actual: 'it did not happen',
-        });
+        this.timeOut(
+          property,
+          {
+            message: `timed out waiting until ${what}`,
+            expected: `${what} within ${withinMs / 1000} s`,
+            actual: 'it did not happen',
+          },
+          () => this.until(property, what, holds, withinMs),
+        );
       }
       await this.elapse(POLL_MS);
     }

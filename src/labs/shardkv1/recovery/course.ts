@@ -1,4 +1,4 @@
-import { changesEnd, changeWaitsForGroups } from '../../../contract/shardkv1.ts';
+import { changesEnd, changeWaitsForGroups, controllerFailure } from '../../../contract/shardkv1.ts';
 import { background, scenario, TestList, usualCauses, within } from '../../../testkit/verbs.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
 import { SHARDKV1, SHARDKV1_COURSE } from '../lab.ts';
@@ -126,5 +126,6 @@ tests.add(SHARDKV1_COURSE, {
     const tester = await ShardTester.withValues(cluster);
     for (let turn = 0; turn < TURNS; turn++) await partitionController(tester, { first: controller, comesBack: false });
   },
+  progressUnder: { interceptedMessages: controllerFailure, cutLink: controllerFailure },
   shortRuns: RECOVERY_RUNS,
 });

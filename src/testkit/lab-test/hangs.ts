@@ -1,0 +1,102 @@
+import type { Clause } from '../../contract/contract.ts';
+import { unreliableNetwork } from '../../contract/network.ts';
+import { agreement } from '../../contract/raft.ts';
+import { endObstacles, type Obstacle, type ObstacleKind, obstaclesIn } from '../../harness/faults/obstacles.ts';
+import { BudgetExceeded } from '../../harness/simulation/budget.ts';
+import type { World } from '../../harness/world.ts';
+import { PropertyViolated } from './failure.ts';
+import type { FinalPhase } from './final-phase.ts';
+import type { LabTest } from './lab-test.ts';
+
+/** The faults under which a test demands progress, each with the rule or the fault of the contract that says so. */
+export type ProgressUnder = Readonly<Partial<Record<ObstacleKind, Clause>>>;
+
+/** Going on without a minority is the purpose of a Raft group, so that is a subject of every test that has one. */
+const IN_EVERY_TEST: ProgressUnder = { minority: agreement };
+
+/** The declaration of a test whose network is unreliable from beginning to end. */
+export const DESPITE_LOSSES: ProgressUnder = { unreliableNetwork };
+
+/** At the end of a test's time, a call that is this old hangs. Younger ones only show that the code is slow. */
+const HANGING_MS = 10_000;
+const POLL_MS = 100;
+/** Longer than any single wait. */
+const EXPERIMENT_MS = 600_000;
+
+/** A wait that has timed out. */
+interface Hang {
+  /** The faults that were in force at that moment. */
+  obstacles: readonly Obstacle[];
+  /** Waits for as long once more, and rejects if that is not enough. */
+  again(): Promise<unknown>;
+}
+
+const hangs = new WeakMap<PropertyViolated, Hang>();
+
+/** Marks a violation as the end of a wait that can be repeated. */
+export function timedOut(world: World, violation: PropertyViolated, again: Hang['again']): PropertyViolated {
+  if (isOfLiveness(violation)) hangs.set(violation, { obstacles: obstaclesIn(world), again });
+  return violation;
+}
+
+export function isOfLiveness(error: unknown): error is PropertyViolated {
+  return error instanceof PropertyViolated && error.property.kind === 'liveness';
+}
+
+/**
+ * Judges a hang in a stricter test by experiment. A run only notes the faults that may excuse its hang. The judge then asks for
+ * the same run with `waitsAgain`, which ends these faults, and passes if the wait ends then. The faults under which the test
+ * demands progress stay, so code that waits for their end still fails.
+ */
+export class HangExperiment {
+  /** The faults that may excuse the run's hang, in words; undefined if there are none. */
+  excuse: string | undefined;
+  readonly #world: World;
+  readonly #test: LabTest;
+  readonly #phase: FinalPhase;
+
+  constructor(world: World, test: LabTest, phase: FinalPhase) {
+    this.#world = world;
+    this.#test = test;
+    this.#phase = phase;
+  }
+
+  /** Resolves if the error is a hang that the end of the faults has ended. Otherwise it rejects. */
+  async waitAgain(error: unknown): Promise<void> {
+    const world = this.#world;
+    const hang = this.#isStricter ? this.#hangBehind(error) : undefined;
+    const excuses = this.#undeclared(hang?.obstacles ?? []);
+    if (hang === undefined || excuses.length === 0) throw error;
+    this.excuse = excuses.map(({ text }) => text).join('; ');
+    if (!world.variation.waitsAgain) throw error;
+    world.budget.limits.virtualMs = Math.ceil(world.nowMs) + EXPERIMENT_MS;
+    world.budget.limits.events += world.event;
+    endObstacles(world, this.#undeclared(obstaclesIn(world)));
+    await world.run(hang.again).catch((next: unknown) => {
+      throw isOfLiveness(next) || next instanceof BudgetExceeded ? error : next;
+    });
+  }
+
+  /** The course's tests demand what they wait for. The search and users' scenarios judge their waits themselves. */
+  get #isStricter(): boolean {
+    const { isExtra, isSearch, scenario } = this.#test;
+    return !isSearch && scenario === undefined && (isExtra || this.#phase.hasBegun);
+  }
+
+  #undeclared(obstacles: readonly Obstacle[]): Obstacle[] {
+    const declared = { ...IN_EVERY_TEST, ...this.#test.progressUnder };
+    return obstacles.filter(({ kind }) => declared[kind] === undefined || !this.#world.demands(declared[kind]));
+  }
+
+  #hangBehind(error: unknown): Hang | undefined {
+    if (error instanceof PropertyViolated) return hangs.get(error);
+    const world = this.#world;
+    if (!(error instanceof BudgetExceeded && error.status === 'timeout') || world.variation.endAtMs !== undefined)
+      return undefined;
+    const hanging = world.pendingCalls.filter(({ sinceMs }) => world.nowMs - sinceMs >= HANGING_MS);
+    const again = async () => {
+      while (world.pendingCalls.some((call) => hanging.includes(call))) await world.sleep(POLL_MS);
+    };
+    return hanging.length === 0 ? undefined : { obstacles: obstaclesIn(world), again };
+  }
+}
