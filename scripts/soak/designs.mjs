@@ -9,6 +9,13 @@ import { promptReplication } from '../../dist/contract/replicated.js';
 import { COURSES } from '../../dist/labs/courses/registry.js';
 import { loadReference } from '../../dist/selfcheck/load-reference.js';
 import { writePatched } from '../../dist/submission/source-patch.js';
+import {
+  ONE_CALL_AT_A_TIME,
+  ONE_CONFIG_AT_A_TIME,
+  PAUSES_DURING_CHANGE,
+  PAUSES_FOR_SHARDS,
+  WAITS_AT_OLD_LEADER,
+} from './least-available.mjs';
 
 /**
  * @typedef {import('../../src/testkit/lab-test/lab-test.ts').LabTest} LabTest
@@ -76,6 +83,20 @@ const ofHabit = ([, lab, , changes, , tooHard = []], index) => ({
   },
 });
 
+/** @type {(base: Design, id: string, changes: object, mustPass: Design['mustPass']) => Design} */
+const changed = (base, id, changes, mustPass) => ({
+  ...base,
+  id,
+  mustPass,
+  write(folder) {
+    base.write(folder);
+    changeFiles(base.language === 'go' ? join(folder, 'src') : folder, changes);
+  },
+});
+
+/** @type {Design['mustPass']} */
+const withoutChallenge2 = (test) => uses('shardkv')(test) && !test.name.includes('challenge-2');
+
 /** @returns {Promise<Design[]>} */
 export async function correctDesigns() {
   const { VARIANTS } = await loadReference('variants', 'index.ts');
@@ -95,5 +116,10 @@ export async function correctDesigns() {
       mayBreak: [promptReplication.name],
     },
     ...publicHabits(true).map(ofHabit),
+    changed(GO, 'one-config-at-a-time', ONE_CONFIG_AT_A_TIME, uses('shardkv')),
+    changed(GO, 'pauses-during-change', PAUSES_DURING_CHANGE, withoutChallenge2),
+    changed(TYPESCRIPT, 'pauses-for-shards', PAUSES_FOR_SHARDS, withoutChallenge2),
+    changed(GO, 'one-call-at-a-time', ONE_CALL_AT_A_TIME, uses('raft')),
+    changed(GO, 'waits-at-old-leader', WAITS_AT_OLD_LEADER, ({ entry }) => entry.observesRaft === true),
   ];
 }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { chooseTargets } from '../../scripts/soak/choose-targets.mjs';
 import { correctDesigns } from '../../scripts/soak/designs.mjs';
 import { FairTurns } from '../../scripts/soak/fair-turns.mjs';
+import { FREEDOMS } from '../../scripts/soak/freedoms.mjs';
 import { SoakReport } from '../../scripts/soak/soak-report.mjs';
 import { folderWith } from '../cli/labs.ts';
 
@@ -25,6 +26,12 @@ test.each([
   [{ parts: ['raft'], test: /no such test/ }, "no design has a test in 'raft'"],
 ])('a soak of %o is refused', (choice, message) => {
   expect(() => choose(choice)).toThrow(message);
+});
+
+test.each(FREEDOMS)('a design uses this freedom: $freedom', ({ leftOpenBy, design }) => {
+  const { language, write } = designs.find(({ id }) => id === design);
+  expect(leftOpenBy).toContain(language === 'go' ? 'pages' : 'instructions');
+  expect(() => write(folderWith({}))).not.toThrow();
 });
 
 const [SLOW, WRONG] = [{ property: 'prompt replication' }, { property: 'linearizability' }];

@@ -70,6 +70,32 @@ describe('a failure under a fault that the course never has', () => {
   });
 });
 
+const HANG = ended('failed', {}, { hangsUnder: 'messages from server 0 to server 1 are lost' });
+
+const SECOND_WAITS: [title: string, outcome: string, repeat: RunResult][] = [
+  ['ends', 'passed by hang-ends-with-faults', PASSED],
+  ['times out, too', 'failed by fails-without-faults', ended('failed')],
+  ['shows a wrong value', 'failed by fails-without-faults', ended('failed', { kind: 'safety' })],
+  ['meets an error of labs', LEFT_OPEN, ended('harness-error')],
+];
+
+describe('a hang under faults that its test has not declared', () => {
+  it.each(SECOND_WAITS)('if the wait without them %s, is judged as %s', async (_, outcome, repeat) => {
+    const run = await judgeRun(OURS, HANG, async ({ variation }) => {
+      expect(variation).toEqual({ waitsAgain: true });
+      return repeat;
+    });
+    expect(outcomeOf(run)).toBe(outcome);
+    expect(run.failure?.actual ?? run.findings?.[0]?.conditions).toContain(
+      outcome === LEFT_OPEN ? '' : HANG.hangsUnder,
+    );
+  });
+
+  it('counts at once if the checks are strict', async () => {
+    expect(outcomeOf(await judgeRun({ ...OURS, variation: { checks: 'strict' } }, HANG, noFurtherRun))).toBe('failed');
+  });
+});
+
 const DELAYED = parseToken(COURSE, '2A/re-election@1~priorities.1');
 const OF_STAFF: PlannedRun = { test: originalTest(), seed: 1 };
 const OF_MIT: PlannedRun = { test: originalTest({}, { ports: [] }), seed: 1 };
@@ -114,7 +140,7 @@ it.each(SINGLE_RUNS)('%s is judged as %s', async (_, outcome, plannedRun, run) =
 });
 
 it('every ruling on a run has a row', () => {
-  const outcomes = [...REPEATS, ...SINGLE_RUNS].map(([, outcome]) => outcome);
+  const outcomes = [...REPEATS, ...SECOND_WAITS, ...SINGLE_RUNS].map(([, outcome]) => outcome);
   expect(withoutRow(RUN_RULINGS, outcomes)).toEqual([]);
 });
 

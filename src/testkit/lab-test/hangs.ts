@@ -77,10 +77,11 @@ export class HangExperiment {
     });
   }
 
-  /** The course's tests demand what they wait for. The search and users' scenarios judge their waits themselves. */
+  /** The course's tests demand what they wait for. The search, scenarios, jobs and standalone programs allow for their faults themselves. */
   get #isStricter(): boolean {
-    const { isExtra, isSearch, scenario } = this.#test;
-    return !isSearch && scenario === undefined && (isExtra || this.#phase.hasBegun);
+    const { isExtra, isSearch, scenario, entry } = this.#test;
+    const hasOwnLimits = isSearch || scenario !== undefined || entry.isOnOneMachine || entry.standalone !== undefined;
+    return !hasOwnLimits && (isExtra || this.#phase.hasBegun);
   }
 
   #undeclared(obstacles: readonly Obstacle[]): Obstacle[] {
