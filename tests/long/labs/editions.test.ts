@@ -30,6 +30,7 @@ const CHANGED = [
   ['raft/snapshots/overtaken-snapshot', '53cc0b10d510'],
   ['raft/snapshots/crash-between-effects', 'c324c76ec6c9'],
   ['shardkv/old-owner', '6afbdd76736a'],
+  ['shardkv/offered-to-new-leader', '4100dcb87964'],
   ['shardkv/restart-after-handover', 'dbb5dad82000'],
   ['shardkv/retry-after-restore', '04bdd0650728'],
   ['shardkv1/groups/late-steps', '8165d0489c02'],

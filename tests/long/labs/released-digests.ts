@@ -8,6 +8,7 @@ export const PORTS_UNTIL_2024 = [
   ['mapreduce/early-exit', '7cb6a52fe978'],
   ['mapreduce/crash', 'cb9ec086fe20'],
   ['raft/election/split-votes', '70bd37ae68d1'],
+  ['raft/log/start-in-flight', '627f20e0a780'],
   ['kvraft/service/basic', 'ab017f53779e'],
   ['kvraft/service/concurrent', '2b75bc17713a'],
   ['kvraft/service/unreliable', '6bd44cd58b73'],
