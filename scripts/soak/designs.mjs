@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { changeFiles } from '../../bench/change-files.mjs';
 import { publicHabits } from '../../bench/public-habits.mjs';
 import { packagePath } from '../../dist/base/package-path.js';
+import { termStability } from '../../dist/contract/raft.js';
 import { promptReplication } from '../../dist/contract/replicated.js';
 import { COURSES } from '../../dist/labs/courses/registry.js';
 import { loadReference } from '../../dist/selfcheck/load-reference.js';
@@ -97,6 +98,9 @@ const changed = (base, id, changes, mustPass) => ({
 /** @type {Design['mustPass']} */
 const withoutChallenge2 = (test) => uses('shardkv')(test) && !test.name.includes('challenge-2');
 
+/** The course's own checks in these tests leave too little time for a call that takes seconds to end. */
+const NEED_HEARTBEATS = ['raft/election/re-election', 'raft/persistence/figure-8-unreliable'];
+
 /** @returns {Promise<Design[]>} */
 export async function correctDesigns() {
   const { VARIANTS } = await loadReference('variants', 'index.ts');
@@ -119,13 +123,16 @@ export async function correctDesigns() {
     changed(GO, 'one-config-at-a-time', ONE_CONFIG_AT_A_TIME, uses('shardkv')),
     changed(GO, 'pauses-during-change', PAUSES_DURING_CHANGE, withoutChallenge2),
     changed(TYPESCRIPT, 'pauses-for-shards', PAUSES_FOR_SHARDS, withoutChallenge2),
-    // The course's test delays most replies by seconds, and then leaves too little time for a follower that gets one call at a time.
-    changed(
-      GO,
-      'one-call-at-a-time',
-      ONE_CALL_AT_A_TIME,
-      (test) => uses('raft')(test) && !test.name.endsWith('figure-8-unreliable'),
-    ),
+    {
+      ...changed(
+        GO,
+        'one-call-at-a-time',
+        ONE_CALL_AT_A_TIME,
+        (test) => uses('raft')(test) && !NEED_HEARTBEATS.includes(test.name),
+      ),
+      // Raft's search, which costs no points, still demands heartbeats while a reply is late.
+      mayBreak: [termStability.name],
+    },
     changed(GO, 'waits-at-old-leader', WAITS_AT_OLD_LEADER, ({ entry }) => entry.observesRaft === true),
   ];
 }

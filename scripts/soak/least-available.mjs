@@ -66,4 +66,11 @@ export const ONE_CALL_AT_A_TIME = {
 };
 
 /** A request waits for as long as its server believes that it leads, and the clerk waits for the reply. */
-export const WAITS_AT_OLD_LEADER = { 'rsm/rsm.go': ['= time.Second', '= 24 * time.Hour'] };
+export const WAITS_AT_OLD_LEADER = {
+  'rsm/rsm.go': [
+    '= time.Second',
+    '= 24 * time.Hour',
+    '\treturn index, term, reply',
+    '\tif !isLeader {\n\t\tterm = -1\n\t}\n\treturn index, term, reply',
+  ],
+};

@@ -89,7 +89,7 @@ export const termStability: Rule = RAFT.rule({
   hint: 'the heartbeat interval is not well below the election timeout; a heartbeat does not reset the election timer; a leader’s own election timer fires (Figure 2)',
 });
 
-/** The course’s page lets a leader have one call underway to each follower. A late reply then costs an election, and nothing else. */
+/** The course’s page does not say this of a late reply, which then costs an election, and nothing else. */
 export const heartbeatsDoNotWait: Rule = RAFT.rule({
   id: 'heartbeats-do-not-wait',
   name: 'heartbeats do not wait',

@@ -3,6 +3,7 @@ import type { World } from '../world.ts';
 import { FaultInjector } from './injector.ts';
 import { isPaused, majorityOf, reaches } from './majority.ts';
 import type { AnyFault } from './registry.ts';
+import type { Replicas } from './replicas.ts';
 
 /**
  * The ways in which faults can keep correct code waiting. Skewed clocks are not among them, since they get a repeat of their own.
@@ -33,13 +34,6 @@ export interface Obstacle {
   repairs: readonly AnyFault[];
   /** Present if the faults are within this group. */
   group?: Replicas;
-}
-
-/** A group that works while it has a connected majority. */
-export interface Replicas {
-  readonly servers: readonly SimNode[];
-  /** Lets all servers reach each other again. */
-  heal(): void;
 }
 
 /** The faults in force. They are read from the state of the world, because a schedule does not tell which of them have ended. */
