@@ -1,8 +1,8 @@
 import type { Limits } from '../../harness/simulation/budget.ts';
 import type { World } from '../../harness/world.ts';
-import { DESPITE_LOSSES, type ProgressUnder } from './hangs.ts';
+import { DESPITE_LOSSES } from './hangs.ts';
 import type { LabEntry } from './lab-entry.ts';
-import type { LabTest, PreparedTest, TestFacts } from './lab-test.ts';
+import type { LabTest, PreparedTest, ProgressUnder, TestFacts } from './lab-test.ts';
 
 /** The part of a scenario that is the same in every lab. */
 export interface Scenario {

@@ -1,15 +1,11 @@
-import type { Clause } from '../../contract/contract.ts';
 import { unreliableNetwork } from '../../contract/network.ts';
 import { agreement } from '../../contract/raft.ts';
-import { endObstacles, type Obstacle, type ObstacleKind, obstaclesIn } from '../../harness/faults/obstacles.ts';
+import { endObstacles, type Obstacle, obstaclesIn } from '../../harness/faults/obstacles.ts';
 import { BudgetExceeded } from '../../harness/simulation/budget.ts';
 import type { World } from '../../harness/world.ts';
 import { PropertyViolated } from './failure.ts';
 import type { FinalPhase } from './final-phase.ts';
-import type { LabTest } from './lab-test.ts';
-
-/** The faults under which a test demands progress, each with the rule or the fault of the contract that says so. */
-export type ProgressUnder = Readonly<Partial<Record<ObstacleKind, Clause>>>;
+import type { LabTest, ProgressUnder } from './lab-test.ts';
 
 /** Going on without a minority is the purpose of a Raft group, so that is a subject of every test that has one. */
 const IN_EVERY_TEST: ProgressUnder = { minority: agreement };
