@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { agreement } from '../../src/contract/raft.ts';
 import { leaderStaysInMinority } from '../../src/contract/rsm.ts';
-import { type ObstacleKind, obstaclesIn } from '../../src/harness/faults/obstacles.ts';
+import { type ObstacleKind, obstaclesIn } from '../../src/harness/obstacles/obstacles.ts';
 import { KVRAFT } from '../../src/labs/kvraft/lab.ts';
 import type { RaftCluster } from '../../src/labs/raft/cluster.ts';
 import { RAFT } from '../../src/labs/raft/lab.ts';

@@ -1,5 +1,5 @@
-import { isPaused } from '../../harness/faults/majority.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { isPaused } from '../../harness/obstacles/majority.ts';
 import type { Crashes, MessageFilter, Network } from '../../sdk/scenario.ts';
 import { idsOf } from '../../testkit/servers/cluster.ts';
 import { Mistake } from '../mistake.ts';

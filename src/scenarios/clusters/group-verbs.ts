@@ -1,6 +1,6 @@
 import { leaderElection } from '../../contract/raft.ts';
-import { isPaused } from '../../harness/faults/majority.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { isPaused } from '../../harness/obstacles/majority.ts';
 import type { Group } from '../../sdk/scenario.ts';
 import { ANSWER_MS } from '../../testkit/servers/await-answer.ts';
 import type { ServerGroup } from '../../testkit/servers/server-group.ts';

@@ -1,7 +1,7 @@
-import { isPaused, majorityOf, reaches } from '../../harness/faults/majority.ts';
-import { endObstacles } from '../../harness/faults/obstacles.ts';
 import type { AnyFault } from '../../harness/faults/registry.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { isPaused, majorityOf, reaches } from '../../harness/obstacles/majority.ts';
+import { endObstacles } from '../../harness/obstacles/obstacles.ts';
 import { type Cluster, idsOf } from '../../testkit/servers/cluster.ts';
 import { namesOf } from './handles.ts';
 import type { MessageFilters } from './message-filters.ts';

@@ -1,6 +1,6 @@
 import { unreliableNetwork } from '../../contract/network.ts';
 import { agreement } from '../../contract/raft.ts';
-import { endObstacles, type Obstacle, obstaclesIn } from '../../harness/faults/obstacles.ts';
+import { endObstacles, type Obstacle, obstaclesIn } from '../../harness/obstacles/obstacles.ts';
 import { BudgetExceeded } from '../../harness/simulation/budget.ts';
 import type { World } from '../../harness/world.ts';
 import { PropertyViolated } from './failure.ts';

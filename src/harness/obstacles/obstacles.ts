@@ -1,8 +1,8 @@
+import { FaultInjector } from '../faults/injector.ts';
+import type { AnyFault } from '../faults/registry.ts';
 import type { SimNode } from '../nodes/sim-node.ts';
 import type { World } from '../world.ts';
-import { FaultInjector } from './injector.ts';
 import { isPaused, majorityOf, reaches } from './majority.ts';
-import type { AnyFault } from './registry.ts';
 import type { Replicas } from './replicas.ts';
 
 /**
