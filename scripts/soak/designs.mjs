@@ -5,10 +5,18 @@ import { join } from 'node:path';
 import { changeFiles } from '../../bench/change-files.mjs';
 import { publicHabits } from '../../bench/public-habits.mjs';
 import { packagePath } from '../../dist/base/package-path.js';
+import { termStability } from '../../dist/contract/raft.js';
 import { promptReplication } from '../../dist/contract/replicated.js';
 import { COURSES } from '../../dist/labs/courses/registry.js';
 import { loadReference } from '../../dist/selfcheck/load-reference.js';
 import { writePatched } from '../../dist/submission/source-patch.js';
+import {
+  ONE_CALL_AT_A_TIME,
+  ONE_CONFIG_AT_A_TIME,
+  PAUSES_DURING_CHANGE,
+  PAUSES_FOR_SHARDS,
+  WAITS_AT_OLD_LEADER,
+} from './least-available.mjs';
 
 /**
  * @typedef {import('../../src/testkit/lab-test/lab-test.ts').LabTest} LabTest
@@ -76,6 +84,23 @@ const ofHabit = ([, lab, , changes, , tooHard = []], index) => ({
   },
 });
 
+/** @type {(base: Design, id: string, changes: object, mustPass: Design['mustPass']) => Design} */
+const changed = (base, id, changes, mustPass) => ({
+  ...base,
+  id,
+  mustPass,
+  write(folder) {
+    base.write(folder);
+    changeFiles(base.language === 'go' ? join(folder, 'src') : folder, changes);
+  },
+});
+
+/** @type {Design['mustPass']} */
+const withoutChallenge2 = (test) => uses('shardkv')(test) && !test.name.includes('challenge-2');
+
+/** The course's own checks in these tests leave too little time for a call that takes seconds to end. */
+const NEED_HEARTBEATS = ['raft/election/re-election', 'raft/persistence/figure-8-unreliable'];
+
 /** @returns {Promise<Design[]>} */
 export async function correctDesigns() {
   const { VARIANTS } = await loadReference('variants', 'index.ts');
@@ -95,5 +120,19 @@ export async function correctDesigns() {
       mayBreak: [promptReplication.name],
     },
     ...publicHabits(true).map(ofHabit),
+    changed(GO, 'one-config-at-a-time', ONE_CONFIG_AT_A_TIME, uses('shardkv')),
+    changed(GO, 'pauses-during-change', PAUSES_DURING_CHANGE, withoutChallenge2),
+    changed(TYPESCRIPT, 'pauses-for-shards', PAUSES_FOR_SHARDS, withoutChallenge2),
+    {
+      ...changed(
+        GO,
+        'one-call-at-a-time',
+        ONE_CALL_AT_A_TIME,
+        (test) => uses('raft')(test) && !NEED_HEARTBEATS.includes(test.name),
+      ),
+      // Raft's search, which costs no points, still demands heartbeats while a reply is late.
+      mayBreak: [termStability.name],
+    },
+    changed(GO, 'waits-at-old-leader', WAITS_AT_OLD_LEADER, ({ entry }) => entry.observesRaft === true),
   ];
 }
