@@ -100,3 +100,6 @@ function requestsOf(observer: Observer): Observer['onRequest'] {
     if (deviceOf(operation) === device) observer.onRequest?.(node, requestId, operation, args);
   };
 }
+
+/** A device's answer to a node's request; `error` in words. */
+export type DeviceAnswer = { value: unknown } | { error: string };

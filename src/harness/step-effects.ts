@@ -33,7 +33,7 @@ interface ChangedWorld {
   readonly observers: ObserverList;
   readonly scheduler: Scheduler;
   readonly holds: Holds;
-  onCrash(error: NodeError): void;
+  readonly survives: ((crash: NodeError) => boolean) | undefined;
   stop(node: SimNode): void;
   diagnosticsOf(node: SimNode): Diagnostic[];
   completeCall(node: SimNode, callId: number, value: string): void;
@@ -179,7 +179,8 @@ export class StepEffects implements EffectSink {
   error(description: string): boolean {
     const { message, stack, isRejection, isOurs } = (parse(description) ?? {}) as Record<string, unknown>;
     const facts = { isRejection: isRejection === true, isOurs: isOurs === true };
-    this.#world.onCrash(new NodeError(this.#node, String(message), String(stack), facts));
+    const crash = new NodeError(this.#node, String(message), String(stack), facts);
+    if (!this.#world.survives?.(crash)) throw crash;
     return this.exit(PANIC_EXIT_CODE);
   }
 

@@ -85,6 +85,7 @@ export function worthOf(results: readonly FinishedRun[], marking: Marking): Read
 /** The charges of one part. They never cost more than the tests that have seen the rules would have lost. */
 function chargesIn(entries: readonly Entry[], { rule: scoring, isStricter }: Marking): Charge[] {
   const scored = entries.filter(({ points }) => points > 0);
+  if (!scored.some(({ runs }) => runs.some(({ sharedRules }) => sharedRules))) return [];
   const stricter = scored.filter(({ id, isOptional }) => isStricter(id) && !isOptional);
   const spared = ({ runs, share = 0 }: Entry, isBroken: (run: Run) => boolean) => {
     const statuses = runs.map((run) => (isBroken(run) ? 'failed' : ownStatus(run)));

@@ -1,7 +1,7 @@
 import { ProtocolViolation } from '../nodes/protocol.ts';
 import type { SimNode } from '../nodes/sim-node.ts';
-import type { Observer } from '../observer.ts';
-import type { DeviceAnswer, World } from '../world.ts';
+import type { DeviceAnswer, Observer } from '../observer.ts';
+import type { World } from '../world.ts';
 
 /** The times of one-sided operations, ms. Lecture 14: 5 µs each, more than ten million per second at one target. */
 export interface RdmaTiming {

@@ -1,6 +1,7 @@
 import { ProtocolViolation } from '../nodes/protocol.ts';
 import type { SimNode } from '../nodes/sim-node.ts';
-import type { DeviceAnswer, World } from '../world.ts';
+import type { DeviceAnswer } from '../observer.ts';
+import type { World } from '../world.ts';
 import { FileDelays } from './file-delays.ts';
 import { type FileRequest, parseFileOperation, requirePlainNames, type SharedFolder } from './file-operation.ts';
 import { type FileWrite, GrowingFile } from './growing-file.ts';

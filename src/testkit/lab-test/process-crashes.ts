@@ -22,10 +22,11 @@ export class ProcessCrashes {
     this.#hasProcesses = isOnOneMachine && edition >= SURVIVING_EDITION;
     const reason = isOverlooked(world, noUncaughtError) ? 'waived' : checks === 'course' ? 'further check' : undefined;
     if (reason === undefined) return;
-    world.onCrash = (error) => {
-      if (!this.endsOnlyItself(error)) throw error;
+    world.survives = (error) => {
+      if (!this.endsOnlyItself(error)) return false;
       const [, failure] = explain(error, { property: noUncaughtError }, world);
       if (this.findings.length === 0) this.findings.push({ ...failure, reason, key: failure.property });
+      return true;
     };
   }
 
