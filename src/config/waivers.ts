@@ -4,7 +4,7 @@ import { CONTRACTS } from '../contract/registry.ts';
 import type { Problem } from './resolve-config.ts';
 
 /** Code that breaks one of the other rules of all labs leaves no run that could answer a test's question. */
-export function isWaivable(id: string): boolean {
+function isWaivable(id: string): boolean {
   return id === noUncaughtError.id || !ALL_LABS.rules.some((rule) => rule.id === id);
 }
 

@@ -1,6 +1,7 @@
 import { firstNames } from '../base/first-names.ts';
 import { uniqueBy } from '../base/group-by.ts';
 import { showNumber } from '../base/show-number.ts';
+import { shownLine } from '../base/shown-text.ts';
 import { partOf } from '../testkit/lab-test/lab-test.ts';
 import type { Charge } from '../verdict/charges.ts';
 import { VERDICTS } from '../verdict/points.ts';
@@ -27,25 +28,35 @@ function faultsOf({ faults, conditions }: { faults?: string; conditions?: string
   return [faults, conditions].filter(Boolean).join('; ') || undefined;
 }
 
-/** The charges that need a word, because a test has kept its points in spite of them. */
+/** The charges that need a word, because they do not simply fall on the stricter test that has seen the rule broken. */
 function movedCharges(runs: readonly TestReport[]): Charge[] {
   const all = runs.flatMap(({ charges = [] }) => charges);
-  const moved = all.filter(({ seenIn, test }) => seenIn.some((id) => id !== test));
+  const moved = all.filter(({ seenIn, test, note }) => note !== undefined || seenIn.some((id) => id !== test));
   return uniqueBy(moved, ({ rule, seenIn }) => `${partOf(seenIn[0] ?? '')} ${rule}`);
 }
 
-/** `the rule raft.apply-order is broken in 2B/rejoin, 2B/backup, and costs 1 point once, in 2B/swarm` */
-export function chargeText({ rule, seenIn, test, points }: Charge): string {
+/** `the rule raft.apply-order is broken in 2B/rejoin, 2B/backup, and costs 1 point, charged to 2B/swarm` */
+export function chargeText({ rule, seenIn, test, points, note }: Charge): string {
   const seen = `the rule ${rule} is broken in ${firstNames(seenIn, NAMES_MAX).join(', ')}`;
   if (test === undefined) return `${seen}, but costs no further points`;
-  return points === 0
-    ? `${seen}, but is charged only once, to ${test}`
-    : `${seen}, and costs ${pointsText(points)}, charged to ${test}`;
+  if (points === 0) return `${seen}, but is charged only once, to ${test}`;
+  if (note === 'not-run') return `${seen}, and will cost a stricter test’s points once the whole part has run`;
+  const why = note === 'no-stricter-points' ? ', because no stricter test of the part has points' : '';
+  return `${seen}, and costs ${pointsText(points)}, charged to ${test}${why}`;
 }
 
-/** A sentence for each shared rule that some runs have seen broken, or pay for. */
+/** The runs whose failure is of a shared check, and that lose their points for a later one, which no other row shows. */
+export function failsLater({ ownFailure, courseFailure }: TestReport): boolean {
+  return ownFailure !== undefined && courseFailure === undefined;
+}
+
+/** A sentence for each shared rule that some runs have seen broken or pay for, and for each test that fails later. */
 export function chargeLines(runs: readonly TestReport[]): string[] {
-  return movedCharges(runs).map(chargeText);
+  const later = uniqueBy(runs.filter(failsLater), ({ id }) => id).map(
+    ({ id, ownFailure }) =>
+      `the test ${id} loses its points for a later failure: ${shownLine(ownFailure?.message ?? '')}`,
+  );
+  return [...movedCharges(runs).map(chargeText), ...later];
 }
 
 /** @param runs all of a report. @returns undefined if no run of the test has failed, and it pays for no other. */

@@ -33,6 +33,8 @@ export interface Charge {
   test?: string;
   /** 0 if that test has lost its points already, for the same rule. */
   points: number;
+  /** `not-run`: the test that would pay has no verdict in this report. `no-stricter-points`: one of the course's tests pays. */
+  note?: 'not-run' | 'no-stricter-points';
 }
 
 export interface Worth {
@@ -107,20 +109,23 @@ function chargesIn(entries: readonly Entry[], { rule: scoring, isStricter }: Mar
     const seen = scored.filter((entry) => gravity(entry) > 0);
     if (seen.length === 0) return [];
     const seenIn = seen.map(({ id }) => id);
-    const loser = scored.find(({ runs, share = 1 }) => share < 1 && runs.some((run) => charged(ownRule(run)) === rule));
-    if (loser !== undefined) return { rule, seenIn, test: loser.id, points: 0 };
-    // A challenge that breaks a rule does not reach into the part's points.
+    // A challenge neither reaches into the part's points, nor pays for them.
     const isOfChallenge = seen.every(({ isOptional }) => isOptional);
+    const lostBy = ({ runs, share = 1, isOptional }: Entry) =>
+      (isOfChallenge || !isOptional) && runs.some((run) => charged(ownRule(run)) === rule) ? 1 - share : 0;
+    const loser = scored.reduce((most, entry) => (lostBy(entry) > lostBy(most) ? entry : most));
+    const due = Math.max(...seen.map(gravity)) - lostBy(loser);
+    if (due <= 0) return { rule, seenIn, test: loser.id, points: 0 };
     const rankOf = (entry: Entry) => [Number(entry.share === undefined), Number(!seen.includes(entry)), entry.points];
     const [payer] = (stricter.length === 0 || isOfChallenge ? seen : stricter)
       .filter((entry) => !payers.has(entry) && (entry.share === undefined ? !hasFailed(entry) : entry.share > 0))
       .sort((a, b) => compareRanks(rankOf(a), rankOf(b)));
-    const share = Math.min(payer?.share ?? 1, Math.max(...seen.map(gravity)));
-    const points = roundPoints(Math.min(left, share * (payer?.points ?? 0)));
+    const points = roundPoints(Math.min(left, Math.min(payer?.share ?? 1, due) * (payer?.points ?? 0)));
     if (payer === undefined || points <= 0) return { rule, seenIn, points: 0 };
     payers.add(payer);
     left -= points;
-    return { rule, seenIn, test: payer.id, points };
+    const why = payer.share === undefined ? 'not-run' : stricter.length === 0 && !isOfChallenge && 'no-stricter-points';
+    return { rule, seenIn, test: payer.id, points, ...(why && { note: why }) };
   });
 }
 

@@ -10,7 +10,7 @@ import { behaviourOfRun } from '../testkit/lab-test/edition.ts';
 import { isUncounted, mayComeFromLabs } from '../testkit/lab-test/is-uncounted.ts';
 import { isSearch, type LabTest } from '../testkit/lab-test/lab-test.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
-import { counts } from '../testkit/lab-test/policy.ts';
+import { counts, passesDespite } from '../testkit/lab-test/policy.ts';
 import { DELAYED_MESSAGES } from '../testkit/lab-test/test-run.ts';
 import { DURING_RUN } from './during-run.ts';
 import { changed, isHeldOriginal, type PlannedRun } from './planned-run.ts';
@@ -88,10 +88,19 @@ export const RUN_RULINGS: readonly Ruling<Facts, Variation>[] = [
   },
   {
     ...DURING_RUN.waived,
-    decide({ status, failure }, { variation: { waived } }) {
+    decide({ status, failure }, { test, variation: { waived } }) {
       const rule = ruleWithId(failure?.rule ?? '');
       if (!failure || !rule || !isAmong(rule, waived) || !PLAIN_FAILURES.includes(status)) return false;
-      return { is: 'warning', finding: { ...failure, reason: 'waived', key: failure.property } };
+      const finding = { ...failure, reason: 'waived', key: failure.property } as const;
+      return passesDespite(rule, test, failure.shared === 'final phase') && { is: 'warning', finding };
+    },
+  },
+  {
+    name: 'waived-but-unanswered',
+    reason: 'The broken rule is waived, but the run has ended before the test’s own question, so it still fails.',
+    decide({ status, failure }, { variation: { waived } }) {
+      const rule = ruleWithId(failure?.rule ?? '');
+      return rule && isAmong(rule, waived) && PLAIN_FAILURES.includes(status) && { is: 'unchanged' };
     },
   },
   {

@@ -63,7 +63,7 @@ export function rulesPage(): string {
     ...CONTRACTS.flatMap(section),
     '## Rulings',
     [
-      'A broken rule fails its run, and a failed run costs the test’s points, unless a _ruling_ says otherwise. The JSON report and',
+      'A broken rule fails its run, and [costs points](grading-rules.md#shared-rules), unless a _ruling_ says otherwise. The JSON report and',
       '`labs verify --student` name the rulings that have applied.',
     ].join('\n'),
     table(

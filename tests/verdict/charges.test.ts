@@ -53,6 +53,25 @@ test('two rules cost points if a test has too few seeds that break neither', () 
   expect(earnedBy(tests, { rule: { kind: 'k-of-n', k: 2 } })).toEqual({ s1: 0 });
 });
 
+test('a failed challenge does not pay for a rule that the other tests have seen broken', () => {
+  const tests = Object.entries({ c1: '+A', c2: 'A', s1: 'ok' }).map(([id, text]) => ({
+    id,
+    points: 1,
+    isOptional: id === 'c2',
+    runs: [runOf(text)],
+  }));
+  expect(earnedBy(tests)).toEqual({ c1: 1, c2: 0, s1: 0 });
+});
+
+test('a test that has lost a part of its points for a rule has paid only that part of the charge', () => {
+  const tests = Object.entries({ c1: ['+A', '+A'], c2: ['+A', 'A'], s1: ['ok', 'ok'] }).map(([id, texts]) => ({
+    id,
+    points: 1,
+    runs: texts.map(runOf),
+  }));
+  expect(earnedBy(tests, { rule: { kind: 'proportional' } })).toEqual({ c1: 1, c2: 0.5, s1: 0.5 });
+});
+
 const RULE = fc.constantFrom<ScoringRule>({ kind: 'all' }, { kind: 'proportional' }, { kind: 'k-of-n', k: 2 });
 
 function partWith(...texts: string[]): fc.Arbitrary<Played[]> {

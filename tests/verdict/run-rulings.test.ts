@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { noDataRace } from '../../src/contract/all-labs.ts';
+import { noDataRace, noUncaughtError } from '../../src/contract/all-labs.ts';
 import { atomicOutput, cleanAfterStraggler, cleanOutput } from '../../src/contract/mapreduce.ts';
+import { electionSafety } from '../../src/contract/raft.ts';
 import { parseToken } from '../../src/execution/token.ts';
 import { NO_DATA_RACE } from '../../src/testkit/lab-test/data-races.ts';
 import { naming } from '../../src/testkit/lab-test/failure.ts';
@@ -103,7 +104,10 @@ const paused = (test: LabTest): PlannedRun => ({ ...parseToken(COURSE, '2A/re-el
 const WITH_DEADLINES = paused(originalTest({ hasKnownDeadlines: true }, { ports: [] }));
 const AT_OUR_LIMIT = 'inconclusive by course-test-at-our-limit';
 
-const WAIVING = { ...OURS, variation: { checks: 'strict', waived: [cleanOutput.id] } } as const;
+const WAIVING = {
+  ...OURS,
+  variation: { checks: 'strict', waived: [cleanOutput.id, noUncaughtError.id, OURS.test.property.id] },
+} as const;
 const IN_GO = { assignment: 2022 };
 
 const SINGLE_RUNS: [title: string, outcome: string, PlannedRun, RunResult][] = [
@@ -113,9 +117,21 @@ const SINGLE_RUNS: [title: string, outcome: string, PlannedRun, RunResult][] = [
   ['a rule that only warns in Go', 'passed by rule-only-warns', OURS, ended('failed', naming(atomicOutput), IN_GO)],
   ['the same in TypeScript', 'failed', OURS, ended('failed', naming(atomicOutput), { assignment: 'instructions' })],
   ['a data race under --race', 'failed', OURS, ended('failed', naming(noDataRace), IN_GO)],
-  ['a waived rule', 'passed by waived', WAIVING, ended('failed', naming(cleanOutput))],
-  ['a special case of it', 'passed by waived', WAIVING, ended('failed', naming(cleanAfterStraggler))],
-  ['another rule', 'failed', WAIVING, ended('failed')],
+  ['a waived rule', 'passed by waived', WAIVING, ended('failed', { ...naming(cleanOutput), shared: 'final phase' })],
+  [
+    'a special case of it',
+    'passed by waived',
+    WAIVING,
+    ended('failed', { ...naming(cleanAfterStraggler), shared: 'final phase' }),
+  ],
+  ['a waived rule that the test is about', 'passed by waived', WAIVING, ended('failed', naming(OURS.test.property))],
+  [
+    'a waived crash before the question',
+    'crashed by waived-but-unanswered',
+    WAIVING,
+    ended('crashed', naming(noUncaughtError)),
+  ],
+  ['another rule', 'failed', WAIVING, ended('failed', naming(electionSafety))],
   ['a failing search', 'failed', SEARCH, ended('failed')],
   ['a search without a verdict', 'passed by search-run-undecided', SEARCH, ended('inconclusive')],
   ['a search with a call that labs lacks', 'inconclusive', SEARCH, LACKING_CALL],

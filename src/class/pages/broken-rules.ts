@@ -1,7 +1,6 @@
 import { groupBy } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { isWaivable } from '../../config/waivers.ts';
 import { html, type Markup } from '../../pages/markup.ts';
 import { sumPoints } from '../../verdict/points.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
@@ -23,13 +22,12 @@ export function brokenRules({ submissions }: ClassDocument, hrefs: ReadonlyMap<s
     return html`
 <tr><th scope="row">${ruleText(rule) ?? rule}</th><td>${students}</td><td>${showNumber(totalOf(own), 2)}</td></tr>`;
   });
-  const example = rules.find(([rule]) => isWaivable(rule))?.[0];
   return html`<section aria-labelledby="rules">
 <h2 id="rules">Broken rules</h2>
 <div class="scroll"><table class="rules">
 <thead><tr><th scope="col">Rule</th><th scope="col">Students</th><th scope="col">Points</th></tr></thead>
 <tbody>${rows}
 </tbody></table></div>
-${example && html`<p>To make a rule a warning for everybody, add <code>"waive": ["${example}"]</code> to the config, and run <code>labs regrade RUN --recount</code>.</p>`}
+<p>To make a rule a warning for everybody, add its id to <code>waive</code> in the config, and run <code>labs regrade RUN --recount</code>.</p>
 </section>`;
 }

@@ -1,4 +1,4 @@
-import { weightOf } from '../../contract/contract.ts';
+import { isAmong, weightOf } from '../../contract/contract.ts';
 import { deposedLeaderAnswers } from '../../contract/replicated.ts';
 import { drawsHolds } from '../../harness/holds.ts';
 import { NodeError } from '../../harness/nodes/node-error.ts';
@@ -10,6 +10,7 @@ import { Inconclusive, PropertyViolated } from './failure.ts';
 import type { FinalPhase } from './final-phase.ts';
 import { IdleWaits } from './idle-waits.ts';
 import { isSearch, type LabTest, type PreparedTest } from './lab-test.ts';
+import { passesDespite } from './policy.ts';
 import { tooLong } from './require-minimum.ts';
 
 /** Virtual time for the final phase of a test, however long its scenario took. */
@@ -44,7 +45,7 @@ export async function runOrJudge(
     if (error instanceof Inconclusive && error.details.cause === 'repeats') throw error;
     if (error instanceof PropertyViolated && isOfLiveness(error) && idleWaits?.explain(error.details.evidence))
       error.rule = error.rule.inShortRuns ? error.rule : deposedLeaderAnswers;
-    const mayOnlyWarn = error instanceof PropertyViolated && isWeighed(error, test, world);
+    const mayOnlyWarn = error instanceof PropertyViolated && isWeighed(error, test, world, phase);
     if (mayOnlyWarn || isOfLiveness(error) || error instanceof Inconclusive) judgeSafety(prepared);
     if (mayOnlyWarn) {
       beyondCourse(world, test.isShortRun ? 'short run' : 'further check', () => {
@@ -83,7 +84,14 @@ async function play(world: World, prepared: PreparedTest, phase: FinalPhase): Pr
 }
 
 /** Tells whether the contract has a say on a violation that has ended the run. */
-function isWeighed({ rule, isBeyondCourse }: PropertyViolated, { isShortRun }: LabTest, world: World): boolean {
+function isWeighed(
+  { rule, isBeyondCourse }: PropertyViolated,
+  test: LabTest,
+  world: World,
+  phase: FinalPhase,
+): boolean {
+  const { isShortRun = false } = test;
+  if (isAmong(rule, world.variation.waived)) return passesDespite(rule, test, isShortRun || phase.followsAnswer);
   if (isShortRun && rule.inShortRuns !== undefined) return true;
   return !isBeyondCourse && !world.demands(rule);
 }
