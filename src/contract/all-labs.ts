@@ -50,7 +50,7 @@ export const noDeadlock: Rule = ALL_LABS.rule({
   name: 'no deadlock',
   kind: 'liveness',
   sentence: 'no goroutine keeps a server from answering forever',
-  source: { tester: 'a test fails if a server never answers' },
+  source: { course: 'a test fails if a server never answers' },
 });
 
 export const stepsEnd: Rule = ALL_LABS.rule({
@@ -100,7 +100,7 @@ export const courseTestPasses: Rule = ALL_LABS.rule({
   name: 'the test passes',
   kind: 'safety',
   sentence: 'the course’s own test runs to its end, and reports no failure',
-  source: { tester: 'the handout’s _test.go files' },
+  source: { course: 'the handout’s _test.go files' },
 });
 
 export const scenarioPasses: Rule = ALL_LABS.rule({
@@ -108,7 +108,7 @@ export const scenarioPasses: Rule = ALL_LABS.rule({
   name: 'the scenario passes',
   kind: 'safety',
   sentence: 'the scenario’s assertions and the lab’s invariants hold',
-  source: { tester: 'a *.scenario.ts file that the config names' },
+  source: { course: 'a *.scenario.ts file that the config names' },
 });
 
 /** Only `--race` makes it an error. */
@@ -126,7 +126,7 @@ export const noPanicAfterKill: Rule = ALL_LABS.rule({
   name: 'no panic after Kill',
   kind: 'safety',
   sentence: 'a server does not panic after Kill: in the course’s tester, that ends all tests',
-  source: { tester: 'all servers share one process up to 2025' },
+  source: { course: 'all servers share one process up to 2025' },
   weights: { instructions: 'warning', pages: 'warning' },
 });
 
@@ -135,7 +135,7 @@ export const noSharedVariables: Rule = ALL_LABS.rule({
   name: 'no shared variables',
   kind: 'safety',
   sentence: 'servers communicate only through RPCs',
-  source: { tester: 'all servers share one process up to 2025' },
+  source: { course: 'all servers share one process up to 2025' },
   weights: { instructions: 'warning', pages: 'warning' },
 });
 
@@ -144,6 +144,6 @@ export const originalHandout: Rule = ALL_LABS.rule({
   name: 'original handout',
   kind: 'safety',
   sentence: 'a solution works with the course’s own tester, labrpc and persister',
-  source: { tester: 'the course grades with its own copies of these files' },
+  source: { course: 'the course grades with its own copies of these files' },
   weights: { instructions: 'warning', pages: 'warning' },
 });

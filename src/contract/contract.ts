@@ -6,8 +6,8 @@ interface Sources {
   page: string;
   /** A paper or a lecture, with its section. */
   paper: string;
-  /** The behaviour of the course's tester from which the clause follows. */
-  tester: string;
+  /** What the course's page or tester does or demands, where no report cites it. */
+  course: string;
 }
 
 /** At least one of them. */
@@ -120,6 +120,6 @@ export function isAmong({ id, narrows }: Clause, ids: readonly string[] = []): b
 }
 
 /** The source of a clause in a few words: `raft.md#rules; Raft §5.2`. */
-export function showSource({ source: { instructions, page, paper, tester } }: Clause): string {
-  return [instructions?.[0], page, paper, tester].filter(Boolean).join('; ');
+export function showSource({ source: { instructions, page, paper, course } }: Clause): string {
+  return [instructions?.[0], page, paper, course].filter(Boolean).join('; ');
 }

@@ -50,7 +50,7 @@ export const nothingInvented: Rule = GLOMERS.rule({
   name: 'nothing invented',
   kind: 'safety',
   sentence: 'clients read only values that a client has sent',
-  source: { tester: 'Maelstrom’s checkers reject a value that nobody has sent' },
+  source: { course: 'Maelstrom’s checkers reject a value that nobody has sent' },
   hint: 'a node converts a value, which changes it; in Go, make([]int, n) already holds n zeros before the first append',
 });
 

@@ -80,7 +80,10 @@ export const cleanOutput: Rule = MAPREDUCE.rule({
   name: 'clean output',
   kind: 'safety',
   sentence: 'when the job is over, all files mr-out-* are output files: mr-out-<number>',
-  source: { instructions: ['mapreduce.md#rules', 'only output files have names that begin with `mr-out`'] },
+  source: {
+    course: 'the course’s script reads all files mr-out*',
+    instructions: ['mapreduce.md#rules', 'only output files have names that begin with `mr-out`'],
+  },
   hint: 'the name of an output file has more in it than the number of its reduce task; a temporary or intermediate file whose name begins with mr-out is left behind',
 });
 
@@ -89,7 +92,7 @@ export const cleanAfterStraggler: Rule = MAPREDUCE.rule({
   name: 'clean output after a straggler',
   narrows: cleanOutput,
   kind: 'safety',
-  sentence: 'even a stalled worker leaves no file behind whose name begins with mr-out',
+  sentence: 'even a stalled or killed worker leaves no file behind whose name begins with mr-out',
   source: { instructions: ['mapreduce.md#rules', 'only output files have names that begin with `mr-out`'] },
   weights: { pages: 'warning' },
 });
@@ -121,7 +124,10 @@ export const processesExit: Rule = MAPREDUCE.rule({
   name: 'processes exit',
   kind: 'liveness',
   sentence: 'when the job is finished, the coordinator and all workers exit promptly and without an error',
-  source: { instructions: ['mapreduce.md#limits', 'Time for idle workers to return after the coordinator has ended'] },
+  source: {
+    course: 'the MapReduce lab asks the workers to exit when the job is finished',
+    instructions: ['mapreduce.md#limits', 'Time for idle workers to return after the coordinator has ended'],
+  },
   hint: 'done() does not return true after the last reduce task; a worker goes on although the coordinator has told it to exit, or is unreachable',
 });
 
@@ -130,7 +136,10 @@ export const jobCompletion: Rule = MAPREDUCE.rule({
   name: 'job completion',
   kind: 'liveness',
   sentence: 'if no worker fails, a job finishes in about the time that its tasks take',
-  source: { instructions: ['mapreduce.md#limits', 'A job without faults'] },
+  source: {
+    course: 'the course’s script limits the time of a job',
+    instructions: ['mapreduce.md#limits', 'A job without faults'],
+  },
 });
 
 export const reExecution: Rule = MAPREDUCE.rule({

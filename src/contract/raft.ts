@@ -80,6 +80,7 @@ export const termMonotonic: Rule = RAFT.rule({
 export const higherTermWins: Rule = RAFT.rule({
   id: 'higher-term-wins',
   name: 'a higher term wins',
+  narrows: leaderElection,
   kind: 'liveness',
   sentence: 'every reply carries its sender’s term, and a caller with a lower term adopts it',
   source: {
@@ -125,7 +126,10 @@ export const startContract: Rule = RAFT.rule({
   name: 'start contract',
   kind: 'safety',
   sentence: 'start() returns the index that the command will have, the current term, and whether this server is leader',
-  source: { instructions: ['raft.md#rules', 'Commands have the indices 1, 2, 3 and so on.'] },
+  source: {
+    course: 'the course’s tests check what Start returns',
+    instructions: ['raft.md#rules', 'Commands have the indices 1, 2, 3 and so on.'],
+  },
   hint: 'the index is off by one (the first command has index 1); concurrent calls of start() get the same index; a no-op entry uses up an index',
 });
 

@@ -54,7 +54,10 @@ export const deposedLeaderAnswers: Rule = REPLICATED.rule({
   name: 'deposed leaders answer',
   kind: 'liveness',
   sentence: 'a request does not wait at a deposed leader until some entry is applied',
-  source: { instructions: ['kvraft.md#rules', 'even if no other client is active'] },
+  source: {
+    course: 'the course’s page demands this only once an entry is applied',
+    instructions: ['kvraft.md#rules', 'even if no other client is active'],
+  },
   inShortRuns: { pages: 'warning' },
 });
 

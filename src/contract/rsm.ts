@@ -71,6 +71,6 @@ export const leaderStaysInMinority: Rule = RSM.rule({
   name: 'a leader stays in a minority',
   kind: 'liveness',
   sentence: 'a leader that has lost its majority does not step down, although Raft allows that',
-  source: { tester: 'the course’s LeaderPartition fails such a leader' },
+  source: { course: 'the course’s LeaderPartition fails such a leader' },
   weights: { instructions: 'warning', pages: 'warning' },
 });

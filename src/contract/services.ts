@@ -56,7 +56,10 @@ export const wholeValues: Rule = SERVICES.rule({
   name: 'whole values',
   kind: 'safety',
   sentence: 'a get returns exactly what the preceding puts and appends have written',
-  source: { instructions: ['README.md#rules-for-all-services', 'Operations must be _linearizable_'] },
+  source: {
+    course: 'the course’s tests compare each value that a get returns',
+    instructions: ['README.md#rules-for-all-services', 'Operations must be _linearizable_'],
+  },
 });
 
 export const exactlyOnce: Rule = SERVICES.rule({

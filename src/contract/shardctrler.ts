@@ -26,6 +26,7 @@ export const membership: Rule = SHARDCTRLER.rule({
   kind: 'safety',
   sentence: 'a configuration has exactly the groups that have joined and not left, with the servers they joined with',
   source: {
+    course: 'the course’s tests check this after each join and leave',
     instructions: ['shardctrler.md#rules', 'A configuration has exactly the groups that have joined and not left'],
   },
   hint: 'only one of several groups in a join or leave is handled; a new configuration shares its map of groups with the previous one',
@@ -36,7 +37,10 @@ export const everyShardServed: Rule = SHARDCTRLER.rule({
   name: 'every shard is served',
   kind: 'safety',
   sentence: 'every shard belongs to a group of its configuration, and to gid 0 only while there is no group',
-  source: { instructions: ['shardctrler.md#rules', 'Every shard belongs to one of these groups'] },
+  source: {
+    course: 'the course’s tests check this after each join and leave',
+    instructions: ['shardctrler.md#rules', 'Every shard belongs to one of these groups'],
+  },
   hint: 'rebalancing misses a special case: the last group leaves, the first one joins, or there are more groups than shards',
 });
 
@@ -67,6 +71,7 @@ export const exactPlacement: Rule = SHARDCTRLER.rule({
   kind: 'safety',
   sentence: 'a move assigns that shard to that group, and nothing else changes',
   source: {
+    course: 'the course’s test of Move',
     instructions: ['shardctrler.md#what-to-build', 'Assigns one shard to that group, and changes nothing else.'],
   },
   hint: 'move() rebalances afterwards; move() changes the latest configuration instead of creating a new one',
@@ -77,7 +82,10 @@ export const exactlyOnce: Rule = SHARDCTRLER.rule({
   name: 'exactly once',
   kind: 'safety',
   sentence: 'each join, leave and move creates one configuration, however often its request arrives',
-  source: { instructions: ['shardctrler.md#rules', 'Each join, leave and move creates exactly one configuration'] },
+  source: {
+    course: 'the shard controller lab asks for duplicate requests to be filtered',
+    instructions: ['shardctrler.md#rules', 'Each join, leave and move creates exactly one configuration'],
+  },
   hint: 'a retry gets a new request number; duplicates are detected when a request arrives, but not when its entry is applied; the duplicate table is missing from the snapshot',
 });
 
@@ -86,7 +94,10 @@ export const immutableHistory: Rule = SHARDCTRLER.rule({
   name: 'immutable history',
   kind: 'safety',
   sentence: 'every configuration can be queried by its number forever, unchanged, even after restarts',
-  source: { instructions: ['shardctrler.md#rules', 'A configuration never changes, and can be queried forever'] },
+  source: {
+    course: 'the course’s test of historical queries',
+    instructions: ['shardctrler.md#rules', 'A configuration never changes, and can be queried forever'],
+  },
   hint: 'configurations share a map, so a later change alters an earlier one; a server that is behind answers a query without going through the log',
 });
 
@@ -110,7 +121,10 @@ export const replicaAgreement: Rule = SHARDCTRLER.rule({
   name: 'replica agreement',
   kind: 'safety',
   sentence: 'all controller replicas derive the same configurations from the same log',
-  source: { instructions: ['shardctrler.md#rules', 'All replicas compute the same configurations.'] },
+  source: {
+    course: 'the shard controller lab asks for deterministic rebalancing',
+    instructions: ['shardctrler.md#rules', 'All replicas compute the same configurations.'],
+  },
   hint: 'rebalancing depends on map iteration order or on random numbers; ties between groups are not broken by gid',
 });
 
@@ -119,6 +133,9 @@ export const freshQueries: Rule = SHARDCTRLER.rule({
   name: 'linearizability of queries',
   kind: 'safety',
   sentence: 'a query for the latest configuration sees every change that completed before it began',
-  source: { instructions: ['shardctrler.md#rules', 'A query sees every change that has returned.'] },
+  source: {
+    course: 'the shard controller lab asks Query(-1) to reflect every earlier change',
+    instructions: ['shardctrler.md#rules', 'A query sees every change that has returned.'],
+  },
   hint: 'a deposed leader answers a query from its own state, without going through the log (lecture 7)',
 });

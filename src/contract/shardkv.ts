@@ -45,6 +45,9 @@ export const handoverSafety: Rule = SHARDKV.rule({
   name: 'safe handover',
   kind: 'safety',
   sentence: 'a shard is never lost in transit: its old owner keeps it until the new one has committed it',
-  source: { instructions: ['shardkv.md#rules', 'A shard is never lost, whichever servers crash.'] },
+  source: {
+    course: 'the course’s tests read all keys back after each change',
+    instructions: ['shardkv.md#rules', 'A shard is never lost, whichever servers crash.'],
+  },
   hint: 'the new owner acknowledges a shard before its log entry is applied; the old owner deletes the shard before that acknowledgment',
 });

@@ -71,7 +71,10 @@ export const controllerKeepsWaiting: Rule = SHARDKV1.rule({
   name: 'a controller keeps waiting',
   kind: 'liveness',
   sentence: 'a controller does not give up its change, however long it has to wait',
-  source: { instructions: ['shardkv1.md#rules', 'A change waits for any group that it needs.'] },
+  source: {
+    course: 'the course’s test JoinLeave expects a join to wait for a group that is down',
+    instructions: ['shardkv1.md#rules', 'A change waits for any group that it needs.'],
+  },
   inShortRuns: { pages: 'warning' },
 });
 

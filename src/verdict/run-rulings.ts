@@ -141,6 +141,20 @@ export const RUN_RULINGS: readonly Ruling<Facts, Variation>[] = [
     },
   },
   {
+    name: 'other-rule-without-fault',
+    reason: 'Without the fault that the contract does not demand, the seed breaks another rule, so that rule counts.',
+    decide({ status, failure }, { foreign, repeat }) {
+      const other = foreign.length > 0 && PLAIN_FAILURES.includes(status) ? repeat?.failure : undefined;
+      if (!failure || !other?.rule || other.rule === failure.rule) return false;
+      const { shared: _, ...facts } = failure;
+      const actual = `${failure.actual}\nwithout the unusual faults, the test fails too: ${other.message}`;
+      return {
+        is: 'unchanged',
+        failure: { ...facts, rule: other.rule, actual, ...(other.shared && { shared: other.shared }) },
+      };
+    },
+  },
+  {
     name: 'hang-ends-with-faults',
     reason:
       'The code goes on once the faults end, and neither test nor contract demands progress under them, so the hang is a warning.',

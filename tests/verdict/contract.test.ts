@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../src/base/package-path.ts';
+import { ALL_LABS } from '../../src/contract/all-labs.ts';
 import { type Assignment, type Clause, type Weight, type Weights, weightOf } from '../../src/contract/contract.ts';
 import { electionSafety } from '../../src/contract/raft.ts';
 import { CONTRACTS, contractOf } from '../../src/contract/registry.ts';
@@ -21,6 +22,12 @@ test('our instructions state each clause that they are the source of', () => {
     return instructions !== undefined && !sectionAt(instructions[0]).includes(instructions[1]);
   });
   expect(missing.map(({ id }) => id)).toEqual([]);
+});
+
+test('a lab’s rule costs points in Go only if it has a source that a student in Go has been given', () => {
+  const rules = CONTRACTS.filter((contract) => contract !== ALL_LABS).flatMap((contract) => contract.rules);
+  const ours = rules.filter(({ source: { page, paper, course } }) => !page && !paper && !course);
+  expect(ours.filter((rule) => weightOf(rule, 2026) === 'error').map(({ id }) => id)).toEqual([]);
 });
 
 test('the ids are distinct, and stay as reports and run folders have them', async () => {

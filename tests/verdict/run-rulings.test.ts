@@ -41,6 +41,7 @@ const REPEATS: [title: string, outcome: string, repeat: RunResult][] = [
   ['has a panic of ours', LEFT_OPEN, OUR_PANIC],
   ['has only a data race', EXCUSED, ended('failed', { property: NO_DATA_RACE })],
   ['fails', 'failed', ended('failed')],
+  ['breaks another rule', 'failed by other-rule-without-fault', ended('failed', naming(electionSafety))],
   ['crashes', 'failed', ended('crashed')],
   ['hangs', 'failed', ended('timeout')],
 ];

@@ -3,6 +3,7 @@ import { known } from '../../../src/base/assert.ts';
 import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { findSuspects } from '../../../src/submission/go/signatures/blame-signature.ts';
 import { readSignature } from '../../../src/submission/go/signatures/declarations.ts';
+import { differencesIn } from '../../../src/submission/go/signatures/differences.ts';
 import { misfitOf } from '../../../src/submission/go/signatures/misfit.ts';
 import { calledPackages } from '../../../src/submission/go/signatures/tester-calls.ts';
 import { folderWith } from '../../cli/labs.ts';
@@ -96,4 +97,15 @@ test('no port that needs Raft fits a handout from before the package raftapi', (
   expect(misfitsWith(early)).toEqual(['raft', 'kvraft1']);
   expect(misfitsWith({ ...early, 'raftapi/raftapi.go': 'package raftapi' })).toEqual([]);
   expect(misfitsWith({})).toEqual([]);
+});
+
+test.each([
+  ['raftapi.Raft', []],
+  ['Raft', ['results']],
+])('a Make of 2025 that returns %s differs in %j', (result, parts) => {
+  const head =
+    'func Make(peers []*labrpc.ClientEnd, me int, persister *tester.Persister, applyCh chan raftapi.ApplyMsg)';
+  const folder = folderWith({ 'raft.go': `package raft\ntype Raft struct {}\n${head} ${result} {\n}\n` });
+  const expected = [known(readSignature(`${head} raftapi.Raft`), 'signature')];
+  expect(differencesIn([{ folder, expected }]).map(({ part }) => part)).toEqual(parts);
 });

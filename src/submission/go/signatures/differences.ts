@@ -56,7 +56,9 @@ function differingPart(
   const isConstructor = expected.receiver === '';
   const hasSameResults = `${expected.results}` === `${found.results}`;
   // The type that a constructor makes may have any name.
-  const isOtherKind = given === '' || given.startsWith('[]') !== wanted?.startsWith('[]') || structs.has(given);
+  // The interface `raftapi.Raft` has the name of the package's struct.
+  const isStruct = structs.has(given) && !found.text.includes(`.${given}`);
+  const isOtherKind = given === '' || given.startsWith('[]') !== wanted?.startsWith('[]') || isStruct;
   if (wanted !== undefined && (isConstructor ? isOtherKind : !hasSameResults)) return 'results';
   if (!isWithin(expected.parameters, found.parameters) && !isWithin(found.parameters, expected.parameters))
     return 'parameters';
