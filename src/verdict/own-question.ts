@@ -19,7 +19,8 @@ export async function withCourseStatus(plannedRun: PlannedRun, run: RunResult, p
   if (!failure.isBeyondCourse) return run;
   const ofCourse = await playRun(changed(plannedRun, { checks: 'course' }));
   const courseStatus = statusWithoutRaces(ofCourse);
-  return { ...run, courseStatus, ...(PLAIN_FAILURES.includes(courseStatus) && { courseRun: ofCourse }) };
+  const isOtherFailure = PLAIN_FAILURES.includes(courseStatus) && !followsFrom(ofCourse.failure, failure);
+  return { ...run, courseStatus, ...(isOtherFailure && { courseRun: ofCourse }) };
 }
 
 /** More broken rules than these are no single flaw. */
@@ -53,7 +54,9 @@ export async function withOwnAnswer(
     const isOwn = !isRace && (shared === undefined || (shared === 'check' && rule === test.property.id));
     const isRepeated = shared === 'check' ? change.noted?.includes(rule ?? '') : change.skipsFinalPhase && !isRace;
     if (!rule || isOwn || isRepeated || broken.length === NOTED_MAX || !PLAIN_FAILURES.includes(run.status))
-      return run === judged || !isFailure(run) ? judged : { ...judged, ownFailure: briefly(run.failure) };
+      return run === judged || !isFailure(run) || followsFrom(run.failure, failure)
+        ? judged
+        : { ...judged, ownFailure: briefly(run.failure) };
     broken.push(rule);
     // Both come after the question, unless short runs follow.
     if (isRace || (shared === 'final phase' && test.shortRuns === undefined)) break;
@@ -64,6 +67,11 @@ export async function withOwnAnswer(
     run = await judgeRepeat({ ...changed(plannedRun, change), stopsRepeats: false });
   }
   return { ...judged, sharedRules: [...new Set(broken)] };
+}
+
+/** A job that does not finish after its processes have crashed has no second bug. */
+function followsFrom(later: RunFailure | null, first: RunFailure): boolean {
+  return first.kind === 'crash' && later?.kind === 'liveness';
 }
 
 function briefly({ rule, message, faults, conditions }: RunFailure): OwnFailure {

@@ -30,6 +30,13 @@ test.each<[title: string, LabTest, runs: RunResult[], answer: string, repeats: V
   ['a shared check, and then no verdict', STRICTER, [check('A'), ended('inconclusive')], 'fails', [{ noted: ['A'] }]],
   ['a shared check that cannot be noted', STRICTER, [check('A'), check('A')], 'fails A', [{ noted: ['A'] }]],
   ['a shared check of its own subject', STRICTER, [check(STRICTER.property.id)], 'fails', []],
+  [
+    'a crash, after which nothing finishes',
+    STRICTER,
+    [ended('crashed', { kind: 'crash', rule: 'A', shared: 'check' }), own('B')],
+    'fails',
+    [{ noted: ['A'] }],
+  ],
   ['its final phase', STRICTER, [ending('A')], 'breaks A', []],
   [
     'its final phase, before short runs',

@@ -46,7 +46,7 @@ test.skipIf(!HAS_SANDBOX)(
       /Broken rules.*mapreduce\.clean-output.*>name<\/bdi><\/a> \(−1\)/s,
     );
     expect(desk.read('run/report/submissions/name.html')).toMatch(
-      /Rule mapreduce\.clean-output: .*\(mapreduce\.md#rules\)/,
+      /Rule mapreduce\.clean-output: .*\(mapreduce\.md#rules; /,
     );
     const appeal = await desk.labs('verify run --student name');
     expect(appeal.stdout).toMatch(/charged +the rule mapreduce\.clean-output is broken in 1\/wc,/);

@@ -81,7 +81,9 @@ describe('labs ci', () => {
       `
       [
         "::error file=raft/roles.ts,line=30,col=39,title=2A/many-elections (costs 2 points)::server 3 crashed: Error: a leader does not stand for election",
-        "::error file=raft/request-vote.ts,line=17,col=1,title=2A/many-elections and 4 more tests (costs 6 points)::in onRequestVote: server 6 voted for two candidates in term 2",
+        "::error file=raft/request-vote.ts,line=17,col=1,title=2A/many-elections and 4 more tests (costs 6 points%2C 2 of them for later failures)::in onRequestVote: server 6 voted for two candidates in term 2",
+        "::notice title=labs::The test 2A/split-votes loses its points for a later failure: server 2 crashed: Error: a leader does not stand for election.",
+        "::notice title=labs::The test 2A/swarm loses its points for a later failure: two leaders were elected in term 6.",
       ]
     `,
     );

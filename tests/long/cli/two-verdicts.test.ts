@@ -55,7 +55,7 @@ async function byCourseRules(folder, names) {
 }
 
 describe('the course’s verdict', () => {
-  it('has a row of its own in the list for a test that only a stricter check fails, which still costs its points', async () => {
+  it('has a row of its own in the list for a test that only a stricter check fails, which a stricter test will pay for', async () => {
     const { stdout, exitCode } = await test(
       buggyReference(followerDoesNotPersist),
       '3C/unreliable-agree',
@@ -65,9 +65,10 @@ describe('the course’s verdict', () => {
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(/ok +3C\/unreliable-agree .*\n +FAIL +stricter 3C\/unreliable-agree@1v9 +persist before/);
     expect(stdout).toContain('stricter   3C/unreliable-agree passes the course’s checks: this is a stricter one');
+    expect(stdout).toMatch(/raft\.persist-before-reply is broken in 3C\/unreliable-agree, and will cost/);
     expect(stable(stdout).split('\n').slice(-2)).toEqual([
       'The course’s tests: 1 of 1. Our stricter tests: 1 of 1. Our stricter checks fail in 1 of the course’s tests.',
-      '1 passed, 1 failed   1 of 2 points   N s',
+      '1 passed, 1 failed   2 of 2 points   N s',
     ]);
   });
 
@@ -239,7 +240,7 @@ describe('a task whose worker has ended before it could report', () => {
 });
 
 describe('Lab 2', () => {
-  it('gives no points to a clerk that never calls its server', async () => {
+  it('gives no stricter points to a clerk that never calls its server', async () => {
     const folder = buggyReference();
     writeFileSync(
       join(folder, 'kvsrv', 'clerk.ts'),
@@ -250,7 +251,9 @@ describe('Lab 2', () => {
       }`,
     );
     const { summary, runs } = await report(folder, '2');
-    expect(summary).toMatchObject({ points: 15, earned: 0 });
+    const ofCourse = await report(folder, '2', '--suite', 'course');
+    expect(summary).toMatchObject({ passed: 0, points: 15, earned: ofCourse.summary.earned });
+    expect(runs.filter(({ suite, earned }) => suite === 'extra' && earned > 0)).toEqual([]);
     expect(runs[0].failure.message).toBe('clerk 0 returned from put without an RPC to the server');
   });
 
