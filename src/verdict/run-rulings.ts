@@ -34,6 +34,11 @@ interface Facts extends PlannedRun {
   repeat?: RunResult;
 }
 
+const EXCUSED_HANG = 'hang-ends-with-faults';
+
+/** Has the run passed only because its hang has ended with the faults? */
+export const hasExcusedHang = (run: RunResult): boolean => run.rulings?.includes(EXCUSED_HANG) === true;
+
 /** These warnings end a run only if an option has made them errors. */
 const BY_OPTION = [noDataRace, noPanicAfterKill];
 
@@ -155,7 +160,7 @@ export const RUN_RULINGS: readonly Ruling<Facts, Variation>[] = [
     },
   },
   {
-    name: 'hang-ends-with-faults',
+    name: EXCUSED_HANG,
     reason:
       'The code goes on once the faults end, and neither test nor contract demands progress under them, so the hang is a warning.',
     decide({ status, failure }, { hangsUnder, repeat }) {

@@ -1,5 +1,6 @@
 import type { Variation } from '../../harness/variation.ts';
 import type { RunResult } from '../../verdict/run-result.ts';
+import { hasExcusedHang } from '../../verdict/run-rulings.ts';
 
 /** A warning about the answer to a "what if". */
 export interface Caveat {
@@ -28,7 +29,11 @@ export async function caveatOf(
   if (servers !== undefined && run.events > 0 && run.peers !== servers) {
     return { text: `This test always has ${run.peers} servers.`, isVoid: false };
   }
-  if (run.failure === null) return undefined;
+  if (run.failure === null) {
+    const correct = hasExcusedHang(run) ? await runReference() : undefined;
+    if (correct === undefined || !hasExcusedHang(correct)) return undefined;
+    return nothing('The reference hangs here, too: the test relies on what you have changed.');
+  }
   const correct = await runReference();
   if (correct === undefined) {
     const text =

@@ -133,6 +133,9 @@ test('a varied run that fails counts against the code only if the reference does
   expect(await caveatOf(failed, { slowness: 5 }, async () => PASSED)).toBeUndefined();
   expect(await caveatOf(failed, { slowness: 5 }, async () => failed)).toMatchObject({ isVoid: true });
   expect((await caveatOf(failed, { slowness: 5 }, async () => undefined))?.text).toMatch(/may say nothing/);
+  const hung = { ...PASSED, rulings: ['hang-ends-with-faults'] };
+  expect(await caveatOf(hung, { slowness: 5 }, async () => hung)).toMatchObject({ isVoid: true });
+  expect(await caveatOf(hung, { slowness: 5 }, async () => PASSED)).toBeUndefined();
 });
 
 test('a folder without code and a wrong editor are refused', () => {
