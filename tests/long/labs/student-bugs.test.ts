@@ -62,7 +62,7 @@ const BUGS: readonly StudentBug[] = [
   {
     name: 'retry-hides-no-key',
     changes: { 'kvsrv1/client.go': ['isRetry && reply.Err == rpc.ErrVersion', 'isRetry && reply.Err != rpc.OK'] },
-    token: '2/swarm@1v10',
+    token: '2/swarm@1v11',
     message: /^a put returned ErrMaybe, although no server replied with ErrVersion$/,
   },
   {
@@ -138,7 +138,7 @@ func (rf *Raft) unusedTicker() {`,
   {
     name: 'superseded-controller-insists',
     changes: { 'shardkv1/shardctrler/shardctrler.go': ['if sck.Query().Num >= num {', 'if false {'] },
-    token: '5C/search@1013v10',
+    token: '5C/search@1013v11',
     options: { seeds: '5' },
     message: /keeps retrying a group that has left/,
   },
