@@ -69,7 +69,7 @@ export async function withOwnAnswer(
   return { ...judged, sharedRules: [...new Set(broken)] };
 }
 
-/** A job that does not finish after its processes have crashed has no second bug. */
+/** In any lab, a hang after a crash may only follow from it, so it is not reported as a second failure. */
 function followsFrom(later: RunFailure | null, first: RunFailure): boolean {
   return first.kind === 'crash' && later?.kind === 'liveness';
 }
