@@ -7,9 +7,8 @@ import { tests as edition1 } from './edition-1.ts';
 import { tests as edition7 } from './edition-7.ts';
 import { tests as edition8 } from './edition-8.ts';
 import { EDITION_9 } from './edition-9/index.ts';
-import { tests as laterTerm } from './edition-10/later-term.ts';
-import { tests as offeredToNewLeader } from './edition-10/offered-to-new-leader.ts';
-import { tests as startInFlight } from './edition-10/start-in-flight.ts';
+import { RAFT_10 } from './edition-10/raft/index.ts';
+import { SERVICES_10 } from './edition-10/services/index.ts';
 import { tests as kvappend } from './kvappend.ts';
 import { tests as kvraft } from './kvraft.ts';
 import { tests as kvraft1 } from './kvraft1.ts';
@@ -30,7 +29,7 @@ const RELEASES = [
   { files: [edition8], until: 8 },
   // Holds need busy servers, and runs with holds have no short runs.
   { files: EDITION_9, until: 9, holdsUntil: 10 },
-  { files: [laterTerm, offeredToNewLeader, startInFlight], until: 10 },
+  { files: [...RAFT_10, ...SERVICES_10], until: 10 },
 ].flatMap(({ files, ...editions }) => files.flatMap(({ all }) => all.map((test) => ({ test, ...editions }))));
 
 /** The test with the scenarios that it had in released versions. */

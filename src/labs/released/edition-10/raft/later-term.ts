@@ -1,7 +1,7 @@
-import { leaderElection } from '../../../contract/raft.ts';
-import { evidence, type FinalPhase, type SimNode, TestList } from '../../../testkit/verbs.ts';
-import type { RaftCluster } from '../../raft/cluster.ts';
-import { VOLATILE_RAFT } from '../../raft/lab.ts';
+import { leaderElection } from '../../../../contract/raft.ts';
+import { evidence, type FinalPhase, type SimNode, TestList } from '../../../../testkit/verbs.ts';
+import type { RaftCluster } from '../../../raft/cluster.ts';
+import { VOLATILE_RAFT } from '../../../raft/lab.ts';
 
 /** The test as it was in editions 9 and 10. */
 export const tests = new TestList();

@@ -1,8 +1,8 @@
-import { durableWrites } from '../../../contract/services.ts';
-import { key2shard } from '../../../sdk/shardkv.ts';
-import { background, TestList, within } from '../../../testkit/verbs.ts';
-import { KnownKeys } from '../../shardkv/known-keys.ts';
-import { SHARDKV } from '../../shardkv/lab.ts';
+import { durableWrites } from '../../../../contract/services.ts';
+import { key2shard } from '../../../../sdk/shardkv.ts';
+import { background, TestList, within } from '../../../../testkit/verbs.ts';
+import { KnownKeys } from '../../../shardkv/known-keys.ts';
+import { SHARDKV } from '../../../shardkv/lab.ts';
 
 /** A test that changed in edition 11, as it was before. */
 export const tests = new TestList();

@@ -1,8 +1,8 @@
-import { commitNeedsMajority, termStability } from '../../../contract/raft.ts';
-import { type FinalPhase, PropertyViolated, TestList } from '../../../testkit/verbs.ts';
-import { HEARTBEATS_HINT, type RaftCluster } from '../../raft/cluster.ts';
-import { PATIENTLY } from '../../raft/final-phases/expect-caught-up.ts';
-import { VOLATILE_RAFT } from '../../raft/lab.ts';
+import { commitNeedsMajority, termStability } from '../../../../contract/raft.ts';
+import { type FinalPhase, PropertyViolated, TestList } from '../../../../testkit/verbs.ts';
+import { HEARTBEATS_HINT, type RaftCluster } from '../../../raft/cluster.ts';
+import { PATIENTLY } from '../../../raft/final-phases/expect-caught-up.ts';
+import { VOLATILE_RAFT } from '../../../raft/lab.ts';
 
 /** A test that changed in edition 11, as it was before. */
 export const tests = new TestList();
