@@ -6,9 +6,8 @@ import { requestedTests } from '../execution/plan.ts';
 import { seekingRaces } from '../execution/seeking-races.ts';
 import { HANDOUT_COURSE } from '../labs/courses/original-course.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
-import { isSearch, partOf } from '../testkit/lab-test/lab-test.ts';
+import { partOf } from '../testkit/lab-test/lab-test.ts';
 import type { PlannedRun } from '../verdict/planned-run.ts';
-import { isHeldOriginal } from '../verdict/planned-run.ts';
 import { chooseTests, isExpected } from './choose-tests.ts';
 import { Gate } from './gate.ts';
 import { ALL_BEGUN, notBegun } from './not-begun.ts';
@@ -18,7 +17,7 @@ import { otherHandoutNotes } from './other-handouts.ts';
 import type { Plan, PlannedTest } from './plan.ts';
 import { pointToGoTest, unknownPackageNotes } from './point-to-go-test.ts';
 import { requiredParts } from './required-parts.ts';
-import { runsFor, runsOfOriginals, runsOfStandIns } from './runs-for.ts';
+import { runsFor, runsOfOriginals, runsOfStandIns, withOriginals } from './runs-for.ts';
 import { expandScenarioFiles, submittedNote } from './scenarios/names.ts';
 import { originsFor } from './scenarios/origins.ts';
 import { settingsFor } from './settings.ts';
@@ -119,7 +118,7 @@ function forTest({ tests, names, options }: Choice, setting: Setting): Selection
   const skipped = new Set(skipsStubs ? stubs.plannedRuns : []);
   const begun = runs.filter((each) => !skipped.has(each));
   return {
-    tests: plannedTests([...begun, ...runsOfOriginals(begun, setting)], setting),
+    tests: plannedTests(withOriginals(begun, runsOfOriginals(begun, setting), setting.workspace, names), setting),
     standIns: plannedTests(runsOfStandIns(begun, setting), setting),
     notBegun: skipsStubs ? stubs : ALL_BEGUN,
   };
@@ -128,12 +127,7 @@ function forTest({ tests, names, options }: Choice, setting: Setting): Selection
 function forCi({ tests, names, options }: Choice, setting: Setting): Selection {
   const { config } = setting.workspace;
   const gate = new Gate(names, config);
-  // The search and the runs with holds cost no points, but their failures would fail the job.
-  const isWanted = (run: PlannedRun) =>
-    (config.strict && !options.findCode) ||
-    (run.variation === undefined && !isSearch(run.test)) ||
-    (gate.isNamed(run.test.id) && !isHeldOriginal(run));
-  const { runs, notes } = gate.runsToMake(runsFor(tests, setting).filter(isWanted));
+  const { runs, notes } = gate.runsToMake(runsFor(tests, setting));
   const required = runs.filter(({ test }) => gate.counts(test.id));
   const optionalFiles = config.scenarioFiles?.filter(
     ({ isOwn }) => isOwn && options.scenarios !== false && options.scenarios?.isOwnOptional,
@@ -142,9 +136,9 @@ function forCi({ tests, names, options }: Choice, setting: Setting): Selection {
     optionalFiles?.some(({ script }) => script === scenario?.script)
       ? gate.isNamed(id)
       : gate.counts(id) || (scenario !== undefined && scenario.points === undefined);
-  const planned = (all: PlannedRun[]) => plannedTests(all.filter(isWanted), setting, isRequired);
+  const planned = (all: PlannedRun[]) => plannedTests(all, setting, isRequired);
   return {
-    tests: planned([...runs, ...runsOfOriginals(required, setting)]),
+    tests: planned(withOriginals(runs, runsOfOriginals(required, setting), setting.workspace, names)),
     standIns: planned(runsOfStandIns(required, setting)),
     notes,
   };
@@ -165,7 +159,11 @@ function forPage({ tests, names }: Choice, setting: Setting): Selection {
   const isNamed = ({ id }: LabTest) => names.length > 0 && parts.has(partOf(id));
   const runs = [...named, ...runsFor(all, setting).filter(({ test }) => !taken.has(test) && !isNamed(test))];
   return {
-    tests: plannedTests([...runs, ...runsOfOriginals(runs, setting)], setting, isNamed),
+    tests: plannedTests(
+      withOriginals(runs, runsOfOriginals(runs, setting), setting.workspace, names),
+      setting,
+      isNamed,
+    ),
     standIns: plannedTests(runsOfStandIns(runs, setting), setting, isNamed),
   };
 }

@@ -88,6 +88,8 @@ export interface TestOptions extends CodeOptions, Partial<ReportOptions>, LogOpt
   test?: string;
   seed?: string;
   seeds?: string;
+  /** True to add the search, and in Go the runs with holds. */
+  search?: boolean;
   jobs?: string;
   allowWeakerSandbox?: boolean;
   bail?: boolean;

@@ -31,6 +31,11 @@ export function runsOf({ tests }: Pick<Plan, 'tests'>): PlannedRun[] {
   return tests.flatMap(({ runs }) => runs);
 }
 
+/** Tells whether `--watch` goes on with the search after a round that has passed. */
+export function searchesWhileIdle({ settings, workspace }: Plan): boolean {
+  return settings.watches && settings.isBrief && !settings.searches && workspace.config.suite !== 'course';
+}
+
 /** The same plan with only the tests that have these ids. */
 export function withOnlyTests(plan: Plan, ids: readonly string[]): Plan {
   return { ...plan, tests: plan.tests.filter(({ test }) => ids.includes(test.id)) };

@@ -1,4 +1,5 @@
 import { groupBy } from '../base/group-by.ts';
+import { namesOneTest, testsCalled } from '../config/names.ts';
 import { withCompanions } from '../execution/go-test/companions.ts';
 import { withHoldRuns } from '../execution/holds/hold-runs.ts';
 import type { PlanRequest } from '../execution/plan.ts';
@@ -9,9 +10,10 @@ import type { Course } from '../labs/courses/course.ts';
 import { testsOf } from '../labs/courses/course.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import { isSearch, partOf } from '../testkit/lab-test/lab-test.ts';
-import type { PlannedRun } from '../verdict/planned-run.ts';
+import { isVaried, type PlannedRun } from '../verdict/planned-run.ts';
 import type { Plan } from './plan.ts';
 import { showsOneRun } from './settings.ts';
+import type { Workspace } from './workspace.ts';
 
 type Setting = Pick<Plan, 'workspace' | 'settings'>;
 
@@ -22,8 +24,9 @@ export function runsFor(tests: readonly LabTest[], setting: Setting): PlannedRun
   const seeded = withSeeds(tests, { course: config.course, seed: first, seeds: count });
   const all = setting.settings.command === 'ci' ? config.handout?.originals : [];
   const runs = withCompanions(graded === undefined ? seeded : withGradedSeeds(seeded, graded), all);
+  const named = count === 1 ? runs : runs.map((each) => asSearchRun(each, submission.language === 'Go'));
   return seekingRaces(
-    wantsFurtherRuns(setting) ? withFurtherRuns(runs, setting) : runs,
+    setting.settings.searches ? withFurtherRuns(named, setting) : named,
     config.race,
     submission.goVersion,
   );
@@ -41,7 +44,30 @@ export function runsOfOriginals(
   const { first, count = 1, graded = Array.from({ length: count }, (_, i) => first + i) } = seeds;
   const originals = originalsFor(new Set(chosen.map(({ test }) => test)), config.course, buildsPlugins);
   const runs = withCompanions(originals.flatMap((test) => graded.map((seed) => ({ test, seed }))));
-  return wantsFurtherRuns(setting) ? withHoldRuns(runs, () => 1) : runs;
+  return setting.settings.searches ? withHoldRuns(runs, () => 1) : runs;
+}
+
+/**
+ * Adds the handout's tests to ours. Nothing long runs twice, so our version of a long test then only explains a failure,
+ * unless it was named by its id, or `--strict` makes its checks count.
+ */
+export function withOriginals(
+  ours: readonly PlannedRun[],
+  originals: readonly PlannedRun[],
+  { config }: Workspace,
+  names: readonly string[],
+): PlannedRun[] {
+  const named = testsCalled(
+    config.course,
+    names.filter((name) => name.includes('/') && namesOneTest(config.course, name)),
+  );
+  const spared = new Set(
+    originals.flatMap(
+      ({ test }) => test.ports?.filter((port) => port.isLong && !port.isExtra && !named.includes(port)) ?? [],
+    ),
+  );
+  const isSpared = (run: PlannedRun) => !config.strict && spared.has(run.test) && !isVaried(run);
+  return [...ours.map((run): PlannedRun => (isSpared(run) ? { ...run, onlyExplains: true } : run)), ...originals];
 }
 
 /** The further runs of the handout's tests that are needed if these ports do not build. */
@@ -85,18 +111,16 @@ function usualSeeds({ settings, workspace }: Setting): PlanRequest['seeds'] {
   return showsOneRun(settings) ? 1 : (part) => Math.ceil(part.seeds / workspace.submission.slowness);
 }
 
-function wantsFurtherRuns({ settings, workspace }: Setting): boolean {
-  return workspace.config.suite !== 'course' && settings.seeds.count !== 1 && !showsOneRun(settings);
+/** A search that was asked for by name has runs with holds, too. */
+function asSearchRun(plannedRun: PlannedRun, isGo: boolean): PlannedRun {
+  return isSearch(plannedRun.test) ? searchRun(plannedRun.test, plannedRun.seed, isGo) : plannedRun;
 }
 
 /** Adds the search, and in Go the runs with holds of goroutines. */
 function withFurtherRuns(planned: readonly PlannedRun[], { workspace: { config, submission } }: Setting): PlannedRun[] {
   const { course, suite } = config;
   const isGo = submission.language === 'Go';
-  const named = planned.map((plannedRun) =>
-    isSearch(plannedRun.test) ? searchRun(plannedRun.test, plannedRun.seed, isGo) : plannedRun,
-  );
-  const plannedRuns = withSearchRuns(named, course, suite, isGo);
+  const plannedRuns = withSearchRuns(planned, course, suite, isGo);
   if (!isGo) return plannedRuns;
   const seeds = new Map(course.parts.map(({ id, seeds }) => [id, Math.ceil(seeds / submission.slowness)]));
   return withHoldRuns(plannedRuns, ({ id }) => seeds.get(partOf(id)) ?? 1);

@@ -21,10 +21,10 @@ interface Request {
   keepsOrder: boolean;
 }
 
-/** What a command asks of the scheduler. `labs ci` has the seeds of grading, and so no budget for our tests. */
+/** What a command asks of the scheduler. No rule changes the runs that count for points, but a failure may make some needless. */
 export function rulesFor(
   { command, seeds, bail, isOnlyForPeople, keepsOrder }: Request,
-  { config, submission }: Workspace,
+  { config }: Workspace,
 ): CommandRules {
   const hasUsualSeeds = seeds.count === undefined;
   const addsSeeds = hasUsualSeeds && config.grade.seeds === undefined;
@@ -33,8 +33,6 @@ export function rulesFor(
   const isAwaited = command !== 'ci' && hasUsualSeeds && isOnlyForPeople;
   const stopsEarly = command === 'test' && isAwaited && bail === undefined && isInteractive();
   return {
-    // A run in TypeScript costs half as much as one in Go, and there are twice as many.
-    budgetScale: usesHistory && addsSeeds ? 2 / submission.slowness : undefined,
     addsSeeds,
     settlesDoubts: addsSeeds && command !== 'ci',
     seeksLuck: hasUsualSeeds && hasFreeOrder,

@@ -19,6 +19,8 @@ export interface Settings {
   /** How the code was chosen. Builds follow it, and replay lines repeat it. */
   readonly code: CodeOptions;
   readonly seeds: Seeds;
+  /** True if the runs that cost no points are wanted, too: the search, and in Go the runs with holds. */
+  readonly searches: boolean;
   readonly rules: CommandRules;
   readonly jobs: number;
   readonly reuse: ReuseSettings;
@@ -51,7 +53,7 @@ const INSPECTOR_PORT = '9229';
 
 /** @throws LabsError for an option with a wrong value. */
 export function settingsFor(command: PlanCommand, options: TestOptions, workspace: Workspace): Settings {
-  const { verbose = false, checkDeterminism = false, inspect, html, bail, ...code } = options;
+  const { verbose = false, checkDeterminism = false, inspect, html, bail, search, ...code } = options;
   const reports = planReports(options);
   const isReplay = command === 'replay';
   const isSingle = isReplay || verbose || inspect !== undefined;
@@ -63,10 +65,15 @@ export function settingsFor(command: PlanCommand, options: TestOptions, workspac
   const formats = [reports.reporter, ...reports.files.map(({ format }) => format)];
   const isPlain = !isReplay && command !== 'ci' && formats.every(({ name }) => OWN_FORMATS.includes(name));
   const seeds = seedsFor(options, workspace.config, isSingle);
+  const { suite, strict } = workspace.config;
+  const hasMoreSeeds = command === 'test' && options.seeds !== undefined;
+  // An autograder counts as `labs grade` does.
+  const isRequested = command === 'ui' || hasMoreSeeds || (strict === true && !options.findCode);
   return {
     command,
     code: { ...code, looks: command === 'ci' || command === 'ui' || html !== undefined || verbose },
     seeds,
+    searches: suite !== 'course' && !isSingle && (search ?? (isRequested && seeds.count !== 1)),
     rules: rulesFor({ command, seeds, bail, isOnlyForPeople, keepsOrder: isReplay || verbose }, workspace),
     jobs: command === 'ui' && options.jobs === undefined ? jobsBesideEditor(workspace) : parseJobs(options.jobs),
     reuse: { ...reuseFor(options), ...(!isPlain && { results: false, workers: false }) },

@@ -97,6 +97,10 @@ export class LoadedSubmission {
     return known(this.#bundles.get(entry), `bundle for '${entry}'`);
   }
 
+  isInGo(entry: string): boolean {
+    return !this.bundleOf(entry).codePath.endsWith('.js');
+  }
+
   /** A digest of everything in a bundle that decides its runs, but for its environment. */
   digestOf(entry: string): string {
     const { originals, codePath } = this.bundleOf(entry);

@@ -21,6 +21,11 @@ export const DURING_RUN = {
     name: 'course-checks-only',
     reason: 'Only the course’s own checks count, and its tester lacks this one.',
   },
+  longTest: {
+    name: 'long-test-in-go',
+    reason:
+      'Students with a handout run its long tests in place of our versions, so our stricter checks only warn there.',
+  },
   laterPart: { name: 'later-part', reason: 'Only a later part of the lab demands this.' },
   optionalPhase: {
     name: 'optional-phase',

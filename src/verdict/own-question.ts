@@ -1,9 +1,12 @@
+import { behaviourOf } from '../harness/behaviour.ts';
 import type { Variation } from '../harness/variation.ts';
 import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
-import { isSearch } from '../testkit/lab-test/lab-test.ts';
+import { isSearch, type LabTest } from '../testkit/lab-test/lab-test.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
+import { DURING_RUN } from './during-run.ts';
 import { changed, isVaried, type PlannedRun } from './planned-run.ts';
+import { ruled } from './ruling.ts';
 import { isFailure, type OwnFailure, PLAIN_FAILURES, type RunResult, statusWithoutRaces } from './run-result.ts';
 import type { PlayRun } from './run-rulings.ts';
 
@@ -21,6 +24,18 @@ export async function withCourseStatus(plannedRun: PlannedRun, run: RunResult, p
   const courseStatus = statusWithoutRaces(ofCourse);
   const isOtherFailure = PLAIN_FAILURES.includes(courseStatus) && !followsFrom(ofCourse.failure, failure);
   return { ...run, courseStatus, ...(isOtherFailure && { courseRun: ofCourse }) };
+}
+
+/** For code in Go. A student with a handout never runs our version of a long test, so none of its stricter checks may cost points. */
+export function sparingLongPort(plannedRun: PlannedRun, judged: RunResult): RunResult {
+  const { test } = plannedRun;
+  const { failure, courseStatus } = judged;
+  const { edition, checks } = { ...test.variation, ...plannedRun.variation };
+  if (!test.isLong || checks === 'strict' || !behaviourOf(edition).sparesLongPorts) return judged;
+  if (failure === null || !isFailure(judged) || courseStatus !== 'passed' || failure.property === NO_DATA_RACE)
+    return judged;
+  const finding = { ...failure, reason: 'further check', key: failure.property } as const;
+  return ruled(judged, DURING_RUN.longTest, { is: 'warning', finding });
 }
 
 /** More broken rules than these are no single flaw. */
@@ -46,27 +61,42 @@ export async function withOwnAnswer(
     return courseRun?.failure ? { ...judged, ownFailure: briefly(courseRun.failure) } : judged;
   }
   const broken: string[] = [];
-  let change: Variation = {};
+  let allowed: Variation = {};
   let run = judged;
   while (run.failure !== null) {
-    const { rule, shared, property } = run.failure;
-    const isRace = property === NO_DATA_RACE;
-    const isOwn = !isRace && (shared === undefined || (shared === 'check' && rule === test.property.id));
-    const isRepeated = shared === 'check' ? change.noted?.includes(rule ?? '') : change.skipsFinalPhase && !isRace;
-    if (!rule || isOwn || isRepeated || broken.length === NOTED_MAX || !PLAIN_FAILURES.includes(run.status))
-      return run === judged || !isFailure(run) || followsFrom(run.failure, failure)
-        ? judged
-        : { ...judged, ownFailure: briefly(run.failure) };
+    const rule = broken.length < NOTED_MAX ? sharedRuleOf(run, test, allowed) : undefined;
+    if (rule === undefined) {
+      const isSecondFailure = run !== judged && isFailure(run) && !followsFrom(run.failure, failure);
+      return isSecondFailure ? { ...judged, ownFailure: briefly(run.failure) } : judged;
+    }
     broken.push(rule);
-    // Both come after the question, unless short runs follow.
-    if (isRace || (shared === 'final phase' && test.shortRuns === undefined)) break;
-    change = {
-      ...change,
-      ...(shared === 'check' ? { noted: [...(change.noted ?? []), rule] } : { skipsFinalPhase: true }),
-    };
-    run = await judgeRepeat({ ...changed(plannedRun, change), stopsRepeats: false });
+    if (followsAnswer(run.failure, test)) break;
+    allowed =
+      run.failure.shared === 'check'
+        ? { ...allowed, noted: [...(allowed.noted ?? []), rule] }
+        : { ...allowed, skipsFinalPhase: true };
+    run = await judgeRepeat({ ...changed(plannedRun, allowed), stopsRepeats: false });
   }
   return { ...judged, sharedRules: [...new Set(broken)] };
+}
+
+/**
+ * The shared rule that a stricter test has seen broken. Undefined if the failure counts as the test's own, as it does when a
+ * repeat could not get past it.
+ *
+ * @param allowed the failures that this run was told to get past.
+ */
+function sharedRuleOf({ status, failure }: RunResult, test: LabTest, allowed: Variation): string | undefined {
+  if (!failure?.rule || !PLAIN_FAILURES.includes(status)) return undefined;
+  const { rule, shared, property } = failure;
+  if (property === NO_DATA_RACE) return rule;
+  if (shared === 'check') return rule === test.property.id || allowed.noted?.includes(rule) ? undefined : rule;
+  return shared === undefined || allowed.skipsFinalPhase ? undefined : rule;
+}
+
+/** A race is judged when the run is over, and only short runs come after the final phase. */
+function followsAnswer({ property, shared }: RunFailure, test: LabTest): boolean {
+  return property === NO_DATA_RACE || (shared === 'final phase' && test.shortRuns === undefined);
 }
 
 /** In any lab, a hang after a crash may only follow from it, so it is not reported as a second failure. */

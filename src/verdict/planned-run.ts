@@ -1,5 +1,5 @@
 import type { Variation } from '../harness/variation.ts';
-import type { LabTest } from '../testkit/lab-test/lab-test.ts';
+import { isSearch, type LabTest } from '../testkit/lab-test/lab-test.ts';
 import type { Companions } from '../testkit/lab-test/original.ts';
 
 /** One test with one seed. */
@@ -22,6 +22,8 @@ export interface PlannedRun {
   seeksRaces?: boolean;
   /** True for a run that ends without a verdict if it only repeats itself. Never for a grade. */
   stopsRepeats?: boolean;
+  /** Present for our version of a long test whose original is in the plan. It is made only if that original does not pass. */
+  onlyExplains?: true;
   /** Present for a further seed that the scheduler has added to the plan. */
   isAdded?: true;
 }
@@ -44,4 +46,9 @@ export function changed(plannedRun: PlannedRun, change: Variation): PlannedRun {
 /** True for a run with another order of messages or goroutines. `labs grade` makes no such run, so it costs no points. */
 export function isVaried({ variation }: PlannedRun): boolean {
   return variation?.strategy !== undefined;
+}
+
+/** True for a run that only a request or an idle page brings about. It costs no points. */
+export function isFurtherSearch(plannedRun: PlannedRun): boolean {
+  return isSearch(plannedRun.test) || isVaried(plannedRun);
 }

@@ -21,6 +21,7 @@ export const SKIP_REASONS = [
   'no-verdict',
   'cpu-limit',
   'no-port',
+  'original-passed',
 ] as const;
 export type SkipReason = (typeof SKIP_REASONS)[number];
 

@@ -5,7 +5,7 @@ import { noDataRace } from '../../src/contract/all-labs.ts';
 import type { Variation } from '../../src/harness/variation.ts';
 import { naming } from '../../src/testkit/lab-test/failure.ts';
 import type { LabTest } from '../../src/testkit/lab-test/lab-test.ts';
-import { withOwnAnswer } from '../../src/verdict/own-question.ts';
+import { sparingLongPort, withOwnAnswer } from '../../src/verdict/own-question.ts';
 import type { RunResult } from '../../src/verdict/run-result.ts';
 import { COURSE, ended, PASSED, PORT } from './builders.ts';
 
@@ -64,4 +64,21 @@ test.each<[title: string, LabTest, runs: RunResult[], answer: string, repeats: V
   );
   expect((sharedRules ? ['breaks', ...sharedRules] : ['fails', ownFailure?.rule ?? []].flat()).join(' ')).toBe(answer);
   expect(asked).toEqual(repeats);
+});
+
+const LONG_PORT = findTest(COURSE, '3A/concurrent');
+const beyondCourse = (run: RunResult): RunResult => ({ ...run, courseStatus: 'passed' });
+
+test.each<[title: string, LabTest, RunResult, Variation, status: string]>([
+  ['a stricter check', LONG_PORT, beyondCourse(check('A')), {}, 'passed'],
+  ['the final phase', LONG_PORT, beyondCourse(ending('A')), {}, 'passed'],
+  ['the course’s check', LONG_PORT, own('A'), {}, 'failed'],
+  ['both kinds of checks', LONG_PORT, { ...check('A'), courseStatus: 'failed' }, {}, 'failed'],
+  ['a stricter check with --strict', LONG_PORT, beyondCourse(check('A')), { checks: 'strict' }, 'failed'],
+  ['a stricter check in an earlier run folder', LONG_PORT, beyondCourse(check('A')), { edition: 10 }, 'failed'],
+  ['a data race with --race', LONG_PORT, beyondCourse(ended('failed', naming(noDataRace))), {}, 'failed'],
+  ['a stricter check, if the test is short', PORT, beyondCourse(check('A')), {}, 'failed'],
+])('our version of a long test in Go that fails %s', (_, labTest, run, variation, status) => {
+  const judged = sparingLongPort({ test: labTest, seed: 1, variation }, run);
+  expect([judged.status, judged.findings?.length ?? 0]).toEqual([status, Number(status === 'passed')]);
 });

@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander';
-import { addExecutionOptions } from '../run-tests/test-command.ts';
+import { addExecutionOptions, SEARCH_HELP } from '../run-tests/test-command.ts';
 import type { CiOptions } from './run-ci.ts';
 
 /** `labs ci [part…]` */
@@ -26,6 +26,7 @@ export function ciCommand(): Command {
     .addOption(new Option('--referee-budget <seconds>').hideHelp())
     .option('--seed <n>', 'seed of the first run')
     .option('--seeds <k>', 'run each test with k different seeds')
+    .addOption(new Option('--search', SEARCH_HELP).conflicts('findCode'))
     .option('-j, --jobs <j>', 'number of tests to run in parallel (default: one per core)');
   return addExecutionOptions(command).action(async (parts: string[], options: CiOptions) => {
     const { runCi } = await import('./run-ci.ts');

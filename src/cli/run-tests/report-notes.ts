@@ -3,6 +3,7 @@ import type { LoadedConfig } from '../../config/load-config.ts';
 import { loweredLimits } from '../../config/schema.ts';
 import { testsOf } from '../../labs/courses/course.ts';
 import { isInSuite } from '../../labs/courses/suite.ts';
+import { type Plan, searchesWhileIdle } from '../../plan/plan.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { verdictLines } from '../../report/verdict-lines.ts';
 import { isSearch } from '../../testkit/lab-test/lab-test.ts';
@@ -13,7 +14,8 @@ const MORE_SEEDS = 20;
 const PARTS_MAX = 12;
 
 /** Says that the parts of a report have passed, if all their tests have, and how to run more. */
-export function passedNote({ parts }: ReportDocument, { course, suite }: LoadedConfig, seeds = 0): string[] {
+export function passedNote({ parts }: ReportDocument, plan: Plan): string[] {
+  const { course, suite } = plan.workspace.config;
   const isWhole = parts.every((part) =>
     testsOf(course, part.id).every((test) => !isInSuite(test, suite) || part.tests.some(({ id }) => id === test.id)),
   );
@@ -22,8 +24,16 @@ export function passedNote({ parts }: ReportDocument, { course, suite }: LoadedC
     parts.map(({ id }) => id),
     PARTS_MAX,
   ).join(', ');
-  const more = `To look for rarer bugs, add --seeds ${Math.max(MORE_SEEDS, 5 * seeds)}.`;
-  return [`${parts.length === 1 ? `Part ${names} has` : `Parts ${names} have`} passed. ${more}`];
+  return [`${parts.length === 1 ? `Part ${names} has` : `Parts ${names} have`} passed. ${howToGoOn(plan)}`];
+}
+
+function howToGoOn(plan: Plan): string {
+  const { settings, workspace } = plan;
+  if (searchesWhileIdle(plan)) return 'labs now searches for rarer bugs, which costs no points.';
+  const canSearch =
+    !settings.searches && workspace.config.suite !== 'course' && workspace.config.course.fuzzTests.some(isSearch);
+  const seeds = Math.max(MORE_SEEDS, 5 * (settings.seeds.count ?? 0));
+  return `To look for rarer bugs, add ${canSearch ? '--search' : `--seeds ${seeds}`}.`;
 }
 
 /** Tells which runs are from the cache. */
@@ -32,15 +42,6 @@ export function cachedNote(results: readonly FinishedRun[]): string[] {
   const cached = ran.filter(({ isCached }) => isCached).length;
   const which = cached === ran.length ? 'this code has been tested before' : `${cached} of ${ran.length} runs`;
   return cached === 0 ? [] : [`(cached: ${which}; --no-cache runs it again)`];
-}
-
-/** Tells how many of our runs were beyond the budget. */
-export function budgetNote(results: readonly FinishedRun[]): string[] {
-  const ours = results.filter(({ plannedRun }) => !plannedRun.test.original);
-  const leftOut = ours.filter(({ run }) => run.skipReason === 'budget');
-  const isGraded = leftOut.some(({ plannedRun }) => plannedRun.variation === undefined && !isSearch(plannedRun.test));
-  const share = `${leftOut.length} of ${ours.length} runs left out to save time${isGraded ? ', some of them graded' : ''}`;
-  return leftOut.length === 0 ? [] : [`(${share}; --seeds N runs each test N times)`];
 }
 
 /** A warning if `labs grade` may allow less CPU time or memory than this command has. */

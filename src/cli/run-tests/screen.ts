@@ -96,7 +96,7 @@ export async function openScreen(
       const steps = stubs.hasStopped && causes.length === 0 ? stubs.next : next;
       const ofRound = round.notesOn(document, context);
       if (style === undefined) printNotes('note', ofRound);
-      const passed = style === 'text' && ofRound.length === 0 ? passedNote(document, config, settings.seeds.count) : [];
+      const passed = style === 'text' && ofRound.length === 0 ? passedNote(document, round.plan) : [];
       progress.finish(document, {
         next: settings.checksDeterminism ? [] : steps,
         notes: [...stubs.notes, ...passed, ...notes, ...ofRound],

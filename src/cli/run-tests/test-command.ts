@@ -9,6 +9,8 @@ import { addReportOptions } from '../report-options.ts';
 
 const HINT_LEVELS: HintLevel[] = ['off', 'rule', 'scenario'];
 
+export const SEARCH_HELP = 'also search for rarer bugs, with runs that cost no points';
+
 /** Adds the options that decide which code runs. */
 export function addCodeOptions(command: Command): Command {
   return addHostOption(addSuiteOptions(addHandoutOptions(addConfigOptions(command))))
@@ -29,11 +31,14 @@ export function idleSuite({ suite }: ConfigOptions): { suite: string | false } {
 
 /** Adds the options of all commands that run tests and report. */
 export function addExecutionOptions(command: Command): Command {
-  noteIdleOptions<TestOptions>(command, ({ verbose, inspect, jobs }) => ({
+  noteIdleOptions<TestOptions>(command, ({ verbose, inspect, jobs, suite }) => ({
     ...allIdle(
       ['verbose', 'server', 'from', 'to', 'fold', 'bail'],
       inspect !== undefined && 'with --inspect, the debugger controls the run',
     ),
+    search:
+      ((verbose || inspect !== undefined) && 'with --verbose or --inspect, each test has one run') ||
+      (suite === 'course' && 'the search is no part of the course’s tests'),
     jobs: (verbose || inspect !== undefined) && jobs !== '1' && 'with --verbose or --inspect, one test runs at a time',
   }));
   addReportOptions(addCodeOptions(command))
@@ -89,6 +94,7 @@ export function testCommand(): Command {
     .option('-t, --test <pattern>', 'run only the tests whose names contain this text')
     .option('--seed <n>', 'seed of the first run')
     .option('--seeds <k>', 'run each test with k different seeds')
+    .option('--search', SEARCH_HELP)
     .option('-j, --jobs <j>', 'number of tests to run in parallel (default: one per core)')
     .option('--bail', 'stop at the first failure')
     .option('--no-bail', 'run all tests, even after a failure or a hang')

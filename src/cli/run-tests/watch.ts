@@ -22,12 +22,16 @@ export interface Round {
 interface RoundRequest {
   /** The ids of the tests to run; none for all. */
   only: readonly string[];
+  /** True to add the search, because it has found an error. */
+  searches: boolean;
   /** Interrupts the round. Its reason has `wantsReport`, which is false if another round follows at once. */
   signal: AbortSignal;
 }
 
 interface Actions {
   run(request: RoundRequest): Promise<Round>;
+  /** Searches the code of the last round without a word, and tells whether a run has failed. */
+  search(signal: AbortSignal): Promise<boolean>;
   /** Explains the first error of the last report. */
   explain(): Promise<void>;
 }
@@ -43,7 +47,7 @@ const CLEAR_SCREEN = '\u001B[H\u001B[2J';
  *
  * @param folder the folder with all of the code.
  */
-export async function watch(folder: string, { run, explain }: Actions): Promise<number> {
+export async function watch(folder: string, { run, search, explain }: Actions): Promise<number> {
   let last: Round = { exitCode: 0, inputs: [], failed: [] };
   let isFailedOnly = false;
   /** When the last round ended with an error, after which any JSON file may be the one to mend. */
@@ -57,7 +61,7 @@ export async function watch(folder: string, { run, explain }: Actions): Promise<
     setTimeout(() => changed.size > 0 && wishes.make('again'), QUIET_MS);
   });
 
-  async function runRound(): Promise<void> {
+  async function runRound(searches: boolean): Promise<void> {
     const [first] = changed;
     if (process.stdout.isTTY) process.stdout.write(CLEAR_SCREEN);
     if (first !== undefined) console.log(chalk.dim(`\n${shownLine(shownPath(first))} has changed\n`));
@@ -65,7 +69,7 @@ export async function watch(folder: string, { run, explain }: Actions): Promise<
     brokenAtMs = Number.POSITIVE_INFINITY;
     const signal = wishes.beginRound();
     try {
-      last = await run({ only: isFailedOnly ? last.failed : [], signal });
+      last = await run({ only: isFailedOnly ? last.failed : [], searches, signal });
     } catch (error) {
       const isInterrupted = signal.aborted && error === signal.reason;
       // The test that was named may be half written.
@@ -75,17 +79,28 @@ export async function watch(folder: string, { run, explain }: Actions): Promise<
     }
   }
 
+  /** The next wish ends the search. An error in it is left to the next round, which has a report. */
+  async function searchWhileIdle(): Promise<void> {
+    const signal = wishes.beginRound();
+    if ((await search(signal).catch(() => false)) && !signal.aborted) wishes.make('show find');
+  }
+
+  let idleSearch: Promise<void> | undefined;
   try {
     await saves.include([]);
     for (let wish: Wish = 'again'; wish !== 'quit'; wish = await wishes.next(wish)) {
       if (wish === 'all' || wish === 'failed') isFailedOnly = wish === 'failed';
-      await (wish === 'explain' ? explain().catch(printError) : runRound());
+      await idleSearch;
+      await (wish === 'explain' ? explain().catch(printError) : runRound(wish === 'show find'));
       await saves.include(last.inputs);
       if (changed.size > 0) wishes.make('again');
+      const hasPassed = last.exitCode === EXIT.passed && wish !== 'explain' && wish !== 'show find';
+      if (hasPassed && !wishes.hasWish) idleSearch = searchWhileIdle();
     }
     return last.exitCode;
   } finally {
     wishes.close();
+    await idleSearch;
     await saves.close();
   }
 }

@@ -3,7 +3,7 @@ import { known } from '../../base/assert.ts';
 import { Conditions } from '../../base/conditions.ts';
 
 /** The reason why a round or a wait ends. */
-export type Wish = 'again' | 'all' | 'failed' | 'explain' | 'quit';
+export type Wish = 'again' | 'all' | 'failed' | 'explain' | 'show find' | 'quit';
 
 /** In raw mode Ctrl-C and Ctrl-D arrive as characters. */
 const CTRL_C = '\u0003';
@@ -54,6 +54,10 @@ export class Wishes {
     return this.#round.signal;
   }
 
+  get hasWish(): boolean {
+    return this.#wish !== undefined;
+  }
+
   /** A save does not replace the wish of a key. */
   make(wish: Wish): void {
     if (wish !== 'again' || this.#wish === undefined) this.#wish = wish;
@@ -80,6 +84,7 @@ export class Wishes {
   }
 
   close(): void {
+    this.#round?.abort({ wantsReport: false });
     this.#keyboard?.setRawMode(false).off('data', this.#onKey).pause();
   }
 }

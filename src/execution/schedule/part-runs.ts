@@ -1,7 +1,7 @@
 import { groupsOf } from '../../base/group-by.ts';
 import { isSearch, type LabTest, repeatsTest } from '../../testkit/lab-test/lab-test.ts';
 import { isHeldOriginal, type PlannedRun } from '../../verdict/planned-run.ts';
-import { type FinishedRun, isFailure, isPending } from '../../verdict/run-result.ts';
+import { type FinishedRun, isFailure, isPending, type SkipReason } from '../../verdict/run-result.ts';
 
 /** One part's planned runs by their kinds, and what the scheduler has decided about them so far. A test is represented by its first run. */
 export class PartRuns {
@@ -14,8 +14,6 @@ export class PartRuns {
   /** The runs with holds of the handout's tests. Their results decide about no other runs. */
   readonly held: PlannedRun[];
   readonly search: PlannedRun[];
-  /** The work of the stages so far, by the function that chooses their runs. */
-  readonly spentOn = new Map<object, number>();
   readonly #results = new Map<LabTest, FinishedRun[]>();
   readonly #originalOf: ReadonlyMap<LabTest, PlannedRun | undefined>;
 
@@ -59,6 +57,17 @@ export class PartRuns {
 
   originalOf({ test }: PlannedRun): PlannedRun | undefined {
     return this.#originalOf.get(test);
+  }
+
+  /** The reason why a port that only explains a failure is not run: its original has passed, or may still do so. */
+  reasonToSpare(plannedRun: PlannedRun): SkipReason | undefined {
+    const original = plannedRun.onlyExplains ? this.originalOf(plannedRun) : undefined;
+    if (original === undefined) return undefined;
+    const made = this.resultsOf(original).filter(({ run }) => run.skipReason !== 'budget' && !isPending(run));
+    if (made.some(({ run }) => run.status !== 'passed' && run.skipReason !== 'bail')) return undefined;
+    // The further seeds of one original wait for the first seeds of all.
+    if (this.originals.some((each) => this.isPending(each))) return 'pending';
+    return made.some(({ run }) => run.status === 'passed') ? 'original-passed' : undefined;
   }
 
   portsOf(original: PlannedRun): PlannedRun[] {

@@ -52,9 +52,15 @@ export function schedule(
 
   function decide(stage: Stage, part: PartRuns): void {
     const budget = stage.budget?.(part, rules);
-    let spent = part.spentOn.get(stage.runs) ?? 0;
+    let spent = 0;
     for (const plannedRun of stage.runs(part, rules)) {
       if (decided.has(plannedRun)) continue;
+      const spared = stage.isFirstRound ? undefined : part.reasonToSpare(plannedRun);
+      if (spared !== undefined) {
+        decided.set(plannedRun, skippedResult(plannedRun, spared));
+        if (spared === 'pending') unsettled.add(plannedRun);
+        continue;
+      }
       // A further seed costs about as much as the first one, which the budget can know in advance.
       const isOptional = plannedRun.isAdded || isHeldOriginal(plannedRun);
       const estimate = isOptional ? part.workOf(plannedRun) : undefined;
@@ -74,7 +80,6 @@ export function schedule(
       const scope = rules.skipsStalls || budget !== undefined ? part : plannedRun.test;
       if (rules.stopsAt ? due.length > 0 : waiting.has(scope)) unsettled.add(plannedRun);
     }
-    part.spentOn.set(stage.runs, spent);
   }
 
   // A later part builds on the earlier ones, so its failure must not keep their tests from running.

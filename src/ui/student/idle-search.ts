@@ -17,7 +17,7 @@ import {
 const RUNS_MAX = 1_000;
 
 /** The searches that have runs to come. A part in which all tests fail is not searched. */
-export function openSearches(grid: ResultGrid): Row[] {
+function openSearches(grid: ResultGrid): Row[] {
   const rows = grid.activeRows();
   const works = (part: string) => {
     const slots = rows.flatMap((row) => (row.part === part && !isSearch(row.test) ? row.slots : []));

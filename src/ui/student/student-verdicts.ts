@@ -12,9 +12,9 @@ import { judge } from '../../report/judgement.ts';
 import { sentenceAt } from '../../report/place-text.ts';
 import { codeIn, codeText } from '../../report/quoted-code.ts';
 import { type VerdictLine, verdictLines } from '../../report/verdict-lines.ts';
+import { isFurtherSearch } from '../../verdict/planned-run.ts';
 import type { FinishedRun } from '../../verdict/run-result.ts';
-import { skippedResult } from '../../verdict/run-result.ts';
-import { openSearches } from './idle-search.ts';
+import { isPending, skippedResult } from '../../verdict/run-result.ts';
 import { editorLink } from './problem.ts';
 import type { Project } from './project.ts';
 import { isCurrent, plannedRunOf, type Row, type Slot } from './result-grid.ts';
@@ -52,9 +52,9 @@ export function studentVerdicts({ grid, building, project }: Tester): Map<string
     .map((result) =>
       changing.has(result.plannedRun.test.entry) ? skippedResult(result.plannedRun, 'pending') : result,
     );
-  // A tick is final, so each open search counts as one more run to come.
-  const toCome = openSearches(grid).map((row) => skippedResult(plannedRunOf({ row, seed: 0 }), 'pending'));
-  const document = documentOf([...results, ...toCome], project);
+  // The search costs no points, so no tick waits for it.
+  const isAwaited = ({ plannedRun, run }: FinishedRun) => !isPending(run) || !isFurtherSearch(plannedRun);
+  const document = documentOf(results.filter(isAwaited), project);
   const causes = causesOf(document);
   return new Map(document.parts.map((part) => [part.id, verdictLines([part], causes)]));
 }

@@ -15,7 +15,7 @@ async function runsOf(folder, ...args) {
   return { runs: parts.flatMap(({ tests }) => tests), summary, exitCode };
 }
 
-test('a part that passes ends with a search, which is a further check without points', async () => {
+test('with more seeds, a part that passes ends with a search, which has no points', async () => {
   const { runs, summary, exitCode } = await runsOf(buggyReference(), 'test', '3A', '--seeds', '2', '--jobs', '1');
   const search = runs.filter(({ id }) => id === '3A/search');
   expect(runs.at(-1)).toMatchObject({ id: '3A/search', suite: 'extra', status: 'passed', points: 0 });
@@ -39,7 +39,7 @@ test('a part in which no test passes is not searched, nor one that has failed wi
 test('a search goes on after failures, and reports each cause once, with a replay line, whatever the number of jobs', async () => {
   const folder = buggyReference(alwaysTruncates, commitsOldTerms);
   const search = async (jobs: string) => {
-    const { runs, exitCode } = await runsOf(folder, 'test', '3B', '--jobs', jobs, '--no-cache');
+    const { runs, exitCode } = await runsOf(folder, 'test', '3B', '--search', '--jobs', jobs, '--no-cache');
     expect(exitCode).toBe(1);
     expect(runs.some(({ id, failure }) => id !== '3B/search' && failure !== null)).toBe(true);
     return runs.filter(({ id }) => id === '3B/search');

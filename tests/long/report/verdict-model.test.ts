@@ -160,7 +160,7 @@ checkProperty(
 checkProperty(
   'a failure beyond the budget is in the report, or has a note with its replay line',
   fc.property(COMMANDS, (command) => {
-    const { results, ended, surplus } = play({ ...command, rules: { budgetScale: 1, addsSeeds: true } });
+    const { results, ended, surplus } = play({ ...command, rules: { addsSeeds: true } });
     const document = makeDocument(results, context);
     const notes = surplusNotes(surplus, document, context).join();
     const failing = outcomesOf(document).flatMap(({ id, verdict }) => (verdict === 'failed' ? id : []));

@@ -42,23 +42,13 @@ test('a long test does not replace the error of a short one that has overtaken i
   );
 });
 
-test.each([
-  ['4B', 'native', 'basic 1', true],
-  ['4B', 'wasm', 'basic 1', true],
-  ['3A', 'native', 're-election 1', false],
-])('the search of %s (%s) begins before the port %s: %s', (part, machine, port, isEarly) => {
-  const both = made({ part, machine }).filter((name) => name === port || name === 'search 1000');
-  expect(both).toEqual(isEarly ? ['search 1000', port] : [port, 'search 1000']);
-});
-
 test.each([100, 3_000, 7_000, 50_000])('a service whose runs pass after %i events gets the runs of a pipe', (work) => {
   expect(made({ machine: 'native', work }).sort()).toEqual(made({ machine: 'native', work, rules: PIPE }).sort());
 });
 
-test('no port follows a find of the early search', () => {
-  const runs = made({ machine: 'wasm', runs: { 'search 1001': runWith('failed') } });
-  expect(runs.at(-1)).toBe('search 1001');
-  expect(runs).not.toContain('basic 1');
+test('the search comes after all runs that count', () => {
+  const runs = made({ machine: 'wasm' });
+  expect(runs.slice(runs.indexOf('search 1000')).filter((name) => !name.startsWith('search'))).toEqual([]);
 });
 
 test('after an error of a cheap port, only a failing test gets its port', () => {

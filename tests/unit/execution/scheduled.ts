@@ -24,7 +24,6 @@ export const OURS = withSearchRuns(
 
 /** The rules of `labs test` in a pipe, and in a terminal. */
 export const PIPE = {
-  budgetScale: 1,
   addsSeeds: true,
   settlesDoubts: true,
   seeksLuck: true,

@@ -41,10 +41,12 @@ test.for([
 });
 
 test('a failure that a worker has found beyond the budget is kept apart from the results', () => {
-  const { results } = playAll(OURS, PIPE, () => runWith('passed', 60_000));
+  const plan = [OURS[0], ...originals()];
+  const { results } = playAll(plan, PIPE, () => runWith('passed', 60_000));
   const ended = new Map(results.flatMap((each) => (each.work ? [[each.plannedRun, each]] : [])));
-  const late = { plannedRun: OURS.at(-1), run: runWith('failed'), work: 1 };
-  const after = schedule(OURS, ended.set(late.plannedRun, late), PIPE);
+  const beyond = playAll(plan, PIPE, () => runWith()).made.findLast((each) => !ended.has(each));
+  const late = { plannedRun: beyond, run: runWith('failed'), work: 1 };
+  const after = schedule(plan, ended.set(late.plannedRun, late), PIPE);
   expect([...after.results.values()]).toEqual(results);
   expect(after.surplus).toEqual([late]);
 });

@@ -74,7 +74,7 @@ test('an interruption gives no tick, although every test has passed once', () =>
 test('without the handout’s tests, no verdict speaks of our versions or of Go’s names', () => {
   const runs = { 're-election 1': { ...FAILS, courseStatus: 'passed' } };
   expect(verdictOf(reportOn(runs, { handout: [] }))).toBe(
-    '✗ 3A: the course’s 3 tests pass, but 3A/re-election fails one of our stricter checks.',
+    '✗ 3A: the course’s 3 tests pass so far, but 3A/re-election fails one of our stricter checks.',
   );
   const stopped = { 're-election 2': runWith('inconclusive', 1_000, { cause: 'repeats' }) };
   for (const each of [{}, { 're-election 1': FAILS }, stopped])
