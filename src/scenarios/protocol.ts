@@ -6,6 +6,8 @@ export const SCRIPT_NAME = 'labs-scenario';
 export const COUNT_TURN = '__labsTurn';
 /** The function to which a compiled script passes each result that it does not use. */
 export const DISCARD = '__labsDiscard';
+/** The same for the result of a call that serves as a condition. It returns that result. */
+export const CONDITION = '__labsCondition';
 
 type Primitive = string | number | boolean | null;
 

@@ -1,17 +1,19 @@
 import { type AnyNode, parse } from 'acorn';
-import { COUNT_TURN, DISCARD } from '../protocol.ts';
+import { CONDITION, COUNT_TURN, DISCARD } from '../protocol.ts';
 
 type Wrapping = [inner: AnyNode, before: string, after: string];
 
-/** Makes loops count their turns, async functions count their calls, and calls report unused results. All code stays on its line. */
+/** Makes loops count their turns, async functions count their calls, and calls report results that are unused or serve as conditions. All code stays on its line. */
 export function instrument(code: string): string {
   const insertions: [offset: number, text: string][] = [];
   const visit = (value: unknown): void => {
     if (typeof value !== 'object' || value === null) return;
-    const [inner, before = '', after = ''] = countedTurn(value as AnyNode) ?? discardedResult(value as AnyNode) ?? [];
-    if (inner) insertions.push([inner.start, before]);
+    const wrappings = [countedTurn, discardedResult, testedResult]
+      .map((wrap) => wrap(value as AnyNode))
+      .filter((each) => each !== undefined);
+    for (const [inner, before] of wrappings) insertions.push([inner.start, before]);
     for (const child of Object.values(value)) visit(child);
-    if (inner) insertions.push([inner.end, after]);
+    for (const [inner, , after] of wrappings) insertions.push([inner.end, after]);
   };
   visit(parse(code, { ecmaVersion: 'latest' }));
   insertions.sort(([a], [b]) => a - b);
@@ -35,6 +37,18 @@ function discardedResult(node: AnyNode): Wrapping | undefined {
   if (method === 'forEach' && args[0] && args.length === 1)
     return [args[0], `((each) => (...args) => ${DISCARD}(each(...args)))(`, ')'];
   return [node.expression, `${DISCARD}(`, ')'];
+}
+
+/** A variable may rightly be asked whether it has a promise, so only calls count. */
+function testedResult(node: AnyNode): Wrapping | undefined {
+  const condition = conditionOf(node);
+  return condition?.type === 'CallExpression' ? [condition, `${CONDITION}(`, ')'] : undefined;
+}
+
+function conditionOf(node: AnyNode): AnyNode | null | undefined {
+  if (node.type === 'UnaryExpression') return node.operator === '!' ? node.argument : undefined;
+  if (node.type === 'LogicalExpression') return node.operator === '&&' ? node.left : undefined;
+  return 'test' in node && node.type !== 'SwitchCase' ? node.test : undefined;
 }
 
 function repeatedBody(node: AnyNode): AnyNode | undefined {

@@ -46,11 +46,20 @@ export class Awaits {
     }
   }
 
+  /** Notes a promise that is taken for true or false. A verb is named by a complaint of its own. */
+  asCondition(result: unknown): unknown {
+    if (result instanceof Promise && !(result instanceof Call))
+      this.#noteMisuse('a promise is used as a condition, and is always true', 'add `await` before the call');
+    return result;
+  }
+
+  #noteMisuse(message: string, hint: string): void {
+    this.#misuse ??= { message, hint, line: this.lineOf(new Error()) };
+  }
+
   /** Makes this realm note a promise that is used as a number, and an async function that is used as a predicate. */
   watchPromises(): void {
-    const note = (message: string, hint: string): void => {
-      this.#misuse ??= { message, hint, line: this.lineOf(new Error()) };
-    };
+    const note = this.#noteMisuse.bind(this);
     define(Promise.prototype, 'valueOf', function (this: unknown): unknown {
       // A verb is named by a complaint of its own.
       if (!(this instanceof Call)) note('a promise is used in place of its value', 'add `await` before the call');

@@ -1,7 +1,7 @@
 /** Runs inside a scenario's realm, before the script. It has no more rights than the script: the simulator checks all that it sends. */
 
 import { define } from '../../harness/nodes/prelude/define.ts';
-import { DISCARD, type Operation, type Services } from '../protocol.ts';
+import { CONDITION, DISCARD, type Operation, type Services } from '../protocol.ts';
 import { Awaits } from './awaits.ts';
 import type { Call } from './call.ts';
 import { type Condition, Conditions } from './conditions.ts';
@@ -31,6 +31,7 @@ export function createPrelude(send: (text: string) => string, script: () => void
       awaits.sourceLines = services.sourceLines;
       installGlobals(services, { hasBegun: () => hasBegun, nowMs: () => stubs.nowMs });
       define(globalThis, DISCARD, (result: unknown) => hasBegun && awaits.onDiscarded(result));
+      define(globalThis, CONDITION, (result: unknown) => awaits.asCondition(result));
       awaits.watchPromises();
       script();
     },
