@@ -18,6 +18,8 @@ test.each([
   ['docs/teaching/sandbox.md', '# The sandbox'],
   ['guide/go', '# Solutions in Go'],
   ['internals/search', '# The search'],
+  ['regrading', '# Grading a lab'],
+  ['teaching/exports', '# Grading a lab'],
   ['manual', '# The labs manual'],
   ['instructions', '# The labs'],
   ['raft', '# Raft (from part 2A)'],

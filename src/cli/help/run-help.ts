@@ -13,8 +13,11 @@ import { type Topic, topicsCalled, topicsMentioning, topicsOf } from './topics.t
 
 /** Longer lines are hard to read, however wide the window is. */
 const COLUMNS_MAX = 100;
-/** The path that a page had in a release still leads to it. */
-const MOVED_PAGE = ['internals/search', 'reference/search'] as const;
+/** The name and the path that a page had in a release still lead to its text. */
+const MOVED_PAGES = [
+  ['internals/search', 'reference/search'],
+  [/^(docs\/)?(teaching\/)?(regrading|exports)(\.md)?$/i, 'teaching/grading'],
+] as const;
 
 /** Runs `labs help`. A command comes before a page of the same name. @throws LabsError if no page has the words. */
 export function runHelp(words: readonly string[], options: { course?: string }, program: Command): void {
@@ -27,8 +30,9 @@ export function runHelp(words: readonly string[], options: { course?: string }, 
   const course = options.course === undefined ? courseHere() : findCourse(options.course);
   const topics = topicsFor(program, course);
   const phrase = words.join(' ');
+  const name = MOVED_PAGES.reduce((path, [from, to]) => path.replace(from, to), words.join('-'));
   const [page, ...others] = new Set([
-    ...topicsCalled(topics, words.join('-').replace(...MOVED_PAGE)),
+    ...topicsCalled(topics, name),
     ...labsOf(course, phrase).flatMap((lab) => topicsCalled(topics, `instructions/${lab}`)),
   ]);
   if (page === undefined) {
