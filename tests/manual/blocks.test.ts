@@ -7,7 +7,6 @@ import { allCommands, wordsOf } from './commands.ts';
 /** The values of `skip`, each with the reason why such a block does not run. */
 const REASONS = {
   clone: 'needs a clone of the repository, or the reference solutions',
-  help: 'has the syntax and the examples of --help',
   installs: 'installs software on the machine',
   slow: 'takes minutes',
   yours: 'needs files, programs or servers that only the reader has',

@@ -1,7 +1,5 @@
-import { type Command, Help, type Option } from 'commander';
+import { type Argument, type Command, Help, type Option } from 'commander';
 import { groupBy } from '../../src/base/group-by.ts';
-import { examplesOf } from '../../src/cli/help/add-examples.ts';
-import { EXAMPLES, GO_EXAMPLES } from '../../src/cli/help/examples.ts';
 import { FOR_GO } from '../../src/cli/help/group-help.ts';
 import { allCommands, wordsOf } from './commands.ts';
 import { page, table } from './markdown.ts';
@@ -9,7 +7,7 @@ import { page, table } from './markdown.ts';
 const HELP = new Help();
 
 /** An option is described only once if at least this many commands describe it in the same words. */
-const SHARED_BY_MIN = 3;
+const SHARED_BY_MIN = 2;
 
 /** The environment variables that stand for no option. */
 const VARIABLES = [
@@ -29,17 +27,17 @@ const VARIABLES = [
   ['XDG_CACHE_HOME', 'folder that holds the cache, in a subfolder `labs` (default: `~/.cache`)'],
 ];
 
-/** The reference of all commands, with the contents of their `--help`. */
+/** The reference of all commands, with the descriptions of their `--help`. */
 export function cliPage(): string {
   const commands = allCommands().filter((each) => each.commands.length === 0);
   const options = commands.flatMap(optionsOf);
-  const shared = sharedAmong(commands.flatMap(rarerOptionsOf));
+  const shared = sharedAmong(options);
   const link = (command: Command) => `[\`${wordsOf(command)}\`](#${wordsOf(command).replaceAll(' ', '-')})`;
   const groups = groupBy(commands, (each) => each.helpGroup() || each.parent?.helpGroup());
   return page(
     '# Commands',
     [
-      'This page lists every command and option; `labs COMMAND --help` shows the same descriptions. The',
+      'This page lists every command and option; `labs COMMAND --help` also has examples, and describes the rarer options. The',
       '[shared options](#shared-options) and [environment variables](#environment-variables) are at the end.',
       'Troubleshooting explains the [exit codes](../troubleshooting.md#exit-codes). Part numbers are those of [2022](courses.md).',
     ].join('\n'),
@@ -57,10 +55,15 @@ function optionsOf(command: Command): Option[] {
   return command.options.filter(({ hidden }) => !hidden);
 }
 
-/** The options that a long `--help` puts on its first screen stay in the command's own table. */
+/** The options that a long `--help` has below its first screen. */
 function rarerOptionsOf(command: Command): Option[] {
   const grouped = optionsOf(command).filter(({ helpGroupHeading }) => helpGroupHeading !== undefined);
-  return grouped.some(({ helpGroupHeading }) => helpGroupHeading !== FOR_GO) ? grouped : optionsOf(command);
+  return grouped.some(({ helpGroupHeading }) => helpGroupHeading !== FOR_GO) ? grouped : [];
+}
+
+function usageOf(argument: Argument): string {
+  const name = `${argument.name()}${argument.variadic ? '...' : ''}`;
+  return argument.required ? `<${name}>` : `[${name}]`;
 }
 
 function rowOf(option: Option): string[] {
@@ -80,22 +83,22 @@ function sharedAmong(options: readonly Option[]): Option[] {
 function section(command: Command, shared: readonly Option[]): string[] {
   const words = wordsOf(command);
   const description = command.description();
-  const isShared = (option: Option) =>
-    rarerOptionsOf(command).includes(option) && shared.map(textOf).includes(textOf(option));
+  const isShared = (option: Option) => shared.map(textOf).includes(textOf(option));
   const options = optionsOf(command);
-  const names = options.filter(isShared).map(({ flags }) => `\`${/--[\w-]+/.exec(flags)}\``);
+  const own = options.filter((each) => !isShared(each));
+  const rare = own.filter((each) => rarerOptionsOf(command).includes(each));
+  const names = (label: string, some: readonly Option[]) =>
+    some.length === 0 ? [] : [`${label}: ${some.map(({ flags }) => `\`${/--[\w-]+/.exec(flags)}\``).join(', ')}`];
   const rows = [
-    ...command.registeredArguments.map((each) => [`\`${each.name()}\``, HELP.argumentDescription(each)]),
-    ...options.filter((each) => !isShared(each)).map(rowOf),
+    ...command.registeredArguments.map((each) => [`\`${usageOf(each)}\``, HELP.argumentDescription(each)]),
+    ...own.filter((each) => !rare.includes(each)).map(rowOf),
   ];
-  const examples = examplesOf(words, [...EXAMPLES, ...GO_EXAMPLES]);
-  const lines = [`${words} ${command.usage()}`, ...examples.map(([line, purpose]) => `${line}   # ${purpose}`)];
   return [
     `## ${words}`,
     `${description.charAt(0).toUpperCase()}${description.slice(1)}.`,
-    ['```sh skip=help', ...lines, '```'].join('\n'),
     ...(rows.length > 0 ? [table(['argument', 'meaning'], rows)] : []),
-    ...(names.length > 0 ? [`[Shared options](#shared-options): ${names.join(', ')}`] : []),
+    ...names('Rarer options', rare),
+    ...names('[Shared options](#shared-options)', options.filter(isShared)),
   ];
 }
 

@@ -18,6 +18,9 @@ interface Schema {
   additionalProperties?: Schema | false;
 }
 
+/** These objects have only keys that the page describes in another place. */
+const REPEATS = ['grade.limits', 'assignments.ID.latePolicy'];
+
 /** The reference of `grading.config.json`, with a row for every key. */
 export function configPage(): string {
   return page(
@@ -28,6 +31,7 @@ export function configPage(): string {
       '[grading.schema.json](../../grading.schema.json) describes it to editors. For examples, see',
       '[Grading a lab](../teaching/grading.md) and [Grading a term](../teaching/term.md).',
       'In the table, `ID` stands for a part, such as `raft/log`, or for an assignment, such as `lab3`.',
+      '`grade.limits` has the keys of `limits`. An assignment’s `latePolicy` can set `graceMinutes`, `penaltyPerDay` and `maxDays`.',
     ].join('\n'),
     table(['key', 'type', 'default', 'meaning'], rowsOf(configJsonSchema(), '')),
   );
@@ -42,7 +46,8 @@ function rowsOf({ properties = {}, required = [], additionalProperties }: Schema
     });
     const meaning = [value.description ?? '', ...choices].join(' ');
     const row = [`\`${prefix}${key}\``, typeOf(value), required.includes(key) ? 'required' : usual, meaning];
-    return key === '$schema' ? [] : [row, ...rowsOf(value, `${prefix}${key}.`)];
+    if (key === '$schema') return [];
+    return REPEATS.includes(`${prefix}${key}`) ? [row] : [row, ...rowsOf(value, `${prefix}${key}.`)];
   });
   return additionalProperties ? [...named, ...rowsOf(additionalProperties, `${prefix}ID.`)] : named;
 }

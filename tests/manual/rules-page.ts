@@ -1,4 +1,4 @@
-import { showSource, weightOf } from '../../src/contract/contract.ts';
+import { weightOf } from '../../src/contract/contract.ts';
 import { CONTRACTS } from '../../src/contract/registry.ts';
 import { COURSE_IDS } from '../../src/labs/courses/registry.ts';
 import { RULINGS } from '../../src/verdict/registry.ts';
@@ -29,16 +29,13 @@ function differences() {
 }
 
 function section({ title, bases, faults, inputs, rules }) {
-  const rowsOf = (what, clauses) => clauses.map((each) => [`\`${each.id}\``, what + each.sentence, showSource(each)]);
+  const rowsOf = (what, clauses) => clauses.map((each) => [`\`${each.id}\``, what + each.sentence]);
   return [
     `## ${title}`,
     ...(bases.length > 0
       ? [`Everything under ${bases.map((base) => `“${base.title}”`).join(' and ')} holds, too.`]
       : []),
-    table(
-      ['id', 'clause', 'source'],
-      [...rowsOf('Fault: ', faults), ...rowsOf('Input: ', inputs), ...rowsOf('', rules)],
-    ),
+    table(['id', 'clause'], [...rowsOf('Fault: ', faults), ...rowsOf('Input: ', inputs), ...rowsOf('', rules)]),
   ];
 }
 
@@ -48,17 +45,18 @@ export function rulesPage(): string {
     '# Rules',
     [
       'Each lab has a _contract_: the faults that your code must survive, the inputs that it must accept, and the rules that it must keep.',
-      'A report names the broken rule by its id. A source such as `raft.md#rules` is a section of the instructions that `labs init` writes.',
+      'A report names the broken rule by its id. `labs verify --student` also names the instructions or the paper that state the rule.',
     ].join('\n'),
     '## Weights',
     [
       'TypeScript has to follow our instructions. Go has to follow the course’s pages, which demand less. An _error_ costs points, and a',
       '_warning_ does not. No test looks for what is _allowed_. Every rule and fault that this table does not list is an error in both languages.',
+      'Some [stricter tests](stricter-tests.md) have short runs, in which a rule may weigh less.',
     ].join('\n'),
     table(['rule or fault', 'TypeScript', 'Go'], differences()),
     [
       'If a fault is a warning, `labs` repeats a failing seed without that fault. The failure costs points if the repeat fails, too.',
-      'If the repeat cannot be judged, the test has no verdict. The search has other runs, so there the failure stays a warning.',
+      'If the repeat cannot be judged, the test has no verdict.',
     ].join('\n'),
     ...CONTRACTS.flatMap(section),
     '## Rulings',
@@ -66,9 +64,11 @@ export function rulesPage(): string {
       'A broken rule fails its run, and [costs points](grading-rules.md#shared-rules), unless a _ruling_ says otherwise. The JSON report and',
       '`labs verify --student` name the rulings that have applied.',
     ].join('\n'),
-    table(
-      ['ruling', 'on', 'reason'],
-      Object.entries(RULINGS).flatMap(([on, list]) => list.map(({ name, reason }) => [`\`${name}\``, on, reason])),
+    ...Object.entries(RULINGS).map(([on, list]) =>
+      table(
+        [`ruling on ${on}`, 'reason'],
+        list.map(({ name, reason }) => [`\`${name}\``, reason]),
+      ),
     ),
   );
 }

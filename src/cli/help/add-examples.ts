@@ -21,7 +21,7 @@ export function addExamples(command: Command, most = Infinity, words: string = `
 }
 
 /** The examples that run a command, such as `labs export csv`. */
-export function examplesOf(words: string, examples: readonly Example[]): Example[] {
+function examplesOf(words: string, examples: readonly Example[]): Example[] {
   return examples.filter(([line]) => `${line} `.includes(`${words} `));
 }
 
