@@ -39,7 +39,7 @@ function movedCharges(runs: readonly TestReport[]): Charge[] {
 export function chargeText({ rule, seenIn, test, points, note }: Charge): string {
   const seen = `the rule ${rule} is broken in ${firstNames(seenIn, NAMES_MAX).join(', ')}`;
   if (test === undefined) return `${seen}, but costs no further points`;
-  if (points === 0) return `${seen}, but is charged only once, to ${test}`;
+  if (points === 0) return `${seen}, but costs no further points, because ${test} already pays for it`;
   if (note === 'not-run') return `${seen}, and will cost a stricter test’s points once the whole part has run`;
   const why = note === 'no-stricter-points' ? ', because no stricter test of the part has points' : '';
   return `${seen}, and costs ${pointsText(points)}, charged to ${test}${why}`;
