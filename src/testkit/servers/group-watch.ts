@@ -8,6 +8,8 @@ import { observingBeyondCourse } from '../lab-test/checks.ts';
 import type { AppliedLog } from './applied-log.ts';
 import { ElectedByMajority } from './invariants/elected-by-majority.ts';
 import { ElectionSafety } from './invariants/election-safety.ts';
+import { LearnedRequests } from './invariants/learned/learned-requests.ts';
+import { MessageReader } from './invariants/message-reader.ts';
 import { OneSender } from './invariants/one-sender.ts';
 import { VoteOnce } from './invariants/vote-once.ts';
 import { RefusalLog } from './refusals.ts';
@@ -28,6 +30,7 @@ export class GroupWatch implements Observer {
   readonly #servers: ReadonlySet<SimNode>;
   readonly #log: AppliedLog;
   readonly electionSafety: ElectionSafety;
+  readonly messages: MessageReader;
   readonly #votes: VoteOnce;
   readonly refusals: RefusalLog;
   readonly #majorities: ElectedByMajority;
@@ -44,12 +47,23 @@ export class GroupWatch implements Observer {
     this.#world = world;
     this.#servers = new Set(servers);
     this.#log = log;
+    const learned = world.behaviour.learnsAllNames ? new LearnedRequests(world, servers) : undefined;
+    if (learned !== undefined) world.observers.add(learned);
+    this.messages = new MessageReader(learned);
     // The course's tester reads no messages, and asks for terms and roles only now and then.
     this.electionSafety = observingBeyondCourse(world, 'further check', new ElectionSafety(world));
-    this.#votes = observingBeyondCourse(world, 'further check', new VoteOnce(world, this.electionSafety));
+    this.#votes = observingBeyondCourse(
+      world,
+      'further check',
+      new VoteOnce(world, this.electionSafety, this.messages),
+    );
     this.refusals = new RefusalLog(world);
-    this.#majorities = observingBeyondCourse(world, 'further check', new ElectedByMajority(world, servers.length));
-    this.#senders = drawsHolds(world.variation) ? new OneSender(world) : undefined;
+    this.#majorities = observingBeyondCourse(
+      world,
+      'further check',
+      new ElectedByMajority(world, servers.length, learned),
+    );
+    this.#senders = drawsHolds(world.variation) ? new OneSender(world, this.messages) : undefined;
     world.observers.add(this);
   }
 
@@ -107,6 +121,7 @@ export class GroupWatch implements Observer {
   onRole(node: SimNode, term: number, isLeader: boolean): void {
     if (!this.#servers.has(node)) return;
     this.electionSafety.onRole(node, term, isLeader);
+    this.#votes.onRole();
     this.#majorities.onRole(node, term, isLeader);
     if (isLeader && !this.leads(node)) this.elections++;
     this.#roles.set(node, { term, isLeader });

@@ -5,6 +5,7 @@ import type { Observer } from '../../../harness/observer.ts';
 import { type Clock, evidence, type Sighting } from '../../lab-test/evidence.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
 import { asVoteRequest, isVoteRequest, saysWhetherGranted } from './figure-2.ts';
+import type { LearnedRequests } from './learned/learned-requests.ts';
 
 /** The servers that have voted for a candidate, and when. */
 type Votes = Map<SimNode, Sighting>;
@@ -12,8 +13,8 @@ type Votes = Map<SimNode, Sighting>;
 /**
  * Whoever leads in a term was granted the votes of a majority in that term.
  *
- * A group is judged as long as it asks for votes and grants them in the words of Figure 2. The term in a reply does not
- * matter: some servers tell the term in which they were when the request came.
+ * Unless the group uses the words of Figure 2, every reply counts as a vote that is not known to be a refusal. The term in a
+ * reply does not matter: some servers tell the term in which they were when the request came.
  */
 export class ElectedByMajority implements Observer {
   readonly #clock: Clock;
@@ -23,8 +24,10 @@ export class ElectedByMajority implements Observer {
   readonly #candidacies = new Map<SimNode, Map<number, Votes>>();
   /** Undefined before the first answer to a request for a vote. */
   #isFigure2: boolean | undefined;
+  readonly #learned: LearnedRequests | undefined;
 
-  constructor(clock: Clock, size: number) {
+  constructor(clock: Clock, size: number, learned?: LearnedRequests) {
+    this.#learned = learned;
     this.#clock = clock;
     this.#size = size;
   }
@@ -53,8 +56,9 @@ export class ElectedByMajority implements Observer {
   }
 
   onRole(node: SimNode, term: number, isLeader: boolean): void {
-    if (!isLeader || this.#isFigure2 !== true) return;
-    const votes = [...this.#votesFor(node, term).values()];
+    if (!isLeader) return;
+    const votes = this.#isFigure2 ? [...this.#votesFor(node, term).values()] : this.#learned?.votersOf(node, term);
+    if (votes === undefined) return;
     // The server's own vote is one of them.
     const count = votes.length + 1;
     if (count > this.#size / 2) return;

@@ -2,8 +2,8 @@ import { isWhole } from '../../lab-test/is-whole.ts';
 import { parseMessage } from '../rules/parse-message.ts';
 
 /**
- * Messages in the vocabulary of Figure 2. A submission may name its fields as it likes. So the invariants that look
- * into messages apply only to messages that have exactly the paper's names.
+ * Messages that have exactly the names of Figure 2, whose meaning need not be learned. A submission may name its fields as it
+ * likes: `learned` reads all other messages.
  */
 
 export interface VoteRequest {
@@ -75,7 +75,7 @@ export function snapshotIndex(method: string, args: string): number | undefined 
 }
 
 /** Longer messages carry entries. They are not parsed for their term, which short messages tell as well. */
-const SHORT_MESSAGE_CHARS = 400;
+export const SHORT_MESSAGE_CHARS = 400;
 
 /**
  * The `term` of a short message of Figure 2, request or reply. A RequestVote with further fields may be a pre-vote, which

@@ -3,7 +3,7 @@ import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { type Clock, evidence, type Sighting } from '../../lab-test/evidence.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
-import { isVoteRequest, messageTerm } from './figure-2.ts';
+import type { MessageReader } from './message-reader.ts';
 
 /**
  * All AppendEntries and InstallSnapshot requests of a term come from one server of the group. A server breaks this if
@@ -13,13 +13,15 @@ export class OneSender implements Observer {
   /** Term → its first request. */
   readonly #first = new Map<number, Sighting>();
   readonly #clock: Clock;
+  readonly #reader: MessageReader;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, reader: MessageReader) {
+    this.#reader = reader;
     this.#clock = clock;
   }
 
   onSend(rpc: Rpc): void {
-    const term = isVoteRequest(rpc.method) ? undefined : messageTerm(rpc, rpc.args);
+    const term = this.#reader.leaderTerm(rpc);
     if (term === undefined) return;
     const own = { node: rpc.from, event: this.#clock.event };
     const first = this.#first.get(term) ?? own;

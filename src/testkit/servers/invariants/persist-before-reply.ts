@@ -6,7 +6,10 @@ import type { Observer } from '../../../harness/observer.ts';
 import { type Clock, evidence } from '../../lab-test/evidence.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
 import type { ElectionSafety } from './election-safety.ts';
-import { asAppendRequest, asVoteRequest, isGranted, isSuccess, snapshotIndex } from './figure-2.ts';
+import { asAppendRequest, isSuccess, snapshotIndex } from './figure-2.ts';
+import { Doubts } from './learned/doubts.ts';
+import { LearnedEntries } from './learned/learned-entries.ts';
+import { MessageReader } from './message-reader.ts';
 
 /** Marks a fact that need not be persisted any more. */
 const SETTLED = -1;
@@ -52,18 +55,34 @@ export class PersistBeforeReply implements Observer {
   readonly #group: readonly SimNode[] | undefined;
   readonly #clock: Clock;
   readonly #elections: ElectionSafety;
+  readonly #reader: MessageReader;
+  readonly #entries: LearnedEntries | undefined;
+  readonly #votesInDoubt = new Doubts();
+  readonly #entriesInDoubt = new Doubts();
+  /** True once entries were sent and acknowledged in the paper's words. */
+  #usesFigure2 = false;
+  /** The same for a snapshot. */
+  #namesSnapshots = false;
   /** Nobody does before the part on persistence, whose tests notice if it stays like that. */
   #doesAnybodyPersist = false;
 
   /** @param group the servers whose elections these are; absent: all nodes. */
-  constructor(clock: Clock, elections: ElectionSafety, group?: readonly SimNode[]) {
+  constructor(
+    clock: Clock,
+    elections: ElectionSafety,
+    group?: readonly SimNode[],
+    reader: MessageReader = new MessageReader(),
+  ) {
+    this.#reader = reader;
+    this.#entries = reader.learned && new LearnedEntries(reader.learned);
     this.#group = group;
     this.#clock = clock;
     this.#elections = elections;
   }
 
-  onPersist(node: SimNode, state: string): void {
+  onPersist(node: SimNode, state: string, snapshot: string | undefined): void {
     this.#doesAnybodyPersist = true;
+    if (snapshot) this.#entries?.onSnapshot();
     const server = this.#of(node);
     if (state === server.lastState) return;
     server.lastState = state;
@@ -74,68 +93,130 @@ export class PersistBeforeReply implements Observer {
     this.#of(node).lastApplied = 0;
   }
 
-  onApply(node: SimNode, index: number): void {
+  onRole(): void {
+    this.#votesInDoubt.reconsider(this.#reader.revision);
+  }
+
+  onApply(node: SimNode, index: number, command: string): void {
     this.#of(node).lastApplied = index;
+    if (this.#entries === undefined) return;
+    this.#entries.onApply(node, index, command);
+    this.#entriesInDoubt.reconsider(this.#entries.revision);
   }
 
   onSend(rpc: Rpc): void {
     const append = asAppendRequest(rpc.method, rpc.args);
     for (const fact of append === undefined ? [] : entriesOf(append)) this.#of(rpc.from).settles(fact.key);
+    for (const text of this.#learnedFor(rpc)?.textsIn(rpc) ?? []) this.#of(rpc.from).settles(text);
   }
 
-  onReturn(node: SimNode, method: string, _args: string, value: string): void {
+  onReturn(node: SimNode, method: string, args: string, value: string): void {
     if (method !== 'start') return;
-    const result = JSON.parse(value) as { index?: number; term?: number; isLeader?: boolean } | null;
-    if (result?.isLeader) this.#of(node).settles(entryKey(result.index, result.term));
+    const result = JSON.parse(value) as { index: number; term: number; isLeader?: boolean } | null;
+    if (!result?.isLeader) return;
+    this.#of(node).settles(entryKey(result.index, result.term));
+    if (this.#group?.includes(node)) this.#entries?.onStart(node, args, result.index, result.term);
   }
 
   onArrival(rpc: Rpc): void {
     const server = this.#of(rpc.to);
     const { event } = this.#clock;
-    const vote = asVoteRequest(rpc.method, rpc.args);
+    const vote = this.#reader.possibleVote(rpc);
     if (vote !== undefined) server.hears(voteKey(vote.term, vote.candidateId), event);
     const append = asAppendRequest(rpc.method, rpc.args);
     for (const fact of append === undefined ? [] : entriesOf(append)) server.hears(fact.key, event);
     server.snapshotIndex = Math.max(server.snapshotIndex, snapshotIndex(rpc.method, rpc.args) ?? 0);
+    this.#namesSnapshots ||= server.snapshotIndex > 0;
+    const learned = this.#learnedFor(rpc);
+    if (learned === undefined) return;
+    learned.onArrival(rpc);
+    // A leader that crashes in `start` tells no place, and the text changes if an entry has a field such as `isCommitted`.
+    for (const { text, place } of learned.entriesIn(rpc)) {
+      server.hears(text, event);
+      if (place !== undefined) server.hears(entryKey(place.index, place.term), event);
+    }
   }
 
   onReply(rpc: Rpc, value: string): void {
     if (!this.#doesAnybodyPersist || this.#group?.includes(rpc.to) === false) return;
-    const server = this.#of(rpc.to);
-    const vote = asVoteRequest(rpc.method, rpc.args);
-    if (vote !== undefined && isGranted(vote, value)) {
-      const { term, candidateId } = vote;
-      const fact = voteKey(term, candidateId);
-      const election = this.#elections.electionOf(rpc.from, term) ?? Number.POSITIVE_INFINITY;
-      if (!server.hasPersisted(fact) && election > server.persistedIn) {
-        throw this.#violation(
-          rpc.to,
-          fact,
-          `its vote for candidate ${candidateId} in term ${term}`,
-          'granted the vote',
-        );
-      }
-    }
+    this.#checkVote(rpc, value);
     const append = asAppendRequest(rpc.method, rpc.args);
-    if (append === undefined || !isSuccess(append, value)) return;
-    for (const { index, key } of entriesOf(append)) {
-      if (index > Math.max(server.snapshotIndex, server.lastApplied) && !server.hasPersisted(key)) {
-        throw this.#violation(rpc.to, key, `the entry at index ${index}`, 'acknowledged the entry');
-      }
+    if (append !== undefined && isSuccess(append, value)) {
+      this.#usesFigure2 = true;
+      const server = this.#of(rpc.to);
+      const compacted = this.#namesSnapshots ? server.snapshotIndex : (this.#entries?.compacted ?? 0);
+      const covered = Math.max(compacted, server.lastApplied);
+      const unsaved = entriesOf(append).find(({ index, key }) => index > covered && !server.hasPersisted(key));
+      if (unsaved !== undefined) throw this.#unsavedEntry(rpc.to, unsaved.key, unsaved.index)();
+    }
+    this.#checkLearnedEntries(rpc, value);
+  }
+
+  #checkVote(rpc: Rpc, value: string): void {
+    const vote = this.#reader.possibleVote(rpc);
+    if (vote === undefined) return;
+    const server = this.#of(rpc.to);
+    const { term, candidateId } = vote;
+    const fact = voteKey(term, candidateId);
+    const election = this.#elections.electionOf(rpc.from, term) ?? Number.POSITIVE_INFINITY;
+    if (server.hasPersisted(fact) || election <= server.persistedIn) return;
+    const violation = this.#violation(
+      rpc.to,
+      fact,
+      `its vote for candidate ${candidateId} in term ${term}`,
+      'granted the vote',
+    );
+    this.#votesInDoubt.add(this.#reader.grantIn(rpc, vote, value), () => {
+      throw violation();
+    });
+  }
+
+  #checkLearnedEntries(rpc: Rpc, value: string): void {
+    const learned = this.#learnedFor(rpc);
+    if (learned === undefined) return;
+    const reply = learned.reply(rpc, value);
+    learned.onReply(rpc, reply);
+    if (reply === undefined) return;
+    const server = this.#of(rpc.to);
+    const covered = Math.max(learned.compacted, server.lastApplied);
+    for (const { text, place } of learned.entriesIn(rpc)) {
+      if (place === undefined || place.index <= covered) continue;
+      const key = entryKey(place.index, place.term);
+      if (server.hasPersisted(key) || server.hasPersisted(text)) continue;
+      const violation = this.#unsavedEntry(rpc.to, key, place.index);
+      this.#entriesInDoubt.add(
+        () => learned.isSuccess(reply),
+        () => {
+          throw violation();
+        },
+      );
+      return;
     }
   }
 
-  #violation(node: SimNode, fact: string, what: string, did: string): PropertyViolated {
+  /** Undefined for a request that needs no learning, or is not the group's. */
+  #learnedFor({ to }: Rpc): LearnedEntries | undefined {
+    return this.#usesFigure2 || !this.#group?.includes(to) ? undefined : this.#entries;
+  }
+
+  #unsavedEntry(node: SimNode, fact: string, index: number): () => PropertyViolated {
+    return this.#violation(node, fact, `the entry at index ${index}`, 'acknowledged the entry');
+  }
+
+  /** @returns what makes the violation by the present reply. Most replies turn out to be refusals, and need none. */
+  #violation(node: SimNode, fact: string, what: string, did: string): () => PropertyViolated {
     const heardIn = known(this.#of(node).knownSince.get(fact), `event in which ${node.spec.name} learned ${what}`);
-    return new PropertyViolated(persistBeforeReply, {
-      message: `${node.spec.name} replied before it persisted ${what}`,
-      expected: `${node.spec.name} persists the change before it replies`,
-      actual: `${node.spec.name} ${did}, but its persisted state has not changed since the request arrived`,
-      evidence: [
-        ...(heardIn < this.#clock.event ? [evidence('before', { node, event: heardIn }, `hears of ${what}`)] : []),
-        evidence('mistake', { node, event: this.#clock.event }, `replies, and has not persisted ${what}`),
-      ],
-    });
+    const { event } = this.#clock;
+    return () =>
+      new PropertyViolated(persistBeforeReply, {
+        message: `${node.spec.name} replied before it persisted ${what}`,
+        expected: `${node.spec.name} persists the change before it replies`,
+        actual: `${node.spec.name} ${did}, but its persisted state has not changed since the request arrived`,
+        evidence: [
+          ...(heardIn < event ? [evidence('before', { node, event: heardIn }, `hears of ${what}`)] : []),
+          evidence('mistake', { node, event }, `replies, and has not persisted ${what}`),
+        ],
+      });
   }
 
   #of(node: SimNode): Server {

@@ -4,7 +4,7 @@ import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { type Clock, evidence } from '../../lab-test/evidence.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
-import { messageTerm } from './figure-2.ts';
+import { MessageReader } from './message-reader.ts';
 
 interface Terms {
   /** The term that getState last told in this incarnation. */
@@ -21,8 +21,10 @@ interface Terms {
 export class TermMonotonic implements Observer {
   readonly #terms = new Map<SimNode, Terms>();
   readonly #clock: Clock;
+  readonly #reader: MessageReader;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, reader: MessageReader = new MessageReader()) {
+    this.#reader = reader;
     this.#clock = clock;
   }
 
@@ -34,11 +36,11 @@ export class TermMonotonic implements Observer {
   }
 
   onSend(rpc: Rpc): void {
-    this.#tell(rpc.from, messageTerm(rpc, rpc.args));
+    this.#tell(rpc.from, this.#reader.requestTerm(rpc));
   }
 
   onReply(rpc: Rpc, value: string): void {
-    this.#tell(rpc.to, messageTerm(rpc, value));
+    this.#tell(rpc.to, this.#reader.replyTerm(rpc, value));
   }
 
   onRole(node: SimNode, term: number): void {

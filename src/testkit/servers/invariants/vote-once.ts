@@ -5,7 +5,8 @@ import type { Observer } from '../../../harness/observer.ts';
 import { type Clock, evidence } from '../../lab-test/evidence.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
 import type { ElectionSafety } from './election-safety.ts';
-import { asVoteRequest, isGranted } from './figure-2.ts';
+import { Doubts } from './learned/doubts.ts';
+import { MessageReader } from './message-reader.ts';
 
 interface Vote {
   candidateId: number;
@@ -21,15 +22,19 @@ export class VoteOnce implements Observer {
   readonly #votes = new Map<SimNode, Map<number, Vote>>();
   readonly #clock: Clock;
   readonly #elections: ElectionSafety;
+  readonly #reader: MessageReader;
+  readonly #doubts = new Doubts();
 
-  constructor(clock: Clock, elections: ElectionSafety) {
+  constructor(clock: Clock, elections: ElectionSafety, reader: MessageReader = new MessageReader()) {
+    this.#reader = reader;
     this.#clock = clock;
     this.#elections = elections;
   }
 
   /** A candidate has voted for itself. A server in Go breaks this if it reads its term in one critical section, and raises it in the next. */
-  checkCandidacy({ from: node, method, args }: Rpc): void {
-    const request = asVoteRequest(method, args);
+  checkCandidacy(rpc: Rpc): void {
+    const node = rpc.from;
+    const request = this.#reader.vote(rpc);
     const earlier = request && this.#votes.get(node)?.get(request.term);
     if (request === undefined || earlier === undefined || earlier.isLate) return;
     if (earlier.candidateId === request.candidateId) return;
@@ -50,32 +55,40 @@ export class VoteOnce implements Observer {
   }
 
   onReply(rpc: Rpc, value: string): void {
-    const request = asVoteRequest(rpc.method, rpc.args);
-    if (request === undefined || !isGranted(request, value)) return;
-    const voter = rpc.to;
+    const request = this.#reader.possibleVote(rpc);
+    if (request === undefined) return;
+    const { term, candidateId } = request;
+    const isLate = this.#elections.electionOf(rpc.from, term) !== undefined;
+    const vote = { candidateId, incarnation: rpc.to.incarnation, event: this.#clock.event, isLate };
+    this.#doubts.add(this.#reader.grantIn(rpc, request, value), () => this.#count(rpc.to, term, vote));
+  }
+
+  /** An election may show that earlier replies were grants. */
+  onRole(): void {
+    this.#doubts.reconsider(this.#reader.revision);
+  }
+
+  #count(voter: SimNode, term: number, vote: Vote): void {
     const votes = this.#votes.get(voter) ?? new Map<number, Vote>();
     this.#votes.set(voter, votes);
-    const { term, candidateId } = request;
-    const { event } = this.#clock;
-    const earlier = votes.get(term);
-    const isLate = this.#elections.electionOf(rpc.from, term) !== undefined;
-    if (earlier === undefined) {
-      votes.set(term, { candidateId, incarnation: voter.incarnation, event, isLate });
-    } else if (earlier.candidateId !== candidateId && !isLate) {
-      const isAfterRestart = earlier.incarnation !== voter.incarnation;
-      throw new PropertyViolated(voteOnce, {
-        message: `${voter.spec.name} voted for two candidates in term ${term}`,
-        expected: `no vote for candidate ${candidateId}: ${voter.spec.name} has voted for candidate ${earlier.candidateId} in term ${term}`,
-        actual: `${voter.spec.name} granted its vote to candidate ${candidateId} too${isAfterRestart ? ', after a restart' : ''}`,
-        evidence: [
-          evidence(
-            'before',
-            { node: voter, event: earlier.event },
-            `votes for candidate ${earlier.candidateId} in term ${term}`,
-          ),
-          evidence('mistake', { node: voter, event }, `also votes for candidate ${candidateId} in term ${term}`),
-        ],
-      });
-    }
+    const other = votes.get(term) ?? vote;
+    const [earlier, { candidateId, incarnation, event, isLate }] =
+      other.event <= vote.event ? [other, vote] : [vote, other];
+    votes.set(term, earlier);
+    if (earlier.candidateId === candidateId || isLate) return;
+    const isAfterRestart = earlier.incarnation !== incarnation;
+    throw new PropertyViolated(voteOnce, {
+      message: `${voter.spec.name} voted for two candidates in term ${term}`,
+      expected: `no vote for candidate ${candidateId}: ${voter.spec.name} has voted for candidate ${earlier.candidateId} in term ${term}`,
+      actual: `${voter.spec.name} granted its vote to candidate ${candidateId} too${isAfterRestart ? ', after a restart' : ''}`,
+      evidence: [
+        evidence(
+          'before',
+          { node: voter, event: earlier.event },
+          `votes for candidate ${earlier.candidateId} in term ${term}`,
+        ),
+        evidence('mistake', { node: voter, event }, `also votes for candidate ${candidateId} in term ${term}`),
+      ],
+    });
   }
 }
