@@ -1,3 +1,4 @@
+import { known } from '../../../base/assert.ts';
 import { type Fields, numberAt } from './parse-message.ts';
 
 export type CallKind = 'vote' | 'append' | 'snapshot';
@@ -31,10 +32,16 @@ export interface Meanings {
   hasZero: boolean;
 }
 
+const ROLES = ['term', 'index', 'logTerm', 'commit'] as const;
+type Role = (typeof ROLES)[number];
+type Reading = Pick<Meanings, Role>;
+
 /** Further numbers of a message are not looked at. */
 const FIELDS_MAX = 8;
 /** The misfit of a value that breaks a law of Raft. A value that is only unusual has a fraction of it. */
 const BREACH = 4;
+/** Two readings fit equally well if their misfits differ by less. One telling name is enough to decide. */
+const TIE = 0.5;
 /** After so many requests, only a sample of them is learned from. */
 const ALL_UNTIL = 64;
 const SAMPLE = 16;
@@ -68,6 +75,8 @@ class Misfits {
  * Names matter in two ways only. A field that is called a term is never an index: otherwise a sender that swaps the two
  * would be read as correct, and its receiver would be blamed. And `term` and `commit` in a name decide between fields
  * whose values fit equally well.
+ *
+ * Any field may be absent. While two readings fit, a request has only the numbers on which both agree.
  */
 export class RequestShape {
   readonly kind: CallKind;
@@ -93,14 +102,25 @@ export class RequestShape {
   #last: { fields: Fields; term: number } | undefined;
   #requests = 0;
   #replies = 0;
+  readonly #weighsReadings: boolean;
+  /** For each of `ROLES`: the fields that have it in other readings. Undefined stands for a reading without it. */
+  #rivals: (string | undefined)[][] = [];
 
-  constructor(kind: CallKind, first: Fields, list: string | undefined) {
+  constructor(kind: CallKind, first: Fields, list: string | undefined, weighsReadings: boolean) {
+    this.#weighsReadings = weighsReadings;
     this.kind = kind;
     this.list = list;
     this.#first = first;
     this.#numbers = numbersOf(first);
     for (const name of this.#numbers) if (!/term$/i.test(name)) this.#tips.set(name, new Misfits());
     this.decide();
+  }
+
+  /** The number with a role in a request. NaN if the request has none, or if another reading finds another one. */
+  numberFor(role: Role, fields: Fields): number {
+    const value = numberAt(fields, this.meanings[role]);
+    const rivals = this.#rivals[ROLES.indexOf(role)] ?? [];
+    return rivals.every((name) => numberAt(fields, name) === value) ? value : Number.NaN;
   }
 
   /** @param ledTerms the terms that have had a leader. @returns whether the request was learned from. */
@@ -182,10 +202,12 @@ export class RequestShape {
 
   /** Gives each meaning to the field that has fitted best. @returns whether that has changed anything. */
   decide(): boolean {
-    const term = this.#term.best();
-    const others = this.#numbers.filter((name) => name !== term);
-    const id = this.#id.best(others);
-    const [index, logTerm, commit] = this.#placeInLog(others.filter((name) => name !== id));
+    const [best, ...others] = this.#weighsReadings ? this.#fittingReadings() : this.#bestReading();
+    const { term, index, logTerm, commit } = known(best, 'reading of a request');
+    const rivalsBefore = JSON.stringify(this.#rivals);
+    this.#rivals = ROLES.map((role) =>
+      [...new Set(others.map((other) => other[role]))].filter((name) => name !== best?.[role]).sort(),
+    );
     const replyTerm = this.#replyTerm.best();
     const isEmptyAtOne = numberAt(this.#first, logTerm) <= 0 && numberAt(this.#first, index) === 1;
     const before = this.meanings as Meanings | undefined;
@@ -202,27 +224,55 @@ export class RequestShape {
       commitZero: numberAt(this.#first, commit) === -1 ? -1 : 0,
     };
     const names = Object.keys(meanings) as (keyof Meanings)[];
-    if (names.every((name) => meanings[name] === before?.[name])) return false;
+    if (names.every((name) => meanings[name] === before?.[name])) return JSON.stringify(this.#rivals) !== rivalsBefore;
     this.meanings = meanings;
     return true;
   }
 
-  /** The fields for an index, its term and the commit index that fit best together. */
-  #placeInLog(names: readonly string[]): (string | undefined)[] {
+  /** The one reading of editions before 11, in which a field that often equals its sender's position is the id. */
+  #bestReading(): Reading[] {
+    const term = this.#term.best();
+    const others = this.#numbers.filter((name) => name !== term);
+    return this.#placesInLog(term, this.#id.best(others)).slice(0, 1);
+  }
+
+  /** All readings that fit about equally well, the best one first. */
+  #fittingReadings(): Reading[] {
+    const best = this.#term.best();
+    const isTied = (name: string) => best !== undefined && this.#term.of(name) < this.#term.of(best) + TIE;
+    const terms = [best, ...this.#numbers.filter((name) => name !== best && isTied(name))];
+    const readings = terms.flatMap((term) => {
+      const others = this.#numbers.filter((name) => name !== term);
+      const ids = others.filter((name) => this.#id.of(name) === 0);
+      const withId = leastBy(
+        ids.flatMap((id) => this.#placesInLog(term, id)),
+        ({ misfit }) => misfit,
+      );
+      // The labs never need `leaderId`. So three numbers may be all of an AppendEntries, even if one looks like an id.
+      const mayLackId = ids.length === 0 || (this.kind === 'append' && others.length === 3);
+      return [...(mayLackId ? leastBy(this.#placesInLog(term, undefined), ({ misfit }) => misfit) : []), ...withId];
+    });
+    return leastBy(readings, ({ index, logTerm }) => (index && logTerm && this.#tips.get(index)?.of(logTerm)) || 0);
+  }
+
+  /** The ways to find an index, its term and the commit index among the other fields, the best one first. */
+  #placesInLog(term: string | undefined, id: string | undefined): (Reading & { misfit: number })[] {
+    const names = this.#numbers.filter((name) => name !== term && name !== id);
     const commits = this.kind === 'append' ? names.filter((name) => this.#tips.has(name)) : [];
-    let [best, least]: [(string | undefined)[], number] = [[], Number.POSITIVE_INFINITY];
+    const places = [];
     for (const index of names) {
       for (const logTerm of names) {
-        const misfit = index === logTerm ? undefined : this.#tips.get(index)?.of(logTerm);
-        if (misfit === undefined) continue;
+        const ofTip = index === logTerm ? undefined : this.#tips.get(index)?.of(logTerm);
+        if (ofTip === undefined) continue;
         const rest = commits.filter((name) => name !== index && name !== logTerm);
         for (const commit of rest.length > 0 ? rest : [undefined]) {
-          const sum = misfit + (commit === undefined ? 0 : this.#commit.of(commit));
-          if (sum < least) [best, least] = [[index, logTerm, commit], sum];
+          const misfit = ofTip + (commit === undefined ? 0 : this.#commit.of(commit));
+          if (misfit < Number.POSITIVE_INFINITY) places.push({ term, index, logTerm, commit, misfit });
         }
       }
     }
-    return best.length > 0 ? best : [undefined, undefined, this.#commit.best(commits)];
+    if (places.length > 0) return places.sort((a, b) => a.misfit - b.misfit);
+    return [{ term, index: undefined, logTerm: undefined, commit: this.#commit.best(commits), misfit: 0 }];
   }
 
   #yes(replyTerm: string | undefined): Pick<Meanings, 'yes' | 'yesValue'> {
@@ -239,6 +289,12 @@ export class RequestShape {
 export function entriesOf(fields: Fields, list: string | undefined): readonly unknown[] {
   const entries = list === undefined ? undefined : fields[list];
   return Array.isArray(entries) ? entries : [];
+}
+
+/** The items whose misfit is the least, or ties with it. Those that are exactly equal keep their order. */
+function leastBy<Item>(items: readonly Item[], misfit: (item: Item) => number): Item[] {
+  const least = Math.min(...items.map(misfit));
+  return items.filter((item) => misfit(item) < least + TIE).sort((a, b) => misfit(a) - misfit(b));
 }
 
 function numbersOf(value: object): string[] {

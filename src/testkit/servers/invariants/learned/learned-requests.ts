@@ -89,7 +89,7 @@ export class LearnedRequests implements Observer {
   termOf(rpc: Rpc, sender: 'candidate' | 'leader'): number | undefined {
     if (!this.#isConfirmed || !this.#voteShape) return undefined;
     const [shape, contents] = this.#lookUp(rpc);
-    return shape?.sender === sender ? shape.term.read(contents) : undefined;
+    return shape && shape.sender === sender ? shape.term.read(contents) : undefined;
   }
 
   /** The term in the reply to such a request, if it is the request's or the server's own. */
