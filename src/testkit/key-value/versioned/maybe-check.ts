@@ -15,6 +15,7 @@ interface Attempts {
   requests: number;
   readonly methods: Set<string>;
   isRefused: boolean;
+  readonly replies: Set<string>;
   /** The first request, by the clerk's number for it. */
   readonly first: { id: number; atMs: number };
   secondAtMs?: number;
@@ -25,11 +26,13 @@ interface Attempts {
 
 /** No clerk gives up on a request so soon. */
 const PROMPT_MS = 10;
+const DEFINITE = ['"OK"', '"ErrNoKey"', '"ErrVersion"'];
 const REFUSAL = /"Err(Version|Maybe)"/;
 
 /**
  * A put returns ErrMaybe only if it was retried without an answer, and then refused for its version. ErrMaybe fits every history, so no
- * checker minds it. Replies are judged only once a refusal has shown that they name their errors as the lab does.
+ * checker minds it. A reply is understood once a refusal has shown that errors have the lab's names, or once the same reply has
+ * decided a put that was sent only once.
  */
 export class MaybeCheck implements Observer {
   readonly #world: World;
@@ -37,6 +40,8 @@ export class MaybeCheck implements Observer {
   readonly #clerks = new Map<SimNode, Attempts>();
   readonly #isSharded: boolean;
   #isReadable = false;
+  /** Reply → the result of the puts that had only this reply. Null if their results differed. */
+  readonly #meanings = new Map<string, string | null>();
 
   /** @param options.isSharded true if a retry may also be left in doubt because its shard or its group has gone. */
   constructor(world: World, servers: readonly SimNode[], { isSharded = false } = {}) {
@@ -48,7 +53,13 @@ export class MaybeCheck implements Observer {
   onSend({ from, to, method, senderRpcId }: Rpc): void {
     if (this.#servers.includes(from) || !this.#servers.includes(to)) return;
     const first = { id: senderRpcId, atMs: this.#world.nowMs };
-    const attempts = this.#clerks.get(from) ?? { requests: 0, methods: new Set(), isRefused: false, first };
+    const attempts = this.#clerks.get(from) ?? {
+      requests: 0,
+      methods: new Set(),
+      isRefused: false,
+      replies: new Set(),
+      first,
+    };
     this.#clerks.set(from, attempts);
     if (++attempts.requests === 2) attempts.secondAtMs = first.atMs;
     attempts.methods.add(method);
@@ -58,6 +69,7 @@ export class MaybeCheck implements Observer {
     const attempts = this.#clerks.get(rpc.from);
     if (attempts === undefined) return;
     attempts.last = { rpc, event: this.#world.event, value };
+    attempts.replies.add(value);
     if (!REFUSAL.test(value)) return;
     attempts.isRefused = true;
     this.#isReadable = true;
@@ -65,7 +77,8 @@ export class MaybeCheck implements Observer {
 
   onStepEnd(node: SimNode, { kind, id, json }: NodeEvent): void {
     const attempts = kind === EVENT.reply ? this.#clerks.get(node) : undefined;
-    if (attempts?.first.id !== id || !json.includes('"ErrVersion"') || drawsHolds(this.#world.variation)) return;
+    if (attempts?.first.id !== id || drawsHolds(this.#world.variation)) return;
+    if (!json.includes('"ErrVersion"') && this.#meanings.get(json) !== '"ErrVersion"') return;
     const { nowMs } = this.#world;
     // A clerk may react to the refusal within this very step.
     attempts.isCertain = nowMs - attempts.first.atMs <= PROMPT_MS && (attempts.secondAtMs ?? nowMs) >= nowMs;
@@ -75,10 +88,13 @@ export class MaybeCheck implements Observer {
     const attempts = this.#clerks.get(node);
     if (attempts === undefined) return;
     this.#clerks.delete(node);
+    const { requests, methods, isRefused, isCertain, replies, last } = attempts;
+    if (requests === 1 && DEFINITE.includes(value) && last?.rpc.senderRpcId === attempts.first.id && replies.size === 1)
+      this.#learn(last.value, value);
     if (value !== '"ErrMaybe"') return;
-    const { requests, methods, isRefused, isCertain, last } = attempts;
+    const lacksRefusal = this.#isReadable ? !isRefused : this.#areKnownAsOthers(replies);
     // A clerk may find out by a get that the version has moved on.
-    const isUnrefused = this.#isReadable && !this.#isSharded && !isRefused && methods.size === 1;
+    const isUnrefused = lacksRefusal && !this.#isSharded && methods.size === 1;
     if (requests > 1 && !isUnrefused && !isCertain) return;
     const retried = isCertain ? 'its first request was refused' : 'no server replied with ErrVersion';
     const why = requests > 1 ? retried : 'its clerk sent it only once';
@@ -92,6 +108,19 @@ export class MaybeCheck implements Observer {
         evidence('mistake', { node, event: this.#world.event }, 'returns ErrMaybe from put'),
       ],
     });
+  }
+
+  #learn(reply: string, result: string): void {
+    if (!this.#world.behaviour.learnsAllNames) return;
+    const earlier = this.#meanings.get(reply);
+    this.#meanings.set(reply, earlier === undefined || earlier === result ? result : null);
+  }
+
+  /** Tells whether a refusal is known, and all these replies are known to mean something else. */
+  #areKnownAsOthers(replies: ReadonlySet<string>): boolean {
+    const meanings = [...replies].map((reply) => this.#meanings.get(reply));
+    const knowsRefusal = [...this.#meanings.values()].includes('"ErrVersion"');
+    return knowsRefusal && meanings.every((meaning) => meaning === '"OK"' || meaning === '"ErrNoKey"');
   }
 }
 
