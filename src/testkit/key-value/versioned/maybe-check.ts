@@ -9,6 +9,7 @@ import type { World } from '../../../harness/world.ts';
 import { observingBeyondCourse } from '../../lab-test/checks.ts';
 import { evidence } from '../../lab-test/evidence.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
+import { Doubts } from '../../servers/invariants/learned/doubts.ts';
 
 /** The messages of a clerk since its last operation returned. */
 interface Attempts {
@@ -39,6 +40,9 @@ export class MaybeCheck implements Observer {
   readonly #servers: readonly SimNode[];
   readonly #clerks = new Map<SimNode, Attempts>();
   readonly #isSharded: boolean;
+  readonly #doubts = new Doubts();
+  /** The keys that a put with version 0 may have created. Undefined once a lock or a controller may have created others. */
+  #keys: Set<unknown> | undefined = new Set();
   #isReadable = false;
   /** Reply → the result of the puts that had only this reply. Null if their results differed. */
   readonly #meanings = new Map<string, string | null>();
@@ -75,7 +79,8 @@ export class MaybeCheck implements Observer {
     this.#isReadable = true;
   }
 
-  onStepEnd(node: SimNode, { kind, id, json }: NodeEvent): void {
+  onStepEnd(node: SimNode, { kind, id, method, json }: NodeEvent): void {
+    if (kind === EVENT.call && !this.#servers.includes(node)) this.#noteCall(method, json);
     const attempts = kind === EVENT.reply ? this.#clerks.get(node) : undefined;
     if (attempts?.first.id !== id || drawsHolds(this.#world.variation)) return;
     if (!json.includes('"ErrVersion"') && this.#meanings.get(json) !== '"ErrVersion"') return;
@@ -84,7 +89,7 @@ export class MaybeCheck implements Observer {
     attempts.isCertain = nowMs - attempts.first.atMs <= PROMPT_MS && (attempts.secondAtMs ?? nowMs) >= nowMs;
   }
 
-  onReturn(node: SimNode, _method: string, _args: string, value: string): void {
+  onReturn(node: SimNode, _method: string, args: string, value: string): void {
     const attempts = this.#clerks.get(node);
     if (attempts === undefined) return;
     this.#clerks.delete(node);
@@ -92,36 +97,52 @@ export class MaybeCheck implements Observer {
     if (requests === 1 && DEFINITE.includes(value) && last?.rpc.senderRpcId === attempts.first.id && replies.size === 1)
       this.#learn(last.value, value);
     if (value !== '"ErrMaybe"') return;
-    const lacksRefusal = this.#isReadable ? !isRefused : this.#areKnownAsOthers(replies);
     // A clerk may find out by a get that the version has moved on.
-    const isUnrefused = lacksRefusal && !this.#isSharded && methods.size === 1;
-    if (requests > 1 && !isUnrefused && !isCertain) return;
+    const mayBeUnrefused = !this.#isSharded && !isRefused && methods.size === 1;
+    if (requests > 1 && !mayBeUnrefused && !isCertain) return;
     const retried = isCertain ? 'its first request was refused' : 'no server replied with ErrVersion';
     const why = requests > 1 ? retried : 'its clerk sent it only once';
     const reply = last && evidence('before', { node: last.rpc.to, event: last.event }, `replies to ${node.spec.name}`);
-    throw new PropertyViolated(knownOutcome, {
-      message: `a put returned ErrMaybe, although ${why}`,
-      expected: 'the clerk retries until a server answers, and changes only an ErrVersion for a retry into ErrMaybe',
-      actual: `ErrMaybe; ${last === undefined ? 'there was no reply' : `the last reply was ${last.value.slice(0, 200)}`}`,
-      evidence: [
-        ...(reply === undefined ? [] : [reply]),
-        evidence('mistake', { node, event: this.#world.event }, 'returns ErrMaybe from put'),
-      ],
-    });
+    const mistake = evidence('mistake', { node, event: this.#world.event }, 'returns ErrMaybe from put');
+    const fail = () => {
+      throw new PropertyViolated(knownOutcome, {
+        message: `a put returned ErrMaybe, although ${why}`,
+        expected: 'the clerk retries until a server answers, and changes only an ErrVersion for a retry into ErrMaybe',
+        actual: `ErrMaybe; ${last === undefined ? 'there was no reply' : `the last reply was ${last.value.slice(0, 200)}`}`,
+        evidence: [...(reply === undefined ? [] : [reply]), mistake],
+      });
+    };
+    if (requests === 1 || isCertain || this.#isReadable || this.#isOfMissingKey(args)) fail();
+    this.#doubts.add(() => this.#lacksRefusal(replies), fail);
+  }
+
+  #noteCall(method: string, args: string): void {
+    if (method !== 'put' && method !== 'get') this.#keys = undefined;
+    else if (args.endsWith(',0]')) this.#keys?.add(keyIn(args));
+  }
+
+  /** No server can refuse such a put for its version, whatever its replies look like. */
+  #isOfMissingKey(args: string): boolean {
+    return this.#world.behaviour.learnsAllNames && this.#keys?.has(keyIn(args)) === false;
   }
 
   #learn(reply: string, result: string): void {
     if (!this.#world.behaviour.learnsAllNames) return;
     const earlier = this.#meanings.get(reply);
     this.#meanings.set(reply, earlier === undefined || earlier === result ? result : null);
+    this.#doubts.reconsider(this.#meanings.size);
   }
 
-  /** Tells whether a refusal is known, and all these replies are known to mean something else. */
-  #areKnownAsOthers(replies: ReadonlySet<string>): boolean {
+  /** Tells whether none of these replies is a refusal; undefined while one of them is not understood. */
+  #lacksRefusal(replies: ReadonlySet<string>): boolean | undefined {
     const meanings = [...replies].map((reply) => this.#meanings.get(reply));
-    const knowsRefusal = [...this.#meanings.values()].includes('"ErrVersion"');
-    return knowsRefusal && meanings.every((meaning) => meaning === '"OK"' || meaning === '"ErrNoKey"');
+    if (this.#meanings.size === 0 || meanings.includes(undefined)) return undefined;
+    return meanings.every((meaning) => meaning === '"OK"' || meaning === '"ErrNoKey"');
   }
+}
+
+function keyIn(args: string): unknown {
+  return (JSON.parse(args) as unknown[])[0];
 }
 
 /**

@@ -18,7 +18,9 @@ import { DISGUISES, disguised } from './disguise.ts';
 
 const config = { ...loadConfig(packagePath()), entries: {} };
 
-const BUGS = LAB_BUGS.filter(({ control, scenario }) => control === undefined && !definedTest(scenario).entry.standalone);
+const BUGS = LAB_BUGS.filter(
+  ({ control, scenario }) => control === undefined && !definedTest(scenario).entry.standalone,
+);
 const labOf = ({ part }) => part.split('/')[0];
 /** All bugs of Raft, those that are found by reading a service's replies, and the first three of each other lab. */
 const CHOSEN = BUGS.filter(
@@ -27,6 +29,14 @@ const CHOSEN = BUGS.filter(
     bug.expected.includes('ErrMaybe only when in doubt') ||
     BUGS.filter((other) => labOf(other) === labOf(bug)).indexOf(bug) < 3,
 );
+
+const UNSAVED_REPLACEMENT = {
+  file: 'raft/append-entries.ts',
+  find: '  if (reconcile(log, args.prevLogIndex, args.entries)) server.persist();',
+  replace: `  const before = log.lastIndex;
+  reconcile(log, args.prevLogIndex, args.entries);
+  if (log.lastIndex !== before) server.persist();`,
+};
 
 const DESIGNS: [id: string, options: LoadOptions][] = [
   ['labs', {}],
@@ -47,19 +57,21 @@ const TESTS = [
   'kvraft/snapshots/search',
 ].map((name) => definedTest(name));
 
+const OF_STORES = ['kvsrv/swarm', 'kvsrv/search', 'kvraft1/service/search'].map((name) => definedTest(name));
+
 async function bundleFor({ entry }: LabTest, options: LoadOptions): Promise<Bundle> {
   const { bundleFiles } = await findSubmission(packagePath('reference', 'labs'), config).load([entry], options);
   return readBundle(known(bundleFiles[entry.name], 'bundle'));
 }
 
-async function judged(bundle: Bundle, labTest: LabTest, seed = 1) {
+async function judged(bundle: Bundle, labTest: LabTest) {
   const play = async (main) => (await observeWhole(bundle, main)).run;
-  const plannedRun = { test: labTest, seed };
+  const plannedRun = { test: labTest, seed: 1 };
   return judgeRun(plannedRun, await play(plannedRun), play);
 }
 
-async function warningsOf(bundle: Bundle, labTest: LabTest, seed?: number): Promise<string[]> {
-  const { failure, findings = [] } = await judged(bundle, labTest, seed);
+async function warningsOf(bundle: Bundle, labTest: LabTest): Promise<string[]> {
+  const { failure, findings = [] } = await judged(bundle, labTest);
   expect(failure, labTest.name).toBeNull();
   return findings.map(({ key }) => key);
 }
@@ -78,9 +90,19 @@ export function defineTests(shard: Shard): void {
     });
   });
 
+  test.each(shard(DISGUISES))(
+    'a follower that does not save a replaced entry loses a point $title',
+    async (disguise) => {
+      const labTest = definedTest('raft/persistence/figure-8-commit');
+      const bundle = disguised(await bundleFor(labTest, { patches: [UNSAVED_REPLACEMENT] }), disguise);
+      expect((await judged(bundle, labTest)).failure?.property).toBe('persist before reply');
+    },
+  );
+
   describe('a correct design passes without new warnings, whatever its messages look like', () => {
-    test.each(shard(DESIGNS))('%s', async (_, options) => {
-      for (const labTest of TESTS) {
+    const rows = [...DESIGNS.map((design) => [...design, TESTS]), ['the versioned stores', {}, OF_STORES]];
+    test.each(shard(rows))('%s', async (_, options, tests) => {
+      for (const labTest of tests) {
         const bundle = await bundleFor(labTest, options);
         for (const disguise of DISGUISES) {
           const warnings = await warningsOf(disguised(bundle, disguise), labTest);

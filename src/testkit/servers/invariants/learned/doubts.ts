@@ -6,12 +6,12 @@ interface Doubt {
   ifYes(): void;
 }
 
-/** Checks that wait until it is known whether a reply meant yes. */
+/** Checks that wait until it is known what a reply meant. */
 export class Doubts {
   #open: Doubt[] = [];
   #revision = 0;
 
-  /** Calls `ifYes` as soon as the reply is known to be a yes, which may be now. */
+  /** Calls `ifYes` as soon as `isYes` returns true, which may be now. Undefined means that it should be asked again. */
   add(isYes: Doubt['isYes'], ifYes: Doubt['ifYes']): void {
     const answer = isYes();
     if (answer) ifYes();

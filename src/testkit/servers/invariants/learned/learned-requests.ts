@@ -215,6 +215,8 @@ export class LearnedRequests implements Observer {
     this.#isConfirmed = true;
     const voters = new Set(replies.map(({ node }) => node)).size;
     if (wasAsked || (voters + 1) * 2 <= this.#group.length) return;
+    // A winner that has counted refusals must not turn their meaning around.
+    if (replies.some((reply) => this.grants.isNo(reply))) return;
     const all = replies.map(({ value }) => replyContents(value));
     const [first] = all;
     if (first === undefined || !all.every((each) => each !== undefined && haveSameForm(first, each))) return;
