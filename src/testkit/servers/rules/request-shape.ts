@@ -42,7 +42,7 @@ const FIELDS_MAX = 8;
 const BREACH = 4;
 /** Two readings fit equally well if their misfits differ by less. One telling name is enough to decide. */
 const TIE = 0.5;
-/** After so many requests, only a sample of them is learned from. */
+/** After so many requests, only a sample of them is learned from, and those on which two readings differ. */
 const ALL_UNTIL = 64;
 const SAMPLE = 16;
 
@@ -118,9 +118,12 @@ export class RequestShape {
 
   /** The number with a role in a request. NaN if the request has none, or if another reading finds another one. */
   numberFor(role: Role, fields: Fields): number {
+    return this.#isDisputed(role, fields) ? Number.NaN : numberAt(fields, this.meanings[role]);
+  }
+
+  #isDisputed(role: Role, fields: Fields): boolean {
     const value = numberAt(fields, this.meanings[role]);
-    const rivals = this.#rivals[ROLES.indexOf(role)] ?? [];
-    return rivals.every((name) => numberAt(fields, name) === value) ? value : Number.NaN;
+    return this.#rivals[ROLES.indexOf(role)]?.some((name) => numberAt(fields, name) !== value) ?? false;
   }
 
   /** @param ledTerms the terms that have had a leader. @returns whether the request was learned from. */
@@ -129,7 +132,7 @@ export class RequestShape {
     { position, term, applied, mayBeAhead }: Sender,
     ledTerms: ReadonlySet<number>,
   ): boolean {
-    if (!isSampled(++this.#requests)) return false;
+    if (!isSampled(++this.#requests) && !ROLES.some((role) => this.#isDisputed(role, fields))) return false;
     const names = this.#numbers;
     const at = (name: string) => numberAt(fields, name);
     const isLed = (value: number) => value <= term && ledTerms.has(value);
