@@ -154,6 +154,31 @@ test('an unsaved vote is noticed when it has won the election', () => {
   ).toBe('server 1 replied before it persisted its vote for candidate 0 in term 1');
 });
 
+test('a vote need not be saved again for the copy of a request that could not be read at first', () => {
+  expect(
+    complaintOf(FLAG, (group) => {
+      // Its sender has crashed before the end of its step.
+      const request = group.events.request(2, 1, 'P', { w: 2, x: 0, y: 1, z: 0 });
+      group.answer(request, 1, true);
+      group.campaign(0, 1);
+      group.answer(request, 1, true, { saves: false });
+      group.elect(0, 2);
+    }),
+  ).toBe('legal');
+});
+
+test('an entry that came alone need not be saved again when it comes in a list', () => {
+  expect(
+    complaintOf(FLAG, (group) => {
+      group.elect(0, 1);
+      for (const index of [1, 2]) group.commit(index, 1);
+      const inList = group.start(3, 1);
+      group.answer(group.send(0, 1, 'T', { v: 1, w: 2, x: { s: 'command 3', t: 1 } }, true)[2], 1, true);
+      group.answer(inList[2], 1, true, { saves: false });
+    }),
+  ).toBe('legal');
+});
+
 test('a refusal does not count towards a majority', () => {
   expect(
     complaintOf(FLAG, (group) => {

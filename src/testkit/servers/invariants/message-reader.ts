@@ -32,6 +32,11 @@ export class MessageReader {
     return asVoteRequest(rpc.method, rpc.args) ?? this.#voteIn(rpc, this.learned?.voteTerm(rpc));
   }
 
+  /** The votes that a request may ask for, if it cannot be read yet. */
+  unreadVotes(rpc: Rpc): VoteRequest[] {
+    return (this.learned?.unreadNumbers(rpc) ?? []).flatMap((term) => this.#voteIn(rpc, term) ?? []);
+  }
+
   vote(rpc: Rpc): VoteRequest | undefined {
     return asVoteRequest(rpc.method, rpc.args) ?? this.#voteIn(rpc, this.learned?.termOf(rpc, 'candidate'));
   }
@@ -55,7 +60,11 @@ export class MessageReader {
   /** The term that a short request tells its receiver. A pre-vote tells none. */
   requestTerm(rpc: Rpc): number | undefined {
     if (rpc.args.length > SHORT_MESSAGE_CHARS) return undefined;
-    return messageTerm(rpc, rpc.args) ?? this.learned?.termOf(rpc, 'leader') ?? this.learned?.termOf(rpc, 'candidate');
+    const named = messageTerm(rpc, rpc.args);
+    if (named !== undefined || this.learned === undefined) return named;
+    // In a leader's request without a term, another number may have looked like one.
+    const led = this.learned.ledIn(rpc.from);
+    return this.learned.termOf(rpc, 'leader') === led ? led : this.learned.termOf(rpc, 'candidate');
   }
 
   replyTerm(rpc: Rpc, value: string): number | undefined {

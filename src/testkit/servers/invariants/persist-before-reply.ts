@@ -122,7 +122,8 @@ export class PersistBeforeReply implements Observer {
     const server = this.#of(rpc.to);
     const { event } = this.#clock;
     const vote = this.#reader.possibleVote(rpc);
-    if (vote !== undefined) server.hears(voteKey(vote.term, vote.candidateId), event);
+    for (const { term, candidateId } of vote === undefined ? this.#reader.unreadVotes(rpc) : [vote])
+      server.hears(voteKey(term, candidateId), event);
     const append = asAppendRequest(rpc.method, rpc.args);
     for (const fact of append === undefined ? [] : entriesOf(append)) server.hears(fact.key, event);
     server.snapshotIndex = Math.max(server.snapshotIndex, snapshotIndex(rpc.method, rpc.args) ?? 0);
@@ -130,6 +131,7 @@ export class PersistBeforeReply implements Observer {
     const learned = this.#learnedFor(rpc);
     if (learned === undefined) return;
     learned.onArrival(rpc);
+    for (const { index, term } of learned.looseIn(rpc)) server.hears(entryKey(index, term), event);
     // A leader that crashes in `start` tells no place, and the text changes if an entry has a field such as `isCommitted`.
     for (const { text, place } of learned.entriesIn(rpc)) {
       server.hears(text, event);

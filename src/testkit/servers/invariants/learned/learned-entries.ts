@@ -11,7 +11,7 @@ export interface CarriedEntry {
   place: Place | undefined;
 }
 
-interface Place {
+export interface Place {
   index: number;
   term: number;
   /** JSON. */
@@ -76,6 +76,12 @@ export class LearnedEntries {
     return entries;
   }
 
+  /** The entries that a request may carry outside its lists. They are not judged, but their receiver has heard of them. */
+  looseIn({ args }: Rpc): Place[] {
+    const contents = requestContents(args);
+    return contents === undefined ? [] : this.#placesIn(contents);
+  }
+
   /** Reads a reply that is being sent now. @returns undefined if the request has no entry that can be judged. */
   reply(rpc: Rpc, value: string): Reply | undefined {
     const index = this.entriesIn(rpc).findLast(({ place }) => place !== undefined)?.place?.index;
@@ -138,12 +144,14 @@ export class LearnedEntries {
 
   #placeOf(entry: unknown): Place | undefined {
     if (typeof entry !== 'object' || entry === null) return undefined;
-    const { numbers, others } = contentsOf(entry);
-    const terms = [...numbers.values()];
-    const places = [...terms, ...others.values()]
-      .flatMap((value) => this.#places.get(value) ?? [])
-      .filter(({ term }) => terms.includes(term));
+    const contents = contentsOf(entry);
+    const terms = [...contents.numbers.values()];
+    const places = this.#placesIn(contents).filter(({ term }) => terms.includes(term));
     return places.length === 1 ? places[0] : undefined;
+  }
+
+  #placesIn({ numbers, others }: Contents): Place[] {
+    return [...numbers.values(), ...others.values()].flatMap((value) => this.#places.get(value) ?? []);
   }
 
   #deliveriesTo(node: SimNode): Map<string, Deliveries | null> {

@@ -85,6 +85,14 @@ export class LearnedRequests implements Observer {
     return shape && shape === this.#voteShape ? shape.term.read(contents) : undefined;
   }
 
+  /** The numbers of a request that cannot be read now, but whose copy may later be read as a RequestVote. */
+  unreadNumbers(rpc: Rpc): number[] {
+    if (this.#voteShape === null || (this.#voteShape && rpc.method !== this.#voteShape.method)) return [];
+    const [shape, contents] = this.#lookUp(rpc);
+    const isUnread = shape ? shape === this.#voteShape && shape.term.read(contents) === undefined : !this.#voteShape;
+    return isUnread ? [...(requestContents(rpc.args)?.numbers.values() ?? [])] : [];
+  }
+
   /** The term of a request that is known to be a candidate's or a leader's. */
   termOf(rpc: Rpc, sender: 'candidate' | 'leader'): number | undefined {
     if (!this.#isConfirmed || !this.#voteShape) return undefined;
