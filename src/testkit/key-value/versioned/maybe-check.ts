@@ -9,12 +9,14 @@ import type { World } from '../../../harness/world.ts';
 import { observingBeyondCourse } from '../../lab-test/checks.ts';
 import { evidence } from '../../lab-test/evidence.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
+import { Doubts } from '../../servers/invariants/learned/doubts.ts';
 
 /** The messages of a clerk since its last operation returned. */
 interface Attempts {
   requests: number;
   readonly methods: Set<string>;
   isRefused: boolean;
+  readonly replies: Set<string>;
   /** The first request, by the clerk's number for it. */
   readonly first: { id: number; atMs: number };
   secondAtMs?: number;
@@ -25,18 +27,25 @@ interface Attempts {
 
 /** No clerk gives up on a request so soon. */
 const PROMPT_MS = 10;
+const DEFINITE = ['"OK"', '"ErrNoKey"', '"ErrVersion"'];
 const REFUSAL = /"Err(Version|Maybe)"/;
 
 /**
  * A put returns ErrMaybe only if it was retried without an answer, and then refused for its version. ErrMaybe fits every history, so no
- * checker minds it. Replies are judged only once a refusal has shown that they name their errors as the lab does.
+ * checker minds it. A reply is understood once a refusal has shown that errors have the lab's names, or once the same reply has
+ * decided a put that was sent only once.
  */
 export class MaybeCheck implements Observer {
   readonly #world: World;
   readonly #servers: readonly SimNode[];
   readonly #clerks = new Map<SimNode, Attempts>();
   readonly #isSharded: boolean;
+  readonly #doubts = new Doubts();
+  /** The keys that a put with version 0 may have created. Undefined once a lock or a controller may have created others. */
+  #keys: Set<unknown> | undefined = new Set();
   #isReadable = false;
+  /** Reply → the result of the puts that had only this reply. Null if their results differed. */
+  readonly #meanings = new Map<string, string | null>();
 
   /** @param options.isSharded true if a retry may also be left in doubt because its shard or its group has gone. */
   constructor(world: World, servers: readonly SimNode[], { isSharded = false } = {}) {
@@ -48,7 +57,13 @@ export class MaybeCheck implements Observer {
   onSend({ from, to, method, senderRpcId }: Rpc): void {
     if (this.#servers.includes(from) || !this.#servers.includes(to)) return;
     const first = { id: senderRpcId, atMs: this.#world.nowMs };
-    const attempts = this.#clerks.get(from) ?? { requests: 0, methods: new Set(), isRefused: false, first };
+    const attempts = this.#clerks.get(from) ?? {
+      requests: 0,
+      methods: new Set(),
+      isRefused: false,
+      replies: new Set(),
+      first,
+    };
     this.#clerks.set(from, attempts);
     if (++attempts.requests === 2) attempts.secondAtMs = first.atMs;
     attempts.methods.add(method);
@@ -58,41 +73,76 @@ export class MaybeCheck implements Observer {
     const attempts = this.#clerks.get(rpc.from);
     if (attempts === undefined) return;
     attempts.last = { rpc, event: this.#world.event, value };
+    attempts.replies.add(value);
     if (!REFUSAL.test(value)) return;
     attempts.isRefused = true;
     this.#isReadable = true;
   }
 
-  onStepEnd(node: SimNode, { kind, id, json }: NodeEvent): void {
+  onStepEnd(node: SimNode, { kind, id, method, json }: NodeEvent): void {
+    if (kind === EVENT.call && !this.#servers.includes(node)) this.#noteCall(method, json);
     const attempts = kind === EVENT.reply ? this.#clerks.get(node) : undefined;
-    if (attempts?.first.id !== id || !json.includes('"ErrVersion"') || drawsHolds(this.#world.variation)) return;
+    if (attempts?.first.id !== id || drawsHolds(this.#world.variation)) return;
+    if (!json.includes('"ErrVersion"') && this.#meanings.get(json) !== '"ErrVersion"') return;
     const { nowMs } = this.#world;
     // A clerk may react to the refusal within this very step.
     attempts.isCertain = nowMs - attempts.first.atMs <= PROMPT_MS && (attempts.secondAtMs ?? nowMs) >= nowMs;
   }
 
-  onReturn(node: SimNode, _method: string, _args: string, value: string): void {
+  onReturn(node: SimNode, _method: string, args: string, value: string): void {
     const attempts = this.#clerks.get(node);
     if (attempts === undefined) return;
     this.#clerks.delete(node);
+    const { requests, methods, isRefused, isCertain, replies, last } = attempts;
+    if (requests === 1 && DEFINITE.includes(value) && last?.rpc.senderRpcId === attempts.first.id && replies.size === 1)
+      this.#learn(last.value, value);
     if (value !== '"ErrMaybe"') return;
-    const { requests, methods, isRefused, isCertain, last } = attempts;
     // A clerk may find out by a get that the version has moved on.
-    const isUnrefused = this.#isReadable && !this.#isSharded && !isRefused && methods.size === 1;
-    if (requests > 1 && !isUnrefused && !isCertain) return;
+    const mayBeUnrefused = !this.#isSharded && !isRefused && methods.size === 1;
+    if (requests > 1 && !mayBeUnrefused && !isCertain) return;
     const retried = isCertain ? 'its first request was refused' : 'no server replied with ErrVersion';
     const why = requests > 1 ? retried : 'its clerk sent it only once';
     const reply = last && evidence('before', { node: last.rpc.to, event: last.event }, `replies to ${node.spec.name}`);
-    throw new PropertyViolated(knownOutcome, {
-      message: `a put returned ErrMaybe, although ${why}`,
-      expected: 'the clerk retries until a server answers, and changes only an ErrVersion for a retry into ErrMaybe',
-      actual: `ErrMaybe; ${last === undefined ? 'there was no reply' : `the last reply was ${last.value.slice(0, 200)}`}`,
-      evidence: [
-        ...(reply === undefined ? [] : [reply]),
-        evidence('mistake', { node, event: this.#world.event }, 'returns ErrMaybe from put'),
-      ],
-    });
+    const mistake = evidence('mistake', { node, event: this.#world.event }, 'returns ErrMaybe from put');
+    const fail = () => {
+      throw new PropertyViolated(knownOutcome, {
+        message: `a put returned ErrMaybe, although ${why}`,
+        expected: 'the clerk retries until a server answers, and changes only an ErrVersion for a retry into ErrMaybe',
+        actual: `ErrMaybe; ${last === undefined ? 'there was no reply' : `the last reply was ${last.value.slice(0, 200)}`}`,
+        evidence: [...(reply === undefined ? [] : [reply]), mistake],
+      });
+    };
+    if (requests === 1 || isCertain || this.#isReadable || this.#isOfMissingKey(args)) fail();
+    this.#doubts.add(() => this.#lacksRefusal(replies), fail);
   }
+
+  #noteCall(method: string, args: string): void {
+    if (method !== 'put' && method !== 'get') this.#keys = undefined;
+    else if (args.endsWith(',0]')) this.#keys?.add(keyIn(args));
+  }
+
+  /** No server can refuse such a put for its version, whatever its replies look like. */
+  #isOfMissingKey(args: string): boolean {
+    return this.#world.behaviour.learnsAllNames && this.#keys?.has(keyIn(args)) === false;
+  }
+
+  #learn(reply: string, result: string): void {
+    if (!this.#world.behaviour.learnsAllNames) return;
+    const earlier = this.#meanings.get(reply);
+    this.#meanings.set(reply, earlier === undefined || earlier === result ? result : null);
+    this.#doubts.reconsider(this.#meanings.size);
+  }
+
+  /** Tells whether none of these replies is a refusal; undefined while one of them is not understood. */
+  #lacksRefusal(replies: ReadonlySet<string>): boolean | undefined {
+    const meanings = [...replies].map((reply) => this.#meanings.get(reply));
+    if (this.#meanings.size === 0 || meanings.includes(undefined)) return undefined;
+    return meanings.every((meaning) => meaning === '"OK"' || meaning === '"ErrNoKey"');
+  }
+}
+
+function keyIn(args: string): unknown {
+  return (JSON.parse(args) as unknown[])[0];
 }
 
 /**
