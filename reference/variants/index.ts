@@ -7,6 +7,7 @@ import { impatient } from './raft/impatient.ts';
 import { noOps } from './raft/no-ops.ts';
 import { preVote } from './raft/pre-vote.ts';
 import { lateRefusals } from './rsm/late-refusals.ts';
+import { pullsShards } from './shardkv/pulls-shards.ts';
 import { oneByOne } from './shardkv1/one-by-one.ts';
 
 /** Correct variants of the reference labs, which all tests of their lab must pass. */
@@ -19,5 +20,6 @@ export const VARIANTS: readonly Variant[] = [
   unhurried,
   earlyRefusals,
   lateRefusals,
+  pullsShards,
   oneByOne,
 ];

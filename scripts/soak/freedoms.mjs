@@ -30,5 +30,10 @@ export const FREEDOMS = [
   ['A group serves only clerks that know its own configuration.', ['pages'], 'one-config-at-a-time'],
   ['A group pauses all operations during a change, outside challenge 2.', ['pages'], 'pauses-during-change'],
   ['A group pauses while it waits for a shard, outside challenge 2.', ['pages', 'instructions'], 'pauses-for-shards'],
+  [
+    'A group fetches its shards, and then tells the old owner to delete them.',
+    ['pages', 'instructions'],
+    'pulls-shards',
+  ],
   ['A controller moves one shard after the other.', ['pages', 'instructions'], 'one-by-one'],
 ].map(([freedom, leftOpenBy, design]) => ({ freedom, leftOpenBy, design }));

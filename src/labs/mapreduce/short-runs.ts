@@ -1,3 +1,4 @@
+import { known } from '../../base/assert.ts';
 import { sequentialEquivalence, unreliableJobNetwork } from '../../contract/mapreduce.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { parseFileOperation } from '../../harness/storage/file-operation.ts';
@@ -6,14 +7,16 @@ import { atEveryPoint } from '../../testkit/fault-points/at-every-point.ts';
 import { lostReply, lostRequest } from '../../testkit/fault-points/message-faults.ts';
 import type { PointFault, PointRun } from '../../testkit/fault-points/point-run.ts';
 import type { Point, SmallWorkload } from '../../testkit/fault-points/small-workload.ts';
+import { widened } from '../../testkit/fault-points/widened.ts';
 import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';
 import { runsOfSearch } from '../../testkit/search/define-search.ts';
-import type { MapReduceCluster } from './cluster.ts';
+import type { JobOptions, MapReduceCluster } from './cluster.ts';
 import { prepareJob } from './lab.ts';
 import { BusyWaiting } from './search/busy-waiting.ts';
 import { drawTexts } from './search/draw-job.ts';
 import { COUNTED_SEARCH } from './search/search.ts';
 import { TASK_TIMEOUT_MS } from './task-log.ts';
+import { inputTexts, type TextFile } from './texts.ts';
 import { WorkerCrashes } from './worker-crashes.ts';
 
 /** The coordinator has noticed by then that a task is overdue. */
@@ -46,13 +49,14 @@ function watchWorker(cluster: MapReduceCluster, worker: SimNode, reach: (point: 
 }
 
 /** One worker does a whole job of a few tasks, unless a fault brings in others. */
-function smallJob(run: PointRun): SmallJob {
+function smallJob(run: PointRun, job?: JobOptions): SmallJob {
   const { world, draws, random } = run;
-  const application = () => ({
-    application: random.pick(['wc', 'indexer'] as const),
-    nReduce: 2,
-    texts: drawTexts(draws, 2),
-  });
+  const application = () =>
+    job ?? {
+      application: random.pick(['wc', 'indexer'] as const),
+      nReduce: 2,
+      texts: drawTexts(draws, 2),
+    };
   const { cluster, conclude, observed } = prepareJob(world, { application });
   const crashes = new WorkerCrashes(cluster);
   world.observers.add(new BusyWaiting(world));
@@ -145,10 +149,40 @@ function finishedTwice(kind: TaskKind): ShortRuns {
   return atEveryPoint({ ...series, what, workload, faults: [], runs: 0 });
 }
 
+/** With a dozen tasks of each kind, `1` and `11` make the same text as `11` and `1`, and `10` comes before `2`. */
+const MANY_TASKS = 12;
+/** So much prose has words for most of these reduce tasks. */
+const EXCERPT_CHARS = 250;
+
+/** Different excerpts, and an empty file among them. */
+function manyTexts(): TextFile[] {
+  const { content } = known(inputTexts()[0], 'text');
+  return Array.from({ length: MANY_TASKS + 1 }, (_, i) => ({
+    name: `chapter-${i}.txt`,
+    content: i === MANY_TASKS / 2 ? '' : content.slice(i * EXCERPT_CHARS, (i + 1) * EXCERPT_CHARS),
+  }));
+}
+
+/** A job without faults. */
+function extremeJob(what: string, job: () => JobOptions): ShortRuns {
+  const workload = (run: PointRun) => smallJob(run, job());
+  return widened(atEveryPoint({ ...series, what, workload, faults: [], runs: 0 }));
+}
+
 export const MAPREDUCE_RUNS: readonly ShortRuns[] = [
   atEveryPoint({ ...series, faults: [crashedWorker, ...[lostRequest, lostReply].map(ifInContract)], runs: 10 }),
-  atEveryPoint({ ...series, faults: [stalledWorker], runs: 14 }),
-  runsOfSearch(COUNTED_SEARCH, 9),
+  atEveryPoint({ ...series, faults: [stalledWorker], runs: 13, earlierRuns: 14 }),
+  extremeJob('a job has more than ten map tasks and more than ten reduce tasks', () => ({
+    application: 'wc',
+    nReduce: MANY_TASKS,
+    texts: manyTexts(),
+  })),
+  extremeJob('a job has one empty input and one reduce task', () => ({
+    application: 'wc',
+    nReduce: 1,
+    texts: [{ name: 'blank.txt', content: '' }],
+  })),
+  widened(runsOfSearch(COUNTED_SEARCH, 5), runsOfSearch(COUNTED_SEARCH, 9)),
   finishedTwice('map'),
   finishedTwice('reduce'),
 ];

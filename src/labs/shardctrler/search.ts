@@ -104,7 +104,12 @@ export class Administrators implements Workload<CtrlerClerk>, ReplicatedLoad {
   }
 
   commit(): Promise<unknown> {
-    return this.pool.with((clerk) => this.#change(clerk, 'join'));
+    return this.pool.with((clerk) => this.regroup(clerk));
+  }
+
+  /** Lets some groups join, or else leave. */
+  regroup(clerk: CtrlerClerk): Promise<unknown> {
+    return this.#change(clerk, 'join');
   }
 
   /** Makes a change of this kind, or else one that is possible. @returns false if none is. */

@@ -3,6 +3,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
 import { atEveryPoint } from '../../testkit/fault-points/at-every-point.ts';
 import { crashedGroup, LEADER_FAULTS, laggingFollower } from '../../testkit/fault-points/group-faults.ts';
+import { laterHandovers } from '../../testkit/fault-points/later-handover.ts';
 import { MESSAGE_FAULTS, outage } from '../../testkit/fault-points/message-faults.ts';
 import type { PointFault, PointRun } from '../../testkit/fault-points/point-run.ts';
 import type { SmallWorkload } from '../../testkit/fault-points/small-workload.ts';
@@ -10,7 +11,8 @@ import { watchRpcs } from '../../testkit/fault-points/small-workload.ts';
 import type { Shards, Store } from '../../testkit/fault-points/store.ts';
 import { APPENDS } from '../../testkit/fault-points/store.ts';
 import { SMALL_LOGS, StoreClients } from '../../testkit/fault-points/store-clients.ts';
-import { SERVICE_FAULTS, storeRuns } from '../../testkit/fault-points/store-runs.ts';
+import { equalCounters, SERVICE_FAULTS, storeRuns } from '../../testkit/fault-points/store-runs.ts';
+import { widened } from '../../testkit/fault-points/widened.ts';
 import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
 import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';
 import { runsOfSearch } from '../../testkit/search/define-search.ts';
@@ -87,8 +89,21 @@ const crashedSender: PointFault = {
 const series = { what: 'two shards move', property: linearizability, workload: handover };
 
 export const SHARDKV_RUNS: readonly ShortRuns[] = [
-  atEveryPoint({ ...series, faults: [...MESSAGE_FAULTS, ...LEADER_FAULTS, crashedSender, laggingFollower], runs: 20 }),
-  ...storeRuns({ makeStore, faults: SERVICE_FAULTS, runs: { write: 12, get: 2 }, outages: ['write'] }),
+  atEveryPoint({
+    ...series,
+    faults: [...MESSAGE_FAULTS, ...LEADER_FAULTS, crashedSender, laggingFollower],
+    runs: 14,
+    earlierRuns: 20,
+  }),
+  ...storeRuns({
+    makeStore,
+    faults: SERVICE_FAULTS,
+    runs: { write: 8, get: 2 },
+    earlierRuns: { write: 12 },
+    outages: ['write'],
+  }),
   atEveryPoint({ ...series, faults: [outage], runs: 1 }),
-  runsOfSearch(SHARDKV_SEARCH, 4),
+  widened(laterHandovers({ makeStore, earlierMoves: 4, runs: 3 })),
+  equalCounters(makeStore, ['write']),
+  widened(runsOfSearch(SHARDKV_SEARCH, 3), runsOfSearch(SHARDKV_SEARCH, 4)),
 ];

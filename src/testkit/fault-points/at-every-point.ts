@@ -17,14 +17,19 @@ const POINTS_MAX = 200;
 /** Many bugs need several of the drawn events, and a few need none. */
 const EVENT_SHARES = [0.2, 0.6, 0.6, 1, 1];
 
-export interface PointSeries<Workload extends SmallWorkload> {
+export interface WorkloadSeries<Workload extends SmallWorkload> {
   /** A clause for the student: `a clerk makes a put`. */
   what: string;
   property: Rule;
   workload(run: PointRun): Workload;
+}
+
+export interface PointSeries<Workload extends SmallWorkload> extends WorkloadSeries<Workload> {
   faults: readonly PointFault<Workload>[];
   /** The number of runs with a fault. */
   runs: number;
+  /** That number up to edition 10, if it was another one. */
+  earlierRuns?: number | undefined;
 }
 
 /** A fault, and the number of fitting points that pass before it strikes. */
@@ -40,7 +45,8 @@ interface Aim<Workload extends SmallWorkload> {
  * series may have, the seed chooses; if it is less, they come again with other drawn events.
  */
 export function atEveryPoint<Workload extends SmallWorkload>(series: PointSeries<Workload>): ShortRuns {
-  return function* (random) {
+  return function* (random, { hasWiderShortRuns }) {
+    const runs = hasWiderShortRuns ? series.runs : (series.earlierRuns ?? series.runs);
     let aims: Aim<Workload>[] = [];
     yield shortRun(series, 0, async (workload, run) => {
       const points: Point[] = [];
@@ -48,12 +54,12 @@ export function atEveryPoint<Workload extends SmallWorkload>(series: PointSeries
       aims = aimsAt(points, series.faults, run.world);
     });
     const kinds = random.shuffled(groupsOf(random.shuffled(aims), kindOf));
-    for (let count = 0; count < series.runs && kinds.length > 0; count++) {
+    for (let count = 0; count < runs && kinds.length > 0; count++) {
       const round = Math.floor(count / kinds.length);
       const alike = known(kinds[count % kinds.length], 'kind of aim');
       const aim = known(alike[round % alike.length], 'aim');
       // If every kind gets a run, the first round leaves little to chance.
-      const share = round === 0 && kinds.length <= series.runs ? 1 : random.pick(EVENT_SHARES);
+      const share = round === 0 && kinds.length <= runs ? 1 : random.pick(EVENT_SHARES);
       yield shortRun(series, share, (workload, run) => actWithFault(aim, workload, run));
     }
   };
@@ -107,8 +113,9 @@ function describePoint({ node, name, server = node }: Point): string {
   return server === node ? `a ${name} of ${node.spec.name}` : `${name} from ${node.spec.name} to ${server.spec.name}`;
 }
 
-function shortRun<Workload extends SmallWorkload>(
-  { what, property, workload: makeWorkload }: PointSeries<Workload>,
+/** One run of a workload. @param act makes its operations, between its set-up and its last reads. */
+export function shortRun<Workload extends SmallWorkload>(
+  { what, property, workload: makeWorkload }: WorkloadSeries<Workload>,
   eventShare: number,
   act: (workload: Workload, run: PointRun) => Promise<void>,
 ): ShortRun {

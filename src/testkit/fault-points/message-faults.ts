@@ -143,7 +143,7 @@ export const outage: PointFault = {
 const KEPT_MAX = 60;
 
 /** Keeps some requests from now on, without their retries. @returns what lists them. */
-function keepRequests(world: World, isKept: (rpc: Rpc) => boolean): () => SentRequest[] {
+export function keepRequests(world: World, isKept: (rpc: Rpc) => boolean): () => SentRequest[] {
   const kept = new Map<string, SentRequest>();
   world.observers.add({
     onSend(rpc) {
@@ -154,7 +154,7 @@ function keepRequests(world: World, isKept: (rpc: Rpc) => boolean): () => SentRe
   return () => [...kept.values()];
 }
 
-async function deliverAll(cluster: Cluster, requests: readonly SentRequest[]): Promise<void> {
+export async function deliverAll(cluster: Cluster, requests: readonly SentRequest[]): Promise<void> {
   for (const request of requests) deliverAgain(cluster, request);
   await cluster.elapse(HANDLED_MS);
 }

@@ -44,16 +44,22 @@ export class PointRun {
   /** Lets some of the events happen. An only one always does. */
   async meanwhile({ events }: Pick<SmallWorkload, 'events'>, { sparesServers = false } = {}): Promise<void> {
     const share = events.length === 1 ? 1 : this.#eventShare;
-    for (const { what, chance = 1, disturbsServers, isPossible, happen } of events) {
+    for (const { what, chance = 1, disturbsServers, times, isPossible, happen } of events) {
       if (!this.random.chance(chance * share) || (sparesServers && disturbsServers) || isPossible?.() === false)
         continue;
       this.tell(what);
-      await happen();
+      let result = await happen();
+      const most = times && this.world.behaviour.hasWiderShortRuns ? this.random.pick(times) : 1;
+      for (let count = 2; count <= most && result !== false && isPossible?.() !== false; count++) {
+        this.story.pop();
+        this.tell(`${what} (${count} times)`);
+        result = await happen();
+      }
     }
   }
 
-  /** Waits for a call, but only briefly, since the fault may be in its way. */
-  attempt(call: Promise<unknown>): Promise<void> {
+  /** Waits for a call, but only briefly, since the fault may be in its way. @returns true if it has returned. */
+  attempt(call: Promise<unknown>): Promise<boolean> {
     this.calls.add(call);
     return this.#wait(ATTEMPT, call);
   }
@@ -88,12 +94,15 @@ export class PointRun {
     }
   }
 
-  async #wait({ ms, events }: typeof ATTEMPT, call: Promise<unknown>): Promise<void> {
+  async #wait({ ms, events }: typeof ATTEMPT, call: Promise<unknown>): Promise<boolean> {
     const { world } = this;
     const [endMs, lastEvent] = [world.nowMs + ms, world.event + events];
     const returned = call.then(() => true);
-    do excuseWaiting(world, POLL_MS);
-    while (!(await within(world, POLL_MS, returned)) && world.nowMs < endMs && world.event < lastEvent);
+    do {
+      excuseWaiting(world, POLL_MS);
+      if (await within(world, POLL_MS, returned)) return true;
+    } while (world.nowMs < endMs && world.event < lastEvent);
+    return false;
   }
 }
 

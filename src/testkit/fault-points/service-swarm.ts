@@ -13,8 +13,9 @@ import { firstOperations, SWARM_FACTS } from './first-operations.ts';
 import type { PointRun } from './point-run.ts';
 import type { Operations, Store } from './store.ts';
 import { observedOf, SMALL_LOGS } from './store-clients.ts';
-import { SERVICE_FAULTS, storeRuns } from './store-runs.ts';
+import { equalCounters, SERVICE_FAULTS, storeRuns } from './store-runs.ts';
 import { unchangedStore } from './unchanged-store.ts';
+import { widened } from './widened.ts';
 
 interface Service<Clerk extends Reader, Group> {
   group: new (world: World, options: ServiceGroupOptions) => Group;
@@ -66,7 +67,7 @@ export function serviceSwarm<Clerk extends Reader, Group extends StoreGroup<Cler
       return { ...observedOf({ cluster, operations, groups: () => [cluster] }), run };
     },
   };
-  const runs = takesSnapshots ? { write: 24, get: 4 } : { write: 24, otherWrite: 4, get: 12 };
+  const runs = takesSnapshots ? { write: 18, get: 4 } : { write: 18, otherWrite: 3, get: 12 };
   return {
     ...SWARM_FACTS,
     holdRuns: 1,
@@ -79,11 +80,13 @@ export function serviceSwarm<Clerk extends Reader, Group extends StoreGroup<Cler
         makeStore,
         faults: SERVICE_FAULTS,
         runs,
+        earlierRuns: { write: 24, otherWrite: 4 },
         outages: takesSnapshots ? [] : ['write', 'get'],
         hasOddTexts,
       }),
+      ...(takesSnapshots ? [] : [equalCounters(makeStore, ['write', 'write', 'get'])]),
       () => [crowd],
-      runsOfSearch(search, 6),
+      widened(runsOfSearch(search, 4), runsOfSearch(search, 6)),
       ...(takesSnapshots ? [unchangedStore(makeStore)] : []),
     ],
   };

@@ -23,7 +23,10 @@ export interface DrawnEvent {
   chance?: number;
   /** True if it must not meet another fault of the servers, since no majority might be left. */
   disturbsServers?: true;
+  /** For a rival's change: it is made so many times in a row, and a run draws one of these numbers. */
+  times?: readonly number[];
   isPossible?(): boolean;
+  /** @returns false if the fault is in its way, so that it is not worth repeating. */
   happen(): Promise<unknown>;
 }
 

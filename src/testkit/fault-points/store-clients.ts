@@ -68,6 +68,7 @@ export class StoreClients<Clerk extends Reader> {
     const write = {
       what: 'another clerk writes the key',
       chance: 0.7,
+      times: [1, 2, 3],
       happen: () => run.attempt(this.write(this.key)),
     };
     const fill = (key: string) => this.write(key, this.texts.value().padEnd(FILLER_CHARS, '.'));
@@ -86,7 +87,7 @@ export class StoreClients<Clerk extends Reader> {
     return [
       move,
       write,
-      { ...move, chance: 0.3 },
+      { ...move, chance: 0.3, times: [1, 2, 3] },
       snapshot,
       groupsRestart(groups),
       oldRequests(cluster, shards.isStep),

@@ -4,7 +4,8 @@ import type { Rpc } from '../../harness/network/rpc.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Reader } from '../key-value/read-without-minorities.ts';
 import type { ShortRuns } from '../lab-test/lab-test.ts';
-import { atEveryPoint } from './at-every-point.ts';
+import { atEveryPoint, type WorkloadSeries } from './at-every-point.ts';
+import { atFreshLeaders, atRestartedLeader, type Twins } from './equal-counters.ts';
 import { everyInput } from './every-input.ts';
 import { interruptedLeader, LEADER_FAULTS, laggingFollower, staleLeader } from './group-faults.ts';
 import { lostReply, MESSAGE_FAULTS, outage, overdueReply } from './message-faults.ts';
@@ -14,6 +15,7 @@ import { watchRpcs } from './small-workload.ts';
 import type { Shards, Store } from './store.ts';
 import { reading } from './store.ts';
 import { StoreClients } from './store-clients.ts';
+import { widened } from './widened.ts';
 
 /** A clerk has noticed a failed call by then, and has found the leader again, in most designs. */
 const RETRY_MS = 500;
@@ -25,6 +27,8 @@ export interface StoreSeries<Clerk extends Reader> {
   faults: readonly PointFault<OneOperation>[];
   /** The number of runs with one of these faults, for each kind of operation. */
   runs: { write: number; otherWrite?: number; get: number };
+  /** Those of these numbers that were others up to edition 10. */
+  earlierRuns?: Partial<StoreSeries<Clerk>['runs']>;
   /** The operations that also meet an outage. A write then meets its clerk's timeout, too. */
   outages: readonly OperationName[];
   /** True if the lab has no other test of odd keys and values. They then have a short run of their own here. */
@@ -47,26 +51,47 @@ export function storeRuns<Clerk extends Reader>({
   makeStore,
   faults,
   runs,
+  earlierRuns,
   outages,
   hasOddTexts,
 }: StoreSeries<Clerk>): ShortRuns[] {
   const inputs: ShortRuns = (random, behaviour) =>
     hasOddTexts || !behaviour.confinesOddTexts ? everyInput(makeStore)(random, behaviour) : [];
-  const series = (name: OperationName) => ({
-    what: `a clerk ${name === 'get' ? 'reads' : 'writes'} a key`,
-    property: linearizability,
-    workload: (run: PointRun) => oneOperation(makeStore(run), run, name),
-  });
+  const series = (name: OperationName) => seriesOf(makeStore, name);
   return [
     ...(['write', 'get', 'otherWrite'] as const)
       .filter((name) => runs[name] !== undefined)
-      .map((name) => atEveryPoint({ ...series(name), faults, runs: runs[name] ?? 0 })),
+      .map((name) =>
+        atEveryPoint({ ...series(name), faults, runs: runs[name] ?? 0, earlierRuns: earlierRuns?.[name] }),
+      ),
     inputs,
     ...outages.map((name) => {
       const waits = name === 'write' ? [outage, overdueReply] : [outage];
       return atEveryPoint({ ...series(name), faults: waits, runs: waits.length });
     }),
   ];
+}
+
+/** Operations of a replicated store whose leaders and clerks have equal counters. @param names one run for each, and one more. */
+export function equalCounters<Clerk extends Reader>(
+  makeStore: StoreSeries<Clerk>['makeStore'],
+  names: readonly OperationName[],
+): ShortRuns {
+  return widened(() => [
+    ...names.map((name) => atFreshLeaders(seriesOf(makeStore, name))),
+    atRestartedLeader(seriesOf(makeStore, 'get')),
+  ]);
+}
+
+function seriesOf<Clerk extends Reader>(
+  makeStore: StoreSeries<Clerk>['makeStore'],
+  name: OperationName,
+): WorkloadSeries<Twins> {
+  return {
+    what: `a clerk ${name === 'get' ? 'reads' : 'writes'} a key`,
+    property: linearizability,
+    workload: (run) => oneOperation(makeStore(run), run, name),
+  };
 }
 
 /** A write has been executed, and its retry has to follow the shard. Further events would mostly hide a mistake in that. */
@@ -114,7 +139,7 @@ function oneOperation<Clerk extends Reader>(
   store: Store<Clerk>,
   run: PointRun,
   name: OperationName,
-): OneOperation & { key: string } {
+): Twins & { key: string } {
   const { cluster, operations, groups } = store;
   const clients = new StoreClients(store, run);
   const { key, otherKeys, texts } = clients;
@@ -140,6 +165,7 @@ function oneOperation<Clerk extends Reader>(
     events: [rivalry, ...clients.makeEvents()],
     key,
     client: () => clerk.node,
+    rivalOperates: () => known(rivalOperates, 'operation of the rival')(),
     async setUp() {
       await clients.open();
       if (store.shards && run.random.chance(0.5)) await cluster.soon(store.shards.move());

@@ -45,7 +45,7 @@ function takeLock(run: PointRun, { isHeld }: { isHeld: boolean }): SmallWorkload
     groups,
     observed: { stats: () => ({ peers: 1, commits: cluster.uses.completed, faults: cluster.faults.schedule }) },
     events: [
-      { what: 'another client uses the lock', chance: 0.5, happen: () => run.attempt(use(rival)) },
+      { what: 'another client uses the lock', chance: 0.5, times: [1, 2, 3], happen: () => run.attempt(use(rival)) },
       {
         what: 'another client asks for the lock, and will keep it',
         happen: () => run.attempt(keep(cluster.newClient())),

@@ -33,7 +33,7 @@ export function oneChange(run: PointRun, { isPlain, recovers, rivals }: ChangeOp
   const clients = new StoreClients(store, run);
   const { random } = run;
   let rival: Controller;
-  let latePut: (() => Promise<void>) | undefined;
+  let latePut: (() => Promise<unknown>) | undefined;
   let resumeRival = () => {};
   const propose = () => changes.move({ controller: rival, keys: clients.otherKeys });
   const race: DrawnEvent = {
@@ -56,6 +56,7 @@ export function oneChange(run: PointRun, { isPlain, recovers, rivals }: ChangeOp
     {
       what: 'it makes the next change',
       chance: 0.6,
+      times: [1, 2, 3],
       isPossible: () => changes.isIdle(changes.inCharge),
       happen: () => run.attempt(changes.move()),
     },
@@ -122,7 +123,7 @@ export function oneChange(run: PointRun, { isPlain, recovers, rivals }: ChangeOp
 }
 
 /** A new clerk begins a put, and the present configuration is slow to reach it. @returns what lets it go on. */
-async function holdPut(cluster: Shardkv1Cluster, key: string, run: PointRun): Promise<() => Promise<void>> {
+async function holdPut(cluster: Shardkv1Cluster, key: string, run: PointRun): Promise<() => Promise<unknown>> {
   const clerk = cluster.newClerk();
   const ends = { callers: [clerk.node.id], callees: [cluster.configServer.id] };
   cluster.faults.inject({ kind: 'intercept', action: 'delay', direction: 'reply', ...ends, count: 1 });

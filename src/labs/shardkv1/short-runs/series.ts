@@ -7,6 +7,7 @@ import {
   laggingFollower,
   uncommittedEntry,
 } from '../../../testkit/fault-points/group-faults.ts';
+import { laterHandovers } from '../../../testkit/fault-points/later-handover.ts';
 import {
   delayedRequest,
   lateRequest,
@@ -17,6 +18,7 @@ import {
 import type { PointFault } from '../../../testkit/fault-points/point-run.ts';
 import { retriesAfterMove, storeRuns } from '../../../testkit/fault-points/store-runs.ts';
 import { unchangedStore } from '../../../testkit/fault-points/unchanged-store.ts';
+import { widened } from '../../../testkit/fault-points/widened.ts';
 import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
 import { runsOfSearch } from '../../../testkit/search/define-search.ts';
 import { SHARDKV1_SEARCHES } from '../search/search.ts';
@@ -35,7 +37,8 @@ export const GROUP_RUNS: readonly ShortRuns[] = [
   atEveryPoint({
     ...change(),
     faults: [lostRequest, lostReply, ...[delayedRequest, lateRequest].map(atGroups), uncommittedEntry, laggingFollower],
-    runs: 28,
+    runs: 20,
+    earlierRuns: 28,
   }),
   retriesAfterMove((run) => new Changes(run).store, 8),
   ...storeRuns({
@@ -45,6 +48,7 @@ export const GROUP_RUNS: readonly ShortRuns[] = [
     outages: ['write', 'get'],
     hasOddTexts: true,
   }),
+  widened(laterHandovers({ makeStore: (run) => new Changes(run, 0).store, earlierMoves: 8, runs: 3 })),
   runsOfSearch(groupSearch, 1),
   unchangedStore((run) => new Changes(run).store),
 ];
@@ -66,7 +70,7 @@ export const RIVAL_RUNS: readonly ShortRuns[] = [
   atEveryPoint({ ...change({ rivals: 'race' }), faults: [lostRequest, lostReply].map(atConfigServer), runs: 16 }),
   atEveryPoint({ ...change({ rivals: 'overtake' }), faults: [lostRequest, lostReply, delayedRequest], runs: 28 }),
   runsOfSearch(recoverySearch, 1),
-  runsOfSearch(rivalSearch, 2),
+  widened(runsOfSearch(rivalSearch, 1), runsOfSearch(rivalSearch, 2)),
 ];
 
 function atGroups(fault: PointFault): PointFault {
