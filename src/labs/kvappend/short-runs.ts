@@ -1,8 +1,10 @@
 import { oddTextRuns } from '../../testkit/fault-points/every-input.ts';
 import { delayedReply, lostReply, lostRequest } from '../../testkit/fault-points/message-faults.ts';
 import type { PointRun } from '../../testkit/fault-points/point-run.ts';
+import { racingClerks } from '../../testkit/fault-points/racing-clerks.ts';
 import { APPENDS } from '../../testkit/fault-points/store.ts';
 import { storeRuns } from '../../testkit/fault-points/store-runs.ts';
+import { widened } from '../../testkit/fault-points/widened.ts';
 import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';
 import { runsOfSearch } from '../../testkit/search/define-search.ts';
 import { KvappendCluster } from './cluster.ts';
@@ -24,5 +26,6 @@ export const KVAPPEND_RUNS: readonly ShortRuns[] = [
     runs: { write: 6, otherWrite: 3, get: 3 },
     outages: ['write', 'get'],
   }),
-  runsOfSearch(kvappendSearch, 3),
+  racingClerks(makeStore),
+  widened(runsOfSearch(kvappendSearch, 2), runsOfSearch(kvappendSearch, 3)),
 ];

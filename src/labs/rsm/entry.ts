@@ -6,5 +6,5 @@ export const RSM_ENTRY: LabEntry = {
   programs: { rsm: { module: 'rsm', factory: 'rsmProgram' } },
   observesRaft: true,
   edition: 4,
-  stricterEditions: [10],
+  stricterEditions: [10, 11],
 };

@@ -6,9 +6,9 @@ import type { PointFault } from './point-run.ts';
 import type { DrawnEvent, Point, SmallWorkload } from './small-workload.ts';
 
 /** If an election takes longer, the run goes on without it. */
-const ELECTION_MS = 4_000;
+export const ELECTION_MS = 4_000;
 /** Even a leader that sends its entries only with heartbeats has sent them by then. */
-const HEARTBEAT_MS = 150;
+export const HEARTBEAT_MS = 150;
 /** A request arrives, is replicated and is answered within this time, in most designs. */
 export const HANDLING_MS = 8;
 const POLLING_MS = 1_000;
@@ -24,25 +24,17 @@ export async function elect(group: ServerGroup, server: SimNode): Promise<void> 
   group.heal();
 }
 
-interface Deposition {
-  sender: SimNode;
-  sendsForMs: number;
-  answersFirst?: boolean;
-  successor?: SimNode;
-}
-
 /**
  * Cuts a leader off from everybody but one node, until it has a successor.
  *
  * @param sendsForMs its entries still reach the followers for so long, although it hears no reply.
  * @param answersFirst its replies get through before its requests do, so that its log is repaired without a pause.
- * @param successor absent: whoever wins.
  * @returns what reconnects it.
  */
 async function depose(
   group: ServerGroup,
   leader: SimNode,
-  { sender, sendsForMs, answersFirst, successor }: Deposition,
+  { sender, sendsForMs, answersFirst }: { sender: SimNode; sendsForMs: number; answersFirst?: boolean },
 ): Promise<() => Promise<void>> {
   const letHear = group.cut(
     group.world.nodes.filter((node) => node !== sender && node !== leader),
@@ -50,8 +42,7 @@ async function depose(
   );
   if (sendsForMs > 0) await group.elapse(sendsForMs);
   const letSend = group.cut([leader], group.others(leader));
-  if (successor) await elect(group, successor);
-  else await group.watch.until(() => (group.leader ?? leader) !== leader, ELECTION_MS);
+  await group.watch.until(() => (group.leader ?? leader) !== leader, ELECTION_MS);
   return async () => {
     // It learns of its successor from the new entries, and so applies them while its requests still wait.
     letHear();
@@ -63,29 +54,6 @@ async function depose(
     if (answersFirst) group.heal();
     else letSend();
   };
-}
-
-/**
- * Restarts two followers, so that they have counted nothing. One of them is elected and at once replaced by the other. The sender reaches
- * only the first of these leaders, and everybody else only the second.
- *
- * @returns undefined if an election has failed.
- */
-export async function replaceFreshLeader(
-  group: ServerGroup,
-  sender: SimNode,
-): Promise<{ stale: SimNode; reconnect(): Promise<void> } | undefined> {
-  const [stale, successor] = group.random.shuffled(group.servers.filter((server) => server !== group.leader));
-  if (stale === undefined || successor === undefined) return undefined;
-  const { lastIndex } = group.log;
-  group.restart(stale, successor);
-  const hasCaughtUp = (server: SimNode) => group.log.mayHaveApplied(server, lastIndex);
-  await group.watch.until(() => hasCaughtUp(stale) && hasCaughtUp(successor), POLLING_MS);
-  await elect(group, stale);
-  if (group.leader !== stale) return undefined;
-  const endPartition = await depose(group, stale, { sender, sendsForMs: 0, answersFirst: true, successor });
-  const letAsk = group.cut([sender], [successor]);
-  return { stale, reconnect: () => endPartition().then(letAsk) };
 }
 
 function deposed(what: string, { sendsForMs = 0, returns = false }): PointFault {

@@ -3,6 +3,7 @@ import type { Rpc } from '../../harness/network/rpc.ts';
 import type { Reader } from '../key-value/read-without-minorities.ts';
 import type { ShortRuns } from '../lab-test/lab-test.ts';
 import type { SentRequest } from '../search/stale-requests.ts';
+import { idsOf } from '../servers/cluster.ts';
 import { atEveryPoint } from './at-every-point.ts';
 import { deliverAll, keepRequests } from './message-faults.ts';
 import type { PointFault, PointRun } from './point-run.ts';
@@ -12,6 +13,8 @@ import { StoreClients } from './store-clients.ts';
 
 /** Both groups have taken a configuration by then, or have applied a request, in most designs. */
 const SETTLING_MS = 250;
+/** More than a group sends in that time. */
+const DELAYED_MAX = 1_000;
 
 interface LaterHandover extends SmallWorkload {
   deliverOldRequests(): Promise<void>;
@@ -26,9 +29,12 @@ interface HandoverSeries<Clerk extends Reader> {
 
 const overtakenStep: PointFault<LaterHandover> = {
   what: 'copies of the requests of two earlier moves arrive before the request, and again before its reply',
-  async strike({ node, server = node, group }, { cluster, deliverOldRequests }) {
+  async strike({ node, server = node, group }, { cluster, groups, deliverOldRequests }) {
+    // The sender's followers may send the same step.
+    const senders = groups().find(({ servers }) => servers.includes(node))?.servers ?? [node];
+    const ends = { callers: idsOf(senders), callees: idsOf(group?.servers ?? [server]) };
     for (const direction of ['request', 'reply'] as const) {
-      for (const callee of group?.servers ?? [server]) cluster.delay(direction, node, callee);
+      cluster.faults.inject({ kind: 'intercept', action: 'delay', direction, ...ends, count: DELAYED_MAX });
       await cluster.elapse(SETTLING_MS);
       await deliverOldRequests();
       cluster.deliverDelayed();

@@ -11,6 +11,7 @@ import { runsOfSearch } from '../search/define-search.ts';
 import { oddTextRuns } from './every-input.ts';
 import { firstOperations, SWARM_FACTS } from './first-operations.ts';
 import type { PointRun } from './point-run.ts';
+import { racingClerks } from './racing-clerks.ts';
 import type { Operations, Store } from './store.ts';
 import { observedOf, SMALL_LOGS } from './store-clients.ts';
 import { equalCounters, SERVICE_FAULTS, storeRuns } from './store-runs.ts';
@@ -84,7 +85,7 @@ export function serviceSwarm<Clerk extends Reader, Group extends StoreGroup<Cler
         outages: takesSnapshots ? [] : ['write', 'get'],
         hasOddTexts,
       }),
-      ...(takesSnapshots ? [] : [equalCounters(makeStore, ['write', 'write', 'get'])]),
+      ...(takesSnapshots ? [] : [equalCounters(makeStore, ['write', 'write', 'get']), racingClerks(makeStore)]),
       () => [crowd],
       widened(runsOfSearch(search, 4), runsOfSearch(search, 6)),
       ...(takesSnapshots ? [unchangedStore(makeStore)] : []),

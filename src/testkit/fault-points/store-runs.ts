@@ -31,6 +31,8 @@ export interface StoreSeries<Clerk extends Reader> {
   earlierRuns?: Partial<StoreSeries<Clerk>['runs']>;
   /** The operations that also meet an outage. A write then meets its clerk's timeout, too. */
   outages: readonly OperationName[];
+  /** The share of the seeds in which a get meets its outage, for a part that has many seeds. Absent: all. */
+  getOutageShare?: number;
   /** True if the lab has no other test of odd keys and values. They then have a short run of their own here. */
   hasOddTexts?: boolean;
 }
@@ -53,6 +55,7 @@ export function storeRuns<Clerk extends Reader>({
   runs,
   earlierRuns,
   outages,
+  getOutageShare,
   hasOddTexts,
 }: StoreSeries<Clerk>): ShortRuns[] {
   const inputs: ShortRuns = (random, behaviour) =>
@@ -67,7 +70,9 @@ export function storeRuns<Clerk extends Reader>({
     inputs,
     ...outages.map((name) => {
       const waits = name === 'write' ? [outage, overdueReply] : [outage];
-      return atEveryPoint({ ...series(name), faults: waits, runs: waits.length });
+      const always = atEveryPoint({ ...series(name), faults: waits, runs: waits.length });
+      if (name !== 'get' || getOutageShare === undefined) return always;
+      return widened((random, behaviour) => (random.chance(getOutageShare) ? always(random, behaviour) : []), always);
     }),
   ];
 }

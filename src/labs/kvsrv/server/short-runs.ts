@@ -1,6 +1,7 @@
 import { oddTextRuns } from '../../../testkit/fault-points/every-input.ts';
 import { MESSAGE_FAULTS } from '../../../testkit/fault-points/message-faults.ts';
 import type { PointRun } from '../../../testkit/fault-points/point-run.ts';
+import { racingClerks } from '../../../testkit/fault-points/racing-clerks.ts';
 import { VERSIONS } from '../../../testkit/fault-points/store.ts';
 import { storeRuns } from '../../../testkit/fault-points/store-runs.ts';
 import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
@@ -22,6 +23,8 @@ export const KVSRV_RUNS: readonly ShortRuns[] = [
     faults: MESSAGE_FAULTS,
     runs: { write: 4, otherWrite: 3, get: 1 },
     outages: ['write', 'get'],
+    getOutageShare: 1 / 3,
   }),
+  racingClerks(makeStore),
   runsOfSearch(clerkSearch, 1),
 ];

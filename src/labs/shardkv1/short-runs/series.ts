@@ -1,4 +1,5 @@
 import { linearizability } from '../../../contract/services.ts';
+import { unaffectedShards } from '../../../contract/sharding.ts';
 import type { PointSeries } from '../../../testkit/fault-points/at-every-point.ts';
 import { atEveryPoint } from '../../../testkit/fault-points/at-every-point.ts';
 import {
@@ -25,6 +26,7 @@ import { SHARDKV1_SEARCHES } from '../search/search.ts';
 import { Changes } from './changes.ts';
 import type { ChangeOptions, OneChange } from './one-change.ts';
 import { crashedController, oneChange } from './one-change.ts';
+import { stalledMove } from './stalled-move.ts';
 
 const [groupSearch, recoverySearch, rivalSearch] = SHARDKV1_SEARCHES;
 
@@ -32,6 +34,8 @@ function change(options: ChangeOptions = {}): Omit<PointSeries<OneChange>, 'faul
   const what = options.recovers ? 'finishes the change of one that has crashed' : 'moves two shards';
   return { what: `a controller ${what}`, property: linearizability, workload: (run) => oneChange(run, options) };
 }
+
+const stalling = { what: 'a controller stalls while it moves a shard', property: unaffectedShards };
 
 export const GROUP_RUNS: readonly ShortRuns[] = [
   atEveryPoint({
@@ -49,6 +53,7 @@ export const GROUP_RUNS: readonly ShortRuns[] = [
     hasOddTexts: true,
   }),
   widened(laterHandovers({ makeStore: (run) => new Changes(run, 0).store, earlierMoves: 8, runs: 3 })),
+  widened(atEveryPoint({ ...stalling, workload: stalledMove, faults: [], runs: 0 })),
   runsOfSearch(groupSearch, 1),
   unchangedStore((run) => new Changes(run).store),
 ];
