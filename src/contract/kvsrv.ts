@@ -60,5 +60,7 @@ export const memoryless: Rule = KVSRV.rule({
     instructions: ['kvsrv.md#rules', 'The server remembers nothing about clients or requests.'],
     page: 'key/value server lab',
   },
+  // The course's test of 2025 cannot see a small entry for each client.
+  inShortRuns: {},
   hint: 'the server keeps something for each client or request, although the version alone identifies a duplicate put',
 });

@@ -15,17 +15,18 @@ export async function expectMemoryless(cluster: KvsrvCluster): Promise<void> {
 export async function keptForCrowd(
   cluster: KvsrvCluster,
   wait: (puts: Promise<string | undefined>) => Promise<string | undefined> = (puts) => cluster.soon(puts),
+  clerks: number = CLERKS,
 ): Promise<number> {
   const { server, world } = cluster;
   const crowd = cluster.addClient('crowd', 'kvsrvCrowd');
   const countKept = async () => Number(await world.call(server, 'countKept', []));
   const before = await countKept();
   // All of them write one key, so only what is kept of clients or requests can grow.
-  const succeeded = await wait(world.call(crowd, 'put', [CLERKS]));
-  if (succeeded !== String(CLERKS)) {
+  const succeeded = await wait(world.call(crowd, 'put', [clerks]));
+  if (succeeded !== String(clerks)) {
     cluster.fail(everyCallReturns, {
       message: 'a put failed although no other client writes',
-      expected: `${CLERKS} puts that return OK`,
+      expected: `${clerks} puts that return OK`,
       actual: `${succeeded}`,
     });
   }
@@ -33,12 +34,12 @@ export async function keptForCrowd(
 }
 
 /** @param perClerk the most entries for each clerk of the crowd. */
-export function expectFewKept(cluster: KvsrvCluster, kept: number, perClerk = KEPT_PER_CLERK): void {
-  const most = Math.round(CLERKS * perClerk);
+export function expectFewKept(cluster: KvsrvCluster, kept: number, perClerk = KEPT_PER_CLERK, clerks = CLERKS): void {
+  const most = Math.round(clerks * perClerk);
   if (kept <= most) return;
   cluster.fail(memoryless, {
     message: 'the server keeps state for every client',
-    expected: `at most ${most} new entries in its tables after ${CLERKS} clients have written one key`,
+    expected: `at most ${most} new entries in its tables after ${clerks} clients have written one key`,
     actual: `${kept} new entries`,
   });
 }

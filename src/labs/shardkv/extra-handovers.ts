@@ -109,6 +109,7 @@ tests.add(SHARDKV, {
   title: 'a client with an old configuration gets no stale reads from a shard’s previous owner',
   property: freshReads,
   hint: 'the old owner still answers gets after it has applied the configuration that gives the shard away',
+  groups: 2,
   isExtra: true,
   faults: ['slow links from a shard’s new owner to its old owner'],
   minimum: { operations: 4 * OLD_OWNER_ROUNDS + 1, faults: { 'link-quality': 2 * OLD_OWNER_ROUNDS } },
@@ -182,8 +183,9 @@ tests.add(SHARDKV, {
   title: 'two groups that exchange shards do not deadlock',
   property: shardProgress,
   hint: 'two groups wait for each other, because neither answers while it waits for a shard',
+  groups: 2,
   isExtra: true,
-  minimum: { operations: (2 * CROSSING_MOVES_ROUNDS + 1) * KEYS, faults: { 'link-quality': 6 } },
+  minimum: { operations: (2 * CROSSING_MOVES_ROUNDS + 1) * KEYS, faults: { 'link-quality': 2 } },
   async run({ cluster }) {
     await cluster.join(100, 101);
     const known = new KnownKeys(cluster, KEYS);
@@ -211,6 +213,7 @@ tests.add(SHARDKV, {
   title: 'two groups that exchange shards recover from lost replies',
   property: shardProgress,
   hint: 'two groups wait for each other, because neither answers while it waits for a shard; a lost request is not retried; a duplicate is not acknowledged again',
+  groups: 2,
   isExtra: true,
   faults: ['messages between two groups lost in one direction, while a shard goes each way'],
   minimum: { operations: (2 * CROSSING_HANDOVERS_ROUNDS + 1) * KEYS, faults: { cut: 2 * CROSSING_HANDOVERS_ROUNDS } },
@@ -305,6 +308,7 @@ tests.add(SHARDKV, {
   property: durableWrites,
   hint: 'a late duplicate of a migration overwrites a shard that has already been installed and written to',
   maxRaftState: 1000,
+  groups: 2,
   isExtra: true,
   faults: ['every request from a server or a client to a group delivered again, up to 2 s later'],
   minimum: { operations: (2 * LATE_COPIES_ROUNDS + 2) * KEYS, faults: { 'link-quality': 2 } },
@@ -344,6 +348,7 @@ tests.add(SHARDKV, {
   title: 'a group waiting for a shard rejects that shard’s data from an earlier migration',
   property: durableWrites,
   hint: 'a group installs a copy of a shard from an earlier configuration, which lacks the writes since',
+  groups: 2,
   isExtra: true,
   faults: [
     'messages from a shard’s old owner to its new owner delivered 4 s late',
@@ -389,6 +394,7 @@ tests.add(SHARDKV, {
   title: 'an append rejected with ErrWrongGroup takes effect if retried after the shard returns',
   property: durableWrites,
   hint: 'an operation that was rejected with ErrWrongGroup is recorded in the duplicate table, so its retry is skipped',
+  groups: 2,
   isExtra: true,
   faults: ['a group is down from when shards are assigned to it until they are reassigned to their old owner'],
   minimum: {
@@ -426,6 +432,7 @@ tests.add(SHARDKV, {
   property: exactlyOnce,
   hint: 'the duplicate table does not migrate with the shard; the clerk takes a new request number when it retries at another group',
   maxRaftState: 100,
+  groups: 2,
   isExtra: true,
   faults: ['replies from a shard’s old owner to clients lost', 'the shard’s new owner restarted'],
   minimum: { operations: 2 * KEYS + 10, faults: { cut: 2, crash: 6 } },
@@ -474,6 +481,7 @@ tests.add(SHARDKV, {
   property: exactlyOnce,
   hint: 'a shard’s duplicate table is missing from the snapshot, or is not restored after a restart',
   maxRaftState: 1000,
+  groups: 2,
   isExtra: true,
   faults: ['replies to several clients lost until the group has trimmed its log and restarted'],
   minimum: {

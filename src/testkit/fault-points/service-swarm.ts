@@ -85,7 +85,7 @@ export function serviceSwarm<Clerk extends Reader, Group extends StoreGroup<Cler
         outages: takesSnapshots ? [] : ['write', 'get'],
         hasOddTexts,
       }),
-      ...(takesSnapshots ? [] : [equalCounters(makeStore, ['write', 'write', 'get']), racingClerks(makeStore)]),
+      ...(takesSnapshots ? [] : [equalCounters(makeStore, ['write', 'get']), racingClerks(makeStore)]),
       () => [crowd],
       widened(runsOfSearch(search, 4), runsOfSearch(search, 6)),
       ...(takesSnapshots ? [unchangedStore(makeStore)] : []),

@@ -1,12 +1,18 @@
+import { memoryless } from '../../../contract/kvsrv.ts';
+import { atEveryPoint } from '../../../testkit/fault-points/at-every-point.ts';
 import { oddTextRuns } from '../../../testkit/fault-points/every-input.ts';
 import { MESSAGE_FAULTS } from '../../../testkit/fault-points/message-faults.ts';
 import type { PointRun } from '../../../testkit/fault-points/point-run.ts';
 import { racingClerks } from '../../../testkit/fault-points/racing-clerks.ts';
+import type { SmallWorkload } from '../../../testkit/fault-points/small-workload.ts';
 import { VERSIONS } from '../../../testkit/fault-points/store.ts';
+import { StoreClients } from '../../../testkit/fault-points/store-clients.ts';
 import { storeRuns } from '../../../testkit/fault-points/store-runs.ts';
+import { widened } from '../../../testkit/fault-points/widened.ts';
 import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
 import { runsOfSearch } from '../../../testkit/search/define-search.ts';
 import { KvsrvCluster } from '../cluster.ts';
+import { CLERKS, expectFewKept, KEPT_PER_CLERK, keptForCrowd } from '../memory.ts';
 import { clerkSearch } from '../search.ts';
 
 const makeStore = ({ world }: PointRun) => ({
@@ -14,6 +20,26 @@ const makeStore = ({ world }: PointRun) => ({
   operations: VERSIONS,
   groups: () => [],
 });
+
+const SMALL_CROWD = 300;
+
+/**
+ * The course's test of 2025 has room for an entry for each client. Everybody else is held to the rule by that test. The server may keep
+ * as many entries here as for the whole crowd of that test.
+ */
+function smallCrowd(run: PointRun): SmallWorkload {
+  const store = makeStore(run);
+  const { cluster } = store;
+  const setUp = async () => {
+    if (run.world.assignment !== 2025) return;
+    const kept = await keptForCrowd(cluster, undefined, SMALL_CROWD);
+    expectFewKept(cluster, kept, (KEPT_PER_CLERK * CLERKS) / SMALL_CROWD, SMALL_CROWD);
+  };
+  const rest = () => cluster.elapse(0);
+  return { ...new StoreClients(store, run).workload, setUp, act: rest, readBack: rest };
+}
+
+const crowd = { what: 'many clerks write a key once each', property: memoryless, workload: smallCrowd };
 
 export const KVSRV_INPUTS: readonly ShortRuns[] = [oddTextRuns(makeStore)];
 
@@ -27,4 +53,5 @@ export const KVSRV_RUNS: readonly ShortRuns[] = [
   }),
   racingClerks(makeStore),
   runsOfSearch(clerkSearch, 1),
+  widened(atEveryPoint({ ...crowd, faults: [], runs: 0 })),
 ];
