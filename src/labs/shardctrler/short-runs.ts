@@ -90,7 +90,7 @@ const series = { what: 'a clerk calls the controller', property: exactlyOnce, wo
 const twins = { ...series, what: 'a clerk changes the groups', workload: (run: PointRun) => oneCall(run, 'regroup') };
 
 export const SHARDCTRLER_RUNS: readonly ShortRuns[] = [
-  atEveryPoint({ ...series, faults: SERVICE_FAULTS, runs: 11, earlierRuns: 12 }),
+  atEveryPoint({ ...series, faults: SERVICE_FAULTS, runs: 12 }),
   atEveryPoint({ ...series, faults: [outage], runs: 1 }),
   widened(() => [atFreshLeaders(twins)]),
   widened(atEveryPoint({ ...extremes, workload: extremeCalls, faults: [], runs: 0 })),

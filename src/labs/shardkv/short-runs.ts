@@ -89,6 +89,8 @@ const crashedSender: PointFault = {
 const series = { what: 'two shards move', property: linearizability, workload: handover };
 
 export const SHARDKV_RUNS: readonly ShortRuns[] = [
+  widened(laterHandovers({ makeStore, earlierMoves: 4, runs: 3 })),
+  equalCounters(makeStore, ['write']),
   atEveryPoint({
     ...series,
     faults: [...MESSAGE_FAULTS, ...LEADER_FAULTS, crashedSender, laggingFollower],
@@ -98,12 +100,9 @@ export const SHARDKV_RUNS: readonly ShortRuns[] = [
   ...storeRuns({
     makeStore,
     faults: SERVICE_FAULTS,
-    runs: { write: 8, get: 2 },
-    earlierRuns: { write: 12 },
+    runs: { write: 12, get: 2 },
     outages: ['write'],
   }),
   atEveryPoint({ ...series, faults: [outage], runs: 1 }),
-  widened(laterHandovers({ makeStore, earlierMoves: 4, runs: 3 })),
-  equalCounters(makeStore, ['write']),
-  widened(runsOfSearch(SHARDKV_SEARCH, 3), runsOfSearch(SHARDKV_SEARCH, 4)),
+  widened(runsOfSearch(SHARDKV_SEARCH, 2), runsOfSearch(SHARDKV_SEARCH, 4)),
 ];

@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
+import { pullsShards } from '../../../reference/variants/shardkv/pulls-shards.ts';
+import { RandomStream } from '../../../src/base/random.ts';
 import { logIsTrimmed } from '../../../src/contract/replicated.ts';
 import { linearizability } from '../../../src/contract/services.ts';
 import { supersededControllerStops } from '../../../src/contract/shardkv1.ts';
+import { behaviourOf } from '../../../src/harness/behaviour.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { key2shard } from '../../../src/sdk/shardkv.ts';
 import { isUsableKey } from '../../../src/testkit/fault-points/store.ts';
@@ -68,6 +71,38 @@ test.each([
   const { shortRuns, ...labTest } = definedTest(name);
   const outages = { ...labTest, shortRuns: shortRuns.slice(4, 6) };
   expect((await runReference(outages, [{ file, find: 'await pause(RETRY_PAUSE_MS);', replace }])).failure).toBeNull();
+});
+
+/** A test with only those of its series that edition 10 lacks. */
+function withNewSeries(name) {
+  const { shortRuns, ...labTest } = definedTest(name);
+  const isNew = (series) => series(new RandomStream(1, 'series'), behaviourOf(10))[Symbol.iterator]().next().done;
+  return { ...labTest, shortRuns: shortRuns.filter(isNew) };
+}
+
+const changed = (file, find, replace) => [{ file, find, replace }];
+
+test.each([
+  ['shardkv/swarm', 'an old request deletes a shard that is pulled', patchesOf('S32'), 'earlier moves arrive'],
+  ['shardkv/swarm', 'an old copy of a shard is pushed', patchesOf('S25'), 'earlier moves arrive'],
+  ['kvraft/service/swarm', 'ids are unique only within a server', patchesOf('K41'), 'before it has had a request'],
+  ['shardctrler/swarm', 'ids are unique only within a server', patchesOf('K41'), 'before it has had a request'],
+  ['rsm/swarm', 'ids are unique only within a server', patchesOf('K41'), 'has had a first request, too'],
+  ['kvsrv/swarm', 'a get is not atomic', patchesOf('P04'), 'at the same time'],
+  ['kvraft1/service/swarm', 'a get is not atomic', patchesOf('Q03'), 'at the same time'],
+  ['shardkv1/groups/late-steps', 'a move blocks all shards', patchesOf('H10'), 'a controller stalls'],
+  [
+    'mapreduce/crash-in-write',
+    'two numbers run together in a file’s name',
+    changed('mapreduce/files.ts', '{map}-', '{map}'),
+    'more than ten map tasks',
+  ],
+])('a new short run of %s finds that %s', async (name, _, patches, story) => {
+  expect((await runReference(withNewSeries(name), patches)).failure?.actual).toContain(story);
+});
+
+test('the new short runs pass a sharded store that pulls its shards', async () => {
+  expect((await runReference(withNewSeries('shardkv/swarm'), pullsShards.patches)).failure).toBeNull();
 });
 
 test.each([

@@ -41,10 +41,10 @@ export const GROUP_RUNS: readonly ShortRuns[] = [
   atEveryPoint({
     ...change(),
     faults: [lostRequest, lostReply, ...[delayedRequest, lateRequest].map(atGroups), uncommittedEntry, laggingFollower],
-    runs: 20,
-    earlierRuns: 28,
+    runs: 28,
   }),
   retriesAfterMove((run) => new Changes(run).store, 8),
+  widened(atEveryPoint({ ...stalling, workload: stalledMove, faults: [], runs: 0 })),
   ...storeRuns({
     makeStore: (run) => new Changes(run).store,
     faults: [lostReply, delayedRequest, uncommittedEntry, interruptedLeader],
@@ -53,7 +53,6 @@ export const GROUP_RUNS: readonly ShortRuns[] = [
     hasOddTexts: true,
   }),
   widened(laterHandovers({ makeStore: (run) => new Changes(run, 0).store, earlierMoves: 8, runs: 3 })),
-  widened(atEveryPoint({ ...stalling, workload: stalledMove, faults: [], runs: 0 })),
   runsOfSearch(groupSearch, 1),
   unchangedStore((run) => new Changes(run).store),
 ];
