@@ -49,7 +49,7 @@ export const KVSRV_RUNS: readonly ShortRuns[] = [
     faults: MESSAGE_FAULTS,
     runs: { write: 4, otherWrite: 3, get: 1 },
     outages: ['write', 'get'],
-    getOutageShare: 1 / 3,
+    getOutageShare: 0.5,
   }),
   racingClerks(makeStore),
   runsOfSearch(clerkSearch, 1),
