@@ -6,11 +6,11 @@ import type { PointFault } from './point-run.ts';
 import type { DrawnEvent, Point, SmallWorkload } from './small-workload.ts';
 
 /** If an election takes longer, the run goes on without it. */
-const ELECTION_MS = 4_000;
+export const ELECTION_MS = 4_000;
 /** Even a leader that sends its entries only with heartbeats has sent them by then. */
-const HEARTBEAT_MS = 150;
+export const HEARTBEAT_MS = 150;
 /** A request arrives, is replicated and is answered within this time, in most designs. */
-const HANDLING_MS = 8;
+export const HANDLING_MS = 8;
 const POLLING_MS = 1_000;
 
 function hasGroup({ group }: Point): boolean {

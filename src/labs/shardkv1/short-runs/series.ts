@@ -1,4 +1,5 @@
 import { linearizability } from '../../../contract/services.ts';
+import { unaffectedShards } from '../../../contract/sharding.ts';
 import type { PointSeries } from '../../../testkit/fault-points/at-every-point.ts';
 import { atEveryPoint } from '../../../testkit/fault-points/at-every-point.ts';
 import {
@@ -7,6 +8,7 @@ import {
   laggingFollower,
   uncommittedEntry,
 } from '../../../testkit/fault-points/group-faults.ts';
+import { laterHandovers } from '../../../testkit/fault-points/later-handover.ts';
 import {
   delayedRequest,
   lateRequest,
@@ -17,12 +19,14 @@ import {
 import type { PointFault } from '../../../testkit/fault-points/point-run.ts';
 import { retriesAfterMove, storeRuns } from '../../../testkit/fault-points/store-runs.ts';
 import { unchangedStore } from '../../../testkit/fault-points/unchanged-store.ts';
+import { widened } from '../../../testkit/fault-points/widened.ts';
 import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
 import { runsOfSearch } from '../../../testkit/search/define-search.ts';
 import { SHARDKV1_SEARCHES } from '../search/search.ts';
 import { Changes } from './changes.ts';
 import type { ChangeOptions, OneChange } from './one-change.ts';
 import { crashedController, oneChange } from './one-change.ts';
+import { stalledMove } from './stalled-move.ts';
 
 const [groupSearch, recoverySearch, rivalSearch] = SHARDKV1_SEARCHES;
 
@@ -31,6 +35,8 @@ function change(options: ChangeOptions = {}): Omit<PointSeries<OneChange>, 'faul
   return { what: `a controller ${what}`, property: linearizability, workload: (run) => oneChange(run, options) };
 }
 
+const stalling = { what: 'a controller stalls while it moves a shard', property: unaffectedShards };
+
 export const GROUP_RUNS: readonly ShortRuns[] = [
   atEveryPoint({
     ...change(),
@@ -38,6 +44,7 @@ export const GROUP_RUNS: readonly ShortRuns[] = [
     runs: 28,
   }),
   retriesAfterMove((run) => new Changes(run).store, 8),
+  widened(atEveryPoint({ ...stalling, workload: stalledMove, faults: [], runs: 0 })),
   ...storeRuns({
     makeStore: (run) => new Changes(run).store,
     faults: [lostReply, delayedRequest, uncommittedEntry, interruptedLeader],
@@ -45,6 +52,7 @@ export const GROUP_RUNS: readonly ShortRuns[] = [
     outages: ['write', 'get'],
     hasOddTexts: true,
   }),
+  widened(laterHandovers({ makeStore: (run) => new Changes(run, 0).store, earlierMoves: 8, runs: 3 })),
   runsOfSearch(groupSearch, 1),
   unchangedStore((run) => new Changes(run).store),
 ];
@@ -66,7 +74,7 @@ export const RIVAL_RUNS: readonly ShortRuns[] = [
   atEveryPoint({ ...change({ rivals: 'race' }), faults: [lostRequest, lostReply].map(atConfigServer), runs: 16 }),
   atEveryPoint({ ...change({ rivals: 'overtake' }), faults: [lostRequest, lostReply, delayedRequest], runs: 28 }),
   runsOfSearch(recoverySearch, 1),
-  runsOfSearch(rivalSearch, 2),
+  widened(runsOfSearch(rivalSearch, 1), runsOfSearch(rivalSearch, 2)),
 ];
 
 function atGroups(fault: PointFault): PointFault {
