@@ -21,3 +21,15 @@ function sidesOf(lines: readonly string[], mostChars: number): (string | undefin
   const [first, second] = lines.filter(({ length }) => length > mostChars);
   return [first, second ?? lines.find((line) => line !== first && line !== '' && first?.startsWith(line))];
 }
+
+/** Two strings in quotes. Long ones begin at the same place, shortly before their first difference. */
+export function quotedAroundDifference(one: string, other: string, mostChars: number): [string, string] {
+  let same = 0;
+  while (same < one.length && one[same] === other[same]) same++;
+  const from = Math.max(one.length, other.length) <= mostChars ? 0 : Math.max(0, same - Math.floor(mostChars / 3));
+  const quote = (text: string) => {
+    const rest = text.slice(from, from + mostChars);
+    return JSON.stringify(`${from > 0 ? '…' : ''}${rest}${text.length > from + mostChars ? '…' : ''}`);
+  };
+  return [quote(one), quote(other)];
+}

@@ -2,7 +2,9 @@ import { accept, type KvOutput, kvModel, type Model, reject } from 'porcupine-ts
 import { known } from '../../base/assert.ts';
 import { checkLinearizable } from '../../checker/check-linearizable.ts';
 import { describeKv, type KvInput, type KvOperation } from '../../checker/kv-history.ts';
+import { wrongRead } from '../../checker/wrong-read.ts';
 import { oneAtATime } from '../../contract/kvappend.ts';
+import { wordsOf } from '../../testkit/key-value/expect-linearizable.ts';
 import { endOf, type OperationEvents } from '../../testkit/key-value/kv-evidence.ts';
 import { evidence } from '../../testkit/lab-test/evidence.ts';
 import { Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
@@ -36,10 +38,16 @@ export function expectAppendsLinearizable(operations: readonly KvOperation[]): v
   const { answer, returned } = wrong.metadata as OperationEvents;
   const output = wrong.output ?? '';
   const hasOwnText = wrong.input.op === 'append' && wrong.input.value !== '' && output.includes(wrong.input.value);
+  const own = wrongRead(operations, wrong);
+  // Only a later value tells whether a retry was executed again, or has only got the wrong reply.
+  const last = operations.findLast(({ input, output }) => input.key === key && output?.includes(wrong.output ?? ''));
+  const later = last && wrongRead(operations, last);
+  const proved = later?.kind === 'twice' ? later : own;
+  const unproved = hasOwnText
+    ? 'an append returned an old value that already contains the appended string'
+    : 'the history of the clients’ operations is not linearizable';
   throw new PropertyViolated(oneAtATime, {
-    message: hasOwnText
-      ? 'an append returned an old value that already contains the appended string'
-      : `${op === 'get' ? 'a get' : 'an append'} returned a value that no order of the writes produces`,
+    message: proved ? wordsOf(proved).message : unproved,
     expected: 'a key’s value is that of its last put, followed by each later append exactly once',
     actual: [
       'the result of the last of these operations is impossible:',

@@ -2,21 +2,28 @@ import { kvModel } from 'porcupine-ts';
 import { known } from '../../base/assert.ts';
 import { checkLinearizable, type NotLinearizable } from '../../checker/check-linearizable.ts';
 import { describeKv, type KvOperation } from '../../checker/kv-history.ts';
+import { precedes, type WrongRead, wrongRead } from '../../checker/wrong-read.ts';
 import type { Rule } from '../../contract/contract.ts';
 import { durableWrites, exactlyOnce, freshReads, linearizability, wholeValues } from '../../contract/services.ts';
 import { DURING_RUN } from '../../verdict/during-run.ts';
 import { Inconclusive, PropertyViolated } from '../lab-test/failure.ts';
 import type { AppliedLog } from '../servers/applied-log.ts';
 import { kvEvidence } from './kv-evidence.ts';
-import { fateOf, isReplacedSince, type Miss, missOf, precedes, wasOnceCurrent } from './lost-writes.ts';
+import { fateOf, isReplacedSince, type Miss, missOf, wasOnceCurrent } from './lost-writes.ts';
+import { besideNearestWrite, type Comparison } from './nearest-write.ts';
 
 /** People do not read more operations than this. */
 const SHOWN_MAX = 8;
+/** Of the gets that conflict, the last ones are the surprising ones. */
+const GETS_MAX = 3;
 
-interface Explanation {
-  property: Rule;
+interface Words {
   message: string;
   expected: string;
+}
+
+interface Explanation extends Words {
+  property: Rule;
 }
 
 /** The message says only what the clients see, since a server may still have the write. */
@@ -50,7 +57,7 @@ const TWICE: Explanation = {
 
 const MADE_UP: Explanation = {
   property: wholeValues,
-  message: 'a get returned a value that no order of the writes produces',
+  message: 'a get returned a value that was never written',
   expected: 'the last put followed by the appends since, each of them intact',
 };
 
@@ -59,6 +66,24 @@ const NO_ORDER: Explanation = {
   message: 'the history of the clients’ operations is not linearizable',
   expected: 'a single order of all operations, in which each takes effect between its call and its return',
 };
+
+const TWICE_OR_LATE: Words = {
+  message: 'an append took effect twice, or only after it had returned',
+  expected: 'an append takes effect once, between its call and its return',
+};
+
+const WORDS: Record<WrongRead['kind'], Words> = {
+  'never-written': MADE_UP,
+  twice: TWICE,
+  'twice-or-late': TWICE_OR_LATE,
+  missed: MISSED,
+};
+
+/** What a read proves, for a test that has its own check of the value. */
+export function wordsOf({ kind, read }: WrongRead): Words {
+  const { message, expected } = WORDS[kind];
+  return { message: read.input.op === 'append' ? message.replace(/^a get/, 'an append') : message, expected };
+}
 
 /**
  * @param logs where the operations were applied, as far as the harness sees it: for the evidence.
@@ -70,17 +95,36 @@ export function expectLinearizable(operations: readonly KvOperation[], logs: rea
   if (verdict.outcome === 'unknown') {
     throw new Inconclusive(DURING_RUN.hardHistory, linearizability, verdict.reason);
   }
-  const { property, message, expected } = explain(operations, verdict);
-  const shown = shownOf(verdict).map((place) => `  ${describeKv(known(operations[place], `operation ${place}`))}`);
+  const explanation = explain(operations, verdict);
+  const { property } = explanation;
+  const at = (place: number) => known(operations[place], `operation ${place}`);
+  // The checker's rules need unique texts, and name only the first conflict that they find.
+  const gets = verdict.culprits.map(at).filter(({ input, output }) => input.op === 'get' && output !== undefined);
+  const found = gets.slice(-GETS_MAX).flatMap((get) => wrongRead(operations, get) ?? []);
+  const wrong = found.findLast(({ kind }) => explanation === NO_ORDER || kind === 'twice');
+  const words = wrong ? WORDS[wrong.kind] : explanation;
+  const { message, expected } = words;
+  const culprits = wrong && words !== explanation ? [wrong.write ?? [], wrong.read].flat() : verdict.culprits.map(at);
+  const shown = shownOf(verdict).map((place) => `  ${describeKv(at(place))}`);
   throw new PropertyViolated(property, {
     message,
     expected,
     actual: verdict.reason,
+    ...(words === MADE_UP && besideNearestPut(operations, gets.at(-1))),
     remarks: [
       { text: [`of ${operations.length} operations, these conflict:`, ...shown].join('\n'), isInExplanation: true },
     ],
-    evidence: kvEvidence(operations, verdict.culprits, { logs, isTwice: property === exactlyOnce }),
+    evidence: kvEvidence(culprits, { logs, isTwice: words === TWICE || words === TWICE_OR_LATE }),
   });
+}
+
+function besideNearestPut(operations: readonly KvOperation[], get: KvOperation | undefined): Comparison | undefined {
+  const puts = operations.flatMap(({ input }) =>
+    input.op === 'put' && input.key === get?.input.key ? input.value : [],
+  );
+  // Appends may follow the whole text of a put.
+  const value = get?.output ?? '';
+  return puts.some((text) => text !== '' && value.startsWith(text)) ? undefined : besideNearestWrite(value, puts);
 }
 
 /** The operations to show: the witness, or only those that clash where a witness has many. */

@@ -1,4 +1,3 @@
-import { known } from '../../base/assert.ts';
 import type { KvOperation } from '../../checker/kv-history.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
 import { type Evidence, evidence, type Sighting } from '../lab-test/evidence.ts';
@@ -19,15 +18,14 @@ const SHOWN_MAX = 3;
  * The steps that show why a history is not linearizable: writes that were acknowledged, and the get that missed them or
  * saw too much.
  *
- * @param culprits places in the history, the surprising one last.
+ * @param culprits the operations that conflict, the surprising one last.
  * @param logs where the operations were applied, as far as the harness sees it.
  */
 export function kvEvidence(
-  operations: readonly KvOperation[],
-  culprits: readonly number[],
+  culprits: readonly KvOperation[],
   { logs, isTwice }: { logs: readonly AppliedLog[]; isTwice: boolean },
 ): Evidence[] {
-  const clashing = culprits.slice(-SHOWN_MAX).map((place) => known(operations[place], `operation ${place}`));
+  const clashing = culprits.slice(-SHOWN_MAX);
   const read = clashing.findLast(({ input }) => input.op === 'get')?.output ?? '';
   const missed = clashing.filter(({ input }) => input.op === 'get' || !read.includes(input.value));
   const isMissing = !isTwice && missed.some(({ input }) => input.op !== 'get');

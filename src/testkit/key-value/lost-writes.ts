@@ -1,5 +1,6 @@
 import { checkOperations, kvModel } from 'porcupine-ts';
 import type { KvOperation } from '../../checker/kv-history.ts';
+import { endOf, precedes } from '../../checker/wrong-read.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 /** A value is not called stale if the search for its moment takes more transitions than this. */
@@ -76,15 +77,6 @@ export function wasOnceCurrent({ history, get, others }: Miss): boolean {
   return (
     checkOperations(kvModel, [...before, early], { diagnose: false, maxSteps: STALENESS_STEPS_MAX }).outcome === 'ok'
   );
-}
-
-/** Had the first operation returned when the second one was called? */
-export function precedes(first: KvOperation, second: KvOperation): boolean {
-  return endOf(first) < second.callAt;
-}
-
-function endOf({ returnAt = NEVER }: KvOperation): number {
-  return returnAt;
 }
 
 function firstCall(operations: readonly KvOperation[]): number {

@@ -13,8 +13,10 @@ const SIGNATURES = /^(get string|put string,string(,number)?|append string,strin
 /** The methods of the shard controllers. Any other method, such as a lock's, may write keys unseen. */
 const WRITES_NO_KEY = /^(query|join|leave|move|initConfig|initController|changeConfigTo)$/;
 
+type WrongResult = Pick<RunFailure, 'kind' | 'property' | 'evidence' | 'clientsSaw'>;
+
 /** Checks the clerks' operations in a handout's own test, as our tests check theirs. Undefined unless the history is provably wrong. */
-export function wrongResultIn(record: RunRecord): Pick<RunFailure, 'kind' | 'property' | 'evidence'> | undefined {
+export function wrongResultIn(record: RunRecord): WrongResult | undefined {
   const history = record.original?.hasUnseenCalls ? undefined : historyOf(record);
   if (history === undefined) return undefined;
   try {
@@ -22,8 +24,10 @@ export function wrongResultIn(record: RunRecord): Pick<RunFailure, 'kind' | 'pro
       expectVersionsLinearizable(history as VersionedOperation[]);
     else expectLinearizable(history as KvOperation[]);
   } catch (error) {
-    if (error instanceof PropertyViolated)
-      return { kind: error.property.kind, property: error.property.name, evidence: error.details.evidence ?? [] };
+    if (error instanceof PropertyViolated) {
+      const { message, evidence = [] } = error.details;
+      return { kind: error.property.kind, property: error.property.name, evidence, clientsSaw: message };
+    }
     if (!(error instanceof Inconclusive || error instanceof HistoryError)) throw error;
   }
   return undefined;

@@ -84,7 +84,13 @@ test.each([
   ['append a;, append b;, get b;, get a;b;', 'a get missed an acknowledged write'],
   ['put, append a;, get a;a;', 'an append took effect twice'],
   ['append a;, append b;, get a;b;, get b;a;', 'the history of the clients’ operations is not linearizable'],
-  ['append a, append b, get abb', 'the history of the clients’ operations is not linearizable'],
+  ['append a, append b, get abb', 'an append took effect twice'],
+  ['append a, append a, get aaa', 'an append took effect twice'],
+  ['append a, append a, get a', 'a get returned a stale value'],
+  ['append a, append b, append ab, get abba', 'the history of the clients’ operations is not linearizable'],
+  ['append a;, put b;, append c;, get b;c;a;', 'an append took effect twice, or only after it had returned'],
+  ['put a;, get z;', 'a get returned a value that was never written'],
+  ['append a, append a, get ab', 'a get returned a value that was never written'],
 ])('the heading claims only what the history shows: %s', (steps, message) => {
   expect(oneAfterTheOther(...steps.split(', '))).toMatchObject({ message });
 });
@@ -92,5 +98,13 @@ test.each([
 test('gets that share no append are not said to disagree on an order', () => {
   expect(oneAfterTheOther('append a;', 'get a;', 'append b;', 'get b;')).toMatchObject({
     actual: expect.stringMatching(/^two gets disagree on which write came first: /),
+  });
+});
+
+test('a long value that was cut is shown beside the written one, around their first difference', () => {
+  const found = oneAfterTheOther(`put ${'x'.repeat(5_000)}`, `get ${'x'.repeat(100)}`);
+  expect(found).toMatchObject({
+    expected: `a value that was written, such as "…${'x'.repeat(40)}…" (5,000 characters)`,
+    actual: expect.stringMatching(/^"…x{13}" \(100 characters\), which differs from it at offset 100$/m),
   });
 });

@@ -47,8 +47,9 @@ function claimsAbout(history, get, named) {
       puts.some((put) =>
         gets.some((other) => precedes(other, put) && writes.some((write) => shows(other, write) && shows(get, write))),
       ),
-    'a get returned a value that no order of the writes produces': () =>
-      !isLegal([...writes, { ...get, callAt: -100 }]),
+    'an append took effect twice, or only after it had returned': () =>
+      writes.some((write) => shows(get, write) && puts.some((put) => shows(get, put) && precedes(write, put))),
+    'a get returned a value that was never written': () => !isLegal([...writes, { ...get, callAt: -100 }]),
     'the history of the clients’ operations is not linearizable': isWrong,
   };
 }

@@ -1,5 +1,8 @@
+import { known } from '../../../base/assert.ts';
+import { wrongRead } from '../../../checker/wrong-read.ts';
 import { progress } from '../../../contract/replicated.ts';
 import { durableWrites, exactlyOnce, freshReads, wholeValues } from '../../../contract/services.ts';
+import { wordsOf } from '../../../testkit/key-value/expect-linearizable.ts';
 import {
   APPENDS,
   background,
@@ -431,7 +434,7 @@ tests.add(KVRAFT, {
 
 const SAME_TEXTS_ROUNDS = 3;
 const REPEATED = {
-  message: 'a client wrote the same string more than once, and a get then returned a wrong value',
+  message: 'a client wrote the same string more than once',
   hint: usualCauses('a duplicate is recognized by what it writes, not by client id and request number'),
 };
 const EMPTY = {
@@ -478,7 +481,10 @@ interface ExpectedText {
 async function expectText(cluster: KvCluster, clerk: KvClerk, { key, text, otherwise }: ExpectedText): Promise<void> {
   const value = await cluster.soon(clerk.get(key));
   if (value === text) return;
-  cluster.fail(wholeValues, { ...otherwise, expected: JSON.stringify(text), actual: JSON.stringify(value) });
+  const operations = cluster.history.operations();
+  const wrong = wrongRead(operations, known(operations.at(-1), 'the get'));
+  const message = `${wrong ? wordsOf(wrong).message : 'a get returned a wrong value'}: ${otherwise.message}`;
+  cluster.fail(wholeValues, { ...otherwise, message, expected: JSON.stringify(text), actual: JSON.stringify(value) });
 }
 
 tests.add(KVRAFT, {

@@ -7,6 +7,7 @@ import { knownOutcome, maybeAfterRetry, oneWriterPerVersion, rightErrors } from 
 import { durableWrites, freshReads, linearizability, wholeValues } from '../../../contract/services.ts';
 import { DURING_RUN } from '../../../verdict/during-run.ts';
 import { Inconclusive, PropertyViolated, usualCauses } from '../../lab-test/failure.ts';
+import { besideNearestWrite, type Comparison } from '../nearest-write.ts';
 import { versionedEvidence } from './versioned-evidence.ts';
 
 interface Explanation {
@@ -98,7 +99,8 @@ export function expectVersionsLinearizable(operations: readonly VersionedOperati
   const verdict = checkLinearizable(versionedKvModel, operations);
   if (verdict.outcome === 'ok') return;
   if (verdict.outcome === 'unknown') throw new Inconclusive(DURING_RUN.hardHistory, linearizability, verdict.reason);
-  const { property, message, expected } = explain(operations, verdict);
+  const explanation = explain(operations, verdict);
+  const { property, message, expected } = explanation;
   const shown = verdict.witness.map(
     (place) => `  ${describeVersioned(known(operations[place], `operation ${place}`))}`,
   );
@@ -109,6 +111,7 @@ export function expectVersionsLinearizable(operations: readonly VersionedOperati
     expected,
     ...(isEither && { hint: usualCauses(`${STALE_GET}; ${property.hint}`) }),
     actual: verdict.reason,
+    ...(explanation === NEVER_WRITTEN && besideNearestPut(operations, verdict)),
     remarks: [
       { text: [`of ${operations.length} operations, these conflict:`, ...shown].join('\n'), isInExplanation: true },
     ],
@@ -132,6 +135,16 @@ function explain(operations: readonly VersionedOperation[], { anomaly, culprits 
   const { input, output } = operations[last] ?? {};
   const isMissing = output === 'ErrNoKey' || (typeof output === 'object' && output.version === 0);
   return isMissing ? { ...known, message: `a ${input?.op} did not find a key that an earlier put had created` } : known;
+}
+
+function besideNearestPut(
+  operations: readonly VersionedOperation[],
+  { culprits }: NotLinearizable,
+): Comparison | undefined {
+  const place = culprits.findLast((each) => originOfValue(operations, each) === 'no put');
+  const { input: get, output } = known(operations[place ?? -1], 'get of a value that was never written');
+  const puts = operations.flatMap(({ input }) => (input.op === 'put' && input.key === get.key ? input.value : []));
+  return typeof output === 'object' ? besideNearestWrite(output.value, puts) : undefined;
 }
 
 /** Tells where the value of a get comes from, unless a put has tried to write it with the same version. */
