@@ -1,23 +1,26 @@
 import type { RecordedNode } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { isOfSpeed } from '../explain/record-for.ts';
-import type { Request } from '../record/requests.ts';
+import { type Request, requestsOf } from '../record/requests.ts';
 import { onlyAsks } from '../store/shard-groups.ts';
-import { hasHangingCall, type Standstill } from '../store/standstill.ts';
 import type { Trail } from '../trail/trail.ts';
+import { hasHangingCall } from '../waits/call-waits.ts';
 import { timeOf } from '../waits/wait.ts';
 import { ofLongestWait } from './longest-wait.ts';
 import type { Passage, PassagesByRole, Traced } from './passage.ts';
 import { ofRestore, ofSaving } from './restore.ts';
 import { refusalOf, withGuards, writerOf } from './service-lines.ts';
 import { ofStall } from './stall.ts';
-import { FINAL, ofStandstill, onlyRetries } from './standstill.ts';
 import { ofKeyStory } from './wrong-value.ts';
+
+const CLIENT_LEAD = 'The waiting client is here';
+/** With these replies of the handouts, a clerk should return. */
+const FINAL = /^(OK|ErrNoKey|ErrVersion|ErrMaybe)$/;
 
 /** Adds what was seen in a store to the passages that any failure has. A broken rule, a stack and a pause know more. */
 export function withStore(general: PassagesByRole, traced: Traced): PassagesByRole {
   const { full, cause, stack, failure, sources } = traced;
   const { trace } = sources;
-  const { trail, story, standstill } = full.store ?? {};
+  const { trail, story } = full.store ?? {};
   const restore = trail && trail.failure.kind !== 'performance' ? ofRestore(trace, trail) : [];
   const { rule, handledIn, event } = full.wrongStep ?? {};
   const saving = trail && rule === 'restore-snapshot' && handledIn === null ? ofSaving(trace, trail, event) : [];
@@ -36,36 +39,21 @@ export function withStore(general: PassagesByRole, traced: Traced): PassagesByRo
   if (own.length > 0)
     return { restore, row: own.filter((each) => !aside.includes(each)), symptom: general.place ?? [], aside };
   if (cause.place !== undefined) return { ...general, restore };
-  const ofHang = standstill ? ofGroups(traced, standstill) : trail ? ofOneGroup(traced, trail) : [];
-  return { restore, row: ofHang.length > 0 ? ofHang : [...(general.step ?? []), ...(general.wait ?? [])] };
-}
-
-/** The rows tell of every RPC that is answered. They do not tell of Raft, or of the line at which a handler is stuck. */
-function ofGroups(traced: Traced, standstill: Standstill): Passage[] {
-  const { trace } = traced.sources;
-  const { clients, groups } = standstill;
-  const isStuck = traced.full.waits.some(({ isOfRaft, criteria, answers }) =>
-    isOfRaft ? groups.every(({ leftOver }) => !leftOver) : !answers && criteria.some(({ isBlocked }) => isBlocked),
+  const ofHang = trail ? ofRefusal(traced, trail) : [];
+  // The table has the words of the client's wait.
+  const told = full.store?.table && full.waits[0]?.call && full.stall[0]?.text;
+  const waits = (general.wait ?? []).map((each) =>
+    told && each.lead === told ? { ...each, lead: CLIENT_LEAD } : each,
   );
-  const effects = clients.flatMap(({ repeats }) => (repeats?.isAnswered ? ofEffect(traced, repeats.last) : []));
-  const ofServers = [
-    ...(isStuck ? ofWaits(traced, 'server') : []),
-    ...ofStandstill(trace, standstill).toSpliced(1, 0, ...effects),
-  ];
-  const others = clients.filter((each) => !onlyRetries(trace, standstill, each));
-  const [first, ...rest] = others.length > 0 ? ofWaits(traced, 'client') : [];
-  const ofClients = first ? [{ ...first, lead: 'A waiting client is here' }, ...rest] : [];
-  const isClerkFirst = !isStuck && others.some(({ shard }) => shard !== undefined);
-  return isClerkFirst ? [...ofClients, ...ofServers] : [...ofServers, ...ofClients];
+  return { restore, row: ofHang.length > 0 ? ofHang : [...(general.step ?? []), ...waits] };
 }
 
-/** Without shards: the condition under which the leader refuses a clerk that only retries. */
-function ofOneGroup(traced: Traced, { run, operation }: Trail): Passage[] {
+/** The condition under which a server refuses a client, or another server for which the client may be waiting. */
+function ofRefusal(traced: Traced, { run }: Trail): Passage[] {
   const { waits } = traced.full;
-  const { answers, text } = waits.find((each) => each.answers !== undefined) ?? {};
-  const request = operation?.requests.find(({ sent, to }) => sent === answers?.sent && to === answers.to);
+  const { answers, text } = waits.findLast((each) => each.answers !== undefined) ?? {};
+  const request = requestsOf(run).find(({ sent, to }) => sent === answers?.sent && to === answers.to);
   if (!request || FINAL.test(String(request.err)) || waits.some(({ isOfRaft }) => isOfRaft)) return [];
-  if (!run.statusAt(request.to, request.replied ?? 0).role?.isLeader) return [];
   const rest = ofWaits(traced, 'server').map((each, at) => (at === 0 ? { subjects: each.subjects } : each));
   const refusal = refusalOf(traced.sources.trace, request, `${run.name(request.to)} ${text}`);
   // Without the name of an error, the reply may be meant as a success, which the clerk fails to see.

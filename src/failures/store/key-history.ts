@@ -1,27 +1,36 @@
+import { quotedAroundDifference } from '../../base/around-difference.ts';
+import { cutMiddle } from '../../base/cut-middle.ts';
 import { remembered as remember } from '../../base/remembered.ts';
 import { showPath, showValue, type Value } from '../../harness/nodes/variables/value.ts';
+import { showIdsIn } from '../obligations/services/request-ids.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { nameOf, shorten, showCall } from '../record/describe-step.ts';
+import { readJson } from '../record/read-json.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Attempts } from '../record/requests.ts';
 import type { History, HistoryRow } from '../trail/history.ts';
 import { fatesOf } from '../trail/touches.ts';
+import type { Entry } from '../trail/trail.ts';
 import { timeOf } from '../waits/wait.ts';
 import type { Carrier } from './carrier.ts';
+import type { Write } from './find-variables.ts';
 import { type Path, stringsIn } from './find-variables.ts';
 import type { KeyChange, KeyStory } from './key-story.ts';
 import { isOverwrite } from './missing-value.ts';
 import { groupLabel } from './shard-groups.ts';
 
 const END_CHARS = 10;
+const STRING_CHARS = 21;
 const VALUE_CHARS = 34;
 const MESSAGE_CHARS = 64;
 /** Without a write to follow, the short history has so many of the last changes. */
 const LAST_CHANGES = 3;
+/** A clerk that gets no reply may put its request into the log again and again. */
+export const ENTRIES_MAX = 3;
 
 /** The changes of a key and of its clerk's entry, with the two operations that conflict and each copy of the last one. */
 export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory): History {
-  const { key, operation, write, ofKey, ofClerk, stores, turn, remembered, leftBehind } = story;
+  const { key, operation, write, ofKey, ofClerk, stores, turn, remembered, leftBehind, executions } = story;
   const [first, again] = stores;
   const isBeside = ({ step }: KeyChange) => again !== undefined && [first?.step, again.step].includes(step);
   const next = first ? undefined : ofKey.find(({ step }) => step.event > (write?.end ?? Number.NaN));
@@ -48,10 +57,12 @@ export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory
   const labelOf = remember((path: Path) => shortPath(path, paths));
   const changes = [...ofKey, ...ofClerk].map((change): HistoryRow => {
     const statement = code.statementAt(change.site);
+    const { entry } = executions.find(({ store }) => store === change) ?? {};
+    const text = describeChange(run, change, labelOf(change.path));
     return {
       event: change.step.event,
       nodes: [...new Set(change.replicas.map(({ step }) => step.node))],
-      text: describeChange(run, change, labelOf(change.path)),
+      text: entry && write ? `${describeEntry(run, entry, write)}: ${text}` : text,
       place: statement && { file: statement.file, line: statement.line },
       site: change.site,
       isLoss: change === turn && !again,
@@ -71,13 +82,26 @@ export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory
       : { event: each.end, nodes: [each.node], text: describeEnd(run, each), isInShort };
   });
   const messages = [
+    ...executions
+      .flatMap(({ entry, store }) => (entry && write && !store ? rowOfEntry(run, entry, write) : []))
+      .slice(0, ENTRIES_MAX),
     ...(leftBehind ? [rowOfTransfer(run, leftBehind.transfer)] : []),
     ...(turn?.write && isOverwrite(turn) ? rowsOfCall(run, turn.write) : []),
   ];
   return {
     subject: `key ${shorten(key)}`,
-    rows: [...changes, ...messages, ...copies, ...ends].sort((a, b) => a.event - b.event),
+    rows: [...messages, ...changes, ...copies, ...ends].sort((a, b) => a.event - b.event),
   };
+}
+
+export function rowOfEntry(run: RecordedRun, entry: Entry, write: Write): HistoryRow {
+  return { event: entry.event, nodes: [entry.node], text: describeEntry(run, entry, write), isInShort: true };
+}
+
+/** `applies append("x") at index 7, with clientId 5 and seq 3` */
+function describeEntry(run: RecordedRun, { index, command }: Entry, { method, text }: Write): string {
+  const ids = cutMiddle(showIdsIn(run.spelled(command)), MESSAGE_CHARS);
+  return `applies ${showCall(run.method(method), [text])} at index ${index}${ids && `, with ${ids}`}`;
 }
 
 function rowOfTransfer(run: RecordedRun, { request, isReply, from, left }: Carrier): HistoryRow {
@@ -97,7 +121,7 @@ function rowsOfCall(run: RecordedRun, { call, node, method, args, requests }: At
   return [{ event: call, nodes: [node], text, isInShort: true }];
 }
 
-function describeEnd(run: RecordedRun, { method, args, value }: Attempts): string {
+export function describeEnd(run: RecordedRun, { method, args, value }: Attempts): string {
   const result = run.value(value);
   const call = showCall(run.method(method), run.value(args));
   return result === null ? `returns from ${call}` : `gets ${shorten(result, 44)} from ${call}`;
@@ -122,13 +146,15 @@ export function shortPath(path: Path, all: readonly Path[]): string {
   return start < 0 ? showPath(path) : endOf(path, path.length - start);
 }
 
-/** Two values in few characters. Appends change the end of a string, so that stays. */
-export function showEnds(old: Value | undefined, value: Value | undefined): string[] {
-  const lengthOf = (text: string) => Number(/\(length (\d+)\)$/.exec(text)?.[1] ?? text.length - 2);
+/** Two values in few characters. Of a long string, the record has only both ends and the length. */
+function showEnds(old: Value | undefined, value: Value | undefined): string[] {
+  const [before, after] = [old, value].map(wholeString);
+  if (before !== undefined && after !== undefined) return quotedAroundDifference(before, after, STRING_CHARS);
   const show = (each: Value | undefined): string => {
     if (typeof each !== 'string') return each === undefined ? 'none' : showValue(withEnds(each), VALUE_CHARS);
     const [text = ''] = stringsIn(each);
-    return text.length > END_CHARS + 2 ? `"…${text.slice(-END_CHARS)}"` : each;
+    const length = / \(length \d+\)$/.exec(each)?.[0] ?? ` (length ${wholeString(each)?.length})`;
+    return text.length > STRING_CHARS ? `"…${text.slice(-END_CHARS)}"${length}` : each;
   };
   const withEnds = (whole: Exclude<Value, string>): Value => {
     const other = whole === old ? value : old;
@@ -138,7 +164,10 @@ export function showEnds(old: Value | undefined, value: Value | undefined): stri
       whole.items[at] !== (typeof other === 'object' ? other.items[at] : '""');
     return { ...whole, keys: whole.keys.filter(isShown), items: items.filter(isShown) };
   };
-  const texts = [old, value].map(show);
-  if (texts[0] !== texts[1] || typeof old !== 'string' || typeof value !== 'string') return texts;
-  return [old, value].map((each) => `${show(each)} (length ${lengthOf(each)})`);
+  return [old, value].map(show);
+}
+
+function wholeString(value: Value | undefined): string | undefined {
+  const read = typeof value === 'string' && /^".*"$/s.test(value) ? readJson(value) : undefined;
+  return typeof read === 'string' ? read : undefined;
 }

@@ -6,6 +6,7 @@ import { type Attempts, attemptsOf, groupName, type Request } from '../record/re
 import { type Holding, holdingsOf } from '../trail/holdings.ts';
 import type { Trail } from '../trail/trail.ts';
 import { type Carrier, carrierOf } from './carrier.ts';
+import { type Execution, executionsOf, isStoredTwice } from './executions.ts';
 import { endOfText, pathsOfClerk, pathsOfKey, stringsIn, type Write, writesOf } from './find-variables.ts';
 import { type GroupChange, groupChangesOf } from './group-changes.ts';
 import { emptyTransferAfter, isOverwrite, unreadValue } from './missing-value.ts';
@@ -22,6 +23,9 @@ export interface KeyStory {
   operation: Attempts;
   /** The write that the result lacks or has twice. */
   write: Write | undefined;
+  /** True if the servers' variables show that it was executed twice. */
+  isTwice: boolean;
+  executions: readonly Execution[];
   ofKey: readonly KeyChange[];
   /** The changes of what the servers remember of that write's clerk. */
   ofClerk: readonly GroupChange[];
@@ -49,8 +53,13 @@ export function keyStoryOf(trail: Trail, code: ParsedCode): KeyStory | undefined
   const groupOf = (node: number) => groupName(run, node);
   const untilEnd = (holdings: Trail['holdings']) => holdings.filter(({ step }) => step.event <= end);
   const writes = writesOf(run, key);
-  const write = namedWrite(trail, operation, writes);
   const ofKey = withOrigins(trail, groupChangesOf(untilEnd(trail.holdings), groupOf, answer?.to), writes);
+  // A put that is executed again looks like a stale read, or like the loss of the writes since.
+  const result = JSON.stringify(run.value(operation.value));
+  const isShown = (each: Write) => each.call === operation.call || result.includes(endOfText(each.text));
+  const named = namedWrite(trail, operation, writes);
+  const twice = [named ?? [], writes].flat().find((each) => isShown(each) && isStoredTwice(each, writes, ofKey));
+  const write = twice ?? named;
   const ofClerk = groupChangesOf(untilEnd(holdingsOf(run, code, pathsOfClerk(run, code, write ?? operation))), groupOf);
   if (ofKey.length + ofClerk.length === 0 && write === undefined) return undefined;
   const stores = ofKey.filter((each) => write !== undefined && each.write === write);
@@ -69,7 +78,20 @@ export function keyStoryOf(trail: Trail, code: ParsedCode): KeyStory | undefined
   const made = uniqueBy(ofClerk, ({ path, whole }) => `${shapeOf(path)} ${whole}`).find(
     ({ step, whole }) => !first && whole !== undefined && step.event > (write?.call ?? 0) && step.event <= event,
   );
-  return { key, operation, write, ofKey, ofClerk, stores, ...fate, remembered: made ?? ofClerk.findLast(isThere) };
+  const executions = write ? executionsOf(trail, write, stores) : [];
+  const remembered = made ?? ofClerk.findLast(isThere);
+  return {
+    key,
+    operation,
+    write,
+    isTwice: twice !== undefined,
+    executions,
+    ofKey,
+    ofClerk,
+    stores,
+    ...fate,
+    remembered,
+  };
 }
 
 /** A key without a variable was never stored only if the values of other keys can be found. */
@@ -85,7 +107,7 @@ function showsValues({ run, key, holdings }: Trail, code: ParsedCode): boolean {
 }
 
 /** The write that the checker names. If it names only gets, it is one that the result has twice, or the first that it lacks. */
-function namedWrite({ run, failure }: Trail, operation: Attempts, writes: readonly Write[]): Write | undefined {
+export function namedWrite({ run, failure }: Trail, operation: Attempts, writes: readonly Write[]): Write | undefined {
   const returned = run.value(operation.value);
   const timesIn = ({ text }: Write) => (text === '' ? 1 : String(returned).split(text).length - 1);
   const own = writes.find(({ call }) => call === operation.call);

@@ -2,7 +2,7 @@ import { groupsOf } from '../../base/group-by.ts';
 import { field } from '../record/describe-step.ts';
 import { readJson } from '../record/read-json.ts';
 import { type Json, oncePerRun, type RecordedRun } from '../record/recorded-run.ts';
-import { groupName, requestsOf } from '../record/requests.ts';
+import { groupName } from '../record/requests.ts';
 
 /** The servers of each group, and each server that has none. */
 export const serverGroupsOf = oncePerRun((run): readonly (readonly number[])[] => {
@@ -25,43 +25,19 @@ export function groupLabel(run: RecordedRun, node: number): string {
   return number === undefined ? name.replace(/ $/, 's') : `group ${number}`;
 }
 
-/** A configuration in a message. */
-export interface Announced {
-  /** The server that has given it out or stored it. */
-  node: number;
-  event: number;
-  num: number;
-  owners: readonly Json[];
-  /** Since 2025, configurations are values in a key/value server. */
-  key: Json | undefined;
-}
-
-/** The latest configuration that the controller has given out, or the one that each key holds. Empty without shards. */
-export function announcedIn(run: RecordedRun): Announced[] {
-  const all = requestsOf(run).flatMap(({ to: node, replied: event, value, written, err, key }) => {
-    if (event === undefined || (key !== undefined && err !== 'OK')) return [];
-    const isInReply = /shards/i.test(run.record.texts[value ?? -1] ?? '') || (key !== undefined && !written);
-    const config = configurationIn(isInReply ? run.value(value) : err === 'OK' ? written : undefined);
-    return config || key !== undefined ? { config, node, event, key } : [];
-  });
-  // A group may pass a configuration on, but only one that it has from the controller.
-  const first = all.find(({ config }) => config);
-  const own = all.filter(({ node }) => first && groupName(run, node) === groupName(run, first.node));
-  // A query may ask for an old configuration. A key has only its last value, which may be an older one or none.
-  const rankOf = ({ key, config, event }: (typeof all)[number]) => (key === undefined ? (config?.num ?? 0) : event);
-  return groupsOf(own, ({ key }) => key).flatMap((alike) => {
-    const { config, ...message } = alike.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a));
-    return config ? { ...config, ...message } : [];
-  });
-}
-
-function configurationIn(value: Json | undefined): Pick<Announced, 'num' | 'owners'> | undefined {
+/** The number of a configuration in a reply, and the group of each shard. Since 2025, it is the text of a key. */
+export function configurationIn(value: Json | undefined): Announced | undefined {
   if (typeof value === 'string') return /^\{"(num|shards|groups)"/i.test(value) ? fieldsOf(readJson(value)) : undefined;
   if (typeof value !== 'object' || value === null) return undefined;
   return fieldsOf(value) ?? Object.values(value).map(configurationIn).find(Boolean);
 }
 
-function fieldsOf(value: Json): Pick<Announced, 'num' | 'owners'> | undefined {
+interface Announced {
+  num: number;
+  owners: readonly Json[];
+}
+
+function fieldsOf(value: Json): Announced | undefined {
   const [num, owners] = [field(value, 'num'), field(value, 'shards')];
   return typeof num === 'number' && Array.isArray(owners) ? { num, owners } : undefined;
 }

@@ -1,18 +1,28 @@
 import { groupsOf, uniqueBy } from '../../base/group-by.ts';
+import { remembered } from '../../base/remembered.ts';
 import { showPath } from '../../harness/nodes/variables/value.ts';
-import { nameIn, partsOf, type Variable } from '../own-code/variable.ts';
+import { SHARDS } from '../../sdk/shardctrler.ts';
+import { SHARDS as SHARDS_SINCE_2025 } from '../../sdk/shardkv1.ts';
+import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { ParsedCode } from '../own-code/parsed-code.ts';
+import { nameIn, partsOf, shapeOf, type Variable } from '../own-code/variable.ts';
+import { hasVariables } from '../record/completeness.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import { isOfRaft } from '../source/is-of-raft.ts';
+import { serviceChanges } from '../trail/holdings.ts';
+import { isSharded } from '../trail/trail.ts';
+import { constantNames } from './constant-names.ts';
 import type { Path } from './find-variables.ts';
+import { serverGroupsOf } from './shard-groups.ts';
 
 /** A configuration, which has the fields of the handouts' type. */
-export interface Configuration {
+interface Configuration {
   path: Path;
   num: Variable;
-  /** The group of each shard. */
-  owners: readonly string[];
 }
 
 /** A variable with a number, flag or word for each shard, or one that only has an element for some of the shards. */
-export interface ShardStates {
+interface ShardStates {
   /** With `[]` for the shard. */
   path: Path;
   states: ReadonlyMap<number, Variable>;
@@ -23,12 +33,43 @@ const DEPTH_MAX = 6;
 const CONFIGURATIONS_MAX = 3;
 const STATE = /^(-?\d{1,4}( \(\w+\))?|true|false|"[\w -]{0,24}")$/;
 
-/** The configurations and the states of shards among a server's variables. @param isOwn tells the paths that the service writes. */
-export function shardVariablesIn(
-  root: Variable,
-  shards: number,
-  isOwn: (path: Path) => boolean,
+const TABLES_MAX = 2;
+/** A variable with more different values counts something, and is no state. */
+const STATES_MAX = 5;
+
+/** `config 4; status[0-3,7] = "serving", [4] = "awaited"`; empty for a server without shards. */
+export function shardStateOf(run: RecordedRun, code: ParsedCode, node: number): string {
+  const { configurations, tables } = shardVariablesOf(run, code, node);
+  const sources = Object.entries(code.code.sources).flatMap(([file, text]) => (isOfRaft({ file }) ? [] : text));
+  const namesOf = remembered(({ path }: ShardStates) => constantNames(sources, fieldOf(path).replace('#', '')));
+  const textsOf = ({ states }: ShardStates) => [...new Set([...states.values()].map(({ text }) => text))];
+  const isWorded = (table: ShardStates) =>
+    namesOf(table).size > 0 || textsOf(table).some((text) => !/^-?\d/.test(text));
+  const shown = tables.filter((each) => isWorded(each) || textsOf(each).length <= STATES_MAX);
+  shown.sort((a, b) => Number(isWorded(b)) - Number(isWorded(a)));
+  const states = shown.slice(0, TABLES_MAX).map((table) => describeStates(table, namesOf(table)));
+  return [describeConfigurations(configurations), ...states].filter(Boolean).join('; ');
+}
+
+/** The shapes of the variables that some server's service has changed after its start. */
+const writtenShapes = new WeakMap<ParsedCode, readonly string[]>();
+
+/** The configurations and the states of shards among a server's variables, at the end of the record. */
+export function shardVariablesOf(
+  run: RecordedRun,
+  code: ParsedCode,
+  node: number,
 ): { configurations: Configuration[]; tables: ShardStates[] } {
+  const shards = isSharded(run) ? SHARDS_SINCE_2025 : SHARDS;
+  const { steps } = run.record;
+  if (serverGroupsOf(run).length < 2 || !hasVariables(run, node, steps.at(-1)?.event ?? 0))
+    return { configurations: [], tables: [] };
+  const changesIn = (step: RecordedStep) =>
+    step.told === 'boot' || run.isClient(step.node) ? [] : serviceChanges(code, step);
+  const shapes = writtenShapes.get(code) ?? [...new Set(steps.flatMap(changesIn).map(([path]) => shapeOf(path)))];
+  writtenShapes.set(code, shapes);
+  const isOwn = (path: Path) =>
+    shapes.some((shape) => shape.startsWith(shapeOf(path)) || shapeOf(path).startsWith(shape));
   const configurations: Configuration[] = [];
   const tables: ShardStates[] = [];
   const look = (variable: Variable, path: Path) => {
@@ -42,7 +83,7 @@ export function shardVariablesIn(
     else if (variable.text === 'struct') for (const [segment, part] of parts) look(part, [...path, segment]);
     else tables.push(...tablesIn(variable, path, shards).filter((table) => isOwn(table.path)));
   };
-  look(root, []);
+  look(code.variables.at(node, Number.POSITIVE_INFINITY), []);
   // Several paths may lead to one object.
   configurations.sort((a, b) => Number(b.num.text) - Number(a.num.text));
   return {
@@ -53,8 +94,7 @@ export function shardVariablesIn(
 
 function configurationIn({ parts }: Variable, path: Path): Configuration | undefined {
   const num = parts?.get('.Num') ?? parts?.get('.num');
-  const owners = [...((parts?.get('.Shards') ?? parts?.get('.shards'))?.parts?.values() ?? [])].map(({ text }) => text);
-  return num && (parts?.has('.Groups') || parts?.has('.groups')) ? { path, num, owners } : undefined;
+  return num && (parts?.has('.Groups') || parts?.has('.groups')) ? { path, num } : undefined;
 }
 
 function tablesIn(variable: Variable, path: Path, shards: number): ShardStates[] {
@@ -88,13 +128,13 @@ export function fieldOf(path: Path): string {
 }
 
 /** `config 4`, or `pending 5, current 4`: their numbers do not tell which of several is in force. */
-export function describeConfigurations(all: readonly Configuration[]): string {
+function describeConfigurations(all: readonly Configuration[]): string {
   const shown = all.slice(0, CONFIGURATIONS_MAX);
   return shown.map(({ path, num }) => `${all.length > 1 ? fieldOf(path) : 'config'} ${num.text}`).join(', ');
 }
 
 /** `status[0-3,7] = "serving", [4] = "awaited"`. @param names those of numbers. */
-export function describeStates({ path, states }: ShardStates, names: ReadonlyMap<string, string>): string {
+function describeStates({ path, states }: ShardStates, names: ReadonlyMap<string, string>): string {
   const textOf = ({ text }: Variable) => text.replace(/ \(\w+\)$/, '');
   const clauses = groupsOf([...states], ([, state]) => textOf(state)).map((alike) => {
     const text = textOf(alike[0][1]);
@@ -105,7 +145,7 @@ export function describeStates({ path, states }: ShardStates, names: ReadonlyMap
 }
 
 /** `0-3,7` */
-export function showRanges(numbers: readonly number[]): string {
+function showRanges(numbers: readonly number[]): string {
   const sorted = numbers.toSorted((a, b) => a - b);
   return groupsOf(sorted, (number) => number - sorted.indexOf(number))
     .map((range) => (range.length > 2 ? `${range[0]}-${range.at(-1)}` : range.join()))

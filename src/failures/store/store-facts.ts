@@ -1,53 +1,62 @@
 import { basename } from 'node:path';
-import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import type { FactTable, TableRow } from '../../testkit/lab-test/root-cause.ts';
+import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { shorten } from '../record/describe-step.ts';
+import { shorten, showCall } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
-import type { History } from '../trail/history.ts';
+import type { History, HistoryRow } from '../trail/history.ts';
 import type { Trail } from '../trail/trail.ts';
-import { timeOf } from '../waits/wait.ts';
-import { keyHistoryOf, showEnds } from './key-history.ts';
-import { type KeyStory, keyStoryOf } from './key-story.ts';
+import { hangTableOf } from '../waits/hang-table.ts';
+import { timeOf, type Wait } from '../waits/wait.ts';
+import { type Execution, executionsOf } from './executions.ts';
+import { writesOf } from './find-variables.ts';
+import { describeEnd, ENTRIES_MAX, keyHistoryOf, rowOfEntry } from './key-history.ts';
+import { type KeyStory, keyStoryOf, namedWrite } from './key-story.ts';
 import { groupLabel } from './shard-groups.ts';
-import { hasHangingCall, type Standstill, standstillOf } from './standstill.ts';
-import { standstillRows } from './standstill-rows.ts';
 
-/** What was seen in a key/value store that has failed: the story of a wrong value, or the groups of a hang. */
+/** What was seen in a key/value store that has failed: the story of a wrong value, or what a waiting client sees. */
 export interface StoreFacts {
   trail: Trail;
   story?: KeyStory;
   history?: History;
-  standstill?: Standstill;
   table?: Omit<FactTable, 'position'>;
 }
 
 const ROWS_MAX = 12;
 const ROW_CHARS_MAX = 300;
 
-export function storeFactsOf(trail: Trail, code: ParsedCode): StoreFacts {
-  const { run, failure, operation } = trail;
+export function storeFactsOf(trail: Trail, code: ParsedCode, failure: RunFailure, waits: readonly Wait[]): StoreFacts {
+  const { run, operation, key } = trail;
+  const hang = hangTableOf(trail, code, failure, waits);
+  if (hang !== undefined)
+    return { trail, table: { ...tableOf(hang.title, hang.rows), showsFailure: hang.showsFailure } };
   const story = keyStoryOf(trail, code);
-  if (story !== undefined) {
-    const history = keyHistoryOf(run, code, story);
-    const table = tableOf(`The history of ${history.subject}, in short`, shortRows(run, history));
-    // Without evidence, the operation is only the last one that has returned.
-    const showsFailure = failure.evidence.length > 0 && table.rows.some(({ event }) => event === story.operation.end);
-    // The words of a course's tester stay as they are.
-    const heading = showsFailure && !run.record.original ? headingOf(run, story) : undefined;
-    return { trail, story, history, table: { ...table, showsFailure, ...(heading && { heading }) } };
-  }
-  const hangs =
-    failure.kind === 'liveness' ||
-    (operation ? operation.end === undefined : run.record.original && hasHangingCall(run));
-  const standstill = hangs ? standstillOf(run, code, operation) : undefined;
-  if (standstill === undefined) return { trail };
-  const title = `The groups at ${showNumber(run.record.endMs / 1_000, 1)} s`;
-  const table = tableOf(title, standstillRows(run, code, standstill));
-  const showsFailure = standstill.clients.some((each) => each.operation === operation);
-  return { trail, standstill, table: { ...table, showsFailure } };
+  const history = story && keyHistoryOf(run, code, story);
+  const rows = history?.rows ?? rowsWithoutVariables(trail, failure);
+  if (rows.length === 0) return { trail };
+  const { isTwice, write, executions = [] } = story ?? {};
+  const twice = isTwice && write && `${showCall(run.method(write.method), [write.text])} is executed twice`;
+  const clause = twice || failure.clientsSaw;
+  const title = `The history of key ${shorten(key ?? '')}, in ${clause ? `which ${clause}` : 'short'}`;
+  const table = tableOf(title, shortRows(run, rows, executions));
+  // Without evidence, the operation is only the last one that has returned.
+  const showsFailure = failure.evidence.length > 0 && table.rows.some(({ event }) => event === operation?.end);
+  return { trail, ...(story && history && { story, history }), table: { ...table, showsFailure } };
+}
+
+/** The log entries of the write that has gone wrong, and the wrong result. */
+function rowsWithoutVariables(trail: Trail, failure: RunFailure): HistoryRow[] {
+  const { run, key, operation } = trail;
+  if (failure.kind !== 'safety' || failure.evidence.length === 0 || key === undefined || !operation?.end) return [];
+  const write = namedWrite(trail, operation, writesOf(run, key));
+  const entries = write
+    ? executionsOf(trail, write, []).flatMap(({ entry }) => (entry ? rowOfEntry(run, entry, write) : []))
+    : [];
+  const end = { event: operation.end, nodes: [operation.node], text: describeEnd(run, operation), isInShort: true };
+  const rows = [...entries.slice(0, ENTRIES_MAX), end].sort((a, b) => a.event - b.event);
+  return entries.length > 0 || failure.clientsSaw ? rows : [];
 }
 
 /** A wrong answer proves no place if the value was gone by then, or if all the functions that apply an entry have a part in it. */
@@ -57,22 +66,18 @@ export function isOnlySymptom({ trail: { run, answer }, story }: StoreFacts, { e
   return Boolean(story.turn ?? story.leftBehind ?? (story.unread && run.step(event)?.applies));
 }
 
-/** The checker sees only results, so it cannot tell that a server still has the value. */
-function headingOf(run: RecordedRun, { unread, operation }: KeyStory): string | undefined {
-  if (unread === undefined) return undefined;
-  const [, held] = showEnds(undefined, unread.value);
-  const result = shorten(run.value(operation.value));
-  return shownLine(`a get returned ${result}, although ${run.name(unread.step.node)} holds ${held}`);
-}
-
-function shortRows(run: RecordedRun, { rows }: History): TableRow[] {
+/** An execution names the server that has made it first. Any other change of several replicas is that of their group. */
+function shortRows(run: RecordedRun, rows: readonly HistoryRow[], executions: readonly Execution[]): TableRow[] {
   const short = rows.filter(({ isInShort }) => isInShort);
   const width = timeOf(run, short.at(-1)?.event ?? 0).length;
-  return short.map(({ event, nodes: [node = 0, other], text, place }) => ({
-    event,
-    who: `${timeOf(run, event).padStart(width)} ${other === undefined ? run.name(node) : groupLabel(run, node)}`,
-    text: place ? `${text} [${basename(place.file)}:${place.line}]` : text,
-  }));
+  return short.map(({ event, nodes: [node = 0, other], text, place }) => {
+    const isOfOne = other === undefined || executions.some(({ store }) => store?.step.event === event);
+    return {
+      event,
+      who: `${timeOf(run, event).padStart(width)} ${isOfOne ? run.name(node) : groupLabel(run, node)}`,
+      text: place ? `${text} [${basename(place.file)}:${place.line}]` : text,
+    };
+  });
 }
 
 function tableOf(title: string, rows: readonly TableRow[]): Omit<FactTable, 'position'> {

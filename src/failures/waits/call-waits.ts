@@ -4,7 +4,9 @@ import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-recor
 import { showCall } from '../record/describe-step.ts';
 import { groupOf } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
+import { type Attempts, attemptsOf, groupName, pendingOf } from '../record/requests.ts';
 import type { Criterion } from '../slice/focus.ts';
+import { configurationIn } from '../store/shard-groups.ts';
 import {
   deposalAfter,
   describeDeposal,
@@ -12,16 +14,19 @@ import {
   lastEnded,
   reactionTo,
   receiverOf,
-  type Series,
   seriesOf,
 } from './exchange.ts';
-import { eventBeforeEnd, lastEventOf, lastFault, msAt, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
+import { eventBeforeEnd, lastEventOf, lastFault, msAt, PATIENCE_MS, type Series, timeOf, type Wait } from './wait.ts';
 
 /** The course allows a second after a partition has healed, and the old leader hears of the new term with a heartbeat. */
 const DEPOSED_MS = 750;
 
 /** RPCs are looked at for this long before the end: a failed one can take seconds, and a task is reassigned after ten. */
 const WINDOW_MS = 15_000;
+/** Further ends of a client's RPCs are only those of an unreliable network. */
+const SHOWN_MAX = 3;
+/** With so many RPCs, a clerk has been round all its servers. */
+const LATEST = { ms: 3_000, rpcs: 20 } as const;
 /** Fewer refusals belong to every change of leader or configuration. */
 const TIMES_MIN = 3;
 /** The record of a hang may end this soon after the last progress, so earlier refusals may belong to finished work. */
@@ -39,6 +44,13 @@ export function pendingCalls(run: RecordedRun): RecordedStep[] {
       !returned.has(event) &&
       !stops.some((stop) => stop.node === node && stop.event >= event),
   );
+}
+
+/** Has a client's call been open for long, and for longer than any other call has taken? */
+export function hasHangingCall(run: RecordedRun): boolean {
+  const msOf = ({ call, end = Number.POSITIVE_INFINITY }: Attempts) => msAt(run, end) - msAt(run, call);
+  const longest = attemptsOf(run).reduce((most, each) => Math.max(most, each.end ? msOf(each) : 0), PATIENCE_MS);
+  return pendingOf(run).some((each) => msOf(each) > longest);
 }
 
 /** Have any of a node's last RPCs arrived? */
@@ -59,16 +71,25 @@ export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
   if (isOfServer(call)) return [serverCallWait(run, step, call)];
   const text = `has been in ${showCall(run.method(call.method), run.value(call.args))} since ${timeOf(run, event)}`;
   const own = run.record.messages.filter(({ from, sent }) => from === node && sent >= event);
-  const since = Math.min(windowOf(run), own.at(-1)?.sent ?? 0);
-  const series = seriesOf(
+  // A client's earlier RPCs may have gone to a former leader or owner.
+  const latest = Math.min(eventBeforeEnd(run, LATEST.ms), own.at(-LATEST.rpcs)?.sent ?? 0);
+  const since = Math.min(Math.max(windowOf(run), run.isClient(node) ? latest : 0), own.at(-1)?.sent ?? 0);
+  // A clerk rightly keeps asking for the configuration.
+  const isPoll = ({ last }: Series) => configurationIn(run.value(last.value)) !== undefined;
+  const all = seriesOf(
     run,
     own.filter(({ sent }) => sent >= since),
   );
+  const polls = all.filter(isPoll);
+  const isOfPolls = ({ last }: Series) =>
+    polls.some((each) => each.last.method === last.method && groupName(run, each.last.to) === groupName(run, last.to));
+  const series = [...all.filter((each) => !isOfPolls(each)), ...polls];
+  const seen = { step, series: series.filter((each, at) => at < SHOWN_MAX || each === polls[0]) };
   const [first] = series;
   const last = run.step(own.at(-1)?.returned);
   // A clerk that has all its replies and sends nothing more is stuck in its own code.
   if (first === undefined || (last !== undefined && last.event < windowOf(run) && first.end !== 'unanswered'))
-    return [{ node, text, criteria: [{ event: (last ?? step).event, isBlocked: true }] }];
+    return [{ node, text, criteria: [{ event: (last ?? step).event, isBlocked: true }], call: seen }];
   const [reaction, others] = [reactionTo(run, first), receiverOf(run, first)];
   // The other question is why the clerk does not return.
   const criteria: Criterion[] = reaction.map((each) => ({ ...each, method: call.method }));
@@ -78,7 +99,13 @@ export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
   const isCut = first.messages.length > 1 && own.some(({ sent }) => sent < since);
   const window = isCut ? `; in the last ${showNumber((run.record.endMs - msAt(run, since)) / 1_000, 0)} s` : '';
   return [
-    { node, text: `${text}${window}: ${describeSeries(run, series)}`, criteria, sends: lastEnded(first) },
+    {
+      node,
+      text: `${text}${window}: ${describeSeries(run, series)}`,
+      criteria,
+      sends: lastEnded(first),
+      call: seen,
+    },
     ...others,
   ];
 }

@@ -1,22 +1,14 @@
 import { cutMiddle } from '../../base/cut-middle.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { showNumber, showTimes } from '../../base/show-number.ts';
-import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { RecordedMessage, RecordedStep, TextId } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field, nameOf, shorten, showValue } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Criterion } from '../slice/focus.ts';
-import { eventBeforeEnd, PATIENCE_MS, timeOf, type Wait } from './wait.ts';
+import { configurationIn } from '../store/shard-groups.ts';
+import { ENDS, eventBeforeEnd, PATIENCE_MS, type Series, timeOf, type Wait } from './wait.ts';
 
-/** The ends of an RPC. An earlier one says more about a wait than a later one. */
-const ENDS = ['unanswered', 'refused', 'retried', 'redirected', 'answered', 'lost'] as const;
-type End = (typeof ENDS)[number];
-
-/** RPCs of one method that ended in the same way. */
-export interface Series {
-  end: End;
-  messages: readonly RecordedMessage[];
-  last: RecordedMessage;
-}
+type End = Series['end'];
 
 /** Series named in one sentence. */
 const SERIES_MAX = 3;
@@ -34,7 +26,7 @@ export function seriesOf(run: RecordedRun, messages: readonly RecordedMessage[])
     .map((alike) => ({
       end: alike[0]!.end,
       messages: alike.map(({ message }) => message),
-      last: alike[alike.length - 1]!.message,
+      last: (alike.findLast(({ message }) => isLeadersAnswer(run, message)) ?? alike[alike.length - 1]!).message,
     }))
     .sort(
       (a, b) =>
@@ -45,10 +37,12 @@ export function seriesOf(run: RecordedRun, messages: readonly RecordedMessage[])
 }
 
 /** Only the leader can serve a clerk, so its reason counts, however many followers give another one. One refusal may be chance. */
-function isLeadersRefusal(run: RecordedRun, { end, messages, last: { from, to, replied = 0 } }: Series): boolean {
-  return (
-    end === 'refused' && messages.length > 1 && run.isClient(from) && run.statusAt(to, replied).role?.isLeader === true
-  );
+function isLeadersRefusal(run: RecordedRun, { end, messages, last }: Series): boolean {
+  return end === 'refused' && messages.length > 1 && isLeadersAnswer(run, last);
+}
+
+function isLeadersAnswer(run: RecordedRun, { from, to, replied = 0 }: RecordedMessage): boolean {
+  return run.isClient(from) && run.statusAt(to, replied).role?.isLeader === true;
 }
 
 /** Does a clerk repeat a request for a key, although the reply names no error? It rightly repeats those for the configuration. */
@@ -68,6 +62,7 @@ function endOf(run: RecordedRun, message: RecordedMessage, recent: number): End 
     if (run.record.stops.some(({ node, event }) => node === to && event >= arrived)) return 'lost';
     return sent <= recent ? 'unanswered' : undefined;
   }
+  if (lost !== undefined && run.isClient(message.from)) return 'unheard';
   // A follower rightly sends a client elsewhere.
   if (/leader/i.test(errorOf(run, message) ?? '') && !run.statusAt(to, arrived).role?.isLeader) return 'redirected';
   return isRefusal(run, message) ? 'refused' : 'answered';
@@ -91,12 +86,16 @@ export function describeSeries(run: RecordedRun, series: readonly Series[]): str
     const isDown = receivers.every((to) => !run.statusAt(to, Number.POSITIVE_INFINITY).isUp);
     const outcome = {
       unanswered: 'arrived, but got no reply',
+      unheard: 'arrived, but the reply was lost',
       lost: isDown ? 'failed: down' : 'failed: unreachable',
     }[end as string];
-    const reply = showValue(run.spelled(last.value));
+    const show = (value: TextId | undefined) => {
+      const { num } = configurationIn(run.value(value)) ?? {};
+      return num === undefined ? showValue(run.spelled(value)) : `configuration ${num}`;
+    };
+    const reply = show(last.value);
     const isSame =
-      outcome !== undefined ||
-      messages.every(({ value }) => value === last.value || showValue(run.spelled(value)) === reply);
+      outcome !== undefined || messages.every(({ value }) => value === last.value || show(value) === reply);
     const times = isSame ? showTimes(messages.length) : `the last of ${showNumber(messages.length)} replies`;
     return `${nameOf(last)} to ${names.join(', ')} ${outcome ?? `got ${reply}`}${messages.length > 1 ? ` (${times})` : ''}`;
   });
@@ -141,7 +140,7 @@ export function reactionTo(run: RecordedRun, series: Series): Criterion[] {
 export function receiverOf(run: RecordedRun, { end, messages, last }: Series): Wait[] {
   const message = end === 'unanswered' ? messages[0]! : last;
   const step = run.step(message.replied ?? message.arrived);
-  if (step === undefined || end === 'lost' || end === 'redirected') return [];
+  if (step === undefined || end === 'lost' || end === 'redirected' || end === 'unheard') return [];
   const request = showRequest(run, message);
   if (end === 'unanswered') {
     const text = `has not replied to ${request} since ${timeOf(run, step.event)}${describeDeposal(run, step)}`;

@@ -1,9 +1,20 @@
 import { showNumber } from '../../base/show-number.ts';
-import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { LineRole } from '../../testkit/lab-test/root-cause.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Criterion } from '../slice/focus.ts';
+
+/** The ends of an RPC. An earlier one says more about a wait than a later one. */
+export const ENDS = ['unanswered', 'refused', 'retried', 'redirected', 'unheard', 'answered', 'lost'] as const;
+
+/** RPCs of one method that ended in the same way. */
+export interface Series {
+  end: (typeof ENDS)[number];
+  messages: readonly RecordedMessage[];
+  /** For a client, the last one that a leader has answered, if there is one. */
+  last: RecordedMessage;
+}
 
 /** A fact about the end of a run that hangs. */
 export interface Wait {
@@ -15,6 +26,8 @@ export interface Wait {
   /** An RPC that the node repeats or waits for, and one that it answers. */
   sends?: RecordedMessage | undefined;
   answers?: RecordedMessage | undefined;
+  /** Present for a client's call: its step, and how its last RPCs have ended. */
+  call?: { step: RecordedStep; series: readonly Series[] };
   /** Does a Raft group wait, and not a service on top of it? */
   isOfRaft?: boolean;
   /** Present if a correct server never waits like this: the step that shows it, and the rule if one is known. */

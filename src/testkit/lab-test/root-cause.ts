@@ -52,7 +52,7 @@ export interface TableRow {
   text: string;
 }
 
-/** The short history of a wrong value, or the groups of a sharded store that hangs. */
+/** The short history of a wrong value, or what the waiting client of a service sees. */
 export interface FactTable {
   title: string;
   rows: TableRow[];
@@ -60,7 +60,7 @@ export interface FactTable {
   position: number;
   /** True if a row shows the very call for which the test has failed. */
   showsFailure?: boolean;
-  /** What the rows prove, where that is more exact than the failure's message. */
+  /** Only in reports of earlier releases: a sentence that has replaced the failure's message. */
   heading?: string;
 }
 

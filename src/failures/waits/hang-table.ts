@@ -1,0 +1,101 @@
+import type { FactTable, TableRow } from '../../testkit/lab-test/root-cause.ts';
+import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
+import type { ParsedCode } from '../own-code/parsed-code.ts';
+import { showCall } from '../record/describe-step.ts';
+import type { RecordedRun } from '../record/recorded-run.ts';
+import { groupName } from '../record/requests.ts';
+import { configurationIn, onlyAsks, serverGroupsOf } from '../store/shard-groups.ts';
+import { shardStateOf, shardVariablesOf } from '../store/shard-states.ts';
+import type { Trail } from '../trail/trail.ts';
+import { serverWaits } from './call-waits.ts';
+import { describeSeries } from './exchange.ts';
+import { lastEventOf, lastFault, type Series, timeOf, type Wait } from './wait.ts';
+
+const OTHERS_MAX = 2;
+const END = Number.POSITIVE_INFINITY;
+
+/**
+ * The waits of a service as its waiting client sees them: its last RPCs with the servers that have answered, the faults in force,
+ * and the state of the server whose answer keeps it waiting. Undefined unless a client's call hangs.
+ */
+export function hangTableOf(
+  { run, key, marks }: Trail,
+  code: ParsedCode,
+  failure: RunFailure,
+  waits: readonly Wait[],
+): (Omit<FactTable, 'position'> & { showsFailure: boolean }) | undefined {
+  const { step, series = [] } = waits.find(({ call, node }) => call && onlyAsks(run, node))?.call ?? {};
+  if (step?.call === undefined) return undefined;
+  const shard = key === undefined ? undefined : marks[1]?.slice(1, -1);
+  const ofSeries = (each: Series): TableRow => {
+    const { sent, returned, failed, value } = each.last;
+    const owner = configurationIn(run.value(value))?.owners[Number(shard)];
+    const text = describeSeries(run, [each]) + (owner === undefined ? '' : `; it gives shard ${shard} to gid ${owner}`);
+    return { event: returned ?? failed ?? sent, who: run.name(step.node), text };
+  };
+  const ofServer = (node: number): TableRow => ({
+    event: lastEventOf(run, node),
+    who: run.name(node),
+    text: [statusOf(run, node), shardStateOf(run, code, node)].filter(Boolean).join('; '),
+  });
+
+  const [first] = series;
+  const answering = first === undefined || first.end === 'lost' ? [] : [first.last.to];
+  const ofRaft = waits.filter(({ isOfRaft }) => isOfRaft);
+  const others = [...(ofRaft.length > 0 ? ofRaft : serverWaits(run).slice(0, 1)), ...waits.filter(isLeftOver)];
+  const names = [step.node, ...series.map(({ last }) => last.to)].map((node) => run.name(node));
+  const isNear = (clause: string) => Number(names.some((name) => clause.includes(name)));
+  const clauses = failure.faults?.split('; ') ?? (run.record.original ? absentServers(run) : ['none']);
+  const faults = clauses.sort((a, b) => isNear(b) - isNear(a)).join('; ');
+  const rows = [
+    ...series.map(ofSeries),
+    ...(faults === '' ? [] : [{ event: lastFault(run) || step.event, who: 'faults', text: faults }]),
+    ...answering.map(ofServer),
+    ...otherGroups(run, code, series).map(ofServer),
+    ...others
+      .slice(0, OTHERS_MAX)
+      .map(({ node, text }) => ({ event: lastEventOf(run, node), who: run.name(node), text })),
+  ];
+  const call = showCall(run.method(step.call.method), run.value(step.call.args));
+  const title = `${run.name(step.node)}’s ${call} of ${timeOf(run, step.event)}, still waiting at ${timeOf(run, END)}`;
+  const isNamed = failure.evidence.some(({ node, client }) => (client ?? node) === step.node);
+  return { title, rows, showsFailure: isNamed };
+}
+
+/** A leader that sits on an entry of an earlier term. */
+function isLeftOver({ isOfRaft, criteria }: Wait): boolean {
+  return !isOfRaft && criteria.some(({ effect }) => effect === 'propose');
+}
+
+function statusOf(run: RecordedRun, node: number): string {
+  const { isUp, isCutOff, role } = run.statusAt(node, END);
+  if (!isUp) return 'is down';
+  const applied = run.appliedAt(node, END);
+  const facts = [
+    role === undefined ? 'is up' : role.isLeader ? `leads term ${role.term}` : 'does not lead',
+    isCutOff && 'is cut off from its group',
+    applied > 0 && `has applied index ${applied}`,
+  ];
+  return facts.filter(Boolean).join(', ');
+}
+
+/** The record of a course's test has its crashes and partitions, but not the state of its network. */
+function absentServers(run: RecordedRun): string[] {
+  return serverGroupsOf(run)
+    .flat()
+    .flatMap((node) => {
+      const { isUp, isCutOff } = run.statusAt(node, END);
+      return isUp && !isCutOff ? [] : `${run.name(node)} is ${isUp ? 'cut off' : 'down'}`;
+    });
+}
+
+/** Of each group that follows configurations, and that the client does not ask: the server that has applied most. */
+function otherGroups(run: RecordedRun, code: ParsedCode, series: readonly Series[]): number[] {
+  const asked = new Set(series.map(({ last }) => groupName(run, last.to)));
+  const leads = (node: number) => Number(run.statusAt(node, END).role?.isLeader === true);
+  const compare = (a: number, b: number) => run.appliedAt(b, END) - run.appliedAt(a, END) || leads(b) - leads(a);
+  return serverGroupsOf(run)
+    .flatMap((servers) => servers.toSorted(compare).slice(0, 1))
+    .filter((node) => !asked.has(groupName(run, node)) && shardVariablesOf(run, code, node).configurations.length > 0)
+    .slice(0, OTHERS_MAX);
+}
