@@ -31,18 +31,21 @@ export type Cause = {
 
 /**
  * The causes of a document's failures and findings, beginning with the one to fix first: the course's tests come before further
- * checks, an earlier part before a later one, and errors before warnings.
+ * checks, an earlier part before a later one, a run with fewer faults before one with more, and errors before warnings.
  */
 export function causesOf(document: ReportDocument): Cause[] {
   const parts = document.parts.map(({ id }) => id);
   const outcomes = outcomesOf(document);
+  const runs = document.parts.flatMap(({ tests }) => tests);
+  const hasHandout = runs.some(({ suite }) => suite === 'handout');
   const rankOf = ({ outcome: { verdict, shown, part }, run, failure, failsCourse }: Failed) => [
     Number(verdict === 'undecided'),
     Number(!failsCourse || failure !== leadOf(run)),
     Number((shown.suite !== undefined && passesCourse(shown)) || failure !== leadOf(run)),
     parts.indexOf(part),
+    // The faults of the handout's tests are unknown, so these keep their order, and their ports with them.
+    hasHandout && failsCourse ? 0 : (run.faultCount ?? 0),
   ];
-  const runs = document.parts.flatMap(({ tests }) => tests);
   // Each failure of a search has a cause of its own, as far as the search can tell.
   const runsOf = ({ id, shown }: TestOutcome) =>
     id.endsWith('/search') ? runs.filter((run) => run.id === id) : [shown];
@@ -220,7 +223,7 @@ export function likenessOf(failure: FailureReport, run?: TestReport): string {
   return JSON.stringify([failure.kind === 'build' ? failure.actual : signature, failure.layer]);
 }
 
-/** The shortest of those of which most is known. A failure of the course's tests stays ahead of ours. */
+/** The simplest of those of which most is known. A failure of the course's tests stays ahead of ours. */
 function clearestOf<Each extends Member>(group: readonly Each[]): Each {
   const rankOf = ({ failure: { rootCause }, run, failsCourse }: Member) => [
     Number(!rootCause?.place),
@@ -228,6 +231,7 @@ function clearestOf<Each extends Member>(group: readonly Each[]): Each {
     Number(!rootCause?.lines.length),
     Number(!rootCause?.place && !rootCause?.lastMoments),
     Number(!failsCourse),
+    run?.faultCount ?? 0,
     // A wrong step or a place is as clear in any run.
     rootCause?.isExamined && !rootCause.place ? (run?.events ?? 0) : Number.MAX_SAFE_INTEGER,
   ];

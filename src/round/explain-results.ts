@@ -6,7 +6,7 @@ import type { Explainer } from '../failures/explain/explainer.ts';
 import { rootCauseOf } from '../failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../failures/own-code/source-files.ts';
 import { addHarm } from '../failures/race-harm.ts';
-import { shrinkFind } from '../failures/shrink/shrink-find.ts';
+import { isShrinkableShortRun, shrinkFind } from '../failures/shrink/shrink-find.ts';
 import { type Cause, causesOf } from '../report/causes.ts';
 import { makeDocument, type RunContext } from '../report/document.ts';
 import type { Snapshot } from '../submission/snapshot.ts';
@@ -57,6 +57,14 @@ export async function explainFirst(
 ): Promise<FinishedRun[]> {
   const results = [...ran];
   const inFull = new Set<FinishedRun>();
+  const refine = async (result: FinishedRun) => {
+    const better = await refined(result, explainer).catch(unlessAborted(result));
+    results[results.indexOf(result)] = better;
+    inFull.add(better);
+  };
+  // An only failure will lead the report, so its larger run needs no explanation.
+  const [only, other] = results.filter(({ run }) => run.failure !== null);
+  if (only !== undefined && other === undefined && isShrinkableShortRun(only)) await refine(only);
   for (;;) {
     const explained = await addCauses(results, explainer, { onError, inFull });
     const [first] = causesOf(makeDocument(explained, context));
@@ -68,9 +76,7 @@ export async function explainFirst(
         ? addHarm(explained, explainer.runner).catch(unlessAborted(explained))
         : explained;
     }
-    const better = await refined(leading, explainer).catch(unlessAborted(leading));
-    results[results.indexOf(leading)] = better;
-    inFull.add(better);
+    await refine(leading);
   }
 }
 
@@ -92,7 +98,7 @@ async function shrunk(result: FinishedRun, { runner }: Explainer): Promise<Finis
 }
 
 async function refined(result: FinishedRun, explainer: Explainer): Promise<FinishedRun> {
-  const smaller = result.isFind ? await shrinkFind(result, explainer.runner) : result;
+  const smaller = result.isFind || isShrinkableShortRun(result) ? await shrinkFind(result, explainer.runner) : result;
   return smaller === result && hasHolds(result) ? bisected(result, explainer) : { ...result, ...smaller };
 }
 

@@ -21,6 +21,7 @@ import { groupLabel } from './shard-groups.ts';
 
 const END_CHARS = 10;
 const STRING_CHARS = 21;
+const ID_CHARS = 13;
 const VALUE_CHARS = 34;
 const MESSAGE_CHARS = 64;
 /** Without a write to follow, the short history has so many of the last changes. */
@@ -100,7 +101,7 @@ export function rowOfEntry(run: RecordedRun, entry: Entry, write: Write): Histor
 
 /** `applies append("x") at index 7, with clientId 5 and seq 3` */
 function describeEntry(run: RecordedRun, { index, command }: Entry, { method, text }: Write): string {
-  const ids = cutMiddle(showIdsIn(run.spelled(command)), MESSAGE_CHARS);
+  const ids = showIdsIn(run.spelled(command)).replaceAll(/\S{21,}/g, (id) => cutMiddle(id, ID_CHARS));
   return `applies ${showCall(run.method(method), [text])} at index ${index}${ids && `, with ${ids}`}`;
 }
 
