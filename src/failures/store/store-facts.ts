@@ -8,6 +8,7 @@ import { shorten, showCall } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import type { History, HistoryRow } from '../trail/history.ts';
 import type { Trail } from '../trail/trail.ts';
+import { explainStall } from '../waits/explain-stall.ts';
 import { hangTableOf } from '../waits/hang-table.ts';
 import { timeOf, type Wait } from '../waits/wait.ts';
 import { type Execution, executionsOf } from './executions.ts';
@@ -27,13 +28,19 @@ export interface StoreFacts {
 const ROWS_MAX = 12;
 const ROW_CHARS_MAX = 300;
 
-export function storeFactsOf(trail: Trail, code: ParsedCode, failure: RunFailure, waits: readonly Wait[]): StoreFacts {
+/** @param code absent for a run that was too long to record with its statements. `waits` are then empty. */
+export function storeFactsOf(
+  trail: Trail,
+  code: ParsedCode | undefined,
+  failure: RunFailure,
+  waits: readonly Wait[],
+): StoreFacts {
   const { run, operation, key } = trail;
-  const hang = hangTableOf(trail, code, failure, waits);
+  const hang = hangTableOf(trail, code, failure, code ? waits : explainStall(run, code, failure));
   if (hang !== undefined)
     return { trail, table: { ...tableOf(hang.title, hang.rows), showsFailure: hang.showsFailure } };
-  const story = keyStoryOf(trail, code);
-  const history = story && keyHistoryOf(run, code, story);
+  const story = code && keyStoryOf(trail, code);
+  const history = code && story && keyHistoryOf(run, code, story);
   const rows = history?.rows ?? rowsWithoutVariables(trail, failure);
   if (rows.length === 0) return { trail };
   const { isTwice, write, executions = [] } = story ?? {};

@@ -20,7 +20,7 @@ const END = Number.POSITIVE_INFINITY;
  */
 export function hangTableOf(
   { run, key, marks }: Trail,
-  code: ParsedCode,
+  code: ParsedCode | undefined,
   failure: RunFailure,
   waits: readonly Wait[],
 ): (Omit<FactTable, 'position'> & { showsFailure: boolean }) | undefined {
@@ -36,7 +36,7 @@ export function hangTableOf(
   const ofServer = (node: number): TableRow => ({
     event: lastEventOf(run, node),
     who: run.name(node),
-    text: [statusOf(run, node), shardStateOf(run, code, node)].filter(Boolean).join('; '),
+    text: [statusOf(run, node), code && shardStateOf(run, code, node)].filter(Boolean).join('; '),
   });
 
   const [first] = series;
@@ -51,7 +51,7 @@ export function hangTableOf(
     ...series.map(ofSeries),
     ...(faults === '' ? [] : [{ event: lastFault(run) || step.event, who: 'faults', text: faults }]),
     ...answering.map(ofServer),
-    ...otherGroups(run, code, series).map(ofServer),
+    ...(code ? otherGroups(run, code, series) : []).map(ofServer),
     ...others
       .slice(0, OTHERS_MAX)
       .map(({ node, text }) => ({ event: lastEventOf(run, node), who: run.name(node), text })),

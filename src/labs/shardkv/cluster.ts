@@ -219,7 +219,14 @@ export class ShardKvCluster extends Cluster {
 
   /** Waits for something that clients do and nothing hinders. @throws PropertyViolated when it takes too long. */
   soon<T>(promise: Promise<T>, property = shardProgress): Promise<T> {
-    return expectSoon(promise, { world: this.world, history: this.history, answers: this.#answers, property });
+    const condition = 'its shard’s group and the controller each have a connected majority';
+    return expectSoon(promise, {
+      world: this.world,
+      history: this.history,
+      answers: this.#answers,
+      property,
+      while: condition,
+    });
   }
 
   #addGroup(gid: Gid, size: number): ServerGroup {

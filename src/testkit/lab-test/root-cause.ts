@@ -60,8 +60,6 @@ export interface FactTable {
   position: number;
   /** True if a row shows the very call for which the test has failed. */
   showsFailure?: boolean;
-  /** Only in reports of earlier releases: a sentence that has replaced the failure's message. */
-  heading?: string;
 }
 
 /** The limit that an explanation has met. */

@@ -54,7 +54,11 @@ export function lagOf(group: ServerGroup): Lag | undefined {
 export function lagOfGroups(groups: readonly ServerGroup[]): Lag | undefined {
   const lags = groups.flatMap((group) => {
     const placed = group.servers.filter((server) => !group.log.isInDoubt(server));
-    const isApart = new Set(placed.map((server) => group.log.progressOf(server)?.index)).size > 1;
+    const all = placed.flatMap((server) => group.log.progressOf(server) ?? []);
+    // A group that is busy with other work, as a controller is with queries, always has a follower that is a little behind.
+    const isApart = all.some(
+      ({ index, atMs }) => group.world.nowMs - atMs >= RECENT_MS && all.some((other) => other.index > index),
+    );
     const isRefusing = group.servers.some((server) => (group.watch.refusals.of(server)?.count ?? 0) >= REFUSALS_MIN);
     const lag = isApart || isRefusing ? lagOf(group) : undefined;
     return lag === undefined ? [] : [lag];

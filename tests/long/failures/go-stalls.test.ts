@@ -15,7 +15,9 @@ test.skipIf(!hasGo())('a clerk that asks a group which has left shows its caller
   const report = await reportOf('TestJoinLeaveBasic5A', {
     'shardkv1/shardgrp/client.go': ['ck.Group.Get(key, rounds)', 'ck.Group.Get(key, 0)'],
   });
-  expect(report).toMatch(/group 1 +down;.*\n +#\d+ +group 2 .*\n +#\d+ +clerk \d .* to group 1: no reply/);
+  expect(report).toMatch(
+    /clerk \d +\S*Get to server-1-0, .* failed: down.*\n +#\d+ +faults +no majority of server-1-0/,
+  );
   expect(report).toMatch(/client\.go:\d+, in Get: the call comes from.*│ +reply := ck\.Group\.Get\(key, 0\)/s);
   expect(report).toMatch(/group\.go:\d+, in .*│ +for /s);
 });

@@ -1,9 +1,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith, withoutNotes } from '../../cli/labs.ts';
-import { buggyReference, commitsOldTerms, readsLocally } from '../../scenario/search/buggy.ts';
+import { buggyReference, commitsOldTerms, inFile, readsLocally } from '../../scenario/search/buggy.ts';
 
 const numbered = (text: string) => text.split('\n').filter((line) => /^ +\d+\. /.test(line));
 
@@ -75,4 +76,19 @@ test.each([
     expect(stderr).toMatch(message);
     expect(exitCode).toBe(2);
   }
+});
+
+test('a short run is shown with only the faults that it needs, and its test still runs whole', async () => {
+  const { patches } = labBug('K03');
+  const submission = buggyReference(...patches.map(({ file, find, replace }) => inFile(file)(find, replace)));
+  const options = ['--submission', submission];
+  const cwd = folderWith({});
+  const first = await labs(['test', '3A/swarm', ...options], { cwd });
+  expect(first.stdout).toMatch(/an append took effect twice.*is executed twice.*short run shrunk to: /s);
+  expect(first.stdout).toContain('3A/swarm; costs 1 point');
+
+  const again = await labs(['test', '3A/swarm', '--reporter', 'json', ...options], { cwd });
+  const [run] = JSON.parse(again.stdout).parts[0].tests;
+  expect(run).toMatchObject({ status: 'failed', seed: 1 });
+  expect(run.strategy).toBeUndefined();
 });

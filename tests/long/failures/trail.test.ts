@@ -117,9 +117,9 @@ describe('the explanation of a sharded service follows the shard', () => {
       ),
     );
     const { stdout } = await labs(['test', '4B/join-leave', '--submission', folder, '--seeds', '1']);
-    expect(stdout).toMatch(/The groups at \d s:\n +#\d+ +controller +config 2 gives/);
-    expect(stdout).toMatch(/group 100 .*repeats InstallShard\{configNum: 2, shard: \d\} to group 101: ErrNotReady/);
-    expect(stdout).toMatch(/group 101 answers InstallShard here.*this\.machine\.configNum = 2/s);
+    expect(stdout).toMatch(/still waiting at \d,\d+ ms:\n.*Query to controller \d got configuration 2/s);
+    expect(stdout).toMatch(/server-100-\d +keeps waiting: InstallShard to server-101-\d got ErrNotReady/);
+    expect(stdout).toMatch(/server-101-\d rejects InstallShard \{configNum: 2, .*this\.machine\.configNum = 2/s);
     expect(stdout).not.toContain('clerk.ts');
   });
 

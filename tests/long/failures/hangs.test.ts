@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
+import { explainRun } from '../../../src/failures/explain/explain-run.ts';
+import { explanationIn, planted } from './explain-bug.ts';
+
+async function hangOf(test: string, patches) {
+  const bug = { solution: 'typescript', test, patches } as const;
+  const full = await explanationIn(planted(bug).folder, bug);
+  return { ...full, text: textOf(full) };
+}
+
+function textOf({ store: { table } }): string {
+  return [table.title, ...table.rows.map(({ who, text }) => `${who}: ${text}`)].join('\n');
+}
+
+test('a follower that is cut off and keeps refusing is shown with its own state, and not with its leader’s', async () => {
+  const asksLeader = "if (!replica.isLeader()) return { err: 'ErrWrongLeader' };";
+  const asksShard = "if (!machine.canServe(key2shard(command.key))) return { err: 'ErrWrongGroup' };";
+  const { text } = await hangOf('shardkv/unaffected-giver', [
+    { file: 'shardkv/server.ts', find: asksLeader, replace: `${asksShard}\n${asksLeader}` },
+  ]);
+  const [, server] = /^clerk \d+: \w+ to (\S+) got ErrWrongGroup/m.exec(text);
+  expect(text).toMatch(new RegExp(`^${server}: does not lead, is cut off from its group.*; config \\d`, 'm'));
+  expect(text).toMatch(new RegExp(`^faults: [^;]*${server}`, 'm'));
+});
+
+test('a store without shards has the same table, also if its statements were not recorded', async () => {
+  const { scenario, patches } = labBug('K21');
+  const { text, explanation, failure } = await hangOf(scenario, patches);
+  expect(text).toMatch(/^clerk 0’s append\("k", "x 0 y"\) of 440 ms, still waiting at [\d,]+ ms\n/);
+  expect(text).toMatch(/^clerk 0: PutAppend to server 2 failed: down.*\nfaults: server 2 is down/m);
+  expect(textOf(explainRun({ ...explanation.run.record, code: undefined }, failure))).toBe(text);
+});
+
+test('a controller that answers every query is not reported for its log', async () => {
+  const { scenario, patches } = labBug('S19');
+  const { text, failure } = await hangOf(scenario, patches);
+  expect(text).toMatch(/^clerk 0: Query to controller \d got configuration 5.*; it gives shard 5 to gid 102$/m);
+  expect(text).toMatch(/^faults: none\nserver-102-\d: leads term \d.*; config 5; held has 0-4/m);
+  expect(failure.actual).not.toContain('controller');
+  expect(failure.expected).toContain('while its shard’s group and the controller each have a connected majority');
+});

@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
+import { runScenario } from '../../scenario/services/run-scenario.ts';
+import { explanationIn, planted } from './explain-bug.ts';
+
+const REPEATS = ['K03', 'K04', 'K08', 'K14', 'K26', 'K32', 'K33', 'S03', 'S20', 'S22', 'KA01'];
+/** The other bugs that would lose a write are caught before a client can see it, or make the store hang. */
+const LOSES = [
+  'K09',
+  'K18',
+  'K28',
+  'K29',
+  'K30',
+  'S06',
+  'S13',
+  'S14',
+  'S25',
+  'S26',
+  'KA07',
+  'H02',
+  'H05',
+  'H12',
+  'Q06',
+];
+
+test.each(REPEATS)('%s is said to repeat a write', async (id) => {
+  expect((await runScenario(labBug(id))).failure.message).toMatch(/^(an append|a put) took effect (twice|again)/);
+});
+
+test.each(LOSES)('%s is said to lose a write', async (id) => {
+  expect((await runScenario(labBug(id))).failure.message).toMatch(
+    /acknowledged (write|put)|did not find a key that an earlier put had created/,
+  );
+});
+
+async function tableOf(id: string): Promise<string> {
+  const { scenario, patches } = labBug(id);
+  const bug = { solution: 'typescript', test: scenario, patches } as const;
+  const { title, rows } = (await explanationIn(planted(bug).folder, bug)).store.table;
+  return [title, ...rows.map(({ who, text }) => `${who.replace(/^.* ms /, '')} ${text}`)].join('\n');
+}
+
+test('each execution of a repeated write has its server, its index and its ids', async () => {
+  const table = await tableOf('K08');
+  expect(table).toMatch(/^The history of key "k", in which append\(".*"\) is executed twice\n/);
+  const executions = [
+    ...table.matchAll(/^server \d applies append.* at index (\d+), with clientId \w+ and seq (\d+): /gm),
+  ];
+  expect(new Set(executions.map(([, index]) => index)).size).toBe(2);
+  expect(new Set(executions.map(([, , seq]) => seq)).size).toBe(2);
+});
+
+test('a put whose repetition no history can prove is seen in the server’s variables', async () => {
+  expect(await tableOf('KA03')).toMatch(/^The history of key "k", in which put\(.*\) is executed twice\n/);
+});
+
+test.each(['K09', 'S13'])('the lost write of %s is not said to be executed twice', async (id) => {
+  expect(await tableOf(id)).toMatch(/^The history of key ".*", in short\n/);
+});
+
+test('a value that grows is shown from shortly before its first difference', async () => {
+  expect(await tableOf('KA01')).toMatch(/"…(.+)" → "…\1x 0 \d y"/);
+});
