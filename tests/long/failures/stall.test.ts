@@ -85,7 +85,7 @@ test('a follower that stays behind shows the leader’s variables for it', async
 
 test('a clerk that asks a server which is down shows its repeated RPCs, and a healthy Raft is not mentioned', async () => {
   expect((await stallOf('K21')).text).toMatchInlineSnapshot(`
-    "clerk 0 has been in append("k", "x 0 y") since 440 ms; in the last 15 s: PutAppend to server 2 failed: down (183 times)
+    "clerk 0 has been in append("k", "x 0 y") since 440 ms; in the last 3 s: PutAppend to server 2 failed: down (35 times)
       rsm/server-group.ts: if (this.isObsolete && (await this.isObsolete(args, Date.now() - sinceMs))) return { err: 'ErrNotReady' } as R; → no
       rsm/server-group.ts: this.requests += 1;
       kvraft/clerk.ts: await session.perform((id) => servers.callUntilAnswered('PutAppend', { ...id, op, key, value }));"

@@ -5,23 +5,10 @@ import { explanationIn, planted } from './explain-bug.ts';
 
 const REPEATS = ['K03', 'K04', 'K08', 'K14', 'K26', 'K32', 'K33', 'S03', 'S20', 'S22', 'KA01'];
 /** The other bugs that would lose a write are caught before a client can see it, or make the store hang. */
-const LOSES = [
-  'K09',
-  'K18',
-  'K28',
-  'K29',
-  'K30',
-  'S06',
-  'S13',
-  'S14',
-  'S25',
-  'S26',
-  'KA07',
-  'H02',
-  'H05',
-  'H12',
-  'Q06',
-];
+const LOSES = ['K09', 'K18', 'K28', 'K29', 'K30', 'S06', 'S13', 'S14', 'S25', 'S26', 'KA07', 'H05', 'H12', 'Q06'];
+
+/** Their tests end at the first get that lacks the write, and only a later get could prove that it is gone. */
+const MAY_LOSE = ['S02', 'S28', 'H02'];
 
 test.each(REPEATS)('%s is said to repeat a write', async (id) => {
   expect((await runScenario(labBug(id))).failure.message).toMatch(/^(an append|a put) took effect (twice|again)/);
@@ -31,6 +18,10 @@ test.each(LOSES)('%s is said to lose a write', async (id) => {
   expect((await runScenario(labBug(id))).failure.message).toMatch(
     /acknowledged (write|put)|did not find a key that an earlier put had created/,
   );
+});
+
+test.each(MAY_LOSE)('%s is only said to return a stale value', async (id) => {
+  expect((await runScenario(labBug(id))).failure.message).toBe('a get returned a stale value');
 });
 
 async function tableOf(id: string): Promise<string> {
