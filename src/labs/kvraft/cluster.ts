@@ -1,8 +1,9 @@
 import type { KvOutput } from 'porcupine-ts';
 import type { KvInput } from '../../checker/kv-history.ts';
+import { wrongRead } from '../../checker/wrong-read.ts';
 import { linearizability } from '../../contract/services.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { expectLinearizable } from '../../testkit/key-value/expect-linearizable.ts';
+import { expectLinearizable, wordsOf } from '../../testkit/key-value/expect-linearizable.ts';
 import { type ClerkRecords, KvClerk } from '../../testkit/key-value/kv-clerk.ts';
 import { ServiceGroup } from '../../testkit/key-value/service-group.ts';
 import type { FailureDetails } from '../../testkit/lab-test/failure.ts';
@@ -38,6 +39,14 @@ export class KvCluster extends ServiceGroup<KvClerk, KvInput, KvOutput> {
   /** @throws PropertyViolated when the history so far is not linearizable. */
   expectLinearizable(): void {
     expectLinearizable(this.history.operations(), [this.log]);
+  }
+
+  /** What the clients have seen, if the last get has returned a wrong value. */
+  describeLastGet(): string {
+    const operations = this.history.operations();
+    const get = operations.findLast(({ input, output }) => input.op === 'get' && output !== undefined);
+    const wrong = get && wrongRead(operations, get);
+    return wrong ? wordsOf(wrong).message : 'a get returned a wrong value';
   }
 
   /**

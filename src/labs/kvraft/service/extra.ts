@@ -1,8 +1,5 @@
-import { known } from '../../../base/assert.ts';
-import { wrongRead } from '../../../checker/wrong-read.ts';
 import { progress } from '../../../contract/replicated.ts';
 import { durableWrites, exactlyOnce, freshReads, wholeValues } from '../../../contract/services.ts';
-import { wordsOf } from '../../../testkit/key-value/expect-linearizable.ts';
 import {
   APPENDS,
   background,
@@ -481,9 +478,7 @@ interface ExpectedText {
 async function expectText(cluster: KvCluster, clerk: KvClerk, { key, text, otherwise }: ExpectedText): Promise<void> {
   const value = await cluster.soon(clerk.get(key));
   if (value === text) return;
-  const operations = cluster.history.operations();
-  const wrong = wrongRead(operations, known(operations.at(-1), 'the get'));
-  const message = `${wrong ? wordsOf(wrong).message : 'a get returned a wrong value'}: ${otherwise.message}`;
+  const message = `${cluster.describeLastGet()}: ${otherwise.message}`;
   cluster.fail(wholeValues, { ...otherwise, message, expected: JSON.stringify(text), actual: JSON.stringify(value) });
 }
 
