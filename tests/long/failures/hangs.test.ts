@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
+import { inFile } from '../../scenario/search/buggy.ts';
+import { explained } from '../../scenario/search/explained.ts';
 import { explanationIn, planted } from './explain-bug.ts';
 
 async function hangOf(test: string, patches) {
@@ -16,9 +18,9 @@ function textOf({ store: { table } }): string {
 test('a follower that is cut off and keeps refusing is shown with its own state, and not with its leader’s', async () => {
   const asksLeader = "if (!replica.isLeader()) return { err: 'ErrWrongLeader' };";
   const asksShard = "if (!machine.canServe(key2shard(command.key))) return { err: 'ErrWrongGroup' };";
-  const { text } = await hangOf('shardkv/unaffected-giver', [
-    { file: 'shardkv/server.ts', find: asksLeader, replace: `${asksShard}\n${asksLeader}` },
-  ]);
+  const bug = inFile('shardkv/server.ts')(asksLeader, `${asksShard}\n${asksLeader}`);
+  const text = textOf(await explained('shardkv/swarm', [bug], 1, { edition: 10 }));
+  console.log(text);
   const [, server] = /^clerk \d+: \w+ to (\S+) got ErrWrongGroup/m.exec(text);
   expect(text).toMatch(new RegExp(`^${server}: does not lead, is cut off from its group.*; config \\d`, 'm'));
   expect(text).toMatch(new RegExp(`^faults: [^;]*${server}`, 'm'));

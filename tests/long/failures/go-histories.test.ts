@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { labs } from '../../cli/in-process.ts';
+import { handout2026 } from '../../go/handout-2026.ts';
+import { hasGo } from '../../go/has-go.ts';
+import { explanationIn, planted } from './explain-bug.ts';
+
+test.skipIf(!hasGo())('an append that a store in Go executes twice has both its entries', async () => {
+  const patches = [{ file: 'src/kvraft/store.go', find: 'op.Seq <= s.LastWrite', replace: 'op.Seq < s.LastWrite' }];
+  const bug = { solution: 'go', test: 'kvraft/service/retry-at-new-leader', patches } as const;
+  const { failure, store } = await explanationIn(planted(bug).folder, bug);
+  expect(failure.message).toBe('an append took effect twice');
+  expect(store.table.title).toMatch(/in which Append\(".*"\) is executed twice$/);
+  const texts = store.table.rows.map(({ text }) => text).join('\n');
+  expect(texts.match(/^applies Append.* at index \d+, with ClientId -?\d+ and Seq \d+/gm)).toHaveLength(2);
+});
+
+test.skipIf(!hasGo())('the course’s own test is told what its clients saw', async () => {
+  const cwd = handout2026({ 'kvsrv1/store.go': ['Value: found.Value,', 'Value: found.Value + "?",'] });
+  const { stdout } = await labs(['explain', '4B/TestBasic4B@1v9', '--course', '2026'], { cwd });
+  expect(stdout).toMatch(/The history of key ".*", in which a get returned a value that no put has written:/);
+});
