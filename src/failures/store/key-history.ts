@@ -148,7 +148,7 @@ export function shortPath(path: Path, all: readonly Path[]): string {
 }
 
 /** Two values in few characters. Of a long string, the record has only both ends and the length. */
-function showEnds(old: Value | undefined, value: Value | undefined): string[] {
+export function showEnds(old: Value | undefined, value: Value | undefined): string[] {
   const [before, after] = [old, value].map(wholeString);
   if (before !== undefined && after !== undefined) return quotedAroundDifference(before, after, STRING_CHARS);
   const show = (each: Value | undefined): string => {

@@ -28,6 +28,11 @@ interface ShardStates {
   states: ReadonlyMap<number, Variable>;
 }
 
+interface ShardVariables {
+  configurations: Configuration[];
+  tables: ShardStates[];
+}
+
 const DEPTH_MAX = 6;
 /** The next one, the current one and the previous one. */
 const CONFIGURATIONS_MAX = 3;
@@ -55,11 +60,7 @@ export function shardStateOf(run: RecordedRun, code: ParsedCode, node: number): 
 const writtenShapes = new WeakMap<ParsedCode, readonly string[]>();
 
 /** The configurations and the states of shards among a server's variables, at the end of the record. */
-export function shardVariablesOf(
-  run: RecordedRun,
-  code: ParsedCode,
-  node: number,
-): { configurations: Configuration[]; tables: ShardStates[] } {
+export function shardVariablesOf(run: RecordedRun, code: ParsedCode, node: number): ShardVariables {
   const shards = isSharded(run) ? SHARDS_SINCE_2025 : SHARDS;
   const { steps } = run.record;
   if (serverGroupsOf(run).length < 2 || !hasVariables(run, node, steps.at(-1)?.event ?? 0))
@@ -70,6 +71,11 @@ export function shardVariablesOf(
   writtenShapes.set(code, shapes);
   const isOwn = (path: Path) =>
     shapes.some((shape) => shape.startsWith(shapeOf(path)) || shapeOf(path).startsWith(shape));
+  return shardVariablesIn(code.variables.at(node, Number.POSITIVE_INFINITY), shards, isOwn);
+}
+
+/** @param isOwn tells the paths that the service writes. */
+export function shardVariablesIn(root: Variable, shards: number, isOwn: (path: Path) => boolean): ShardVariables {
   const configurations: Configuration[] = [];
   const tables: ShardStates[] = [];
   const look = (variable: Variable, path: Path) => {
@@ -83,7 +89,7 @@ export function shardVariablesOf(
     else if (variable.text === 'struct') for (const [segment, part] of parts) look(part, [...path, segment]);
     else tables.push(...tablesIn(variable, path, shards).filter((table) => isOwn(table.path)));
   };
-  look(code.variables.at(node, Number.POSITIVE_INFINITY), []);
+  look(root, []);
   // Several paths may lead to one object.
   configurations.sort((a, b) => Number(b.num.text) - Number(a.num.text));
   return {
@@ -128,13 +134,13 @@ export function fieldOf(path: Path): string {
 }
 
 /** `config 4`, or `pending 5, current 4`: their numbers do not tell which of several is in force. */
-function describeConfigurations(all: readonly Configuration[]): string {
+export function describeConfigurations(all: readonly Configuration[]): string {
   const shown = all.slice(0, CONFIGURATIONS_MAX);
   return shown.map(({ path, num }) => `${all.length > 1 ? fieldOf(path) : 'config'} ${num.text}`).join(', ');
 }
 
 /** `status[0-3,7] = "serving", [4] = "awaited"`. @param names those of numbers. */
-function describeStates({ path, states }: ShardStates, names: ReadonlyMap<string, string>): string {
+export function describeStates({ path, states }: ShardStates, names: ReadonlyMap<string, string>): string {
   const textOf = ({ text }: Variable) => text.replace(/ \(\w+\)$/, '');
   const clauses = groupsOf([...states], ([, state]) => textOf(state)).map((alike) => {
     const text = textOf(alike[0][1]);

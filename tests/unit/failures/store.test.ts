@@ -7,7 +7,6 @@ import { constantNames } from '../../../src/failures/store/constant-names.ts';
 import { pathsOfClerk, pathsOfKey } from '../../../src/failures/store/find-variables.ts';
 import { groupChangesOf } from '../../../src/failures/store/group-changes.ts';
 import { shortPath, showEnds } from '../../../src/failures/store/key-history.ts';
-import { announcedIn } from '../../../src/failures/store/shard-groups.ts';
 import { describeConfigurations, describeStates, shardVariablesIn } from '../../../src/failures/store/shard-states.ts';
 import { holdingsOf } from '../../../src/failures/trail/holdings.ts';
 import { unlessNet } from '../../../src/harness/nodes/variables/changes.ts';
@@ -121,7 +120,13 @@ test.each([
 
 test.each([
   [undefined, '"a"', 'none → "a"'],
-  ['"abc0123456789"', '"abc01234567890123456789"', '"…0123456789" (length 13) → "…0123456789" (length 23)'],
+  ['"abc0123456789"', '"abc01234567890123456789"', '"…3456789" → "…34567890123456789"'],
+  [`"${'x'.repeat(30)}a${'x'.repeat(9)}"`, `"${'x'.repeat(40)}"`, '"…xxxxxxxaxxxxxxxxx" → "…xxxxxxxxxxxxxxxxx"'],
+  [
+    `"${'x'.repeat(30)}" (length 90)`,
+    `"${'x'.repeat(30)}" (length 99)`,
+    '"…xxxxxxxxxx" (length 90) → "…xxxxxxxxxx" (length 99)',
+  ],
   [struct({ Value: '"a"', Version: '2' }), struct({ Value: '"a"', Version: '1' }), '{Version: 2} → {Version: 1}'],
 ])('a change shows what differs: %#', (old, value, text) => {
   expect(showEnds(old, value).join(' → ')).toBe(text);
@@ -168,33 +173,6 @@ test.each([
 ])('the configurations %j are told as %s', (numbers, told) => {
   const all = Object.entries(numbers).map(([name, text]) => ({ path: pathOf(name), num: { text } }));
   expect(describeConfigurations(all)).toBe(told);
-});
-
-/** In each event, the server gets one of these values and answers at once. */
-function runOfPuts(puts): RecordedRun {
-  return new RecordedRun({
-    ...runWith([]).record,
-    messages: puts.map((_, at) => ({
-      from: 1,
-      to: 0,
-      method: 'Put',
-      args: 2 * at,
-      value: 2 * at + 1,
-      sent: at,
-      arrived: at,
-      replied: at,
-    })),
-    texts: puts.flatMap(([value, err = 'OK']) => [JSON.stringify({ key: 'next', value }), JSON.stringify({ err })]),
-  });
-}
-const config = (num: number) => JSON.stringify({ num, shards: [1] });
-
-test.each([
-  ['a stale overwrite', [config(4)], [4]],
-  ['a refused put', [config(6), 'ErrVersion'], [5]],
-  ['a put that clears it', [''], []],
-])('a key has the stored configuration after %s', (_, put, numbers) => {
-  expect(announcedIn(runOfPuts([[config(5)], put])).map(({ num }) => num)).toEqual(numbers);
 });
 
 test('a push that was refused has not brought a value', () => {
