@@ -175,6 +175,24 @@ test.each([
   expect(describeConfigurations(all)).toBe(told);
 });
 
+/** In each event, the server gets one of these values and answers at once. */
+function runOfPuts(puts): RecordedRun {
+  return new RecordedRun({
+    ...runWith([]).record,
+    messages: puts.map((_, at) => ({
+      from: 1,
+      to: 0,
+      method: 'Put',
+      args: 2 * at,
+      value: 2 * at + 1,
+      sent: at,
+      arrived: at,
+      replied: at,
+    })),
+    texts: puts.flatMap(([value, err = 'OK']) => [JSON.stringify({ key: 'next', value }), JSON.stringify({ err })]),
+  });
+}
+
 test('a push that was refused has not brought a value', () => {
   const run = runOfPuts([['text', 'ErrNotReady'], ['text']]);
   const change = { step: { node: 0, event: 1 }, value: '"text"' };
