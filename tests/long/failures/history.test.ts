@@ -80,7 +80,7 @@ describe('the screen has the history of', () => {
   test('a key, on each server', async () => {
     const { history, screen } = await shown('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
     expect(screen).toMatch(/^The history of key "k".*kv-store\.ts:\d+: this\.data\.set/s);
-    const doubled = history.rows.filter(({ text }) => text.endsWith('" (length 25)'));
+    const doubled = history.rows.filter(({ text }) => text.endsWith(' → "… once yx once y"'));
     expect(doubled.flatMap(({ nodes }) => nodes).sort()).toEqual([0, 1, 2]);
   });
 

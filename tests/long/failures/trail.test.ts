@@ -86,7 +86,7 @@ describe('the explanation of a service follows its key', () => {
   test('to the snapshot that lacks the duplicate table, with none of the lines of Raft', async () => {
     const screen = await screenOf('kvraft/snapshots/retry-after-restore', [forgetsSessions]);
     expect(screen).toMatch(
-      /✗ .* saves a snapshot without \S+sessions\.latest.*data\["k"\] "… yx once y" \(length 17\) → "… yx once y" \(length 25\).*sessions: \{\} \}/s,
+      /✗ .* saves a snapshot without \S+sessions\.latest.*data\["k"\] "… once y" → "… once yx once y".*sessions: \{\} \}/s,
     );
     expect(screen).not.toMatch(/\braft\//);
   });
