@@ -153,7 +153,9 @@ export function serverWaits(run: RecordedRun): Wait[] {
       (length >= TIMES_MIN && (!isPollingIdle || (end === 'refused' && stillStands(run, last, all)))),
   );
   if (series === undefined) return isPollingIdle ? [] : endedWaits(run);
-  const text = `keeps waiting: ${describeSeries(run, [series])}`;
+  // Two groups may be waiting for each other.
+  const own = series.messages.filter(({ from }) => from === series.last.from);
+  const text = `keeps waiting: ${describeSeries(run, [isPollingIdle ? { ...series, messages: own } : series])}`;
   return [
     {
       node: series.last.from,

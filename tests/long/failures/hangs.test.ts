@@ -42,3 +42,11 @@ test('a controller that answers every query is not reported for its log', async 
   expect(failure.actual).not.toContain('controller');
   expect(failure.expected).toContain('while its shard’s group and the controller each have a connected majority');
 });
+
+test('of two groups that wait for each other, a server is credited only with its own RPCs', async () => {
+  const { scenario, patches } = labBug('S10');
+  const { text } = await hangOf(scenario, patches);
+  const [, own, receivers] = /^server-(\d+)-\d: keeps waiting: InstallShard to (.*) got ErrNotReady/m.exec(text);
+  expect(receivers).toMatch(/^server-/);
+  expect(receivers).not.toContain(own);
+});
