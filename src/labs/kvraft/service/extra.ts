@@ -431,7 +431,7 @@ tests.add(KVRAFT, {
 
 const SAME_TEXTS_ROUNDS = 3;
 const REPEATED = {
-  message: 'a client wrote the same string more than once, and a get then returned a wrong value',
+  message: 'a client wrote the same string more than once',
   hint: usualCauses('a duplicate is recognized by what it writes, not by client id and request number'),
 };
 const EMPTY = {
@@ -478,7 +478,8 @@ interface ExpectedText {
 async function expectText(cluster: KvCluster, clerk: KvClerk, { key, text, otherwise }: ExpectedText): Promise<void> {
   const value = await cluster.soon(clerk.get(key));
   if (value === text) return;
-  cluster.fail(wholeValues, { ...otherwise, expected: JSON.stringify(text), actual: JSON.stringify(value) });
+  const message = `${cluster.describeLastGet()}: ${otherwise.message}`;
+  cluster.fail(wholeValues, { ...otherwise, message, expected: JSON.stringify(text), actual: JSON.stringify(value) });
 }
 
 tests.add(KVRAFT, {
