@@ -4,6 +4,7 @@ export const RAFT_ENTRY: LabEntry = {
   name: 'raft',
   exports: ['makeRaft'],
   programs: { raft: { module: 'raft', factory: 'raftProgram' } },
+  stricterEditions: [11],
   partEditions: { 'raft/snapshots': [11] },
   hasCheapPorts: true,
 };

@@ -1,68 +1,58 @@
 import type { Rule } from '../../contract/contract.ts';
 import { drawsHolds } from '../../harness/holds.ts';
 import type { TestDefinition } from '../../testkit/lab-test/define-test.ts';
-import { requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
-import { Swarm } from '../../testkit/servers/swarm.ts';
+import { LeaderChanges } from '../../testkit/servers/leader-changes.ts';
 import type { RaftCluster } from './cluster.ts';
+import type { Features } from './features.ts';
+import { PATIENTLY } from './final-phases/expect-caught-up.ts';
 import { variedAbsences } from './final-phases/varied-absences.ts';
 import type { RaftScenario } from './lab.ts';
+import { expectLeader } from './search/bare-majority.ts';
+import type { RaftPart } from './short-runs/parts.ts';
 
-const ROUNDS = 2;
-/** Of a round. */
-const STEPS = 8;
-/** Commands at every step, and when the group has come to rest. */
-const COMMANDS = 10;
-/** With holds of goroutines, commands come several times in each step. */
-const COMMANDS_WITH_HOLDS = 1;
+/** Runs with holds of goroutines have neither a final phase nor short runs, and change leaders more often instead. */
+const LEADER_CHANGES = { usual: 3, withHolds: 16 };
 
 interface SwarmOptions {
   title: string;
   property: Rule;
-  /** Servers crash too: they persist their state. */
-  hasCrashes?: boolean;
-  /** Leaders get commands all the time. */
-  hasCommands?: boolean;
-  takesSnapshots?: boolean;
+  part: RaftPart;
 }
 
-export function swarmTest(options: SwarmOptions): TestDefinition<RaftScenario> {
+/** The test that has a part's short runs. */
+export function swarmTest({
+  title,
+  property,
+  part: { features, shortRuns },
+}: SwarmOptions): TestDefinition<RaftScenario> {
+  const { hasCommands, crashes, takesSnapshots } = features;
   return {
-    ...options,
+    title,
+    property,
     servers: 5,
+    takesSnapshots,
     isExtra: true,
-    faults: ['random faults, two at a time'],
-    minimum: { commits: options.hasCommands ? 20 : 0, elections: 1 },
-    run: ({ cluster }) => swarm(cluster, options),
+    faults: ['leaders replaced', 'each kind of message delayed in turn', 'rigged elections', 'random faults'],
+    minimum: { commits: hasCommands ? 2 : 0, elections: 1 },
+    run: ({ cluster }) => changeLeaders(cluster, features),
     async end(cluster, phase) {
-      if (options.hasCommands) await variedAbsences(cluster, phase, { crashes: options.hasCrashes ?? false });
+      if (hasCommands) await variedAbsences(cluster, phase, { crashes });
     },
+    shortRuns,
   };
 }
 
-/**
- * Disturbs a group in ways that the seed chooses, with the step invariants watching, and lets it come to rest, again and
- * again: what nobody could commit while it was disturbed must not be in the way of what is committed then.
- */
-async function swarm(cluster: RaftCluster, { hasCrashes = false, hasCommands = false }: SwarmOptions): Promise<void> {
-  const { servers, watch } = cluster;
-  const randomFaults = new Swarm(cluster, { crashes: hasCrashes });
-  const count = drawsHolds(cluster.world.variation) ? COMMANDS_WITH_HOLDS : COMMANDS;
+/** Replaces leaders that have commands in flight. What they could not commit must not be in the way afterwards. */
+async function changeLeaders(cluster: RaftCluster, { hasCommands, crashes }: Features): Promise<void> {
+  const { servers, watch, world } = cluster;
   const propose = () => {
     if (!hasCommands) return;
-    for (const server of servers.filter((each) => watch.leads(each))) {
-      for (let i = 0; i < count; i++) void cluster.start(server);
-    }
+    for (const server of servers.filter((each) => watch.leads(each))) void cluster.start(server);
   };
-  const rest = async (commands: number) => {
-    await cluster.electedLeader();
-    if (!hasCommands) return;
-    for (let i = 0; i < commands; i++) await cluster.agree();
-  };
-  await rest(1);
-  for (let round = 0; round < ROUNDS; round++) {
-    await randomFaults.run(STEPS, propose);
-    cluster.heal();
-    await rest(count);
-  }
-  requireMinimum(randomFaults.minimums(ROUNDS * STEPS));
+  await cluster.electedLeader();
+  if (hasCommands) await cluster.agree();
+  const changes = drawsHolds(world.variation) ? LEADER_CHANGES.withHolds : LEADER_CHANGES.usual;
+  await new LeaderChanges(cluster, cluster.random, crashes).run(changes, propose);
+  await expectLeader(cluster, PATIENTLY);
+  if (hasCommands) await cluster.agree(PATIENTLY);
 }

@@ -7,7 +7,6 @@ import { workUntil } from '../../testkit/key-value/versioned/work-until.ts';
 import { background } from '../../testkit/lab-test/background.ts';
 import { type TestDefinition, TestList } from '../../testkit/lab-test/define-test.ts';
 import { requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
-import { Swarm } from '../../testkit/servers/swarm.ts';
 import type { KvCluster } from '../kvraft/cluster.ts';
 import { KVRAFT, type KvScenario } from '../kvraft/lab.ts';
 import { KVRAFT1, type Kvraft1Scenario } from '../kvraft1/lab.ts';
@@ -20,6 +19,7 @@ import { SHARDCTRLER } from '../shardctrler/lab.ts';
 import { ClientLoad } from '../shardkv/client-load.ts';
 import { GIDS, type ShardKvCluster } from '../shardkv/cluster.ts';
 import { SHARDKV } from '../shardkv/lab.ts';
+import { Swarm } from './swarm.ts';
 
 /** The scenarios of `labs fuzz` in 0.1.0 and 0.2.0. No command chooses them by itself. */
 export const tests = new TestList();

@@ -10,7 +10,7 @@ import { DURING_RUN, type Named } from '../../verdict/during-run.ts';
 import { ruled } from '../../verdict/ruling.ts';
 import { behaviourOfRun } from './edition.ts';
 import { isUncounted } from './is-uncounted.ts';
-import type { LabTest } from './lab-test.ts';
+import type { LabTest, ShortRun } from './lab-test.ts';
 import type { TestRun } from './test-run.ts';
 
 /** No further short run begins after so many events. Our solutions stay well below it, but correct code may be chatty. */
@@ -74,15 +74,19 @@ function* shortRunsOf({ test, seed, variation: { races, ...usual } }: SingleRun,
   const assignment = assignmentOf({ isGo }, { ...test.variation, ...usual }, behaviour);
   const isSpared = (fault: Clause) => weightOf(fault, assignment) !== 'error';
   // A failure that needs a fault of which the student was not told would end the series, and then be excused.
-  const variation: Variation = {
+  const variationOf = ({ skewsClocks = false }: ShortRun): Variation => ({
     ...usual,
     ...(races === 'failure' && { races }),
     ...(isSpared(overtakenCopy) && { renewsCopies: true }),
-    omittedKinds: [...(usual.omittedKinds ?? []), ...(isSpared(skewedClock) ? ['clock'] : [])],
-  };
+    omittedKinds: [...(usual.omittedKinds ?? []), ...(isSpared(skewedClock) && !skewsClocks ? ['clock'] : [])],
+  });
   let count = 0;
   for (const series of test.shortRuns ?? []) {
     for (const short of series(random, behaviour))
-      yield { test: { ...test, ...short, isShortRun: true }, seed: `${root}/${test.name}/${++count}`, variation };
+      yield {
+        test: { ...test, ...short, isShortRun: true },
+        seed: `${root}/${test.name}/${++count}`,
+        variation: variationOf(short),
+      };
   }
 }

@@ -2,7 +2,7 @@ import type { Rule } from '../../contract/contract.ts';
 import { defineTest, type Lab } from '../lab-test/define-test.ts';
 import { SEARCH_EDITION } from '../lab-test/edition.ts';
 import { SHORT_RUN } from '../lab-test/failure.ts';
-import type { LabTest, PreparedTest, ShortRuns } from '../lab-test/lab-test.ts';
+import type { LabTest, PreparedTest, ShortRun, ShortRuns } from '../lab-test/lab-test.ts';
 import type { Premise } from '../servers/rules/premises.ts';
 import { RuleWatch } from '../servers/rules/rule-watch.ts';
 
@@ -44,7 +44,11 @@ export function defineSearch<LabScenario>(lab: Lab<LabScenario>, search: SearchF
 }
 
 /** So many runs of a search as short runs of a test, where they count for points. Nothing steers them, so they are the same everywhere. */
-export function runsOfSearch({ prepare, watch, property, limits = {} }: LabTest, runs: number): ShortRuns {
+export function runsOfSearch(
+  { prepare, watch, property, limits = {} }: LabTest,
+  runs: number,
+  options: Pick<ShortRun, 'skewsClocks'> = {},
+): ShortRuns {
   const noted: LabTest['prepare'] = (world) => {
     const prepared = prepare(world);
     const run: PreparedTest['run'] = (phase) => {
@@ -53,5 +57,6 @@ export function runsOfSearch({ prepare, watch, property, limits = {} }: LabTest,
     };
     return { ...prepared, run };
   };
-  return () => Array.from({ length: runs }, () => ({ prepare: noted, property, limits, ...(watch && { watch }) }));
+  return () =>
+    Array.from({ length: runs }, () => ({ prepare: noted, property, limits, ...options, ...(watch && { watch }) }));
 }

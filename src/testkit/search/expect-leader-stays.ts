@@ -1,3 +1,4 @@
+import type { Rule } from '../../contract/contract.ts';
 import { termStability } from '../../contract/raft.ts';
 import { drawsHolds } from '../../harness/holds.ts';
 import type { ServerGroup } from '../servers/server-group.ts';
@@ -10,8 +11,13 @@ const SETTLE_MS = 5_000;
  * Checks that the connected servers of a group keep their leader while nothing is wrong.
  *
  * @param meanwhile the time without faults, with or without work. It is repeated if an election begins in it.
+ * @param narrower the rule that is broken if the elections may come from something that the contract weighs differently.
  */
-export async function expectLeaderStays(group: ServerGroup, meanwhile: () => Promise<unknown>): Promise<void> {
+export async function expectLeaderStays(
+  group: ServerGroup,
+  meanwhile: () => Promise<unknown>,
+  narrower?: Rule,
+): Promise<void> {
   const { watch, world } = group;
   const leaderOf = () => group.connected.find((server) => watch.leads(server));
   const outside = (term: number) => group.connected.find((server) => watch.termOf(server) !== term);
@@ -28,7 +34,7 @@ export async function expectLeaderStays(group: ServerGroup, meanwhile: () => Pro
     // A held goroutine can miss a heartbeat.
     if (!isSettled || leader === undefined || candidate === undefined || drawsHolds(world.variation)) return;
     if (elections < ELECTIONS) continue;
-    group.failBeyondCourse('further check', termStability, {
+    group.failBeyondCourse(narrower ?? 'further check', termStability, {
       message: 'new elections keep starting, although the leader’s RPCs reach its followers',
       expected: `${leader.spec.name} stays leader of term ${term}`,
       actual: `${candidate.spec.name} is in term ${watch.termOf(candidate)}: that is the third election since ${(sinceMs / 1_000).toFixed(1)} s`,

@@ -5,10 +5,10 @@ import type { TestDefinition } from '../../../testkit/lab-test/define-test.ts';
 import { TestList } from '../../../testkit/lab-test/define-test.ts';
 import { requireMinimum } from '../../../testkit/lab-test/require-minimum.ts';
 import { within } from '../../../testkit/lab-test/within.ts';
-import { Swarm } from '../../../testkit/servers/swarm.ts';
 import type { RsmCluster } from '../../rsm/cluster.ts';
 import type { RsmScenario } from '../../rsm/lab.ts';
 import { RSM } from '../../rsm/lab.ts';
+import { Swarm } from '../swarm.ts';
 
 /** The tests that changed in edition 10, as they were before. */
 export const tests = new TestList();

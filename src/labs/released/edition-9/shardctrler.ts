@@ -1,10 +1,11 @@
 import { exactlyOnce, freshQueries } from '../../../contract/shardctrler.ts';
-import { background, PropertyViolated, requireMinimum, Swarm, TestList } from '../../../testkit/verbs.ts';
+import { background, PropertyViolated, requireMinimum, TestList } from '../../../testkit/verbs.ts';
 import type { CtrlerCluster } from '../../shardctrler/cluster.ts';
 import { ConfigHistory } from '../../shardctrler/config-history.ts';
 import { configText, type Groups } from '../../shardctrler/config-rules.ts';
 import type { CtrlerClerk } from '../../shardctrler/ctrler-clerk.ts';
 import { SHARDCTRLER } from '../../shardctrler/lab.ts';
+import { Swarm } from '../swarm.ts';
 
 /** The tests that changed in edition 10, as they were before. */
 export const tests = new TestList();

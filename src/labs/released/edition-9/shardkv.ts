@@ -1,8 +1,9 @@
 import { linearizability } from '../../../contract/services.ts';
-import { background, requireMinimum, Swarm, TestList } from '../../../testkit/verbs.ts';
+import { background, requireMinimum, TestList } from '../../../testkit/verbs.ts';
 import { ClientLoad } from '../../shardkv/client-load.ts';
 import { GIDS, type Gid, type ShardKvCluster } from '../../shardkv/cluster.ts';
 import { SHARDKV } from '../../shardkv/lab.ts';
+import { Swarm } from '../swarm.ts';
 
 /** The tests that changed in edition 10, as they were before. */
 export const tests = new TestList();

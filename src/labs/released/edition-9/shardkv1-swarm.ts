@@ -1,8 +1,9 @@
 import { linearizability } from '../../../contract/services.ts';
-import { background, requireMinimum, Swarm, TestList, workUntil } from '../../../testkit/verbs.ts';
+import { background, requireMinimum, TestList, workUntil } from '../../../testkit/verbs.ts';
 import { SHARDKV1 } from '../../shardkv1/lab.ts';
 import { atEveryStep } from '../every-step.ts';
 import { rivalAppears } from '../step-faults.ts';
+import { Swarm } from '../swarm.ts';
 
 /** The tests that changed in edition 10, as they were before. */
 export const tests = new TestList();

@@ -6,10 +6,10 @@ import { type AnyFault, FAULT_KINDS } from '../../harness/faults/registry.ts';
 import { drawsHolds } from '../../harness/holds.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
-import type { Minimum } from '../lab-test/require-minimum.ts';
-import { idsOf } from './cluster.ts';
-import { LeaderChanges } from './leader-changes.ts';
-import { ServerGroup } from './server-group.ts';
+import type { Minimum } from '../../testkit/lab-test/require-minimum.ts';
+import { idsOf } from '../../testkit/servers/cluster.ts';
+import { LeaderChanges } from '../../testkit/servers/leader-changes.ts';
+import { ServerGroup } from '../../testkit/servers/server-group.ts';
 
 /** The servers to disturb: a group of them, or whatever looks like one. */
 export interface SwarmTarget {

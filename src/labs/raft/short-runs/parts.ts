@@ -1,0 +1,57 @@
+import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
+import { premisesFor } from '../../../testkit/search/counterexamples/schedules.ts';
+import { runsOfSearch } from '../../../testkit/search/define-search.ts';
+import { FEATURES, type Features } from '../features.ts';
+import { ELECTION_SEARCH, LOG_SEARCH, PERSISTENCE_SEARCH, SNAPSHOTS_SEARCH } from '../search/search.ts';
+import { APPENDS, COMPACTS, delayedMessageRuns, IS_DEPOSED } from './delayed-messages.ts';
+import { LOG_CHANGES, premiseRuns, restartRuns, SNAPSHOT_CHANGES } from './schedule-runs.ts';
+import { slowElectionRuns } from './slow-elections.ts';
+
+/** A part's short runs aim at what is new in it. Only its runs of the search mix that with everything else. */
+export interface RaftPart {
+  features: Features;
+  shortRuns: readonly ShortRuns[];
+}
+
+const { election, log, persistence, snapshots } = FEATURES;
+/** The search needs slow clocks to choose the winner of an election. */
+const WITH_CLOCKS = { skewsClocks: true };
+
+export const ELECTION: RaftPart = {
+  features: election,
+  shortRuns: [
+    premiseRuns(election, election.premises),
+    delayedMessageRuns(election, IS_DEPOSED),
+    runsOfSearch(ELECTION_SEARCH, 1, WITH_CLOCKS),
+  ],
+};
+
+export const LOG: RaftPart = {
+  features: log,
+  shortRuns: [
+    premiseRuns(log, log.premises),
+    delayedMessageRuns(log, APPENDS),
+    slowElectionRuns(log),
+    runsOfSearch(LOG_SEARCH, 1, WITH_CLOCKS),
+  ],
+};
+
+export const PERSISTENCE: RaftPart = {
+  features: persistence,
+  shortRuns: [
+    restartRuns(persistence, LOG_CHANGES),
+    premiseRuns(persistence, premisesFor('crashes')),
+    delayedMessageRuns(persistence, IS_DEPOSED),
+    runsOfSearch(PERSISTENCE_SEARCH, 2, WITH_CLOCKS),
+  ],
+};
+
+export const SNAPSHOTS: RaftPart = {
+  features: snapshots,
+  shortRuns: [
+    delayedMessageRuns(snapshots, COMPACTS),
+    restartRuns(snapshots, SNAPSHOT_CHANGES),
+    premiseRuns(snapshots, snapshots.premises),
+    runsOfSearch(SNAPSHOTS_SEARCH, 2, WITH_CLOCKS),
+  ],
+};

@@ -1,0 +1,141 @@
+import { leaderElection, stateMachineSafety } from '../../../contract/raft.ts';
+import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import { SHORT_RUN } from '../../../testkit/lab-test/failure.ts';
+import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
+import type { ShortRun } from '../../../testkit/lab-test/lab-test.ts';
+import { Counterexamples } from '../../../testkit/search/counterexamples/counterexamples.ts';
+import type { MoveOptions } from '../../../testkit/search/counterexamples/two-quorums.ts';
+import { repair } from '../../../testkit/servers/repair.ts';
+import { RuleWatch } from '../../../testkit/servers/rules/rule-watch.ts';
+import type { RaftCluster } from '../cluster.ts';
+import type { Features } from '../features.ts';
+import { expectCaughtUp, PATIENTLY } from '../final-phases/expect-caught-up.ts';
+import { RAFT, VOLATILE_RAFT } from '../lab.ts';
+import { expectLeader } from '../search/bare-majority.ts';
+import { CommitReach } from '../search/commit-reach.ts';
+
+const LIMITS = { virtualMs: 600_000, events: 60_000 };
+const SNAPSHOT_INTERVALS = [2, 3, 5];
+/** So many commands lead to a snapshot. */
+export const UNTIL_SNAPSHOT: number = Math.max(...SNAPSHOT_INTERVALS);
+
+/** A small scenario for a new group. It ends by following up the rules of the paper that were broken in it, as the search does. */
+export function raftRun(features: Features, servers: number, play: (run: RaftRun) => Promise<void>): ShortRun {
+  const { hasCommands, crashes, takesSnapshots } = features;
+  const prepare: ShortRun['prepare'] = (world) => {
+    let finalPhase: FinalPhase;
+    const prepared = (crashes ? RAFT : VOLATILE_RAFT).prepare(world, {
+      servers,
+      takesSnapshots,
+      minimum: {},
+      async run({ cluster }) {
+        const run = new RaftRun(cluster, features, (story) => {
+          finalPhase.note = `${SHORT_RUN}${story}`;
+        });
+        await play(run);
+        await run.followBrokenRules();
+      },
+    });
+    return {
+      ...prepared,
+      run(phase) {
+        finalPhase = phase;
+        return prepared.run(phase);
+      },
+    };
+  };
+  const property = hasCommands ? stateMachineSafety : leaderElection;
+  return { prepare, property, limits: LIMITS, skewsClocks: true, watch: (world) => new RuleWatch(world) };
+}
+
+/** The steps that Raft's short runs share. They demand progress only of a connected majority, and give it ample time. */
+export class RaftRun {
+  readonly cluster: RaftCluster;
+  readonly features: Features;
+  readonly #reach: CommitReach;
+  readonly #counterexamples: Counterexamples;
+  readonly #story: string[] = [];
+  readonly #onStory: (story: string) => void;
+
+  constructor(cluster: RaftCluster, features: Features, onStory: (story: string) => void) {
+    const { world, faults, service, servers, random } = cluster;
+    this.cluster = cluster;
+    this.features = features;
+    this.#onStory = onStory;
+    this.#reach = new CommitReach(cluster);
+    const options = { groups: () => [cluster], premises: [], crashes: features.crashes, skewsClocks: true };
+    this.#counterexamples = new Counterexamples(world, options);
+    // The checks rely on the partitions before them.
+    faults.mayOmit = () => false;
+    world.network.hasLongDelays = false;
+    const interval = random.pick(SNAPSHOT_INTERVALS);
+    for (const server of servers) service.intervals.set(server, interval);
+    this.tell(`${servers.length} servers start`);
+  }
+
+  /** Adds a clause to the story that a failure shows. */
+  tell(clause: string): void {
+    this.#story.push(clause);
+    this.#onStory(this.#story.join('; '));
+  }
+
+  /** Gives a server commands without waiting for them, if the part has any. */
+  submit(server: SimNode, count: number): void {
+    for (let i = 0; i < count && this.features.hasCommands; i++) {
+      const command = this.cluster.freshCommand();
+      this.#reach.onSubmit(server, command);
+      void this.cluster.world.call(server, 'start', [command]);
+    }
+  }
+
+  /** {@link submit}, as the search's schedules take it. */
+  get write(): MoveOptions['write'] {
+    return this.features.hasCommands ? (leader, count) => this.submit(leader, count) : undefined;
+  }
+
+  /** Waits until the connected servers have a leader, and have applied so many new commands. */
+  async commit(count = 1): Promise<SimNode> {
+    const { cluster } = this;
+    await expectLeader(cluster, PATIENTLY);
+    if (this.features.hasCommands) {
+      this.submit(await cluster.currentLeader(), count - 1);
+      await cluster.agree(PATIENTLY);
+    }
+    return cluster.currentLeader();
+  }
+
+  /** Disconnects all but a bare majority, which must catch up without a new command, and then commit one. */
+  async relyOn(majority: readonly SimNode[]): Promise<void> {
+    const { cluster } = this;
+    this.tell(`only ${majority.map(({ spec }) => spec.name).join(' and ')} are connected`);
+    cluster.partition(majority);
+    await expectLeader(cluster, PATIENTLY);
+    if (!this.features.hasCommands) return;
+    await expectCaughtUp(cluster);
+    await cluster.agree(PATIENTLY);
+  }
+
+  /** Ends all faults, and expects all servers to agree. */
+  async recover(): Promise<void> {
+    this.#repair();
+    await this.commit();
+  }
+
+  async followBrokenRules(): Promise<void> {
+    if (!this.#counterexamples.hasAim) return;
+    this.tell('a step seems to break a rule of the paper, so elections are rigged to bring out the harm');
+    while (this.#counterexamples.hasAim) {
+      this.#repair();
+      await this.#counterexamples.playRound(this.write);
+    }
+    await this.recover();
+  }
+
+  #repair(): void {
+    const { cluster } = this;
+    // A partition also ends the muting of servers.
+    cluster.heal();
+    repair(cluster, [cluster]);
+    if (cluster.world.network.interceptor.isActive) cluster.deliverDelayed();
+  }
+}
