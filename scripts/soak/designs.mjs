@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { changeFiles } from '../../bench/change-files.mjs';
 import { publicHabits } from '../../bench/public-habits.mjs';
 import { packagePath } from '../../dist/base/package-path.js';
-import { termStability } from '../../dist/contract/raft.js';
 import { promptReplication } from '../../dist/contract/replicated.js';
 import { COURSES } from '../../dist/labs/courses/registry.js';
 import { loadReference } from '../../dist/selfcheck/load-reference.js';
@@ -123,16 +122,12 @@ export async function correctDesigns() {
     changed(GO, 'one-config-at-a-time', ONE_CONFIG_AT_A_TIME, uses('shardkv')),
     changed(GO, 'pauses-during-change', PAUSES_DURING_CHANGE, withoutChallenge2),
     changed(TYPESCRIPT, 'pauses-for-shards', PAUSES_FOR_SHARDS, withoutChallenge2),
-    {
-      ...changed(
-        GO,
-        'one-call-at-a-time',
-        ONE_CALL_AT_A_TIME,
-        (test) => uses('raft')(test) && !NEED_HEARTBEATS.includes(test.name),
-      ),
-      // Raft's search, which costs no points, still demands heartbeats while a reply is late.
-      mayBreak: [termStability.name],
-    },
+    changed(
+      GO,
+      'one-call-at-a-time',
+      ONE_CALL_AT_A_TIME,
+      (test) => uses('raft')(test) && !NEED_HEARTBEATS.includes(test.name),
+    ),
     changed(GO, 'waits-at-old-leader', WAITS_AT_OLD_LEADER, ({ entry }) => entry.observesRaft === true),
   ];
 }

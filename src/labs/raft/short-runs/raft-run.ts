@@ -63,7 +63,7 @@ export class RaftRun {
     this.features = features;
     this.#onStory = onStory;
     this.#reach = new CommitReach(cluster);
-    const options = { groups: () => [cluster], premises: [], crashes: features.crashes, skewsClocks: true };
+    const options = { groups: () => [cluster], premises: [], crashes: features.crashes, skewsClocks: true, isPatient: true };
     this.#counterexamples = new Counterexamples(world, options);
     // The checks rely on the partitions before them.
     faults.mayOmit = () => false;

@@ -59,7 +59,7 @@ async function playMoves(run: RaftRun, what: string, moves: readonly Move[]): Pr
   const leader = await run.commit();
   const cast = castOf(leader, 'left', random.shuffled(cluster.others(leader)));
   run.tell(what);
-  await new TwoQuorums(cluster, cast, { random, skewsClocks: true, write }).play(moves);
+  await new TwoQuorums(cluster, cast, { random, skewsClocks: true, isPatient: true, write }).play(moves);
   for (const server of servers) if ((server.clock?.rate ?? 1) !== 1) cluster.setClock(server, 1);
   return cast;
 }

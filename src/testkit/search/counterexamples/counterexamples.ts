@@ -11,13 +11,12 @@ import { aimOf } from './aim-of.ts';
 import { premisesAgainst, SCHEDULES } from './schedules.ts';
 import { type Cast, castOf, type MoveOptions, TwoQuorums } from './two-quorums.ts';
 
-export interface CounterexampleOptions {
+export interface CounterexampleOptions extends Pick<MoveOptions, 'skewsClocks' | 'isPatient'> {
   /** The Raft groups that are in service at present. */
   groups(): readonly ServerGroup[];
   /** The premises at which the part's search aims. */
   premises: readonly Premise[];
   crashes: boolean;
-  skewsClocks: boolean;
 }
 
 /** After a violation, so many rounds try to bring it about again. */
@@ -164,6 +163,6 @@ export class Counterexamples {
   }
 
   #quorums(group: ServerGroup, cast: Cast, write: MoveOptions['write']): TwoQuorums {
-    return new TwoQuorums(group, cast, { random: this.#random, skewsClocks: this.#options.skewsClocks, write });
+    return new TwoQuorums(group, cast, { ...this.#options, random: this.#random, write });
   }
 }

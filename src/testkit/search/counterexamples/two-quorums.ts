@@ -2,6 +2,7 @@ import { known } from '../../../base/assert.ts';
 import type { RandomStream } from '../../../base/random.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import { idsOf } from '../../servers/cluster.ts';
+import { nextMessage } from '../../servers/next-message.ts';
 import type { ServerGroup } from '../../servers/server-group.ts';
 import { SLOW } from '../rigged-elections.ts';
 
@@ -32,6 +33,8 @@ export type Move =
 export interface MoveOptions {
   random: RandomStream;
   skewsClocks: boolean;
+  /** True if a schedule takes as long as it needs. A candidate's timer may still be one that was set on a slow clock. */
+  isPatient?: boolean;
   /** Gives a leader so many commands, as far as the lab's workload can. Absent if there are no commands. */
   write: ((leader: SimNode, commands: number) => void) | undefined;
 }
@@ -72,7 +75,7 @@ export class TwoQuorums {
 
   async play(moves: readonly Move[]): Promise<void> {
     const { world } = this.#group;
-    const endMs = world.nowMs + SCHEDULE_MS;
+    const endMs = this.#options.isPatient ? Infinity : world.nowMs + SCHEDULE_MS;
     for (const move of moves) if (world.nowMs < endMs) await this.#move(move);
   }
 
@@ -114,15 +117,17 @@ export class TwoQuorums {
   async #act(verb: Verb, role: Role, reach: Reach): Promise<void> {
     const group = this.#group;
     const { watch, log } = group;
-    const { random, write } = this.#options;
+    const { random, write, isPatient } = this.#options;
     const actor = this.#first(role);
     const reached = this.#reached(role, reach);
     const latestOf = (servers: readonly SimNode[]) => Math.max(...servers.map((server) => watch.termOf(server)));
     this.#open(actor, reached, verb === 'elect' || verb === 'campaign');
     if (verb === 'elect') {
+      if (isPatient) await this.#awaitRequestOf(actor);
       await watch.until(() => watch.leads(actor) && watch.termOf(actor) >= latestOf(reached), ELECTION_MS);
     } else if (verb === 'campaign') {
       const term = Math.max(watch.termOf(actor) + 1, watch.termOf(group.leader));
+      if (isPatient) await this.#awaitRequestOf(actor);
       await watch.until(() => watch.termOf(actor) >= term, ELECTION_MS);
       await group.elapse(ROUND_TRIP_MS);
     } else if (watch.leads(actor) && (verb === 'wait' || write !== undefined)) {
@@ -134,6 +139,11 @@ export class TwoQuorums {
         reach === 'all' ? reached.every((each) => log.mayHaveApplied(each, index)) : log.lastIndex >= index;
       await watch.until(isDone, REPLICATION_MS);
     }
+  }
+
+  async #awaitRequestOf(actor: SimNode): Promise<void> {
+    if (this.#group.watch.leads(actor)) return;
+    await nextMessage(this.#group.world, 'onSend', { matches: ({ from }) => from === actor, withinMs: ELECTION_MS / SLOW });
   }
 
   #first(role: Role): SimNode {
