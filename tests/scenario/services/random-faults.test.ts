@@ -38,7 +38,7 @@ const disturbed = [
 test.each(disturbed.map((labTest) => [labTest.id, labTest] as const))(
   '%s draws a fault as soon as it is in the list of faults',
   async (_, labTest) => {
-    // Today's tests of the services take their random faults from the search.
+    // Today's tests take their random faults from the search.
     const { failure } = await runReference(labTest, [], labTest.shortRuns ? { edition: 9 } : {});
     expect(failure?.message).toContain('a server hiccups');
   },
