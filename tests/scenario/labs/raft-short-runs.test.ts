@@ -48,10 +48,17 @@ test('a delayed reply shows a matchIndex that is taken from the present log', as
 });
 
 test('a rule that is broken without harm is followed up', async () => {
-  const oneCommand = () => [raftRun(persistence, 3, (run) => run.recover())];
-  const find = 'if (reconcile(log, args.prevLogIndex, args.entries)) server.persist();';
-  const patch = { file: 'raft/append-entries.ts', find, replace: 'reconcile(log, args.prevLogIndex, args.entries);' };
-  const failure = await failureIn(oneCommand, [patch], { noted: ['raft.persist-before-reply'] });
+  // The next leader inherits an entry that all servers have, and commits it by counting.
+  const inherit = raftRun(log, 3, async (run) => {
+    const { cluster } = run;
+    const leader = await run.commit();
+    const letHear = cluster.cut(cluster.others(leader), [leader]);
+    run.submit(leader, 1);
+    await cluster.elapse(50);
+    await run.relyOn(cluster.others(leader));
+    letHear();
+  });
+  const failure = await failureIn(() => [inherit], labBug('R68').patches);
   expect(failure?.property).toBe('state machine safety');
   expect(failure?.actual).toContain('a step seems to break a rule of the paper');
 });

@@ -1,6 +1,7 @@
 import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
 import { premisesFor } from '../../../testkit/search/counterexamples/schedules.ts';
 import { runsOfSearch } from '../../../testkit/search/define-search.ts';
+import type { Premise } from '../../../testkit/servers/rules/premises.ts';
 import { FEATURES, type Features } from '../features.ts';
 import { ELECTION_SEARCH, LOG_SEARCH, PERSISTENCE_SEARCH, SNAPSHOTS_SEARCH } from '../search/search.ts';
 import { APPENDS, COMPACTS, delayedMessageRuns, IS_DEPOSED } from './delayed-messages.ts';
@@ -14,6 +15,8 @@ export interface RaftPart {
 }
 
 const { election, log, persistence, snapshots } = FEATURES;
+/** The other tests of the log set these up again and again. */
+const COMMON_PREMISES: readonly Premise[] = ['stale-candidate', 'minority-entry', 'lost-entry'];
 /** The search needs slow clocks to choose the winner of an election. */
 const WITH_CLOCKS = { skewsClocks: true };
 
@@ -29,7 +32,10 @@ export const ELECTION: RaftPart = {
 export const LOG: RaftPart = {
   features: log,
   shortRuns: [
-    premiseRuns(log, log.premises),
+    premiseRuns(
+      log,
+      log.premises.filter((premise) => !COMMON_PREMISES.includes(premise)),
+    ),
     delayedMessageRuns(log, APPENDS),
     slowElectionRuns(log),
     runsOfSearch(LOG_SEARCH, 1, WITH_CLOCKS),
@@ -51,7 +57,7 @@ export const SNAPSHOTS: RaftPart = {
   shortRuns: [
     delayedMessageRuns(snapshots, COMPACTS),
     restartRuns(snapshots, SNAPSHOT_CHANGES),
-    premiseRuns(snapshots, snapshots.premises),
+    premiseRuns(snapshots, [...premisesFor('snapshots'), 'conflict', 'stale-candidate']),
     runsOfSearch(SNAPSHOTS_SEARCH, 2, WITH_CLOCKS),
   ],
 };
