@@ -32,7 +32,7 @@ export function swarmTest({
     servers: 5,
     takesSnapshots,
     isExtra: true,
-    faults: ['leaders replaced', 'each kind of message delayed in turn', 'rigged elections', 'random faults'],
+    faults: ['leaders replaced', 'rigged elections', 'delayed messages', 'random faults'],
     minimum: { commits: hasCommands ? 2 : 0, elections: 1 },
     run: ({ cluster }) => changeLeaders(cluster, features),
     async end(cluster, phase) {

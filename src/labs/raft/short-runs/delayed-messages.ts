@@ -10,7 +10,6 @@ import { type RaftRun, raftRun, UNTIL_SNAPSHOT } from './raft-run.ts';
 
 /** A stage that takes longer is given up. */
 const STAGE_MS = 3_000;
-const HEARTBEAT_MS = 150;
 /** A program can invent any number of method names. */
 const KINDS_MAX = 6;
 const DIRECTIONS: readonly Direction[] = ['request', 'reply'];
@@ -153,15 +152,10 @@ class Workload {
     const run = this.#run;
     const { cluster } = run;
     const { log, watch, servers } = cluster;
-    const { hasCommands } = run.features;
     const first = await run.commit();
     const index = log.lastIndex + 1;
     run.submit(first, 1);
-    await this.#during(
-      'replication',
-      () => cluster.countApplied(index) === servers.length,
-      hasCommands ? STAGE_MS : HEARTBEAT_MS,
-    );
+    await this.#during('replication', () => cluster.countApplied(index) === servers.length);
     if (this.#isStopped) return;
 
     run.tell(`${first.spec.name}, the leader, is cut off for a while`);
@@ -178,11 +172,11 @@ class Workload {
     );
   }
 
-  async #during(stage: Stage, isOver: () => boolean, withinMs = STAGE_MS): Promise<void> {
+  async #during(stage: Stage, isOver: () => boolean): Promise<void> {
     this.#stage = stage;
     await new Promise<unknown>((resolve) => {
       this.#endStage = () => resolve(undefined);
-      void this.#run.cluster.watch.until(isOver, withinMs).then(resolve);
+      void this.#run.cluster.watch.until(isOver, STAGE_MS).then(resolve);
     });
     this.#stage = undefined;
   }

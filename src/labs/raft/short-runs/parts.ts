@@ -22,11 +22,7 @@ const WITH_CLOCKS = { skewsClocks: true };
 
 export const ELECTION: RaftPart = {
   features: election,
-  shortRuns: [
-    premiseRuns(election, election.premises),
-    delayedMessageRuns(election, IS_DEPOSED),
-    runsOfSearch(ELECTION_SEARCH, 1, WITH_CLOCKS),
-  ],
+  shortRuns: [premiseRuns(election, election.premises), runsOfSearch(ELECTION_SEARCH, 1, WITH_CLOCKS)],
 };
 
 export const LOG: RaftPart = {

@@ -51,7 +51,7 @@ export function raftRun(features: Features, servers: number, play: (run: RaftRun
 /** The steps that Raft's short runs share. They demand progress only of a connected majority, and give it ample time. */
 export class RaftRun {
   readonly cluster: RaftCluster;
-  readonly features: Features;
+  readonly #features: Features;
   readonly #reach: CommitReach;
   readonly #counterexamples: Counterexamples;
   readonly #story: string[] = [];
@@ -60,10 +60,16 @@ export class RaftRun {
   constructor(cluster: RaftCluster, features: Features, onStory: (story: string) => void) {
     const { world, faults, service, servers, random } = cluster;
     this.cluster = cluster;
-    this.features = features;
+    this.#features = features;
     this.#onStory = onStory;
     this.#reach = new CommitReach(cluster);
-    const options = { groups: () => [cluster], premises: [], crashes: features.crashes, skewsClocks: true, isPatient: true };
+    const options = {
+      groups: () => [cluster],
+      premises: [],
+      crashes: features.crashes,
+      skewsClocks: true,
+      isPatient: true,
+    };
     this.#counterexamples = new Counterexamples(world, options);
     // The checks rely on the partitions before them.
     faults.mayOmit = () => false;
@@ -81,7 +87,7 @@ export class RaftRun {
 
   /** Gives a server commands without waiting for them, if the part has any. */
   submit(server: SimNode, count: number): void {
-    for (let i = 0; i < count && this.features.hasCommands; i++) {
+    for (let i = 0; i < count && this.#features.hasCommands; i++) {
       const command = this.cluster.freshCommand();
       this.#reach.onSubmit(server, command);
       void this.cluster.world.call(server, 'start', [command]);
@@ -90,14 +96,14 @@ export class RaftRun {
 
   /** {@link submit}, as the search's schedules take it. */
   get write(): MoveOptions['write'] {
-    return this.features.hasCommands ? (leader, count) => this.submit(leader, count) : undefined;
+    return this.#features.hasCommands ? (leader, count) => this.submit(leader, count) : undefined;
   }
 
   /** Waits until the connected servers have a leader, and have applied so many new commands. */
   async commit(count = 1): Promise<SimNode> {
     const { cluster } = this;
     await expectLeader(cluster, PATIENTLY);
-    if (this.features.hasCommands) {
+    if (this.#features.hasCommands) {
       this.submit(await cluster.currentLeader(), count - 1);
       await cluster.agree(PATIENTLY);
     }
@@ -110,7 +116,7 @@ export class RaftRun {
     this.tell(`only ${majority.map(({ spec }) => spec.name).join(' and ')} are connected`);
     cluster.partition(majority);
     await expectLeader(cluster, PATIENTLY);
-    if (!this.features.hasCommands) return;
+    if (!this.#features.hasCommands) return;
     await expectCaughtUp(cluster);
     await cluster.agree(PATIENTLY);
   }

@@ -143,7 +143,10 @@ export class TwoQuorums {
 
   async #awaitRequestOf(actor: SimNode): Promise<void> {
     if (this.#group.watch.leads(actor)) return;
-    await nextMessage(this.#group.world, 'onSend', { matches: ({ from }) => from === actor, withinMs: ELECTION_MS / SLOW });
+    await nextMessage(this.#group.world, 'onSend', {
+      matches: ({ from }) => from === actor,
+      withinMs: ELECTION_MS / SLOW,
+    });
   }
 
   #first(role: Role): SimNode {
