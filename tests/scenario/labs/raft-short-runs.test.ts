@@ -48,17 +48,16 @@ test('a delayed reply shows a matchIndex that is taken from the present log', as
 });
 
 test('a rule that is broken without harm is followed up', async () => {
-  // The next leader inherits an entry that all servers have, and commits it by counting.
-  const inherit = raftRun(log, 3, async (run) => {
+  // A leader is elected again, and commits its entry of the earlier term by counting. Nobody has a rival entry.
+  const reElection = raftRun(log, 3, async (run) => {
     const { cluster } = run;
     const leader = await run.commit();
-    const letHear = cluster.cut(cluster.others(leader), [leader]);
+    cluster.partition();
     run.submit(leader, 1);
-    await cluster.elapse(50);
-    await run.relyOn(cluster.others(leader));
-    letHear();
+    await cluster.elapse(1_000);
+    await run.relyOn([leader, cluster.next(leader)]);
   });
-  const failure = await failureIn(() => [inherit], labBug('R68').patches);
+  const failure = await failureIn(() => [reElection], labBug('R68').patches);
   expect(failure?.property).toBe('state machine safety');
   expect(failure?.actual).toContain('a step seems to break a rule of the paper');
 });

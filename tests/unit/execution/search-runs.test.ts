@@ -38,9 +38,9 @@ test('the search has valid tokens with the largest seed', () => {
 test('in Go, every third seed holds goroutines', () => {
   const { test: search, steered } = planned(['3B'], { isGo: true }).at(-1);
   expect([1000, 1001, 1002].map((seed) => tokenOf(searchRun(search, seed, steered.holds)))).toEqual([
-    '3B/search@1000v9',
-    '3B/search@1001v9',
-    '3B/search@1002v9~holds.1',
+    '3B/search@1000v11',
+    '3B/search@1001v11',
+    '3B/search@1002v11~holds.1',
   ]);
 });
 
