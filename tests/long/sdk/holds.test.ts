@@ -53,7 +53,7 @@ describe.skipIf(!hasGo())('holds of goroutines', () => {
     expect(failed.failure?.property).toBe('only leaders send entries');
     expect(codeAt(cwd, failed.failure?.actual ?? '')).toContain('// the gap');
 
-    const token = `2B/swarm@${failed.seed}v9~holds.1`;
+    const token = `2B/swarm@${failed.seed}v11~holds.1`;
     const screen = await labs(['explain', token], { cwd });
     expect(codeAt(cwd, /pauses goroutine .*/.exec(screen.stdout)?.[0] ?? '')).toContain('// the gap');
     const explained = await labs(['explain', token, '--all'], { cwd });
