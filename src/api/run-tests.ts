@@ -1,24 +1,15 @@
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text as readText } from 'node:stream/consumers';
-import { fileURLToPath } from 'node:url';
+import { type CommandOptions, flagsOf } from './command-options.ts';
+import { startProgram } from './start-program.ts';
 
 /** Except for `cwd` and `signal`, these are the options of `labs test` with the same names. */
-export interface RunTestsOptions {
-  /** The folder in which the command runs. */
-  cwd?: string;
+export interface RunTestsOptions extends CommandOptions {
   /** Stops the tests. `runTests` then rejects with the signal's reason. */
   signal?: AbortSignal;
-  submission?: string;
-  config?: string;
-  course?: string;
-  seed?: number;
-  seeds?: number;
-  jobs?: number;
 }
 
 /** The main fields of the JSON report. `report.schema.json` describes all of them. */
@@ -53,16 +44,6 @@ export interface TestResult extends Report {
   text: string;
 }
 
-const FLAGS: readonly string[] = [
-  'submission',
-  'config',
-  'course',
-  'seed',
-  'seeds',
-  'jobs',
-] satisfies (keyof RunTestsOptions)[];
-const PROGRAM = fileURLToPath(new URL('../../bin/labs.js', import.meta.url));
-
 /**
  * Runs `labs test`, and returns its JSON report.
  *
@@ -70,32 +51,16 @@ const PROGRAM = fileURLToPath(new URL('../../bin/labs.js', import.meta.url));
  * @throws if the tests cannot run: a name is unknown, a scenario does not load, or the code does not build.
  */
 export async function runTests(names: string | readonly string[], options: RunTestsOptions = {}): Promise<TestResult> {
-  const { cwd, signal, ...flags } = options;
+  const { signal, ...others } = options;
   if (signal !== undefined && typeof signal?.throwIfAborted !== 'function')
     throw new TypeError(`runTests expects an AbortSignal as its signal, but got ${String(signal)}`);
-  const words = Object.entries(flags).flatMap(([key, value]) => {
-    if (!FLAGS.includes(key))
-      throw new TypeError(`runTests has no option '${key}'; it has cwd, signal, ${FLAGS.join(', ')}`);
-    return value === undefined ? [] : `--${key}=${value}`;
-  });
-  if (cwd !== undefined && !existsSync(cwd)) throw new Error(`runTests cannot run in ${cwd}: there is no such folder`);
+  const flags = flagsOf('runTests', others, ['signal']);
   const folder = await mkdtemp(join(tmpdir(), 'labs-report-'));
   try {
     const file = join(folder, 'report.json');
-    const args = [
-      PROGRAM,
-      'test',
-      '--no-color',
-      '--no-background',
-      `--report=json=${file}`,
-      ...words,
-      '--',
-      names,
-    ].flat();
+    const args = ['test', '--no-color', '--no-background', `--report=json=${file}`, ...flags, '--', names].flat();
     signal?.throwIfAborted();
-    // The command ends when its input closes, which also happens if this process is killed.
-    const child = spawn(process.execPath, args, { cwd, env: { ...process.env, LABS_ENDS_WITH_INPUT: '1' } });
-    const stop = (): void => void child.stdin.destroy();
+    const { child, stop } = startProgram('bin/labs.js', args, { cwd: options.cwd });
     signal?.addEventListener('abort', stop);
     const [text, errors, [exitCode]] = await Promise.all([
       readText(child.stdout),

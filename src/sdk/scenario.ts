@@ -221,5 +221,7 @@ export function scenario<Name extends ScenarioName>(
 ): void;
 export function scenario(name: string): void {
   // `labs` links its own function into a scenario, so only other programs get here.
-  throw new Error(`only labs can run the scenario ${name}: use \`labs test\`, or runTests from labs-6824`);
+  throw new Error(
+    `only labs can run the scenario ${name}: save it in a file whose name ends in .scenario.ts, beside your code. Then \`labs test\` runs it, and so does labs.test.ts in Vitest`,
+  );
 }

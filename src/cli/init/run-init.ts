@@ -13,6 +13,7 @@ import { packTool } from '../pack-tool.ts';
 import { placeWorkspace, requireRoom } from './place-workspace.ts';
 import { GO_LAYOUTS } from './write-go-workspace.ts';
 import { writeInstructions } from './write-instructions.ts';
+import { writeTestFile } from './write-test-file.ts';
 
 /** Modules of the SDK that are copied into a workspace, so that an editor can check the code without any installation. */
 const SDK_MODULES = [
@@ -51,6 +52,7 @@ export function runInit(folder: string, { isGo = false, course: year }: InitOpti
   else {
     fitCourse(draft, course);
     writeInstructions(draft, course);
+    writeTestFile(draft, course);
     addSdk(draft);
     addTool(draft);
   }

@@ -1,0 +1,67 @@
+import type { ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { text as readText } from 'node:stream/consumers';
+import type { Answers, Frame, ListedPart, Outcome } from '../cli/vitest/messages.ts';
+import { startProgram } from './start-program.ts';
+
+/** A process that plans as `labs test` does, and then makes one round. */
+export class LabsProcess {
+  readonly #child: ChildProcess;
+  readonly #stop: () => void;
+  readonly #answers: Answers = {};
+  readonly #firstAnswer: Promise<unknown>;
+  /** All that the process has printed, once it has ended. */
+  readonly #output: Promise<string>;
+
+  constructor(flags: readonly string[], cwd: string) {
+    const { child, stop } = startProgram('dist/program/cli/vitest/vitest-main.js', flags, { cwd, hasChannel: true });
+    this.#child = child;
+    this.#stop = stop;
+    child.on('message', (answers: Answers) => Object.assign(this.#answers, answers));
+    this.#output = Promise.all([readText(child.stdout), readText(child.stderr), once(child, 'close')]).then(
+      ([text, errors]) => `${text}${errors}`.trim(),
+    );
+    this.#firstAnswer = Promise.race([once(child, 'message'), this.#output]);
+  }
+
+  async parts(): Promise<ListedPart[]> {
+    await this.#firstAnswer;
+    return this.#answers.parts ?? this.#fail();
+  }
+
+  /** Notes and warnings go to the console. */
+  async run(ids: readonly string[], signal: AbortSignal): Promise<Record<string, Outcome>> {
+    signal.addEventListener('abort', this.#stop);
+    try {
+      await this.parts();
+      // If the process has gone, its output tells why.
+      this.#child.send(ids, () => {});
+      const output = await this.#output;
+      signal.throwIfAborted();
+      if (this.#answers.outcomes === undefined) return await this.#fail();
+      if (output !== '') console.warn(output);
+      return this.#answers.outcomes;
+    } finally {
+      signal.removeEventListener('abort', this.#stop);
+    }
+  }
+
+  async #fail(): Promise<never> {
+    const output = await this.#output;
+    const { signalCode, exitCode } = this.#child;
+    const end = exitCode === null || output === '' ? `the process has ended with ${signalCode ?? exitCode}` : '';
+    throw errorAt(`${output}\n${end}`.trim(), this.#answers.errorFrames ?? []);
+  }
+}
+
+/** An error whose stack has only these places in the student's files. */
+export function errorAt(message: string, frames: readonly Frame[]): Error {
+  const name = 'labs';
+  const lines = frames.map(({ method, file, line, column }) => {
+    const place = `${file}:${line}:${column}`;
+    return `    at ${method === '' ? place : `${method} (${place})`}`;
+  });
+  // Without `stacks`, Vitest would apply its source map to a file that a unit test imports, and arrive at another line.
+  const stacks = frames.map((frame) => ({ ...frame, file: frame.file.replaceAll('\\', '/') }));
+  return Object.assign(new Error(message), { name, stack: [`${name}: ${message}`, ...lines].join('\n'), stacks });
+}

@@ -1,0 +1,29 @@
+/** A line of a stack, with the fields that Vitest has for one. The file is an absolute path. */
+export interface Frame {
+  method: string;
+  file: string;
+  line: number;
+  column: number;
+}
+
+export interface ListedPart {
+  id: string;
+  name: string;
+  /** The ids of its tests. */
+  tests: string[];
+}
+
+export type Outcome =
+  | { verdict: 'passed' }
+  | { verdict: 'skipped'; reason: string }
+  | { verdict: 'failed'; message: string; frames: Frame[] };
+
+/**
+ * What `vitest-main.ts` sends. It lists the parts, waits for the ids of the tests to run, sends their outcomes, and ends.
+ * After an error, it prints the error and sends only its places.
+ */
+export interface Answers {
+  parts?: ListedPart[];
+  outcomes?: Record<string, Outcome>;
+  errorFrames?: Frame[];
+}

@@ -1,0 +1,58 @@
+import { known } from '../../base/assert.ts';
+import { printNotes } from '../../base/print-notes.ts';
+import { whereToStart } from '../../plan/not-begun.ts';
+import { type Plan, withOnlyTests } from '../../plan/plan.ts';
+import { runContext } from '../../plan/run-context.ts';
+import { asidesIn } from '../../report/asides.ts';
+import { causesOf } from '../../report/causes.ts';
+import { makeDocument, type ReportDocument } from '../../report/document.ts';
+import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
+import { explainRound, layersOf } from '../../round/explain-round.ts';
+import { type Reuse, withReuse } from '../../round/reuse.ts';
+import { finalPlan } from '../../round/stand-ins.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
+import { noteLastRun } from '../last-run.ts';
+import { isolationOf } from '../run-tests/isolation-of.ts';
+import { openRound } from '../run-tests/open-round.ts';
+import type { Outcome } from './messages.ts';
+import { outcomesFor, warningsIn } from './outcomes-for.ts';
+
+/** Runs some of the listed tests in one round. Those that the plan lacks are not begun. @throws LabsError when no lab builds. */
+export async function runChosen(plan: Plan, ids: readonly string[]): Promise<Record<string, Outcome>> {
+  const isPlanned = (id: string): boolean => plan.tests.some(({ test }) => test.id === id);
+  const begun = ids.filter(isPlanned);
+  const skipped = Object.fromEntries(ids.filter((id) => !isPlanned(id)).map((id) => [id, notBegunOutcome(id, plan)]));
+  if (begun.length === 0) {
+    // Vitest's usual report has no reasons for skipped tests.
+    const next = plan.notBegun.plannedRuns.find(({ test }) => ids.includes(test.id))?.test.id ?? known(ids[0], 'test');
+    printNotes('note', [notBegunOutcome(next, plan).reason]);
+    return skipped;
+  }
+  const originals = plan.tests.flatMap(({ test }) => (test.ports?.some(({ id }) => begun.includes(id)) ? test.id : []));
+  const chosen = withOnlyTests(plan, [...begun, ...originals]);
+  const document = await withReuse(plan.settings, (reuse) => documentOf(chosen, reuse));
+  const causes = causesOf(document);
+  noteLastRun(plan.workspace.submission.folder, document, causes, plan.settings.code);
+  for (const warning of warningsIn(causes)) console.error(warning);
+  return { ...skipped, ...outcomesFor(begun, document, causes) };
+}
+
+function notBegunOutcome(id: string, { workspace: { config, submission } }: Plan): Outcome & { verdict: 'skipped' } {
+  const entry = config.course.tests.find((test) => test.id === id)?.entry;
+  const advice = (entry && whereToStart(entry, submission)) ?? `\`labs test ${partOf(id)}\` tests it anyway`;
+  return { verdict: 'skipped', reason: `${partOf(id)} is not begun: ${advice}` };
+}
+
+async function documentOf(plan: Plan, reuse: Reuse): Promise<ReportDocument> {
+  const round = openRound(plan, { isolation: await isolationOf(plan), reuse });
+  const final = await finalPlan(plan, round.builds);
+  if (final !== plan) return documentOf(final, reuse);
+  await round.prepare();
+  const context = runContext(plan);
+  const results = await explainRound(round, await round.run({ onSchedule() {} }), context);
+  round.remember(results);
+  const layers = await layersOf(round, results);
+  const document = presentable(makeDocument(results, { ...context, layers }), MAX_TEXT_CHARS);
+  printNotes('note', [...asidesIn(document), ...round.notesOn(document, context)]);
+  return document;
+}
