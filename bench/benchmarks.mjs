@@ -9,6 +9,7 @@ export const BENCHMARKS = [
   'races',
   'edit-loop',
   'questions',
+  'vitest',
   'builds',
   'go-test',
   'ports',

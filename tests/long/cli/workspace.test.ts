@@ -26,6 +26,7 @@ describe('labs init', () => {
         "grading.config.json",
         "instructions",
         "kvraft.ts",
+        "labs.test.ts",
         "mapreduce.ts",
         "package.json",
         "raft.ts",
@@ -50,6 +51,7 @@ describe('labs init', () => {
       [name]: 'file:.labs/labs.tgz',
       labs: 'file:types/labs',
       typescript: expect.any(String),
+      vitest: expect.any(String),
     });
     execFileSync(process.execPath, [packagePath('node_modules', 'typescript-7', 'bin', 'tsc'), '-p', workspace]);
 
@@ -84,6 +86,7 @@ describe('labs init', () => {
       'example.scenario.ts',
       'kvraft1.ts',
       'kvsrv.ts',
+      'labs.test.ts',
       'lock.ts',
       'mapreduce.ts',
       'raft.ts',
