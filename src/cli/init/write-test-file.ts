@@ -3,12 +3,9 @@ import { join } from 'node:path';
 import type { Course } from '../../labs/courses/course.ts';
 
 const START = `// The labs' tests and your scenarios, for Vitest. Run \`npm install\` once, and then \`npx vitest\`.
-/// <reference types="vite/client" />
 import { openLabs } from 'labs-6824/vitest';
 import { describe, test, vi } from 'vitest';
 
-// Watch mode runs the tests again when one of these files changes.
-import.meta.glob(['./**/*.ts', './grading.config.json', '!./**/*.{d,test}.ts'], { query: '?raw' });
 // labs has its own limits for code that hangs.
 vi.setConfig({ testTimeout: 0 });
 

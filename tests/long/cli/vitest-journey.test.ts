@@ -134,7 +134,7 @@ describe.for([
 
   it('runs again after each edit in watch mode', async () => {
     solveRaft();
-    const words = ['node_modules/vitest/vitest.mjs', '--watch', '-t', 'initial-election'];
+    const words = ['node_modules/vitest/vitest.mjs', '--watch', '-t', 'initial-election|wrong-guess'];
     const vitest = spawn(node, words, { cwd: workspace, env: { ...env, PATH } });
     onTestFinished(() => void vitest.kill());
     let screen = '';
@@ -146,15 +146,14 @@ describe.for([
     }
     expect(await nextReport()).toMatch(/Tests +1 passed/);
 
-    add('raft/late.ts', 'export function check(): void { throw new Error("a new file"); }');
     const vote = readFileSync(join(workspace, 'raft/request-vote.ts'), 'utf8');
-    write(
-      'raft/request-vote.ts',
-      `import { check } from './late.ts';\n${vote.replace('if (lastLogTerm !==', 'check(); $&')}`,
-    );
-    expect(await nextReport()).toMatch(/a new file.*Tests +1 failed/s);
+    write('raft/request-vote.ts', vote.replace('if (lastLogTerm !==', 'if (server) throw new Error("no vote"); $&'));
+    expect(await nextReport()).toMatch(/no vote.*Tests +1 failed/s);
 
-    write('raft/late.ts', 'export function check(): void {}');
+    write('raft/request-vote.ts', vote);
     expect(await nextReport()).toMatch(/Tests +1 passed/);
+
+    add('mine.scenario.ts', SCENARIO);
+    expect(await nextReport()).toMatch(/mine.scenario.ts:5.*Tests +1 failed \| 1 passed/s);
   });
 });

@@ -34,6 +34,7 @@ describe('labs init', () => {
         "shardkv.ts",
         "tsconfig.json",
         "types",
+        "vitest.config.js",
       ]
     `);
 
