@@ -54,7 +54,7 @@ test.skipIf(!HAS_SANDBOX || !hasRedis())(
       join(ann, 'own.test.ts'),
       "import { ihash } from 'labs/mapreduce'; import { expect, test } from 'vitest'; test('ihash', () => expect(ihash('a')).toBe(1678518572));",
     );
-    succeed('npm run typecheck && npx vitest run', ann);
+    succeed('npm run typecheck && npx vitest run own.test.ts', ann);
 
     for (let left = MISTAKES; left.length > 0; ) {
       const screen = type('labs test 2A', ann);
