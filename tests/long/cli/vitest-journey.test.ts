@@ -80,6 +80,11 @@ describe.for([
     expect(inWorkspace('npx vitest list')).toMatch(/^labs.test.ts > 2A /m);
   });
 
+  it('has types for its test file', () => {
+    const options = '--ignoreConfig --noEmit --strict --skipLibCheck --module esnext --moduleResolution bundler';
+    expect(inWorkspace(`npx tsc ${options} labs.test.ts`)).toMatch(/^0: /);
+  });
+
   it('skips the labs that are not begun, and says where to start', () => {
     const { screen, tests, passed, failed } = run('');
     expect(screen).toMatch(/^0: .*2A is not begun: .*raft\.ts/s);
