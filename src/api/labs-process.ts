@@ -32,6 +32,8 @@ export class LabsProcess {
   /** Notes and warnings go to the console. */
   async run(ids: readonly string[], signal: AbortSignal): Promise<Record<string, Outcome>> {
     signal.addEventListener('abort', this.#stop);
+    // A worker of Vitest goes on when only the main process is killed.
+    process.once('disconnect', this.#stop);
     try {
       await this.parts();
       // If the process has gone, its output tells why.
@@ -43,6 +45,7 @@ export class LabsProcess {
       return this.#answers.outcomes;
     } finally {
       signal.removeEventListener('abort', this.#stop);
+      process.off('disconnect', this.#stop);
     }
   }
 
