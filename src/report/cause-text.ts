@@ -17,8 +17,8 @@ import type { FailureReport } from './document.ts';
 import { LAST_START } from './excerpt-paragraphs.ts';
 import { FINDING_WORDS } from './findings.ts';
 import { failsWithHolds } from './judgement.ts';
-import { placeText, sentenceAt } from './place-text.ts';
-import { codeIn, codeParagraphs } from './quoted-code.ts';
+import { placeText } from './place-text.ts';
+import { codeIn, codeParagraphs, type QuotedCode } from './quoted-code.ts';
 import { testName } from './test-name.ts';
 
 /** Width of a row's name with the spaces around it. */
@@ -36,7 +36,6 @@ const COMPARED_CHARS = 180;
 const WAITS_MAX = 2;
 /** The orders in which rows get room, on the scale of `excerpt-paragraphs.ts`. */
 const ROW_ORDERS: Readonly<Record<string, number>> = {
-  'leads to': 1,
   details: 1,
   scenario: 1,
   'short run': 2,
@@ -45,7 +44,7 @@ const ROW_ORDERS: Readonly<Record<string, number>> = {
   tests: 1,
   points: 1,
   hint: 3,
-  step: 3,
+  step: 0.1,
   // It comes first, because `actual` is unclear without it.
   expected: 0.9,
   when: 6,
@@ -54,6 +53,8 @@ const ROW_ORDERS: Readonly<Record<string, number>> = {
 };
 /** A rule that is proved broken says more than a second excerpt. */
 const RULE_ORDER = 2;
+/** The heading has the essence of these rows, so a small window prefers the code of a wrong step. */
+const OBSERVED = ['expected', 'actual', 'details'];
 /** If a table shows the call that has failed, a window has better uses for these rows. */
 const TOLD_BY_TABLE = ['expected', 'actual', 'where'];
 /** A test's advice comes right after the first line of code, and a step that a table has comes last. */
@@ -65,13 +66,12 @@ const COURSE_LABEL = 'the course’s test fails:';
 
 /** `raft.go:41:2: error: …`, as a compiler writes it. Editors need it on one line, so only a window breaks it. */
 export function causeHeading(cause: Cause, paint: ChalkInstance, columns?: number, aside = ''): string {
-  const proved = cause.failure.rootCause?.place;
-  const place = placeText(proved);
+  const place = placeText(cause.failure.rootCause?.place);
   const label = labelOf(cause);
   const head = `${paint.bold(place)}${(label === 'error' ? paint.red : paint.yellow).bold(`${label}:`)}`;
   // The aside stays whole, because it holds a command.
   const whole = aside.replaceAll(' ', '\u00a0');
-  const words = `${place}${label}: ${sentenceAt(proved, shownLine(sentenceOf(cause), 240))} ${whole}`.trimEnd();
+  const words = `${place}${label}: ${shownLine(sentenceOf(cause), 240)} ${whole}`.trimEnd();
   const text = wrapText('', words, columns, 2).replace(`${place}${label}:`, () => head);
   return aside === '' ? text : text.replace(whole, paint.dim(aside));
 }
@@ -96,7 +96,7 @@ export function causeText(cause: Cause, style: CauseStyle, rows: number = Number
 export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boolean = true): Paragraph[] {
   const { paint, columns, namesTests = true, linesMax = ROW_LINES_MAX } = style;
   const { kind, rootCause } = cause.failure;
-  const quoted = codeIn(cause.failure);
+  const quoted = withStep(codeIn(cause.failure));
   const code = codeParagraphs(quoted, { paint, columns, isFitted });
   const seen = quoted.excerpts.filter((each) => !each.isGuess || hasRunLines([each]));
   const facts = new Map(ownRows(cause));
@@ -126,7 +126,8 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
       .filter(
         (line) => line !== '' && !said.some((each) => each && (line.endsWith(each) || each.endsWith(`: ${line}`))),
       );
-    const order = name === 'hint' ? hintOrder : undefined;
+    const isBehindStep = quoted.mistake !== undefined && OBSERVED.includes(name);
+    const order = name === 'hint' ? hintOrder : isBehindStep ? LAST_START : undefined;
     return rowParagraphs(name, lines, { paint, linesMax: Math.max(linesMax, most), order });
   });
   return [
@@ -139,6 +140,14 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
     ...(code[0] && rows[0] ? [{ head: '', text: '', rank: 'proof', order: BLANK_ORDER, under: rows[0] } as const] : []),
     ...rows,
   ];
+}
+
+/** The wrong step introduces the first excerpt, unless that has a sentence of its own or is the place of a crash. */
+function withStep(code: QuotedCode): QuotedCode {
+  const [first, ...others] = code.excerpts;
+  if (first === undefined || code.mistake === undefined || first.lead !== undefined) return code;
+  if (code.excerpts.some(({ lead }) => lead === code.mistake)) return code;
+  return { ...code, excerpts: [{ ...first, lead: code.mistake }, ...others] };
 }
 
 type Row = [name: string, text: string];
@@ -213,12 +222,12 @@ function ownRows(cause: Cause): Row[] {
   const isOriginal = cause.failure.property === TEST_PASSES;
   const isKnown = rootCause?.mistake !== undefined;
   const isRepeated = isOriginal && shownLine(headlineOf(actual)).startsWith(message.slice(0, HEADLINE_CHARS));
-  const isTold = isKnown || (wasStopped(cause) && rootCause?.stall !== undefined);
+  const isTold = wasStopped(cause) && rootCause?.stall !== undefined;
   // Nobody needs to be told that code should not crash, hang or race.
   const isObvious = isOriginal || kind === 'crash' || kind === 'build' || cause.failure.stack.length > 0;
   const seen = kind === 'build' && actual === message ? undefined : isRepeated ? belowHeadline(actual) : actual;
   return Object.entries({
-    'leads to': isKnown ? message : undefined,
+    step: rootCause?.mistake,
     ...(!isTold && (isObvious || expected === '' ? { details: seen } : { expected, actual: seen })),
     where: isOriginal ? testersPlaces(cause.failure) : undefined,
     scenario: scenario && !(rootCause && raisedAt(cause.failure)) ? showScenarioLine(scenario) : undefined,

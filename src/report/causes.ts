@@ -138,7 +138,7 @@ export function lookAlikeOf({ severity, failure }: Cause, causes: readonly Cause
   return causes.find((cause) => cause.severity === 'error' && isAlike(cause.failure));
 }
 
-/** The sentence of a cause: the wrong step if it is known, else what has come of it. */
+/** The sentence of a cause: the failure that was observed, whatever is known about its reasons. */
 export function sentenceOf(cause: Cause): string {
   const { kind, message, rootCause } = cause.failure;
   const isOnlyOurs = cause.severity === 'error' && !cause.failsCourse && cause.run.portOf !== undefined;
@@ -146,8 +146,8 @@ export function sentenceOf(cause: Cause): string {
   if (ofCompiler !== undefined) return `${isOnlyOurs ? 'with our tester, ' : ''}${message}: ${ofCompiler}`;
   // The tester cannot see a stuck goroutine, so its message may be about another bug than the one at this place.
   const isAlsoStuck = cause.run.suite === 'handout' && cause.failure.cause === 'deadlock' && kind !== 'liveness';
-  if (isAlsoStuck && rootCause?.place && !rootCause.mistake) return `a goroutine hangs, and the test fails: ${message}`;
-  return rootCause?.mistake ?? message;
+  if (isAlsoStuck && rootCause?.place) return `a goroutine hangs, and the test fails: ${message}`;
+  return message;
 }
 
 /** The word before a cause's sentence. A run without a verdict says nothing against the code, so it is no error. */

@@ -99,13 +99,6 @@ function tableParagraphs({ title, rows }: FactTable, order: number, columns: num
   return [{ head: '', text: '', rank: 'proof', order: LAST_START, under: together[0] }, ...together];
 }
 
-/** The line that names a failure's first excerpt. If only its function is proved, its main line is just the likeliest one. */
-export function firstTitleLine(excerpt: Omit<Excerpt, 'context'>, place: ProvedPlace | undefined): number {
-  const isOfFunction =
-    place?.function !== undefined && excerpt.file === place.file && excerpt.function === place.function;
-  return isOfFunction && !excerpt.isGuess ? place.line : excerpt.line;
-}
-
 /** `raft.go:41, in vote (a guess)` */
 function excerptTitle({ file, line, function: name, isGuess }: Omit<Excerpt, 'context'>): string {
   return `${file}:${line}${name === undefined ? '' : `, in ${name}`}${isGuess ? ' (a guess)' : ''}`;
@@ -160,8 +153,7 @@ function paragraphsOf(
     rowsMax: head === '' ? text.split('\n').length : 3,
     under,
   });
-  const isOfHeading =
-    start === 0 && file === place?.file && (main === place.line || excerpt.function === place.function);
+  const isOfHeading = start === 0 && file === place?.file && lines.some(({ line }) => line === place.line);
   // These come with the main line, or not at all.
   const above = (text: string, under?: Paragraph, head = ''): Paragraph => ({
     head,
@@ -172,9 +164,7 @@ function paragraphsOf(
   });
   const blank = isCompact ? paragraph('', LAST_START) : start === 0 ? paragraph('', ORDER.blank) : above('');
   const sentence = lead === undefined || isCompact ? undefined : above(`${lead}:`, blank);
-  const name = paint.dim(
-    excerptTitle({ ...excerpt, line: start === 0 && !isCompact ? firstTitleLine(excerpt, place) : main }),
-  );
+  const name = paint.dim(excerptTitle(excerpt));
   const usualTitle = isOfHeading && !titlesAll && !excerpt.isGuess ? sentence : above(name, sentence ?? blank, '  ');
   // A table leaves few rows, so the sentence then shares that of the title.
   const title = isCompact
@@ -182,7 +172,7 @@ function paragraphsOf(
     : usualTitle;
   const gutter = (mark: string, number: number | '') => paint.dim(`${mark} ${String(number).padStart(width)} │ `);
   const rows = lines.map((line) => {
-    const isPlace = isOfHeading && line.line === place.line && place.function === undefined;
+    const isPlace = isOfHeading && line.line === place.line;
     const { code, values } = codeRows(line, { paint, room: columns - width - 5, isPlace, isMain: line.line === main });
     const text = code.map((row, at) => (at === 0 ? gutter(isPlace ? '>' : ' ', line.line) : gutter(' ', '')) + row);
     return {

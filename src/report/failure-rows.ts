@@ -44,6 +44,5 @@ export function failureRows(failure: FailureReport, columns?: number): (readonly
 function provedPlace({ kind, rootCause }: FailureReport): string | undefined {
   // The output of a compiler names its own lines.
   if (kind === 'build' || rootCause?.place === undefined) return undefined;
-  const { file, line, function: name } = rootCause.place;
-  return `${file}:${line}${name === undefined ? '' : `: in ${name}`}`;
+  return `${rootCause.place.file}:${rootCause.place.line}`;
 }

@@ -7,8 +7,3 @@ export const NO_PLACE = 'unknown: no line of your code is proved wrong';
 export function placeText(place: ProvedPlace | undefined): string {
   return place === undefined ? '' : `${place.file}:${place.line}:${place.column}: `;
 }
-
-/** A heading's sentence. If the place is a whole function, the sentence says so: `in AppendEntries: server 1 …`. */
-export function sentenceAt(place: ProvedPlace | undefined, sentence: string): string {
-  return place?.function === undefined ? sentence : `in ${place.function}: ${sentence}`;
-}

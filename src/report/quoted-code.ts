@@ -42,7 +42,7 @@ export function codeParagraphs(
   { excerpts, table, place, mistake }: QuotedCode,
   { isFitted, ...setting }: Omit<ExcerptSetting, 'isMistakeKnown' | 'place'> & { isFitted: boolean },
 ): CodeParagraph[] {
-  const isMistakeKnown = mistake !== undefined && place !== undefined;
+  const isMistakeKnown = mistake !== undefined;
   const all = excerptParagraphs(excerpts, { ...setting, place, isMistakeKnown }, table);
   return all.filter((each) => isFitted || isNear(each, all));
 }

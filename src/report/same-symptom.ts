@@ -17,10 +17,10 @@ function isAlike(original: FailureReport, port: FailureReport): boolean {
     const [innermost] = linesOf(port);
     return innermost !== undefined && linesOf(original).includes(innermost);
   }
-  const { rule, place, breaks } = original.rootCause ?? {};
+  const { rule, place, breaks, isExamined } = original.rootCause ?? {};
   if (rule !== undefined && rule === port.rootCause?.rule) return true;
-  // Without statements, a run may show only a later step of the same mistake. One with a place has its own proof.
-  if (place !== undefined && port.rootCause?.rule !== undefined) return false;
+  // Without statements, a run may show only a later step of the same mistake. An examined one has its own proof.
+  if ((place ?? (isExamined && rule)) !== undefined && port.rootCause?.rule !== undefined) return false;
   const hangs = port.kind === 'liveness' || port.cause === 'repeats';
   if (original.kind === 'liveness') return hangs;
   return breaks === undefined || hangs === (breaks === 'liveness');
@@ -39,6 +39,6 @@ function linesOf({ stack }: FailureReport): string[] {
 export function knowsMore(port: FailureReport, original: FailureReport): boolean {
   const { place, mistake } = original.rootCause ?? {};
   if (original.kind === 'build') return false;
-  if (mistake !== undefined) return place === undefined && port.rootCause?.mistake !== undefined;
+  if (mistake !== undefined) return place === undefined && port.rootCause?.place !== undefined;
   return place === undefined || port.rootCause?.mistake !== undefined;
 }

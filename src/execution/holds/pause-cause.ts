@@ -16,7 +16,7 @@ export function withPause(cause: RootCause, remarks: readonly Remark[], quote: Q
   if (heading === undefined || site === undefined || paused === undefined) return cause;
   const { file, line, column } = paused;
   const isOther = (other: QuotedLine) => other.file !== file || other.line !== line;
-  if (cause.place !== undefined && cause.place.function === undefined) {
+  if (cause.place !== undefined) {
     const proved = cause.lines.filter(({ isGuess }) => !isGuess);
     const noted = { ...paused, note: 'one pause before this line fails the test' };
     const lines = proved.every(isOther) ? [...proved, noted] : proved.map((each) => (isOther(each) ? each : noted));

@@ -9,34 +9,18 @@ import { sameCallAs } from './excerpt-of.ts';
 import { messageBefore } from './message-before.ts';
 import { executionOf, type Passage, type Subject, subjectOf, type Traced } from './passage.ts';
 
-/** The statement that is proved wrong, or else the way that the wrong step has taken through its function. */
-export function ofWrongStep(traced: Traced): Passage[] {
-  const { full, sources } = traced;
-  const { trace } = sources;
-  const { stepPlace: place, wrongStep: wrong } = full;
-  if (place === undefined || wrong === undefined) return [];
-  const { firstLine, lastLine } = (place.function && trace.program.funcAt(place)) || {
-    firstLine: place.line,
-    lastLine: place.line,
+/** The statement that is proved wrong, and the other lines of its step that have a part in it. */
+export function ofWrongStep(traced: Traced, execution: Execution): Passage[] {
+  const own: Passage = {
+    subjects: [subjectOf(execution)],
+    context: messageBefore(traced.sources.trace.run, execution),
   };
-  const isThere = ({ stmt }: Execution) =>
-    stmt.func.file === place.file && stmt.line <= lastLine && stmt.lastLine >= firstLine;
-  const events = new Set([wrong.handledIn ?? wrong.event, wrong.event, ...full.suspects.map(({ event }) => event)]);
-  const [subject] = [...events].flatMap((event) => subjectIn(traced, event, isThere) ?? []);
-  if (subject?.execution === undefined) return [{ subjects: [place] }];
-  const own: Passage = { subjects: [subject], context: messageBefore(trace.run, subject.execution) };
-  // A request that is never answered stands at the last statement that it has reached.
-  const isUnanswered = wrong.isBlocked || (wrong.handledIn ?? wrong.event) !== wrong.event;
-  const end = isUnanswered ? trace.run.step(Math.max(wrong.event, subject.execution.step.event)) : undefined;
-  const last = end && trace.lastOfGoroutine(subject.execution, endOf(end));
-  if (last && isThere(last) && trace.program.effectsOf(last.stmt).includes('wait'))
-    return [{ ...own, subjects: [subjectOf(last, 'waits here')] }];
-  return [own, ...otherSide(traced, wrong), ...behind(traced, subject.execution)];
+  return [own, ...otherSide(traced, execution.step), ...behind(traced, execution)];
 }
 
 /** Without a place: the statement that has given what the failure is about. */
 export function ofKeyEvent(traced: Traced): Passage[] {
-  const { full, sources, cause } = traced;
+  const { full, sources } = traced;
   const { keyEvents, decisiveEvents, run } = full.explanation;
   const event = decisiveEvents[0] ?? keyEvents.findLast(({ role }) => role !== 'before')?.event;
   const keyEvent = keyEvents.find((each) => each.event === event);
@@ -51,7 +35,7 @@ export function ofKeyEvent(traced: Traced): Passage[] {
   const seen = delivery && sides.length > 0 ? subjectOf(delivery) : undefined;
   const subject = seen ?? subjectIn(traced, event, isOfActor) ?? guess;
   if (subject?.execution === undefined) return [];
-  const lead = keyEvent && keyEvent.text === cause.mistake?.step ? 'That step runs these lines' : keyEvent?.text;
+  const lead = keyEvent?.text;
   const own: Passage = { lead, subjects: [subject], context: messageBefore(run, subject.execution), isGuess: !seen };
   const others: Passage[] =
     guess && !seen && guess.execution?.stmt !== subject.execution.stmt

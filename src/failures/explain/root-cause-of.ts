@@ -30,7 +30,7 @@ const FACT_CHARS_MAX = 400;
 type Stall = NonNullable<RootCause['stall']>;
 
 /**
- * The cause of a failure. It has a place only with a proof: that of its wrong step, or else one that it names itself.
+ * The cause of a failure. Its place comes from a stack trace, or else from the statement that has done the wrong thing.
  *
  * @param full absent for a run that has not been repeated.
  */
@@ -50,11 +50,9 @@ export function rootCauseOf(
   const quote = (places: readonly NotedPlace[]) => places.flatMap((place) => quoted(place, files) ?? []);
   const inFolder = (places: readonly NotedPlace[]) =>
     quote(places.map((place) => ({ ...place, file: files.pathOf(place.file) })));
-  // A heading at the line of a crash speaks of the crash.
-  const isCrash = failure.thrown !== undefined && full?.stepPlace === undefined;
   // Without hints the rule has no words, but it still decides the place and the keys.
-  const rule = isCrash ? undefined : full?.wrongStep?.rule;
-  const broken = full && !isCrash ? brokenRule(full.explanation, full.failure ?? failure) : undefined;
+  const rule = full?.wrongStep?.rule;
+  const broken = full && brokenRule(full.explanation, full.failure ?? failure);
   const { remarks = [] } = failure;
   const remarkedAt = remarks.flatMap(({ stack = '', isWait }) => (isWait ? [] : placesIn(stack).slice(0, 1)));
   const remarked = quote(remarkedAt);
@@ -70,9 +68,9 @@ export function rootCauseOf(
         )
       : frames);
   const own = rule === 'export-fields' ? remarked : quote(callers);
-  const [ofStep] = inFolder(full?.stepPlace && rule !== 'export-fields' ? [full.stepPlace] : []);
-  const name = ofStep && full?.stepPlace?.function;
-  const place = placeOf(ofStep ?? own[0], name);
+  const { stmt } = full?.stepPlace ?? {};
+  const proved = [...own, ...inFolder(stmt ? [{ file: stmt.func.file, line: stmt.line }] : [])];
+  const place = placeOf(proved[0]);
   // Beside a proved place, idle goroutines say nothing unless the test has waited for them.
   const waitsMax = failure.kind === 'liveness' || failure.cause === 'deadlock' || full?.stall.length ? 1 : 0;
   const stall = stallFacts(failure, full, { quote, inFolder }).slice(0, place ? waitsMax : undefined);
@@ -87,7 +85,6 @@ export function rootCauseOf(
   }));
   const breaks = full?.explanation.run.record.original && full.failure?.kind;
   const guesses = failure.race === undefined ? [...unproved, ...remarked] : [];
-  const proved = [...(ofStep && name === undefined ? [ofStep] : []), ...own];
   const all = [
     ...proved.map((each) => ({ ...guesses.find((guess) => keyOf(guess) === keyOf(each)), ...each })),
     ...guesses.map((each) => ({ ...each, isGuess: true as const })),
@@ -155,16 +152,15 @@ function keysOf(failure: RunFailure, rule?: RuleName, place?: ProvedPlace, own?:
   if (rule === 'export-fields' || (unsentField !== undefined && place === undefined))
     return [unsentFieldKey(unsentField)];
   if (place === undefined) return rule ? [`rule ${rule}`] : [];
-  // One function may have several mistakes.
-  return [`rule ${rule ?? property} at ${keyOf(place)}`, ...(place.function === undefined ? [keyOf(place)] : [])];
+  return [`rule ${rule ?? property} at ${keyOf(place)}`, keyOf(place)];
 }
 
 function keyOf({ file, line }: ProvedPlace): string {
   return `line ${file}:${line}`;
 }
 
-function placeOf(at: QuotedLine | undefined, name?: string): ProvedPlace | undefined {
-  return at && { file: at.file, line: at.line, column: at.column, ...(name && { function: shownLine(name, 60) }) };
+function placeOf(at: QuotedLine | undefined): ProvedPlace | undefined {
+  return at && { file: at.file, line: at.line, column: at.column };
 }
 
 function quoted({ file, line, column, note }: NotedPlace, files: SourceFiles): QuotedLine | undefined {

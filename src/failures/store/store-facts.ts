@@ -2,7 +2,6 @@ import { basename } from 'node:path';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import type { FactTable, TableRow } from '../../testkit/lab-test/root-cause.ts';
-import type { KeyEvent } from '../obligations/key-event.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { shorten } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
@@ -48,13 +47,6 @@ export function storeFactsOf(trail: Trail, code: ParsedCode): StoreFacts {
   const table = tableOf(title, standstillRows(run, code, standstill));
   const showsFailure = standstill.clients.some((each) => each.operation === operation);
   return { trail, standstill, table: { ...table, showsFailure } };
-}
-
-/** A wrong answer proves no place if the value was gone by then, or if all the functions that apply an entry have a part in it. */
-export function isOnlySymptom({ trail: { run, answer }, story }: StoreFacts, { event, rule }: KeyEvent): boolean {
-  if (rule !== undefined || event !== answer?.replied || story?.operation.method !== 'get' || story.stores[1])
-    return false;
-  return Boolean(story.turn ?? story.leftBehind ?? (story.unread && run.step(event)?.applies));
 }
 
 /** The checker sees only results, so it cannot tell that a server still has the value. */

@@ -17,10 +17,7 @@ export interface QuotedLine {
 }
 
 /** The place in a heading, which the run proves. */
-export interface ProvedPlace extends Pick<QuotedLine, 'file' | 'line' | 'column'> {
-  /** Present if the proof reaches only the function that has handled the wrong step. `line` is then its first line. */
-  function?: string;
-}
+export type ProvedPlace = Pick<QuotedLine, 'file' | 'line' | 'column'>;
 
 /** What a goroutine has done at a line. `from` is a caller, and `then` a condition that was checked after an RPC. */
 export const LINE_ROLES = ['sends', 'from', 'then', 'loop', 'answers', 'checks', 'waits', 'returns'] as const;

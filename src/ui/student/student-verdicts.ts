@@ -6,10 +6,8 @@ import { asideLines } from '../../report/asides.ts';
 import { causeRows, reachOf } from '../../report/cause-text.ts';
 import { type Cause, causesOf, labelOf, sentenceOf } from '../../report/causes.ts';
 import { makeDocument, type ReportDocument } from '../../report/document.ts';
-import { firstTitleLine } from '../../report/excerpt-paragraphs.ts';
 import { gradedPart } from '../../report/graded-part.ts';
 import { judge } from '../../report/judgement.ts';
-import { sentenceAt } from '../../report/place-text.ts';
 import { codeIn, codeText } from '../../report/quoted-code.ts';
 import { type VerdictLine, verdictLines } from '../../report/verdict-lines.ts';
 import type { FinishedRun } from '../../verdict/run-result.ts';
@@ -113,14 +111,13 @@ function viewOf(cause: Cause, editor: string): CauseView {
   const { place, excerpts } = code;
   return {
     label: labelOf(cause),
-    sentence: sentenceAt(place, sentenceOf(cause)),
+    sentence: sentenceOf(cause),
     place: place && `${basename(place.file)}:${place.line}`,
     code: codeText(code, CODE_COLUMNS),
-    lines: excerpts.map((excerpt, at) => {
-      const { file } = excerpt;
-      const line = at === 0 ? firstTitleLine(excerpt, place) : excerpt.line;
-      return { place: `${basename(file)}:${line}`, link: `${editorLink(editor, resolve(file))}:${line}` };
-    }),
+    lines: excerpts.map(({ file, line }) => ({
+      place: `${basename(file)}:${line}`,
+      link: `${editorLink(editor, resolve(file))}:${line}`,
+    })),
     rows: causeRows(cause),
     reach: reachOf(cause),
     plannedRun: {

@@ -284,15 +284,14 @@ function RepetitionRate({ run, repetition }: { run: RecordedRun; repetition: Rep
   );
 }
 
-/** The line or the function that the run proves wrong. */
+/** The line that the run proves wrong. */
 function ProvedPlace({ page }: { page: PageState }) {
   const { data } = page;
   const { place } = data;
   if (place === undefined) return NO_PLACE;
   return (
     <code>
-      {place.function && `in ${place.function}, `}
-      <Place file={place.file} line={place.line} data={data} /> {!place.function && <Coloured text={place.text} />}
+      <Place file={place.file} line={place.line} data={data} /> <Coloured text={place.text} />
     </code>
   );
 }
