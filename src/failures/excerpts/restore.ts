@@ -7,7 +7,7 @@ import { describeMismatch, mismatchOf } from '../trail/replicas.ts';
 import type { Trail } from '../trail/trail.ts';
 import { timeOf } from '../waits/wait.ts';
 import { type Passage, subjectOf } from './passage.ts';
-import { mentions, serviceLinesIn, writerOf } from './service-lines.ts';
+import { mentions, serviceLinesIn } from './service-lines.ts';
 
 /** The first variable that differs after a restore, with the lines that have read and written the snapshot. */
 export function ofRestore(trace: Trace, { divergences, marks, operation }: Trail): Passage[] {
@@ -43,23 +43,4 @@ export function ofRestore(trace: Trace, { divergences, marks, operation }: Trail
         subjects: [{ ...subjectOf(line), execution: undefined }],
       };
     });
-}
-
-/** The call that has taken the snapshot of a restore, a later change of the key in that step, and the line that has encoded it. */
-export function ofSaving(trace: Trace, { holdings }: Trail, restoredAt: number | undefined): Passage[] {
-  const { run, program } = trace;
-  const restore = run.step(restoredAt);
-  const step = restore && savingOf(run, restore);
-  const coder = serviceLinesIn(trace, step).findLast(({ stmt }) => program.effectsOf(stmt).includes('encode'));
-  if (step === undefined || coder === undefined) return [];
-  const caller = trace.callerOf(coder)?.execution;
-  const writer = writerOf(
-    trace,
-    holdings.filter((each) => each.step === step),
-  );
-  const isLater = writer !== undefined && writer.position > coder.position && trace.ranOnce(writer);
-  const written = { ...subjectOf(coder), execution: undefined };
-  const lead = `${run.name(step.node)} takes that snapshot at ${timeOf(run, step.event)}`;
-  const later: Passage[] = isLater ? [{ subjects: [subjectOf(writer, 'runs after the snapshot')] }] : [];
-  return [{ lead, subjects: [caller?.step === step ? subjectOf(caller) : written] }, ...later, { subjects: [written] }];
 }

@@ -7,7 +7,7 @@ import type { Trail } from '../trail/trail.ts';
 import { timeOf } from '../waits/wait.ts';
 import { ofLongestWait } from './longest-wait.ts';
 import type { Passage, PassagesByRole, Traced } from './passage.ts';
-import { ofRestore, ofSaving } from './restore.ts';
+import { ofRestore } from './restore.ts';
 import { refusalOf, withGuards, writerOf } from './service-lines.ts';
 import { ofStall } from './stall.ts';
 import { FINAL, ofStandstill, onlyRetries } from './standstill.ts';
@@ -19,9 +19,7 @@ export function withStore(general: PassagesByRole, traced: Traced): PassagesByRo
   const { trace } = sources;
   const { trail, story, standstill } = full.store ?? {};
   const restore = trail && trail.failure.kind !== 'performance' ? ofRestore(trace, trail) : [];
-  const { rule, handledIn, event } = full.wrongStep ?? {};
-  const saving = trail && rule === 'restore-snapshot' && handledIn === null ? ofSaving(trace, trail, event) : [];
-  if (saving.length > 0) return { restore: saving };
+  const { rule } = full.wrongStep ?? {};
   // The run does not show whether the saving or the restoring has lost something.
   if (rule === 'restore-snapshot') {
     const coders = restore.flatMap(({ subjects, isAside }) => (isAside ? [] : { subjects }));

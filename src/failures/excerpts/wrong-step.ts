@@ -1,4 +1,5 @@
 import { applyOrder } from '../../contract/raft.ts';
+import { deciderOf } from '../explain/place-of-step.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { GUESSES_MAX, type Suspect } from '../slice/suspect.ts';
 import { type Execution, endOf, type Trace } from '../slice/trace.ts';
@@ -33,15 +34,22 @@ export function ofKeyEvent(traced: Traced): Passage[] {
   const actors = keyEvent ? goroutinesOf(sources.trace, keyEvent) : [];
   const isOfActor = (each: Execution) => isOwn(each) && actors.includes(sources.trace.goroutineAt(each));
   const seen = delivery && sides.length > 0 ? subjectOf(delivery) : undefined;
-  const subject = seen ?? subjectIn(traced, event, isOfActor) ?? guess;
+  const subject = seen ?? toldBy(sources.trace, subjectIn(traced, event, isOfActor) ?? guess);
   if (subject?.execution === undefined) return [];
   const lead = keyEvent?.text;
   const own: Passage = { lead, subjects: [subject], context: messageBefore(run, subject.execution), isGuess: !seen };
   const others: Passage[] =
-    guess && !seen && guess.execution?.stmt !== subject.execution.stmt
+    guess?.execution && !seen && actors.length > 0 && !isOfActor(guess.execution)
       ? [{ lead: 'Another goroutine runs in the same step', subjects: [guess], isGuess: true }]
       : [];
   return [own, ...sides, ...others, ...behind(traced, subject.execution)];
+}
+
+/** A setter's line says less than the call of it. */
+function toldBy(trace: Trace, subject: Subject | undefined): Subject | undefined {
+  const own = subject?.execution;
+  const decider = own && trace.writersIn(own.step).has(own.stmt) ? deciderOf(trace, own) : own;
+  return decider && decider !== own ? subjectOf(decider) : subject;
 }
 
 /** The goroutines of a step that have done what a key event says. Empty if the record does not show which ones have. */

@@ -123,7 +123,6 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
   get decisiveEvents(): number[] {
     const marked = [
       ...this.keyEvents.filter(({ role }) => role === 'mistake'),
-      ...this.keyEvents.filter(({ isMain }) => isMain),
       ...this.keyEvents.filter(({ isCause }) => isCause).reverse(),
     ];
     return [...new Set([...marked, ...(this.followed?.foci ?? [])].map(({ event }) => event))];

@@ -74,7 +74,7 @@ function asksPredicate(trace: Trace, execution: Execution): boolean {
 }
 
 /** A setter or a wrapper does what it is told, so the call is blamed for its statement. */
-function deciderOf(trace: Trace, execution: Execution, calls = 0): Execution {
+export function deciderOf(trace: Trace, execution: Execution, calls = 0): Execution {
   const { params, stmts, name } = execution.stmt.func;
   const isTold = params.length > 0 && name !== '' && stmts.length <= HELPER_STMTS_MAX && !stmts.some(decides);
   const isFollowed = (isTold || actsForCaller(execution.stmt.func)) && calls < CALLS_MAX;

@@ -3,11 +3,9 @@ import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { raftGroups } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
 import { attemptsOf } from '../record/requests.ts';
-import { SlicedRun } from '../slice/sliced-run.ts';
 import { type Trail, trailOf } from '../trail/trail.ts';
 import type { KeyEvent } from './key-event.ts';
 import type { Obligation, ToldFailure } from './obligation.ts';
-import { brokenChannelLock } from './progress/channel-locks.ts';
 import { allLemmas } from './proofs.ts';
 import { DAMAGE_SEARCHES } from './raft/state.ts';
 import { modelsOf, tell } from './raft/suspicions.ts';
@@ -57,11 +55,9 @@ export function accusationsIn(run: RecordedRun, code: ParsedCode): Accusation[] 
     subject: String(run.value(value)),
   }));
   const trails = [failure, ...ofOperations, ...ofKeys].flatMap((each) => trailOf(run, each, code) ?? []);
-  const channelLock = run instanceof SlicedRun ? brokenChannelLock(run.sources.trace) : undefined;
   return uniqueBy(
     [
       ...(raftGroups(run).length > 0 ? ofRaft() : []),
-      ...accusations(brokenChannelLock.name, channelLock && [channelLock]),
       ...trails.flatMap((trail) => tried(trail.isJob ? job : service, trail)),
     ],
     ({ by }) => by,

@@ -12,16 +12,10 @@ export interface KeyEvent extends Evidence, Focus {
   isOfRaft?: true;
   /** The field or variable that the step had to compare. */
   concerned?: string | undefined;
-  /** The event whose function is at fault, if that is another one. Null: the run does not show which function is. */
-  handledIn?: number | null;
-  /** True if the RPC's handler itself is at fault, also if it only calls other functions. */
-  isOfHandler?: true;
   /** May the mistake be in the statements of this step, too? */
   isCause?: true;
   /** True if the step belongs to a broken rule that nothing links to the failure, except that it came first. */
   isUnlinked?: true;
-  /** True for the likeliest of several causes. */
-  isMain?: true;
   /** Has the step only shown that something is missing? Then the waits tell which statement is in the way. */
   isOmission?: true;
   /** Is a goroutine held in the step? Then the text names the statement. */

@@ -12,13 +12,12 @@ import { holderOf } from '../slice/locks.ts';
 import { SlicedRun } from '../slice/sliced-run.ts';
 import { valueGiven } from '../slice/sources.ts';
 import { endOf } from '../slice/trace.ts';
+import { changeOutOfOrder } from '../trail/config-changes.ts';
 import { VALUE_END_CHARS } from '../trail/holdings.ts';
-import { isPassedOn, originsOn } from '../trail/origins.ts';
 import { touchesOf } from '../trail/touches.ts';
 import { namedReads, READ, type Trail } from '../trail/trail.ts';
 import type { KeyEvent } from './key-event.ts';
 import { asConsequence, consequence, firstOf, mistake, stepsOf, type ToldFailure } from './obligation.ts';
-import { brokenChannelLock } from './progress/channel-locks.ts';
 import { brokenInRaft, brokenOnTrail } from './proofs.ts';
 import { focusEvidence } from './raft/focus-evidence.ts';
 import { anyRule } from './raft/step-rules.ts';
@@ -67,12 +66,8 @@ function fromEarliest(keyEvents: readonly KeyEvent[]): readonly KeyEvent[] {
 }
 
 /** The step in which a stuck server's lock was last taken. What the other servers do afterwards is beside the point. */
-function whileStuck(run: RecordedRun, { kind, stuck, stack = '' }: ToldFailure): Diagnosed | undefined {
-  if (!(run instanceof SlicedRun)) return undefined;
-  if (stuck === undefined) {
-    const broken = kind === 'liveness' ? brokenChannelLock(run.sources.trace) : undefined;
-    return broken && { keyEvents: [broken] };
-  }
+function whileStuck(run: RecordedRun, { stuck, stack = '' }: ToldFailure): Diagnosed | undefined {
+  if (stuck === undefined || !(run instanceof SlicedRun)) return undefined;
   const { trace } = run.sources;
   const places = placesIn(stack);
   const locks = trace.program.stmts.filter(
@@ -113,13 +108,11 @@ function withMistake(run: RecordedRun, failure: ToldFailure, { repetition, trail
     named.length > 0 ? focused : lastStep(run, failure, trail).map((each) => focusEvidence(run, failure, each));
   if (trail !== undefined) {
     const wrong = brokenOnTrail(trail)?.filter(isStep) ?? [];
-    // The checker finds the two copies of a request by their text alone.
-    const others = wrong.some(({ index }) => index !== undefined) ? ending.filter(({ index }) => !index) : ending;
     // The checker of a job names the tasks that were involved, and does not know that they were right.
-    const told = trail.isJob ? others.filter(({ role }) => role !== 'before') : others;
+    const told = trail.isJob ? ending.filter(({ role }) => role !== 'before') : ending;
     if (wrong.length > 0) return { keyEvents: merged(told, wrong), trail };
     const judged = shown.flatMap((each) => (isOwnFault(trail, each) ? each : withoutMistake([each])));
-    return { keyEvents: withOrigins(judged, originsOn(trail)), trail };
+    return { keyEvents: withOrigins(judged, changeOutOfOrder(trail)), trail };
   }
   const unproved = shown.some(({ role }) => role === 'mistake') ? undefined : anyRule(facts);
   if (unproved !== undefined) return { keyEvents: merged(shown, unproved) };
@@ -132,6 +125,20 @@ function atItsMaker(evidence: KeyEvent, trail: Trail | undefined): KeyEvent {
   const { node, end } = trail?.operation ?? {};
   const isAnswer = evidence.role !== 'before' && evidence.client === node && trail?.failure.kind === 'safety';
   return isAnswer && end !== undefined && !isPassedOn(trail) ? keyEvent(trail.run, end, 'consequence') : evidence;
+}
+
+/** Has the clerk returned what a server replied? Otherwise it has made the result itself. */
+function isPassedOn({ run, operation, answer }: Trail): boolean {
+  const result = run.record.texts[operation?.value ?? -1] ?? '';
+  const returnsOldValue = operation?.method === 'append' && result.startsWith('"');
+  const replied = answer?.err === 'OK' || !answer?.err ? field(run.value(answer?.value), 'value') : answer.err;
+  const content = replied ?? (returnsOldValue ? run.value(answer?.value) : undefined);
+  const isEmptyWrite = content === '' && !READ.test(operation?.method ?? '') && !returnsOldValue;
+  // A read that returns a plain string has no way to pass on an error.
+  if (READ.test(operation?.method ?? '') && content === answer?.err && result.startsWith('"')) return false;
+  return (
+    answer !== undefined && (typeof content !== 'string' || isEmptyWrite || result.includes(JSON.stringify(content)))
+  );
 }
 
 /** A step that the checker has named keeps its words. */

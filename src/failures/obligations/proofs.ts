@@ -6,7 +6,6 @@ import {
   followsPaper,
   leaderCompleteness,
   logCompaction,
-  messageEconomy,
   startContract,
   stateMachineSafety,
   termMonotonic,
@@ -17,10 +16,10 @@ import { replicasAgree } from '../../contract/rsm.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { Trail } from '../trail/trail.ts';
 import type { KeyEvent } from './key-event.ts';
-import { assignsOnce, callsKnownMethods, tasksEnd } from './mapreduce/assignment.ts';
+import { callsKnownMethods } from './mapreduce/calls.ts';
 import { filesStayIntact, onlyOutputLooksLikeOutput, outputAppearsWhole } from './mapreduce/files.ts';
-import { keyReachesOutput, readsEveryFile, reducesKeyOnce } from './mapreduce/keys.ts';
-import { endsWhenDone, reducesAfterMaps, reportsLast, runsGivenTask, workersShareTasks } from './mapreduce/order.ts';
+import { reducesKeyOnce } from './mapreduce/keys.ts';
+import { endsWhenDone } from './mapreduce/order.ts';
 import { type Facts, firstBroken, type Obligation, type Proof, type ToldFailure } from './obligation.ts';
 import {
   callsReturn,
@@ -29,12 +28,10 @@ import {
   leaderAcceptsCommands,
   leaderSendsHeartbeats,
 } from './progress/calls.ts';
-import { sendsSparingly, stateStaysSmall } from './progress/costs.ts';
 import {
   adoptsTermOfReply,
   adoptsTermOfRequest,
   electionsHaveWinner,
-  followsOwnTerm,
   leaderStays,
   repliesWithTerm,
   skipsItself,
@@ -53,32 +50,17 @@ import {
   OF_ELECTIONS,
 } from './raft/step-rules.ts';
 import { raftHasServed } from './raft/under-service.ts';
-import {
-  admitsMaybe,
-  answersWhenDeposed,
-  confirmsAppliedWrites,
-  maybeNeedsRetry,
-  readsThroughLog,
-  triesEveryServer,
-} from './services/answers.ts';
+import { admitsMaybe, readsThroughLog } from './services/answers.ts';
 import { configurationsAreRight } from './services/configurations.ts';
-import { holderHasTakenLock, noticesOwnPut, releaseFreesLock } from './services/lock.ts';
+import { holderHasTakenLock, noticesOwnPut } from './services/lock.ts';
 import { freesMemory } from './services/memory.ts';
-import { retryKeepsNumber, writesHaveOwnIds } from './services/request-ids.ts';
-import { snapshotRestoresState } from './services/restored-state.ts';
-import {
-  controllersShareOnePlan,
-  everyShardHasGroup,
-  handoversKeepWrites,
-  shardHasOneOwner,
-} from './services/shards.ts';
-import { executesEveryEntry, submitReturnsOwnResult } from './services/submit.ts';
-import { changesAreExecuted, takesEffectOnce } from './services/values.ts';
+import { retryKeepsNumber } from './services/request-ids.ts';
+import { executesEveryEntry } from './services/submit.ts';
 
 /** Raft gets on if its calls return, if it has a leader that stays, and if that one's entries get on. */
 const PROGRESS: Proof = [
   skipsItself,
-  [leaderStays, followsOwnTerm, adoptsTermOfReply, repliesWithTerm],
+  [leaderStays, adoptsTermOfReply, repliesWithTerm],
   callsReturn,
   adoptsTermOfRequest,
   leaderAcceptsCommands,
@@ -89,7 +71,7 @@ const PROGRESS: Proof = [
   entriesProgress,
   leaderSendsHeartbeats,
 ];
-const STABLE_LEADER: Proof = [skipsItself, [leaderStays, followsOwnTerm, adoptsTermOfRequest], followersWait];
+const STABLE_LEADER: Proof = [skipsItself, [leaderStays, adoptsTermOfRequest], followersWait];
 
 /** By the name of a property: Figure 3 rests on Figures 2 and 13. */
 const RAFT: Readonly<Record<string, Proof>> = {
@@ -102,66 +84,28 @@ const RAFT: Readonly<Record<string, Proof>> = {
   [followsPaper.name]: [notedRule],
   [startContract.name]: [appendsOnlyCommands],
   [applyOrder.name]: [deliveryRules],
-  [logCompaction.name]: [snapshotTrimsLog, stateStaysSmall],
+  [logCompaction.name]: [snapshotTrimsLog],
   [logIsTrimmed.name]: [snapshotTrimsLog],
-  [messageEconomy.name]: [sendsSparingly],
   [replicasAgree.name]: [entriesProgress],
 };
 
-/** Replicas that have applied the same entries have the same state. */
-const SAME_STATE = [snapshotRestoresState, controllersShareOnePlan, executesEveryEntry, submitReturnsOwnResult];
-const WITHOUT_KEY = [changesAreExecuted, configurationsAreRight, freesMemory];
+const WITHOUT_KEY = [configurationsAreRight, freesMemory];
 const RESULTS: Proof<Trail> = [
-  [
-    admitsMaybe,
-    maybeNeedsRetry,
-    holderHasTakenLock,
-    confirmsAppliedWrites,
-    readsThroughLog,
-    shardHasOneOwner,
-    handoversKeepWrites,
-    retryKeepsNumber,
-    writesHaveOwnIds,
-    takesEffectOnce,
-    ...SAME_STATE,
-  ],
+  [admitsMaybe, holderHasTakenLock, readsThroughLog, retryKeepsNumber, executesEveryEntry],
   ...WITHOUT_KEY,
 ];
-const ANSWERS: Proof<Trail> = [
-  [
-    noticesOwnPut,
-    releaseFreesLock,
-    answersWhenDeposed,
-    triesEveryServer,
-    everyShardHasGroup,
-    shardHasOneOwner,
-    ...SAME_STATE,
-  ],
-  ...WITHOUT_KEY,
-];
+const ANSWERS: Proof<Trail> = [[noticesOwnPut, executesEveryEntry], ...WITHOUT_KEY];
 
-/** The order of the tasks decides what their files hold, and the files decide what a reduce task writes. */
-const INPUT: Proof<Trail> = [reportsLast, runsGivenTask, filesStayIntact, reducesAfterMaps];
-const OUTPUT: Proof<Trail> = [...INPUT, reducesKeyOnce, readsEveryFile, endsWhenDone, keyReachesOutput];
-const COMPLETION: Proof<Trail> = [runsGivenTask, tasksEnd, filesStayIntact, endsWhenDone];
+/** The files of the map tasks decide what a reduce task writes. */
+const OUTPUT: Proof<Trail> = [filesStayIntact, reducesKeyOnce, endsWhenDone];
+const COMPLETION: Proof<Trail> = [filesStayIntact, endsWhenDone];
 const JOB: Readonly<Record<string, Proof<Trail>>> = {
   [job.sequentialEquivalence.name]: OUTPUT,
-  // A task that is reported or started too early loses values, but writes no key twice.
-  [job.oneReducePerKey.name]: [
-    onlyOutputLooksLikeOutput,
-    runsGivenTask,
-    reducesKeyOnce,
-    filesStayIntact,
-    keyReachesOutput,
-  ],
-  [job.reduceAfterMaps.name]: [reducesAfterMaps],
+  [job.oneReducePerKey.name]: [onlyOutputLooksLikeOutput, reducesKeyOnce, filesStayIntact],
   [job.atomicOutput.name]: [outputAppearsWhole],
   [job.cleanOutput.name]: [onlyOutputLooksLikeOutput],
   [job.stableOutput.name]: [filesStayIntact, outputAppearsWhole, ...OUTPUT],
-  [job.exitWhenFinished.name]: [reportsLast, reducesAfterMaps, endsWhenDone],
-  [job.runOnce.name]: [assignsOnce],
-  [job.parallelMaps.name]: [workersShareTasks],
-  [job.parallelReduces.name]: [workersShareTasks],
+  [job.exitWhenFinished.name]: [endsWhenDone],
   [job.jobCompletion.name]: COMPLETION,
   [job.reExecution.name]: COMPLETION,
 };
@@ -212,6 +156,6 @@ function isSeenByClients({ run, failure: { kind, property, cause, evidence } }: 
 export function brokenOnTrail(trail: Trail): readonly KeyEvent[] | undefined {
   const { kind, property, stack } = trail.failure;
   if (!trail.isJob) return firstBroken(kind === 'liveness' ? ANSWERS : RESULTS, trail);
-  // A process that crashes or gives up may have been handed the wrong task or files.
-  return firstBroken([callsKnownMethods, ...(stack ? INPUT : []), ...(JOB[property] ?? [])], trail);
+  // A process that crashes or gives up may have been handed spoiled files.
+  return firstBroken([callsKnownMethods, ...(stack ? [filesStayIntact] : []), ...(JOB[property] ?? [])], trail);
 }

@@ -4,8 +4,6 @@ import { STEP_RULES } from '../../testkit/servers/rules/statements.ts';
 export const RULES = {
   ...STEP_RULES,
   'export-fields': 'an RPC carries only the fields whose names begin with a capital letter',
-  'release-channel':
-    'release a channel that you use as a lock exactly once on every path; a deferred release counts, too',
   // Elections
   'start-election':
     'a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)',
@@ -17,14 +15,10 @@ export const RULES = {
     'reset the election timer only on an RPC from the current leader, when you grant a vote, and when you start an election (Figure 2, Followers)',
   'keep-leader':
     'a leader sends heartbeats well within the election timeout, and each of them resets the election timer of its receiver (Figure 2, Leaders and Followers)',
-  'follow-leader':
-    'only a term below currentTerm is stale: an AppendEntries of the current term resets the election timer, even if its entries do not fit (Figure 2, AppendEntries and Followers)',
   'stay-leader':
     'only followers and candidates have an election timeout: a leader stays until it sees a higher term (Figure 4)',
   'send-heartbeats':
     'a leader sends heartbeats as soon as it is elected, and then at intervals well below the election timeout (Figure 2, Leaders)',
-  'limit-heartbeats':
-    'a leader sends each follower about ten heartbeats a second, and sends again at once only if there are entries to send',
   'call-in-parallel':
     'send RPCs to all peers in parallel, without waiting for any one of them: an RPC to a disconnected server can take seconds to fail (Raft §5.1)',
   'skip-self': 'a server does not send RPCs to itself: the list of peers includes it, so skip its own index',
@@ -78,24 +72,12 @@ export const RULES = {
     'a snapshot holds the whole state after the entry at its index, including the duplicate table; restore it on restart, and whenever Raft delivers one',
   'same-number':
     'a clerk numbers an operation once, and sends every retry with that number, also to another server or group',
-  'new-number':
-    'each clerk has an id of its own, and each of its writes a new number: servers take a request whose ids they know for a duplicate',
-  'move-duplicates': 'the duplicate table moves with its shard: a clerk may retry a write at the new group',
-  'stored-plan':
-    'a controller moves shards only for the configuration that is stored as the next one: if its put fails or returns ErrMaybe, it reads that key again',
   'stop-waiting':
     'a request must not wait forever: if the term changes, or a snapshot or another entry takes its index, reply that this server is not the leader',
-  'next-server': 'a clerk tries the next server when an RPC fails, or when a server replies that it is not the leader',
-  'own-entry':
-    'reply to a request when its own entry is applied: identify the entry by an id that is unique across servers and restarts',
-  'do-op-request':
-    'doOp() receives the submitted request, not the Op that wraps it in the log, and submit() returns what doOp() returned',
   'do-every-op':
     'execute every entry that Raft delivers exactly once, on followers too, even if no request is waiting for it',
   'err-maybe':
     'whenever a clerk has to send a request again, the earlier one may have been executed: if a retry gets ErrVersion, return ErrMaybe',
-  'only-maybe':
-    'a clerk retries a put until it gets a reply, and returns ErrMaybe only if that is ErrVersion and the request was sent more than once',
   'lock-maybe': 'after ErrMaybe, read the key again: you hold the lock if and only if the value is your own unique id',
   'lock-refused': 'a put that is refused has not taken the lock: check its result, and try again',
   'lock-release':
@@ -103,39 +85,17 @@ export const RULES = {
   'lock-mark': 'each client identifies itself in the lock’s value by its own random id',
   'lock-free': 'acquire a lock with the version at which you saw it free',
   'lock-name': 'locks with different names have different keys',
-  'shard-number':
-    'for each shard a group remembers the latest configuration number, even after deleting the shard and in its snapshot: it rejects older requests, and executes none twice',
-  'assign-every-shard':
-    'the bug is in the shard controller: as long as there is a group, every configuration assigns every shard to one',
   'copy-config':
     'a configuration never changes once it exists: the next one needs its own copy of the groups and the shards',
   'same-config':
     'all replicas must compute the same configuration: sort the gids, break ties by gid, and let nothing depend on the iteration order of a map',
-  'move-in-order':
-    'a controller freezes a shard, installs it at its new group, and only then deletes it at the old one',
-  'serve-installed':
-    'a group serves a shard once it has applied InstallShard, even if the shard is empty or was frozen there before',
-  'refuse-frozen':
-    'from FreezeShard on, also after DeleteShard, a group answers requests for that shard with ErrWrongGroup; check this when their entries are applied',
   // MapReduce
   'rpc-name':
     'an RPC is named after the registered type and its exported method, such as Coordinator.GetTask, which takes the arguments and a pointer to the reply, and returns an error',
-  'report-task':
-    'a worker reports every task that it finishes, even one without any input, before it asks for the next',
-  'count-report':
-    'a task is finished when its worker reports it: compare what the report contains with what the coordinator checks, and let no timeout reopen the task',
-  'read-intermediate':
-    'a reduce task reads the files that the map tasks wrote: use the same names on both sides, in the current directory',
-  'report-last': 'a worker reports a task only when its files are complete and have their final names',
-  'fresh-reply':
-    'use a new reply struct for every RPC: a field whose value is zero is not sent, so it keeps its old value',
-  'task-timeout': 'the coordinator reassigns a task that is still unfinished ten seconds after it was assigned',
-  'assign-once': 'each reply names a task that no worker has, or one that has been unfinished for ten seconds',
   'output-name': 'the output of reduce task X is named mr-out-X, and no other file has a name that begins with mr-out',
   'own-files': 'each task has files of its own: mr-X-Y for map task X and reduce task Y, and mr-out-Y for the output',
   'group-by-key':
     'a reduce task sorts or groups the pairs of all its files by key, and calls the reduce function once for each key',
-  'line-format': 'a line of the output is the key, one space and the result of the reduce function',
   'keep-inputs': 'keep a task’s input files until the job is finished: another worker may have to run the task again',
   'write-and-rename':
     'write to a temporary file whose name does not begin with mr-out, and rename it when it is complete: workers crash, and two may run the same task',

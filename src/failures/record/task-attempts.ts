@@ -79,23 +79,6 @@ export function showReply(run: RecordedRun, message: RecordedMessage): string {
   return shorten(replyOf(run, message), 90);
 }
 
-/**
- * Tells whether a later reply repeats an attempt's assignment. A worker that skips that task leaves no attempt behind.
- * A field that is different in every reply, such as a request's id, does not count.
- */
-export function isReassigned(run: RecordedRun, { given, task }: TaskAttempt): boolean {
-  const replies = run.record.messages.filter(({ method, value }) => method === given.method && value !== undefined);
-  const textIn = (message: RecordedMessage, name: string): string =>
-    JSON.stringify(Object(replyOf(run, message))[name]);
-  const names = Object.keys(Object(replyOf(run, given))).filter(
-    (name) => new Set(replies.map((each) => textIn(each, name))).size < replies.length,
-  );
-  const isSame = (each: RecordedMessage): boolean =>
-    names.length > 0 && names.every((name) => textIn(each, name) === textIn(given, name));
-  // If no assignment is ever repeated, the fields that name the task are among those left out.
-  if (taskAttemptsOf(run).some((other) => other.task !== task && isSame(other.given))) return false;
-  return replies.some((each) => (each.replied ?? 0) > (given.replied ?? 0) && isSame(each));
-}
 
 function stretchesOf(run: RecordedRun): Stretch[] {
   const files = groupBy(fileOperationsOf(run), ({ event }) => event);

@@ -8,7 +8,7 @@ import { attemptsOf, type Request, requestsOf, showRequest } from '../record/req
 import { isSharded, type Trail } from './trail.ts';
 
 /** The configuration that a put stores; null if it stores something else. */
-export function planIn(put: Request | undefined): Json {
+function planIn(put: Request | undefined): Json {
   return typeof put?.written === 'string' && put.written.startsWith('{') ? readJson(put.written) : null;
 }
 

@@ -38,12 +38,10 @@ export interface Divergence {
 }
 
 /** The smallest part of a variable in which two replicas differ. */
-export interface Mismatch {
+interface Mismatch {
   path: Path;
   has: string;
   due: string;
-  /** The last writers of the part, or of what is around it, at the odd replica and at the other one. */
-  writers: readonly [Writer | undefined, Writer | undefined];
 }
 
 /** These values say nothing about a state machine, or are what gob leaves out. */
@@ -182,7 +180,6 @@ function hash(text: string, seed: number): number {
 export function mismatchOf(code: ParsedCode, { variable, odd, other }: Divergence, marks: readonly string[]): Mismatch {
   let path = variable;
   let pair = [odd, other].map(({ node, event }) => variableAt(code.variables.at(node, event), variable));
-  let writers = pair.map((each) => each?.writer);
   while (pair.every((each) => each?.parts !== undefined)) {
     const segments = [...new Set(pair.flatMap((each) => [...(each?.parts?.keys() ?? [])]))];
     const partsAt = (segment: string) => pair.map((each) => each?.parts?.get(segment));
@@ -196,11 +193,10 @@ export function mismatchOf(code: ParsedCode, { variable, odd, other }: Divergenc
     const segment = marked ?? different[0];
     if (segment === undefined || path.at(-1)?.startsWith('["') || (isWhole && marked === undefined)) break;
     [path, pair] = [[...path, segment], partsAt(segment)];
-    writers = pair.map((each, side) => each?.writer ?? writers[side]);
   }
   const [own, others] = pair.map((each) => each && asValue(each));
   const [has = 'absent', due = 'absent'] = showChange(own, others, VALUE_CHARS);
-  return { path, has, due, writers: [writers[0], writers[1]] };
+  return { path, has, due };
 }
 
 /** `at index 7, kv.table is {} instead of {…}` */

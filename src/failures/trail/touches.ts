@@ -42,7 +42,7 @@ export function fatesOf(run: RecordedRun, requests: readonly Request[]): Require
   return touches.sort((a, b) => a.event - b.event);
 }
 
-export function fateOf(run: RecordedRun, request: Request): Required<Touch> {
+function fateOf(run: RecordedRun, request: Request): Required<Touch> {
   const { from, to, sent, arrived, replied, value, lost, isCopy } = request;
   const what = showRequest(run, request);
   if (arrived === undefined) {

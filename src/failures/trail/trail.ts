@@ -3,7 +3,6 @@ import { key2shard } from '../../sdk/shardkv1.ts';
 import type { TextId } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Facts, ToldFailure } from '../obligations/obligation.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { overlaps } from '../own-code/variable.ts';
 import { operationIn } from '../record/describe-step.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
@@ -17,7 +16,6 @@ import {
   requestsOf,
 } from '../record/requests.ts';
 import type { TaskAttempt } from '../record/task-attempts.ts';
-import type { Focus } from '../slice/focus.ts';
 import { pathsOfKey } from '../store/find-variables.ts';
 import { type Holding, holdingsOf } from './holdings.ts';
 import { failedAttempt } from './job-trail.ts';
@@ -41,8 +39,6 @@ export interface Trail extends Facts {
   /** The log entries that write the key, each where it is first applied. Without a key, all that write. */
   entries: readonly Entry[];
   holdings: readonly Holding[];
-  /** The variables of the replicated state machine. */
-  state: readonly (readonly string[])[];
   /** The places at which replicas of a state machine begin to differ. */
   divergences: readonly Divergence[];
 }
@@ -74,7 +70,6 @@ export function trailOf(run: RecordedRun, failure: ToldFailure, code: ParsedCode
     requests: [],
     entries: [],
     holdings: [],
-    state: [],
     divergences: [],
   };
   if (isJob) return { ...empty, attempt: failedAttempt(empty) };
@@ -86,41 +81,11 @@ export function trailOf(run: RecordedRun, failure: ToldFailure, code: ParsedCode
   return hasService(run) ? ofKey(empty, undefined) : undefined;
 }
 
-/** The writes of the key that the checker has seen acknowledged before the operation that failed. */
-export function missedWrites({ run, key, failure: { evidence } }: Trail): Attempts[] {
-  const isNamed = ({ end }: Attempts) => evidence.some(({ event, role }) => role === 'before' && event === end);
-  return attemptsOf(run).filter(
-    (operation) =>
-      isNamed(operation) &&
-      /^(put|append)$/.test(operation.method) &&
-      operation.requests.some((each) => each.key === key),
-  );
-}
-
 /** The other reads that the checker names. */
 export function namedReads({ run, operation, failure: { evidence } }: Trail): Attempts[] {
   return attemptsOf(run).filter(
     (each) => each !== operation && READ.test(each.method) && evidence.some(({ event }) => event === each.end),
   );
-}
-
-/** The steps that replace the key's value although they neither apply a write of it nor restore a snapshot. */
-export function overwritesOf({ holdings, entries }: Trail): Holding[] {
-  const commands = new Set(entries.map(({ command }) => command));
-  return holdings.filter(
-    ({ before, after, step: { applies, installs, isRestart } }) =>
-      before !== undefined &&
-      after !== undefined &&
-      !(isRestart || installs) &&
-      applies?.every(({ command }) => !commands.has(command)),
-  );
-}
-
-/** The largest change that a step makes to the state machine. */
-export function mainWriteIn({ run, state }: Trail, event: number | undefined): Focus {
-  const own = run.step(event)?.changes?.filter(([path]) => state.some((each) => overlaps(each, path))) ?? [];
-  const [[, , site] = []] = own.sort(([, a], [, b]) => JSON.stringify(b).length - JSON.stringify(a).length);
-  return site === undefined ? {} : { site };
 }
 
 /** The last put by which a controller has stored a configuration, up to an event. */
@@ -165,9 +130,8 @@ function ofKey(trail: Trail, operation: Attempts | undefined): Trail {
   const marks = key === undefined && shard !== undefined ? [`[${shard}]`] : marksOf(run, key);
   const holdings = code && key !== undefined ? holdingsOf(run, code, pathsOfKey(run, code, key)) : [];
   const entries = operation === undefined ? [] : entriesOf(run, key);
-  const state = code ? replicatedVariables(run, code) : [];
-  const divergences = divergencesOf(run, state);
-  return { ...trail, operation, answer, key, marks, requests, entries, holdings, state, divergences };
+  const divergences = divergencesOf(run, code ? replicatedVariables(run, code) : []);
+  return { ...trail, operation, answer, key, marks, requests, entries, holdings, divergences };
 }
 
 /** Solutions of the older lab may have RPCs with the same names, but they have another function for shards. */

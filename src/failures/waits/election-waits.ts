@@ -3,7 +3,6 @@ import { showNumber, showTimes } from '../../base/show-number.ts';
 import { MARK } from '../../harness/nodes/variables/line-log.ts';
 import { UNREAD } from '../../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { hasAllStatements, hasVariables } from '../record/completeness.ts';
 import { nameOf } from '../record/describe-step.ts';
 import { type RaftCall, raftCalls, understands } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
@@ -93,21 +92,9 @@ function startsNoElection({ run, calls, since }: Group, node: number): Wait {
   };
 }
 
-/** True if an RPC has surely not reset its receiver's timer. A handler that has to wait may do that in any later step. */
-export function leavesTimerRunning(run: RecordedRun, { arrived, replied }: RaftCall): boolean {
-  return arrived !== undefined && replied === arrived && !mayReset(run, arrived);
-}
-
 function usesClock(run: RecordedRun, event: number): boolean {
   const step = run.step(event);
   return step !== undefined && run instanceof SlicedRun && run.sources.trace.code.hasEffect(step, 'clock');
-}
-
-/** False only if the record has the whole step, and that shows no sign of a reset. */
-function mayReset(run: RecordedRun, event: number): boolean {
-  const step = run.step(event);
-  if (step === undefined || !hasVariables(run, step.node, event) || !hasAllStatements(run, step)) return true;
-  return run.record.code?.paths[step.ran ?? -1] === undefined || hasSignOfReset(run, event);
 }
 
 /** True if a step was seen to change a variable, to set a timer, or to wake another goroutine that could. */
@@ -159,14 +146,12 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
   const { node, event, atMs } = step;
   const before = calls.filter(({ from, sent }) => from === leader && sent < event);
   const heard = before.findLast(({ to, arrived = event }) => to === node && arrived < event);
-  // Otherwise the timeout may be too short, or the heartbeats too rare.
-  const handledIn = heard?.arrived !== undefined && leavesTimerRunning(run, heard) ? heard.arrived : null;
   const candidate: Wait = {
     node,
     text: `starts an election ${showNumber(atMs - msAt(run, heard?.arrived ?? since))} ms after the last RPC from its leader`,
     criteria: heard?.arrived === undefined ? [] : [{ event: heard.arrived, effect: 'clock', isUnchecked: true }],
     sends: call && unended(call),
-    mistake: heard && { event, rule: 'keep-leader', effect: 'send', handledIn },
+    mistake: heard && { event, rule: 'keep-leader', effect: 'send' },
   };
   const last = before.at(-1);
   const silenceMs = atMs - msAt(run, last?.sent ?? since);

@@ -19,7 +19,7 @@ export interface Wait {
   isOfRaft?: boolean;
   /** Present if a correct server never waits like this: the step that shows it, and the rule if one is known. */
   mistake?:
-    | Pick<KeyEvent, 'event' | 'rule' | 'effect' | 'field' | 'isUnchecked' | 'isOmission' | 'isBlocked' | 'handledIn'>
+    | Pick<KeyEvent, 'event' | 'rule' | 'effect' | 'field' | 'isUnchecked' | 'isOmission' | 'isBlocked'>
     | undefined;
 }
 

@@ -21,15 +21,7 @@ export const onlyOutputLooksLikeOutput: Obligation<Trail> = ({ run, failure: { s
     all.find(({ target }) => target === subject) ??
     all.find((each) => isRenamed && each.name.startsWith('mr-out') && isLeft(each));
   if (made === undefined) return undefined;
-  const isTemporary = made.operation === 'write' && (isRenamed || !attemptAt(run, made.event)?.report);
-  const found = isTemporary
-    ? mistake(
-        run,
-        made.event,
-        `writes the temporary file ${made.name}, which is left behind and counts as output`,
-        'write-and-rename',
-      )
-    : mistake(run, made.event, showFileOperation(made), 'output-name');
+  const found = mistake(run, made.event, showFileOperation(made), 'output-name');
   return [{ ...found, effect: made.operation === 'write' ? 'create' : 'rename' }];
 };
 

@@ -1,25 +1,15 @@
 import { cutMiddle } from '../../../base/cut-middle.ts';
 import { showTimes } from '../../../base/show-number.ts';
-import { oneReducePerKey } from '../../../contract/mapreduce.ts';
-import { isOutputName } from '../../../labs/mapreduce/output.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { shorten } from '../../record/describe-step.ts';
-import {
-  type FileOperation,
-  fileOperationsOf,
-  showFileOperation,
-  textOf,
-  writesUpTo,
-} from '../../record/file-operations.ts';
+import { type FileOperation, textOf, writesUpTo } from '../../record/file-operations.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
-import { attemptAt, showReply, showTask, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
+import { attemptAt, showTask, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
 import type { Effect } from '../../source/effects.ts';
 import type { Trail } from '../../trail/trail.ts';
 import type { KeyEvent } from '../key-event.ts';
 import type { Obligation } from '../obligation.ts';
-import { asMistake, cause, consequence, firstOf, mistake, seen } from '../obligation.ts';
-import { coordinatorOf, exitsOf } from './job-steps.ts';
-import { endingOf } from './order.ts';
+import { asMistake, cause, firstOf, mistake } from '../obligation.ts';
 
 /** A file as a task has left it. */
 interface Product {
@@ -76,144 +66,8 @@ function readsOneTaskTwice(trail: Trail, attempt: TaskAttempt): KeyEvent[] | und
   });
 }
 
-/** A reduce task reads each file into which a map task has written the key. */
-export const readsEveryFile: Obligation<Trail> = (trail) => {
-  const { run } = trail;
-  const reduces = taskAttemptsOf(run).filter(({ kind }) => kind === 'reduce');
-  const read = reduces.flatMap((attempt) => sourcesOf(trail, attempt));
-  const unread = productsOf(trail, 'map').find(
-    ({ hasKey, maker, naming }) =>
-      hasKey &&
-      !isOutputName(naming.target) &&
-      maker.report &&
-      !read.some((each) => each.hasKey && each.maker.task === maker.task),
-  );
-  if (unread === undefined) return undefined;
-  const { target } = unread.naming;
-  const tries = reduces.flatMap(({ files }) => files.filter(({ operation }) => operation === 'read'));
-  const reducer = reducersOf(trail)[0]?.attempt ?? (read.length === 0 ? reduces[0] : undefined);
-  if (reducer !== undefined) {
-    const reads = reducer.files.filter(({ isChange }) => !isChange);
-    const last = reads.find(({ isMissing }) => isMissing) ?? tries.findLast((each) => reads.includes(each)) ?? reads[0];
-    const event = last?.event ?? reducer.given.returned ?? 0;
-    const what = last === undefined ? 'starts a reduce task' : showFileOperation(last);
-    const effect = 'read';
-    // A task that reduces the key has got its values in some way, if only by RPC.
-    const found =
-      read.length > 0 || reducersOf(trail).length > 0
-        ? cause(run, event, `${what}, but never reads ${target}`)
-        : mistake(run, event, `${what}, and has never read a file that a map task wrote`, 'read-intermediate');
-    // A task that finds all the files that it looks for has their names right.
-    const isNamedWell = read.length > 0 && last?.operation === 'read' && !last.isMissing;
-    const written = naming(run, unread);
-    return [isNamedWell ? seen(run, written.event, `writes ${target}`) : written, { ...found, effect }];
-  }
-  const lost = seen(run, unread.naming.event, `writes ${target}, which no reduce task reads`);
-  const again = reduces.find((each) =>
-    reduces.some(
-      (other) =>
-        other.task === each.task && (other.report || other.node !== each.node) && other.given.sent < each.given.sent,
-    ),
-  );
-  if (again?.given.replied !== undefined && run.record.faults.length === 0)
-    return [lost, cause(run, again.given.replied, `gives out ${showReply(run, again.given)} a second time`)];
-  const exit = exitsOf(run).find(({ node }) => node === coordinatorOf(run));
-  const state = `, although no reduce task has read ${target}`;
-  return exit && [lost, ...endingOf(trail, exit, state)];
-};
-
-/** The key gets from the map tasks to its line in the output. */
-export const keyReachesOutput: Obligation<Trail> = (trail) => {
-  const { run, failure } = trail;
-  const attempts = taskAttemptsOf(run);
-  const maps = attempts.filter(({ kind }) => kind === 'map');
-  if (failure.subject === undefined)
-    return maps[0] && failure.property === oneReducePerKey.name
-      ? [partitioning(trail, maps[0], 'partitions its keys')]
-      : undefined;
-  const key = shorten(failure.subject);
-  const reducer = reducersOf(trail).findLast(({ attempt }) => attempt.report) ?? reducersOf(trail).at(-1);
-  if (reducer === undefined) {
-    const reader = attempts.find((each) => sourcesOf(trail, each).some(({ hasKey }) => hasKey));
-    const source = reader && sourcesOf(trail, reader).find(({ hasKey }) => hasKey);
-    if (reader === undefined || source === undefined) return maps[0] && lostInMap(trail, maps[0], key);
-    const { target, event } = source.naming;
-    const read = reader.files.find(({ operation, name }) => operation === 'read' && name === target);
-    // A reader gets only the bytes that a file has at that time.
-    if (read && source.maker.files.some((each) => each.isChange && each.name === target && each.event >= read.event)) {
-      const writes = `writes ${target} in place, and has not finished when the file is read`;
-      return [cause(run, event, writes, { effect: 'create' }), consequence(run, read.event, showFileOperation(read))];
-    }
-    const step = reader.steps.findLast(({ observes }) => observes);
-    const what = `has read ${key} in ${target}, but never calls the reduce function for it`;
-    if (step !== undefined) return [asMistake(cause(run, step.event, what, { effect: 'callback' }))];
-    const effect = 'decode';
-    return [writing(trail, source), cause(run, lastWith(trail, reader, effect), what, { effect })];
-  }
-  const { attempt, step } = reducer;
-  const product = productsOf(trail, 'reduce').findLast(({ maker, hasKey }) => maker === attempt && hasKey);
-  const end = attempt.steps.find((each) => calls(trail, each, 'reduce-end') > 0) ?? step;
-  const printing = { effect: 'print' as const };
-  const lines = attempt.files
-    .flatMap((write) => textOf(run, write))
-    .join('')
-    .split('\n');
-  const line =
-    lines.find((each) => each.startsWith(`${failure.subject} `)) ??
-    lines.find((each) => each.includes(`${failure.subject}`));
-  const silent = cause(run, end.event, `reduces ${key}, but writes no line for it`, printing);
-  // The record has only the beginning of a very long text.
-  if (line === undefined)
-    return [attempt.report && !lines.some((each) => each.includes('…')) ? asMistake(silent) : silent];
-  const hasLine = (write: FileOperation) => `\n${textOf(run, write)}`.includes(`\n${line}\n`);
-  const emptying = attempt.files.find(
-    ({ operation, destroys }) => operation === 'write' && writesUpTo(destroys).some(hasLine),
-  );
-  if (product === undefined && emptying !== undefined)
-    return [
-      {
-        ...mistake(run, emptying.event, `empties ${emptying.name}, which holds the line for ${key}`),
-        effect: 'create',
-      },
-    ];
-  // The last line needs no line break.
-  const keys = attempt.steps.flatMap(({ observes = [] }) => observes.filter(({ topic }) => topic === 'reduce-begin'));
-  if (!line.startsWith(`${failure.subject} `) || (lines.length === 1 && keys.length > 1))
-    return [{ ...mistake(run, end.event, `writes ${shorten(line, 48)} for ${key}`, 'line-format'), ...printing }];
-  if (product !== undefined && !isOutputName(product.naming.target)) {
-    const last = attempt.files.findLast(({ isChange }) => isChange) ?? product.naming;
-    const what = `${showFileOperation(last)}; the line for ${key} stays in ${product.naming.target}`;
-    return [cause(run, last.event, what, { effect: last.operation === 'rename' ? 'rename' : 'create' })];
-  }
-  const [source] = sourcesOf(trail, attempt).filter(({ hasKey }) => hasKey);
-  const missing = attempt.files.find(({ operation, isMissing }) => operation === 'read' && isMissing);
-  return [
-    ...(source === undefined ? [] : [writing(trail, source)]),
-    ...(missing === undefined ? [] : [consequence(run, missing.event, showFileOperation(missing))]),
-    cause(run, step.event, `reduces ${key}, and writes ${shorten(line, 48)}`, { effect: 'callback' }),
-  ];
-};
-
-function lostInMap(trail: Trail, map: TaskAttempt, key: string): KeyEvent[] {
-  const { run } = trail;
-  const missing = fileOperationsOf(run).find(({ operation, isMissing }) => operation === 'read' && isMissing);
-  const event = lastWith(trail, map, 'print');
-  return [
-    cause(run, event, `writes its intermediate files; those of all map tasks lack ${key}`, {
-      effect: 'print',
-    }),
-    ...(missing === undefined ? [] : [consequence(run, missing.event, showFileOperation(missing))]),
-  ];
-}
-
 function naming(run: RecordedRun, { naming: { event, target } }: Product): KeyEvent {
   return cause(run, event, `writes ${cutMiddle(target, 60)}`, { effect: 'rename' });
-}
-
-function writing(trail: Trail, { maker, naming: { event, target } }: Product): KeyEvent {
-  const steps = maker.steps.filter((step) => step.event <= event);
-  const what = `writes ${shorten(trail.failure.subject ?? null)} for ${target}`;
-  return cause(trail.run, lastWith(trail, { ...maker, steps }, 'print'), what, { effect: 'print' });
 }
 
 function reading(run: RecordedRun, { files }: TaskAttempt, { naming: { target } }: Product, more: string): KeyEvent {

@@ -1,22 +1,11 @@
 import { groupsOf } from '../../../base/group-by.ts';
 import { showTimes } from '../../../base/show-number.ts';
 import { nameOf, shorten } from '../../record/describe-step.ts';
-import { type AnsweredCall, answeredCalls, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
+import { answeredCalls, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import { isSeenLeader, type RecordedRun } from '../../record/recorded-run.ts';
-import { leavesTimerRunning } from '../../waits/election-waits.ts';
 import { liveGroups } from '../../waits/group.ts';
 import type { KeyEvent } from '../key-event.ts';
-import {
-  asCause,
-  cause,
-  consequence,
-  endOf,
-  firstOf,
-  mistake,
-  msBetween,
-  type Obligation,
-  seen,
-} from '../obligation.ts';
+import { asCause, cause, endOf, firstOf, mistake, msBetween, type Obligation, seen } from '../obligation.ts';
 import { raftVariables } from '../raft/raft-variables.ts';
 import { modelOf, tell } from '../raft/suspicions.ts';
 
@@ -39,37 +28,6 @@ export const skipsItself: Obligation = ({ run }) =>
       },
     ];
   });
-
-/** A follower heeds the leader of its own term. It may reject entries that do not fit, but then it waits for the next request. */
-export const followsOwnTerm: Obligation = ({ run }) => {
-  const own = answeredCalls(run).filter(({ kind, from, to, term, arrived }) => {
-    const [receiver, sender] = [run.knownRoleAt(to, arrived - 1), run.knownRoleAt(from, arrived)];
-    return kind === 'append' && receiver.term === term && !receiver.isLeader && sender.isLeader && sender.term === term;
-  });
-  const candidacies = candidaciesIn(raftCalls(run)).map(([call]) => call);
-  return firstOf(
-    groupsOf(own, ({ to, term }) => `${to} ${term}`),
-    (calls) => {
-      const [{ from, to, term, name, replied, names }] = calls;
-      const candidacy = candidacies.find((call) => call.from === to && call.term === term + 1);
-      const isUnheeded = (call: AnsweredCall) => call.isAccepted === false && leavesTimerRunning(run, call);
-      // A follower that has lost touch with its leader is right to start an election.
-      if (
-        !candidacy ||
-        msBetween(run, calls.at(-1)?.arrived ?? 0, candidacy.sent) > 2 * TIMEOUT_MS_MIN ||
-        !calls.every(isUnheeded)
-      )
-        return undefined;
-      // One lost leader explains no failure long after it.
-      if (!own.some((call) => call.arrived >= endOf(run) && isUnheeded(call))) return undefined;
-      const what = `rejects ${name} from ${run.name(from)}, the leader of its own term ${term}, and leaves its election timer running`;
-      return [
-        { ...mistake(run, replied, what, 'follow-leader'), effect: 'reply' as const, field: names.yes },
-        consequence(run, candidacy.sent, `starts an election for term ${candidacy.term}`),
-      ];
-    },
-  );
-};
 
 /** A leader that reaches a majority starts no election. */
 export const leaderStays: Obligation = ({ run }) => {

@@ -4,8 +4,8 @@ import { raftCalls } from '../../record/raft-calls.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { Focus } from '../../slice/focus.ts';
 import type { KeyEvent } from '../key-event.ts';
-import { stepsOf, type ToldFailure } from '../obligation.ts';
-import { hasSnapshots, raftVariables } from './raft-variables.ts';
+import type { ToldFailure } from '../obligation.ts';
+import { raftVariables } from './raft-variables.ts';
 import { changeOf } from './suspicions.ts';
 
 /** A step that a checker of Raft has named, with the value in it that the checker objects to. */
@@ -18,12 +18,7 @@ export function focusEvidence(run: RecordedRun, { property, cause, event }: Told
     return { ...keyEvent, ...(step.applies && { effect: 'apply' }), ...(isSuspect && { isCause: true }) };
   }
   const focus = cause === 'ignored-value' ? ofStart(run, step) : FOCI[property]?.(run, step);
-  // A snapshot or a restart also sets the place at which a server goes on applying.
-  const isShared =
-    focus?.effect === 'apply' && (hasSnapshots(run) || stepsOf(run, step.node).some(({ isRestart }) => isRestart));
-  return focus === undefined
-    ? keyEvent
-    : { ...keyEvent, ...focus, isCause: true, ...(isShared && { handledIn: null }) };
+  return focus === undefined ? keyEvent : { ...keyEvent, ...focus, isCause: true };
 }
 
 function ofStart(_run: RecordedRun, { call }: RecordedStep): Focus | undefined {

@@ -187,14 +187,8 @@ function learn(
       if (next && variable.text === 'list' && variable.parts?.size !== next.parts?.size) continue;
       const isShaped = isList === ['log', 'nextIndex', 'matchIndex'].includes(meaning);
       const isFlowing = isShaped && flows.some((each) => each.length >= path.length && overlaps(each, path));
-      // A matchIndex that is never right is still a list of numbers beside nextIndex.
-      const isBeside =
-        meaning === 'matchIndex' &&
-        isList &&
-        path.length === learned.nextIndex?.length &&
-        /^-?\d/.test(variable.parts?.get('[0]')?.text ?? '');
-      if ((!isFit && !isFlowing && !isBeside) || taken.includes(name)) continue;
-      const share = isFlowing ? FLOW_SHARE : isBeside ? FLOW_SHARE / 2 : 0;
+      if ((!isFit && !isFlowing) || taken.includes(name)) continue;
+      const share = isFlowing ? FLOW_SHARE : 0;
       scores.set(name, {
         path,
         score: (scores.get(name)?.score ?? share * samples.length + nearness(path, log)) + Number(isFit),

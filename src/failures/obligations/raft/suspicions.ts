@@ -54,13 +54,13 @@ export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
 function focusOf(
   run: RecordedRun,
   { rule, event, field, indices, basis }: Suspicion,
-): Focus & Pick<KeyEvent, 'concerned' | 'handledIn'> {
+): Focus & Pick<KeyEvent, 'concerned'> {
   const { currentTerm, votedFor, log } = raftVariables(run);
   const { yes: answer, index, logTerm } = raftCalls(run).find(({ replied }) => replied === event)?.names ?? {};
   const answering: Focus = answer === undefined ? { isUnchecked: true } : { effect: 'reply', field: answer };
   if (field !== undefined) return { field, effect: 'send' };
   if (OF_DELIVERY.includes(rule))
-    return { handledIn: null, effect: 'apply', field: rule === 'snapshot-at-start' ? 'CommandIndex' : undefined };
+    return { effect: 'apply', field: rule === 'snapshot-at-start' ? 'CommandIndex' : undefined };
   switch (rule) {
     case 'one-vote':
       return { ...answering, unconcerned: [index, logTerm], concerned: votedFor && lastName(votedFor) };

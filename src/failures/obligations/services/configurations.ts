@@ -1,10 +1,10 @@
 import { groupBy } from '../../../base/group-by.ts';
-import { exactlyOnce, immutableHistory, membership, replicaAgreement } from '../../../contract/shardctrler.ts';
-import type { RecordedStep, TextId } from '../../../testkit/lab-test/observed-run/run-record.ts';
+import { immutableHistory, membership, replicaAgreement } from '../../../contract/shardctrler.ts';
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../../own-code/parsed-code.ts';
 import { type Variable, variableAt } from '../../own-code/variable.ts';
 import { describeDifference } from '../../own-code/variable-history.ts';
-import { field, showCall, showCommand } from '../../record/describe-step.ts';
+import { field, showCommand } from '../../record/describe-step.ts';
 import type { Json, RecordedRun } from '../../record/recorded-run.ts';
 import { type Attempts, attemptsOf } from '../../record/requests.ts';
 import type { Focus } from '../../slice/focus.ts';
@@ -13,7 +13,7 @@ import type { Trail } from '../../trail/trail.ts';
 import { READ } from '../../trail/trail.ts';
 import type { KeyEvent } from '../key-event.ts';
 import type { Obligation } from '../obligation.ts';
-import { asMistake, cause, firstOf, mistake, seen, stepsOf } from '../obligation.ts';
+import { cause, firstOf, mistake, seen, stepsOf } from '../obligation.ts';
 
 /** So many configurations up to the wrong one are followed. */
 const CONFIGS_MAX = 40;
@@ -21,21 +21,17 @@ const CONFIGS_MAX = 40;
 /** A query of the shard controller that has returned. */
 interface Query {
   operation: Attempts;
-  asked: number;
   num: number;
   server: number;
   replied: number;
 }
 
-/** By the number of a configuration: its values on all servers, in the order of time. */
-type Histories = ReadonlyMap<number, Holding[]>;
-
-/** A configuration is computed alike on all replicas, once for each change, and never changes. */
+/** A configuration is computed alike on all replicas, and never changes. */
 export const configurationsAreRight: Obligation<Trail> = (trail) => {
   const { run, code, failure } = trail;
   const queries = queriesOf(run);
   const last = queries.at(-1);
-  const subject = failure.subject ?? (failure.property === exactlyOnce.name ? last?.num : undefined);
+  const { subject } = failure;
   if (typeof subject !== 'number' || last === undefined || code === undefined) return undefined;
   const query = queries.findLast(({ num }) => num === subject) ?? last;
   const variables = code.variables.at(query.server, query.replied);
@@ -49,32 +45,21 @@ export const configurationsAreRight: Obligation<Trail> = (trail) => {
   const isCompared = [replicaAgreement.name, immutableHistory.name].includes(failure.property);
   const found =
     laterChange(run, code, subject, own) ??
-    (isCompared ? firstOf(histories, ([num, all]) => divergence(run, code, num, all)) : undefined) ??
-    (failure.property === exactlyOnce.name ? repetition(run, histories) : undefined);
+    (isCompared ? firstOf(histories, ([num, all]) => divergence(run, code, num, all)) : undefined);
   if (found !== undefined) return found;
-  const hadNewer = histories.get(last.num + 1)?.some(({ step }) => step.event < last.operation.call);
-  if (last.num !== last.asked && (hadNewer || (last.asked >= 0 && last.num !== subject))) return answering(run, last);
+  if (query.num !== subject) return undefined;
   const stored = variableAt(variables, [...list, `[${query.num}]`]);
   const same = histories.get(query.num)?.filter(({ whole }) => whole === (own.at(-1)?.whole ?? whole)) ?? [];
   // A step that applies one entry has the statements of no other.
   const made = same.find(({ step }) => !step.isRestart && changesIn(run, step).length === 1) ?? same[0];
-  if (made === undefined || !isReturned(stored, run.value(query.operation.value))) return answering(run, query);
+  if (made === undefined || !isReturned(stored, run.value(query.operation.value))) return undefined;
   const change = attemptsOf(run).findLast(
     ({ node, call }) => node === last.operation.node && call < last.operation.call,
   );
-  if (query === last && change?.end && change.method !== 'query' && change.call > same[0]!.step.event)
-    return ignored(run, change);
+  if (query === last && change?.end && change.method !== 'query' && change.call > same[0]!.step.event) return undefined;
   const part = failure.property === membership.name ? 'groups' : 'shards';
   const what = `${applying(run, made.step)}makes configuration ${query.num}`;
-  const making = cause(run, made.step.event, what, partIn(code, made, part));
-  // The other properties compare this configuration with something that may be the wrong one.
-  const isProved =
-    !isCompared &&
-    failure.property !== exactlyOnce.name &&
-    changesIn(run, made.step).length === 1 &&
-    !made.step.isRestart &&
-    !made.step.installs;
-  return [isProved ? asMistake({ ...making, text: `${making.text} with the wrong ${part}` }) : making];
+  return [cause(run, made.step.event, what, partIn(code, made, part))];
 };
 
 /** In the order of their returns. */
@@ -84,8 +69,8 @@ function queriesOf(run: RecordedRun): Query[] {
     .sort((a, b) => (a.end ?? 0) - (b.end ?? 0))
     .flatMap((operation) => {
       const { to: server = -1, replied } = operation.requests.findLast(({ returned }) => returned !== undefined) ?? {};
-      const [asked, num] = [[run.value(operation.args)].flat()[0], field(run.value(operation.value), 'num')];
-      return replied === undefined ? [] : { operation, asked: Number(asked), num: Number(num), server, replied };
+      const num = Number(field(run.value(operation.value), 'num'));
+      return replied === undefined ? [] : { operation, num, server, replied };
     });
 }
 
@@ -115,11 +100,6 @@ function isReturned(stored: Variable | undefined, returned: Json): boolean {
   return (
     `${shards}` === `${field(returned, 'shards')}` && groups.length === (partOf(stored, 'groups')?.parts?.size ?? 0)
   );
-}
-
-function answering(run: RecordedRun, { replied, asked, num }: Query): KeyEvent[] {
-  const what = `answers ${run.method('query')}(${asked}) with configuration ${num}`;
-  return [cause(run, replied, what, { field: 'config' })];
 }
 
 /** A configuration changes after it was made. */
@@ -156,42 +136,8 @@ function divergence(run: RecordedRun, code: ParsedCode, num: number, all: readon
   ];
 }
 
-/** The same join, leave or move makes a second configuration. */
-function repetition(run: RecordedRun, histories: Histories): KeyEvent[] | undefined {
-  const made = [...histories].flatMap(([num, all]) => {
-    const first = all.find(({ step }) => !step.isRestart && changesIn(run, step).length > 0);
-    return first ? { ...first, num, changes: changesIn(run, first.step) } : [];
-  });
-  // A request may be wrapped in a command with an id of its own.
-  const isSame = (a: Change, b: Change) => a.id === b.id || (a.text === b.text && !a.text.includes('…'));
-  const earlier = ({ step, changes }: (typeof made)[number]) =>
-    made.findLast(
-      (each) => each.step.event < step.event && each.changes.some((a) => changes.some((b) => isSame(a, b))),
-    );
-  const again = made.findLast(earlier);
-  const first = again && earlier(again);
-  if (again === undefined || first === undefined) return undefined;
-  const what = `${applying(run, again.step)}makes configuration ${again.num} from the same change`;
-  return [
-    seen(run, first.step.event, `${applying(run, first.step)}makes configuration ${first.num}`),
-    cause(run, again.step.event, what, { site: again.site }),
-  ];
-}
-
-/** A change has returned without having made a configuration. */
-function ignored(run: RecordedRun, { method, args, requests, end = 0 }: Attempts): KeyEvent[] {
-  const { to = -1, arrived = 0, replied = end } = requests.findLast(({ returned }) => returned !== undefined) ?? {};
-  const step = stepsOf(run, to, arrived, replied).findLast(({ applies }) => applies);
-  const call = showCall(run.method(method), run.value(args));
-  return [
-    cause(run, step?.event ?? replied, `${step ? 'applies' : 'answers'} ${call}, and makes no new configuration`),
-  ];
-}
-
 /** A join, leave or move that a step carries out. */
 interface Change {
-  /** Equal for the copies of a request. */
-  id: TextId;
   text: string;
   index: number;
 }
@@ -200,7 +146,7 @@ interface Change {
 function changesIn(run: RecordedRun, { node, event }: RecordedStep): Change[] {
   const entries = stepsOf(run, node, 0, event).findLast(({ applies }) => applies)?.applies ?? [];
   return entries
-    .map(({ index, command }) => ({ index, id: command, text: showCommand(run.value(command), 90) }))
+    .map(({ index, command }) => ({ index, text: showCommand(run.value(command), 90) }))
     .filter(({ text }) => !READ.test(text));
 }
 

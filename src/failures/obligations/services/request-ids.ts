@@ -1,17 +1,16 @@
 import { exactlyOnce } from '../../../contract/services.ts';
 import { field } from '../../record/describe-step.ts';
 import type { Json, RecordedRun } from '../../record/recorded-run.ts';
-import { type Attempts, attemptsOf, type Request, showRequest } from '../../record/requests.ts';
+import { type Attempts, attemptsOf, type Request } from '../../record/requests.ts';
 import type { Trail } from '../../trail/trail.ts';
-import { missedWrites, READ } from '../../trail/trail.ts';
+import { READ } from '../../trail/trail.ts';
 import type { Obligation } from '../obligation.ts';
 import { firstOf, mistake, seen } from '../obligation.ts';
 
-/** A field of a request that tells who asks, or for which time. `outer`: the field of the request that holds it. */
+/** A field of a request that tells who asks, or for which time. */
 interface Id {
   name: string;
   value: string;
-  outer: string;
 }
 
 /** The fields that the hand-outs give to requests. All others are the student's, and may identify a request. */
@@ -42,35 +41,9 @@ export const retryKeepsNumber: Obligation<Trail> = ({ run, failure, key, answer 
     const [id] = unlike(retry);
     if (retry === undefined || id === undefined) return undefined;
     const what = `retries its ${method} with ${showIds([id])} instead of ${ids.find(({ name }) => name === id.name)?.value}`;
-    return [{ ...mistake(run, retry.sent, what, 'same-number'), field: id.name }];
-  });
-};
-
-/** No two writes have the same ids, or servers take the second for a duplicate. */
-export const writesHaveOwnIds: Obligation<Trail> = (trail) => {
-  const { run, key, operation } = trail;
-  // A put with a version needs no id.
-  const writes = writesOf(run).flatMap((write) => {
-    const request = write.requests.find(({ name }) => !READ.test(name));
-    const args = run.value(request?.args);
-    const ids = field(args, 'version') === undefined ? idsIn(args) : [];
-    return request === undefined || ids.length === 0 ? [] : { write, request, ids, text: showIds(ids) };
-  });
-  const firsts = new Map(writes.toReversed().map((each) => [each.text, each]));
-  const lost = [...missedWrites(trail), operation];
-  return firstOf(writes, ({ write, request, ids, text }) => {
-    const first = firsts.get(text);
-    if (first === undefined || first.write === write || !(key === undefined || lost.includes(write))) return undefined;
-    const isOwn = first.write.node === write.node;
-    // The client's id is what its writes have in common, and the number is the rest.
-    const own = writes.filter((each) => each.write.node === write.node);
-    const isFixed = (id: Id) => own.every((each) => each.text.includes(showIds([id])));
-    const id = ids.find((each) => isFixed(each) !== isOwn) ?? ids[0]!;
-    const earlier = isOwn ? 'its own earlier write' : `a write of ${run.name(first.write.node)}`;
-    const what = `sends ${showRequest(run, request)} with ${text}, like ${earlier}`;
     return [
-      seen(run, first.request.sent, `sends ${showRequest(run, first.request)} with ${text}`),
-      { ...mistake(run, request.sent, what, 'new-number'), field: id.outer },
+      seen(run, first.sent, `sends its ${method} with ${showIdsIn(run.value(first.args))}`),
+      { ...mistake(run, retry.sent, what, 'same-number'), field: id.name },
     ];
   });
 };
@@ -92,9 +65,7 @@ function idsIn(args: Json): Id[] {
   if (typeof args !== 'object' || args === null || Array.isArray(args)) return [];
   return Object.entries(args).flatMap(([name, value]): Id[] => {
     if (OF_HAND_OUT.test(name)) return [];
-    if (typeof value === 'object') return idsIn(value).map((id) => ({ ...id, outer: name }));
-    return typeof value === 'boolean' || OPERATION.test(String(value))
-      ? []
-      : [{ name, value: String(value), outer: name }];
+    if (typeof value === 'object') return idsIn(value);
+    return typeof value === 'boolean' || OPERATION.test(String(value)) ? [] : [{ name, value: String(value) }];
   });
 }

@@ -1,0 +1,22 @@
+import type { ParsedCode } from '../../own-code/parsed-code.ts';
+import { field, nameOf, shorten } from '../../record/describe-step.ts';
+import type { Trail } from '../../trail/trail.ts';
+import type { Obligation } from '../obligation.ts';
+import { firstOf, mistake } from '../obligation.ts';
+
+/** Go’s `net/rpc` knows the methods that a worker calls. */
+export const callsKnownMethods: Obligation<Trail> = ({ run, code }) =>
+  firstOf(run.record.messages, (message) => {
+    const { value, sent, method } = message;
+    const error = run.record.texts[value ?? -1]?.startsWith('{"error":') ? field(run.value(value), 'error') : undefined;
+    if (typeof error !== 'string' || !error.startsWith("rpc: can't find")) return undefined;
+    const declared = code && declarationOf(code, nameOf(message));
+    const what = `calls ${method}, and gets the error ${shorten(error, 80)}${declared ? `; ${declared}` : ''}`;
+    return [{ ...mistake(run, sent, what, 'rpc-name'), effect: 'send' }];
+  });
+
+/** A method that nobody can call has no statements, so it is looked for in the source. */
+function declarationOf({ program }: ParsedCode, name: string): string | undefined {
+  const method = program.funcs.find((each) => each.receiver && each.name.toLowerCase() === name.toLowerCase());
+  return method && `${method.file}:${method.firstLine} declares ${method.name}(${method.params.join(', ')})`;
+}
