@@ -22,7 +22,7 @@ export type Cause = {
       failsCourse: string[] | undefined;
       /** The failure of the course's own test, if `run` is another run that adds lines to it. */
       course?: Pick<Failed, 'run' | 'failure'> | undefined;
-      /** True if its failures look different, and have only their guesses in common. */
+      /** True if its failures have only their guesses in common, or only that they hang. */
       isJoinedByGuess: boolean;
     }
   /** `tests` are the ids of the tests that have met it. */
@@ -66,8 +66,9 @@ export function causesOf(document: ReportDocument): Cause[] {
     const others = group.map((each) => each.outcome).filter((each) => each !== outcome);
     const ofCourse = group.flatMap((each) => (each.failsCourse ? each.outcome.id : []));
     const failsCourse = ofCourse.length > 0 ? ofCourse : undefined;
-    const isJoinedByGuess =
-      keysOf(failure).length === 0 && new Set(group.map((each) => likenessOf(each.failure, each.run))).size > 1;
+    const looksAlike = new Set(group.map((each) => likenessOf(each.failure, each.run))).size === 1;
+    // Hangs look alike whatever their causes are.
+    const isJoinedByGuess = keysOf(failure).length === 0 && (!looksAlike || failure.kind === 'liveness');
     return {
       severity: 'error',
       run,

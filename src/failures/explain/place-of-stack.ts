@@ -1,6 +1,7 @@
 import { INLINED } from '../../harness/nodes/go/describe-panic.ts';
 import { placesIn } from '../../submission/places-in.ts';
 import type { SourcePlace } from '../../submission/stack-map.ts';
+import { STEPS_END } from '../../testkit/lab-test/failure.ts';
 import { type FailureValues, TEST_PASSES } from '../../testkit/lab-test/test-run.ts';
 
 export type NotedPlace = SourcePlace & { note?: string | undefined };
@@ -16,13 +17,13 @@ type Frame = SourcePlace & { name: string; note: string | undefined; isInlined: 
  * @param isAccessor tells the same of a frame that Go has inlined.
  */
 export function placesOfStack(
-  { stack, property, cause, thrown, stuck }: FailureValues,
+  failure: FailureValues,
   isInHelper: (frame: SourcePlace) => boolean = () => false,
   isAccessor: (frame: SourcePlace) => boolean = () => true,
 ): Frame[] {
+  const { stack, property, cause, thrown, stuck } = failure;
   const isOriginal = property === TEST_PASSES;
-  // The busiest line of a slow run may be innocent.
-  if (cause === 'cpu-limit' || (isOriginal && cause !== 'deadlock' && thrown === undefined)) return [];
+  if (isOfProfile(failure) || (isOriginal && cause !== 'deadlock' && thrown === undefined)) return [];
   const all = framesIn(stack);
   // The tester's own stack comes before the first title.
   const stacks = all
@@ -34,6 +35,11 @@ export function placesOfStack(
   if (second === undefined) return first.map((each) => ({ ...each, note: undefined }));
   const innermost = stacks.flatMap((each) => each.slice(0, 1));
   return stuck || cause === 'deadlock' ? [...whereHeld(first, second), ...innermost] : innermost;
+}
+
+/** Tells whether a failure's stack is only the busiest one of a profile. Its lines may be innocent. */
+export function isOfProfile({ property, cause, stuck }: FailureValues): boolean {
+  return cause === 'cpu-limit' || (property === STEPS_END && cause === undefined && stuck === undefined);
 }
 
 /** The line at which the function that has taken a lock blocks, or calls what blocks. A `return` with the lock comes before its Lock. */

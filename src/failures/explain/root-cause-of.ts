@@ -20,7 +20,7 @@ import type { SourceFiles } from '../own-code/source-files.ts';
 import { isInAccessor, isInHelper } from '../slice/frames.ts';
 import type { FullExplanation } from './explain-run.ts';
 import { brokenRule } from './hint-from-explanation.ts';
-import { type NotedPlace, placesOfStack } from './place-of-stack.ts';
+import { isOfProfile, type NotedPlace, placesOfStack } from './place-of-stack.ts';
 import { besideStall } from './stall-of.ts';
 
 const LINES_MAX = 3;
@@ -84,7 +84,9 @@ export function rootCauseOf(
     lines: inFolder(each.lines),
   }));
   const breaks = full?.explanation.run.record.original && full.failure?.kind;
-  const guesses = failure.race === undefined ? [...unproved, ...remarked] : [];
+  const isEndless = isOfProfile(failure) && failure.cause === undefined;
+  const busiest = quote(isEndless ? placesIn(failure.stack).slice(0, 1) : []);
+  const guesses = failure.race === undefined ? [...unproved, ...busiest, ...remarked] : [];
   const all = [
     ...proved.map((each) => ({ ...guesses.find((guess) => keyOf(guess) === keyOf(each)), ...each })),
     ...guesses.map((each) => ({ ...each, isGuess: true as const })),

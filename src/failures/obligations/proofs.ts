@@ -19,7 +19,7 @@ import type { KeyEvent } from './key-event.ts';
 import { callsKnownMethods } from './mapreduce/calls.ts';
 import { filesStayIntact, onlyOutputLooksLikeOutput, outputAppearsWhole } from './mapreduce/files.ts';
 import { reducesKeyOnce } from './mapreduce/keys.ts';
-import { endsWhenDone } from './mapreduce/order.ts';
+import { endsWhenDone, runsGivenTask } from './mapreduce/order.ts';
 import { type Facts, firstBroken, type Obligation, type Proof, type ToldFailure } from './obligation.ts';
 import {
   callsReturn,
@@ -96,12 +96,13 @@ const RESULTS: Proof<Trail> = [
 ];
 const ANSWERS: Proof<Trail> = [[noticesOwnPut, executesEveryEntry], ...WITHOUT_KEY];
 
-/** The files of the map tasks decide what a reduce task writes. */
-const OUTPUT: Proof<Trail> = [filesStayIntact, reducesKeyOnce, endsWhenDone];
-const COMPLETION: Proof<Trail> = [filesStayIntact, endsWhenDone];
+/** The tasks that the workers run decide what their files hold, and the files decide what a reduce task writes. */
+const INPUT: Proof<Trail> = [runsGivenTask, filesStayIntact];
+const OUTPUT: Proof<Trail> = [...INPUT, reducesKeyOnce, endsWhenDone];
+const COMPLETION: Proof<Trail> = [...INPUT, endsWhenDone];
 const JOB: Readonly<Record<string, Proof<Trail>>> = {
   [job.sequentialEquivalence.name]: OUTPUT,
-  [job.oneReducePerKey.name]: [onlyOutputLooksLikeOutput, reducesKeyOnce, filesStayIntact],
+  [job.oneReducePerKey.name]: [onlyOutputLooksLikeOutput, runsGivenTask, reducesKeyOnce, filesStayIntact],
   [job.atomicOutput.name]: [outputAppearsWhole],
   [job.cleanOutput.name]: [onlyOutputLooksLikeOutput],
   [job.stableOutput.name]: [filesStayIntact, outputAppearsWhole, ...OUTPUT],
@@ -156,6 +157,6 @@ function isSeenByClients({ run, failure: { kind, property, cause, evidence } }: 
 export function brokenOnTrail(trail: Trail): readonly KeyEvent[] | undefined {
   const { kind, property, stack } = trail.failure;
   if (!trail.isJob) return firstBroken(kind === 'liveness' ? ANSWERS : RESULTS, trail);
-  // A process that crashes or gives up may have been handed spoiled files.
-  return firstBroken([callsKnownMethods, ...(stack ? [filesStayIntact] : []), ...(JOB[property] ?? [])], trail);
+  // A process that crashes or gives up may have been handed the wrong task or files.
+  return firstBroken([callsKnownMethods, ...(stack ? INPUT : []), ...(JOB[property] ?? [])], trail);
 }

@@ -92,6 +92,8 @@ export const RULES = {
   // MapReduce
   'rpc-name':
     'an RPC is named after the registered type and its exported method, such as Coordinator.GetTask, which takes the arguments and a pointer to the reply, and returns an error',
+  'fresh-reply':
+    'use a new reply struct for every RPC: a field whose value is zero is not sent, so it keeps its old value',
   'output-name': 'the output of reduce task X is named mr-out-X, and no other file has a name that begins with mr-out',
   'own-files': 'each task has files of its own: mr-X-Y for map task X and reduce task Y, and mr-out-Y for the output',
   'group-by-key':

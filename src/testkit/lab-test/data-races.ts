@@ -132,12 +132,12 @@ function swapOf({ node, incarnation, earlier: { holdAt: at }, earlierAt, laterAt
 
 const WAY_WORDS: Partial<Record<RacingAccess['way'], string>> = {
   atomic: ' atomically',
-  rpc: ' through labrpc',
+  rpc: ' through an RPC',
   gob: ' through gob',
   print: ' to print it',
 };
 
-/** `reads rf.log[3] through labrpc without a lock` */
+/** `reads rf.log[3] through an RPC without a lock` */
 export function describeAccess({ isWrite, way, lock, isLockUnknown }: RacingAccess, name: string): string {
   const held = lock === undefined ? 'without a lock' : `while it holds ${lock.name || 'a lock'}`;
   const verb = way === 'channel' ? (isWrite ? 'closes' : 'sends on') : isWrite ? 'writes' : 'reads';

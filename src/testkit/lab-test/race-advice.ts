@@ -4,7 +4,7 @@ import type { DataRace, RacingAccess, Way } from '../../harness/nodes/data-race.
 const RULES: readonly (readonly [fits: (blamed: RacingAccess, other: RacingAccess) => boolean, advice: string])[] = [
   [
     (blamed) => blamed.way === 'rpc' && !blamed.isWrite,
-    'labrpc reads arguments and replies without your lock, and a slice or a map in them still shares its elements with your state. Copy them while you hold the lock: append([]Entry(nil), rf.log[next:]...)',
+    'an RPC reads its arguments and its reply without your lock, and a slice or a map in them still shares its elements with your state. Copy them while you hold the lock: append([]Entry(nil), rf.log[next:]...)',
   ],
   [
     either('rpc'),

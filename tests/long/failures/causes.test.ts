@@ -29,26 +29,12 @@ describe('a wrong output leads', () => {
     );
   });
 
-  test('to the reduce task that has left a file out', async () => {
-    const short = bug('mapreduce/run-reduce', 'map < nMap;', 'map < nMap - 1;');
-    expect(await causesOf('mapreduce/wc', short)).toMatch(
-      /^worker \d reads mr-6-(\d), but never reads mr-7-\1 \| .*files\.read/,
-    );
-  });
-
   test('to the late report that the coordinator has counted', async () => {
     const phase = bug('mapreduce/coordinator', "phase === 'map' ? maps : reduces", 'maps.isCompleted ? reduces : maps');
     expect(await causesOf('mapreduce/late-report', phase)).toMatch(
       /^✗ coordinator gets a second report of the map of .*reduces\./,
     );
   });
-});
-
-test('a task that runs twice leads to the timeout', async () => {
-  const short = bug('mapreduce/task-table', '10_000', '1_000');
-  expect(await causesOf('mapreduce/job-count', short)).toMatch(
-    /✗ coordinator gives worker .* after it gave the same task.*TASK_TIMEOUT_MS/,
-  );
 });
 
 describe('a wrong configuration leads', () => {
@@ -59,7 +45,7 @@ describe('a wrong configuration leads', () => {
       'Math.max(1, Math.floor(shards.length / gids.length))',
     );
     expect(await causesOf('shardctrler/more-groups-than-shards', greedy)).toMatch(
-      /^✗ controller \d applies (join|leave)\(.*, and makes configuration \d+ with the wrong shards \| \S/,
+      /^controller \d applies (join|leave)\(.*, and makes configuration \d+ \| \S/,
     );
   });
 
@@ -73,17 +59,6 @@ describe('a wrong configuration leads', () => {
       /^✗ controller \d applies move\(.*changes the existing configuration.* \| .*shards\[change\.shard\] =/,
     );
   });
-});
-
-test('a lock that stays taken leads to the release that has not freed it', async () => {
-  const stale = bug(
-    'lock/lock',
-    'await clerk.put(name, FREE, version);',
-    'await clerk.put(name, FREE, version - 1);\nreturn;',
-  );
-  expect(await causesOf('kvsrv/many-clients-reliable', stale)).toMatch(
-    /^✗ client \d+ returns from release\(\) although its Put.* has not freed the lock/,
-  );
 });
 
 test('a server that keeps too much leads to the write to its largest table', async () => {

@@ -1,11 +1,13 @@
 // Bugs for which a screen could easily say something false. Each test also checks that its run still invites that claim.
 
 import { expect, test } from 'vitest';
+import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { ofKeyEvent } from '../../../src/failures/excerpts/wrong-step.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
 import { firstBroken } from '../../../src/failures/obligations/obligation.ts';
+import { raftVariables } from '../../../src/failures/obligations/raft/raft-variables.ts';
 import { STATE } from '../../../src/failures/obligations/raft/state.ts';
-import { hasAllStatements } from '../../../src/failures/record/completeness.ts';
+import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { whyMissing } from '../../../src/failures/slice/control-dependences.ts';
 import { endOf } from '../../../src/failures/slice/trace.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -44,17 +46,53 @@ test('a refused copy of a request is not called its second application', async (
   expect(accused.filter((index) => refused.includes(Number(index)))).toEqual([]);
 });
 
-test('an entry that is executed within a gap of the record is not called skipped', async () => {
-  const controller = inFile('shardctrler/ctrler-machine.ts');
-  const push = 'this.configs.push(changed(this.latest(), change));';
-  const busyAt = (length) => `if (this.configs.length === ${length}) for (let n = 0; n < 3_000; n++) this.latest();`;
-  const full = await explained('shardctrler/unreliable-concurrent', [
-    controller('this.configs[num] ??', 'this.configs[num > 2 ? num + 2 : num] ??'),
-    controller(push, [busyAt(3), push, busyAt(4)].join('\n')),
+test('a follower that resets its timer is not said to leave it running', async () => {
+  const follower = inFile('raft/append-entries.ts');
+  const screen = await screenOf('raft/election/initial-election', [
+    follower('args.term < server', 'args.term <= server'),
+    follower('  if (args.term <=', '  server.electionTimer.restart();\n  if (args.term <='),
+    inFile('raft/leader.ts')('INTERVAL_MS = 100', 'INTERVAL_MS = 700'),
   ]);
-  const { run } = full.explanation;
-  expect(run.record.steps.some((step) => step.applies && !hasAllStatements(run, step))).toBe(true);
-  expect(textOf(full, WHOLE)).not.toMatch(/skips it|a single join or leave/);
+  expect(screen).toContain('starts an election');
+  expect(screen).not.toContain('timer running');
+});
+
+test('a list of numbers beside nextIndex is not taken for matchIndex', async () => {
+  const { explanation } = await explained('raft/log/basic-agree', [
+    inFile('raft/roles.ts')("server.role = 'leader';", "server.role = 'leader';\nserver.copies = [7, 7, 7];"),
+  ]);
+  const record = structuredClone(explanation.run.record);
+  expect(raftVariables(explanation.run).matchIndex.at(-1)).toBe('.matchIndex');
+  // Without its changes, the only other list with an element for each server is one that counts something else.
+  for (const step of record.steps) step.changes = step.changes?.filter(([path]) => !path.includes('.matchIndex'));
+  expect(raftVariables(new RecordedRun(record)).matchIndex).toBeUndefined();
+});
+
+test('a reduce task that has read a file is not said to have skipped it', async () => {
+  const full = await explained('mapreduce/late-map', [
+    inFile('mapreduce/run-map.ts')('writeAtomically(env, ', 'env.files.write('),
+  ]);
+  expect(full.failure).not.toBeNull();
+  expect(textOf(full, WHOLE)).not.toContain('never reads');
+});
+
+test('an output file with a wrong name is not called temporary', async () => {
+  const named = inFile('mapreduce/run-reduce.ts')(
+    'writeAtomically(env, outputName(number),',
+    "env.files.write('mr-out' + number,",
+  );
+  const { hint } = await explained('mapreduce/crash', [named]);
+  expect(hint).toMatch(/writes mr-out\d\n/);
+  expect(hint).not.toContain('temporary');
+});
+
+test('a clerk is not said to have got a reply that it no longer waited for', async () => {
+  const { scenario, patches } = labBug('Q08');
+  const { hint } = await explained(
+    scenario,
+    patches.map(({ file, find, replace }) => inFile(file)(find, replace)),
+  );
+  expect(hint).toContain('although an earlier attempt has reached a server');
 });
 
 test('a crash over the key `constructor` is not blamed on a write that was still going on', async () => {

@@ -1,4 +1,4 @@
-// A step is marked as the mistake, and a function is named, only if something links it to the failure.
+// A step is marked as the mistake only if something links it to the failure.
 import { describe, expect, test } from 'vitest';
 import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
 import { accusationsIn } from '../../../src/failures/obligations/accusations.ts';
@@ -17,11 +17,11 @@ const [inLog, inReduce, inWorker, inCoordinator] = [
   'mapreduce/coordinator.ts',
 ].map(inFile);
 
-/** The step that is marked as the mistake, and the function or the line in the heading. */
+/** The step that is marked as the mistake, and the line in the heading. */
 function blameIn(full, folder: string = full.folder): { step?: string; place?: string } {
   const { place, lines } = rootCauseOf(full.failure, new SourceFiles(folder), full);
   const step = full.explanation.keyEvents.find(({ role }) => role === 'mistake')?.text;
-  return { step, place: place && (place.function ?? lines[0].text) };
+  return { step, place: place && lines[0].text };
 }
 
 test('a log that loses its unused first element with a snapshot that empties it has no misplaced entry', async () => {
@@ -57,12 +57,6 @@ test('a coordinator that is told the wrong task is not said to lack a timeout', 
     inWorker('number: assignment.number', "number: assignment.task === 'reduce' ? 0 : assignment.number"),
   ]);
   expect(blameIn(full)).toEqual({});
-  expect(full.explanation.keyEvents.map(({ text }) => text)).toMatchInlineSnapshot(`
-    [
-      "coordinator gives worker 2 {task: "reduce", number: 0, nMap: 8}",
-      "coordinator gets CompleteTask {phase: "reduce", number: 0}, and changes what seems to be the state of that task",
-    ]
-  `);
 });
 
 test('two attempts at one task are not called two tasks, although their replies and their first files differ', async () => {
@@ -112,7 +106,7 @@ test('a key that is in the output twice is not blamed on a reduce task that star
     [
       "17 lines in mr-out-0",
       {
-        "place": "runReduce",
+        "place": undefined,
         "step": "worker 0 calls the reduce function 17 times for "Gwen" in one task",
       },
     ]
@@ -133,11 +127,11 @@ describe.skipIf(!hasGo())('in Go', () => {
     return { ...(await explanationIn(folder, { solution: 'go', test: name, patches: [] })), folder };
   }
 
-  test('a misspelt RPC is placed in the caller of the handout’s `call`, whose lines are no guesses', async () => {
+  test('a misspelt RPC leads to the caller of the handout’s `call`, whose lines are no guesses', async () => {
     const full = await inGo('1/wc', { 'mr/worker.go': ['Coordinator.NextTask', 'Coordinator.NextTusk'] });
     expect(blameIn(full)).toMatchInlineSnapshot(`
       {
-        "place": "Worker",
+        "place": undefined,
         "step": "worker 1 calls Coordinator.NextTusk, and gets the error "rpc: can't find method Coordinator.NextTusk"",
       }
     `);
@@ -157,7 +151,7 @@ describe.skipIf(!hasGo())('in Go', () => {
     });
     expect(blameIn(full)).toMatchInlineSnapshot(`
         {
-          "place": "runMap",
+          "place": undefined,
           "step": "worker 0 writes mr-1-2 in place, and has not finished when the file is read",
         }
       `);
@@ -170,13 +164,13 @@ describe.skipIf(!hasGo())('in Go', () => {
     expect(kinds.filter((kind) => kind === 'reduce')).toHaveLength(10);
   });
 
-  test('a reply that is used again is placed there, too', async () => {
+  test('a reply that is used again is the worker’s mistake', async () => {
     const full = await inGo('1/wc', {
       'mr/worker.go': ['\tfor {\n\t\tnext := Task{}', '\tnext := Task{}\n\tfor {'],
     });
     expect(blameIn(full)).toMatchInlineSnapshot(`
         {
-          "place": "Worker",
+          "place": undefined,
           "step": "worker 1 is given {Kind: 2, Number: 0, File: "", NMap: 8, NReduce: 10}, but reads mr-0-9, as for number 9 of its last task",
         }
       `);

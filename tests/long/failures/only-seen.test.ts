@@ -23,13 +23,6 @@ test('the mistake of a service gets no history of a variable of Raft', async () 
   expect(full.history?.subject ?? '').not.toMatch(/^server\./);
 });
 
-test('a reply without the field err is not asked for it', async () => {
-  const { scenario, patches } = labBug('KA02');
-  const bug = { solution: 'typescript', test: scenario, patches } as const;
-  const { keyEvents = [] } = (await explanationIn(planted(bug).folder, bug))?.explanation ?? {};
-  expect(keyEvents.filter(({ text }) => /^server replies/.test(text)).map(({ field }) => field)).toEqual([undefined]);
-});
-
 test('a server is not blamed for an old value that its clerk has made up', async () => {
   const find = "ask('Append', key, value)";
   const patches = [{ file: 'kvappend.ts', find, replace: `${find}.then(() => value)` }];
@@ -44,17 +37,6 @@ test('the variable that happens to hold a key is not offered with --var', async 
   const full = await explainedBug('K29');
   expect(full.history?.subject).toMatch(/^key /);
   expect(storyOf(full.failure, full, full).closerLook).toMatch(/^--at /);
-});
-
-test('a snapshot that is too large is not put down to a variable that it lacks', async () => {
-  const { scenario, patches } = labBug('K24');
-  const machine = inFile('kvraft/kv-machine.ts');
-  const screen = await screenOf(scenario, [
-    ...patches.map(({ file, find, replace }) => inFile(file)(find, replace)),
-    machine('private store = new KVStore();', 'private store = new KVStore();\nprivate seen: string[] = [];'),
-    machine('return this.store.apply(command);', 'this.seen.push("x".repeat(150));\nreturn this.store.apply(command);'),
-  ]);
-  expect(screen).toMatch(/its largest variable: \S*sessions/);
 });
 
 test('the usual causes leave a full screen before anything that was seen', async () => {

@@ -129,13 +129,13 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
     const options = ['--machine', machine, '--seeds', '1', '--jobs', '1'];
     const { stdout: report } = await command('test', 'TestBacksAnybody', ...options);
     expect(report.includes('(not checked for data races')).toBe(!isWasm);
-    expect(report).toContain(
-      'council/council.go:100:1: error: in Hear: server 2 votes for server 1, whose log ends with index 1 of term 1, although it has index 2 of term 1',
+    expect(report).toMatch(/^error: decree 3 is missing$/m);
+    expect(report).toMatch(
+      /^server 2 votes for server 1, whose log ends with index 1 of term 1, although it has index 2 of term 1:\n +council.council.go:\d+, in Hear/m,
     );
     expect(report).toMatch(/106 │ +if plea.Era == m.era .* → yes\n.*flaw == "backs anybody" is true/);
     expect(report).toMatch(/^ +on server 2 at [\d,]+ ms, after Hear \{.*Length: 1, LastEra: 1\} from server 1$/m);
-    expect(/^ +leads to .*?^ +fails .*?$/ms.exec(report)?.[0].split('\n')).toEqual([
-      '  leads to  decree 3 is missing',
+    expect(/^ +where .*?^ +fails .*?$/ms.exec(report)?.[0].split('\n')).toEqual([
       '  where     at council.sit (council/council_test.go:37)',
       '            at council.TestBacksAnybody (council/council_test.go:43)',
       expect.stringMatching(/^ +hint +vote only for a candidate whose log is at least as up-to-date/),

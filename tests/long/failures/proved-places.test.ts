@@ -5,11 +5,13 @@ import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import { keyRows, wordsOf } from '../../../src/failures/explain/key-rows.ts';
 import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
+import { shownCode } from '../../../src/failures/explain/shown-code.ts';
 import { modelsOf } from '../../../src/failures/obligations/raft/suspicions.ts';
 import { RULES } from '../../../src/failures/obligations/rules.ts';
 import { wrongRestore } from '../../../src/failures/obligations/services/restored-state.ts';
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { describeStep, showCommand } from '../../../src/failures/record/describe-step.ts';
+import { raftCalls } from '../../../src/failures/record/raft-calls.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { advise } from '../../../src/submission/go/advise.ts';
 import { NO_UNCAUGHT_ERROR } from '../../../src/testkit/lab-test/failure.ts';
@@ -31,28 +33,43 @@ function plantedAs(name: string): [test: string, bugs: Bug[]] {
   return [scenario, patches.map(({ file, find, replace }) => ({ file, from: find, to: replace }))];
 }
 
-/** The heading's function, the text of its line, or `none`. */
-function placeIn(full, folder: string = full.folder): string {
-  const { place } = rootCauseOf(full.failure, new SourceFiles(folder), full);
-  return place === undefined ? 'none' : (place.function ?? lineAt(place.file, place.line));
+function causeIn(full, folder: string = full.folder) {
+  return rootCauseOf(full.failure, new SourceFiles(folder), full);
+}
+
+/** The text of the heading's line, or `none`. */
+function placeIn(full, folder?: string): string {
+  const { place } = causeIn(full, folder);
+  return place === undefined ? 'none' : lineAt(place.file, place.line);
 }
 
 test.each([
   ['a wrong value has the line that gave it to a setter', 'R22', /^recordMatch\(.*lastIndex/],
-  ['a wrong vote has the function that compared the logs', 'R07', /^isUpToDate$/],
   ['a missing step has no place', 'R53', /^none$/],
   ['an election that a rare heartbeat may have caused has no place', 'R61', /^none$/],
-  ['a clerk’s wrong result has its function', 'P01', /^put$/],
   ['a file that is removed too early has its line', 'M16', /files\.remove/],
   ['a wrong answer without a wrong step has no place', 'Q03', /^none$/],
-  ['a read that bypasses the log has its handler, and not the store', 'K01', /^Get$/],
-  ['a second vote has the function that decided, and not the one that stores it', 'R01', /^onRequestVote$/],
   ['a write that another function has allowed has no place', 'R21', /^none$/],
   ['a reply that another function has checked has no place', 'R44', /^none$/],
   ['a check that a helper or its only caller lacks has no place', 'K03', /^none$/],
   ['a request that is only registered has no place', 'K17', /^none$/],
 ] as const)('%s', async (_, id, place) => {
   expect(placeIn(await explained(...plantedAs(id)))).toMatch(place);
+});
+
+test.each([
+  ['a wrong vote', 'R07', 'isUpToDate'],
+  ['a clerk’s wrong result', 'P01', 'put'],
+  ['a read that bypasses the log', 'K01', 'Get'],
+])('the function behind %s is quoted, but is no place', async (_, id, name) => {
+  const { place, excerpts } = causeIn(await explained(...plantedAs(id)));
+  expect([place, excerpts[0].function]).toEqual([undefined, name]);
+});
+
+test.each(['R61', 'S13'])('without a proof, the report of %s has one excerpt, and labs explain more', async (id) => {
+  const full = await explained(...plantedAs(id));
+  expect(causeIn(full).excerpts).toHaveLength(1);
+  expect(shownCode(full.failure, new SourceFiles(full.folder), full).excerpts.length).toBeGreaterThan(1);
 });
 
 test('a wrong vote is found although a request was sent before the first election', async () => {
@@ -77,25 +94,16 @@ test('a screen announces a history only if one of its rows fits', async () => {
   expect(textOf(full, { rows: 12 })).toMatch(/^In the order of time/);
 });
 
-test('a follower that rejects its own term is the mistake, and the election follows from it', async () => {
+test('a follower that rejects its own term is not said to have a log that differs', async () => {
   const strict = bug('raft/append-entries', 'args.term < server', 'args.term <= server');
   const full = await explained('raft/election/initial-election', [strict]);
-  const { run, keyEvents } = full.explanation;
-  const [wrong, ...later] = keyEvents.filter(({ role }) => role !== 'before');
-  expect(wrong).toMatchObject({ role: 'mistake', rule: 'follow-leader' });
-  expect(later.map(({ role, text }) => `${role}: ${text}`).join()).toMatch(/^consequence: .*starts an election/);
-  expect(placeIn(full)).toBe('onAppendEntries');
-  // Its log does match, so the step's words give no reason.
+  const { run } = full.explanation;
+  const wrong = { event: raftCalls(run).find(({ kind, replied }) => kind === 'append' && replied).replied };
   expect(describeStep(run, run.step(wrong.event)).text).toMatch(
     /^rejects AppendEntries from server \d with prevLogIndex 0$/,
   );
   const inGo = new RecordedRun({ ...run.record, hasGoNames: true });
   expect(inGo.spelled(run.messageOf(run.step(wrong.event)).value)).toEqual({ Term: 1, Success: false });
-});
-
-test('a snapshot whose term is ignored has its handler, and not the function that reports the term', async () => {
-  const deaf = bug('raft/install-snapshot', 'recogniseLeader(server, args.term);', 'server.electionTimer.restart();');
-  expect(placeIn(await explained('raft/snapshots/snapshot-in-turn', [deaf]))).toBe('onInstallSnapshot');
 });
 
 test('no commit is called unacknowledged if the entries travel in a struct of their own', async () => {
@@ -109,14 +117,6 @@ test('no commit is called unacknowledged if the entries travel in a struct of th
   ]);
   expect(failure).toBeNull();
   expect(modelsOf(explanation.run).map(({ suspicions }) => suspicions)).toEqual([[]]);
-});
-
-test('an output file that is made anew for each key is the reduce task’s mistake', async () => {
-  const full = await explained('mapreduce/wc', [
-    bug('mapreduce/run-reduce', 'output += `', 'await env.files.write(`part-` + number, output);\noutput = `'),
-  ]);
-  expect(full.hint).toMatch(/^at .* empties part-\d, which holds the line for "\w+"$/);
-  expect(placeIn(full)).toBe('runReduce');
 });
 
 test('what the course’s tester would fail comes first, although a stricter check ends the run earlier', async () => {
@@ -138,7 +138,7 @@ test('a snapshot that takes a service back is told as such, and the service’s 
   ];
   const run = new RecordedRun({ nodes: [{ name: 'server 0' }], steps, texts: ['{}'], messages: [] });
   const text = 'server 0 installs a snapshot up to index 4, although it has applied index 5; k is lost';
-  expect(wrongRestore(run, steps[1], 'k is lost')).toMatchObject([{ role: 'mistake', text, handledIn: null }]);
+  expect(wrongRestore(run, steps[1], 'k is lost')).toMatchObject([{ role: 'mistake', text }]);
 });
 
 test('a map in a command is not shown as a text', () => {
@@ -165,24 +165,6 @@ describe.skipIf(!hasGo())('in Go', () => {
     expect(lineAt(join(cwd, file), line)).toBe('return');
   });
 
-  test.each([
-    ['releases it twice', 'c.gate <- 1\n<-c.gate\nif finished.Kind == Reduce {\n<-c.gate\n}', /a second time/],
-    ['keeps it', 'c.gate <- 1\nif finished.Kind != Reduce {\n<-c.gate\n}', /returns without releasing/],
-    ['only fills it', 'c.gate <- 1', undefined],
-  ])('a handler is blamed only if its channel is a lock: it %s', async (_, use, step) => {
-    const head = 'next *Task) error {';
-    const folder = changedReference({
-      'mr/coordinator.go': [
-        ...['type Coordinator struct {', 'type Coordinator struct {\ngate chan int'],
-        ...['&Coordinator{', '&Coordinator{gate: make(chan int, 1), '],
-        ...[head, `${head}\n${use}`],
-      ],
-    });
-    const full = await explanationIn(folder, { solution: 'go', test: '1/wc', patches: [] });
-    const wrong = full.explanation.keyEvents.find(({ rule }) => rule === 'release-channel');
-    expect(wrong && [wrong.text, placeIn(full, folder)]).toEqual(step && [expect.stringMatching(step), 'NextTask']);
-  });
-
   test('the story of a stuck server has the call that blocks, and none of the later elections', async () => {
     const end = 'return rf.log.lastIndex(), rf.currentTerm, true';
     const folder = changedReference({ 'raft/raft.go': [end, `make(chan int) <- 1\n${end}`] });
@@ -190,14 +172,6 @@ describe.skipIf(!hasGo())('in Go', () => {
     const rows = keyRows(full.explanation).map((row) => wordsOf(full.explanation, row).text);
     expect(placeIn(full, folder)).toBe('make(chan int) <- 1');
     expect(rows.at(-1)).toMatch(/^calls Start.*, and gets stuck/);
-  });
-
-  test('a field that is never set has the function that fills the rest of its message', async () => {
-    const folder = changedReference({
-      'raft/election.go': ['LastLogIndex: rf.log.lastIndex(),\n\t\tLastLogTerm:  rf.log.lastTerm(),', ''],
-    });
-    const full = await explanationIn(folder, { solution: 'go', test: '2B/rejoin', patches: [] });
-    expect(placeIn(full, folder)).toBe('startElection');
   });
 
   test('a failed assertion has the line that made it, with the values of its own clerk', async () => {

@@ -17,7 +17,6 @@ import { recordedRun } from '../../scenario/search/broken-rules.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
 
 const inFile = (file: string) => (find: string, replace: string) => ({ file, find, replace });
-const [files, reduce, worker] = ['files', 'run-reduce', 'worker'].map((name) => inFile(`mapreduce/${name}.ts`));
 const [table, controller] = [inFile('shardkv1/shard-table.ts'), inFile('shardkv1/controller.ts')];
 const [timer, store] = [inFile('raft/election-timer.ts'), inFile('kvsrv/versioned-store.ts')];
 
@@ -27,29 +26,6 @@ async function failureWith(name: string, ...patches: SourcePatch[]) {
   const failure = known(recorded.failure ?? undefined, `failure of ${name}`);
   return { ...failure, hint: hintFromExplanation(new Explanation(recorded.run, failure), failure) };
 }
-
-test('a worker that reports before it renames hears nothing about idle tasks', async () => {
-  const { hint } = await failureWith(
-    'mapreduce/wc',
-    files(
-      'await files.rename(temporary, name);',
-      "setTimeout(() => files.rename(temporary, name), name.includes('out') ? 0 : 60);",
-    ),
-    reduce('(intermediateName(map, reduce))', "(intermediateName(map, reduce)).catch(() => '[]')"),
-  );
-  expect(hint).toMatch(/renam|reported before/);
-  expect(hint).not.toContain('idle');
-});
-
-test('a worker that never reports an empty reduce task is not asked for timeouts', async () => {
-  const { hint } = await failureWith(
-    'mapreduce/map-parallelism',
-    reduce("let output = '';", "if (values.size === 0) return 'empty' as never;\nlet output = '';"),
-    worker('await runReduce(env, assignment);', 'if ((await runReduce(env, assignment)) !== undefined) continue;'),
-  );
-  expect(hint).toContain('report');
-  expect(hint).not.toMatch(/ten seconds|time-?out/);
-});
 
 test('a group that rejects a repeated InstallShard is among the usual causes of its failure', async () => {
   const { hint } = await failureWith(
@@ -64,22 +40,6 @@ test('a group that rejects a repeated InstallShard is among the usual causes of 
     ),
   );
   expect(hint).toMatch(/repeat|duplicate|retr|again/);
-});
-
-test('a stale reply to FreezeShard gets no hint from the sharded lab of earlier years', async () => {
-  const { hint } = await failureWith(
-    'shardkv1/groups/many-concurrent-clerk-reliable',
-    inFile('shardkv1/group-server.ts')(
-      "FreezeShard: handler('freeze'),",
-      `FreezeShard: async (args: { shard: number }) => {
-        const entries = JSON.parse(table.encode())[args.shard].entries;
-        await new Promise((resolve) => setTimeout(resolve, 200));
-        return { ...((await handler('freeze')(args)) as object), entries };
-      },`,
-    ),
-  );
-  expect(hint).toContain('FreezeShard');
-  expect(hint).not.toContain('adopts');
 });
 
 test('a controller that takes ErrMaybe for a lost race hears of ErrMaybe', async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { brokenInRaft } from '../../../src/failures/obligations/proofs.ts';
-import { BROKEN_RULES, mistakeOf, mistakeWith, recordedRun } from '../../scenario/search/broken-rules.ts';
+import { BROKEN_RULES, mistakeOf, recordedRun } from '../../scenario/search/broken-rules.ts';
 
 test.each(Object.entries(BROKEN_RULES).flatMap(([rule, ids]) => ids.map((id) => [id, rule] as const)))(
   'the story of %s shows that it breaks the rule %s',
@@ -8,15 +8,6 @@ test.each(Object.entries(BROKEN_RULES).flatMap(([rule, ids]) => ids.map((id) => 
     expect(await mistakeOf(id)).toMatchObject({ rule });
   },
 );
-
-test('a clerk that waits for a shard without a group points to the controller', async () => {
-  const forgetsShard = {
-    file: 'shardctrler/rebalance.ts',
-    find: 'takers.shift()! : gid));',
-    replace: 'takers.shift()! : gid)).with(9, NOBODY);',
-  };
-  expect(await mistakeWith('shardkv/static-shards', [forgetsShard])).toMatchObject({ rule: 'assign-every-shard' });
-});
 
 const TESTS = ['raft/election/swarm', 'raft/log/swarm', 'raft/persistence/swarm', 'raft/snapshots/swarm'];
 

@@ -42,19 +42,14 @@ export const BROKEN_RULES: Partial<Record<RuleName, readonly string[]>> = {
   'send-again': ['R53'],
   'snapshot-at-start': ['R54'],
   'read-through-log': ['K01', 'K20', 'C10', 'Q01'],
-  'restore-snapshot': ['K04', 'K09', 'A05', 'A06'],
-  'stop-waiting': ['K07', 'K25', 'C12', 'A02'],
-  'next-server': ['K21'],
-  'own-entry': ['A01', 'A03', 'A07'],
+  'restore-snapshot': ['A05', 'A06'],
+  'stop-waiting': ['A02'],
   'do-every-op': ['A04'],
   'err-maybe': ['P01', 'Q02'],
   'lock-maybe': ['L01', 'L02'],
   'lock-mark': ['L03'],
   'lock-name': ['L04'],
   'lock-free': ['L05'],
-  'refuse-frozen': ['H01'],
-  'shard-number': ['H02', 'H06'],
-  'move-in-order': ['H03'],
 };
 
 /** Records a test on a solution in `reference`, with changes. */

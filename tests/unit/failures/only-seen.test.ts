@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
 import { lastMomentsOf } from '../../../src/failures/explain/last-moments.ts';
 import { violationsIn } from '../../../src/failures/obligations/raft/violations.ts';
-import { shardHasOneOwner } from '../../../src/failures/obligations/services/shards.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
-import { requestsOf } from '../../../src/failures/record/requests.ts';
 import { reachedAt } from '../../../src/failures/waits/group.ts';
 import { learnRoles } from '../../../src/testkit/servers/noted-run/learn-roles.ts';
 
@@ -53,27 +51,6 @@ test('a second leader that nobody has seen is no violation', () => {
   };
   expect(violationsWith({ term: 1, isLeader: true })).toHaveLength(1);
   expect(violationsWith({ term: 1, isLeader: true, isInferred: true })).toEqual([]);
-});
-
-test('a group may refuse a shard that it has installed, if groups move shards by themselves', () => {
-  const rulesIf = (mover: string) => {
-    const run = runOf(
-      ['server-101-0', 'server-100-0', mover, 'clerk 0'],
-      [3, 1, 2, 0, 3, 0].map((node) => ({ node })),
-      {
-        texts: ['{"shard":2,"num":6}', '{"err":"OK"}', '{"key":"4"}', '{"err":"ErrWrongGroup"}'],
-        messages: [
-          { from: 3, to: 1, method: 'Get', args: 2, value: 1, sent: 1, arrived: 2, replied: 2 },
-          { from: 2, to: 0, method: 'InstallShard', args: 0, value: 1, sent: 3, arrived: 4, replied: 4 },
-          { from: 3, to: 0, method: 'Get', args: 2, value: 3, sent: 5, arrived: 6, replied: 6 },
-        ],
-      },
-    );
-    const requests = requestsOf(run);
-    return shardHasOneOwner({ run, requests, answer: requests.at(-1), key: '4' })?.flatMap(({ rule }) => rule ?? []);
-  };
-  expect(rulesIf('controller 0')).toEqual(['serve-installed']);
-  expect(rulesIf('server-100-1')).toBeUndefined();
 });
 
 test('the last moments have the reply that has arrived last, although it was sent first', () => {

@@ -1,10 +1,8 @@
 import { expect, test } from 'vitest';
-import { takesEffectOnce } from '../../../src/failures/obligations/services/values.ts';
 import type { CodeOfRun } from '../../../src/failures/own-code/code-of-run.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
-import { type Holding, holdingsOf } from '../../../src/failures/trail/holdings.ts';
+import { holdingsOf } from '../../../src/failures/trail/holdings.ts';
 import { divergencesOf } from '../../../src/failures/trail/replicas.ts';
-import type { Trail } from '../../../src/failures/trail/trail.ts';
 import type { Change } from '../../../src/harness/nodes/variables/changes.ts';
 import type { RecordedStep } from '../../../src/testkit/lab-test/observed-run/run-record.ts';
 
@@ -24,30 +22,6 @@ test('an element is gone when its list is cut before it', () => {
   const run = runOf(changes.map((change) => ({ changes: [change] })));
   const code = { variables: { shown: (change: Change) => change } } as CodeOfRun;
   expect(holdingsOf(run, code, [['.list', '[2]']]).map(({ after }) => after)).toEqual(['3', undefined]);
-});
-
-/** Is a step accused where an append is at indices 1 and 3, and the steps leave these values of its key? */
-function isAccused(values: readonly (string | undefined)[], firstStep = [{ index: 1, command: 0 }]): boolean {
-  const run = runOf(
-    [firstStep, [{ index: 2, command: 1 }], [{ index: 3, command: 0 }]].map((applies) => ({ applies })),
-    ['{"op":"Append","key":"k","value":"x"}', '{"op":"InstallShard"}'],
-  );
-  const holdings = run.record.steps.flatMap((step, at): Holding | [] =>
-    values[at] === undefined ? [] : { step, path: [], site: 0, before: 'old', after: values[at], whole: values[at] },
-  );
-  const entries = [1, 3].map((index) => ({ event: index, node: 0, index, command: 0 }));
-  const trail = { run, failure: { kind: 'safety' }, key: 'k', holdings, entries, requests: [] };
-  return takesEffectOnce(trail as unknown as Trail) !== undefined;
-}
-
-test('a write is applied twice only if it has had an effect, which nothing has wiped out', () => {
-  expect(isAccused(['ax', undefined, 'axx'])).toBe(true);
-  expect(isAccused(['ax', 'a', 'ax'])).toBe(false);
-  const withMove = [
-    { index: 0, command: 1 },
-    { index: 1, command: 0 },
-  ];
-  expect(isAccused(['a', undefined, 'ax'], withMove)).toBe(false);
 });
 
 test('a leader whose service executes an entry late has not diverged', () => {

@@ -170,9 +170,22 @@ test('a crash stays apart from another error with the same wrong step', () => {
   expect(testsOf(part('2A', runs))).toEqual([['2A/0'], ['2A/1', '2A/2']]);
 });
 
+test('a wrong step replaces neither the heading nor the facts', () => {
+  const rootCause = { keys: [], lines: [], mistake: 'server 1 votes twice', rule: 'vote once' };
+  const facts = { message: 'two leaders were elected', expected: 'one leader', actual: 'servers 0 and 2', rootCause };
+  const text = reportText(documentOf([part('2A', [failed('2A/a', [], facts)])]), new Chalk({ level: 0 }));
+  expect(text).toMatch(
+    /^error: two leaders were elected\n +step +server 1 votes twice\n +expected +one leader\n +actual/m,
+  );
+});
+
+test('hangs that only look alike may have different reasons', () => {
+  const runs = ['4B/a', '4B/b'].map((id) => failed(id, [], { kind: 'liveness', message: 'a clerk waits' }));
+  expect(causesOf(documentOf([part('4B', runs)]))).toMatchObject([{ isJoinedByGuess: true }]);
+});
+
 test.each([
   ['a line', { line: 7 }, /^raft\.go:7:1: error: it hangs$/m, /^::error file=raft\.go,line=7,.*::it hangs/],
-  ['a function', { line: 5, function: 'f' }, /^raft\.go:5:1: error: in f: it hangs$/m, /,line=5,.*::in f: it hangs/],
   ['no place', undefined, /^error: it hangs$/m, /^::error title=/],
 ])('a heading and an annotation with %s take none from a guess or a warning', (_, place, heading, annotation) => {
   const lines = [{ ...at(99)[0], isGuess: true }];

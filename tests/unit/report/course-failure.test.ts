@@ -40,8 +40,8 @@ describe('the failure of the course’s test', () => {
       "the course’s test fails: no agreement
         where     at one (test.go:5)
       The rest is from another run, our version of this test:
-      raft.go:7:2: error: a wrong step
-        leads to  server 6 voted twice
+      raft.go:7:2: error: server 6 voted twice
+        step      a wrong step
         hint      vote once
         fails     TestAgree; costs 2 points"
     `);

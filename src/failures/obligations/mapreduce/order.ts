@@ -1,16 +1,36 @@
 import { exitWhenFinished } from '../../../contract/mapreduce.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
+import type { RecordedMessage } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { describeDifference } from '../../own-code/variable-history.ts';
+import { field } from '../../record/describe-step.ts';
 import type { RecordedRun } from '../../record/recorded-run.ts';
 import { showReply, showTask, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
 import type { Focus } from '../../slice/focus.ts';
 import type { Trail } from '../../trail/trail.ts';
 import type { KeyEvent } from '../key-event.ts';
 import type { Obligation } from '../obligation.ts';
-import { asMistake, cause, stepsOf } from '../obligation.ts';
+import { asMistake, cause, firstOf, mistake, stepsOf } from '../obligation.ts';
 import { coordinatorOf, exitsOf, lastDone } from './job-steps.ts';
 
 const END = Number.POSITIVE_INFINITY;
+
+/** A worker does the task that its reply names. Go leaves a field as it is if the reply has a zero there. */
+export const runsGivenTask: Obligation<Trail> = ({ run }) => {
+  const attempts = taskAttemptsOf(run);
+  const fieldsOf = (reply: RecordedMessage | undefined) => field(run.value(reply?.value), 'reply') ?? {};
+  return firstOf(attempts, ({ node, given, task, files }) => {
+    const earlier = attempts.findLast((each) => each.node === node && each.given.sent < given.sent)?.given;
+    const twin = attempts.find((each) => each.task === task && each.given.value !== given.value)?.given;
+    const [name] =
+      Object.entries(fieldsOf(given)).find(([each, value]) => {
+        const kept = field(fieldsOf(earlier), each);
+        return value === 0 && kept && kept === field(fieldsOf(twin), each);
+      }) ?? [];
+    if (name === undefined || files.length === 0) return undefined;
+    const what = `is given ${showReply(run, given)}, but reads ${task}, as for ${name} ${field(fieldsOf(twin), name)} of its last task`;
+    return [{ ...mistake(run, given.returned ?? 0, what, 'fresh-reply'), effect: 'send' as const }];
+  });
+};
 
 /** The first condition that goes another way in a step than in all steps that hand out a task of one kind. */
 function partingFrom({ run, code }: Trail, kind: TaskAttempt['kind'], event: number): Focus {

@@ -182,7 +182,7 @@ function readLockEvent(paragraph: string): LockEvent[] {
 const LOOP: Stall = {
   message: 'a busy loop never yields',
   actual: 'a loop keeps running without sleeping or blocking',
-  hint: 'put time.Sleep(10 * time.Millisecond) into the loop, or let it wait for a channel or a sync.Cond',
+  hint: 'check that something can change the loop’s condition. If another goroutine does, wait for it with time.Sleep, a channel or a sync.Cond',
 };
 
 const ENDLESS_LOOP: Stall = {
