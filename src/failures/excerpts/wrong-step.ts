@@ -1,10 +1,12 @@
 import { applyOrder } from '../../contract/raft.ts';
 import { deciderOf } from '../explain/place-of-step.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
+import { isSameField } from '../slice/sources.ts';
 import { GUESSES_MAX, type Suspect } from '../slice/suspect.ts';
 import { type Execution, endOf, type Trace } from '../slice/trace.ts';
 import { isHandouts } from '../source/is-handouts.ts';
-import type { Stmt } from '../source/syntax.ts';
+import { isOfRaft } from '../source/is-of-raft.ts';
+import { type Expr, exprsOf, type Func, lastName, type Stmt } from '../source/syntax.ts';
 import { returnOfPredicate } from '../waits/executed-lines.ts';
 import { sameCallAs } from './excerpt-of.ts';
 import { messageBefore } from './message-before.ts';
@@ -34,7 +36,10 @@ export function ofKeyEvent(traced: Traced): Passage[] {
   const actors = keyEvent ? goroutinesOf(sources.trace, keyEvent) : [];
   const isOfActor = (each: Execution) => isOwn(each) && actors.includes(sources.trace.goroutineAt(each));
   const seen = delivery && sides.length > 0 ? subjectOf(delivery) : undefined;
-  const subject = seen ?? toldBy(sources.trace, subjectIn(traced, event, isOfActor) ?? guess);
+  const home = keyEvent && decidingFunction(sources.trace, keyEvent);
+  const ranked =
+    subjectIn(traced, event, ({ stmt }) => stmt.func === home) ?? subjectIn(traced, event, isOfActor) ?? guess;
+  const subject = seen ?? (home || keyEvent?.unassigned ? ranked : toldBy(sources.trace, ranked));
   if (subject?.execution === undefined) return [];
   const lead = keyEvent?.text;
   const own: Passage = { lead, subjects: [subject], context: messageBefore(run, subject.execution), isGuess: !seen };
@@ -45,10 +50,27 @@ export function ofKeyEvent(traced: Traced): Passage[] {
   return [own, ...sides, ...others, ...behind(traced, subject.execution)];
 }
 
+/**
+ * A missing check has no statement for the ranking to find. So the excerpt of a wrong answer is from the method that the rule
+ * names, the function that has compared what the rule is about, or else the first one that has checked anything.
+ */
+function decidingFunction(trace: Trace, wrong: KeyEvent): Func | undefined {
+  const { event, role, method, concerned = '.', effect, isUnchecked } = wrong;
+  const step = role === 'mistake' ? trace.run.step(event) : undefined;
+  const stmts = step ? trace.executionsIn(step).flatMap(({ stmt }) => (isHandouts(stmt.func) ? [] : stmt)) : [];
+  if (method !== undefined) return stmts.find(({ func }) => isSameField(func.name, method))?.func;
+  if (!isUnchecked && effect !== 'reply') return undefined;
+  const compares = (expr: Expr) =>
+    expr.kind === 'operation' && expr.operands.some((each) => isSameField(lastName(each), concerned));
+  const own = stmts.filter(({ func }) => isOfRaft(func) === (wrong.isOfRaft ?? false));
+  const ran = own.length > 0 ? own : stmts;
+  return (ran.find((stmt) => exprsOf(stmt).some(compares)) ?? ran.find(({ kind }) => kind === 'if'))?.func;
+}
+
 /** A setter's line says less than the call of it. */
 function toldBy(trace: Trace, subject: Subject | undefined): Subject | undefined {
   const own = subject?.execution;
-  const decider = own && trace.writersIn(own.step).has(own.stmt) ? deciderOf(trace, own) : own;
+  const decider = own?.stmt.assignments.some(({ declares }) => !declares) ? deciderOf(trace, own) : own;
   return decider && decider !== own ? subjectOf(decider) : subject;
 }
 

@@ -3,7 +3,7 @@ import { isOfRaft } from '../source/is-of-raft.ts';
 import { packageOf } from '../source/program.ts';
 import { ANY_INDEX, accessOf, type Call, type Expr, exprsOf, type Func, lastName } from '../source/syntax.ts';
 import { ofPromise, ofReceive } from './channels.ts';
-import { type Asked, blame, examine, finding, type Lead, ofWrite, scaled } from './question.ts';
+import { type Asked, blame, examine, type Lead, ofWrite, scaled } from './question.ts';
 import { resultOf, returnOf } from './returns.ts';
 import { isSameField, type Source, type Sources } from './sources.ts';
 import type { Path } from './state.ts';
@@ -35,12 +35,6 @@ function ofBase(sources: Sources, asked: Asked<'value'>, base: Expr, path: Path)
       const all = sources.of(execution, base, path);
       const skipped = all.filter(({ kind }) => kind === 'skipped').length;
       const shown = `${base.text}${path[0] ?? ''}`;
-      const [only] = all.length === 1 ? all : [];
-      const isFlag =
-        only?.kind === 'definition' &&
-        /^(true|false)$/.test(only.write.value?.text ?? '') &&
-        !only.execution.stmt.func.isTopLevel;
-      if (isFlag && only.write.declares) return [finding(0.7, only.execution, `nothing else assigns ${base.text}`)];
       return all.flatMap((source) => ofSource(asked, source, { skipped, shown }));
     }
     case 'composite': {

@@ -15,7 +15,7 @@ export interface Focus {
   /** The step's effect. `role`: it has reported its term and role. */
   effect?: Effect | 'reply' | 'return' | 'role';
   /** A method of the hand-out, in lower case, that has done too little or returned the wrong result. */
-  method?: string;
+  method?: string | undefined;
   /** True if the step has acted on a message that it should have refused or ignored, or the other way round. */
   isUnchecked?: true;
   /** True if another replica has computed something else from the same entries. */

@@ -23,6 +23,13 @@ test.each([
   expect(texts.filter((text) => /^shown: (?!none)/m.test(text)).length).toBeGreaterThanOrEqual(least);
 });
 
+test.each([
+  ['go/maybe-is-mine', 'nothing else assigns'],
+  ['typescript/l04', 'nothing calls'],
+])('the stored screen of %s does not say "%s" of code that is used', (name, claim) => {
+  expect(readFileSync(packagePath('tests', 'fixtures', 'explanations', `${name}.txt`), 'utf8')).not.toContain(claim);
+});
+
 test('the values of a step after the mistake say so', async () => {
   const { scenario, patches } = labBug('R05');
   const full = await explained(scenario, [{ file: patches[0].file, from: patches[0].find, to: patches[0].replace }]);

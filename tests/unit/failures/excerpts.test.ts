@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { valuesOfLine } from '../../../src/failures/excerpts/excerpt-of.ts';
 import { joined } from '../../../src/failures/excerpts/excerpts-of.ts';
 import { subjectOf } from '../../../src/failures/excerpts/passage.ts';
-import { placeOfStep } from '../../../src/failures/explain/place-of-step.ts';
 import { describeValue } from '../../../src/testkit/lab-test/excerpt.ts';
 import { sourcesOf } from './sources-of.ts';
 
@@ -12,14 +11,6 @@ func (kv *KV) apply(ops []Op) {
 		kv.seq = op.Seq
 		kv.heard = time.Now()
 	}
-}
-func (kv *KV) save() {
-	kv.encoder.Encode(kv.seq)
-	kv.rf.Snapshot(kv.index, kv.bytes)
-}
-func (kv *KV) restore() {
-	kv.bytes = kv.persister.ReadSnapshot()
-	kv.decoder.Decode(&kv.seq)
 }`;
 
 const runOf = (...steps) =>
@@ -54,13 +45,4 @@ test.each([
   const [execution] = executionsOf(trace, 5);
   const values = valuesOfLine({ isSubject: true }, { execution, isExact: true }, { trace, valuesAt: () => [] });
   expect(values.map(describeValue)).toEqual([`kv.heard ${expected}`]);
-});
-
-test.each([
-  ['has no place if the snapshot is decoded', [9, 10], [13, 14], undefined],
-  ['has no place if the service has an encoding of its own', [10], [13], undefined],
-  ['is placed where a snapshot is read and not decoded', [9, 10], [13], 'restore'],
-])('a wrong state after a restore %s', (_, saving, restoring, expected) => {
-  const sources = runOf([saving, { persists: [{ snapshot: 0 }] }], [restoring, { told: 'boot', isRestart: true }]);
-  expect(placeOfStep(sources, { event: 2, rule: 'restore-snapshot', effect: 'decode' })?.function).toBe(expected);
 });

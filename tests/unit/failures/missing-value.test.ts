@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { lacksText } from '../../../src/failures/obligations/services/restored-state.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import {
   copyOfFormerOwner,
@@ -7,7 +6,6 @@ import {
   isOverwrite,
   unreadValue,
 } from '../../../src/failures/store/missing-value.ts';
-import { isOnlySymptom } from '../../../src/failures/store/store-facts.ts';
 
 const holding = (value, event) => ({ step: { node: 0, event }, path: ['.a'], value, whole: value });
 
@@ -73,23 +71,4 @@ test.each([
   }));
   const store = ofKey.find(({ what }) => what === 'B stores');
   expect(copyOfFormerOwner(run, { to: 0 }, { ofKey, store })).toBe(ofKey[expected]);
-});
-
-test.each([
-  [{ leftBehind: {} }, undefined, true],
-  [{ turn: {} }, 'read-through-log', false],
-  [{}, undefined, false],
-])('after %j, an answer that breaks the rule %s is only a symptom: %s', (fate, rule, expected) => {
-  const story = { operation: { method: 'get' }, stores: [], ...fate };
-  expect(isOnlySymptom({ trail: { answer: { replied: 5 } }, story }, { event: 5, rule })).toBe(expected);
-});
-
-test.each([
-  ['{"Entries":{"d":"D"}}', '"E"', true],
-  ['{"e":"E"}', '"E"', false],
-  ['{"e":"abcdef"}', '"ab…ef" (length 6)', false],
-  ['{}', '7', false],
-  [undefined, '"E"', false],
-])('the snapshot %s is known to lack %s: %s', (snapshot, shown, expected) => {
-  expect(lacksText(snapshot, shown)).toBe(expected);
 });

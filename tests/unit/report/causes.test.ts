@@ -130,11 +130,13 @@ test('a quoted line joins no failures', () => {
   expect(testsOf(part('2A', [told('2A/a', ['x'], 'votes twice'), told('2A/b', [])]))).toEqual([['2A/a'], ['2A/b']]);
 });
 
+const FIRST_STATEMENT = { stmt: { func: { file: 'raft.go' }, line: 1 } };
+
 test('a broken rule without a place does not join the same rule at a place, which may be another mistake', () => {
   const files = new SourceFiles(folderWith({ 'raft.go': 'vote()\n' }));
   const wrongStep = { role: 'mistake', rule: 'one-vote' };
   const explanation = { keyEvents: [wrongStep], run: { record: {} } };
-  const runs = [undefined, { file: 'raft.go', line: 1 }, undefined].map((stepPlace, place) =>
+  const runs = [undefined, FIRST_STATEMENT, undefined].map((stepPlace, place) =>
     failed(
       `2A/${place}`,
       rootCauseOf({ kind: 'safety', stack: '' }, files, { stepPlace, wrongStep, explanation, stall: [] }).keys,
@@ -158,7 +160,7 @@ test('a crash stays apart from another error with the same wrong step', () => {
   const files = new SourceFiles(folderWith({ 'raft.go': 'truncate()\nsend()\n' }));
   const keyEvents = [{ role: 'mistake', rule: 'truncate-on-conflict', text: 'removes index 5' }];
   const full = {
-    stepPlace: { file: 'raft.go', line: 1 },
+    stepPlace: FIRST_STATEMENT,
     wrongStep: keyEvents[0],
     stall: [],
     explanation: { keyEvents, run: { record: {} } },
@@ -271,12 +273,12 @@ test('general advice gives way to a hint about the run, and a long value is cut 
 const IN_VOTE = { file: 'raft.go', line: 19, function: 'vote', lines: [{ line: 19, text: 'x++', isSubject: true }] };
 
 test.each([
-  ['is from an earlier release', undefined, 'where raft.go:17: in vote'],
-  ['has no room for code', [], 'where raft.go:17: in vote'],
-  ['quotes the likeliest line', [IN_VOTE], 'code raft.go:17, in vote'],
+  ['is from an earlier release', undefined, 'where raft.go:19'],
+  ['has no room for code', [], 'where raft.go:19'],
+  ['quotes the proved line', [IN_VOTE], 'code raft.go:19, in vote'],
   ['quotes a guess', [{ ...IN_VOTE, isGuess: true }], 'code raft.go:19, in vote (a guess)'],
-])('a report that %s names the proved function, or marks its line', (_, excerpts, expected) => {
-  const place = { file: 'raft.go', line: 17, column: 1, function: 'vote' };
+])('a report that %s names the line', (_, excerpts, expected) => {
+  const place = { file: 'raft.go', line: 19, column: 1 };
   const rows = failureRows(failure({ stack: [], rootCause: { keys: [], lines: [], place, excerpts } }));
   const located = rows.filter(([name]) => name === 'where' || name === 'code');
   expect(located.map(([name, text]) => `${name} ${text.trim().split('\n')[0]}`)).toEqual([expected]);

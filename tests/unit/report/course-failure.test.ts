@@ -42,6 +42,8 @@ describe('the failure of the course’s test', () => {
       The rest is from another run, our version of this test:
       raft.go:7:2: error: server 6 voted twice
         step      a wrong step
+        expected  one vote
+        actual    two votes
         hint      vote once
         fails     TestAgree; costs 2 points"
     `);

@@ -25,7 +25,7 @@ export const readsThroughLog: Obligation<Trail> = ({ run, failure, answer, opera
       ...wrong,
       text: `${wrong.text}, without going through the log`,
       rule: 'read-through-log',
-      field: 'value',
+      method: answer?.name.toLowerCase(),
     },
   ];
 };
