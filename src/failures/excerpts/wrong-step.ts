@@ -1,3 +1,4 @@
+import { groupsOf } from '../../base/group-by.ts';
 import { applyOrder } from '../../contract/raft.ts';
 import { deciderOf } from '../explain/place-of-step.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
@@ -5,8 +6,7 @@ import { isSameField } from '../slice/sources.ts';
 import { GUESSES_MAX, type Suspect } from '../slice/suspect.ts';
 import { type Execution, endOf, type Trace } from '../slice/trace.ts';
 import { isHandouts } from '../source/is-handouts.ts';
-import { isOfRaft } from '../source/is-of-raft.ts';
-import { type Expr, exprsOf, type Func, lastName, type Stmt } from '../source/syntax.ts';
+import { type Expr, exprsOf, type Func, lastName, receiverOf, type Stmt } from '../source/syntax.ts';
 import { returnOfPredicate } from '../waits/executed-lines.ts';
 import { sameCallAs } from './excerpt-of.ts';
 import { messageBefore } from './message-before.ts';
@@ -51,20 +51,32 @@ export function ofKeyEvent(traced: Traced): Passage[] {
 }
 
 /**
- * A missing check has no statement for the ranking to find. So the excerpt of a wrong answer is from the method that the rule
- * names, the function that has compared what the rule is about, or else the first one that has checked anything.
+ * A missing check has no statement for the ranking to find. So the excerpt of a wrong reaction is from the method that the rule
+ * names, the function that has compared what the rule is about, or else the one that has read most of the step's message.
  */
 function decidingFunction(trace: Trace, wrong: KeyEvent): Func | undefined {
-  const { event, role, method, concerned = '.', effect, isUnchecked } = wrong;
+  const { event, role, method, concerned = '.', effect, isUnchecked, variable } = wrong;
   const step = role === 'mistake' ? trace.run.step(event) : undefined;
-  const stmts = step ? trace.executionsIn(step).flatMap(({ stmt }) => (isHandouts(stmt.func) ? [] : stmt)) : [];
+  if (step === undefined) return undefined;
+  const stmts = [...new Set(trace.executionsIn(step).map(({ stmt }) => stmt))].filter(({ func }) => !isHandouts(func));
   if (method !== undefined) return stmts.find(({ func }) => isSameField(func.name, method))?.func;
-  if (!isUnchecked && effect !== 'reply') return undefined;
+  const isReaction = isUnchecked || effect === 'reply' || effect === 'clock' || (variable && effect === undefined);
+  if (!isReaction) return undefined;
   const compares = (expr: Expr) =>
     expr.kind === 'operation' && expr.operands.some((each) => isSameField(lastName(each), concerned));
-  const own = stmts.filter(({ func }) => isOfRaft(func) === (wrong.isOfRaft ?? false));
-  const ran = own.length > 0 ? own : stmts;
-  return (ran.find((stmt) => exprsOf(stmt).some(compares)) ?? ran.find(({ kind }) => kind === 'if'))?.func;
+  const comparing = stmts.find((stmt) => exprsOf(stmt).some(compares));
+  const message = trace.run.messageOf(step);
+  const fields = Object.keys(trace.run.value(step.told === 'rpc' ? message?.args : message?.value) ?? {});
+  const reads = (stmt: Stmt) =>
+    exprsOf(stmt).some(
+      (expr) =>
+        expr.kind === 'field' &&
+        expr.of.kind === 'name' &&
+        expr.of.text !== receiverOf(stmt.func)?.name &&
+        fields.some((name) => isSameField(name, expr.name)),
+    );
+  const [busiest] = groupsOf(stmts.filter(reads), ({ func }) => func).sort((a, b) => b.length - a.length);
+  return (comparing ?? busiest?.[0])?.func;
 }
 
 /** A setter's line says less than the call of it. */
