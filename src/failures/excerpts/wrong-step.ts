@@ -1,6 +1,6 @@
 import { groupsOf } from '../../base/group-by.ts';
 import { applyOrder } from '../../contract/raft.ts';
-import { deciderOf } from '../explain/place-of-step.ts';
+import { deciderOf, lastWriteIn } from '../explain/place-of-step.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { isSameField } from '../slice/sources.ts';
 import { GUESSES_MAX, type Suspect } from '../slice/suspect.ts';
@@ -52,7 +52,7 @@ export function ofKeyEvent(traced: Traced): Passage[] {
 
 /**
  * A missing check has no statement for the ranking to find. So the excerpt of a wrong reaction is from the method that the rule
- * names, the function that has compared what the rule is about, or else the one that has read most of the step's message.
+ * names, the function that has changed or compared what the rule is about, or else the one that has read most of the step's message.
  */
 function decidingFunction(trace: Trace, wrong: KeyEvent): Func | undefined {
   const { event, role, method, concerned = '.', effect, isUnchecked, variable } = wrong;
@@ -60,7 +60,10 @@ function decidingFunction(trace: Trace, wrong: KeyEvent): Func | undefined {
   if (step === undefined) return undefined;
   const stmts = [...new Set(trace.executionsIn(step).map(({ stmt }) => stmt))].filter(({ func }) => !isHandouts(func));
   if (method !== undefined) return stmts.find(({ func }) => isSameField(func.name, method))?.func;
-  const isReaction = isUnchecked || effect === 'reply' || effect === 'clock' || (variable && effect === undefined);
+  const isOfVariable = variable !== undefined && effect === undefined;
+  const write = isOfVariable && !isUnchecked ? lastWriteIn(trace, wrong) : undefined;
+  if (write !== undefined) return deciderOf(trace, write).stmt.func;
+  const isReaction = isUnchecked || effect === 'reply' || effect === 'clock' || isOfVariable;
   if (!isReaction) return undefined;
   const compares = (expr: Expr) =>
     expr.kind === 'operation' && expr.operands.some((each) => isSameField(lastName(each), concerned));

@@ -31,7 +31,7 @@ const OF_VALUES: readonly KeyEvent['rule'][] = [
  * The statement that has made the wrong value of a step, or has removed a file. Most wrong steps have none: the run does not
  * show which check has failed, or where a missing statement belongs.
  */
-export function placeOfStep({ trace }: Sources, wrong: KeyEvent): Execution | undefined {
+export function placeOfStep({ trace, state }: Sources, wrong: KeyEvent): Execution | undefined {
   // A standalone program's wrong answer may come from any earlier step.
   const step = speaksMaelstrom(trace.run) ? undefined : trace.run.step(wrong.event);
   if (step === undefined || wrong.unassigned) return undefined;
@@ -42,13 +42,23 @@ export function placeOfStep({ trace }: Sources, wrong: KeyEvent): Execution | un
     return removal && deciderOf(trace, removal);
   }
   if (!OF_VALUES.includes(wrong.rule)) return undefined;
-  const writer = trace.code.statementAt(wrong.site ?? changeOf(trace.run, step.event, wrong.variable)?.[2] ?? -1);
   const all = trace.executionsIn(step).filter(({ stmt }) => !stmt.func.isTopLevel);
-  const write = all.findLast(({ stmt }) => stmt === trace.stmtOf(writer));
+  const write = lastWriteIn(trace, wrong);
+  // The record has only the last writer of a log, which may have appended after another statement has truncated.
+  const { variable = [] } = wrong;
+  const writers = variable.length > 0 ? state.writesTo(state.packageOf(variable) ?? '', variable.slice(1)) : [];
+  if (writers.some(({ stmt }) => stmt !== write?.stmt && all.some((each) => each.stmt === stmt))) return undefined;
   const decider = write && deciderOf(trace, write);
   if (decider === undefined || actsForCaller(decider.stmt.func)) return undefined;
   const guards = guardsOf(trace.program, decider.stmt).map(({ stmt }) => stmt);
   return all.some((each) => guards.includes(each.stmt) && asksPredicate(trace, each)) ? undefined : decider;
+}
+
+/** The execution that has last changed what a step is accused of. */
+export function lastWriteIn(trace: Trace, { event, site, variable }: KeyEvent): Execution | undefined {
+  const step = trace.run.step(event);
+  const writer = trace.stmtOf(trace.code.statementAt(site ?? changeOf(trace.run, event, variable)?.[2] ?? -1));
+  return step && trace.executionsIn(step).findLast(({ stmt }) => stmt === writer && !stmt.func.isTopLevel);
 }
 
 /**

@@ -45,6 +45,7 @@ function placeIn(full, folder?: string): string {
 
 test.each([
   ['a wrong value has the line that gave it to a setter', 'R22', /^recordMatch\(.*lastIndex/],
+  ['a statement that appends after a truncation is no place', 'R19', /^none$/],
   ['a missing step has no place', 'R53', /^none$/],
   ['an election that a rare heartbeat may have caused has no place', 'R61', /^none$/],
   ['a file that is removed too early has its line', 'M16', /files\.remove/],
