@@ -79,7 +79,6 @@ export function showReply(run: RecordedRun, message: RecordedMessage): string {
   return shorten(replyOf(run, message), 90);
 }
 
-
 function stretchesOf(run: RecordedRun): Stretch[] {
   const files = groupBy(fileOperationsOf(run), ({ event }) => event);
   const stretches: Stretch[] = [];
