@@ -13,6 +13,8 @@ import { executionOf, type Passage, subjectOf } from './passage.ts';
 const GUARDS_MAX = 2;
 /** A second condition that is further above mostly tells the kinds of entries apart. */
 const NEAR_LINES = 20;
+/** A function with no more statements, and no early return, only does what its caller has decided. */
+const HELPER_STMTS_MAX = 5;
 
 export function serviceLinesIn(trace: Trace, step: RecordedStep | undefined): Execution[] {
   const all = step ? trace.executionsIn(step) : [];
@@ -53,9 +55,11 @@ export function guardsOf(trace: Trace, execution: Execution): Execution[] {
     .reverse();
 }
 
-/** A statement with its conditions, and then the call of its function. */
+/** A statement with its conditions. That of a small helper comes after the call. */
 export function withGuards(trace: Trace, execution: Execution | undefined, lead: string): Passage[] {
   if (execution === undefined) return [];
+  const { stmts } = execution.stmt.func;
+  const isHelper = stmts.length <= HELPER_STMTS_MAX && !stmts.some(leavesEarly);
   const caller = trace.callerOf(execution)?.execution;
   const passageOf = (own: Execution): Passage => {
     // A condition on the statement's own line has the values that matter.
@@ -66,14 +70,21 @@ export function withGuards(trace: Trace, execution: Execution | undefined, lead:
     return { subjects: [subjectOf(main), ...guards.filter((each) => each !== main).map((each) => subjectOf(each))] };
   };
   const isCalled = caller?.step === execution.step && !isOfRaft(caller.stmt.func);
-  const predicates = guardsOf(trace, execution)
+  const first = isHelper && isCalled ? caller : execution;
+  const predicates = guardsOf(trace, first)
     .slice(0, GUARDS_MAX)
     .flatMap((guard) => withPredicate(trace, guard, {}).slice(1));
-  const call = `The call of ${execution.stmt.func.name || 'that function'}`;
+  const others = isCalled
+    ? [
+        isHelper
+          ? passageOf(execution)
+          : { ...passageOf(caller), lead: `The call of ${execution.stmt.func.name || 'that function'}` },
+      ]
+    : [];
   return [
-    { ...passageOf(execution), lead },
+    { ...passageOf(first), lead },
     ...predicates.slice(0, 1),
-    ...(isCalled ? [{ ...passageOf(caller), lead: call, isAside: true as const }] : []),
+    ...others.map((each): Passage => ({ ...each, isAside: true })),
   ];
 }
 

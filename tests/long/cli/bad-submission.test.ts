@@ -221,11 +221,12 @@ describe('a submission that misbehaves while it runs fails its test, with the re
     );
     expect([status, failure.property]).toEqual(['livelock', 'steps end']);
     expect(stdout).toMatchInlineSnapshot(`
-      "DIR/raft.ts:4:5: error: a server’s code did not return within 0.5 s of CPU time
+      "error: a server’s code did not return within 0.5 s of CPU time
 
+        DIR/raft.ts:4 (a guess)
          2 │ export function makeRaft(env) {
          3 │   setTimeout(() => {
-      >  4 │     for (;;) ;
+         4 │     for (;;) ;
          5 │   }, 5);
          6 │   return {
          7 │     rpc: {},

@@ -56,14 +56,17 @@ describe('labs init', () => {
     const { exitCode, stdout } = await labs(['test', '2A', '--test', 'initial'], { cwd: workspace });
     expect(exitCode).toBe(1);
     expect(stable(stdout, workspace)).toMatchInlineSnapshot(`
-      "error: server 0 starts and never sends an RPC
+      "error: no leader was elected
 
+      server 0 starts and never sends an RPC:
         raft.ts:32, in MyRaft (a guess)
         31 │ constructor(env: RaftEnv) {
         32 │   this.env = env;
         34 │ }
 
-        leads to  no leader was elected
+        step      server 0 starts and never sends an RPC
+        expected  one of server 0, server 1, server 2 becomes leader within 5 s
+        actual    none of them claims to be leader; terms: server 0: 0, server 1: 0, server 2: 0
         hint      a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)
         fails     2A/initial-election; costs 2 points
 

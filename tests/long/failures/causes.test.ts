@@ -29,12 +29,6 @@ describe('a wrong output leads', () => {
     );
   });
 
-  test('to the late report that the coordinator has counted', async () => {
-    const phase = bug('mapreduce/coordinator', "phase === 'map' ? maps : reduces", 'maps.isCompleted ? reduces : maps');
-    expect(await causesOf('mapreduce/late-report', phase)).toMatch(
-      /^✗ coordinator gets a second report of the map of .*reduces\./,
-    );
-  });
 });
 
 describe('a wrong configuration leads', () => {

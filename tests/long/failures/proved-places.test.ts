@@ -90,7 +90,7 @@ test('a wrong vote is found although a request was sent before the first electio
 });
 
 test('a screen announces a history only if one of its rows fits', async () => {
-  const full = await explained(...plantedAs('C17'));
+  const full = await explained(...plantedAs('R07'));
   expect(textOf(full, { rows: 60 })).toMatch(/^The history of /);
   expect(textOf(full, { rows: 12 })).toMatch(/^In the order of time/);
 });

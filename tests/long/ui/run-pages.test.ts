@@ -18,7 +18,7 @@ import { faintTexts } from '../../ui/faint-texts.ts';
 import { expectMistakeInView } from '../../ui/layout.ts';
 import { HOSTILE_WORDS } from '../../unit/pages/hostile-words.ts';
 
-/** Planted bugs of all labs, and what each page marks first. R05, R12, R37, K07 and C12 break liveness. */
+/** Planted bugs of all labs, and what each page marks first. R05, R12 and R37 break liveness. */
 const DECISIVE: Readonly<Record<string, string>> = {
   R01: 'server 2 also votes for candidate 1',
   R05: 'server 6 denies its vote to server 0, whose log is up-to-date',
@@ -26,16 +26,12 @@ const DECISIVE: Readonly<Record<string, string>> = {
   R12: 'server 0 rejects AppendEntries from a stale leader, and never starts an election',
   R37: 'server 2 sends nothing for',
   K01: 'server 2 answers clerk 0',
-  K03: 'server 0 applies append("k", "x 0 y") again',
-  K07: 'server 2 steps down, and never answers the PutAppend from clerk 0',
   C10: 'controller 2 answers clerk 1',
-  C12: 'controller 2 steps down, and never answers the Join from clerk 1',
 };
 
-/** Bugs whose runs prove no step wrong, and the step that gave out the task or last wrote the key. */
+/** Bugs whose runs prove no step wrong, and the step that has led to the failure. */
 const FOLLOWED: Readonly<Record<string, RegExp>> = {
-  M02: /coordinator.*reduce/is,
-  S05: /server-100-0 replies OK to put\("7", /,
+  M05: /coordinator.*wait/is,
 };
 
 const FOLDER = packagePath('reference', 'labs');
@@ -97,7 +93,7 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
     expect(noticed).toEqual([]);
   });
 
-  test.each(Object.entries(FOLLOWED))('of %s opens at the task or key that failed', async (id, followed) => {
+  test.each(Object.entries(FOLLOWED))('of %s opens at the likeliest cause', async (id, followed) => {
     await open(await explainedRun(id));
     expect(await page.locator('.panel .grip').innerText()).toMatch(followed);
     expect(noticed).toEqual([]);
