@@ -113,6 +113,7 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
   const isToldByTable = quoted.table?.showsFailure && quoted.mistake === undefined;
   if (isToldByTable && isFitted) for (const name of TOLD_BY_TABLE) facts.delete(name);
   if (!namesTests) facts.delete('fails');
+  if (quoted.excerpts.some(({ lead }) => lead === quoted.mistake)) facts.delete('step');
   const said = [sentenceOf(cause), ...seen.flatMap(({ lead, context }) => [lead, context])];
   const waits = (quoted.table ? [] : (rootCause?.stall ?? [])).filter(({ text }) => !said.includes(text));
   // Beside waits with lines, one without any only says whom the others hold up.

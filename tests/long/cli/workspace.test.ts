@@ -64,7 +64,6 @@ describe('labs init', () => {
         32 │   this.env = env;
         34 │ }
 
-        step      server 0 starts and never sends an RPC
         expected  one of server 0, server 1, server 2 becomes leader within 5 s
         actual    none of them claims to be leader; terms: server 0: 0, server 1: 0, server 2: 0
         hint      a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)

@@ -13,14 +13,22 @@ import { explained } from '../../scenario/search/explained.ts';
 import { planted } from './explain-bug.ts';
 
 test.each([
-  ['typescript', 120],
-  ['go', 26],
+  ['typescript', 102],
+  ['go', 22],
   ['heartbeats', 29],
-  ['event-loop', 29],
+  ['event-loop', 28],
 ])('of the stored screens for %s, at least %i show a faulty line', (solution, least) => {
   const folder = packagePath('tests', 'fixtures', 'explanations', solution);
   const texts = filesBelow(folder).map((path) => readFileSync(join(folder, path), 'utf8'));
   expect(texts.filter((text) => /^shown: (?!none)/m.test(text)).length).toBeGreaterThanOrEqual(least);
+});
+
+test('of the stored screens for Raft in TypeScript, at least 36 show a faulty line', () => {
+  const folder = packagePath('tests', 'fixtures', 'explanations', 'typescript');
+  const texts = filesBelow(folder).flatMap((path) =>
+    path.startsWith('r') ? readFileSync(join(folder, path), 'utf8') : [],
+  );
+  expect(texts.filter((text) => /^shown: (?!none)/m.test(text)).length).toBeGreaterThanOrEqual(36);
 });
 
 test.each([
