@@ -2,7 +2,7 @@ import { groupsOf } from '../../base/group-by.ts';
 import { applyOrder } from '../../contract/raft.ts';
 import { deciderOf, lastWriteIn } from '../explain/place-of-step.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
-import { isSameField } from '../slice/sources.ts';
+import { isSameField, valueGiven } from '../slice/sources.ts';
 import { GUESSES_MAX, type Suspect } from '../slice/suspect.ts';
 import { type Execution, endOf, type Trace } from '../slice/trace.ts';
 import { isHandouts } from '../source/is-handouts.ts';
@@ -55,7 +55,7 @@ export function ofKeyEvent(traced: Traced): Passage[] {
  * names, the function that has changed or compared what the rule is about, or else the one that has read most of the step's message.
  */
 function decidingFunction(trace: Trace, wrong: KeyEvent): Func | undefined {
-  const { event, role, method, concerned = '.', effect, isUnchecked, variable } = wrong;
+  const { event, role, method, concerned = '.', field = '.', effect, isUnchecked, variable } = wrong;
   const step = role === 'mistake' ? trace.run.step(event) : undefined;
   if (step === undefined) return undefined;
   const stmts = [...new Set(trace.executionsIn(step).map(({ stmt }) => stmt))].filter(({ func }) => !isHandouts(func));
@@ -67,7 +67,9 @@ function decidingFunction(trace: Trace, wrong: KeyEvent): Func | undefined {
   if (!isReaction) return undefined;
   const compares = (expr: Expr) =>
     expr.kind === 'operation' && expr.operands.some((each) => isSameField(lastName(each), concerned));
-  const comparing = stmts.find((stmt) => exprsOf(stmt).some(compares));
+  // A function without a result only carries out a decision, unless it fills the reply.
+  const hasSay = (stmt: Stmt) => (stmt.kind === 'return' && stmt.values.length > 0) || valueGiven(stmt, field);
+  const comparing = stmts.find((stmt) => exprsOf(stmt).some(compares) && stmt.func.stmts.some(hasSay));
   const message = trace.run.messageOf(step);
   const fields = Object.keys(trace.run.value(step.told === 'rpc' ? message?.args : message?.value) ?? {});
   const reads = (stmt: Stmt) =>
