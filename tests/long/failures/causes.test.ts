@@ -28,7 +28,6 @@ describe('a wrong output leads', () => {
       /^✗ worker \d puts "\w+" into mr-\d-\d, but the map of .* \| .*ihash/,
     );
   });
-
 });
 
 describe('a wrong configuration leads', () => {

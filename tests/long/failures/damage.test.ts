@@ -103,11 +103,11 @@ test('a log that is never trimmed is blamed on the first snapshot', async () => 
   );
 });
 
-test('an entry that is never committed is blamed on the success that matchIndex does not show', async () => {
+test('an entry that is never committed is not blamed on a matchIndex that the run has not confirmed', async () => {
   const from = 'recordMatch(server, peer, args.prevLogIndex + args.entries.length);';
   const to = 'server.nextIndex[peer] = args.prevLogIndex + args.entries.length + 1;';
   expect(await mistakeIn('log/basic-agree', 'raft/leader.ts', from, to)).toMatchInlineSnapshot(
-    `"match-sent: server 2 gets a success from server 0 for its log up to index 1, and leaves matchIndex[0] at 0 | server.nextIndex[peer] = args.prevLogIndex + args.entries.length + 1;"`,
+    `"count-replicas: server 2 knows that 3 of 3 servers have index 1, and still sends leaderCommit 0 | if (n === server.commitIndex || !mayCommitByCounting(server, n)) return;"`,
   );
 });
 
