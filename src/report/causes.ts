@@ -22,7 +22,7 @@ export type Cause = {
       failsCourse: string[] | undefined;
       /** The failure of the course's own test, if `run` is another run that adds lines to it. */
       course?: Pick<Failed, 'run' | 'failure'> | undefined;
-      /** True if its failures look different, and have only their guesses in common. */
+      /** True if its failures have only their guesses in common, or only that they hang. */
       isJoinedByGuess: boolean;
     }
   /** `tests` are the ids of the tests that have met it. */
@@ -69,8 +69,9 @@ export function causesOf(document: ReportDocument): Cause[] {
     const others = group.map((each) => each.outcome).filter((each) => each !== outcome);
     const ofCourse = group.flatMap((each) => (each.failsCourse ? each.outcome.id : []));
     const failsCourse = ofCourse.length > 0 ? ofCourse : undefined;
-    const isJoinedByGuess =
-      keysOf(failure).length === 0 && new Set(group.map((each) => likenessOf(each.failure, each.run))).size > 1;
+    const looksAlike = new Set(group.map((each) => likenessOf(each.failure, each.run))).size === 1;
+    // Hangs look alike whatever their causes are.
+    const isJoinedByGuess = keysOf(failure).length === 0 && (!looksAlike || failure.kind === 'liveness');
     return {
       severity: 'error',
       run,
@@ -141,7 +142,7 @@ export function lookAlikeOf({ severity, failure }: Cause, causes: readonly Cause
   return causes.find((cause) => cause.severity === 'error' && isAlike(cause.failure));
 }
 
-/** The sentence of a cause: the wrong step if it is known, else what has come of it. */
+/** The sentence of a cause: the failure that was observed, whatever is known about its reasons. */
 export function sentenceOf(cause: Cause): string {
   const { kind, message, rootCause } = cause.failure;
   const isOnlyOurs = cause.severity === 'error' && !cause.failsCourse && cause.run.portOf !== undefined;
@@ -149,8 +150,8 @@ export function sentenceOf(cause: Cause): string {
   if (ofCompiler !== undefined) return `${isOnlyOurs ? 'with our tester, ' : ''}${message}: ${ofCompiler}`;
   // The tester cannot see a stuck goroutine, so its message may be about another bug than the one at this place.
   const isAlsoStuck = cause.run.suite === 'handout' && cause.failure.cause === 'deadlock' && kind !== 'liveness';
-  if (isAlsoStuck && rootCause?.place && !rootCause.mistake) return `a goroutine hangs, and the test fails: ${message}`;
-  return rootCause?.mistake ?? message;
+  if (isAlsoStuck && rootCause?.place) return `a goroutine hangs, and the test fails: ${message}`;
+  return message;
 }
 
 /** The word before a cause's sentence. A run without a verdict says nothing against the code, so it is no error. */

@@ -1,42 +1,29 @@
+import { groupsOf } from '../../base/group-by.ts';
 import { applyOrder } from '../../contract/raft.ts';
+import { deciderOf, lastWriteIn } from '../explain/place-of-step.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
+import { isSameField, valueGiven } from '../slice/sources.ts';
 import { GUESSES_MAX, type Suspect } from '../slice/suspect.ts';
 import { type Execution, endOf, type Trace } from '../slice/trace.ts';
 import { isHandouts } from '../source/is-handouts.ts';
-import type { Stmt } from '../source/syntax.ts';
+import { type Expr, exprsOf, type Func, lastName, receiverOf, type Stmt } from '../source/syntax.ts';
 import { returnOfPredicate } from '../waits/executed-lines.ts';
 import { sameCallAs } from './excerpt-of.ts';
 import { messageBefore } from './message-before.ts';
 import { executionOf, type Passage, type Subject, subjectOf, type Traced } from './passage.ts';
 
-/** The statement that is proved wrong, or else the way that the wrong step has taken through its function. */
-export function ofWrongStep(traced: Traced): Passage[] {
-  const { full, sources } = traced;
-  const { trace } = sources;
-  const { stepPlace: place, wrongStep: wrong } = full;
-  if (place === undefined || wrong === undefined) return [];
-  const { firstLine, lastLine } = (place.function && trace.program.funcAt(place)) || {
-    firstLine: place.line,
-    lastLine: place.line,
+/** The statement that is proved wrong, and the other lines of its step that have a part in it. */
+export function ofWrongStep(traced: Traced, execution: Execution): Passage[] {
+  const own: Passage = {
+    subjects: [subjectOf(execution)],
+    context: messageBefore(traced.sources.trace.run, execution),
   };
-  const isThere = ({ stmt }: Execution) =>
-    stmt.func.file === place.file && stmt.line <= lastLine && stmt.lastLine >= firstLine;
-  const events = new Set([wrong.handledIn ?? wrong.event, wrong.event, ...full.suspects.map(({ event }) => event)]);
-  const [subject] = [...events].flatMap((event) => subjectIn(traced, event, isThere) ?? []);
-  if (subject?.execution === undefined) return [{ subjects: [place] }];
-  const own: Passage = { subjects: [subject], context: messageBefore(trace.run, subject.execution) };
-  // A request that is never answered stands at the last statement that it has reached.
-  const isUnanswered = wrong.isBlocked || (wrong.handledIn ?? wrong.event) !== wrong.event;
-  const end = isUnanswered ? trace.run.step(Math.max(wrong.event, subject.execution.step.event)) : undefined;
-  const last = end && trace.lastOfGoroutine(subject.execution, endOf(end));
-  if (last && isThere(last) && trace.program.effectsOf(last.stmt).includes('wait'))
-    return [{ ...own, subjects: [subjectOf(last, 'waits here')] }];
-  return [own, ...otherSide(traced, wrong), ...behind(traced, subject.execution)];
+  return [own, ...otherSide(traced, execution.step), ...behind(traced, execution)];
 }
 
 /** Without a place: the statement that has given what the failure is about. */
 export function ofKeyEvent(traced: Traced): Passage[] {
-  const { full, sources, cause } = traced;
+  const { full, sources } = traced;
   const { keyEvents, decisiveEvents, run } = full.explanation;
   const event = decisiveEvents[0] ?? keyEvents.findLast(({ role }) => role !== 'before')?.event;
   const keyEvent = keyEvents.find((each) => each.event === event);
@@ -49,15 +36,59 @@ export function ofKeyEvent(traced: Traced): Passage[] {
   const actors = keyEvent ? goroutinesOf(sources.trace, keyEvent) : [];
   const isOfActor = (each: Execution) => isOwn(each) && actors.includes(sources.trace.goroutineAt(each));
   const seen = delivery && sides.length > 0 ? subjectOf(delivery) : undefined;
-  const subject = seen ?? subjectIn(traced, event, isOfActor) ?? guess;
+  const home = keyEvent && decidingFunction(sources.trace, keyEvent);
+  const ranked =
+    subjectIn(traced, event, ({ stmt }) => stmt.func === home) ?? subjectIn(traced, event, isOfActor) ?? guess;
+  const subject = seen ?? (home || keyEvent?.unassigned ? ranked : toldBy(sources.trace, ranked));
   if (subject?.execution === undefined) return [];
-  const lead = keyEvent && keyEvent.text === cause.mistake?.step ? 'That step runs these lines' : keyEvent?.text;
+  const lead = keyEvent?.text;
   const own: Passage = { lead, subjects: [subject], context: messageBefore(run, subject.execution), isGuess: !seen };
   const others: Passage[] =
-    guess && !seen && guess.execution?.stmt !== subject.execution.stmt
+    guess?.execution && !seen && actors.length > 0 && !isOfActor(guess.execution)
       ? [{ lead: 'Another goroutine runs in the same step', subjects: [guess], isGuess: true }]
       : [];
   return [own, ...sides, ...others, ...behind(traced, subject.execution)];
+}
+
+/**
+ * A missing check has no statement for the ranking to find. So the excerpt of a wrong reaction is from the method that the rule
+ * names, the function that has changed or compared what the rule is about, or else the one that has read most of the step's message.
+ */
+function decidingFunction(trace: Trace, wrong: KeyEvent): Func | undefined {
+  const { event, role, method, concerned = '.', field = '.', effect, isUnchecked, variable } = wrong;
+  const step = role === 'mistake' ? trace.run.step(event) : undefined;
+  if (step === undefined) return undefined;
+  const stmts = [...new Set(trace.executionsIn(step).map(({ stmt }) => stmt))].filter(({ func }) => !isHandouts(func));
+  if (method !== undefined) return stmts.find(({ func }) => isSameField(func.name, method))?.func;
+  const isOfVariable = variable !== undefined && effect === undefined;
+  const write = isOfVariable && !isUnchecked ? lastWriteIn(trace, wrong) : undefined;
+  if (write !== undefined) return deciderOf(trace, write).stmt.func;
+  const isReaction = isUnchecked || effect === 'reply' || effect === 'clock' || isOfVariable;
+  if (!isReaction) return undefined;
+  const compares = (expr: Expr) =>
+    expr.kind === 'operation' && expr.operands.some((each) => isSameField(lastName(each), concerned));
+  // A function without a result only carries out a decision, unless it fills the reply.
+  const hasSay = (stmt: Stmt) => (stmt.kind === 'return' && stmt.values.length > 0) || valueGiven(stmt, field);
+  const comparing = stmts.find((stmt) => exprsOf(stmt).some(compares) && stmt.func.stmts.some(hasSay));
+  const message = trace.run.messageOf(step);
+  const fields = Object.keys(trace.run.value(step.told === 'rpc' ? message?.args : message?.value) ?? {});
+  const reads = (stmt: Stmt) =>
+    exprsOf(stmt).some(
+      (expr) =>
+        expr.kind === 'field' &&
+        expr.of.kind === 'name' &&
+        expr.of.text !== receiverOf(stmt.func)?.name &&
+        fields.some((name) => isSameField(name, expr.name)),
+    );
+  const [busiest] = groupsOf(stmts.filter(reads), ({ func }) => func).sort((a, b) => b.length - a.length);
+  return (comparing ?? busiest?.[0])?.func;
+}
+
+/** A setter's line says less than the call of it. */
+function toldBy(trace: Trace, subject: Subject | undefined): Subject | undefined {
+  const own = subject?.execution;
+  const decider = own?.stmt.assignments.some(({ declares }) => !declares) ? deciderOf(trace, own) : own;
+  return decider && decider !== own ? subjectOf(decider) : subject;
 }
 
 /** The goroutines of a step that have done what a key event says. Empty if the record does not show which ones have. */

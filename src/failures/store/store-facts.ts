@@ -2,7 +2,6 @@ import { basename } from 'node:path';
 import { shownLine } from '../../base/shown-text.ts';
 import type { FactTable, TableRow } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
-import type { KeyEvent } from '../obligations/key-event.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { shorten, showCall } from '../record/describe-step.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
@@ -64,13 +63,6 @@ function rowsWithoutVariables(trail: Trail, failure: RunFailure): HistoryRow[] {
   const end = { event: operation.end, nodes: [operation.node], text: describeEnd(run, operation), isInShort: true };
   const rows = [...entries.slice(0, ENTRIES_MAX), end].sort((a, b) => a.event - b.event);
   return entries.length > 0 || failure.clientsSaw ? rows : [];
-}
-
-/** A wrong answer proves no place if the value was gone by then, or if all the functions that apply an entry have a part in it. */
-export function isOnlySymptom({ trail: { run, answer }, story }: StoreFacts, { event, rule }: KeyEvent): boolean {
-  if (rule !== undefined || event !== answer?.replied || story?.operation.method !== 'get' || story.stores[1])
-    return false;
-  return Boolean(story.turn ?? story.leftBehind ?? (story.unread && run.step(event)?.applies));
 }
 
 /** An execution names the server that has made it first. Any other change of several replicas is that of their group. */
