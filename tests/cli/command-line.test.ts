@@ -123,7 +123,7 @@ test('the examples of --help are valid command lines', () => {
 test.each([
   ['ini', ['init']],
   ['help debug', ['debugging']],
-  ['help regr', ['regrade', 'regrading']],
+  ['help regr', ['regrade']],
   ['export can', ['canvas']],
   ['test --see', ['--seeds', '--seed']],
   ['test --host ', ['vm', 'process']],

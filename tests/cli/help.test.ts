@@ -17,7 +17,7 @@ test.each([
   ['sandbox', '# The sandbox'],
   ['docs/teaching/sandbox.md', '# The sandbox'],
   ['guide/go', '# Solutions in Go'],
-  ['internals/search', '# The search'],
+  ['internals/search', '# Searching further'],
   ['regrading', '# Grading a lab'],
   ['teaching/exports', '# Grading a lab'],
   ['manual', '# The labs manual'],

@@ -13,8 +13,8 @@ test('labs test --html writes a page for each test that failed, once', async () 
   expect(exitCode, stderr).toBe(1);
   expect(withoutNotes(stderr).trim().split('\n')).toEqual([
     expect.stringMatching(/^first failure: 2A\/two-candidates: /),
-    `see it fail: ${join(folder, '2A-two-candidates@1v9.html')}`,
+    `see it fail: ${join(folder, '2A-two-candidates@1v11.html')}`,
   ]);
-  expect(readdirSync(folder)).toEqual(['2A-two-candidates@1v9.html']);
-  expect(readFileSync(join(folder, '2A-two-candidates@1v9.html'), 'utf8')).toContain('voted for two candidates');
+  expect(readdirSync(folder)).toEqual(['2A-two-candidates@1v11.html']);
+  expect(readFileSync(join(folder, '2A-two-candidates@1v11.html'), 'utf8')).toContain('voted for two candidates');
 });

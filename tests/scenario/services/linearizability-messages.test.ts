@@ -57,11 +57,11 @@ test('a lost write: which one, which get lacks it, and where to look', async () 
 test('a shard that changes hands without its duplicate detection: the hint is about shards', async () => {
   expect(await failureOf('S03')).toMatchInlineSnapshot(`
     {
-      "actual": "append("2", "x retried 0 y") by clerk 1 [799.749, 1074.12] took effect more than once: get("2") → "zzx2yx retried 0 yx retried 0 y" by clerk 6 [2994.51, 3002.056] shows it again
-    of 24 operations, these conflict:
-      clerk 0: put("2", "zzx2y"), called at 664.947 ms, returned at 730.153 ms
-      clerk 1: append("2", "x retried 0 y"), called at 799.749 ms, returned at 1074.12 ms
-      clerk 6: get("2") → "zzx2yx retried 0 yx retried 0 y", called at 2994.51 ms, returned at 3002.056 ms",
+      "actual": "append("2", "x retried 0 y") by clerk 1 [806.281, 1082.878] took effect more than once: get("2") → "zzx2yx retried 0 yx retried 0 y" by clerk 6 [3070.798, 3077.393] shows it again
+    of 30 operations, these conflict:
+      clerk 0: put("2", "zzx2y"), called at 666.87 ms, returned at 733.533 ms
+      clerk 1: append("2", "x retried 0 y"), called at 806.281 ms, returned at 1082.878 ms
+      clerk 6: get("2") → "zzx2yx retried 0 yx retried 0 y", called at 3070.798 ms, returned at 3077.393 ms",
       "expected": "each appended string appears in the value exactly once",
       "hint": "Usual causes: the duplicate table does not migrate with the shard; the clerk takes a new request number when it retries at another group",
       "message": "an append took effect twice",

@@ -80,7 +80,7 @@ test('a find is remembered for its folder, until it passes', () => {
   const folder = folderWith({});
   const tests = planRuns({ course, parts: ['3B'], pattern: undefined, seed: 1, seeds: 1 });
   const plannedRuns = withSearchRuns(tests, course, undefined, false);
-  const find = parseToken(course, '3B/search@77v9~without.2-5');
+  const find = parseToken(course, '3B/search@77v11~without.2-5');
   const remembered = (where: string) =>
     [...new RunHistory(where).remembered(plannedRuns, course).values()].map(tokenOf);
   new RunHistory(folder).note([{ plannedRun: find, run: failed('a'), isFind: true }]);

@@ -14,7 +14,7 @@ it('grading takes the seeds of labs test, by part and language', () => {
   const spec = makeSpec({ config: loadConfig(packagePath()), parts: ['2A', '2C'], host: 'process', secret: undefined });
   const seeds = (test: string, slowness: number) =>
     seedsOf(spec, test, { digest: 'a', slowness }).map(({ seed }) => seed);
-  expect([seeds(TEST, 1), seeds(TEST, 2), seeds('2C/figure-8', 2)]).toEqual([[1, 2, 3, 4, 5, 6], [1, 2, 3], [1]]);
+  expect([seeds(TEST, 1), seeds(TEST, 2), seeds('2C/figure-8', 2)]).toEqual([[1, 2, 3, 4], [1, 2], [1]]);
 });
 
 it('other code has other held-out seeds, except in runs of format 1', () => {

@@ -54,7 +54,7 @@ it('a run of a later format is not called changed', () => {
 });
 
 it.each([
-  [{ kind: 'all' }, 6],
+  [{ kind: 'all' }, 4],
   [{ kind: 'k-of-n', k: 3 }, 1],
   [{ kind: 'proportional' }, 1],
 ] as const)('held-out seeds keep their weight under the rule %o', (rule, openSeeds) => {
