@@ -44,7 +44,7 @@ export interface Worth {
   charges: Charge[];
 }
 
-type Run = Pick<RunResult, 'status' | 'sharedRules' | 'skipReason'>;
+type Run = Pick<RunResult, 'status' | 'sharedRules'>;
 
 /** A test with the runs that count for its points. */
 interface Entry extends PricedTest {
@@ -53,9 +53,9 @@ interface Entry extends PricedTest {
   share: number | undefined;
 }
 
-/** The status of a run by its test's own question. The handout's test may have answered that of our version. */
-export function ownStatus({ status, sharedRules, skipReason }: Run): RunResult['status'] {
-  return sharedRules === undefined && skipReason !== 'original-passed' ? status : 'passed';
+/** The status of a run by its test's own question. */
+export function ownStatus({ status, sharedRules }: Run): RunResult['status'] {
+  return sharedRules === undefined ? status : 'passed';
 }
 
 /** Test id → its points, for the tests that have results. */

@@ -3,10 +3,10 @@ import type { RunFailure, TestRun } from '../testkit/lab-test/test-run.ts';
 import type { PlannedRun } from './planned-run.ts';
 
 /**
- * Reasons why a run of the search neither passes nor fails. `vacuous`: nothing was at stake. `undecided`: a check got no
- * verdict, such as that of a history which is too hard.
+ * Reasons why a run counts as passed, because other runs decide its test. `vacuous`: nothing was at stake. `undecided`: a check got no
+ * verdict, such as that of a history which is too hard. `original-passed` is for our version of a long test, which was not made.
  */
-export const UNCOUNTED = ['event-limit', 'vacuous', 'undecided'] as const;
+export const UNCOUNTED = ['event-limit', 'vacuous', 'undecided', 'original-passed'] as const;
 export type Uncounted = (typeof UNCOUNTED)[number];
 
 /** The reasons why a run is skipped. `src/report/schema.ts` describes them. */
@@ -21,7 +21,6 @@ export const SKIP_REASONS = [
   'no-verdict',
   'cpu-limit',
   'no-port',
-  'original-passed',
 ] as const;
 export type SkipReason = (typeof SKIP_REASONS)[number];
 
@@ -69,6 +68,15 @@ export interface FinishedRun {
 
 export function skippedResult(plannedRun: PlannedRun, skipReason: SkipReason): FinishedRun {
   return { plannedRun, run: { ...EMPTY_RUN, status: 'skipped', failure: null, skipReason } };
+}
+
+/** Our version of a long test needs no run, because the handout's test has answered its question. */
+export function sparedResult(plannedRun: PlannedRun): FinishedRun {
+  return { plannedRun, run: { ...EMPTY_RUN, status: 'passed', failure: null, uncounted: 'original-passed' } };
+}
+
+export function wasSpared({ uncounted }: Pick<RunResult, 'uncounted'>): boolean {
+  return uncounted === 'original-passed';
 }
 
 export function isPending({ skipReason }: Pick<RunResult, 'skipReason'>): boolean {

@@ -85,17 +85,20 @@ export async function watch(folder: string, { run, search, explain }: Actions): 
     if ((await search(signal).catch(() => false)) && !signal.aborted) wishes.make('show find');
   }
 
+  /** Once the search has found an error, each round includes it until that error is gone. */
+  let hasFind = false;
   let idleSearch: Promise<void> | undefined;
   try {
     await saves.include([]);
     for (let wish: Wish = 'again'; wish !== 'quit'; wish = await wishes.next(wish)) {
       if (wish === 'all' || wish === 'failed') isFailedOnly = wish === 'failed';
       await idleSearch;
-      await (wish === 'explain' ? explain().catch(printError) : runRound(wish === 'show find'));
+      const searches: boolean = hasFind || wish === 'show find';
+      await (wish === 'explain' ? explain().catch(printError) : runRound(searches));
+      hasFind = searches && last.exitCode !== EXIT.passed;
       await saves.include(last.inputs);
       if (changed.size > 0) wishes.make('again');
-      const hasPassed = last.exitCode === EXIT.passed && wish !== 'explain' && wish !== 'show find';
-      if (hasPassed && !wishes.hasWish) idleSearch = searchWhileIdle();
+      if (last.exitCode === EXIT.passed && !searches && !wishes.hasWish) idleSearch = searchWhileIdle();
     }
     return last.exitCode;
   } finally {

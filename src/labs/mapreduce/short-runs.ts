@@ -171,7 +171,10 @@ function extremeJob(what: string, job: () => JobOptions): ShortRuns {
 
 export const MAPREDUCE_RUNS: readonly ShortRuns[] = [
   atEveryPoint({ ...series, faults: [crashedWorker, ...[lostRequest, lostReply].map(ifInContract)], runs: 10 }),
-  atEveryPoint({ ...series, faults: [stalledWorker], runs: 13, earlierRuns: 14 }),
+  atEveryPoint({ ...series, faults: [stalledWorker], runs: 14 }),
+  runsOfSearch(COUNTED_SEARCH, 9),
+  finishedTwice('map'),
+  finishedTwice('reduce'),
   extremeJob('a job has more than ten map tasks and more than ten reduce tasks', () => ({
     application: 'wc',
     nReduce: MANY_TASKS,
@@ -182,7 +185,4 @@ export const MAPREDUCE_RUNS: readonly ShortRuns[] = [
     nReduce: 1,
     texts: [{ name: 'blank.txt', content: '' }],
   })),
-  widened(runsOfSearch(COUNTED_SEARCH, 5), runsOfSearch(COUNTED_SEARCH, 9)),
-  finishedTwice('map'),
-  finishedTwice('reduce'),
 ];

@@ -12,7 +12,7 @@ import { codeIn, codeText } from '../../report/quoted-code.ts';
 import { type VerdictLine, verdictLines } from '../../report/verdict-lines.ts';
 import { isFurtherSearch } from '../../verdict/planned-run.ts';
 import type { FinishedRun } from '../../verdict/run-result.ts';
-import { isPending, skippedResult } from '../../verdict/run-result.ts';
+import { isPending, skippedResult, sparedResult } from '../../verdict/run-result.ts';
 import { editorLink } from './problem.ts';
 import type { Project } from './project.ts';
 import { isCurrent, plannedRunOf, type Row, type Slot } from './result-grid.ts';
@@ -85,6 +85,7 @@ export function earnedPoints({ grid, project }: Tester): Map<string, number> {
 }
 
 function lastResultOf(slot: Slot): FinishedRun {
+  if (slot.isSpared && !isCurrent(slot)) return sparedResult(plannedRunOf(slot));
   return slot.run ? { plannedRun: plannedRunOf(slot), run: slot.run } : skippedResult(plannedRunOf(slot), 'pending');
 }
 

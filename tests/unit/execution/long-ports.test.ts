@@ -16,7 +16,7 @@ test.each([
   ['its original fails', { runs: { 'TestConcurrent4B 1': runWith('failed') } }, true],
   ['a further seed of its original fails', { runs: { 'TestConcurrent4B 3': runWith('failed') } }, true],
   ['its original has no verdict', { runs: { 'TestConcurrent4B 1': runWith('inconclusive') } }, true],
-  ['its original skips itself', { runs: { 'TestConcurrent4B 1': runWith('skipped') } }, true],
+  ['its original skips itself', { runs: { 'TestConcurrent4B 1': { ...runWith(), skip: 'test' } } }, true],
   ['another original fails', { runs: { 'TestOnePartition4B 1': runWith('failed') } }, false],
   ['it is named by its id', { names: ['4B/concurrent'] }, true],
   ['it is named by its name in Go', { names: ['TestConcurrent4B'] }, false],
@@ -26,6 +26,11 @@ test.each([
   expect(made.includes('concurrent 1')).toBe(isMade);
   // The first is short, and the handout lacks the second.
   expect(made).toEqual(expect.arrayContaining(['one-partition 1', 'unreliable 1']));
+});
+
+test('the comparison with a base makes our version, although its original passes', () => {
+  const { made } = playAll(planWith({}), { makesAllPorts: true }, () => runWith());
+  expect(made.map(nameOf)).toContain('concurrent 1');
 });
 
 test('no worker begins our version of a long test while its original is running', () => {

@@ -145,6 +145,21 @@ describe.each(ANSWERS)('if the answer is %s', (_, answer) => {
   });
 });
 
+test('a reply that names the earlier candidate is no vote for its rival', () => {
+  expect(
+    complaintOf(
+      (_, term) => ({ a: term, b: 0 }),
+      (group) => {
+        for (const term of [2, 3]) group.elect(0, term);
+        const [first, second] = [group.campaign(0, 4), group.campaign(1, 4)];
+        group.answer(first[2], 4, true);
+        group.answer(second[2], 4, false);
+        group.win(0, 4);
+      },
+    ),
+  ).toBe('legal');
+});
+
 test('an unsaved vote is noticed when it has won the election', () => {
   expect(
     complaintOf(FLAG, (group) => {

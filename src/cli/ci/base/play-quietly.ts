@@ -29,7 +29,13 @@ export async function playQuietly(
   const tests = all.filter(({ runs }) => runs.length > 0);
   if (tests.length === 0) return { results: [], trouble: undefined };
   if (tools.signal?.aborted) return { results: [], trouble: OUT_OF_TIME };
-  const rules = { ...plan.settings.rules, addsSeeds: false, seeksLuck: false, endsAtLimits: false };
+  const rules = {
+    ...plan.settings.rules,
+    makesAllPorts: true,
+    addsSeeds: false,
+    seeksLuck: false,
+    endsAtLimits: false,
+  };
   // Without a list to print, each test gets its first run before any gets its second, in case the time runs out.
   const settings = { ...plan.settings, rules, log: undefined, isBrief: true };
   let soFar: FinishedRun[] = [];

@@ -120,8 +120,15 @@ export class LearnedRequests implements Observer {
   }
 
   /** A reply that is being sent now. */
-  reply({ to }: Rpc, value: string, term: number, index = Number.NaN): Reply {
-    return { value, term, termBefore: this.#servers.get(to)?.term ?? 0, position: this.positionOf(to), index };
+  reply({ from, to }: Rpc, value: string, term: number, index = Number.NaN): Reply {
+    return {
+      value,
+      term,
+      termBefore: this.#servers.get(to)?.term ?? 0,
+      position: this.positionOf(to),
+      caller: this.positionOf(from),
+      index,
+    };
   }
 
   /** The servers that may have voted for a candidate in a term; undefined if that is unknown. */

@@ -8,6 +8,8 @@ export interface Reply {
   /** The replying server's term before the request, and its position in the group. */
   termBefore: number;
   position: number;
+  /** The position of the server that has asked. */
+  caller: number;
   /** The index of the request's last entry; NaN for a vote. */
   index: number;
 }
@@ -17,6 +19,8 @@ const LAWS = {
   constant: (value: number, _: Reply, first: number) => value === first,
   term: (value: number, { term, termBefore }: Reply) => value === term || value === Math.min(term, termBefore),
   position: (value: number, { position }: Reply) => value === position,
+  // A server may answer with the candidate for which it has voted.
+  caller: (value: number, { caller }: Reply) => value === caller,
   matchIndex: (value: number, { index }: Reply) => value >= index,
   nextIndex: (value: number, { index }: Reply) => value > index,
 };
