@@ -71,9 +71,10 @@ export function rootCauseOf(
   const { stmt } = full?.stepPlace ?? {};
   const proved = [...own, ...inFolder(stmt ? [{ file: stmt.func.file, line: stmt.line }] : [])];
   const place = placeOf(proved[0]);
-  // Beside a proved place, idle goroutines say nothing unless the test has waited for them.
-  const waitsMax = failure.kind === 'liveness' || failure.cause === 'deadlock' || full?.stall.length ? 1 : 0;
-  const stall = stallFacts(failure, full, { quote, inFolder }).slice(0, place ? waitsMax : undefined);
+  // Beside a place or a broken rule, idle goroutines say nothing unless the test has waited for them.
+  const hasWaited = failure.kind === 'liveness' || failure.cause === 'deadlock' || Boolean(full?.stall.length);
+  const waits = hasWaited || (place ?? rule) === undefined ? stallFacts(failure, full, { quote, inFolder }) : [];
+  const stall = place ? waits.slice(0, 1) : waits;
   // A format without a place for a stall gets its lines, which prove no more than guesses do.
   const seen = stall.flatMap(({ lines }) => lines.map(({ role: _, ...line }) => line));
   const suspects = (full?.suspects ?? []).slice(0, stall.length > 0 ? LINES_MAX : undefined);

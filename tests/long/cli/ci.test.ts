@@ -70,7 +70,7 @@ describe('labs ci', () => {
     );
   });
 
-  it('annotates the function that broke a safety property, apart from the crash that follows', async () => {
+  it('annotates a broken safety property, apart from the crash that follows', async () => {
     const { env } = step({});
     const cwd = buggyReference(votesTwice);
     const { stdout } = await labs(['ci', '2A', '--seeds', '1'], {
@@ -81,9 +81,9 @@ describe('labs ci', () => {
       `
       [
         "::error file=raft/roles.ts,line=30,col=39,title=2A/many-elections (costs 2 points)::server 3 crashed: Error: a leader does not stand for election",
-        "::error file=raft/request-vote.ts,line=17,col=1,title=2A/many-elections and 4 more tests (costs 6 points%2C 2 of them for later failures)::in onRequestVote: server 6 voted for two candidates in term 2",
+        "::error title=2A/two-candidates [stricter] and 4 more tests (costs 6 points%2C 2 of them for later failures)::server 2 voted for two candidates in term 2",
         "::notice title=labs::The test 2A/split-votes loses its points for a later failure: server 2 crashed: Error: a leader does not stand for election.",
-        "::notice title=labs::The test 2A/swarm loses its points for a later failure: two leaders were elected in term 6.",
+        "::notice title=labs::The test 2A/swarm loses its points for a later failure: two leaders were elected in term 3.",
       ]
     `,
     );

@@ -36,20 +36,18 @@ test('a part in which no test passes is not searched, nor one that has failed wi
   }
 });
 
-test('a search goes on after failures, and reports each cause once, with a replay line, whatever the number of jobs', async () => {
+test('a search goes on after failures, and reports only a new cause, with a replay line, whatever the number of jobs', async () => {
   const folder = buggyReference(alwaysTruncates, commitsOldTerms);
   const search = async (jobs: string) => {
     const { runs, exitCode } = await runsOf(folder, 'test', '3B', '--search', '--jobs', jobs, '--no-cache');
     expect(exitCode).toBe(1);
-    expect(runs.some(({ id, failure }) => id !== '3B/search' && failure !== null)).toBe(true);
+    const counted = runs.flatMap(({ id, failure }) => (id === '3B/search' ? [] : failure?.rootCause?.rule));
+    expect(counted).toContain(STEP_RULES['truncate-on-conflict']);
     return runs.filter(({ id }) => id === '3B/search');
   };
   const runs = await search('2');
   const finds = runs.filter(({ failure }) => failure !== null);
-  expect(finds.map(({ failure }) => failure.rootCause.rule).sort()).toEqual([
-    STEP_RULES['own-term'],
-    STEP_RULES['truncate-on-conflict'],
-  ]);
+  expect(finds.map(({ failure }) => failure.rootCause.rule)).toEqual([STEP_RULES['own-term']]);
   expect((await search('1')).map(({ digest }) => digest)).toEqual(runs.map(({ digest }) => digest));
   const find = finds.find(({ strategy }) => strategy?.startsWith('without.'));
   const { runs: again } = await runsOf(folder, 'replay', find.failure.replay.split(' ')[2]);

@@ -37,7 +37,8 @@ describe('labs test', () => {
         property   one vote per term (safety): a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
         expected   no vote for candidate 4: server 6 has voted for candidate 3 in term 2
         actual     server 6 granted its vote to candidate 4 too
-        code         DIR/raft/request-vote.ts:17, in onRequestVote
+        code       server 6 also votes for candidate 4 in term 2:
+                     DIR/raft/request-vote.ts:19, in onRequestVote (a guess)
                      17 │ export function onRequestVote(server: Server, args: RequestVoteArgs): RequestVoteReply {
                      18 │   if (args.term > server.currentTerm) becomeFollower(server, args.term);  → no
                      19 │   const voteGranted =
@@ -152,7 +153,7 @@ describe('labs list', () => {
                                                    faults: a candidate can reach only one voter at first, and only a different voter in later terms; one voter’s RequestVote replies take 0.15 or 1.5 s; the voters’ clocks run slow
         2A/swarm                                1  elections under random network faults  [stricter]
                                                    checks: at most one leader is elected in a term (Raft §5.2)
-                                                   faults: random faults, two at a time
+                                                   faults: leaders replaced; rigged elections; delayed messages; random faults
         2A/search                               0  a search for bugs with random faults and workloads  [stricter, not graded]
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
                                                    faults: random kinds of faults, injected right after events such as an election, a write to disk or an RPC’s arrival"

@@ -88,7 +88,7 @@ describe.skipIf(lacksMachine)('without holds', () => {
 describe.skipIf(lacksMachine)('in a handout with unknown deadlines', () => {
   test('a failure with holds is a warning at its line', async () => {
     const { stdout, exitCode } = await type('labs test TestLostUpdate --seeds 20');
-    expect(stdout).toMatch(/^counter.go:19:2: warning: the test fails if a goroutine pauses/m);
+    expect(stdout).toMatch(/^counter.go:19:2: warning: an update is lost\s+the test fails if a goroutine pauses/m);
     expect(exitCode).toBe(0);
   });
 
@@ -114,10 +114,10 @@ describe.skipIf(lacksMachine || !HAS_SANDBOX)('in MIT’s handout', () => {
       'kvraft1/rsm/rsm.go': [registration, `rsm.mu.Unlock()\n\trsm.mu.Lock() // the gap\n\t${registration}`],
     });
     const cwd = join(top, 'src', 'kvraft1');
-    const { stdout, exitCode } = await type('labs test TestBasic4B --report json=../../report.json', cwd);
+    const { stdout, exitCode } = await type('labs test TestBasic4B --search --report json=../../report.json', cwd);
     expect(exitCode).toBe(1);
     expect(stdout).toContain('the course’s tests: 1 of 1 pass, in 4 of 4 runs');
-    expect(stdout).toMatch(/^rsm\/rsm.go:\d+:2: error: the test fails if a goroutine pauses/m);
+    expect(stdout).toMatch(/^rsm\/rsm.go:\d+:2: error: .*\s+the test fails if a goroutine pauses/m);
     expect(stdout).toMatch(/^> .*the gap/m);
     expect(stdout).toContain('TestBasic4B with pauses; costs no points');
 

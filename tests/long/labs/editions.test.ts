@@ -113,10 +113,10 @@ test('the failure of a changed test is replayed by its token, and by its shrunk 
   const runOf = async (...args: string[]) =>
     JSON.parse((await labs([...args, '--course', '2026', '--reporter', 'json'], { cwd })).stdout).parts[0].tests[0];
   const failed = await runOf('test', '3B/overtaken-append', '--seeds', '1');
-  expect(failed).toMatchObject({ status: 'failed', seed: 1, edition: 9 });
+  expect(failed).toMatchObject({ status: 'failed', seed: 1, edition: 11 });
   const [token] = failed.failure.replay.match(/\S+@\S+/);
-  expect(token).toBe('3B/overtaken-append@1v9');
+  expect(token).toBe('3B/overtaken-append@1v11');
   expect((await runOf('replay', token)).digest).toBe(failed.digest);
   await labs(['shrink', token, '--course', '2026', '--runs', '2', '--output', 'small.json'], { cwd });
-  expect(await runOf('replay', 'small.json')).toMatchObject({ status: 'failed', edition: 9 });
+  expect(await runOf('replay', 'small.json')).toMatchObject({ status: 'failed', edition: 11 });
 });

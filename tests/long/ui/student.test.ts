@@ -35,7 +35,7 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
   test('the stub fails, and the page says where to begin', async () => {
     await page.getByText('Up to date: 2 runs').waitFor();
     expect(await page.getByRole('region', { name: 'Look at this next' }).innerText()).toMatch(
-      /2A\/initial-election.*raft\.ts:\d+.*no leader was elected/s,
+      /2A\/initial-election.*No leader was elected.*raft\.ts:\d+/s,
     );
     expect(await page.locator('.part', { hasText: '2A' }).ariaSnapshot()).toMatchInlineSnapshot(`
       "- heading "2A leader election" [level=2]:

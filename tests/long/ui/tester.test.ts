@@ -6,6 +6,7 @@ import { openProject } from '../../../src/cli/ui/open-project.ts';
 import { unbuiltRun } from '../../../src/execution/unbuilt-run.ts';
 import type { Status } from '../../../src/pages/student-data.ts';
 import { caveatOf } from '../../../src/ui/student/caveat.ts';
+import { nextSearchSlot } from '../../../src/ui/student/idle-search.ts';
 import { ResultGrid } from '../../../src/ui/student/result-grid.ts';
 import { studentState } from '../../../src/ui/student/student-state.ts';
 import { Tester } from '../../../src/ui/student/tester.ts';
@@ -143,7 +144,7 @@ test('a folder without code and a wrong editor are refused', () => {
   expect(() => openProject([], { ...OPTIONS, editor: 'code -g' })).toThrow(/but got 'code -g'/);
 });
 
-test('a verdict stays open while the search goes on beside a test that has passed', async ({ onTestFinished }) => {
+test('a verdict has its tick while the search goes on', async ({ onTestFinished }) => {
   const tester = new Tester(
     openProject(['2A/two-candidates', '2A/search'], { ...OPTIONS, submission: buggyReference() }),
   );
@@ -151,7 +152,7 @@ test('a verdict stays open while the search goes on beside a test that has passe
   tester.update();
   while (studentState(tester, []).status.searched < 1) await once(tester, 'change');
   const { verdicts } = studentState(tester, []).parts.find(({ id }) => id === '2A');
-  expect(verdicts).toMatchObject([{ state: 'open' }]);
+  expect(verdicts).toMatchObject([{ state: 'passed' }]);
 });
 
 describe('while nothing is due', () => {
@@ -171,11 +172,11 @@ describe('while nothing is due', () => {
     expect(state['test 2A/search'].seeds).toHaveLength(1);
   });
 
-  test('the verdict gets its tick only when the search has ended', () => {
-    const verdicts = () => studentState(tester, []).parts.find(({ id }) => id === '2A').verdicts;
-    expect(verdicts()).toMatchObject([{ state: 'open', text: expect.stringContaining('more runs to come') }]);
+  test('the search ends after a number of runs', () => {
+    const isOpen = () => nextSearchSlot(tester.grid, false) !== undefined;
+    expect(isOpen()).toBe(true);
     Object.assign(tester.grid.rows[0].search, { begun: 1_000, noted: 1_000 });
-    expect(verdicts()).toMatchObject([{ state: 'passed' }]);
+    expect(isOpen()).toBe(false);
   });
 
   test('a change begins the count anew, and a find gets a square', async () => {
