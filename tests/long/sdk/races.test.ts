@@ -127,6 +127,18 @@ describe.skipIf(!hasGo())('the race detector', () => {
     expect(blind?.findings).toBeUndefined();
   });
 
+  test('names a small field that shares its word with another one', async () => {
+    const folder = changedReference({
+      'raft/raft.go': ['type Raft struct {', 'type Raft struct {\n\tbefore int32\n\tflag bool\n\tafter int'],
+      'raft/election.go': [
+        '\t\trf.mu.Lock()\n\t\tif rf.role == leader {',
+        '\t\tgo func() { rf.flag = true }()\n\t\trf.mu.Lock()\n\t\tif rf.role == leader {',
+      ],
+    });
+    const [run] = await runsIn(folder, [ELECTION]);
+    expect(run?.findings?.map(({ message }) => message)).toEqual(['a data race on rf.flag']);
+  });
+
   test('labs explain marks the lines of both accesses', async () => {
     const { stdout } = await labs(['explain', `${ELECTION}@1v9`, '--race'], { cwd: racy });
     expect(stdout).toMatch(/✓ .* writes rf\.currentTerm while it holds rf\.mu\s+\[\S+\.go:\d+\]/);

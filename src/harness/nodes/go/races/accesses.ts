@@ -219,7 +219,7 @@ export class Accesses {
         if (oldSlot === slot && time === now && (old === flags || old === (flags | WRITES)) && replaced === 0) return;
         if (oldSlot >= clock.length || time > clock[oldSlot]!) {
           if (((old | flags) & WRITES) !== 0 && (old & flags & ATOMIC) === 0)
-            this.#tell(goroutine, address + 31 - Math.clz32(old & flags & BYTES), flags, record);
+            this.#tell(goroutine, address - (address & 7) + 31 - Math.clz32(old & flags & BYTES), flags, record);
         } else if (isNoted && (old & ~flags & (BYTES | WRITES)) === 0 && (flags & ~old & ATOMIC) === 0) {
           // Whatever races with that access from now on races with this one.
           if (replaced !== 0) {
