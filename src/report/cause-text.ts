@@ -1,5 +1,6 @@
 import type { ChalkInstance } from 'chalk';
 import { aroundDifference } from '../base/around-difference.ts';
+import { cutMiddle } from '../base/cut-middle.ts';
 import { fitScreen, type Paragraph } from '../base/fit-screen.ts';
 import { shownLine } from '../base/shown-text.ts';
 import { wrapText } from '../base/wrap-text.ts';
@@ -33,6 +34,7 @@ const HEADING_ROWS_MAX = 4;
 const HEADLINE_CHARS = 100;
 /** A longer value would take more than three rows. */
 const COMPARED_CHARS = 180;
+const STRING_CHARS = 40;
 const WAITS_MAX = 2;
 /** The orders in which rows get room, on the scale of `excerpt-paragraphs.ts`. */
 const ROW_ORDERS: Readonly<Record<string, number>> = {
@@ -108,7 +110,10 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
   const [expected, actual] = [facts.get('expected'), facts.get('actual')?.split('\n')];
   if (expected !== undefined && actual?.[0] !== undefined && columns !== undefined) {
     const [wanted = '', got = ''] = aroundDifference([expected, actual[0]], COMPARED_CHARS);
-    facts.set('expected', wanted).set('actual', [got, ...actual.slice(1)].join('\n'));
+    const isCutAlone = wanted === expected && !actual[0].startsWith(expected) && got !== actual[0];
+    facts
+      .set('expected', wanted)
+      .set('actual', [isCutAlone ? shortSentence(actual[0]) : got, ...actual.slice(1)].join('\n'));
   }
   const isToldByTable = quoted.table?.showsFailure && quoted.mistake === undefined;
   if (isToldByTable && isFitted) for (const name of TOLD_BY_TABLE) facts.delete(name);
@@ -141,6 +146,12 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
     ...(code[0] && rows[0] ? [{ head: '', text: '', rank: 'proof', order: BLANK_ORDER, under: rows[0] } as const] : []),
     ...rows,
   ];
+}
+
+/** Shortens the strings in a sentence, and then cuts off its end. A cut in the middle could join two clauses to a false one. */
+export function shortSentence(text: string): string {
+  const short = text.replaceAll(/"(?:[^"\\]|\\.)*"/g, (string) => cutMiddle(string, STRING_CHARS));
+  return short.length > COMPARED_CHARS ? `${short.slice(0, COMPARED_CHARS)}…` : short;
 }
 
 /** The wrong step introduces the first excerpt, unless that has a sentence of its own or is the place of a crash. */

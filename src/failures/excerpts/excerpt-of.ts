@@ -192,7 +192,10 @@ function assignedBy(trace: Trace, execution: Execution): ExpressionValue[] {
     .stmtsIn(step)
     .every((each) => each === stmt || !each?.assignments.some((one) => one.target.text === target.text));
   const showsBoth = isOwn && before !== '' && before !== after && before.length + after.length <= SHORT_CHARS;
-  return [{ expression: target.text, value: after, isAssigned: true, ...(showsBoth && { before: shownLine(before) }) }];
+  // Of a list that has shrunk, only the length is told.
+  const value =
+    !showsBoth && /^\d+ elements$/.test(before) && /^\d+$/.test(after) ? `a list of length ${after}` : after;
+  return [{ expression: target.text, value, isAssigned: true, ...(showsBoth && { before: shownLine(before) }) }];
 }
 
 /** Leaves out long values, such as a whole server, unless a subject has no others. */

@@ -144,8 +144,12 @@ function interruption({ run, present, calls, since }: Group): Wait[] {
   const [leader, step] = [call && leaderBefore(call), run.step(call?.sent)];
   if (leader === undefined || step === undefined || !understands(run, 'append')) return [];
   const { node, event, atMs } = step;
-  const before = calls.filter(({ from, sent }) => from === leader && sent < event);
-  const heard = before.findLast(({ to, arrived = event }) => to === node && arrived < event);
+  // The record lists a duplicate long after its original was sent, and requests overtake each other.
+  const before = calls.filter(({ from, sent }) => from === leader && sent < event).sort((a, b) => a.sent - b.sent);
+  const heard = before
+    .filter(({ to, arrived = event }) => to === node && arrived < event)
+    .sort((a, b) => (a.arrived ?? 0) - (b.arrived ?? 0))
+    .at(-1);
   const candidate: Wait = {
     node,
     text: `starts an election ${showNumber(atMs - msAt(run, heard?.arrived ?? since))} ms after the last RPC from its leader`,

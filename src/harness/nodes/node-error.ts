@@ -10,11 +10,19 @@ export class NodeError extends Error {
   readonly isRejection: boolean;
   /** True if our own Go code has broken, without the student's doing. */
   readonly isOurs: boolean;
+  /** True if the node is still running, but has returned a value that is not allowed. */
+  readonly isAnswer: boolean;
 
-  constructor(node: SimNode, message: string, nodeStack: string, { isRejection = false, isOurs = false } = {}) {
+  constructor(
+    node: SimNode,
+    message: string,
+    nodeStack: string,
+    { isRejection = false, isOurs = false, isAnswer = false } = {},
+  ) {
     super(message);
     this.isRejection = isRejection;
     this.isOurs = isOurs;
+    this.isAnswer = isAnswer;
     this.node = node;
     this.nodeStack = nodeStack;
   }

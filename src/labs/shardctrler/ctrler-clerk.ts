@@ -35,7 +35,9 @@ export class CtrlerClerk {
     const json = await this.#call('query', num);
     const config = parseConfig(json);
     if (config === undefined) {
-      throw new NodeError(this.node, `query(${num}) returned ${showReturned(json)}, not { num, shards, groups }`, '');
+      throw new NodeError(this.node, `query(${num}) returned ${showReturned(json)}, not { num, shards, groups }`, '', {
+        isAnswer: true,
+      });
     }
     return config;
   }

@@ -114,7 +114,7 @@ export function explain(error: unknown, test: Judged, world: World): [RunStatus,
       {
         kind: 'crash',
         ...naming(noUncaughtError),
-        message: `${error.node.spec.name} crashed: ${error.isRejection ? 'unhandled rejection: ' : ''}${error.message}`,
+        message: `${error.node.spec.name} ${error.isAnswer ? 'gave an invalid answer' : 'crashed'}: ${error.isRejection ? 'unhandled rejection: ' : ''}${error.message}`,
         expected: 'no error',
         actual: error.message,
         hint: error.isRejection ? UNHANDLED_REJECTION : '',

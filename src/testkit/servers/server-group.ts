@@ -132,7 +132,8 @@ export class ServerGroup extends Cluster {
     if (text === undefined) return undefined;
     const result = JSON.parse(text) as RaftState | null;
     if (typeof result?.isLeader !== 'boolean' || !isWhole(result.term)) {
-      throw new NodeError(server, `getState() returned ${text}, not { term, isLeader }`, '');
+      const what = result && result.term < 0 ? `the negative term ${result.term}` : `${text}, not { term, isLeader }`;
+      throw new NodeError(server, `getState() returned ${what}`, '', { isAnswer: true });
     }
     return result;
   }

@@ -210,7 +210,13 @@ describe('a submission that misbehaves while it runs fails its test, with the re
 
   it('returns garbage from its API', async () => {
     const { stdout } = await testRaft(raftModule(`return { ...${IDLE_RAFT}, getState: () => 'leader' };`));
-    expect(stdout).toContain('server 0 crashed: getState() returned "leader", not { term, isLeader }');
+    expect(stdout).toContain('server 0 gave an invalid answer: getState() returned "leader", not {');
+  });
+
+  it('reports a negative term', async () => {
+    const source = raftModule(`return { ...${IDLE_RAFT}, getState: () => ({ term: -1, isLeader: false }) };`);
+    const { failure } = await failingRaft(source);
+    expect(failure.message).toBe('server 0 gave an invalid answer: getState() returned the negative term -1');
   });
 
   it('never returns from a loop', async () => {

@@ -132,7 +132,7 @@ const BUGS: readonly PlantedBug[] = [
     },
     at: 'raft/log/basic-agree',
     property: 'no uncaught error',
-    message: 'server 2 crashed: start() returned null, not { index, term, isLeader }',
+    message: 'server 2 gave an invalid answer: start() returned null, not { index, term, isLeader }',
   },
 ];
 

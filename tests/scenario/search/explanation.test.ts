@@ -95,7 +95,7 @@ test('a mistake that no checker sees is found in what servers save and send', as
       "R30": "server 2 never returns from snapshot(9)",
       "R37": "server 2 sends nothing for 0.6 s as leader, while it waits for server 0 to reply to AppendEntries",
       "R52": "server 1 removes index 14 from its log because of an InstallSnapshot that ends at index 9, although no entry conflicts",
-      "R53": "server 2 sends server 0 only heartbeats, although index 2 is committed and server 0 lacks it",
+      "R53": "server 2 sends server 0 only heartbeats, although index 2 is committed and server 0 has not applied it",
     }
   `);
 });

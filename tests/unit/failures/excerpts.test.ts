@@ -10,6 +10,8 @@ func (kv *KV) apply(ops []Op) {
 	for _, op := range ops {
 		kv.seq = op.Seq
 		kv.heard = time.Now()
+		kv.log = kv.log[:3]
+		kv.log = append(kv.log, op)
 	}
 }`;
 
@@ -45,4 +47,15 @@ test.each([
   const [execution] = executionsOf(trace, 5);
   const values = valuesOfLine({ isSubject: true }, { execution, isExact: true }, { trace, valuesAt: () => [] });
   expect(values.map(describeValue)).toEqual([`kv.heard ${expected}`]);
+});
+
+test('the length of a list that has shrunk is not shown as its value', () => {
+  const log = { kind: 'list', keys: [], items: ['1', '2', '3', '4', '5', '6'] };
+  const { trace } = runOf(
+    [[], { changes: [[['.kv'], { kind: 'struct', keys: ['log'], items: [log] }, -1]] }],
+    [[3, 4, 5, 6, 7], { changes: [[['.kv', '.log', '[4]'], null, 6]] }],
+  );
+  const [execution] = executionsOf(trace, 7);
+  const values = valuesOfLine({ isSubject: true }, { execution, isExact: true }, { trace, valuesAt: () => [] });
+  expect(values.map(describeValue)).toEqual(['kv.log becomes a list of length 4']);
 });

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { lastMomentsOf } from '../../../src/failures/explain/last-moments.ts';
+import { entriesProgress } from '../../../src/failures/obligations/progress/replication.ts';
+import { snapshotTakenIn } from '../../../src/failures/obligations/raft/raft-variables.ts';
 import { violationsIn } from '../../../src/failures/obligations/raft/violations.ts';
 import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
+import { needlessElections } from '../../../src/failures/waits/election-waits.ts';
 import { reachedAt } from '../../../src/failures/waits/group.ts';
 import { learnRoles } from '../../../src/testkit/servers/noted-run/learn-roles.ts';
 
@@ -80,4 +83,74 @@ test('a server that restarts from its snapshot has reached the end of that snaps
   ];
   const run = runOf(SERVERS, steps, { texts: ['{"index":23,"length":5}', '"x"'] });
   expect([2, 3].map((event) => reachedAt(run, 0, event))).toEqual([23, 24]);
+});
+
+test('the bytes that a Go service gives to Snapshot are those that its server saves', () => {
+  const shown = '⟨U+0003⟩⟨U+0000⟩int⟨U+DCFF⟩é';
+  const run = runOf(SERVERS, [{ node: 0, told: 'call', call: { method: 'snapshot', args: 0 } }], {
+    texts: [JSON.stringify([9, shown])],
+  });
+  expect(snapshotTakenIn(run, run.step(1))).toEqual({ index: 9, data: '\x03\x00int\xff\xc3\xa9' });
+});
+
+test('a late duplicate of an old heartbeat does not make its leader silent', () => {
+  const follower = { term: 1, isLeader: false };
+  const steps = [
+    { node: 2, told: 'boot', role: follower },
+    { node: 1, told: 'boot', role: follower },
+    { node: 0, told: 'boot', role: { term: 1, isLeader: true }, sends: [0] },
+    { node: 1, told: 'rpc', message: 0 },
+    { node: 0, atMs: 2_500, sends: [1] },
+    { node: 1, atMs: 2_510, told: 'rpc', message: 1 },
+    { node: 1, atMs: 2_520, told: 'rpc', message: 2 },
+    { node: 1, atMs: 2_600, role: { term: 2, isLeader: false }, sends: [3] },
+    { node: 2, atMs: 2_700 },
+  ];
+  const heartbeat = { from: 0, to: 1, method: 'Raft.AppendEntries', args: 0 };
+  const run = runOf(SERVERS, steps, {
+    texts: [
+      '{"term":1,"leaderId":0,"prevLogIndex":0,"prevLogTerm":0,"entries":[],"leaderCommit":0}',
+      '{"term":2,"candidateId":1,"lastLogIndex":0,"lastLogTerm":0}',
+    ],
+    messages: [
+      { ...heartbeat, sent: 3, arrived: 4 },
+      { ...heartbeat, sent: 5, arrived: 6 },
+      { ...heartbeat, sent: 3, arrived: 7 },
+      { from: 1, to: 2, method: 'Raft.RequestVote', args: 1, sent: 8 },
+    ],
+  });
+  expect(needlessElections(run).map(({ text }) => text)).toEqual([
+    'starts an election 80 ms after the last RPC from its leader',
+  ]);
+});
+
+test('heartbeats without a previous index do not show that a follower lacks what it has applied', () => {
+  const times = [...Array(21).keys()];
+  const steps = [
+    { node: 2, told: 'boot', role: { term: 1, isLeader: false } },
+    { node: 1, told: 'boot', role: { term: 1, isLeader: false }, applies: [{ index: 1, command: 2 }] },
+    { node: 0, told: 'boot', role: { term: 1, isLeader: true } },
+    ...times.flatMap((message) =>
+      [
+        { node: 0, sends: [message], role: { term: 1, isLeader: true } },
+        { node: 1, told: 'rpc', message, replies: [message] },
+        { node: 0, told: 'reply', message },
+      ].map((step) => ({ ...step, atMs: 900 + 400 * message })),
+    ),
+  ];
+  const run = runOf(SERVERS, steps, {
+    texts: [
+      '{"term":1,"leaderId":0,"prevLogIndex":0,"prevLogTerm":0,"entries":[],"leaderCommit":3}',
+      '{"term":1,"success":true}',
+      '"x"',
+    ],
+    messages: times.map((at) => {
+      const sent = 4 + 3 * at;
+      const events = { sent, arrived: sent + 1, replied: sent + 1, returned: sent + 2 };
+      return { from: 0, to: 1, method: 'Raft.AppendEntries', args: 0, value: 1, ...events };
+    }),
+  });
+  expect(entriesProgress({ run })?.map(({ text }) => text)).toEqual([
+    'server 0 sends server 1 only heartbeats, although index 2 is committed and server 1 has not applied it',
+  ]);
 });

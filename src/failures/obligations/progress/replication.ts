@@ -230,14 +230,18 @@ function hadSnapshot(run: RecordedRun, { from, sent }: AnsweredCall, index: numb
 
 function isNotSent(run: RecordedRun, series: Series): KeyEvent[] | undefined {
   const call = lasting(run, series, ({ entries, leaderCommit, index }) => entries.length === 0 && leaderCommit > index);
-  if (call === undefined || run.appliedAt(call.to, Number.POSITIVE_INFINITY) >= call.leaderCommit) return undefined;
+  if (call === undefined) return undefined;
+  const applied = run.appliedAt(call.to, Number.POSITIVE_INFINITY);
+  if (applied >= call.leaderCommit) return undefined;
   const follower = run.name(call.to);
   const success = series.find(({ isAccepted, lastIndex }) => isAccepted && lastIndex > call.index);
   if (success?.returned !== undefined) {
     const stays = `gets a success from ${follower} for its log up to index ${success.lastIndex}, and keeps sending ${call.names.index} ${call.index + call.zero}`;
     return [{ ...mistake(run, success.returned, stays, 'match-sent'), ...setting(run, 'nextIndex') }];
   }
-  const what = `sends ${follower} only heartbeats, although index ${call.index + 1} is committed and ${follower} lacks it`;
+  // A heartbeat need not say how far the follower is: some have 0 as their previous index.
+  const due = Math.max(call.index, applied) + 1;
+  const what = `sends ${follower} only heartbeats, although index ${due} is committed and ${follower} has not applied it`;
   return [{ ...mistake(run, call.sent, what, 'send-again'), isOmission: true }];
 }
 

@@ -129,10 +129,22 @@ export function snapshotTakenIn(
   { call, observes }: RecordedStep,
 ): { index: number; data: string | number } | undefined {
   const args = call?.method === 'snapshot' ? run.value(call.args) : null;
-  if (Array.isArray(args)) return { index: Number(args[0]), data: String(args[1]) };
+  if (Array.isArray(args)) return { index: Number(args[0]), data: bytesOf(String(args[1])) };
   const value = observes?.findLast(({ topic }) => topic === 'snapshot')?.value;
   if (value === undefined) return undefined;
   return { index: numberIn(run.value(value), 'index'), data: numberIn(run.value(value), 'length') };
+}
+
+/** Go's bytes are escaped in the arguments of a call, but on a disk each of them is one character. */
+function bytesOf(shown: string): string {
+  const text = shown.replaceAll(/⟨U\+([\dA-F]{4,5})⟩/g, (_, code) => String.fromCodePoint(Number.parseInt(code, 16)));
+  if (!text.includes('\0') || /…( \(.* shown\))?$/.test(text)) return shown;
+  // A byte that is no part of a UTF-8 character is a lone surrogate.
+  return text.replaceAll(/[^\0-\x7f]/gu, (character) =>
+    /[\udc80-\udcff]/u.test(character)
+      ? String.fromCharCode(character.charCodeAt(0) & 0xff)
+      : Buffer.from(character).toString('latin1'),
+  );
 }
 
 export function hasSnapshots({ record }: RecordedRun): boolean {

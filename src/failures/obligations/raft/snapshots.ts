@@ -150,8 +150,10 @@ function wrongRequest(
 class MadeSnapshots {
   /** The data, or its length → the indices of such snapshots. */
   readonly #indices = new Map<string | number, number[]>();
+  #hasCutData = false;
 
   add({ index, data }: { index: number; data: string | number }): void {
+    this.#hasCutData ||= /…( \(.* shown\))?$/.test(String(data));
     this.#indices.set(data, [...(this.#indices.get(data) ?? []), index]);
   }
 
@@ -166,7 +168,8 @@ class MadeSnapshots {
 
   mayEndAt(data: string, index: number): boolean {
     // The record has only the beginning of a very long text, and does not see every kind of service.
-    return data.endsWith('…') || this.#indices.size === 0 || this.#indicesOf(data)?.includes(index) === true;
+    const isUnknown = data.endsWith('…') || this.#hasCutData || this.#indices.size === 0;
+    return isUnknown || this.#indicesOf(data)?.includes(index) === true;
   }
 
   describe(data: string): string {
@@ -175,6 +178,9 @@ class MadeSnapshots {
   }
 
   #indicesOf(data: string): number[] | undefined {
-    return this.#indices.get(data) ?? this.#indices.get(data.length);
+    // The arguments of a call are recorded without the carriage return of a line end.
+    return (
+      this.#indices.get(data) ?? this.#indices.get(data.replaceAll('\r\n', '\n')) ?? this.#indices.get(data.length)
+    );
   }
 }

@@ -170,6 +170,8 @@ function* wrongSnapshotTerms(run: RecordedRun): Generator<Damage> {
     const [index, kept] = [numberAt(variables, snapshotIndex), numberAt(variables, path)];
     const term = model.termAt(model.committed.term, index);
     if (!(index > 0 && Math.abs(term - kept) > 0) || index > model.committed.index) continue;
+    // If indices are reused, the last leader may have another entry there, which did not exist yet.
+    if (term > run.knownRoleAt(node, event).term) continue;
     const call = raftCalls(run).find(
       ({ kind, from, to, sent, arrived = 0, isAccepted, replyTerm, ...call }) =>
         call.index === index &&
