@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { known } from '../../base/assert.ts';
+import { promptReplication } from '../../contract/replicated.ts';
 import { describeHold } from '../../execution/holds/describe-blame.ts';
 import { placesIn } from '../../submission/places-in.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
@@ -14,6 +15,7 @@ import { valueGiven } from '../slice/sources.ts';
 import { endOf } from '../slice/trace.ts';
 import { changeOutOfOrder } from '../trail/config-changes.ts';
 import { VALUE_END_CHARS } from '../trail/holdings.ts';
+import { longestPause } from '../trail/longest-pause.ts';
 import { touchesOf } from '../trail/touches.ts';
 import { namedReads, READ, type Trail } from '../trail/trail.ts';
 import type { KeyEvent } from './key-event.ts';
@@ -112,7 +114,8 @@ function withMistake(run: RecordedRun, failure: ToldFailure, { repetition, trail
     const told = trail.isJob ? ending.filter(({ role }) => role !== 'before') : ending;
     if (wrong.length > 0) return { keyEvents: merged(told, wrong), trail };
     const judged = shown.flatMap((each) => (isOwnFault(trail, each) ? each : withoutMistake([each])));
-    return { keyEvents: withOrigins(judged, changeOutOfOrder(trail)), trail };
+    const origins = failure.property === promptReplication.name ? longestPause(trail) : changeOutOfOrder(trail);
+    return { keyEvents: withOrigins(judged, origins), trail };
   }
   const unproved = shown.some(({ role }) => role === 'mistake') ? undefined : anyRule(facts);
   if (unproved !== undefined) return { keyEvents: merged(shown, unproved) };

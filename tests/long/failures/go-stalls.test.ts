@@ -6,9 +6,11 @@ import { testOnlyPorts } from '../../go/only-ports.ts';
 
 testOnlyPorts();
 
+/** The report, which has one excerpt, and the explanation with the others. */
 async function reportOf(name: string, changes: Changes): Promise<string> {
   const cwd = changedReference(changes, 'since 2025');
-  return (await labs(['test', name, '--course', '2026', '--jobs', '1'], { cwd })).stdout;
+  const report = await labs(['test', name, '--course', '2026', '--jobs', '1'], { cwd });
+  return report.stdout + (await labs(['explain', '--all', '--course', '2026'], { cwd })).stdout;
 }
 
 test.skipIf(!hasGo())('a clerk that asks a group which has left shows its callers and its loop', async () => {

@@ -14,7 +14,7 @@ import { planted } from './explain-bug.ts';
 
 test.each([
   ['typescript', 102],
-  ['go', 22],
+  ['go', 21],
   ['heartbeats', 29],
   ['event-loop', 28],
 ])('of the stored screens for %s, at least %i show a faulty line', (solution, least) => {

@@ -86,9 +86,9 @@ test('a follower that stays behind shows the leader’s variables for it', async
 test('a clerk that asks a server which is down shows its repeated RPCs, and a healthy Raft is not mentioned', async () => {
   expect((await stallOf('K21')).text).toMatchInlineSnapshot(`
     "clerk 0 has been in append("k", "x 0 y") since 440 ms; in the last 3 s: PutAppend to server 2 failed: down (35 times)
-      rsm/server-group.ts: if (this.isObsolete && (await this.isObsolete(args, Date.now() - sinceMs))) return { err: 'ErrNotReady' } as R; → no
-      rsm/server-group.ts: this.requests += 1;
-      kvraft/clerk.ts: await session.perform((id) => servers.callUntilAnswered('PutAppend', { ...id, op, key, value }));"
+      rsm/server-group.ts: const reply = await callWithPatience<R>(this.servers[server]!, method, args);
+      kvraft/clerk.ts: append: (key, value) => write('append', key, value),
+      rsm/server-group.ts: this.servers = servers;"
   `);
 });
 
@@ -98,7 +98,7 @@ test('a request that is never answered shows the line at which it waits', async 
     server 2 has not replied to PutAppend {clientId: "9wctolut", seq: 2, op: "append", key: "k", value: "x 0 y"} since 441 ms, although it steps down at 2,468 ms
       rsm/replicated-state-machine.ts: this.waiters.set(index, { command, term, resolve });
       rsm/replicated-state-machine.ts: if (this.waiters.size >= 0) return;
-      rsm/replicated-state-machine.ts: if (!isLeader) return Promise.resolve(undefined); → no"
+      rsm/replicated-state-machine.ts: return new Promise((resolve) => {"
   `);
 });
 

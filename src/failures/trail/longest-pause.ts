@@ -1,0 +1,36 @@
+import { showNumber } from '../../base/show-number.ts';
+import type { KeyEvent } from '../obligations/key-event.ts';
+import { cause, msBetween, stepsOf } from '../obligations/obligation.ts';
+import { raftVariables } from '../obligations/raft/raft-variables.ts';
+import { changeOf } from '../obligations/raft/suspicions.ts';
+import { raftCalls } from '../record/raft-calls.ts';
+import type { Trail } from './trail.ts';
+
+/** The longest part of a typical operation in which nothing is on its way. */
+export function longestPause({ run, requests }: Trail): KeyEvent[] {
+  const done = requests.filter(({ returned, err }) => returned !== undefined && err !== 'ErrWrongLeader');
+  // The middle of the time, unlike the middle of the list, is likely to fall into a slow operation.
+  const middle = done.findLastIndex(
+    ({ returned }) =>
+      2 * (run.step(returned)?.atMs ?? 0) <= run.record.endMs + (run.step(done[0]?.returned)?.atMs ?? 0),
+  );
+  const [before, request] = done.slice(Math.min(middle, done.length - 2));
+  if (before?.returned === undefined || request?.arrived === undefined || request.replied === undefined) return [];
+  const { to, sent, arrived, replied } = request;
+  const append = raftCalls(run).find((call) => call.from === to && call.sent >= arrived && call.entries.length > 0);
+  const applied = stepsOf(run, to, arrived, replied).findLast(({ applies }) => applies !== undefined)?.event ?? replied;
+  const accepted = Math.min(applied, append?.returned ?? applied);
+  const pauses = [
+    { from: before.returned, until: sent, what: 'sends its next request to the leader', after: 'its last reply' },
+    { from: arrived, until: append?.sent ?? arrived, what: 'sends the entry', after: 'the request' },
+    { from: accepted, until: applied, what: 'applies the entry', after: 'a follower’s acknowledgment' },
+    { from: applied, until: replied, what: 'replies', after: 'it has applied the entry' },
+  ].map((pause) => ({ ...pause, ms: msBetween(run, pause.from, pause.until) }));
+  const { from, until, what, after, ms } = pauses.sort((a, b) => b.ms - a.ms)[0]!;
+  const late: KeyEvent = {
+    ...cause(run, until, `${what} only ${showNumber(ms, 0)} ms after ${after}`),
+    effect: 'sleep',
+  };
+  const site = changeOf(run, arrived, raftVariables(run).log)?.[2] ?? -1;
+  return from === arrived && site >= 0 ? [cause(run, from, 'appends the request to its log', { site }), late] : [late];
+}
