@@ -46,7 +46,7 @@ const BUGS: readonly StudentBug[] = [
         ...['if isDone(tasks) {', 'if c.reducesDone >= len(c.reduces) {'],
       ],
     },
-    token: '1/crash-in-write@1v10',
+    token: '1/crash-in-write@1v11',
     message: /^when the coordinator exited, the job’s output files had missing or wrong lines$/,
   },
   {
@@ -93,7 +93,7 @@ func (rf *Raft) unusedTicker() {`,
         ...['rf.lastHeard, rf.electionTimeout = time.Now(), randomElectionTimeout()', 'rf.heard = make(chan struct{})'],
       ],
     },
-    token: '3A/many-elections@4v9~holds.1',
+    token: '3A/many-elections@3v9~holds.1',
     message: /is stuck: a lock is held while a goroutine waits for a channel$/,
     property: 'no deadlock',
     line: 'rf.heard <- struct{}{}',
@@ -119,7 +119,7 @@ func (rf *Raft) unusedTicker() {`,
     changes: {
       'kvraft1/rsm/rsm.go': ['if !isLeader {\n\t\trsm.mu.Unlock()', 'if false && !isLeader {\nrsm.mu.Unlock()'],
     },
-    token: '4A/swarm@1v10',
+    token: '4A/swarm@1v11',
     message: /^a request is still blocked at server \d$/,
   },
   {
@@ -150,6 +150,7 @@ async function firstFailure(
   { token, options, isRace = false, course = '2026' }: StudentBug,
 ): Promise<RunFailure | undefined> {
   const plan = makePlan('test', [partOf(token)], {
+    search: token.includes('~holds'),
     submission: src,
     course,
     originals: false,
@@ -199,7 +200,7 @@ function linesNamedIn(src: string, text = ''): string {
 }
 
 describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
-  test.each(BUGS)('$name is found by labs test of its part', async (bug) => {
+  test.each(BUGS)('$name is found by labs test of its part, with --search if it needs a pause', async (bug) => {
     const { changes, token, message, property, line } = bug;
     const src = changedReference(changes, token.startsWith('1/') ? 'until 2024' : 'since 2025');
     const failure = await firstFailure(src, bug);
@@ -270,7 +271,7 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
     const { stdout } = await labs(['explain', '2A/late-requests@1v9'], { cwd });
     const [mistake = ''] = /^✗.*/m.exec(stdout) ?? [];
     expect(mistake).toMatch(/counts a stale vote/);
-    expect(stdout).toMatch(/^ {2}place +\S*election\.go/m);
+    expect(stdout).toMatch(/^The code:\n +\S*election\.go:\d+, in requestVote/m);
     expect(stdout).toContain('if rf.role != candidate || !reply.VoteGranted {');
     expect(stdout).not.toContain('Raft.AppendEntries');
   });

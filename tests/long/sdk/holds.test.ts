@@ -44,7 +44,7 @@ describe.skipIf(!hasGo())('holds of goroutines', () => {
           }(peer)`,
       ],
     });
-    const [plain, ...held] = await runsIn(cwd, 'test', '2B/swarm');
+    const [plain, ...held] = await runsIn(cwd, 'test', '2B/swarm', '--search');
     expect(plain).toMatchObject({ status: 'passed', points: 1, earned: 1 });
     const failed = known(
       held.find(({ failure }) => failure !== null),
@@ -95,11 +95,11 @@ describe.skipIf(!hasGo())('holds of goroutines', () => {
 
   test('do no harm to the reference, and are no part of the course’s suite', async () => {
     const cwd = changedReference({});
-    const runs = await runsIn(cwd, 'test', '2A/many-elections', '2C/swarm');
+    const runs = await runsIn(cwd, 'test', '2A/many-elections', '2C/swarm', '--search');
     expect(runs.filter(({ status, findings }) => status !== 'passed' || findings !== undefined)).toEqual([]);
     expect(runs.filter(({ strategy }) => strategy === 'holds.1')).toHaveLength(3);
     const ofCourse = await runsIn(cwd, 'test', '2A/many-elections', '--suite', 'course');
-    expect(ofCourse.map(({ strategy }) => strategy)).toEqual([undefined, undefined, undefined]);
+    expect(ofCourse.map(({ strategy }) => strategy)).toEqual([undefined, undefined]);
   });
 });
 
