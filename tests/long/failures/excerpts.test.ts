@@ -60,7 +60,7 @@ describe.skipIf(!hasGo())('in WebAssembly', () => {
           }(peer)`,
       ],
     });
-    const report = await reportOf(cwd, '2B/swarm');
+    const report = await reportOf(cwd, '2B/swarm', '--search');
     expect(report).toMatch(/│ rf.mu.Lock\(\) \/\/ the gap → paused before this line/);
     expect(report).toMatch(/^Meanwhile, server \d changes .*rf.(role|currentTerm) from .* to /m);
   });

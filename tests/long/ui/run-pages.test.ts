@@ -30,9 +30,7 @@ const DECISIVE: Readonly<Record<string, string>> = {
 };
 
 /** Bugs whose runs prove no step wrong, and the step that has led to the failure. */
-const FOLLOWED: Readonly<Record<string, RegExp>> = {
-  M05: /coordinator.*wait/is,
-};
+const FOLLOWED: Readonly<Record<string, RegExp>> = {};
 
 const FOLDER = packagePath('reference', 'labs');
 
