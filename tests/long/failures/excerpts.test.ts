@@ -62,7 +62,9 @@ describe.skipIf(!hasGo())('in WebAssembly', () => {
     });
     const report = await reportOf(cwd, '2B/swarm', '--search');
     expect(report).toMatch(/│ rf.mu.Lock\(\) \/\/ the gap → paused before this line/);
-    expect(report).toMatch(/^Meanwhile, server \d changes .*rf.(role|currentTerm) from .* to /m);
+    // Without a proof, the report has only one excerpt.
+    const { stdout } = await labs(['explain', '--all'], { cwd });
+    expect(stdout).toMatch(/^Meanwhile, server \d changes .*rf.(role|currentTerm) from .* to /m);
   });
 });
 

@@ -30,7 +30,9 @@ const DECISIVE: Readonly<Record<string, string>> = {
 };
 
 /** Bugs whose runs prove no step wrong, and the step that has led to the failure. */
-const FOLLOWED: Readonly<Record<string, RegExp>> = {};
+const FOLLOWED: Readonly<Record<string, RegExp>> = {
+  K22: /server \d.*repl/is,
+};
 
 const FOLDER = packagePath('reference', 'labs');
 
