@@ -26,7 +26,7 @@ export async function withCourseStatus(plannedRun: PlannedRun, run: RunResult, p
   return { ...run, courseStatus, ...(isOtherFailure && { courseRun: ofCourse }) };
 }
 
-/** For code in Go. A student with a handout never runs our version of a long test, so none of its stricter checks may cost points. */
+/** For code in Go. With a handout, our version of a long test runs only to explain a failure, so none of its stricter checks may cost points. */
 export function sparingLongPort(plannedRun: PlannedRun, judged: RunResult): RunResult {
   const { test } = plannedRun;
   const { failure, courseStatus } = judged;

@@ -29,9 +29,9 @@ export function passedNote({ parts }: ReportDocument, plan: Plan): string[] {
 
 function howToGoOn(plan: Plan): string {
   const { settings, workspace } = plan;
-  if (searchesWhileIdle(plan)) return 'labs now searches for rarer bugs, which costs no points.';
   const canSearch =
     !settings.searches && workspace.config.suite !== 'course' && workspace.config.course.fuzzTests.some(isSearch);
+  if (canSearch && searchesWhileIdle(plan)) return 'labs now searches for rarer bugs, which costs no points.';
   const seeds = Math.max(MORE_SEEDS, 5 * (settings.seeds.count ?? 0));
   return `To look for rarer bugs, add ${canSearch ? '--search' : `--seeds ${seeds}`}.`;
 }
