@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sequentialEquivalence } from '../../../src/contract/mapreduce.ts';
+import { reExecution, sequentialEquivalence } from '../../../src/contract/mapreduce.ts';
 import { runLab } from '../../unit/mapreduce/small-submission.ts';
 
 /** The result of each test: `passed`, or the broken property. */
@@ -198,3 +198,32 @@ test('a failure tells the whole explanation', async () => {
     Usual causes: a task is not reassigned ten seconds after it was assigned; a finished task is not reported, or its report is not counted; idle workers exit while another worker’s task may still fail"
   `);
 });
+
+/** A change by which workers renew their tasks, even while the application is stalled. */
+const PINGS = {
+  'rpc: {': 'rpc: {\n      Ping({ id }) { tasks[id].renewedMs = Date.now(); },',
+  [`setTimeout(() => {
+          if (!task.isDone) idle.push(task);
+        }, 10_000);`]: `task.renewedMs = Date.now();
+        const timer = setInterval(() => {
+          if (!task.isDone && Date.now() - task.renewedMs < 10_000) return;
+          clearInterval(timer);
+          if (!task.isDone) idle.push(task);
+        }, 1_000);`,
+  "await (reply.task.phase === 'map' ? map : reduce)(env, reply);": `const pings = setInterval(() => env.coordinator.call('Ping', reply.task), 2_000);
+    await (reply.task.phase === 'map' ? map : reduce)(env, reply);
+    clearInterval(pings);`,
+};
+
+test.each(['mapreduce/late-map', 'mapreduce/late-report'])(
+  'if a stalled task is never reassigned, %s breaks only that shared rule, and still checks the output',
+  async (id) => {
+    const { [id]: first } = await runLab(PINGS, [id]);
+    expect(first?.failure).toMatchObject({ rule: reExecution.id, shared: 'check' });
+    const repeat = async (changes: Record<string, string>) =>
+      (await runLab(changes, [id], 1, { noted: [reExecution.id] }))[id];
+    expect(await repeat(PINGS)).toMatchObject({ status: 'passed' });
+    const wrongOutput = await repeat({ ...PINGS, 'let i = 0; i < nMap': 'let i = 1; i < nMap' });
+    expect(wrongOutput?.failure?.rule).toBe(sequentialEquivalence.id);
+  },
+);

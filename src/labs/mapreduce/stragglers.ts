@@ -1,0 +1,60 @@
+// For tests that stall a worker until another one has redone its task.
+
+import { reExecution } from '../../contract/mapreduce.ts';
+import { shared } from '../../testkit/lab-test/checks.ts';
+import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
+import type { MapReduceCluster } from './cluster.ts';
+import { REASSIGNED_MS } from './limits.ts';
+import type { TaskCall } from './task-log.ts';
+
+type Steps = (context: { cluster: MapReduceCluster }) => Promise<void>;
+
+export async function untilReassigned(cluster: MapReduceCluster, call: TaskCall): Promise<void> {
+  const patienceMs = call.beginMs + REASSIGNED_MS - cluster.world.nowMs;
+  await Promise.race([cluster.tasks.until(() => isReassigned(cluster, call)), cluster.elapse(patienceMs)]);
+  if (!isReassigned(cluster, call)) failNotReassigned(cluster, call);
+}
+
+/**
+ * For a test that is about the harm of a task's second run. If a stalled task is never reassigned, there is no second run, and
+ * only that shared rule is broken. The stalls then end, and the job must still finish with the right output.
+ */
+export function needingReassignment(steps: Steps): Steps {
+  return async ({ cluster }) => {
+    try {
+      await steps({ cluster });
+    } catch (error) {
+      const stalled = isOfLiveness(error) ? neglectedCall(cluster) : undefined;
+      if (stalled === undefined) throw error;
+      shared(cluster.world, () => failNotReassigned(cluster, stalled));
+      cluster.extendJobTime();
+      for (const worker of cluster.workers) {
+        await cluster.release(worker, 'map');
+        await cluster.release(worker, 'reduce');
+      }
+    }
+  };
+}
+
+/** A stalled call that no other worker has got. If a worker has ended, that is the likelier reason for a hang. */
+function neglectedCall(cluster: MapReduceCluster): TaskCall | undefined {
+  if (!cluster.workers.every(({ isAlive }) => isAlive)) return undefined;
+  const isOverdue = ({ beginMs }: TaskCall) => cluster.world.nowMs - beginMs > REASSIGNED_MS;
+  return cluster.tasks.running.find((call) => isOverdue(call) && !isReassigned(cluster, call));
+}
+
+function isReassigned({ tasks }: MapReduceCluster, { kind, name, worker }: TaskCall): boolean {
+  return tasks.callsOf(kind, name).some((call) => call.worker !== worker);
+}
+
+function failNotReassigned(cluster: MapReduceCluster, { kind, name, worker, beginMs }: TaskCall): never {
+  const isGivenBack = cluster.tasks.callsOf(kind, name).length > 1;
+  return cluster.fail(reExecution, {
+    message: `the ${kind} task of an unresponsive worker was not reassigned`,
+    expected: `within ${REASSIGNED_MS / 1000} s another worker starts '${name}'`,
+    actual: `only ${worker.spec.name} had it, since ${Math.round(beginMs)} ms${isGivenBack ? ', and was given it again' : ''}`,
+    ...(isGivenBack && {
+      hint: 'reassign a timed-out task to a different worker: a worker that runs several tasks at once may get its stuck task back',
+    }),
+  });
+}
