@@ -24,7 +24,7 @@ export function decideLateness(policy: LatePolicy, submittedAtMs: number, extens
   const daysBeyond = daysLate - lateDaysUsed;
   const isTooLate = policy.maxDays !== undefined && daysLate > policy.maxDays;
   const factor = isTooLate ? 0 : Math.max(0, round(1 - daysBeyond * policy.penaltyPerDay));
-  const deadline = `the deadline, ${new Date(deadlineMs).toISOString()}${extensionText(extension)}`;
+  const deadline = `the deadline, ${deadlineText(policy, deadlineMs)}${extensionText(extension)}`;
   if (daysLate === 0) {
     const when = lateByMs === 0 ? `before ${deadline}` : `within ${policy.graceMinutes} minutes after ${deadline}`;
     return { lateByMs, lateDaysUsed, lateDaysLeft, factor, explanation: `on time: submitted ${when}` };
@@ -82,6 +82,13 @@ function consequence(
   if (isTooLate) return `work that is more than ${days(maxDays ?? 0)} late gets no points`;
   if (daysBeyond === 0) return 'no penalty';
   return `${days(daysBeyond, 'further ')} at ${percent(penaltyPerDay)} each: ${percent(factor)} of the points count`;
+}
+
+/** In the time zone of the class, or else with the offset that the staff have written. */
+function deadlineText({ timeZone, deadline }: LatePolicy, ms: number): string {
+  const time = DateTime.fromMillis(ms, { zone: timeZone ?? DateTime.fromISO(deadline, { setZone: true }).zone });
+  const clock = time.toISOTime({ includeOffset: false, suppressSeconds: true, suppressMilliseconds: true });
+  return `${time.toISODate()} ${clock} ${time.zoneName}`;
 }
 
 function extensionText(extension: Extension | null): string {

@@ -142,13 +142,13 @@ describe.skipIf(!HAS_SANDBOX)('a class of 60 goes through five labs with one con
       3 grades have changed:
         canvas  1005 (Jo Müllerfa): 4 → 4
             a different extension
-            on time: submitted before the deadline, 2026-09-04T03:59:00.000Z (extended)
+            on time: submitted before the deadline, 2026-09-03 23:59 America/New_York (extended)
         moodle  1005 (Jo Müllerfa): 3 → 4
             different late days in earlier assignments
-            2 days late (partial days count): submitted after the deadline, 2026-09-16T03:59:00.000Z; 2 late days used, 1 left; no penalty
+            2 days late (partial days count): submitted after the deadline, 2026-09-15 23:59 America/New_York; 2 late days used, 1 left; no penalty
         clones  1005 (Jo Müllerfa): 3 → 4
             different late days in earlier assignments
-            1 day late (partial days count): submitted after the deadline, 2026-10-28T03:59:00.000Z; 1 late day used, 0 left; no penalty
+            1 day late (partial days count): submitted after the deadline, 2026-10-27 23:59 America/New_York; 1 late day used, 0 left; no penalty
       "
     `);
   });

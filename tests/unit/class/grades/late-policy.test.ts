@@ -20,16 +20,27 @@ function after(hours: number, extension: Parameters<typeof decideLateness>[2] = 
 }
 
 describe('a late policy', () => {
+  it.each([
+    ['America/New_York', '2026-10-01T23:59:00-04:00', 0, '2026-10-01 23:59 America/New_York'],
+    ['America/New_York', '2026-10-31T23:59:00-04:00', 2, '2026-11-02 23:59 America/New_York (extended)'],
+    ['Asia/Shanghai', '2026-10-01T15:59:59Z', 0, '2026-10-01 23:59:59 Asia/Shanghai'],
+    [undefined, '2026-10-01T23:59:00+05:30', 0, '2026-10-01 23:59 UTC+5:30'],
+    [undefined, '2026-10-01T23:59:00Z', 0, '2026-10-01 23:59 UTC'],
+  ])('with the time zone %s, shows the deadline %s plus %i days as %s', (timeZone, deadline, days, shown) => {
+    const { explanation } = decideLateness({ ...POLICY, timeZone, deadline }, 0, days === 0 ? null : { days });
+    expect(explanation).toBe(`on time: submitted before the deadline, ${shown}`);
+  });
+
   it('says what it did, in words', () => {
     expect([after(-1), after(0.1), after(1), after(50), after(75), after(143), after(145)]).toMatchInlineSnapshot(`
       [
-        "1: on time: submitted before the deadline, 2026-10-02T03:59:00.000Z",
-        "1: on time: submitted within 15 minutes after the deadline, 2026-10-02T03:59:00.000Z",
-        "1: 1 day late (partial days count): submitted after the deadline, 2026-10-02T03:59:00.000Z; 1 late day used, 2 left; no penalty",
-        "1: 3 days late (partial days count): submitted after the deadline, 2026-10-02T03:59:00.000Z; 3 late days used, 0 left; no penalty",
-        "0.9: 4 days late (partial days count): submitted after the deadline, 2026-10-02T03:59:00.000Z; 3 late days used, 0 left; 1 further day at 10 % each: 90 % of the points count",
-        "0.7: 6 days late (partial days count): submitted after the deadline, 2026-10-02T03:59:00.000Z; 3 late days used, 0 left; 3 further days at 10 % each: 70 % of the points count",
-        "0: 7 days late (partial days count): submitted after the deadline, 2026-10-02T03:59:00.000Z; 3 late days used, 0 left; work that is more than 6 days late gets no points",
+        "1: on time: submitted before the deadline, 2026-10-01 23:59 UTC-4",
+        "1: on time: submitted within 15 minutes after the deadline, 2026-10-01 23:59 UTC-4",
+        "1: 1 day late (partial days count): submitted after the deadline, 2026-10-01 23:59 UTC-4; 1 late day used, 2 left; no penalty",
+        "1: 3 days late (partial days count): submitted after the deadline, 2026-10-01 23:59 UTC-4; 3 late days used, 0 left; no penalty",
+        "0.9: 4 days late (partial days count): submitted after the deadline, 2026-10-01 23:59 UTC-4; 3 late days used, 0 left; 1 further day at 10 % each: 90 % of the points count",
+        "0.7: 6 days late (partial days count): submitted after the deadline, 2026-10-01 23:59 UTC-4; 3 late days used, 0 left; 3 further days at 10 % each: 70 % of the points count",
+        "0: 7 days late (partial days count): submitted after the deadline, 2026-10-01 23:59 UTC-4; 3 late days used, 0 left; work that is more than 6 days late gets no points",
       ]
     `);
   });
@@ -60,10 +71,10 @@ describe('a late policy', () => {
       after(40, { lateDaysUsed: 9 }),
     ]).toMatchInlineSnapshot(`
       [
-        "1: on time: submitted before the deadline, 2026-10-04T03:59:00.000Z (extended)",
-        "1: 1 day late (partial days count): submitted after the deadline, 2026-10-03T09:59:00.000Z (extended); 1 late day used, 2 left; no penalty",
-        "0.9: 2 days late (partial days count): submitted after the deadline, 2026-10-02T03:59:00.000Z; 1 late day used, 0 left; 1 further day at 10 % each: 90 % of the points count",
-        "0.8: 2 days late (partial days count): submitted after the deadline, 2026-10-02T03:59:00.000Z; 2 further days at 10 % each: 80 % of the points count",
+        "1: on time: submitted before the deadline, 2026-10-03 23:59 UTC-4 (extended)",
+        "1: 1 day late (partial days count): submitted after the deadline, 2026-10-03 05:59 UTC-4 (extended); 1 late day used, 2 left; no penalty",
+        "0.9: 2 days late (partial days count): submitted after the deadline, 2026-10-01 23:59 UTC-4; 1 late day used, 0 left; 1 further day at 10 % each: 90 % of the points count",
+        "0.8: 2 days late (partial days count): submitted after the deadline, 2026-10-01 23:59 UTC-4; 2 further days at 10 % each: 80 % of the points count",
       ]
     `);
   });

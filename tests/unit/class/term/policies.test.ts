@@ -31,7 +31,7 @@ describe('a run keeps its policy', () => {
       "1 grade has changed:
         ann: 2 → 3
             a different late policy
-            1 day late (partial days count): submitted after the deadline, 2026-09-03T03:59:00.000Z; 1 further day at 25 % each: 75 % of the points count"
+            1 day late (partial days count): submitted after the deadline, 2026-09-02 23:59 America/New_York; 1 further day at 25 % each: 75 % of the points count"
     `);
   });
 
@@ -145,10 +145,10 @@ describe('a term', () => {
       "2 grades have changed:
         first  ann: 4 → 4
             a different extension
-            1 day late (partial days count): submitted after the deadline, 2026-09-03T03:59:00.000Z (extended); 1 late day used, 2 left; no penalty
+            1 day late (partial days count): submitted after the deadline, 2026-09-02 23:59 America/New_York (extended); 1 late day used, 2 left; no penalty
         second  ann: 3 → 4
             different late days in earlier assignments
-            2 days late (partial days count): submitted after the deadline, 2026-10-02T03:59:00.000Z; 2 late days used, 0 left; no penalty"
+            2 days late (partial days count): submitted after the deadline, 2026-10-01 23:59 America/New_York; 2 late days used, 0 left; no penalty"
     `);
   });
 
