@@ -300,7 +300,11 @@ export const configSchema = z.strictObject({
     ),
   ci: z
     .strictObject({
-      parts: z.array(z.string()).min(1).optional().describe('Parts or labs that must pass. Default: all.'),
+      parts: z
+        .array(z.string())
+        .min(1)
+        .optional()
+        .describe('Parts or labs that must pass. Default: those of `assignments`, or else all.'),
     })
     .prefault({})
     .describe('Settings of `labs ci`.'),

@@ -88,7 +88,9 @@ function section(command: Command, shared: readonly Option[]): string[] {
   const own = options.filter((each) => !isShared(each));
   const rare = own.filter((each) => rarerOptionsOf(command).includes(each));
   const names = (label: string, some: readonly Option[]) =>
-    some.length === 0 ? [] : [`${label}: ${some.map(({ flags }) => `\`${/--[\w-]+/.exec(flags)}\``).join(', ')}`];
+    some.length === 0
+      ? []
+      : [`${label}: ${some.map(({ flags, short }) => `\`${/--[\w-]+/.exec(flags) ?? short}\``).join(', ')}`];
   const rows = [
     ...command.registeredArguments.map((each) => [`\`${usageOf(each)}\``, HELP.argumentDescription(each)]),
     ...own.filter((each) => !rare.includes(each)).map(rowOf),

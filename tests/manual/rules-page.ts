@@ -13,13 +13,13 @@ function weightInGo(clause, where) {
   return [usual, ...others.map((year) => `${weightOf(clause, year, where)} in ${year}`)].join('; ');
 }
 
-/** A row for each clause that is not always an error. One row has the limits in short runs. */
+/** A row for each clause that is not always an error. One row has the limits in short runs, and an exception has its own. */
 function differences() {
   const rowOf = (what, clause, where) => [what, weightOf(clause, 'instructions', where), weightInGo(clause, where)];
   const clauses = CONTRACTS.flatMap(({ faults, rules }) => [...faults, ...rules]);
   const rows = clauses.flatMap((clause) => {
-    const isLimit = clause.kind === 'performance';
-    const inShortRuns = isLimit ? 'any limit of speed or size' : `\`${clause.id}\``;
+    const isUsualLimit = clause.kind === 'performance' && clause.inShortRuns?.pages !== undefined;
+    const inShortRuns = isUsualLimit ? 'a limit of speed or size' : `\`${clause.id}\``;
     return [
       ...(clause.weights ? [rowOf(`\`${clause.id}\``, clause)] : []),
       ...(clause.inShortRuns ? [rowOf(`${inShortRuns}, in a short run`, clause, { isShortRun: true })] : []),
@@ -51,7 +51,7 @@ export function rulesPage(): string {
     [
       'TypeScript has to follow our instructions. Go has to follow the course’s pages, which demand less. An _error_ costs points, and a',
       '_warning_ does not. No test looks for what is _allowed_. Every rule and fault that this table does not list is an error in both languages.',
-      'Some [stricter tests](stricter-tests.md) have short runs, in which a rule may weigh less.',
+      'A rule may weigh less in the [short runs](stricter-tests.md#short-runs) of a stricter test.',
     ].join('\n'),
     table(['rule or fault', 'TypeScript', 'Go'], differences()),
     [
