@@ -112,3 +112,33 @@ func init() {
     );
   },
 );
+
+test.skipIf(!hasGo())('a Raft that calls rand.Seed loses no effects if the order of goroutines is drawn', async () => {
+  const src = changedReference({
+    'raft/raft.go': ['go rf.ticker()', 'go rf.ticker()\n\tgo rf.callAfterSeeding()'],
+    'raft/seeding.go': `package raft
+
+import (
+	"math/rand"
+	"time"
+)
+
+func (rf *Raft) callAfterSeeding() {
+	for i := 0; i < 8; i++ {
+		watchdog := time.AfterFunc(2*time.Second, func() { panic("the call never returned") })
+		rand.Seed(time.Now().UnixNano())
+		time.Sleep(15 * time.Millisecond)
+		rf.peers[(rf.me+1)%len(rf.peers)].Call("Raft.RequestVote", &RequestVoteArgs{Term: -1}, &RequestVoteReply{})
+		watchdog.Stop()
+	}
+}
+`,
+  });
+  const replay = (edition: number) => {
+    const command = [packagePath('bin', 'labs.js'), 'replay', `${TEST}@1v${edition}~goroutines.1`];
+    return spawnSync(process.execPath, command, { cwd: src, encoding: 'utf8' }).stdout;
+  };
+  expect(replay(11)).toContain('1 passed, 0 failed');
+  // A released token still plays its run.
+  expect(replay(9)).toContain('the call never returned');
+});

@@ -52,6 +52,8 @@ export const WORDS_PER_FIELD = 2;
 export type Field = (typeof FIELD)[keyof typeof FIELD];
 
 export const HOST_EVENT = {
+  /** The program only prepares for a step. */
+  empty: 0,
   /** All goroutines wait: a moment to ask the program for its term and role. */
   sample: 20,
   /** a: the size of the texts of the next event. */
