@@ -24,7 +24,9 @@ export function outcomesFor(
   const { tests, exitCode } = judge(document);
   const whole = (): Outcome => ({ verdict: 'failed', message: reportText(document, PLAIN), frames: [] });
   const outcomeOf = (test: JudgedTest | undefined): Outcome => {
-    if (test?.verdict === 'passed') return { verdict: 'passed' };
+    // Vitest has no word for "passes so far", and a run that was not made might have failed.
+    if (test?.verdict === 'passed')
+      return test.isCutShort ? { verdict: 'skipped', reason: NOT_RUN } : { verdict: 'passed' };
     const isOwn = ({ id }: { id: string }): boolean => test?.runs.some((run) => run.id === id) ?? false;
     const cause = causes.find((each) => each.severity === 'error' && each.outcomes.some(isOwn));
     if (cause !== undefined) return { verdict: 'failed', message: messageOf(cause), frames: framesOf(cause.failure) };
