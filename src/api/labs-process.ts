@@ -1,8 +1,10 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { text as readText } from 'node:stream/consumers';
-import type { Answers, Frame, ListedPart, Outcome } from '../cli/vitest/messages.ts';
+import type { Answers, ListedPart, Outcome } from '../cli/vitest/messages.ts';
 import { startProgram } from './start-program.ts';
+
+type Failure = Extract<Outcome, { verdict: 'failed' }>;
 
 /** A process that plans as `labs test` does, and then makes one round. */
 export class LabsProcess {
@@ -26,10 +28,11 @@ export class LabsProcess {
 
   async parts(): Promise<ListedPart[]> {
     await this.#firstAnswer;
-    return this.#answers.parts ?? this.#fail();
+    if (this.#answers.parts !== undefined) return this.#answers.parts;
+    throw errorAt(await this.#failure());
   }
 
-  /** Notes and warnings go to the console. */
+  /** Notes and warnings go to the console. An error of the round fails each test that is begun. */
   async run(ids: readonly string[], signal: AbortSignal): Promise<Record<string, Outcome>> {
     signal.addEventListener('abort', this.#stop);
     // A worker of Vitest goes on when only the main process is killed.
@@ -40,25 +43,29 @@ export class LabsProcess {
       this.#child.send(ids, () => {});
       const output = await this.#output;
       signal.throwIfAborted();
-      if (this.#answers.outcomes === undefined) return await this.#fail();
+      const { outcomes, notBegun } = this.#answers;
+      if (outcomes === undefined) {
+        const failure = await this.#failure();
+        return { ...Object.fromEntries(ids.map((id) => [id, failure])), ...notBegun };
+      }
       if (output !== '') console.warn(output);
-      return this.#answers.outcomes;
+      return { ...outcomes, ...notBegun };
     } finally {
       signal.removeEventListener('abort', this.#stop);
       process.off('disconnect', this.#stop);
     }
   }
 
-  async #fail(): Promise<never> {
+  async #failure(): Promise<Failure> {
     const output = await this.#output;
     const { signalCode, exitCode } = this.#child;
     const end = exitCode === null || output === '' ? `the process has ended with ${signalCode ?? exitCode}` : '';
-    throw errorAt(`${output}\n${end}`.trim(), this.#answers.errorFrames ?? []);
+    return { verdict: 'failed', message: `${output}\n${end}`.trim(), frames: this.#answers.errorFrames ?? [] };
   }
 }
 
 /** An error whose stack has only these places in the student's files. */
-export function errorAt(message: string, frames: readonly Frame[]): Error {
+export function errorAt({ message, frames }: Failure): Error {
   const name = 'labs';
   const lines = frames.map(({ method, file, line, column }) => {
     const place = `${file}:${line}:${column}`;

@@ -66,7 +66,7 @@ export async function openLabs(testFileUrl: string, options: CommandOptions = {}
       const outcome = (await rounds.get(id))?.[id];
       if (outcome === undefined) throw new Error(`the test ${id} no longer exists`);
       if (outcome.verdict === 'skipped') context.skip(outcome.reason);
-      if (outcome.verdict === 'failed') throw errorAt(outcome.message, outcome.frames);
+      if (outcome.verdict === 'failed') throw errorAt(outcome);
     },
   };
 }

@@ -24,6 +24,8 @@ export type Outcome =
  */
 export interface Answers {
   parts?: ListedPart[];
+  /** The outcomes of the tests that are not begun. They come before the round, whose errors do not concern them. */
+  notBegun?: Record<string, Outcome>;
   outcomes?: Record<string, Outcome>;
   errorFrames?: Frame[];
 }

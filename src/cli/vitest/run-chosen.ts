@@ -17,16 +17,19 @@ import { openRound } from '../run-tests/open-round.ts';
 import type { Outcome } from './messages.ts';
 import { outcomesFor, warningsIn } from './outcomes-for.ts';
 
-/** Runs some of the listed tests in one round. Those that the plan lacks are not begun. @throws LabsError when no lab builds. */
+/** Listed tests that the plan lacks are not begun. */
+export function notBegunAmong(plan: Plan, ids: readonly string[]): Record<string, Outcome> {
+  return Object.fromEntries(ids.filter((id) => !isPlanned(id, plan)).map((id) => [id, notBegunOutcome(id, plan)]));
+}
+
+/** Runs those of the tests that are begun, in one round. @throws LabsError when no lab builds. */
 export async function runChosen(plan: Plan, ids: readonly string[]): Promise<Record<string, Outcome>> {
-  const isPlanned = (id: string): boolean => plan.tests.some(({ test }) => test.id === id);
-  const begun = ids.filter(isPlanned);
-  const skipped = Object.fromEntries(ids.filter((id) => !isPlanned(id)).map((id) => [id, notBegunOutcome(id, plan)]));
+  const begun = ids.filter((id) => isPlanned(id, plan));
   if (begun.length === 0) {
     // Vitest's usual report has no reasons for skipped tests.
     const next = plan.notBegun.plannedRuns.find(({ test }) => ids.includes(test.id))?.test.id ?? known(ids[0], 'test');
     printNotes('note', [notBegunOutcome(next, plan).reason]);
-    return skipped;
+    return {};
   }
   const originals = plan.tests.flatMap(({ test }) => (test.ports?.some(({ id }) => begun.includes(id)) ? test.id : []));
   const chosen = withOnlyTests(plan, [...begun, ...originals]);
@@ -34,7 +37,11 @@ export async function runChosen(plan: Plan, ids: readonly string[]): Promise<Rec
   const causes = causesOf(document);
   noteLastRun(plan.workspace.submission.folder, document, causes, plan.settings.code);
   for (const warning of warningsIn(causes)) console.error(warning);
-  return { ...skipped, ...outcomesFor(begun, document, causes) };
+  return outcomesFor(begun, document, causes);
+}
+
+function isPlanned(id: string, { tests }: Plan): boolean {
+  return tests.some(({ test }) => test.id === id);
 }
 
 function notBegunOutcome(id: string, { workspace: { config, submission } }: Plan): Outcome & { verdict: 'skipped' } {

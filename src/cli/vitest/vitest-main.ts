@@ -19,7 +19,8 @@ async function serve(names: string[], options: TestOptions): Promise<void> {
   printNotes('note', plan.notes);
   const request = once(process, 'message');
   await send({ parts: listedParts(plan) });
-  const [{ runChosen }, [ids]] = await Promise.all([import('./run-chosen.ts'), request]);
+  const [{ notBegunAmong, runChosen }, [ids]] = await Promise.all([import('./run-chosen.ts'), request]);
+  await send({ notBegun: notBegunAmong(plan, ids) });
   await send({ outcomes: await runChosen(plan, ids) });
 }
 

@@ -124,10 +124,10 @@ describe.for([
     expect(inWorkspace('npx labs explain')).not.toContain('wrong-guess');
   });
 
-  it('shows the line of code that does not build', () => {
+  it('shows the line of code that does not build, and still skips the labs that are not begun', () => {
     solveRaft();
     const line = edit('raft/request-vote.ts', 'if (lastLogTerm !==', 'if if (lastLogTerm !==');
-    const { screen, failed } = run('-t initial-election');
+    const { screen, failed } = run("-t 'initial-election|4B'");
     expect(failed).toEqual(['2A/initial-election']);
     expect(screen).toContain(`❯ raft/request-vote.ts:${line}:`);
   });
