@@ -91,6 +91,12 @@ export class Builds {
     };
   }
 
+  /** The results of the main runs, if each of their labs has an error. */
+  async resultsIfNoneBuilds(): Promise<FinishedRun[] | undefined> {
+    if (!this.mainRuns.every((each) => this.hasError(each))) return undefined;
+    return Promise.all(this.mainRuns.map((each) => this.unbuiltResult(each)));
+  }
+
   /** Waits for all builds that have begun, and returns the files that went into them. */
   async inputs(): Promise<string[]> {
     await Promise.allSettled(this.#builds.values());

@@ -1,7 +1,28 @@
 import type { Plan } from '../../plan/plan.ts';
+import { finalPlan } from '../../round/stand-ins.ts';
 import type { RoundTools } from '../../round/test-round.ts';
 import { TestRound } from '../../round/test-round.ts';
 import { explainerFor } from '../explain/explainer-for.ts';
+import { isolationOf } from './isolation-of.ts';
+
+/**
+ * Opens a round of `labs test`, and makes its first builds. If our tests do not build, the round's plan has the stand-ins, too.
+ *
+ * @param beforeBuild is awaited for each round that is opened.
+ * @throws LabsError when no lab builds.
+ */
+export async function prepareRound(
+  plan: Plan,
+  tools: Pick<RoundTools, 'reuse' | 'signal'>,
+  beforeBuild?: (round: TestRound) => Promise<void>,
+): Promise<TestRound> {
+  const round = openRound(plan, { ...tools, isolation: await isolationOf(plan) });
+  await beforeBuild?.(round);
+  const final = await finalPlan(plan, round.builds);
+  if (final !== plan) return prepareRound(final, tools, beforeBuild);
+  await round.prepare();
+  return round;
+}
 
 /** A round that words its explanations and logs for the terminal. */
 export function openRound(plan: Plan, tools: Pick<RoundTools, 'isolation' | 'reuse' | 'signal'>): TestRound {

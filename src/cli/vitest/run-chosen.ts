@@ -9,11 +9,9 @@ import { makeDocument, type ReportDocument } from '../../report/document.ts';
 import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
 import { explainRound, layersOf } from '../../round/explain-round.ts';
 import { type Reuse, withReuse } from '../../round/reuse.ts';
-import { finalPlan } from '../../round/stand-ins.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { noteLastRun } from '../last-run.ts';
-import { isolationOf } from '../run-tests/isolation-of.ts';
-import { openRound } from '../run-tests/open-round.ts';
+import { prepareRound } from '../run-tests/open-round.ts';
 import type { Outcome } from './messages.ts';
 import { outcomesFor, warningsIn } from './outcomes-for.ts';
 
@@ -51,12 +49,9 @@ function notBegunOutcome(id: string, { workspace: { config, submission } }: Plan
 }
 
 async function documentOf(plan: Plan, reuse: Reuse): Promise<ReportDocument> {
-  const round = openRound(plan, { isolation: await isolationOf(plan), reuse });
-  const final = await finalPlan(plan, round.builds);
-  if (final !== plan) return documentOf(final, reuse);
-  await round.prepare();
+  const round = await prepareRound(plan, { reuse });
   const context = runContext(plan);
-  const results = await explainRound(round, await round.run({ onSchedule() {} }), context);
+  const results = await explainRound(round, await round.run(), context);
   round.remember(results);
   const layers = await layersOf(round, results);
   const document = presentable(makeDocument(results, { ...context, layers }), MAX_TEXT_CHARS);
