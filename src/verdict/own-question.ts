@@ -8,7 +8,7 @@ import { DURING_RUN } from './during-run.ts';
 import { changed, isVaried, type PlannedRun } from './planned-run.ts';
 import { ruled } from './ruling.ts';
 import { isFailure, type OwnFailure, PLAIN_FAILURES, type RunResult, statusWithoutRaces } from './run-result.ts';
-import { messageWithoutFaults, type PlayRun } from './run-rulings.ts';
+import type { PlayRun } from './run-rulings.ts';
 
 /** Adds the verdict of the course's tester to a judged run, where that may be another one. */
 export async function withCourseStatus(plannedRun: PlannedRun, run: RunResult, playRun: PlayRun): Promise<RunResult> {
@@ -104,8 +104,7 @@ function followsFrom(later: RunFailure | null, first: RunFailure): boolean {
   return first.kind === 'crash' && later?.kind === 'liveness';
 }
 
-export function briefly({ rule, message, actual, faults, conditions }: RunFailure): OwnFailure {
-  const counted = messageWithoutFaults(actual);
-  if (counted !== undefined) return { rule, message: counted };
+export function briefly({ rule, message, messageWithoutFaults, faults, conditions }: RunFailure): OwnFailure {
+  if (messageWithoutFaults !== undefined) return { rule, message: messageWithoutFaults };
   return { rule, message, ...(faults && { faults }), ...(conditions && { conditions }) };
 }

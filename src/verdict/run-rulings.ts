@@ -17,8 +17,6 @@ import { changed, isHeldOriginal, type PlannedRun } from './planned-run.ts';
 import { applyRulings, type Ruling } from './ruling.ts';
 import { PLAIN_FAILURES, type RunResult, statusWithoutRaces } from './run-result.ts';
 
-const FAILS_TOO = 'without the unusual faults, the test fails too: ';
-
 /** Makes a run. */
 export type PlayRun = (plannedRun: PlannedRun) => Promise<RunResult>;
 
@@ -154,10 +152,11 @@ export const RUN_RULINGS: readonly Ruling<Facts, Variation>[] = [
       const other = foreign.length > 0 && PLAIN_FAILURES.includes(status) ? repeat?.failure : undefined;
       if (!failure || !other?.rule || other.rule === failure.rule) return false;
       const { shared: _, ...facts } = failure;
-      const actual = `${failure.actual}\n${FAILS_TOO}${other.message}`;
+      const actual = `${failure.actual}\nwithout the unusual faults, the test fails too: ${other.message}`;
+      const counted = { rule: other.rule, messageWithoutFaults: other.message };
       return {
         is: 'unchanged',
-        failure: { ...facts, rule: other.rule, actual, ...(other.shared && { shared: other.shared }) },
+        failure: { ...facts, ...counted, actual, ...(other.shared && { shared: other.shared }) },
       };
     },
   },
@@ -185,12 +184,6 @@ export const RUN_RULINGS: readonly Ruling<Facts, Variation>[] = [
     },
   },
 ];
-
-/** The message of the failure whose rule counts, if that is the failure of the same seed without the unusual faults. */
-export function messageWithoutFaults(actual = ''): string | undefined {
-  const line = actual.split('\n').findLast((each) => each.startsWith(FAILS_TOO));
-  return line?.slice(FAILS_TOO.length);
-}
 
 /** The verdict on a run. It may take another run of the same seed. */
 export async function judgeRun(plannedRun: PlannedRun, ended: RunResult, playRun: PlayRun): Promise<RunResult> {
