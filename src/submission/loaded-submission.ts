@@ -48,7 +48,7 @@ export interface FailedRun {
 
 /** The way in which failures are worded for a language. */
 export interface Wording {
-  /** True if the labs' methods have Go's names. */
+  /** True for the course's labs in Go, whose methods have Go's names. */
   hasGoNames: boolean;
   /** Sentences that replace those of a failure. */
   advise(run: FailedRun): { statement?: string; hint?: string };
@@ -95,10 +95,6 @@ export class LoadedSubmission {
 
   bundleOf(entry: string): LabBundle {
     return known(this.#bundles.get(entry), `bundle for '${entry}'`);
-  }
-
-  isInGo(entry: string): boolean {
-    return !this.bundleOf(entry).codePath.endsWith('.js');
   }
 
   /** A digest of everything in a bundle that decides its runs, but for its environment. */
