@@ -215,6 +215,11 @@ function blameRestart(group: GroupModel, node: number, isSure: boolean): void {
   server.least = EMPTY;
 }
 
+/** Students choose the names of their RPCs. An abbreviation such as `RPC` is read letter by letter. */
+function withArticle(name: string): string {
+  return `${/^([AEIOUaeiou]|[FHLMNRSX][A-Z])/.test(name) ? 'an' : 'a'} ${name}`;
+}
+
 function blameCut(group: GroupModel, node: number, isSure: boolean, mayBeCompaction = false): void {
   const server = group.server(node);
   const { least, leastSince, shorter } = server;
@@ -223,7 +228,7 @@ function blameCut(group: GroupModel, node: number, isSure: boolean, mayBeCompact
   group.suspect(
     { node, event },
     call.kind === 'snapshot' ? 'keep-after-snapshot' : 'truncate-on-conflict',
-    `removes index ${least.index} from its log because of an ${call.name} that ends at index ${call.lastIndex}, although no entry conflicts`,
+    `removes index ${least.index} from its log because of ${withArticle(call.name)} that ends at index ${call.lastIndex}, although no entry conflicts`,
     { indices: [call.lastIndex + 1, least.index], basis: leastSince ? [leastSince] : [], isSure, mayBeCompaction },
   );
   server.least = call.lastIndex > 0 ? group.entryAt(least.term, call.lastIndex) : EMPTY;
