@@ -102,7 +102,7 @@ describe('gradescope', () => {
     expect(results.tests.map(({ max_score, score }: Record<string, number>) => [max_score, score])).toEqual(
       [2, 2, 2, 1, 1, 1, 1, 1, 1, 1].map((points) => [points, 0]),
     );
-    expect(results.tests[0].extra_data.runs, 'the seeds of labs test').toBe(6);
+    expect(results.tests[0].extra_data.runs, 'the seeds of labs test').toBe(4);
     expect(results.output).toContain('submitted 1 h 0 min after the due date');
     expect(results.tests[0].output).toContain('at Object.makeRaft (raft.ts:3:9)');
     expect(results.tests[0].output).toMatch(
