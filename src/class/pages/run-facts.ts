@@ -45,7 +45,8 @@ const HOSTS: Readonly<Record<RunIdentity['host'], string>> = {
 };
 
 function seedsInWords({ seeds, heldOutSeeds }: RunIdentity): string {
-  const known = rangesOf(seeds);
+  // By default, a part and a language may use only the first of them.
+  const known = `${seeds.length > 1 ? 'taken from ' : ''}${rangesOf(seeds)}`;
   return heldOutSeeds === 0 ? known : `${known}, and ${showNumber(heldOutSeeds)} held out`;
 }
 

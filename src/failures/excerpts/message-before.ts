@@ -28,7 +28,7 @@ function entryOf(run: RecordedRun, { applies = [], installs = [] }: RecordedStep
 function arrivalOf(run: RecordedRun, step: RecordedStep): string | undefined {
   if (step.told === 'boot') return step.isRestart ? 'a restart' : undefined;
   if (speaksMaelstrom(run)) return describeStep(run, step).label || undefined;
-  if (step.call) return `a call of ${showCall(run.method(step.call.method), run.value(step.call.args))}`;
+  if (step.call) return showTestsCall(run, step.call);
   // With holds, the step may be that of another goroutine.
   const message = step.mayBeLate ? undefined : run.messageOf(step);
   if (message === undefined) return undefined;
@@ -37,6 +37,13 @@ function arrivalOf(run: RecordedRun, step: RecordedStep): string | undefined {
   if (step.told === 'rpc') return `${name} ${show(message.args)} from ${run.name(message.from)}`;
   if (message.returned !== step.event) return `its ${name} to ${receiver} got no reply`;
   return `${receiver}’s reply ${show(message.value)} to ${staleRequest(run, message, step) ?? name}`;
+}
+
+function showTestsCall(run: RecordedRun, { method, args }: NonNullable<RecordedStep['call']>): string {
+  const values = run.value(args);
+  // This call goes to our map or reduce function, and not to the student's code.
+  const endsStall = method === 'release' && Array.isArray(values) && (values[0] === 'map' || values[0] === 'reduce');
+  return endsStall ? 'its stall' : `a call of ${showCall(run.method(method), values)}`;
 }
 
 /** The words for a request whose sender has reached a later term before the reply arrives. */

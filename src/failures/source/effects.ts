@@ -39,7 +39,9 @@ export const OF_LOWER_LAB: readonly Effect[] = ['propose', 'compact', 'put', 'me
 
 export function effectsOfFunction(name: string): Effect[] {
   const all = Object.entries(FUNCTIONS) as [Effect, readonly string[]][];
-  return all.flatMap(([effect, names]) => (names.includes(name.toLowerCase()) ? effect : []));
+  const effects = all.flatMap(([effect, names]) => (names.includes(name.toLowerCase()) ? effect : []));
+  // Unlike `files.write`, Go's `Write` needs a file that is open already, or a hash.
+  return name === 'Write' ? effects.filter((effect) => effect !== 'create') : effects;
 }
 
 /** Library functions that change their first argument. */

@@ -142,3 +142,13 @@ func (rf *Raft) callAfterSeeding() {
   // A released token still plays its run.
   expect(replay(9)).toContain('the call never returned');
 });
+
+test.skipIf(!hasGo())('a failing MapReduce gets no warning of labgob, which net/rpc does not use', async () => {
+  const src = changedReference({
+    'mr/rpc.go': ['\tNReduce int\n', '\tNReduce int\n\tmu sync.Mutex\n', '\t"strconv"\n', '\t"strconv"\n\t"sync"\n'],
+    'mr/worker.go': ['"mr-out-', '"out-'],
+  });
+  const { status, failure } = await resultIn(src, ['1/wc']);
+  expect(status).toBe('failed');
+  expect(JSON.stringify(failure)).not.toMatch(/labgob|capitalize/);
+});

@@ -209,3 +209,32 @@ func (rf *Raft) Start(`,
     expect(run?.findings?.map(({ message }) => message)).toEqual(['a data race on calls']);
   });
 });
+
+test.skipIf(!hasGo())('a copy of a mutex that races with its Lock is no matter of sync/atomic', async () => {
+  const src = changedReference({
+    'raft/guarded.go': `package raft
+
+import (
+	"sync"
+	"time"
+)
+
+type guarded struct{ mu sync.Mutex }
+
+var slot guarded
+
+func init() {
+	go func() { slot = guarded{} }()
+	go func() {
+		time.Sleep(time.Millisecond)
+		slot.mu.Lock()
+		slot.mu.Unlock()
+	}()
+}
+`,
+  });
+  const [run] = await runsIn(src, [ELECTION]);
+  const races = run?.findings?.filter(({ reason }) => reason === 'data race');
+  expect(races).toHaveLength(1);
+  expect(JSON.stringify(races)).not.toMatch(/atomic/);
+});

@@ -29,6 +29,10 @@ export function isOfLabgob(line: string): boolean {
   return /^labgob (error|warning): /.test(line);
 }
 
+export function usesNetRpc(program: string): boolean {
+  return program === 'coordinator' || program === 'worker';
+}
+
 export function isWarning(line: string): boolean {
   return (
     [IGNORED, UNSENT, USED_REPLY].some((pattern) => pattern.test(line)) ||
