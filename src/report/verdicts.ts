@@ -37,9 +37,9 @@ export function passesCourse({ courseStatus }: TestReport): boolean {
   return courseStatus === undefined || courseStatus === 'passed';
 }
 
-/** The name has the year, because the course's tests may have changed since we ported them. */
+/** The name has the year, because the course's tests may have changed since we ported them. 2023 counts as 2022. */
 export function portsName(year: number | undefined): string {
-  return `versions of the ${year ?? 'course’s'} tests`;
+  return `versions of the ${year === 2022 ? '2022–23' : (year ?? 'course’s')} tests`;
 }
 
 /**

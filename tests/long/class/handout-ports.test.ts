@@ -73,7 +73,7 @@ describe.skipIf(!hasGo())('a class with a changed handout of MIT', () => {
       'package raft\n\nimport "testing"\n\nfunc TestOwn(*testing.T) {}\n',
     );
     const { stdout, stderr } = await labs([...GRADE, '--suite', 'course'], { cwd });
-    expect(stdout).toContain('our versions of the 2022 tests');
+    expect(stdout).toContain('our versions of the 2022–23 tests');
     expect(stderr).toContain(
       'most submissions have tests that labs does not know, and does not grade: TestNew2A; --handout',
     );

@@ -32,6 +32,19 @@ test('a vote that was never saved is not blamed on the restart', async () => {
   expect(found).toMatch(/^persist: server \d votes for .*, and does not persist that/);
 });
 
+test('a vote that was saved, and erased later, is not said to be unsaved', async () => {
+  const { explanation } = await explained('raft/persistence/vote-survives-crash', [
+    {
+      file: 'raft/request-vote.ts',
+      from: 'server.persist();',
+      to: 'server.persist();\nsetTimeout(() => { const vote = server.votedFor; server.votedFor = null; server.persist(); server.votedFor = vote; }, 0);',
+    },
+  ]);
+  const texts = explanation.keyEvents.map(({ text }) => text);
+  expect(texts.join('\n')).toMatch(/restart/);
+  expect(texts.join('\n')).not.toMatch(/does not persist/);
+});
+
 test('an entry at a wrong index is blamed on the follower that stores it there', async () => {
   expect(
     await mistakeIn('log/rejoin', 'raft/append-entries.ts', 'log.truncateFrom(index);', 'log.truncateFrom(index + 1);'),

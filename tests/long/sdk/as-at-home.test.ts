@@ -146,7 +146,7 @@ func (rf *Raft) callAfterSeeding() {
 test.skipIf(!hasGo())('a failing MapReduce gets no warning of labgob, which net/rpc does not use', async () => {
   const src = changedReference({
     'mr/rpc.go': ['\tNReduce int\n', '\tNReduce int\n\tmu sync.Mutex\n', '\t"strconv"\n', '\t"strconv"\n\t"sync"\n'],
-    'mr/worker.go': ['"mr-out-', '"out-'],
+    'mr/coordinator.go': ['return isDone(c.maps) && isDone(c.reduces)\n}', 'return false\n}'],
   });
   const { status, failure } = await resultIn(src, ['1/wc']);
   expect(status).toBe('failed');

@@ -1,3 +1,4 @@
+import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { checkStep } from '../../../testkit/servers/rules/check-step.ts';
 import { GroupModel } from '../../../testkit/servers/rules/group-model.ts';
 import type { Suspicion } from '../../../testkit/servers/rules/suspicion.ts';
@@ -196,10 +197,14 @@ function unsavedChange(
   const change = deed ?? { event: entered, what: `enters term ${term}` };
   const { currentTerm, votedFor, log } = raftVariables(run);
   const isVote = deed !== undefined && indices === undefined;
-  const saved = stateAt(run, node, event - 1).fields.get(isVote ? 'votedFor' : 'currentTerm');
-  const isAbsent = isVote ? saved === null || Number(saved) < 0 : deed === undefined && Number(saved) < term;
-  const hasSaved = stepsOf(run, node, change.event - 1, event - 1).some(({ persists }) => persists !== undefined);
-  if ((hasSaved && !isAbsent) || run.step(change.event)?.node !== node) return undefined;
+  const lacksChange = (step: RecordedStep): boolean => {
+    const saved = stateAt(run, node, step.event).fields.get(isVote ? 'votedFor' : 'currentTerm');
+    return isVote ? saved === null || Number(saved) < 0 : deed === undefined && Number(saved) < term;
+  };
+  // A later save may have erased a change that was saved at first.
+  const saving = stepsOf(run, node, change.event - 1, event - 1).filter(({ persists }) => persists !== undefined);
+  if (![...saving.slice(0, STATES_MAX), ...saving.slice(-1)].every(lacksChange)) return undefined;
+  if (run.step(change.event)?.node !== node) return undefined;
   const site = changeOf(run, change.event, isVote ? votedFor : deed ? log : currentTerm)?.[2];
   const unsaved = mistake(run, change.event, `${change.what}, and does not persist that`, 'persist');
   return site === undefined ? unsaved : { ...unsaved, site };

@@ -10,7 +10,7 @@ export function premiseRuns(features: Features, premises: readonly Premise[]): S
   const runOf = (premise: Premise): ShortRun => {
     const { sizes = [3], setUp, finish } = SCHEDULES[premise];
     return raftRun(features, Math.min(...sizes), async (run) => {
-      await playMoves(run, `the test arranges that ${PREMISES[premise]}`, [...setUp, ...finish]);
+      await playMoves(run, `the test tries to arrange that ${PREMISES[premise]}`, [...setUp, ...finish]);
       await run.recover();
     });
   };
