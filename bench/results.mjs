@@ -1,18 +1,16 @@
 // npm run bench -- results FOLDER measures the figures of docs/reference/results.md, and writes them into that page.
 // README.md describes the folder.
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { LabsError } from '../dist/base/errors.js';
 import { EXIT } from '../dist/base/exit-code.js';
 import { packagePath } from '../dist/base/package-path.js';
 import { temporaryFolder } from '../dist/base/temporary-folder.js';
-import { wholeNumber } from '../scripts/whole-number.mjs';
 import { chosenClone, userPath } from './bugs/chosen-clone.mjs';
 import { histories } from './results/histories.mjs';
 import { withMachine } from './results/machine.mjs';
 import { sourceLink, withGroup } from './results/page.mjs';
-import { ports } from './results/ports.mjs';
 import { readSample, referenceSample } from './results/sample.mjs';
 import { speed } from './results/speed.mjs';
 import { typescript } from './results/typescript.mjs';
@@ -24,58 +22,50 @@ import { sized } from './sized.mjs';
  * @callback Group
  * @param {import('./results/sample.mjs').Sample} sample
  * @param {import('./bugs/labs-process.mjs').Labs} labs
- * @param {string} results the folder for the single results.
  * @returns {Promise<string[]>}
  */
 
 /** @type {Record<string, Group>} */
-const GROUPS = { speed, typescript, ports, histories };
-/** The part of the sample whose commits a group lists. */
-const SAMPLED = { speed: 'solutions', ports: 'pairs' };
+const GROUPS = { speed, typescript, histories };
 const PAGE = packagePath('docs', 'reference', 'results.md');
 const SAMPLES = packagePath('bench', 'samples.md');
 
 export async function run(words) {
   const names = Object.keys(GROUPS);
   await new Command('npm run bench -- results')
-    .argument('[folder]', 'folder of solutions and fix pairs, with a sample.json; only speed and ports need it')
+    .argument('[folder]', 'folder of solutions, with a sample.json; only speed needs it')
     .addOption(
       new Option('--only <group...>', 'groups of figures to measure and rewrite').choices(names).default(names),
     )
-    .option('--cpu-limit <seconds>', 'CPU time after which a command on faulty code is cut off', wholeNumber(1), 60)
-    .option('--results <folder>', 'keep the single results of ports there, and continue an interrupted run')
     .exitOverride(({ exitCode }) => process.exit(exitCode && EXIT.usage))
     .action(benchmark)
     .parseAsync(words, { from: 'user' });
 }
 
 async function benchmark(folder, options) {
-  const labs = { clone: chosenClone(), cpuLimitS: options.cpuLimit, scratch: temporaryFolder('labs-results-') };
+  const labs = { clone: chosenClone(), scratch: temporaryFolder('labs-results-') };
   if (labs.clone !== resolve(packagePath())) {
     throw new LabsError('bad-environment', `the page is about this version, not about ${labs.clone}`, {
       hint: 'unset LABS_BENCH_BASELINE',
     });
   }
-  const needy = options.only.find((name) => name in SAMPLED);
-  if (folder === undefined && needy !== undefined && sized(true, false)) {
-    throw new LabsError('bad-option', `the group ${needy} needs a folder of students’ code`, {
+  if (folder === undefined && options.only.includes('speed') && sized(true, false)) {
+    throw new LabsError('bad-option', 'the group speed needs a folder of students’ code', {
       hint: 'name a sample, as bench/README.md describes, or choose other groups with --only',
     });
   }
   const sample = folder === undefined ? referenceSample(labs.scratch) : readSample(userPath(folder));
-  const results = options.results === undefined ? labs.scratch : userPath(options.results);
-  mkdirSync(results, { recursive: true });
   // A damaged page is refused before the measuring, not after it.
   for (const name of options.only) withGroup(readFileSync(PAGE, 'utf8'), name, []);
   // The figures are about the default commands, which run the handout's own tests. Nothing is downloaded.
   delete process.env.LABS_NO_ORIGINALS;
   Object.assign(process.env, { GOPROXY: 'off', GOTOOLCHAIN: 'local' });
   for (const name of options.only) {
-    const paragraphs = await withMachine(() => GROUPS[name](sample, labs, results));
+    const paragraphs = await withMachine(() => GROUPS[name](sample, labs));
     console.log(`\n${paragraphs.join('\n\n')}\n`);
     if (sized(false, true)) continue;
     rewrite(PAGE, name, paragraphs);
-    if (name in SAMPLED) rewrite(SAMPLES, name, [sample[SAMPLED[name]].subjects.map(sourceLink).join(', ')]);
+    if (name === 'speed') rewrite(SAMPLES, name, [sample.subjects.map(sourceLink).join(', ')]);
   }
 }
 

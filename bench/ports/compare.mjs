@@ -42,7 +42,7 @@ async function storedOrRun({ run, file }, { folder, code, seed }, pairs) {
 }
 
 /** A test is flaky if it passes and fails in the same tester. */
-export function kindOf({ ours, theirs }) {
+function kindOf({ ours, theirs }) {
   if ([...ours, ...theirs].some(({ status }) => status === 'cut off')) return 'cut off';
   if ([ours, theirs].some((runs) => runs.some(({ status }) => status !== runs[0].status))) return 'flaky';
   if (ours[0].status !== theirs[0].status) return 'differ';

@@ -4,12 +4,10 @@ import { LabsError } from '../../dist/base/errors.js';
 import { readSettings, readSubjects } from '../bugs/read-subjects.mjs';
 import { writeReferenceSubjects } from '../bugs/reference-subjects.mjs';
 
-/** @typedef {{ subjects: import('../bugs/read-subjects.mjs').Subject[], description: string }} Selection */
-/** @typedef {{ pairs: Selection, solutions: Selection }} Sample */
+/** @typedef {{ subjects: import('../bugs/read-subjects.mjs').Subject[], description: string }} Sample */
 
 const Choice = z.strictObject({ rule: z.string().min(1), seen: z.boolean() });
-const Choices = z.strictObject({ pairs: Choice, solutions: Choice });
-const HINT = 'write { "pairs": { "rule": "How they were chosen.", "seen": true }, "solutions": { the same keys } }';
+const HINT = 'write { "rule": "How the solutions were chosen.", "seen": true }';
 const SEEN = '**This code was seen during the development of `labs`**, so other code may give worse figures.';
 const UNSEEN = 'This code was not seen during the development of `labs`.';
 
@@ -26,28 +24,19 @@ export function readSample(folder) {
       hint: 'add "source": "owner/repository@commit"',
     });
   }
-  return sampleOf(subjects, readSettings(join(folder, 'sample.json'), Choices, HINT));
+  return sampleOf(subjects, readSettings(join(folder, 'sample.json'), Choice, HINT));
 }
 
 /** @param {string} scratch @returns {Sample} */
 export function referenceSample(scratch) {
   const choice = { rule: 'The reference solution.', seen: true };
-  return sampleOf(readSubjects([writeReferenceSubjects(scratch)]), { pairs: choice, solutions: choice });
+  return sampleOf(readSubjects([writeReferenceSubjects(scratch)]), choice);
 }
 
-function sampleOf(all, choices) {
-  const selection = (kind) => {
-    const subjects = all.filter(({ fixed }) => (fixed === undefined ? 'solutions' : 'pairs') === kind);
-    if (subjects.length === 0) {
-      throw new LabsError('bad-subject', `the sample has no ${kind}`, {
-        hint: "it needs at least one solution, and one pair of folders 'before' and 'after'",
-      });
-    }
-    return { subjects, description: describe(choices[kind]) };
-  };
-  return { pairs: selection('pairs'), solutions: selection('solutions') };
-}
-
-function describe({ rule, seen }) {
-  return `${rule}\n${seen ? SEEN : UNSEEN}`;
+function sampleOf(all, { rule, seen }) {
+  const subjects = all.filter(({ fixed }) => fixed === undefined);
+  if (subjects.length === 0) {
+    throw new LabsError('bad-subject', 'the sample has only fix pairs', { hint: 'add at least one finished solution' });
+  }
+  return { subjects, description: `${rule}\n${seen ? SEEN : UNSEEN}` };
 }

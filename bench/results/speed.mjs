@@ -21,7 +21,7 @@ const TITLES = {
 };
 
 /** @type {import('../results.mjs').Group} */
-export async function speed({ solutions }, labs) {
+export async function speed(solutions, labs) {
   const all = [];
   for (const subject of solutions.subjects) {
     const student = new Student(labs.clone, subject.folder, join(labs.scratch, 'student'));

@@ -118,19 +118,19 @@ it.skipIf(!hasGo())('the ports count code that labs refuses as not built, but no
 
 describe('the page of results', () => {
   const settings = '{ "parts": ["2A"], "source": "a/b@1234abc" }';
-  const choices = { pairs: { rule: 'By lot.', seen: false }, solutions: { rule: 'All.', seen: true } };
-  const solution = { 'sample.json': JSON.stringify(choices), 's/bench.json': settings, 's/raft/raft.go': '' };
-  const sample = { ...solution, 'p/bench.json': settings, 'p/before/raft/raft.go': '', 'p/after/raft/raft.go': '' };
+  const choice = { 'sample.json': JSON.stringify({ rule: 'All.', seen: true }) };
+  const pair = { ...choice, 'p/bench.json': settings, 'p/before/raft/raft.go': '', 'p/after/raft/raft.go': '' };
+  const sample = { ...pair, 's/bench.json': settings, 's/raft/raft.go': '' };
 
   it('says how the code was chosen, and whether it was seen', () => {
     expect(readSample(folderWith(sample))).toMatchObject({
-      pairs: { subjects: [{ name: 'p' }], description: expect.stringMatching(/By lot.*was not seen/s) },
-      solutions: { subjects: [{ name: 's' }], description: expect.stringMatching(/All.*was seen/s) },
+      subjects: [{ name: 's' }],
+      description: expect.stringMatching(/All.*was seen/s),
     });
   });
 
   it.each([
-    [/has no pairs/, solution],
+    [/has only fix pairs/, pair],
     [/cannot read sample.json/, { ...sample, 'sample.json': '{}' }],
     [/'s' has no source/, { ...sample, 's/bench.json': '{ "parts": ["2A"] }' }],
     [/expected owner\/repository@commit/, { ...sample, 's/bench.json': settings.replace('1234abc', 'main') }],

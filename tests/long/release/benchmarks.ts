@@ -20,7 +20,7 @@ export const WITHOUT_GO: Results = {
 
 export const WITH_GO: Results = {
   results: [
-    /`go test` \| [\d.]+ s \| [\d.]+ s .*verdict \| [\d.]+ s .*elections \| [\d.]+ s .*same verdict \| 1 of 1 .*cas-register/s,
+    /`go test` \| [\d.]+ s \| [\d.]+ s .*verdict \| [\d.]+ s .*elections \| [\d.]+ s .*cas-register/s,
     hasGo() && process.platform === 'linux',
   ],
   'handout-modules': [/^without modules: .*\nwith testify: .*\nratio: /m, HAS_SANDBOX && hasGo()],
