@@ -45,9 +45,9 @@ export function chargeText({ rule, seenIn, test, points, note }: Charge): string
   return `${seen}, and costs ${pointsText(points)}, charged to ${test}${why}`;
 }
 
-/** The runs whose failure is of a shared check, and that lose their points for a later one, which no other row shows. */
-export function failsLater({ ownFailure, courseFailure }: TestReport): boolean {
-  return ownFailure !== undefined && courseFailure === undefined;
+/** The runs whose failure is of a shared check, and that lose their points for a later one of another rule, which no other row shows. */
+export function failsLater({ failure, ownFailure, courseFailure }: TestReport): boolean {
+  return ownFailure !== undefined && courseFailure === undefined && ownFailure.rule !== failure?.rule;
 }
 
 /** A sentence for each shared rule that some runs have seen broken or pay for, and for each test that fails later. */

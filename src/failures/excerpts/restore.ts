@@ -1,5 +1,6 @@
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { savingOf } from '../obligations/services/restored-state.ts';
+import { groupName } from '../record/requests.ts';
 import { fieldsIn } from '../slice/state.ts';
 import type { Trace } from '../slice/trace.ts';
 import type { Effect } from '../source/effects.ts';
@@ -10,10 +11,13 @@ import { type Passage, subjectOf } from './passage.ts';
 import { mentions, serviceLinesIn } from './service-lines.ts';
 
 /** The first variable that differs after a restore, with the lines that have read and written the snapshot. */
-export function ofRestore(trace: Trace, { divergences, marks, operation }: Trail): Passage[] {
+export function ofRestore(trace: Trace, { divergences, marks, operation, key }: Trail): Passage[] {
   const { run, code, program } = trace;
   const end = operation?.end ?? Number.POSITIVE_INFINITY;
-  const divergence = divergences.find(({ odd: { restore } }) => restore !== undefined && restore.event < end);
+  // A key may have come from any group, but an admin's operation depends only on the group that it has called.
+  const called = key === undefined ? operation?.requests.map(({ to }) => groupName(run, to)) : undefined;
+  const matters = ({ event, node }: RecordedStep) => event < end && (called?.includes(groupName(run, node)) ?? true);
+  const divergence = divergences.find(({ odd: { restore } }) => restore !== undefined && matters(restore));
   const restore = divergence?.odd.restore;
   if (divergence === undefined || restore === undefined) return [];
   const mismatch = mismatchOf(code, divergence, marks);

@@ -77,7 +77,8 @@ export function expectNewConfig(before: Config, after: Config, { shard, gid }: {
 export function expectLeastMoves(before: Config, after: Config): void {
   const least = leastMoves(before, gidsOf(after.groups));
   const moved = movedShards(before, after);
-  if (moved !== least) {
+  // Fewer moves leave the groups unbalanced, which breaks another rule.
+  if (moved > least) {
     throw new PropertyViolated(minimalTransfer, {
       message: `configuration ${after.num} moves more shards than it has to`,
       expected: `only ${least} of the ${before.shards.length} shards move, now that the groups are ${gidsOf(after.groups).join(', ') || 'none'}`,

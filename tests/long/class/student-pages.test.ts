@@ -16,7 +16,7 @@ test.skipIf(!HAS_SANDBOX).each(['rule', 'off'])(
     await desk.labs('grade class --out run');
     const errors = sectionOf(desk.read('run/report/submissions/bob.html'), 'errors');
     const { stdout } = await desk.labs('ci 2A --config grading.config.json --submission class/bob');
-    expect(errors.match(/[\w./-]+:\d+:\d+: error/g)).toEqual([/^class.bob.(\S+: error)/m.exec(stdout)[1]]);
+    expect(errors.match(/error: [\w ]+/g)).toEqual([/^error: [\w ]+/m.exec(stdout)[0]]);
     expect(errors).toMatch(/fails 2 tests.*\d │ [^\n]*isVoteFree\(/s);
     expect(errors.includes('Figure 2')).toBe(hints === 'rule');
   },

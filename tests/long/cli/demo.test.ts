@@ -26,7 +26,7 @@ test('labs demo plants a bug in the reference, finds it, explains it, and writes
   const { exitCode, stdout, stderr } = await labs(['demo', 'R01'], { cwd });
   expect(exitCode, stderr).toBe(0);
   expect(stdout).toContain('- return server.votedFor === null || server.votedFor === candidateId;');
-  expect(stdout).toMatch(/the test 3A\/two-candidates, .*\n(.*\n)* {2}place +raft\/request-vote\.ts:\d+/);
+  expect(stdout).toMatch(/the test 3A\/two-candidates, .*\n(.*\n)* {2}raft\/request-vote\.ts:\d+, in grantVote/);
   expect(readFileSync(join(cwd, 'labs-demo.html'), 'utf8')).toContain(
     '<h1>server 2 voted for two candidates in term 2',
   );
