@@ -330,8 +330,10 @@ func TestB(t *testing.T) {}`;
       "==================
       WARNING: DATA RACE in the process counterd /tmp/one
       Read of c.connections by goroutine N:
-        counter.(*Counter).Serve()
+        an inlined function()
             counter.go:30
+        counter.(*Counter).Serve()
+            counter.go:34
 
       Previous write of c.connections by goroutine N:
         counter.(*Counter).Count()

@@ -141,6 +141,6 @@ test('a number that jumps after a join is not reported as a query by number', as
 test('too few moves break the balance, and are not called too many', () => {
   const before = config(1, [1, 2, 3], [2, 2, 2, 2, 2, 2, 2, 3, 3, 1]);
   const after = config(2, [2, 3], [2, 2, 2, 2, 2, 2, 2, 3, 3, 3]);
-  expect(verdict(() => expectRebalanced(before, after))).toMatch(/balance/);
+  expect(() => expectRebalanced(before, after)).toThrow(/not balanced/);
   expect(verdict(() => expectLeastMoves(before, after))).toBe('legal');
 });

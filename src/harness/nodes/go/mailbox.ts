@@ -1,4 +1,5 @@
 import { RandomStream } from '../../../base/random.ts';
+import type { GoInstance } from './go-instance.ts';
 
 /**
  * The data that a Go program and its host share: a block of eight-byte fields in the module's memory
@@ -50,6 +51,58 @@ export const FIELD = {
 export const WORDS_PER_FIELD = 2;
 
 export type Field = (typeof FIELD)[keyof typeof FIELD];
+
+/** The host's side of a program's mailbox. */
+export class Mailbox {
+  /** In words; 0 until the program has opened it. */
+  address: number;
+  readonly #instance: GoInstance;
+
+  constructor(instance: GoInstance, address: number) {
+    this.#instance = instance;
+    this.address = address;
+  }
+
+  get isOpen(): boolean {
+    return this.address !== 0;
+  }
+
+  read(field: Field): number {
+    return this.isOpen ? (this.#instance.words[this.address + WORDS_PER_FIELD * field] ?? 0) : 0;
+  }
+
+  write(field: Field, value: number): void {
+    this.#instance.words[this.address + WORDS_PER_FIELD * field] = value;
+  }
+
+  writeEvent(kind: number, a: number, b: number, c: number, d: number): void {
+    this.write(FIELD.kind, kind);
+    this.write(FIELD.a, a);
+    this.write(FIELD.b, b);
+    this.write(FIELD.c, c);
+    this.write(FIELD.d, d);
+  }
+
+  /** Tells whether texts of this size would lie inside the program's memory. */
+  hasRoomFor(size: number): boolean {
+    return this.read(FIELD.in) + size <= this.#instance.bytes.length;
+  }
+
+  writeTexts(c: string, d: string): void {
+    const at = this.read(FIELD.in);
+    // Without a length nothing is written into a buffer that goes on for more than 2 GB.
+    if (c !== '') this.#instance.bytes.write(c, at, c.length, 'latin1');
+    if (d !== '') this.#instance.bytes.write(d, at + c.length, d.length, 'latin1');
+  }
+
+  /** Lets the program see a negative number in a field. */
+  whileNegative(field: Field, run: () => void): void {
+    const upperHalf = this.address + WORDS_PER_FIELD * field + 1;
+    this.#instance.words[upperHalf] = -1;
+    run();
+    this.#instance.words[upperHalf] = 0;
+  }
+}
 
 export const HOST_EVENT = {
   /** The program only prepares for a step. */
