@@ -75,9 +75,11 @@ export function journey({
   it('a regression fails although it weakens the rules, and is replayed at home', () => {
     const job = pullRequest({ ...bug, ...disguise, ...requiring([later]) });
     expect([job.exitCode, job.ages]).toEqual([1, { [required]: 'new' }]);
-    expect(job.summary).toMatch(new RegExp(`^<h3>Newly failing</h3>\\n\\n<pre>${required} fails.*\\n {2}${place}`));
+    expect(job.summary).toMatch(new RegExp(`^<h3>Newly failing</h3>\\n\\n<pre>${required} fails.*\\n {2}server \\d `));
+    // No line is proved wrong, so only the explanation has a place.
+    expect(job.summary).toMatch(new RegExp(`What to fix.*${place}`, 's'));
     expect(job.summary).toContain(': no longer required');
-    expect(job.stdout).toMatch(new RegExp(`^::error file=${place}.*Newly failing`, 'm'));
+    expect(job.stdout).toMatch(/^::error .*Newly failing/m);
     expect(job.summary + job.stdout).not.toContain('labs-tree-');
     const failed = job.report.parts.flatMap(({ tests }) => tests).find(({ id }) => id === required);
     const commands = [...(job.report.base?.tests[0]?.setup ?? []), `${failed?.failure?.replay} --reporter json`];

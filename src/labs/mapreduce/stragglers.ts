@@ -16,8 +16,8 @@ export async function untilReassigned(cluster: MapReduceCluster, call: TaskCall)
 }
 
 /**
- * For a test that is about the harm of a task's second run. If a stalled task is never reassigned, there is no second run, and
- * only that shared rule is broken. The stalls then end, and the job must still finish with the right output.
+ * For a test that is about the harm of a task's second run. If a stalled task is never reassigned, there is no second run, so
+ * the failure is of that shared rule. In the repeat the stalls end, and the job must still survive the test's other faults.
  */
 export function needingReassignment(steps: Steps): Steps {
   return async ({ cluster }) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseToken } from '../../../src/execution/token.ts';
+import { parseToken, tokenOf } from '../../../src/execution/token.ts';
 import { behaviourOf } from '../../../src/harness/behaviour.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { behaviourOfRun } from '../../../src/testkit/lab-test/edition.ts';
@@ -21,4 +21,13 @@ test.each([
 test('a class run of edition 4 excuses overtaken copies in a test that this edition did not change', () => {
   const run = parseToken(course, '2/late-copies@1');
   expect(behaviourOfRun(run.test, { edition: 4 })).toEqual({ ...behaviourOf(3), excusesOvertakenCopies: true });
+});
+
+test.each([
+  ['3B/basic-agree@1v9~goroutines.1', false],
+  ['3B/basic-agree@1v11~goroutines.1', true],
+])('the run %s keeps its token and the checks of its test', (token, settlesSteps) => {
+  const run = parseToken(course, token);
+  expect(tokenOf(run)).toBe(token);
+  expect(behaviourOfRun(run.test, run.variation)).toEqual({ ...behaviourOf(9), settlesSteps });
 });
