@@ -13,6 +13,7 @@ test('the fixture of a release never changes', () => {
   });
   expect(rows.sort()).toMatchInlineSnapshot(`
     [
+      "382a837b: f5233d4d20d8f66c04be473cfaeb81e9, 11 tokens",
       "40df7da: 25a05ce7d6feeef2a26d9472721960da, 0 tokens",
       "4d8786f9: aa2bd24c26a6dbfe5f97a079bfb6c79b, 22 tokens",
       "691d7c12: 712c3ead4d1f4233fc6e88a6402b728d, 3 tokens",

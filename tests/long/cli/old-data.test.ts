@@ -89,6 +89,7 @@ describe.each([
   ['0.9.0', '4d8786f9'],
   ['0.10.0', 'd1f1fd21'],
   ['0.10.0', '9ea96489'],
+  ['0.11.0', '382a837b'],
 ])('%s at %s', (release, commit) => {
   test('its term has the same grades when it is reported again', async () => {
     const grades = () => readFileSync(join(folderAt(commit), 'term', 'grades.csv'), 'utf8');
@@ -162,6 +163,7 @@ test.each([
   '4d8786f9',
   'd1f1fd21',
   '9ea96489',
+  '382a837b',
 ])('the commands, options and choices of %s are still there', (version) => {
   const lines = readFileSync(join(folderAt(version), 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
   expect(lines.length).toBeGreaterThan(250);

@@ -73,8 +73,8 @@ describe('labs init', () => {
         fails     2A/initial-election; costs 2 points
 
       2A  Raft: leader election   0 of 2 points
-        ✗ the course’s tests: 0 of 1 pass, after 6 runs
-          2A/initial-election fails 6 of 6 runs
+        ✗ the course’s tests: 0 of 1 pass, after 4 runs
+          2A/initial-election fails 4 of 4 runs
 
       next: labs explain   # shows what led to this error
       0 passed, 1 failed   0 of 2 points   N s"

@@ -59,6 +59,9 @@ test.for([
   [10, 'the labs', '6c9b43e423a6338fe6b117d66bff8c21', []],
   [10, 'labs with sockets', '010865e55cf65c3aacef2983bee71aad', NETWORK_PATCHES],
   [10, 'the course’s tests', '9c96277be577bd9bfafc5d9220f8d7fb', TEST_PATCHES],
+  [11, 'the labs', '6c9b43e423a6338fe6b117d66bff8c21', []],
+  [11, 'labs with sockets', '010865e55cf65c3aacef2983bee71aad', NETWORK_PATCHES],
+  [11, 'the course’s tests', '9c96277be577bd9bfafc5d9220f8d7fb', TEST_PATCHES],
 ] as const)('edition %i patches Go 1.26.8 for %s as its release did', ([edition, , digest, further], { skip }) => {
   skip(installedGo !== '1.26.8', 'needs exactly Go 1.26.8');
   const toolchain = findToolchain(edition);
