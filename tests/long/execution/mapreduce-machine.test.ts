@@ -94,10 +94,10 @@ describe.skipIf(!hasGo())('MapReduce in Go', () => {
     expect(stdout).not.toContain('does not reassign');
   });
 
-  test('a coordinator that lets idle workers block is blamed for the first task that it never reassigns', async () => {
+  test('if a coordinator lets idle workers block, the story is that of the first task that it never reassigns', async () => {
     const cwd = changedReference({ 'mr/coordinator.go': ['*task = idle', ''] });
     const { stdout } = await labs(['explain', '1/crash@1v9', '--course', '2022', '--all'], { cwd });
-    expect(stdout).toContain('does not reassign the task of worker 2');
+    expect(stdout).toMatch(/^The history of the task:.*gives worker 2 .*crash worker 2.*c\.changed\.Wait\(\)/s);
   });
 
   test('a job that needs another program gets no verdict', async () => {

@@ -109,7 +109,7 @@ describe.skipIf(!hasGo())('in a handout with a stricter, a renamed and an added 
   test('a package that belongs to no lab runs when it is named', async () => {
     mkdirSync(join(cwd, 'paxos'));
     writeFileSync(join(cwd, 'paxos/a_test.go'), 'package paxos\nimport "testing"\nfunc TestAgree(t *testing.T) {}\n');
-    const runs = reportedRuns(await labs(['test', 'paxos', '--reporter', 'json'], { cwd }));
+    const runs = reportedRuns(await labs(['test', 'paxos', '--search', '--reporter', 'json'], { cwd }));
     const passed = { id: 'paxos/TestAgree', status: 'passed' };
     expect(runs).toMatchObject([{ ...passed, seed: 1 }, ...Array(6).fill({ ...passed, strategy: 'holds.1' })]);
   });
