@@ -16,7 +16,7 @@ import { type Cause, labelOf, sentenceOf } from './causes.ts';
 import { costText } from './costs.ts';
 import type { FailureReport } from './document.ts';
 import { LAST_START } from './excerpt-paragraphs.ts';
-import { FINDING_WORDS } from './findings.ts';
+import { findingWords } from './findings.ts';
 import { failsWithHolds } from './judgement.ts';
 import { placeText } from './place-text.ts';
 import { codeIn, codeParagraphs, type QuotedCode } from './quoted-code.ts';
@@ -249,7 +249,7 @@ function ownRows(cause: Cause): Row[] {
     hint: isKnown ? rootCause.rule : hint,
     ...(cause.severity === 'error'
       ? { [labelOf(cause) === 'note' ? 'tests' : 'fails']: failsText(cause) }
-      : { points: `none are lost: ${FINDING_WORDS[cause.failure.reason]}` }),
+      : { points: `none are lost: ${findingWords(cause.failure)}` }),
   }).filter((row): row is [string, string] => Boolean(row[1]));
 }
 

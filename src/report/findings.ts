@@ -23,6 +23,12 @@ export const FINDING_WORDS: Readonly<Record<FindingReason, string>> = {
   waived: 'your course has made this rule a warning',
 };
 
+export function findingWords({ reason, conditions }: { reason: FindingReason; conditions?: string }): string {
+  // The broken rule may well be required without these faults.
+  const limit = reason === 'advice' && conditions !== undefined ? ' under these conditions' : '';
+  return `${FINDING_WORDS[reason]}${limit}`;
+}
+
 /** One bug may break several rules. */
 const SUSPICIONS_MAX = 2;
 

@@ -20,6 +20,10 @@ const NEEDS_NAMES = [
   'typescript/R02',
   'typescript/R50',
   'typescript/R62',
+  // Its renamed copy plays another run, and fails another check.
+  'typescript/Q04',
+  // In so short a run, the values of an AppendEntries fit two readings, and only the names decide.
+  'go/commits-old-term',
   'heartbeats/a-leader-waits-for-all-followers-before-it-sends-again',
 ];
 /** Another compiler plays other runs, and makes code for other lines. */
