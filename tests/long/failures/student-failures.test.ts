@@ -83,7 +83,7 @@ test('a follower that always truncates fails the search of 3B, also if entries t
       'of server.others) void appendEntries(server, peer, server.log.entriesFrom(server.nextIndex[peer]!, ENTRIES_MAX));',
     ),
   ];
-  const { workspace, tests } = makePlan('test', ['3B'], { course: '2026', reporter: 'json' });
+  const { workspace, tests } = makePlan('test', ['3B'], { course: '2026', reporter: 'json', search: true });
   const plannedRuns = runsOf({ tests }).filter(({ test }) => isSearch(test) || test.name === 'raft/log/basic-agree');
   const submission = await workspace.submission.load([plannedRuns[0].test.entry], { patches });
   const code = { submission, limits: workspace.config.limits, consoleFd: undefined };

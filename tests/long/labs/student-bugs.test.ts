@@ -150,7 +150,7 @@ async function firstFailure(
   { token, options, isRace = false, course = '2026' }: StudentBug,
 ): Promise<RunFailure | undefined> {
   const plan = makePlan('test', [partOf(token)], {
-    search: token.includes('~holds'),
+    search: /~holds|\/search@/.test(token),
     submission: src,
     course,
     originals: false,
