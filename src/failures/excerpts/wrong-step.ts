@@ -65,11 +65,20 @@ function decidingFunction(trace: Trace, wrong: KeyEvent): Func | undefined {
   if (write !== undefined) return deciderOf(trace, write).stmt.func;
   const isReaction = isUnchecked || effect === 'reply' || effect === 'clock' || isOfVariable;
   if (!isReaction) return undefined;
-  const compares = (expr: Expr) =>
-    expr.kind === 'operation' && expr.operands.some((each) => isSameField(lastName(each), concerned));
+  const compares = (expr: Expr, name = concerned) =>
+    expr.kind === 'operation' && expr.operands.some((each) => isSameField(lastName(each), name));
+  // A variable has kept its value, although a function that can change it has compared it.
+  const kept = isOfVariable && !isUnchecked ? variable.at(-1)?.slice(1) : undefined;
+  const guard = stmts.findLast(
+    (stmt) =>
+      kept !== undefined &&
+      exprsOf(stmt).some((expr) => compares(expr, kept)) &&
+      stmt.func.stmts.some((each) => valueGiven(each, kept)),
+  );
+  if (guard !== undefined) return guard.func;
   // A function without a result only carries out a decision, unless it fills the reply.
   const hasSay = (stmt: Stmt) => (stmt.kind === 'return' && stmt.values.length > 0) || valueGiven(stmt, field);
-  const comparing = stmts.find((stmt) => exprsOf(stmt).some(compares) && stmt.func.stmts.some(hasSay));
+  const comparing = stmts.find((stmt) => exprsOf(stmt).some((expr) => compares(expr)) && stmt.func.stmts.some(hasSay));
   const message = trace.run.messageOf(step);
   const fields = Object.keys(trace.run.value(step.told === 'rpc' ? message?.args : message?.value) ?? {});
   const reads = (stmt: Stmt) =>
