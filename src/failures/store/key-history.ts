@@ -139,7 +139,7 @@ function describeChange(run: RecordedRun, { step, old, value, isRestore, carrier
 
 /** A variable from the last field on that tells it from the others. A long id keeps its beginning, and a number after it. */
 export function shortPath(path: Path, all: readonly Path[]): string {
-  const cut = (segment: string) => segment.replace(/^(\[("?).{4}).{9,}?([\W_]\d{1,6})?\2\]$/s, '$1…$3$2]');
+  const cut = (segment: string) => segment.replace(/^(\[("?)(?!").{4}).{9,}?([\W_]\d{1,6})?\2\]$/s, '$1…$3$2]');
   const endOf = (whole: Path, length: number) => showPath(whole.slice(-length).map(cut));
   const others = all.filter((other) => other.join('') !== path.join(''));
   const isClear = (length: number) => others.every((other) => endOf(other, length) !== endOf(path, length));

@@ -162,6 +162,7 @@ test.each([
   [['kv.shards[3].Data["k"]'], 'Data["k"]'],
   [['kv.shards[3].Data["k"]', 'kv.out[7][3].Data["k"]'], 'shards[3].Data["k"]'],
   [['kv.seen["1234567890123456:17"]'], 'seen["1234…:17"]'],
+  [['kv.seen["123456789012"]'], 'seen["123456789012"]'],
   [['seen[1234567890123456]', 'seen[1234567890123457]'], 'seen[1234567890123456]'],
 ])('the first of %j is called %s', (paths, name) => {
   expect(shortPath(pathOf(paths[0]), paths.map(pathOf))).toBe(name);
