@@ -88,7 +88,8 @@ export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
   const [first] = series;
   const last = run.step(own.at(-1)?.returned);
   // A clerk that has all its replies and sends nothing more is stuck in its own code.
-  if (first === undefined || (last !== undefined && last.event < windowOf(run) && first.end !== 'unanswered'))
+  const silentSince = Math.max(windowOf(run), run.isClient(node) ? eventBeforeEnd(run, LATEST.ms) : 0);
+  if (first === undefined || (last !== undefined && last.event < silentSince && first.end !== 'unanswered'))
     return [{ node, text, criteria: [{ event: (last ?? step).event, isBlocked: true }], call: seen }];
   const [reaction, others] = [reactionTo(run, first), receiverOf(run, first)];
   // The other question is why the clerk does not return.
