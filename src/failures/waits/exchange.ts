@@ -151,5 +151,5 @@ export function receiverOf(run: RecordedRun, { end, messages, last }: Series): W
   // A handler that gives up on a timer has waited for something else.
   const taken = end === 'refused' && step.told === 'timer' ? run.step(message.arrived) : undefined;
   const criteria: Criterion[] = taken ? [{ event: taken.event, isBlocked: true }, refusal] : [refusal];
-  return [{ node: step.node, text, criteria, answers: message }];
+  return [{ node: step.node, text, criteria, answers: message, isRefusal: end === 'refused' }];
 }

@@ -26,6 +26,8 @@ export interface Wait {
   /** An RPC that the node repeats or waits for, and one that it answers. */
   sends?: RecordedMessage | undefined;
   answers?: RecordedMessage | undefined;
+  /** Is that answer a refusal? */
+  isRefusal?: boolean;
   /** Present for a client's call: its step, and how its last RPCs have ended. */
   call?: { step: RecordedStep; series: readonly Series[] };
   /** Does a Raft group wait, and not a service on top of it? */
