@@ -122,7 +122,7 @@ describe.skipIf(lacksMachine)('the trace of a native service', () => {
     expect([plain.virtualMs, Math.round(record.endMs / 1_000)]).toEqual([600_000, 48]);
     expect(full.stall.map(({ text }) => text)).toMatchInlineSnapshot(`
       [
-        "at 48 s, client 0 has been in Get("never") since 40,003 ms: Get to kv server got {Value: "", IsBusy: true} (79 times)",
+        "at 48 s, client 0 has been in Get("never") since 40,003 ms; in the last 3 s: Get to kv server got {Value: "", IsBusy: true} (30 times)",
         "at 48 s, kv server answers the request Get {Key: "never", Value: ""}",
       ]
     `);

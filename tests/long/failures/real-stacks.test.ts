@@ -29,7 +29,10 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('where goroutines wait', () =>
     const { stdout: report } = await labs(['test', 'TestBasic4B', '--course', 'handout', ...ONE_RUN], { cwd });
     expect(report).toMatch(/did not finish.*client\.go:\d+, in Put\n.*│ +select \{ +→ waits/s);
     const { stdout: ofPort } = await labs(['explain', '4B/basic@1v9'], { cwd });
-    expect(ofPort).toMatch(/clerk \d has been in Put.*client\.go:\d+, in Put\n.*│ +select \{ +→ waits/s);
+    expect(ofPort).toMatch(/^clerk \d’s Put\(.*, still waiting at /m);
+    expect(ofPort).toMatch(
+      /client\.go:\d+, in Put: the waiting client is here\n(.*(│|\.\.\.).*\n)*.*│ +select \{ +→ waits/,
+    );
     expect(report).not.toMatch(/answers <- err +→/);
     expect(ofPort).not.toMatch(/answers <- err +→|^guess/im);
   });
@@ -46,7 +49,8 @@ describe.skipIf(!hasGo() || whyNoNativeMachine())('where goroutines wait', () =>
   test('a server that applies nothing shows the wait of its applier', async () => {
     const cwd = handout2026({ 'raft1/raft.go': ['rf.canApply.Wait()', 'sync.NewCond(&rf.mu).Wait()'] });
     const { stdout } = await labs(['test', 'TestBasicAgree3B', '--course', 'handout', ...ONE_RUN], { cwd });
-    expect(stdout).toMatch(/applies nothing\n\n.*wait on a sync\.Cond:\n +\S*raft\.go:\d+, in applier\n/);
+    expect(stdout).toMatch(/^error: .*\n\n.*wait on a sync\.Cond:\n +\S*raft\.go:\d+, in applier\n/m);
+    expect(stdout).toMatch(/^ +step +server \d .* applies nothing$/m);
     expect(stdout).toMatch(/│ +sync\.NewCond.* → waits/);
     expect(stdout).not.toContain('waits in time.Sleep');
   });

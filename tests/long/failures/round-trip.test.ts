@@ -39,6 +39,8 @@ async function giveRowsBack(bug: BuggySolution): Promise<void> {
   fc.pre(rows.length > 0);
   for (const { event, time, who, text } of rows) {
     expect(await ask('--at', `#${event}`)).toContain(`event ${event},`);
+    // In the table of a hang, this row belongs to no server.
+    if (who === 'faults') continue;
     if (time === undefined) {
       const [, table] = /(\w+\[[\d,-]+\]) = /.exec(text) ?? [];
       if (table) expect(await ask('--var', table, '--server', who)).toMatch(/: \d+ changes?/);
