@@ -44,7 +44,7 @@ test.each([
 ])('a lost value leads the hint and joins failures only if it is read: %s it', (_, keyEvents, hint, keys) => {
   const lost = describeWarning('labs warning: an RPC has lost the value of the field note of Args');
   const failure = withDiagnostics(FAILURE, [{ ...lost, node: {} as SimNode }]);
-  const full = { code: {}, wrongStep: keyEvents[0], explanation: { keyEvents, run: { record: {} } } };
+  const full = { code: {}, stall: [], wrongStep: keyEvents[0], explanation: { keyEvents, run: { record: {} } } };
   const rootCause = rootCauseOf(failure, new SourceFiles('.'), full);
   expect(worded({ ...failure, rootCause }).hint).toMatch(hint);
   expect(rootCause.keys).toEqual(keys);
