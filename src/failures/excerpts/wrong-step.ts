@@ -2,7 +2,9 @@ import { groupsOf } from '../../base/group-by.ts';
 import { applyOrder } from '../../contract/raft.ts';
 import { deciderOf, lastWriteIn } from '../explain/place-of-step.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
-import { isSameField, valueGiven } from '../slice/sources.ts';
+import { guardsOf } from '../slice/control-dependences.ts';
+import { isSameField, type Sources, valueGiven } from '../slice/sources.ts';
+import type { Path } from '../slice/state.ts';
 import { GUESSES_MAX, type Suspect } from '../slice/suspect.ts';
 import { type Execution, endOf, type Trace } from '../slice/trace.ts';
 import { isHandouts } from '../source/is-handouts.ts';
@@ -36,7 +38,7 @@ export function ofKeyEvent(traced: Traced): Passage[] {
   const actors = keyEvent ? goroutinesOf(sources.trace, keyEvent) : [];
   const isOfActor = (each: Execution) => isOwn(each) && actors.includes(sources.trace.goroutineAt(each));
   const seen = delivery && sides.length > 0 ? subjectOf(delivery) : undefined;
-  const home = keyEvent && decidingFunction(sources.trace, keyEvent);
+  const home = keyEvent && decidingFunction(sources, keyEvent, guess?.execution?.stmt);
   const ranked =
     subjectIn(traced, event, ({ stmt }) => stmt.func === home) ?? subjectIn(traced, event, isOfActor) ?? guess;
   const subject = seen ?? (home || keyEvent?.unassigned ? ranked : toldBy(sources.trace, ranked));
@@ -53,8 +55,10 @@ export function ofKeyEvent(traced: Traced): Passage[] {
 /**
  * A missing check has no statement for the ranking to find. So the excerpt of a wrong reaction is from the method that the rule
  * names, the function that has changed or compared what the rule is about, or else the one that has read most of the step's message.
+ * The step's first suspect counts only if it may have kept a variable from changing.
  */
-function decidingFunction(trace: Trace, wrong: KeyEvent): Func | undefined {
+function decidingFunction(sources: Sources, wrong: KeyEvent, suspect: Stmt | undefined): Func | undefined {
+  const { trace } = sources;
   const { event, role, method, concerned = '.', field = '.', effect, isUnchecked, variable } = wrong;
   const step = role === 'mistake' ? trace.run.step(event) : undefined;
   if (step === undefined) return undefined;
@@ -65,20 +69,12 @@ function decidingFunction(trace: Trace, wrong: KeyEvent): Func | undefined {
   if (write !== undefined) return deciderOf(trace, write).stmt.func;
   const isReaction = isUnchecked || effect === 'reply' || effect === 'clock' || isOfVariable;
   if (!isReaction) return undefined;
-  const compares = (expr: Expr, name = concerned) =>
-    expr.kind === 'operation' && expr.operands.some((each) => isSameField(lastName(each), name));
-  // A variable has kept its value, although a function that can change it has compared it.
-  const kept = isOfVariable && !isUnchecked ? variable.at(-1)?.slice(1) : undefined;
-  const guard = stmts.findLast(
-    (stmt) =>
-      kept !== undefined &&
-      exprsOf(stmt).some((expr) => compares(expr, kept)) &&
-      stmt.func.stmts.some((each) => valueGiven(each, kept)),
-  );
-  if (guard !== undefined) return guard.func;
+  if (isOfVariable && !isUnchecked && suspect && guardsWrite(sources, suspect, variable)) return suspect.func;
+  const compares = (expr: Expr) =>
+    expr.kind === 'operation' && expr.operands.some((each) => isSameField(lastName(each), concerned));
   // A function without a result only carries out a decision, unless it fills the reply.
   const hasSay = (stmt: Stmt) => (stmt.kind === 'return' && stmt.values.length > 0) || valueGiven(stmt, field);
-  const comparing = stmts.find((stmt) => exprsOf(stmt).some((expr) => compares(expr)) && stmt.func.stmts.some(hasSay));
+  const comparing = stmts.find((stmt) => exprsOf(stmt).some(compares) && stmt.func.stmts.some(hasSay));
   const message = trace.run.messageOf(step);
   const fields = Object.keys(trace.run.value(step.told === 'rpc' ? message?.args : message?.value) ?? {});
   const reads = (stmt: Stmt) =>
@@ -91,6 +87,14 @@ function decidingFunction(trace: Trace, wrong: KeyEvent): Func | undefined {
     );
   const [busiest] = groupsOf(stmts.filter(reads), ({ func }) => func).sort((a, b) => b.length - a.length);
   return (comparing ?? busiest?.[0])?.func;
+}
+
+/** Does a condition decide whether a variable is assigned, or whether its setter is called? */
+function guardsWrite({ trace: { program }, state }: Sources, condition: Stmt, variable: Path): boolean {
+  const writes = state.writesTo(state.packageOf(variable) ?? '', variable.slice(1));
+  return [...writes, ...writes.flatMap(({ stmt }) => program.callSitesOf(stmt.func))].some(({ stmt }) =>
+    guardsOf(program, stmt).some((guard) => guard.stmt === condition),
+  );
 }
 
 /** A setter's line says less than the call of it. */

@@ -45,7 +45,10 @@ describe.skipIf(!hasGo())('a panic at an index that is in a local variable', () 
 });
 
 describe.skipIf(!hasGo())('a quoted condition', () => {
-  test('shows the count of a leader that forgets itself', async () => {
+  test.each([
+    ['assigns commitIndex', 'rf.commitIndex = n'],
+    ['calls a setter', 'rf.commit(n)'],
+  ])('shows the count of a leader that forgets itself, and %s', async (_, commit) => {
     const cwd = changedReference({
       'raft/replication.go': [
         'if n > rf.commitIndex && rf.log.term(n) == rf.currentTerm {',
@@ -56,7 +59,10 @@ describe.skipIf(!hasGo())('a quoted condition', () => {
           }
         }
         if count > len(rf.peers)/2 && rf.log.term(n) == rf.currentTerm {`,
+        'rf.commitIndex = n\n',
+        `${commit}\n`,
       ],
+      'raft/commit.go': 'package raft\n\nfunc (rf *Raft) commit(n int) {\n\trf.commitIndex = n\n}\n',
     });
     const { stdout } = await labs(['explain', '2B/fail-agree@1v9'], { cwd });
     expect(stdout).toMatch(/if count > len\(rf\.peers\)\/2 .*\n.* ─{23} false, with count = 1/);
