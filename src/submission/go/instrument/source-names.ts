@@ -15,6 +15,7 @@ const WRITTEN = [
 ].map((source) => new RegExp(source));
 /** `src/sdk/go/prepare/holds.go` */
 const SITE = /(?<!defer )labsnode\.At\("([^"]*)"\)/;
+const DECLARED = /^func\s+(?:\([^()]*\)\s*)?([^\s([]+)/;
 const LOCKED = new RegExp(String.raw`(?<![\w.\]])(${NAME})\.(?:Try)?R?Lock\(\)`);
 
 /**
@@ -27,6 +28,7 @@ export function sourceNames(files: ReadonlyMap<string, string>): CodeMap['names'
   const names = {
     written: {} as Record<string, string>,
     locked: {} as Record<string, string>,
+    declared: {} as Record<string, string>,
     held: {} as Record<string, string>,
   };
   for (const [file, text] of files) {
@@ -34,8 +36,10 @@ export function sourceNames(files: ReadonlyMap<string, string>): CodeMap['names'
       const line = whole.slice(0, LINE_CHARS_MAX).replace(/\/\/.*/, '');
       const written = WRITTEN.map((pattern) => pattern.exec(line)?.[1]).find((name) => name !== undefined);
       const locked = LOCKED.exec(line)?.[1];
+      const declared = DECLARED.exec(line)?.[1];
       const held = SITE.exec(line)?.[1] ?? (/\bfunc\b.*\{\s*$/.test(line) ? '' : undefined);
       if (held !== undefined) names.held[`${file}:${index + 1}`] = held;
+      if (declared !== undefined) names.declared[`${file}:${index + 1}`] = declared;
       if (written !== undefined) names.written[`${file}:${index + 1}`] = written;
       if (locked !== undefined) names.locked[`${file}:${index + 1}`] = locked;
     }

@@ -44,10 +44,10 @@ export interface CodeMap {
   /** For each function, its position in {@link WAYS}. */
   ways: readonly number[];
   /**
-   * Place → the variable that the line writes to, and the lock that it takes, as far as its text tells.
+   * Place → the variable that the line writes to, the lock that it takes and the function that it declares, as far as its text tells.
    * `held`: the line as `Hold.at` if a goroutine can be held before it, and empty where a function begins.
    */
-  names: Readonly<Record<'written' | 'locked' | 'held', Readonly<Record<string, string>>>>;
+  names: Readonly<Record<'written' | 'locked' | 'declared' | 'held', Readonly<Record<string, string>>>>;
   /** Does the compiler's listing fit any function of the student? */
   hasLines: boolean;
 }
