@@ -10,7 +10,7 @@ export interface MetFinding {
 }
 
 /** The reason why a finding costs no points. Reports for people call every finding a warning. */
-export const FINDING_WORDS: Readonly<Record<FindingReason, string>> = {
+const FINDING_WORDS: Readonly<Record<FindingReason, string>> = {
   'further check': 'the course’s tests do not check this',
   'later part': 'a later part of the lab will check this',
   advice: 'the course does not require this',
