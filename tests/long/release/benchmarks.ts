@@ -16,6 +16,7 @@ export const WITHOUT_GO: Results = {
   questions: [/to the prompt: [\d.]+ s\n--var held: .* times labs list/, process.platform === 'linux'],
   search: [/^all: 1 of 1, median/m],
   'system-bugs': [/^1 .*: labs (lecture|compare) /m],
+  vitest: [/^2A in Vitest and in labs test: .* CPU time .*, ratio [\d.]+$/m, process.platform === 'linux'],
 };
 
 export const WITH_GO: Results = {
