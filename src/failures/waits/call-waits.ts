@@ -1,6 +1,6 @@
 import { showNumber } from '../../base/show-number.ts';
 import type { Evidence } from '../../testkit/lab-test/evidence.ts';
-import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { showCall } from '../record/describe-step.ts';
 import { groupOf } from '../record/raft-calls.ts';
 import type { RecordedRun } from '../record/recorded-run.ts';
@@ -88,8 +88,7 @@ export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
   const [first] = series;
   const last = run.step(own.at(-1)?.returned);
   // A clerk that has all its replies and sends nothing more is stuck in its own code.
-  const silentSince = Math.max(windowOf(run), run.isClient(node) ? eventBeforeEnd(run, LATEST.ms) : 0);
-  if (first === undefined || (last !== undefined && last.event < silentSince && first.end !== 'unanswered'))
+  if (first === undefined || (last !== undefined && first.end !== 'unanswered' && isSilentSince(run, last, first, own)))
     return [{ node, text, criteria: [{ event: (last ?? step).event, isBlocked: true }], call: seen }];
   const [reaction, others] = [reactionTo(run, first), receiverOf(run, first)];
   // The other question is why the clerk does not return.
@@ -109,6 +108,18 @@ export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
     },
     ...others,
   ];
+}
+
+/** A clerk that has been refused again and again may only be backing off, so it gets more time. */
+function isSilentSince(
+  run: RecordedRun,
+  reply: RecordedStep,
+  series: Series,
+  own: readonly RecordedMessage[],
+): boolean {
+  if (reply.event < windowOf(run)) return true;
+  const refusals = series.end === 'refused' ? own.filter(({ value }) => value === series.last.value) : [];
+  return run.isClient(reply.node) && refusals.length < TIMES_MIN && reply.atMs <= run.record.endMs - LATEST.ms;
 }
 
 /** Raft's own methods never wait. A submission does, as long as its server leads. */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
+import { labs } from '../../cli/in-process.ts';
 import { inFile } from '../../scenario/search/buggy.ts';
 import { explained } from '../../scenario/search/explained.ts';
 import { explanationIn, planted } from './explain-bug.ts';
@@ -20,7 +21,6 @@ test('a follower that is cut off and keeps refusing is shown with its own state,
   const asksShard = "if (!machine.canServe(key2shard(command.key))) return { err: 'ErrWrongGroup' };";
   const bug = inFile('shardkv/server.ts')(asksLeader, `${asksShard}\n${asksLeader}`);
   const text = textOf(await explained('shardkv/swarm', [bug], 1, { edition: 10 }));
-  console.log(text);
   const [, server] = /^clerk \d+: \w+ to (\S+) got ErrWrongGroup/m.exec(text);
   expect(text).toMatch(new RegExp(`^${server}: does not lead, is cut off from its group.*; config \\d`, 'm'));
   expect(text).toMatch(new RegExp(`^faults: [^;]*${server}`, 'm'));
@@ -50,3 +50,32 @@ test('of two groups that wait for each other, a server is credited only with its
   expect(receivers).toMatch(/^server-/);
   expect(receivers).not.toContain(own);
 });
+
+const inStore = (find: string, replace: string) => ({ file: 'kvappend.ts', find, replace });
+const RETURNS = 'if (answer !== undefined) return answer;';
+const VALUES = 'const values = new Map<string, string>();';
+const CLERKS = {
+  'never returns a good reply': [
+    [inStore(RETURNS, `if (sequence === 3) await new Promise(() => {});\n${RETURNS}`)],
+    /in ask: .*\n.* await new Promise[^\n]*→ waits since/s,
+  ],
+  'backs off from a wrong refusal': [
+    [
+      inStore("=> values.get(key) ?? '',", "=> {\nif (values.has(key)) return { err: 'ErrBusy' };\nreturn '';\n},"),
+      inStore('for (;;) {', 'for (let ms = RETRY_PAUSE_MS; ; ms *= 2) {'),
+      inStore(RETURNS, "if (typeof answer === 'string') return answer;"),
+      inStore('pause(RETRY_PAUSE_MS)', 'pause(ms)'),
+    ],
+    /in Get: server rejects .*'ErrBusy' \}; +→ yes/s,
+  ],
+};
+
+test.each(Object.keys(CLERKS).flatMap((name) => ['is quiet', 'has a timer'].map((server) => [name, server])))(
+  'the faulty line is quoted if a clerk %s, and its server %s',
+  async (name, server) => {
+    const [patches, quoted] = CLERKS[name];
+    const timer = server === 'is quiet' ? [] : [inStore(VALUES, `${VALUES}\nsetInterval(() => {}, 100);`)];
+    const cwd = planted({ solution: 'typescript', test: '2/basic', patches: [...patches, ...timer] }).folder;
+    expect((await labs(['test', '2/basic', '--course', '2024'], { cwd })).stdout).toMatch(quoted);
+  },
+);
