@@ -27,6 +27,7 @@ test('a run that only repeats itself is stopped, is not called failed, and shows
   const { stdout, exitCode } = await labs(['test', STORM.scenario, '--course', '2022'], { cwd });
   expect(exitCode).toBe(4);
   expect(stdout).toMatch(/^note: the run only repeats itself/m);
+  expect(stdout).toMatch(/has repeated itself [^│]*raft\/leader.ts:\d+, in /);
   expect(stdout).toMatch(/append-entries.ts:\d+, in .*│ +if \(args.prevLogIndex < log.lastIncludedIndex\)[^\n]*→ yes/s);
   expect(stdout).toMatch(/^0 passed, 0 failed, 1 skipped /m);
   expect(stdout).not.toContain('✗');
