@@ -25,7 +25,7 @@ const FINDING_WORDS: Readonly<Record<FindingReason, string>> = {
 
 export function findingWords({ reason, conditions }: { reason: FindingReason; conditions?: string }): string {
   // The broken rule may well be required without these faults.
-  const limit = reason === 'advice' && conditions !== undefined ? ' under these conditions' : '';
+  const limit = reason === 'advice' && conditions !== undefined ? ' under this run’s unusual faults' : '';
   return `${FINDING_WORDS[reason]}${limit}`;
 }
 
