@@ -79,7 +79,7 @@ export function journey({
     // No line is proved wrong, so only the explanation has a place.
     expect(job.summary).toMatch(new RegExp(`What to fix.*${place}`, 's'));
     expect(job.summary).toContain(': no longer required');
-    expect(job.stdout).toMatch(/^::error .*Newly failing/m);
+    expect(job.stdout).toMatch(/^::error title=.*Newly failing/m);
     expect(job.summary + job.stdout).not.toContain('labs-tree-');
     const failed = job.report.parts.flatMap(({ tests }) => tests).find(({ id }) => id === required);
     const commands = [...(job.report.base?.tests[0]?.setup ?? []), `${failed?.failure?.replay} --reporter json`];

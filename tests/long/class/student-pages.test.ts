@@ -17,7 +17,9 @@ test.skipIf(!HAS_SANDBOX).each(['rule', 'off'])(
     const errors = sectionOf(desk.read('run/report/submissions/bob.html'), 'errors');
     const { stdout } = await desk.labs('ci 2A --config grading.config.json --submission class/bob');
     expect(errors.match(/error: [\w ]+/g)).toEqual([/^error: [\w ]+/m.exec(stdout)[0]]);
-    expect(errors).toMatch(/fails 2 tests.*\d │ [^\n]*grantVote\(/s);
+    // Without hints, the page shows the step and not the check that has let it happen.
+    const quoted = hints === 'rule' ? 'isVoteFree' : 'grantVote';
+    expect(errors).toMatch(new RegExp(`fails 2 tests.*\\d │ [^\\n]*${quoted}\\(`, 's'));
     expect(errors.includes('Figure 2')).toBe(hints === 'rule');
   },
 );
