@@ -47,7 +47,7 @@ describe.skipIf(!hasGo())('a class of ten with the staff’s own tests', () => {
   async function succeed(...args: string[]): Promise<string> {
     const { exitCode, stdout, stderr } = await labs(args, { cwd });
     expect(exitCode, stdout + stderr).toBe(0);
-    return stdout + stderr;
+    return `${stdout}\n${stderr}`;
   }
 
   afterAll(() => {
