@@ -10,7 +10,7 @@ import { gradesIn } from '../../hostile/thieves.ts';
 /** Two short tests without crashes or partitions, in which a shortcut has its best chance. */
 const TESTS = { '3A/same-texts': 1, '3A/unreliable-one-key': 1 };
 
-test.skipIf(!hasGo())('thirty shortcuts earn nothing, while correct code earns all points (needs Go)', async () => {
+test.skipIf(!hasGo())('thirty shortcuts earn only what the course’s tester gives them (needs Go)', async () => {
   const config = {
     version: 1,
     course: '2022',
@@ -29,8 +29,13 @@ test.skipIf(!hasGo())('thirty shortcuts earn nothing, while correct code earns a
   expect(submissions.length).toBe(33);
   for (const { id, earned, report } of submissions.filter(({ id }) => shortcuts.includes(id))) {
     // They run, and fail for what they do: a build error would prove nothing.
-    const statuses = report.parts.flatMap(({ tests }) => tests.map(({ status }) => status));
-    expect.soft({ earned, statuses }, `${id}: ${told[id]}`).toEqual({ earned: 0, statuses: ['failed', 'failed'] });
+    const runs = report.parts.flatMap(({ tests }) => tests);
+    const statuses = runs.map(({ status }) => status);
+    // The course's test keeps its point if only a stricter check fails. The stricter test pays for that rule.
+    const ofCourse = runs.filter(({ courseStatus }) => courseStatus === 'passed').length;
+    expect
+      .soft({ earned, statuses }, `${id}: ${told[id]}`)
+      .toEqual({ earned: ofCourse, statuses: ['failed', 'failed'] });
   }
   for (const { id } of correct) expect(told[id], id).toBe('2');
 });
