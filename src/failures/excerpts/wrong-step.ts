@@ -92,9 +92,10 @@ function decidingFunction(sources: Sources, wrong: KeyEvent, suspect: Stmt | und
 /** Does a condition decide whether a variable is assigned, or whether its setter is called? */
 function guardsWrite({ trace: { program }, state }: Sources, condition: Stmt, variable: Path): boolean {
   const writes = state.writesTo(state.packageOf(variable) ?? '', variable.slice(1));
-  return [...writes, ...writes.flatMap(({ stmt }) => program.callSitesOf(stmt.func))].some(({ stmt }) =>
-    guardsOf(program, stmt).some((guard) => guard.stmt === condition),
-  );
+  const guardsAround = ({ stmt }: { stmt: Stmt }) => guardsOf(program, stmt).map((guard) => guard.stmt);
+  const inSetters = writes.filter((write) => guardsAround(write).length === 0);
+  const calls = inSetters.flatMap(({ stmt }) => program.callSitesOf(stmt.func));
+  return [...writes, ...calls].flatMap(guardsAround).includes(condition);
 }
 
 /** A setter's line says less than the call of it. */
