@@ -10,7 +10,7 @@ import { gradesIn } from '../../hostile/thieves.ts';
 /** Two short tests without crashes or partitions, in which a shortcut has its best chance. */
 const TESTS = { '3A/same-texts': 1, '3A/unreliable-one-key': 1 };
 
-test.skipIf(!hasGo())('thirty shortcuts earn only what the course’s tester gives them (needs Go)', async () => {
+test.skipIf(!hasGo())('thirty shortcuts earn only where the course’s checks pass (needs Go)', async () => {
   const config = {
     version: 1,
     course: '2022',
