@@ -20,6 +20,7 @@ test('the fixture of a release never changes', () => {
       "7b4447eb: 7c2a1d0c83955afcc919f48f3cd62ea5, 9 tokens",
       "8ab10a49: 935b175883a078ae6a62f74a307609fc, 28 tokens",
       "9250cc62: bbe8d47ee30faeecc5afe4f2b6d1407c, 8 tokens",
+      "96e7d113: 66f89e5cb731ef87950e1d0589535be5, 0 tokens",
       "9ea96489: a79c4aac9cdfa5b8275df050805a15c8, 22 tokens",
       "a34cba43: 0f34c696e32bd8438ccf9a6bc85cc806, 13 tokens",
       "a9a61dd5: b87dfc366e9636f8186e6d51bea894b3, 20 tokens",

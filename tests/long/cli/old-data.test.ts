@@ -90,6 +90,7 @@ describe.each([
   ['0.10.0', 'd1f1fd21'],
   ['0.10.0', '9ea96489'],
   ['0.11.0', '382a837b'],
+  ['0.11.0', '96e7d113'],
 ])('%s at %s', (release, commit) => {
   test('its term has the same grades when it is reported again', async () => {
     const grades = () => readFileSync(join(folderAt(commit), 'term', 'grades.csv'), 'utf8');
@@ -137,7 +138,7 @@ describe.each([
   });
 });
 
-test.each(['4d8786f9', '9ea96489'])(
+test.each(['4d8786f9', '9ea96489', '96e7d113'])(
   'a class that %s graded with a hidden scenario is verified, and keeps its grades',
   async (commit) => {
     const cwd = `${commit}/scenarios`;
@@ -164,6 +165,7 @@ test.each([
   'd1f1fd21',
   '9ea96489',
   '382a837b',
+  '96e7d113',
 ])('the commands, options and choices of %s are still there', (version) => {
   const lines = readFileSync(join(folderAt(version), 'surface.txt'), 'utf8').match(/^labs .*/gm) ?? [];
   expect(lines.length).toBeGreaterThan(250);
