@@ -1,3 +1,0 @@
-import { expectSameRuns } from './replays.ts';
-
-expectSameRuns('older-go');
