@@ -106,7 +106,7 @@ func init() {
 `,
     });
     expect((await resultIn(src, TEST)).status).toBe('passed');
-    const command = [packagePath('bin', 'labs.js'), 'replay', `${TEST}@1v9~goroutines.1`];
+    const command = [packagePath('bin', 'labs.js'), 'replay', `${TEST}@1~goroutines.1`];
     expect(spawnSync(process.execPath, command, { cwd: src, encoding: 'utf8' }).stdout).toContain(
       'the sender was first',
     );
@@ -134,13 +134,8 @@ func (rf *Raft) callAfterSeeding() {
 }
 `,
   });
-  const replay = (edition: number) => {
-    const command = [packagePath('bin', 'labs.js'), 'replay', `${TEST}@1v${edition}~goroutines.1`];
-    return spawnSync(process.execPath, command, { cwd: src, encoding: 'utf8' }).stdout;
-  };
-  expect(replay(11)).toContain('1 passed, 0 failed');
-  // A released token still plays its run.
-  expect(replay(9)).toContain('the call never returned');
+  const command = [packagePath('bin', 'labs.js'), 'replay', `${TEST}@1~goroutines.1`];
+  expect(spawnSync(process.execPath, command, { cwd: src, encoding: 'utf8' }).stdout).toContain('1 passed, 0 failed');
 });
 
 test.skipIf(!hasGo())('a failing MapReduce gets no warning of labgob, which net/rpc does not use', async () => {

@@ -43,7 +43,7 @@ export const FIELD = {
   drawsOrder: 21,
   /** Address of the table of the values at which the variables begin. */
   roots: 22,
-  /** `BootConfig.traits`. Up to edition 4 the mailbox lacks it. */
+  /** `BootConfig.traits`. */
   traits: 23,
 } as const;
 
@@ -94,19 +94,9 @@ export class Mailbox {
     if (c !== '') this.#instance.bytes.write(c, at, c.length, 'latin1');
     if (d !== '') this.#instance.bytes.write(d, at + c.length, d.length, 'latin1');
   }
-
-  /** Lets the program see a negative number in a field. */
-  whileNegative(field: Field, run: () => void): void {
-    const upperHalf = this.address + WORDS_PER_FIELD * field + 1;
-    this.#instance.words[upperHalf] = -1;
-    run();
-    this.#instance.words[upperHalf] = 0;
-  }
 }
 
 export const HOST_EVENT = {
-  /** The program only prepares for a step. */
-  empty: 0,
   /** All goroutines wait: a moment to ask the program for its term and role. */
   sample: 20,
   /** a: the size of the texts of the next event. */

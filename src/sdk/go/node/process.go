@@ -2,6 +2,7 @@ package node
 
 import (
 	"math/rand"
+	"sync"
 	"syscall"
 	_ "unsafe"
 )
@@ -51,8 +52,12 @@ func IDCounter(variable interface{}) {
 // leaveSeed moves a newly seeded global generator on, as the draws of the other servers would have done.
 func leaveSeed() {
 	if isOfTester && rand.LabsIsSeeded {
+		// The generator has a lock, at which a drawn order would give way to other goroutines before the step has begun.
+		onLock := sync.LabsLock
+		sync.LabsLock = nil
 		rand.Seed(rand.Int63() + first.seed)
 		rand.LabsIsSeeded = false
+		sync.LabsLock = onLock
 	}
 }
 
