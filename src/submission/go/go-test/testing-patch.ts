@@ -16,8 +16,10 @@ const CHOOSING_FLAGS =
 /**
  * Package testing tells the machine its output and its results, by a call that printing cannot imitate
  * (`src/harness/nodes/go/machine/test-reports.ts`).
+ *
+ * @param tellsSubtests true to report the results of subtests, too.
  */
-export function testing(library: GoLibrary, machine: MachineName): void {
+export function testing(library: GoLibrary, machine: MachineName, tellsSubtests = false): void {
   library.find(TESTING, /\bw: +os\.Stdout\b/, 'writer of the tests');
   const wasm = library.read('testing/run_example_js.go') === '' ? 'wasm' : 'js';
   const runner = machine === 'native' ? 'run_example' : `run_example_${wasm}`;
@@ -41,6 +43,7 @@ export function testing(library: GoLibrary, machine: MachineName): void {
     reports(
       machine,
       flags.map(([, name, type]) => `${name} = new(${type})`),
+      tellsSubtests,
     ),
   );
 }
@@ -53,7 +56,8 @@ var labsProcess = js.Global().Get("process")
 func labsReport(words ...interface{}) js.Value { return labsProcess.Call("labsReport", words...) }`;
 
 /** @param detachments statements after which package flag no longer reaches a variable. */
-function reports(machine: MachineName, detachments: readonly string[]): string {
+function reports(machine: MachineName, detachments: readonly string[], tellsSubtests: boolean): string {
+  const isTold = tellsSubtests ? 'c.level >= 1' : 'c.level == 1';
   return `package testing
 
 import ("io"; "os"; "runtime"; "runtime/debug"; "strings"${machine === 'wasm' ? WASM_HOST : ')'}
@@ -87,13 +91,13 @@ func (c *common) labsLog(text string) {
 }
 
 func (c *common) labsFail() {
-	if c.level == 1 && labsReport("fail", c.name).Truthy() { labsReport("stack", string(debug.Stack())) }
+	if ${isTold} && labsReport("fail", c.name).Truthy() { labsReport("stack", string(debug.Stack())) }
 }
 
 func labsSkip() { labsReport("skipping", string(debug.Stack())) }
 
 func (c *common) labsResult() {
-	if c.level == 1 { labsResult(c.name, c.Failed(), c.Skipped()) }
+	if ${isTold} { labsResult(c.name, c.Failed(), c.Skipped()) }
 }
 
 func labsResult(name string, failed, skipped bool) {

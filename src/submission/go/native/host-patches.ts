@@ -14,11 +14,11 @@ const NEWER_CALLS: Readonly<Record<string, { amd64: number; arm64: number }>> = 
 /** A call that a processor lacks gets a number from here on. */
 const NO_CALL = 100_000;
 
-export function hostPatches(library: GoLibrary): void {
+export function hostPatches(library: GoLibrary, isPlain: boolean): void {
   reports(library);
   systemCalls(library);
   programs(library);
-  testing(library, 'native');
+  testing(library, 'native', isPlain);
   addFolder(library, 'testing', 'testing');
   library.prepend('testing/testing.go', 'common.FailNow', () => 'labsFailNow()');
 }

@@ -21,8 +21,13 @@ func (t *T) labsNoteRoot(tests []InternalTest) {
 	}
 }
 
+// labsMark reports a real test, or a subtest of one.
 func (t *T) labsMark(kind string) {
-	if t.level == 1 && t.parent == labsRoot.Load() {
+	root := &t.common
+	for root.parent != nil {
+		root = root.parent
+	}
+	if t.level >= 1 && root == labsRoot.Load() {
 		labsReport(kind, t.name)
 	}
 }

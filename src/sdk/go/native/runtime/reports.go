@@ -88,6 +88,9 @@ func LabsLeave(what string) {
 // LabsLack is called for something that only the real clock can serve, and only outside the sandbox.
 func LabsLack(what string) {
 	LabsLeave(what)
+	if labsIsOn && labsHasPrefix(what, "the program ") {
+		LabsReport("no program", what)
+	}
 	if labsRun.isSandboxed {
 		LabsReport("lacks", what)
 	}
