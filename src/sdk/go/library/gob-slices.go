@@ -1,4 +1,4 @@
-// Joins the package encoding/gob, under the rules in gob-types.go.
+// Joins the package encoding/gob (src/submission/go/patches/gob.ts).
 package gob
 
 import (
@@ -16,20 +16,21 @@ const (
 	labsElementsMin = 8
 )
 
-// labsSlice is the record of a slice. It has the layout of an array of slices.
+// labsSlice is the record of a slice.
 type labsSlice struct {
 	// The elements themselves, their bytes, and the memory that they lead to.
 	memory, bytes, copies []byte
-	// The address of the slice's type, and 1 while the record is in use.
-	state []int
-	// A labsMark for each recorded element, and one for the end.
-	marks []int
-	// A labsPart for each pointer, slice and map in the elements.
-	parts []int
+	// The address of the slice's type.
+	kind    unsafe.Pointer
+	isInUse bool
+	// One for each recorded element, and one for the end.
+	marks []labsMark
+	// One for each pointer, slice and map in the elements.
+	parts []labsPart
 	// The elements that are encoded every time: those with a marshaler, and those that may define a type.
 	encoded []int
-	// Pairs for each type in an interface: the first element that has it, and its userTypeInfo.
-	types []int
+	// The types in the elements' interfaces.
+	types []labsDynamic
 	// The elements' pointers, which a copy in bytes hides from the collector.
 	held []unsafe.Pointer
 	// What gob reads of the elements, as the race detector takes it: pairs of an address and a size.
@@ -42,10 +43,11 @@ type labsMark struct{ bytes, copies, parts, held, reads int }
 // labsPart is memory that an element leads to. For a map, its copy holds the keys and values.
 type labsPart struct{ element, address, copy, size, mapType int }
 
-const (
-	labsMarkWords = int(unsafe.Sizeof(labsMark{}) / 8)
-	labsPartWords = int(unsafe.Sizeof(labsPart{}) / 8)
-)
+// labsDynamic is the type of a value in an interface, with the first element that has it.
+type labsDynamic struct {
+	element int
+	ut      *userTypeInfo
+}
 
 // The instrumented module has a hook before every call of this function.
 //
@@ -76,9 +78,9 @@ func (enc *Encoder) labsEncodeSlice(b *encBuffer, slice reflect.Value, op encOp,
 		}
 	} else {
 		// After an error the record stays in use, until it is the oldest.
-		flags.fieldnum, record.state[1] = 1, 1
+		flags.fieldnum, record.isInUse = 1, true
 		record.encode(state, slice, op, indir)
-		flags.fieldnum, record.state[1] = 0, 0
+		flags.fieldnum, record.isInUse = 0, false
 	}
 	flags.sendZero = wasInSlice
 	enc.freeEncoderState(state)
@@ -121,7 +123,7 @@ func labsMemoryOf(slice reflect.Value) []byte {
 // labsRecordOf returns the record of an earlier slice that has the same element in the middle. Without one it notes the
 // slice, and returns nil: most slices in messages are encoded only once.
 func labsRecordOf(slice reflect.Value) *labsSlice {
-	memory, all, kind := labsMemoryOf(slice), &labsRemembered().slices, int(uintptr(labsAddress(slice.Type())))
+	memory, all, kind := labsMemoryOf(slice), &labsRemembered().slices, labsAddress(slice.Type())
 	size := len(memory) / slice.Len()
 	if size == 0 {
 		return nil
@@ -129,7 +131,7 @@ func labsRecordOf(slice reflect.Value) *labsSlice {
 	var found *labsSlice
 	place := 0
 	for ; place < len(all)-1; place++ {
-		if record := all[place]; record != nil && record.state[0] == kind && record.state[1] == 0 {
+		if record := all[place]; record != nil && record.kind == kind && !record.isInUse {
 			middle := labsLesser(len(memory), len(record.memory)) / size / 2 * size
 			if labsSameBytes(memory[middle:middle+size], record.memory[middle:]) == size {
 				found = record
@@ -141,10 +143,7 @@ func labsRecordOf(slice reflect.Value) *labsSlice {
 		all[place] = all[place-1]
 	}
 	if all[0] = found; found == nil {
-		record := (*labsSlice)(unsafe.Pointer(&make([][]byte, unsafe.Sizeof(labsSlice{})/unsafe.Sizeof(memory))[0]))
-		record.memory = append(record.memory, memory...)
-		record.state, record.marks = append(record.state, kind, 0), make([]int, labsMarkWords)
-		all[0] = record
+		all[0] = &labsSlice{memory: append([]byte(nil), memory...), kind: kind, marks: make([]labsMark, 1)}
 	}
 	return found
 }
@@ -175,10 +174,6 @@ func labsSameBytes(a, b []byte) int {
 	return int(at)
 }
 
-func (r *labsSlice) mark(element int) *labsMark {
-	return (*labsMark)(unsafe.Pointer(&r.marks[element*labsMarkWords]))
-}
-
 func (r *labsSlice) encode(state *encoderState, slice reflect.Value, op encOp, indir int) {
 	memory, length := labsMemoryOf(slice), slice.Len()
 	size := len(memory) / length
@@ -198,14 +193,14 @@ func (r *labsSlice) encode(state *encoderState, slice reflect.Value, op encOp, i
 		} else {
 			r.encoded = append(r.encoded, i)
 		}
-		r.marks = append(r.marks, len(r.bytes), len(r.copies), len(r.parts), len(r.held), len(r.reads))
+		r.marks = append(r.marks, labsMark{len(r.bytes), len(r.copies), len(r.parts), len(r.held), len(r.reads)})
 	}
 }
 
 // replay writes the elements for which the record still holds, and returns their number. Each run of recorded elements is
 // compared just before it is written: the element before it may have run the program's own code.
 func (r *labsSlice) replay(state *encoderState, slice reflect.Value, op encOp, indir int) int {
-	count := labsLesser(len(r.marks)/labsMarkWords-1, slice.Len())
+	count := labsLesser(len(r.marks)-1, slice.Len())
 	encoded, types := r.encoded, r.types
 	for i := 0; i < count; {
 		end := count
@@ -214,7 +209,7 @@ func (r *labsSlice) replay(state *encoderState, slice reflect.Value, op encOp, i
 		}
 		if end > i {
 			same := r.sameUntil(slice, i, end)
-			from, to := r.mark(i), r.mark(same)
+			from, to := r.marks[i], r.marks[same]
 			if to.reads > from.reads {
 				labsRace(labsReadAll, slice.Pointer(), uintptr(unsafe.Pointer(&r.reads[from.reads])), uintptr(to.reads-from.reads)/2, 0)
 			}
@@ -226,8 +221,8 @@ func (r *labsSlice) replay(state *encoderState, slice reflect.Value, op encOp, i
 		}
 		labsEncodeElement(state, slice.Index(i), op, indir)
 		// The element may have changed, and no longer have defined the types that later ones need.
-		for ; len(types) > 0 && types[0] == i; types = types[2:] {
-			if _, isSent := state.enc.sent[(*userTypeInfo)(unsafe.Pointer(uintptr(types[1]))).base]; !isSent {
+		for ; len(types) > 0 && types[0].element == i; types = types[1:] {
+			if _, isSent := state.enc.sent[types[0].ut.base]; !isSent {
 				r.types = r.types[:len(r.types)-len(types)]
 				return i + 1
 			}
@@ -254,8 +249,7 @@ func (r *labsSlice) sameUntil(slice reflect.Value, start, end int) int {
 		return start
 	}
 	end = start + labsSameBytes(memory[start*size:end*size], r.memory[start*size:])/size
-	for at, last := r.mark(start).parts, r.mark(end).parts; at < last; at += labsPartWords {
-		part := (*labsPart)(unsafe.Pointer(&r.parts[at]))
+	for _, part := range r.parts[r.marks[start].parts:r.marks[end].parts] {
 		now := labsView(unsafe.Pointer(uintptr(part.address)), part.size)
 		if part.mapType != 0 {
 			words := [2]unsafe.Pointer{unsafe.Pointer(uintptr(part.mapType)), unsafe.Pointer(uintptr(part.address))}
@@ -285,18 +279,18 @@ func labsAppendEntries(bytes []byte, m reflect.Value) []byte {
 
 // truncate forgets all but so many elements.
 func (r *labsSlice) truncate(count, size int) {
-	end := r.mark(count)
+	end := r.marks[count]
 	for i := end.held; i < len(r.held); i++ {
 		r.held[i] = nil
 	}
 	r.memory, r.bytes, r.copies = r.memory[:count*size], r.bytes[:end.bytes], r.copies[:end.copies]
 	r.parts, r.held, r.reads = r.parts[:end.parts], r.held[:end.held], r.reads[:end.reads]
-	r.marks = r.marks[:(count+1)*labsMarkWords]
+	r.marks = r.marks[:count+1]
 	for len(r.encoded) > 0 && r.encoded[len(r.encoded)-1] >= count {
 		r.encoded = r.encoded[:len(r.encoded)-1]
 	}
-	for len(r.types) > 0 && r.types[len(r.types)-2] >= count {
-		r.types = r.types[:len(r.types)-2]
+	for len(r.types) > 0 && r.types[len(r.types)-1].element >= count {
+		r.types = r.types[:len(r.types)-1]
 	}
 }
 
@@ -376,12 +370,12 @@ func (r *labsSlice) addDynamic(element int, v reflect.Value) bool {
 		return false
 	}
 	r.held = append(r.held, labsPlaceOf(v))
-	info, isNew := int(uintptr(unsafe.Pointer(ut))), true
-	for i := 1; i < len(r.types) && isNew; i += 2 {
-		isNew = r.types[i] != info
+	isNew := true
+	for i := 0; i < len(r.types) && isNew; i++ {
+		isNew = r.types[i].ut != ut
 	}
 	if isNew {
-		r.types = append(r.types, element, info)
+		r.types = append(r.types, labsDynamic{element, ut})
 	}
 	return r.add(element, v, 0)
 }
@@ -401,7 +395,7 @@ func labsPlaceOf(v reflect.Value) unsafe.Pointer { return (*[2]unsafe.Pointer)(u
 
 // copies: the record's copies with that of the part behind them.
 func (r *labsSlice) addPart(element int, at unsafe.Pointer, copies []byte, mapType unsafe.Pointer) {
-	r.parts = append(r.parts, element, int(uintptr(at)), len(r.copies), len(copies)-len(r.copies), int(uintptr(mapType)))
+	r.parts = append(r.parts, labsPart{element, int(uintptr(at)), len(r.copies), len(copies) - len(r.copies), int(uintptr(mapType))})
 	r.copies, r.held = copies, append(r.held, at)
 }
 

@@ -1,7 +1,4 @@
 // Joins the package encoding/gob (src/submission/go/patches/gob.ts).
-//
-// Released tokens depend on the types that are linked, and on the size of the variables with pointers. So this file and
-// gob-slices.go add neither: they allocate only slices of basic types, and view those as what they need.
 package gob
 
 import (
@@ -17,39 +14,36 @@ const labsFactsMax = 256
 // labsMemo is all that gob remembers. runtime.GC forgets it, so that a test of memory sees none of it.
 type labsMemo struct {
 	// Pairs of a key and what is known about it. The last pair stands in when all others are taken.
-	facts [2*labsFactsMax + 1][2]unsafe.Pointer
+	facts     [2*labsFactsMax + 1][2]unsafe.Pointer
+	factCount int
 	// The latest first.
 	slices [labsSlicesMax]*labsSlice
 }
 
-var labsFactCount int
-
 func labsIsOn() bool { return *(*uint32)(unsafe.Pointer(uintptr(labsRemembersGobAt))) != 0 }
 
 func labsRemembered() *labsMemo {
-	root := runtime.LabsRoot()
-	if *root == nil {
-		*root = unsafe.Pointer(&make([]unsafe.Pointer, unsafe.Sizeof(labsMemo{})/8)[0])
-		labsFactCount = 0
+	if runtime.LabsGobMemo == nil {
+		runtime.LabsGobMemo = unsafe.Pointer(new(labsMemo))
 	}
-	return (*labsMemo)(*root)
+	return (*labsMemo)(runtime.LabsGobMemo)
 }
 
 // labsFact returns the place of what is known about a key; it holds nil if nothing is. No fact displaces another one,
 // because addresses would then decide how often gob asks its maps, some of which draw random numbers.
 func labsFact(key unsafe.Pointer) *unsafe.Pointer {
-	facts := &labsRemembered().facts
+	memo := labsRemembered()
 	for i := uint32(uintptr(key)) * 0x9e3779b1 >> 16; ; i++ {
-		fact := &facts[i%(2*labsFactsMax)]
+		fact := &memo.facts[i%(2*labsFactsMax)]
 		switch {
 		case fact[0] == key:
 		case fact[0] != nil:
 			continue
-		case labsFactCount == labsFactsMax:
-			fact = &facts[2*labsFactsMax]
+		case memo.factCount == labsFactsMax:
+			fact = &memo.facts[2*labsFactsMax]
 			fact[1] = nil
 		default:
-			labsFactCount++
+			memo.factCount++
 			fact[0] = key
 		}
 		return &fact[1]

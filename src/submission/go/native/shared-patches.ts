@@ -43,8 +43,6 @@ function gobCosts(library: GoLibrary): void {
 
 function quickGob(library: GoLibrary): void {
   for (const patch of [gobMemo, gobDecoders, gobEncoders]) patch(library);
-  library.replace('runtime/mgc.go', /\bm0\.cgoCallers\b/g, 'root of gob', 'labsGobRoot');
-  library.append('runtime/mgc.go', 'var labsGobRoot unsafe.Pointer');
   rebind(library, `${GOB}/labs_types.go`, 'labsRemembersGobAt', 'runtime.LabsRemembersGobAt()');
   importRuntime(library, `${GOB}/labs_slices.go`);
   rebind(library, `${GOB}/labs_slices.go`, 'labsIsAsideAt', 'labs.LabsIsAsideAt()');

@@ -5,9 +5,6 @@ const FILE = 'syscall/fs_js.go';
 /**
  * System calls on files go to the host's file system (`src/harness/nodes/go/files`), and return at once. The original
  * waits for a callback, which lets all other goroutines run.
- *
- * Released tokens depend on the moments of the garbage collector. So the patch links no other types and variables than the
- * original, and leaves the allocations of opening, writing and closing a file as they are.
  */
 export function fileSystem(library: GoLibrary): void {
   library.replace(FILE, /^func fsCall\(/m, 'function fsCall', 'func originalCall(');
@@ -39,7 +36,7 @@ function keepStateInHost(library: GoLibrary): void {
   const call = (name: string, args: readonly unknown[], failed: string) =>
     `result, failure := fsCall("${name}", ${args}); if failure != nil { return ${failed}, failure }`;
   library.replace(FILE, /^\tif stat, err := fsCall\("fstat", fd\);.*?^\t\}\n/ms, 'listing of a folder in Open', '');
-  // The new line allocates one reference less than the old one, and `fsCall` one more. Go 1.19 has no such line.
+  // The host knows the path of each open file. Go 1.19 has no such line.
   const resolve = /\bjsPath\.Call\("resolve", (\w+)\)/;
   if (resolve.test(library.read(FILE))) library.replace(FILE, resolve, 'call of resolve', 'js.ValueOf($1)');
   instead('Seek', (args) => `${call('seek', args, '0')}; return int64(result.Float()), nil`);

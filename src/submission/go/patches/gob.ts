@@ -11,14 +11,10 @@ export function gobMemo(library: GoLibrary): void {
   slices(library);
 }
 
-/** A variable of gob's own would change the pacing of released runs. This field serves only cgo, which WebAssembly lacks. */
+/** The memo hangs on a variable of the runtime, so that `runtime.GC` can forget it. */
 function root(library: GoLibrary): void {
-  library.find('runtime/runtime2.go', /^\tcgoCallers +\*cgoCallers\b/m, 'field cgoCallers');
-  library.prepend('runtime/mgc.go', 'GC', () => 'm0.cgoCallers = nil');
-  library.append(
-    'runtime/mgc.go',
-    'func LabsRoot() *unsafe.Pointer { return (*unsafe.Pointer)(unsafe.Pointer(&m0.cgoCallers)) }',
-  );
+  library.prepend('runtime/mgc.go', 'GC', () => 'LabsGobMemo = nil');
+  library.append('runtime/mgc.go', 'var LabsGobMemo unsafe.Pointer');
 }
 
 function types(library: GoLibrary): void {
@@ -57,8 +53,7 @@ function slices(library: GoLibrary): void {
     ENCODE,
     /\bstate\.enc\.encodeArray\((state\.b, slice, \*elemOp, elemIndir), slice\.Len\(\), helper\)/,
     'call of encodeArray',
-    // The closure's type has its variables in the order of their first use.
-    'if !labsIsOn() { $& } else { state.enc.labsEncodeSlice($1, helper) }',
+    'if labsIsOn() { state.enc.labsEncodeSlice($1, helper) } else { $& }',
   );
   library.replace(ENCODE, /\bfor mi\.Next\(\) \{/, 'loop over a map', 'for enc.labsNext(mi) {');
 }
