@@ -12,7 +12,7 @@ const MAX_CHARS_WRITTEN = 256 * 1024 * 1024;
 
 /**
  * A directory that all nodes share (in the course: the working directory of MapReduce's processes; in the paper: GFS).
- * Nodes in Go have had `JobFiles` instead since edition 5.
+ * Nodes in Go have `JobFiles` instead.
  *
  * Reading and writing take virtual time. A reader of a file that is being written sees the part that is there. A
  * writer that crashes leaves a file that ends early. Renaming and removing are atomic and happen at once; only the

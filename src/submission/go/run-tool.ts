@@ -5,7 +5,7 @@ import { HarnessBug } from '../../base/assert.ts';
 import { withoutOptimising } from '../../base/engine-options.ts';
 import { troubleIn } from '../../base/machine-trouble.ts';
 import { nodeFiles } from '../../harness/nodes/go/files/node-files.ts';
-import { ProcessClock } from '../../harness/nodes/go/go-clock.ts';
+import { GoClock } from '../../harness/nodes/go/go-clock.ts';
 import { GoInstance } from '../../harness/nodes/go/go-instance.ts';
 import { GoTimers } from '../../harness/nodes/go/go-timers.ts';
 import { JS_GLOBAL } from '../../harness/nodes/go/js-global.ts';
@@ -146,7 +146,7 @@ function isFolder(path: string): boolean {
 
 function runProgram(module: WasmModule, global: JsTable): { exitCode: number | undefined; output: string } {
   const end = { exitCode: undefined as number | undefined, output: '' };
-  const [instance, clock] = [new GoInstance(module), new ProcessClock('tool', 0)];
+  const [instance, clock] = [new GoInstance(module), new GoClock('tool', 0)];
   const print = (text: string) => {
     end.output += text;
   };

@@ -7,7 +7,7 @@ const MAY_BE_RENAMED = /\bclass (_|\S+\d )|\d = class\b/;
 
 /**
  * Gives the classes of a bundle the names that they have in their source. The bundler's own `keepNames` would also wrap every
- * named closure in a call, and could not be turned off for earlier editions. Text is added only at the ends of lines, so the source
+ * named closure in a call, which makes it many times slower to create. Text is added only at the ends of lines, so the source
  * map still holds.
  */
 export async function withClassNames(code: string, map: string): Promise<string> {

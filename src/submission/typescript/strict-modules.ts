@@ -1,6 +1,6 @@
 import type { Metafile } from 'esbuild';
 import { known } from '../../base/assert.ts';
-import { FIRST_ES_MODULE, STRICT_MODULES } from '../../harness/nodes/node-modules.ts';
+import { FIRST_ES_MODULE } from '../../harness/nodes/node-modules.ts';
 
 /**
  * Makes the ES modules of a bundle strict, as they are in Node. CommonJS may rely on sloppy mode. esbuild puts the functions
@@ -16,5 +16,5 @@ export function withStrictModules(code: string, { inputs }: Metafile, opening: s
   const hasScript = Object.entries(inputs).some(
     ([path, { format }]) => format === undefined && /\.[jt]sx?$/.test(path) && modules.includes(`// ${path}\n`),
   );
-  return `${code.slice(0, at)}${opening} ${hasScript ? '' : STRICT_MODULES}${modules}`;
+  return `${code.slice(0, at)}${opening} ${hasScript ? '' : '"use strict";'}${modules}`;
 }

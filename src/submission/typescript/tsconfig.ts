@@ -10,7 +10,7 @@ import { asSettings, readSettings, type Settings } from './read-settings.ts';
 
 /**
  * The part of a student's tsconfig.json that a build follows. esbuild could read the file itself, but it would also follow the
- * settings that change what code means, and with them the runs of released tokens.
+ * settings that change what code means.
  */
 export interface Tsconfig {
   /** The settings that resolve imports. They are absolute, and lead only into the submission. */

@@ -1,14 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { GoHost } from '../../../src/harness/nodes/go/go-host.ts';
-import type { BootConfig } from '../../../src/harness/nodes/protocol.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { findLabTree } from '../../../src/submission/go/lab-tree.ts';
 import { loadGo } from '../../../src/submission/go/load-go.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import { changedReference } from '../../go/changed-reference.ts';
-import { CollectingHost } from '../../go/collecting-host.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 describe.skipIf(!hasGo())('the collector of a node in Go', () => {
@@ -24,28 +22,11 @@ describe.skipIf(!hasGo())('the collector of a node in Go', () => {
     const bundle = await bundleOf(name);
     const runs = [];
     for (const garbageBytes of [1 << 30, 1 << 20, 1 << 16]) {
-      const host = new CollectingHost(bundle, garbageBytes);
+      const host = new GoHost(bundle, garbageBytes);
       const { status, digest } = await runTest(definedTest(name), { seed: 1, variation, host });
       host.close();
       runs.push({ status, digest });
     }
     expect(runs).toEqual(Array(3).fill({ status: 'passed', digest: runs[0]?.digest }));
-  });
-
-  test.each([
-    [3, true],
-    [4, false],
-  ])('in edition %i is Go’s own: %s', async (edition, isOwn) => {
-    const name = 'kvraft/service/index-reuse';
-    const seen = new Set<boolean>();
-    const host = new (class extends GoHost {
-      override boot(nodeId: number, config: BootConfig): void {
-        seen.add(config.garbageBytes === undefined);
-        super.boot(nodeId, config);
-      }
-    })(await bundleOf(name));
-    await runTest(definedTest(name), { seed: 1, variation: { edition }, host });
-    host.close();
-    expect([...seen]).toEqual([isOwn]);
   });
 });

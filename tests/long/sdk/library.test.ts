@@ -4,12 +4,12 @@ import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { GoHost } from '../../../src/harness/nodes/go/go-host.ts';
 import { GARBAGE_BYTES, LIBRARY_SWITCH } from '../../../src/harness/nodes/go/library-switches.ts';
 import type { Bundle } from '../../../src/harness/nodes/vm-host.ts';
 import { World } from '../../../src/harness/world.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { changedReference } from '../../go/changed-reference.ts';
-import { CollectingHost } from '../../go/collecting-host.ts';
 import { hasGo } from '../../go/has-go.ts';
 
 const FOLDER = packagePath('tests', 'go', 'library');
@@ -17,6 +17,9 @@ const OTHER_ROOTS = process.env.LABS_TEST_GOROOTS?.split(delimiter).filter(Boole
 const KB = 1_024;
 
 /** Builds the program in a process of its own, since a process keeps its toolchain. @param root empty: the installed Go. */
+/** No limit for garbage: the node has Go's own collector and gob. */
+const GO_OWN = 0;
+
 function build(root: string): Bundle {
   const files = readdirSync(FOLDER).map((name) => [
     `kvraft/${name}`,
@@ -43,8 +46,8 @@ describe.skipIf(!hasGo()).each(['', ...OTHER_ROOTS])('the patched library %s', (
     bundle = build(root);
   });
 
-  async function ask(command: string, garbageBytes: number | undefined, variation = {}) {
-    const host = new CollectingHost(bundle, garbageBytes);
+  async function ask(command: string, garbageBytes: number, variation = {}) {
+    const host = new GoHost(bundle, garbageBytes);
     const world = new World({ seed: 1, host, variation });
     const clerk = world.addNode({ name: 'clerk', program: 'clerk', options: { servers: [] } });
     world.boot(clerk);
@@ -68,15 +71,15 @@ describe.skipIf(!hasGo()).each(['', ...OTHER_ROOTS])('the patched library %s', (
     ['a map in a command', 4, true],
     ['a field that gob skips', 5, false],
   ])('lets the race detector see as much of a save as Go’s own gob does: %s', async (_, way, isRace) => {
-    const waysWith = async (garbageBytes?: number) =>
+    const waysWith = async (garbageBytes: number) =>
       (await ask(`race ${way}`, garbageBytes, { races: 'finding' })).races.map(({ earlier }) => earlier.way);
-    const own = await waysWith(undefined);
+    const own = await waysWith(GO_OWN);
     expect(own.includes('gob')).toBe(isRace);
     expect(await waysWith(GARBAGE_BYTES)).toEqual(own);
   });
 
   /** Returns the hash of what the program has observed, and its number of collections. */
-  const observe = async (extra: number, garbageBytes?: number) =>
+  const observe = async (extra: number, garbageBytes: number) =>
     (await ask(`observe ${extra}`, garbageBytes)).answer.split(' ');
 
   test('gives a program the same run, whatever it allocates and whenever it collects', async () => {
@@ -90,8 +93,8 @@ describe.skipIf(!hasGo()).each(['', ...OTHER_ROOTS])('the patched library %s', (
     expect(new Set(runs.map(([, collections]) => collections)).size).toBe(runs.length);
   });
 
-  test('has Go’s own collector for old tokens, with which allocations change that run', async () => {
-    expect((await observe(50))[0]).not.toBe((await observe(0))[0]);
+  test('lets allocations change that run with Go’s own collector', async () => {
+    expect((await observe(50, GO_OWN))[0]).not.toBe((await observe(0, GO_OWN))[0]);
   });
 
   test('runs finalizers when the program asks for a collection', async () => {

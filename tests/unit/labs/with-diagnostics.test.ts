@@ -91,10 +91,11 @@ test('no clock excuses a deadlock', () => {
 });
 
 test.each([
-  ['another handler', ['Append:9'], 'a lock is never released'],
-  ['the same line', ['Vote:3'], 'a lock is never released'],
-  ['a call from its handler', ['persist:20', 'Vote:4'], 'a goroutine locks a mutex that it already holds'],
-])('a goroutine that serves many requests wants its own lock in %s', (_, frames, message) => {
+  ['another handler', ['Append:9']],
+  ['the same line', ['Vote:3']],
+  ['a call from its handler', ['persist:20', 'Vote:4']],
+])('a goroutine that serves a request wants its own lock in %s', (_, frames) => {
+  const message = 'a goroutine locks a mutex that it already holds';
   const stackOf = (all) => all.map((frame) => frame.replace(/(\w+):/, 'raft.$1()\n\t6.824/raft/raft.go:')).join('\n');
   const claims = `wants 1 9\n${stackOf(frames)}\n\nhas 1 5\n${stackOf(['Vote:3'])}`;
   const goroutines = `goroutine 1 [sync.Mutex.Lock]:\n${stackOf(frames)}\n6.824/labsnode.work.func1()\n\t6.824/labsnode/mailbox.go:1`;

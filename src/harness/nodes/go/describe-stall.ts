@@ -141,24 +141,12 @@ function describeLock(
         stack === '' ? [] : [`goroutine ${goroutine} is also waiting`, stack],
       ),
   ];
-  const twice = owner && now && mayBeEarlierCall(owner, wants, now) ? STILL_HELD : TWICE;
-  const stall = isTwice(first) ? twice : !isBusy ? GONE : (OWNERS.find(([pattern]) => pattern.test(now))?.[1] ?? BUSY);
+  const stall = isTwice(first) ? TWICE : !isBusy ? GONE : (OWNERS.find(([pattern]) => pattern.test(now))?.[1] ?? BUSY);
   return {
     kind: 'standstill',
     ...(returned === undefined ? stall : returnsLocked(returned)),
     stack: places.filter((text) => text !== '').join('\n'),
   };
-}
-
-/**
- * Up to edition 4, one goroutine serves many requests under one number. So it may seem to wait for itself when an earlier
- * request has kept the lock: in another handler, or at the very same place.
- */
-function mayBeEarlierCall(owner: LockEvent, wants: LockEvent, goroutine: string): boolean {
-  const handlerOf = ({ stack }: LockEvent) => stack.split('\n').at(-1)?.split(' (')[0];
-  return (
-    goroutine.includes('/labsnode.work.') && (owner.stack === wants.stack || handlerOf(owner) !== handlerOf(wants))
-  );
 }
 
 /** Paragraphs begin with a line: `wants`, `has`, `returned`, `gap` or `loop`, a goroutine's number, and since when or how often. */
@@ -216,8 +204,6 @@ const GONE: Stall = {
   actual: 'the goroutine that took the lock has returned without Unlock',
   hint: 'write `defer mu.Unlock()` right after the Lock, or look for a return between the two',
 };
-
-const STILL_HELD: Stall = { ...GONE, actual: 'nothing has released the lock since it was taken' };
 
 function returnsLocked(frame: string): Stall {
   const [, name = 'a function'] = /\.(?!func\d|\d)(\w+) \(/.exec(frame) ?? [];

@@ -3,7 +3,7 @@
  * leaves unused. A copy of a program has its switches.
  */
 export const LIBRARY_SWITCH = {
-  /** `BootConfig.garbageBytes`, for the patch `collector`; 0: Go's own collector runs. */
+  /** The garbage after which the patch `collector` collects; 0: Go's own collector runs. */
   garbageBytes: 1_024,
   /** 1: the patch `gob-memo` is on. */
   remembersGob: 1_028,

@@ -24,7 +24,7 @@ const LIKE_A_LOG = /log|debug|trace|out|te?mp|\.txt$/i;
  * Nothing that works on the student's machine may end the node. That machine has folders and files which this one lacks,
  * and more room.
  *
- * @param working absent: the node works in the root, and any path may exist, as up to edition 4.
+ * @param working absent for a program that is no lab's: it works in the root, and any path may exist.
  */
 export function nodeFiles(nowMs: number, working?: WorkingFolder): ProcessFiles {
   if (working === undefined)

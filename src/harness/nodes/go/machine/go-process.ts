@@ -4,7 +4,7 @@ import { isPanic } from '../describe-panic.ts';
 import { USER_ID } from '../files/file-calls.ts';
 import { FileSystem, type FileSystemOptions } from '../files/file-system.ts';
 import { ProcessFiles } from '../files/process-files.ts';
-import { type GoClock, ProcessClock } from '../go-clock.ts';
+import { GoClock } from '../go-clock.ts';
 import { ARGUMENTS_AT } from '../go-instance.ts';
 import { GoProgram } from '../go-program.ts';
 import type { InstancePool } from '../instance-pool.ts';
@@ -76,7 +76,7 @@ export function surroundings(skewNs: number, real: Pick<FileSystemOptions, 'read
 }
 
 function clockOf(seed: string, skewNs: number): GoClock {
-  return Object.assign(new ProcessClock(seed, skewNs), { isStandalone: true });
+  return Object.assign(new GoClock(seed, skewNs), { isStandalone: true });
 }
 
 /** A Go program with a `main` of its own, an exit code, and output that is passed on as it is. */

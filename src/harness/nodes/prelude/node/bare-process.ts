@@ -1,4 +1,4 @@
-/** The libraries get this in place of the global `process`, which a program may replace, and which earlier editions lack. */
+/** The libraries get this in place of the global `process`, which a program may replace. */
 export const process = {
   env: {},
   cwd: (): string => '/',
