@@ -13,13 +13,13 @@ export const ECHO = findTest(findCourse('gossip-glomers'), '1/echo');
 export const MAKE_RAFT = raftModule(`return ${IDLE_RAFT};`);
 
 /** Runs a test on some files, of which the first is the entry. Returns the lines that were printed, and then a crash. */
-export async function printedBy(files, { test = ELECTION, edition = undefined } = {}) {
+export async function printedBy(files, { test = ELECTION } = {}) {
   const root = folderWith(files);
   const entryPath = join(root, Object.keys(files)[0]);
   const { code } = await bundleSubmission({ entry: test.entry, entryPath, root, replacements: {} });
   const host = new VmHost({ code, fileName: 'main.js' });
   const lines = new Set();
-  const options = { seed: 1, host, variation: { edition }, onLog: ({ text }) => lines.add(text) };
+  const options = { seed: 1, host, onLog: ({ text }) => lines.add(text) };
   const { failure } = await runTest(test, options).finally(() => host.close());
   return [...lines, ...(failure?.thrown ? [failure.thrown] : [])];
 }

@@ -25,11 +25,10 @@ describe.each([
   ['a lab', ELECTION],
   ['Gossip Glomers', ECHO],
 ])('in %s', (_, labTest) => {
-  test('classes have the names that they have in Node, since the ninth edition', async () => {
+  test('classes have the names that they have in Node', async () => {
     const real = folderWith({ ...CLASSES, 'main.mjs': CLASSES['main.mjs'].replace('console.error', 'console.log') });
     const names = execFileSync(process.execPath, [join(real, 'main.mjs')], { encoding: 'utf8' }).trim();
     expect(await printedBy(CLASSES, { test: labTest })).toEqual([names]);
-    expect(await printedBy(CLASSES, { test: labTest, edition: 8 })).toEqual([expect.stringMatching(/^_Vote/)]);
   });
 
   test('using disposes of its values', async () => {
@@ -48,10 +47,6 @@ describe.each([
     };
     const isProgram = labTest === ECHO;
     expect(await printedBy(files, { test: labTest })).toEqual(['imported false true', `entry ${isProgram}`]);
-    expect(await printedBy(files, { test: labTest, edition: 8 })).toEqual([
-      `imported ${isProgram} ${!isProgram}`,
-      expect.stringContaining('module is not defined'),
-    ]);
   });
 });
 
@@ -60,7 +55,6 @@ test('import.meta tells a program from the modules that it imports', async () =>
     `console.error('${name}', import.meta.main, import.meta.url === 'file://' + process.argv[1]);`;
   const files = { 'main.ts': `import './other.ts'; ${print('entry')}`, 'other.ts': print('imported') };
   expect(await printedBy(files, { test: ECHO })).toEqual(['imported false false', 'entry true true']);
-  expect(await printedBy(files, { test: ECHO, edition: 8 })).toEqual(['imported true true', 'entry true true']);
 });
 
 test('a failure names a delay of NaN', async () => {

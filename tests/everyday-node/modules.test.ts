@@ -18,7 +18,7 @@ describe.each([
     expect(await simulatedAnswers(moduleOfUses(), labTest)).toEqual(real);
   });
 
-  test('ES modules are strict since the eighth edition, and CommonJS is not', async () => {
+  test('ES modules are strict, and CommonJS is not', async () => {
     const mode = "(function () { return this ? 'sloppy' : 'strict'; })()";
     const files = {
       'main.ts': `import old from './old.cjs'; import modern from './modern.ts'; console.error(${mode}, modern, old); ${MAKE_RAFT}`,
@@ -26,24 +26,19 @@ describe.each([
       'modern.ts': `export default ${mode};`,
     };
     expect(await printedBy(files, { test: labTest })).toEqual(['strict strict sloppy']);
-    expect(await printedBy(files, { test: labTest, edition: 5 })).toEqual(['sloppy sloppy sloppy']);
   });
 });
 
 test('a script without imports and exports stays sloppy, and its timers and input are those of Node', async () => {
   const script = `Emitter = require('events');
     process.stdin.addListener('data', (chunk) => console.error(Buffer.isBuffer(chunk), process.stdin instanceof Emitter, typeof setTimeout(() => {})));`;
-  for (const edition of [5, 8])
-    expect(await printedBy({ 'main.js': script }, { test: ECHO, edition })).toEqual(['true true object']);
+  expect(await printedBy({ 'main.js': script }, { test: ECHO })).toEqual(['true true object']);
 });
 
-test('a timer of a lab is still a number, and an earlier edition has nothing new', async () => {
+test('a timer of a lab is a number with the methods of Node’s timers', async () => {
   const code = `const timer = setTimeout(() => {});
     console.log(typeof timer, typeof timer.unref, typeof process, typeof Buffer, typeof Promise.withResolvers); ${MAKE_RAFT}`;
   expect(await printedBy({ 'raft.ts': code })).toEqual(['number function object function function']);
-  expect(await printedBy({ 'raft.ts': code }, { edition: 5 })).toEqual([
-    'number undefined undefined undefined undefined',
-  ]);
 });
 
 test('a program keeps its own polyfill when ours are loaded', async () => {

@@ -18,7 +18,7 @@ function printed(value: Value): string {
 export async function expectValuesAsPrinted(env: Record<string, string> = {}): Promise<SeenRun> {
   const folder = folderWith({});
   cpSync(packagePath('tests', 'go', 'values'), folder, { recursive: true });
-  const seen = await pageDataOf('1/echo@1v9', folder, env);
+  const seen = await pageDataOf('1/echo@1', folder, env);
   const { record, code } = seen;
   const steps = record.steps.filter(({ prints }) => prints !== undefined);
   expect(steps.map(({ prints }) => prints?.length)).toEqual(Array(12).fill(41));

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { EDITION } from '../../../src/base/edition.ts';
 import { findRun } from '../../../src/cli/find-run.ts';
 import { readFlags } from '../../../src/cli/go/go-test-flags.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
@@ -56,24 +57,21 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('a handout’s o
   test('run on the machine that the option or the variable names, and replay on that of their token', async () => {
     const [native] = await runsOf('test', 'TestWrong');
     const [wasm] = await runsOf('test', 'TestWrong', '--machine', 'wasm');
-    expect([native?.edition, wasm?.edition]).toEqual([9, 9]);
+    expect([native?.edition, wasm?.edition]).toEqual([EDITION, EDITION]);
     expect(native?.digest).not.toBe(wasm?.digest);
-    expect(await runsOf('replay', 'kv/TestWrong@1v9-wasm')).toMatchObject([{ digest: wasm?.digest }]);
+    expect(await runsOf('replay', `kv/TestWrong@1v${EDITION}-wasm`)).toMatchObject([{ digest: wasm?.digest }]);
     vi.stubEnv('LABS_MACHINE', 'wasm');
     expect(await runsOf('test', 'TestWrong')).toMatchObject([{ digest: wasm?.digest }]);
-    expect(await runsOf('replay', 'kv/TestWrong@1v9')).toMatchObject([{ digest: native?.digest }]);
+    expect(await runsOf('replay', `kv/TestWrong@1v${EDITION}`)).toMatchObject([{ digest: native?.digest }]);
   });
 
-  test('have replay lines that name their edition, and a line without one is that of 0.6.0', async () => {
-    const line = '-run ^TestWrong$ -seed 1 -machine native';
-    const editionOf = (words: string) => readFlags(words.split(' '), {}).edition;
-    const others = [`${line} -edition 7`, '-edition 6', '-seed 1 -machine native', line.replace('native', 'wasm')];
-    expect([line, `./kv ${line} -v`, ...others].map(editionOf)).toEqual([6, 6, 7, 6, 9, 5]);
-    expect(readFlags(line.split(' '), {}).notes).toEqual([expect.stringContaining('add -edition 9')]);
-    expect(() => editionOf('-edition 99')).toThrow('needs edition 99');
-    expect(() => editionOf('-edition 5')).toThrow("-edition expects 6, 7, 8 or 9 with -machine native, but got '5'");
+  test('have replay lines that name their edition, and a line of another one gets a note', async () => {
+    const notesOf = (words: string) =>
+      readFlags(`-run ^TestWrong$ -seed 1 -machine native${words}`.split(' '), {}).notes;
+    expect(['', ` -edition ${EDITION}`].map(notesOf)).toEqual([[], []]);
+    expect(notesOf(' -edition 7')).toEqual([expect.stringContaining('edition 7')]);
     const { stdout } = await labs(['go', 'test', '-run', 'Wrong'], { cwd: join(cwd, 'handout', 'kv') });
-    expect(stdout).toContain('-seed 1 -machine native -edition 9\n');
+    expect(stdout).toContain(`-seed 1 -machine native -edition ${EDITION}\n`);
   });
 
   test('offer the other machine where that of a token is absent', ({ onTestFinished }) => {
@@ -81,8 +79,8 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('a handout’s o
     const { platform } = process;
     onTestFinished(() => void Object.defineProperty(process, 'platform', { value: platform }));
     Object.defineProperty(process, 'platform', { value: 'darwin' });
-    expect(() => findRun(course, 'kv/TestWrong@7v9')).toThrow(
-      expect.objectContaining({ code: 'no-machine', hint: expect.stringContaining('kv/TestWrong@7v9-wasm') }),
+    expect(() => findRun(course, `kv/TestWrong@7v${EDITION}`)).toThrow(
+      expect.objectContaining({ code: 'no-machine', hint: expect.stringContaining(`kv/TestWrong@7v${EDITION}-wasm`) }),
     );
   });
 
@@ -122,7 +120,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('a handout’s o
     vi.stubEnv('LABS_MACHINE', 'wasm');
     const verified = await labs(['verify', 'run', '--student', 'ann', ...QUIETLY], { cwd });
     expect(verified.exitCode, verified.stdout).toBe(0);
-    expect(verified.stdout.match(/labs replay \S+/g)).toEqual(['labs replay kv/TestWrong@1v9']);
+    expect(verified.stdout.match(/labs replay \S+/g)).toEqual([`labs replay kv/TestWrong@1v${EDITION}`]);
     expect((await labs(['grade', 'class', '--out', 'run', ...QUIETLY], { cwd })).exitCode).toBe(0);
     await labs(['regrade', 'run', '--recount', ...QUIETLY], { cwd });
     expect(gradesIn(cwd, 'run-2').submissions).toEqual(gradesIn(cwd, 'run').submissions);

@@ -64,7 +64,7 @@ describe.skipIf(lacksMachine)('labs go test -holds', () => {
     expect(stdout).toContain('failed in 0 of 60 runs');
   });
 
-  test.each(['-machine wasm', '-edition 6', '-real-clock'])('is refused with %s', async (flag) => {
+  test.each(['-machine wasm', '-real-clock'])('is refused with %s', async (flag) => {
     const { exitCode, stderr } = await type(`labs go test -holds ${flag}`);
     expect(exitCode).toBe(2);
     expect(stderr).toContain(flag);

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { EDITION } from '../../../src/base/edition.ts';
 import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { folderWith, folderWithLabs } from '../../cli/labs.ts';
 import { gradesIn } from '../../example-class.ts';
@@ -94,7 +95,7 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('on a user’s
     expect(type(`./no-memfd ${GO_TEST} -machine native`)).toMatch(/^2: error: .*memfd_create.*--machine wasm/s);
     const report = type('./no-memfd labs test --reporter json');
     expect(report).toMatch(/^0: .*memfd_create.*"machine": "wasm"/s);
-    expect(report).toContain('"edition": 9');
+    expect(report).toContain(`"edition": ${EDITION}`);
     expect(type('./no-memfd labs doctor --go')).toMatch(/poor +go tests .*memfd_create/s);
   });
 

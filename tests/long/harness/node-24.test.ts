@@ -44,7 +44,7 @@ test.skipIf(!existsSync(NODE_24) || !HAS_SANDBOX)(
     for (const node of [process.execPath, NODE_24]) {
       for (const host of ['vm', 'process']) {
         const [run] = reportedRuns(
-          await labs(['replay', '2A/initial-election@1v9', '--host', host, '--reporter', 'json'], { cwd, node }),
+          await labs(['replay', '2A/initial-election@1', '--host', host, '--reporter', 'json'], { cwd, node }),
         );
         expect(run.failure.message).toContain('"saved"');
         digests.add(run.digest);

@@ -31,7 +31,7 @@ export function makeRaft(env) {
 }
 `,
 });
-const explain = (...args: string[]) => labs(['explain', '2A/initial-election@1v9', ...args], { cwd });
+const explain = (...args: string[]) => labs(['explain', '2A/initial-election@1', ...args], { cwd });
 const printing = (...prints: string[]) => prints.flatMap((print) => ['--print', print]);
 const shown = async (...args: string[]) => (await explain(...args)).stdout.replaceAll(/\b[\da-f]{8}\b/g, 'DIGEST');
 
@@ -124,7 +124,7 @@ test('--var follows a local variable of TypeScript', async () => {
 
 test('a quoted condition of TypeScript names the operand that decided', async () => {
   const source = readFileSync(join(cwd, 'raft.ts'), 'utf8').replace('isLate) log', 'isLate)\n    log');
-  const { stdout } = await labs(['explain', '2A/initial-election@1v9'], { cwd: folderWith({ 'raft.ts': source }) });
+  const { stdout } = await labs(['explain', '2A/initial-election@1'], { cwd: folderWith({ 'raft.ts': source }) });
   expect(stdout).toContain('isLate = true');
   expect(stdout.match(/tick\(new Log/g)).toHaveLength(1);
 });

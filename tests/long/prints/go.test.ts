@@ -1,6 +1,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { EDITION } from '../../../src/base/edition.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { labs } from '../../cli/in-process.ts';
@@ -23,7 +24,7 @@ describe.skipIf(!hasGo())('a panic at an index that is in a local variable', () 
     ],
   });
   const place = placeOf(cwd, 'raft/replication.go', 'entries[prev:]');
-  const explain = (...args: string[]) => labs(['explain', '2B/basic-agree@1v9', ...args], { cwd });
+  const explain = (...args: string[]) => labs(['explain', '2B/basic-agree@1', ...args], { cwd });
 
   test('is quoted with that variable and the length', async () => {
     expect((await explain()).stdout).toMatch(/\[prev:\].*\n.* \^{4} 5, with len\(rf\.log\.entries\) = \d/);
@@ -64,7 +65,7 @@ describe.skipIf(!hasGo())('a quoted condition', () => {
       ],
       'raft/commit.go': 'package raft\n\nfunc (rf *Raft) commit(n int) {\n\trf.commitIndex = n\n}\n',
     });
-    const { stdout } = await labs(['explain', '2B/fail-agree@1v9'], { cwd });
+    const { stdout } = await labs(['explain', '2B/fail-agree@1'], { cwd });
     expect(stdout).toMatch(/if count > len\(rf\.peers\)\/2 .*\n.* ─{23} false, with count = 1/);
   });
 
@@ -75,20 +76,20 @@ describe.skipIf(!hasGo())('a quoted condition', () => {
         'upToDate := args.LastLogIndex > rf.log.lastIndex()\n\tif !(args.Term == rf.currentTerm && isFree && upToDate) {',
       ],
     });
-    expect((await labs(['explain', '2A/initial-election@1v9'], { cwd })).stdout).toMatch(
+    expect((await labs(['explain', '2A/initial-election@1'], { cwd })).stdout).toMatch(
       /&& upToDate\).*\n.* ─{8} false/,
     );
   });
 });
 
-test.skipIf(!hasGo()).each(whyNoNativeMachine() ? ['v5'] : ['v5', 'v6', 'v7', 'v8', 'v9'])(
+test.skipIf(!hasGo()).each(whyNoNativeMachine() ? ['-wasm'] : ['-wasm', ''])(
   'a test of the course takes prints, too: %s',
-  async (edition) => {
+  async (machine) => {
     const cwd = folderWith({});
     cpSync(packagePath('tests', 'go', 'council'), cwd, { recursive: true });
     const print = `${placeOf(cwd, 'council/council.go', 'I chair era')} 6 * 7`;
     const { stdout } = await labs(
-      ['explain', `council/TestUnfair@1${edition}`, '--course', 'handout', '--print', print],
+      ['explain', `council/TestUnfair@1v${EDITION}${machine}`, '--course', 'handout', '--print', print],
       { cwd },
     );
     expect(stdout).toMatch(/server 2 {2}council\.go:\d+ 6 \* 7 = 42\n.*This is the same run/s);
@@ -130,7 +131,7 @@ outer:
   });
   const lines = ['5', '6 f', '9', '9 k', '10 v, ok', '12', '16', '17', '18 got', '19', '22 x', '25', '26'];
   const prints = lines.flatMap((line) => ['--print', `forms.go:${line}`]);
-  const { stdout, stderr } = await labs(['explain', '2A/initial-election@1v9', '-v', ...prints], { cwd });
+  const { stdout, stderr } = await labs(['explain', '2A/initial-election@1', '-v', ...prints], { cwd });
   expect(stdout, stderr).toContain('This is the same run');
   expect(stdout.match(/forms\.go.*/g)?.join('\n')).toMatchInlineSnapshot(`
     "forms.go:5 n = 1

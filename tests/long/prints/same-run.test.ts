@@ -73,26 +73,22 @@ func now() time.Time { return time.Now() }
   const expressions = ['names', 'shown()', 'map[int]int{1: 2}', 'now()', 'jitter()', 'names[0][9]'];
 
   test.each(SEEDS)('keep a run with maps and holds (seed %i)', async (seed) => {
-    const replay = await replayIn(folder, `2B/rejoin@${seed}v9~holds.${seed}`);
-    expect(replay.run.digest).not.toBe((await replayIn(folder, `2B/rejoin@${seed}v9`)).run.digest);
+    const replay = await replayIn(folder, `2B/rejoin@${seed}~holds.${seed}`);
+    expect(replay.run.digest).not.toBe((await replayIn(folder, `2B/rejoin@${seed}`)).run.digest);
     const lines = await linesOfSameRun(seed, replay, expressions);
     expect(lines).toContain('names = {0: "a", 1: "b", 2: "c"}');
     expect(lines).toContain('shown() = "map[0:a 1:b 2:c]"');
     expect(lines).toContain('names[0][9] panics: runtime error: index out of range [9] with length 1');
   });
 
-  test('keep the run of a released token', async () => {
-    expect(await linesOfSameRun(4, await replayIn(folder, '2B/rejoin@1v4'), ['names'])).toContain('names = {');
-  });
-
   test('keep a run that is built and made in the sandbox', async () => {
-    const replay = await replayIn(folder, '2B/basic-agree@1v9', true);
+    const replay = await replayIn(folder, '2B/basic-agree@1', true);
     expect(await linesOfSameRun(5, replay, expressions)).toContain('names = {');
   });
 });
 
 test.each(SEEDS)('prints at drawn lines of TypeScript keep the run (seed %i; with 3, in the sandbox)', async (seed) => {
-  const replay = await replayIn(packagePath('reference', 'labs'), `2B/rejoin@${seed}v9`, seed === 3);
+  const replay = await replayIn(packagePath('reference', 'labs'), `2B/rejoin@${seed}`, seed === 3);
   const lines = await linesOfSameRun(seed, replay, ['new Map([[1, [2]]])', 'Date.now()', 'process.argv', 'nowhere']);
   expect(lines).toContain('new Map([[1, [2]]]) = {1: [2]}');
   // A print sees the simulated process, and not ours.

@@ -53,7 +53,7 @@ describe.skipIf(!hasGo())('holds of goroutines', () => {
     expect(failed.failure?.property).toBe('only leaders send entries');
     expect(codeAt(cwd, failed.failure?.actual ?? '')).toContain('// the gap');
 
-    const token = `2B/swarm@${failed.seed}v11~holds.1`;
+    const token = `2B/swarm@${failed.seed}~holds.1`;
     const screen = await labs(['explain', token], { cwd });
     expect(codeAt(cwd, /pauses goroutine .*/.exec(screen.stdout)?.[0] ?? '')).toContain('// the gap');
     const explained = await labs(['explain', token, '--all'], { cwd });
@@ -104,7 +104,7 @@ describe.skipIf(!hasGo())('holds of goroutines', () => {
 });
 
 describe.skipIf(!hasGo())('Kill', () => {
-  const TOKEN = '2C/persist-1@1v9';
+  const TOKEN = '2C/persist-1@1';
 
   test('is called at a crash; a later panic and a race with it are findings, and the run stays the same', async () => {
     const cwd = changedReference({

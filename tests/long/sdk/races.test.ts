@@ -107,7 +107,7 @@ describe.skipIf(!hasGo())('the race detector', () => {
                      118 │     rf.persist()
                      119 │   }
         noticed    event N
-        replay     labs replay 2A/initial-election@1v9 --race --go 1.x
+        replay     labs replay 2A/initial-election@1v12 --race --go 1.x
         hint       a read needs the lock, too, even in a condition or in the arguments of DPrintf. Copy the value into a local variable while you hold the lock; a copy of a slice still shares its elements
         ungraded   the course’s grading does not look for data races
         same in    2 more tests show this: 2A/re-election, 2A/many-elections
@@ -140,7 +140,7 @@ describe.skipIf(!hasGo())('the race detector', () => {
   });
 
   test('labs explain marks the lines of both accesses', async () => {
-    const { stdout } = await labs(['explain', `${ELECTION}@1v9`, '--race'], { cwd: racy });
+    const { stdout } = await labs(['explain', `${ELECTION}@1`, '--race'], { cwd: racy });
     expect(stdout).toMatch(/✓ .* writes rf\.currentTerm while it holds rf\.mu\s+\[\S+\.go:\d+\]/);
     expect(stdout).toMatch(/✗ .* reads rf\.currentTerm without a lock.*\s29 │ +term := rf\.currentTerm/s);
   });

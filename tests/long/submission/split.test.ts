@@ -61,7 +61,7 @@ describe.skipIf(!hasGo())('a split module', () => {
       const env = { LABS_GO_REWRITE };
       const args = ['test', '2A/re-election', '--seeds', '1', '--jobs', '1', '--reporter', 'json'];
       const [{ digest, failure, findings }] = JSON.parse((await labs(args, { cwd, env })).stdout).parts[0].tests;
-      const { stdout: explanation } = await labs(['explain', '2A/re-election@1v9'], { cwd, env });
+      const { stdout: explanation } = await labs(['explain', '2A/re-election@1'], { cwd, env });
       return { digest, failure, findings, explanation };
     };
     const split = await seenWith('on');

@@ -18,13 +18,7 @@ export interface NodeRealm {
 }
 
 /** @param before code that runs before the prelude, to imitate another version of Node. */
-export function bootNode({
-  seed = 'seed',
-  logs = false,
-  nowMs = 0,
-  before = '',
-  hasEverydayNode = true,
-} = {}): NodeRealm {
+export function bootNode({ seed = 'seed', logs = false, nowMs = 0, before = '' } = {}): NodeRealm {
   const context = vm.createContext(vm.constants.DONT_CONTEXTIFY, { codeGeneration: { strings: false, wasm: false } });
   vm.runInContext(before, context);
   const realm = script.runInContext(context) as Realm;
@@ -33,7 +27,7 @@ export function bootNode({
     context,
   );
   const options = { program: 'idle', options: {}, state: '', snapshot: '' };
-  realm.boot(bundle, JSON.stringify({ ...options, seed: bootSeed(seed), nowMs, logs, hasEverydayNode }));
+  realm.boot(bundle, JSON.stringify({ ...options, seed: bootSeed(seed), nowMs, logs }));
   return { evaluate: (code) => vm.runInContext(code, context, { filename: 'program.js' }), realm };
 }
 

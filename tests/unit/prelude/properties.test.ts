@@ -34,6 +34,15 @@ check(
 );
 
 check(
+  'a stream of bytes is decoded as in Node',
+  fc.property(fc.string({ unit: fc.constantFrom('a', '\n', 'é', '€', '😀', '\uFEFF') }), fc.nat(9), (text, at) => {
+    const data = [...Buffer.from(text)];
+    const [first, rest] = [data.slice(0, at), data.slice(at)].map((part) => `new Uint8Array(${literal(part)})`);
+    agrees(`((decoder) => decoder.decode(${first}, { stream: true }) + decoder.decode(${rest}))(new TextDecoder())`);
+  }),
+);
+
+check(
   'a fatal decoder accepts what Node accepts',
   fc.property(nearlyText, (data) =>
     agrees(`new TextDecoder('utf-8', { fatal: true }).decode(new Uint8Array(${literal(data)}))`),

@@ -12,13 +12,8 @@ test.each(ABSENT)('a node has no %s', (name) => {
   expect(evaluate(`typeof ${name} + ('${name}' in globalThis)`)).toBe('undefinedfalse');
 });
 
-const EARLIER = { hasEverydayNode: false };
-
-test('the eighth edition adds four globals, and each loads on its first use', () => {
-  const globalsOf = (options) => bootNode(options).evaluate('Object.getOwnPropertyDescriptors(globalThis)');
-  const before = globalsOf(EARLIER);
-  const added = Object.entries(globalsOf({})).filter(([name]) => !(name in before));
-  expect(added.map(([name, { get }]) => get && name).sort()).toEqual(['Buffer', 'Float16Array', 'Iterator', 'process']);
+test.each(['Buffer', 'Float16Array', 'Iterator', 'process'])('%s loads on its first use', (name) => {
+  expect(bootNode().evaluate(`typeof Object.getOwnPropertyDescriptor(globalThis, '${name}').get`)).toBe('function');
 });
 
 test('loading the libraries draws no random number', () => {
@@ -27,10 +22,10 @@ test('loading the libraries draws no random number', () => {
   expect(bootNode().evaluate(loading + draw)).toBe(bootNode().evaluate(draw));
 });
 
-test('a node of an earlier edition has these globals and no others', () => {
-  const names = bootNode(EARLIER).evaluate('Object.getOwnPropertyNames(globalThis).sort().join(" ")');
+test('a node has these globals and no others', () => {
+  const names = bootNode().evaluate('Object.getOwnPropertyNames(globalThis).sort().join(" ")');
   expect(names).toMatchInlineSnapshot(
-    `"AbortController AbortSignal AggregateError Array ArrayBuffer BigInt BigInt64Array BigUint64Array Boolean CustomEvent DOMException DataView Date Error EvalError Event EventTarget Float32Array Float64Array Function Infinity Int16Array Int32Array Int8Array JSON Map Math NaN Number Object Promise Proxy RangeError ReferenceError Reflect RegExp Set String Symbol SyntaxError TextDecoder TextEncoder TypeError URIError URL URLSearchParams Uint16Array Uint32Array Uint8Array Uint8ClampedArray WeakMap WeakSet atob btoa clearImmediate clearInterval clearTimeout console crypto decodeURI decodeURIComponent encodeURI encodeURIComponent escape eval globalThis isFinite isNaN parseFloat parseInt performance queueMicrotask setImmediate setInterval setTimeout structuredClone undefined unescape"`,
+    `"AbortController AbortSignal AggregateError Array ArrayBuffer BigInt BigInt64Array BigUint64Array Boolean Buffer CustomEvent DOMException DataView Date Error EvalError Event EventTarget Float16Array Float32Array Float64Array Function Infinity Int16Array Int32Array Int8Array Iterator JSON Map Math NaN Number Object Promise Proxy RangeError ReferenceError Reflect RegExp Set String Symbol SyntaxError TextDecoder TextEncoder TypeError URIError URL URLSearchParams Uint16Array Uint32Array Uint8Array Uint8ClampedArray WeakMap WeakSet atob btoa clearImmediate clearInterval clearTimeout console crypto decodeURI decodeURIComponent encodeURI encodeURIComponent escape eval globalThis isFinite isNaN parseFloat parseInt performance process queueMicrotask setImmediate setInterval setTimeout structuredClone undefined unescape"`,
   );
 });
 
@@ -96,11 +91,11 @@ test('the walk finds a host object that was let in', () => {
 });
 
 test('a node that uses no web global loads none', () => {
-  const names = bootNode(EARLIER).evaluate(
+  const names = bootNode().evaluate(
     `Object.entries(Object.getOwnPropertyDescriptors(globalThis)).filter(([, { get }]) => get).map(([name]) => name).sort().join(' ')`,
   );
   expect(names).toMatchInlineSnapshot(
-    `"AbortController AbortSignal CustomEvent DOMException Event EventTarget TextDecoder TextEncoder URL URLSearchParams atob btoa crypto structuredClone"`,
+    `"AbortController AbortSignal Buffer CustomEvent DOMException Event EventTarget Float16Array Iterator TextDecoder TextEncoder URL URLSearchParams atob btoa crypto process structuredClone"`,
   );
 });
 
@@ -109,7 +104,7 @@ test('a program may replace a web global', () => {
 });
 
 test('the language is the same in every version of Node', () => {
-  const members = bootNode(EARLIER).evaluate(`
+  const members = bootNode().evaluate(`
     Object.getOwnPropertyNames(globalThis).sort().flatMap((name) => {
       const { [name]: value } = globalThis;
       if (value === globalThis || (typeof value !== 'object' && typeof value !== 'function')) return [];
