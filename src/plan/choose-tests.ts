@@ -33,23 +33,8 @@ export function chooseTests(parts: readonly string[], run: string | undefined, w
   return chosen.every((test) => all.includes(test)) ? idsOf(chosen) : [...named, ...idsOf(chosen)];
 }
 
-function allParts(workspace: Workspace): string[] {
-  const {
-    config: { course },
-    submission,
-  } = workspace;
-  return expandParts(course, submission.partsIn(course)).filter((part) => isExpected(part, workspace));
-}
-
-/**
- * False for Lab 2 of 2024 if a submission has no code for it. The first versions of `labs` had neither tests nor a stub for
- * this lab, and a workspace that passed everything then must still pass.
- */
-export function isExpected(part: string, { config: { course, entries }, submission }: Workspace): boolean {
-  const lab = 'kvappend';
-  if (!course.parts.some(({ id, name }) => id === part && name === lab)) return true;
-  if (submission.courseId !== undefined) return submission.partsIn(course).includes(part);
-  return (entries[lab] ?? conventionalModule(submission.folder, lab)) !== undefined;
+function allParts({ config: { course }, submission }: Workspace): string[] {
+  return expandParts(course, submission.partsIn(course));
 }
 
 /** The tests of the Go package in which the user stands, or else of the labs that are begun. */

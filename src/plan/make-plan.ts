@@ -8,7 +8,7 @@ import { HANDOUT_COURSE } from '../labs/courses/original-course.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import { partOf } from '../testkit/lab-test/lab-test.ts';
 import type { PlannedRun } from '../verdict/planned-run.ts';
-import { chooseTests, isExpected } from './choose-tests.ts';
+import { chooseTests } from './choose-tests.ts';
 import { Gate } from './gate.ts';
 import { ALL_BEGUN, notBegun } from './not-begun.ts';
 import { noteYear } from './note-year.ts';
@@ -103,11 +103,9 @@ function hasCode(choice: Choice | LabsError): boolean {
   return choice.tests.some(({ id }) => present.includes(partOf(id)));
 }
 
-function requiredNames(typed: readonly string[], { assignment }: TestOptions, workspace: Workspace): string[] {
-  const { config } = workspace;
+function requiredNames(typed: readonly string[], { assignment }: TestOptions, { config }: Workspace): string[] {
   const named = [...typed, ...(assignment === undefined ? [] : findAssignment(config, assignment).parts)];
-  const isNamed = named.length > 0 || config.ci.parts !== undefined;
-  return requiredParts(named, config).filter((part) => isNamed || isExpected(part, workspace));
+  return requiredParts(named, config);
 }
 
 function forTest({ tests, names, options }: Choice, setting: Setting): Selection {

@@ -20,9 +20,6 @@ export interface DoctorOptions {
   go?: boolean;
 }
 
-/** The names with which two checks were released, and by which scripts know them. */
-const JSON_NAMES: Readonly<Record<string, string>> = { sandbox: 'jail', computer: 'machine' };
-
 /** `labs doctor` lists the features that this computer has and lacks. The exit code is 2 when tests cannot run here. */
 export async function runDoctor({ json, go }: DoctorOptions): Promise<{ text: string; exitCode: number }> {
   const needsGo = go === true || hasGoCodeNearby();
@@ -44,10 +41,7 @@ export async function runDoctor({ json, go }: DoctorOptions): Promise<{ text: st
     ...(needsGo ? [checkGoMachine()] : untried('go tests')),
   ];
   const exitCode = checks.some(({ state }) => state === 'bad') ? EXIT.usage : EXIT.passed;
-  if (json) {
-    const named = checks.map((check) => ({ ...check, name: JSON_NAMES[check.name] ?? check.name }));
-    return { text: `${JSON.stringify({ version: 1, checks: named }, null, 2)}\n`, exitCode };
-  }
+  if (json) return { text: `${JSON.stringify({ version: 1, checks }, null, 2)}\n`, exitCode };
   const paint = { good: chalk.green('good'), poor: chalk.yellow('poor'), bad: chalk.red('bad ') };
   const line = ({ name, state, detail }: Check) =>
     `${wrapText(`${paint[state]}  ${name.padEnd(18)} `, detail, windowColumns(), 25)}\n`;

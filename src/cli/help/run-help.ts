@@ -13,11 +13,6 @@ import { type Topic, topicsCalled, topicsMentioning, topicsOf } from './topics.t
 
 /** Longer lines are hard to read, however wide the window is. */
 const COLUMNS_MAX = 100;
-/** The name and the path that a page had in a release still lead to its text. */
-const MOVED_PAGES = [
-  ['internals/search', 'reference/search'],
-  [/^(docs\/)?(teaching\/)?(regrading|exports)(\.md)?$/i, 'teaching/grading'],
-] as const;
 
 /** Runs `labs help`. A command comes before a page of the same name. @throws LabsError if no page has the words. */
 export function runHelp(words: readonly string[], options: { course?: string }, program: Command): void {
@@ -30,9 +25,8 @@ export function runHelp(words: readonly string[], options: { course?: string }, 
   const course = options.course === undefined ? courseHere() : findCourse(options.course);
   const topics = topicsFor(program, course);
   const phrase = words.join(' ');
-  const name = MOVED_PAGES.reduce((path, [from, to]) => path.replace(from, to), words.join('-'));
   const [page, ...others] = new Set([
-    ...topicsCalled(topics, name),
+    ...topicsCalled(topics, words.join('-')),
     ...labsOf(course, phrase).flatMap((lab) => topicsCalled(topics, `instructions/${lab}`)),
   ]);
   if (page === undefined) {
