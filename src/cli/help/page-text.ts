@@ -19,7 +19,7 @@ export function pageText(page: Topic, topics: readonly Topic[], columns: number)
     if (file === '') return '';
     const path = posix.join(posix.dirname(page.path), file);
     const topic = topics.find((each) => each.path === path);
-    if (topic === undefined) return ` (${page.path.startsWith('docs/') ? packagePath(path) : path})`;
+    if (topic === undefined) return ` (${page.path.startsWith('instructions/') ? path : packagePath(path)})`;
     linksToTopic = true;
     return ` ${chalk.cyan(`[${topic.name}]`)}`;
   }

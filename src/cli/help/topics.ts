@@ -16,13 +16,15 @@ export interface Topic {
   markdown: string;
 }
 
-const INDEXES: Readonly<Record<string, string>> = {
+/** The pages that are not named after their files. */
+const NAMES: Readonly<Record<string, string>> = {
+  'CHANGELOG.md': 'upgrading',
   'docs/README.md': 'manual',
   'instructions/README.md': 'instructions',
 };
 
 /** Of two pages with one name, that for more readers keeps the short name. */
-const FOLDERS = ['docs', 'instructions', 'docs/guide', 'docs/teaching', 'docs/reference', 'docs/internals'];
+const FOLDERS = ['docs', 'instructions', 'docs/guide', 'docs/teaching', 'docs/reference', 'docs/internals', '.'];
 
 /**
  * The pages of the manual, and the instructions for a course's labs.
@@ -30,7 +32,7 @@ const FOLDERS = ['docs', 'instructions', 'docs/guide', 'docs/teaching', 'docs/re
  * @param commands the names of the commands, which no page can have.
  */
 export function topicsOf(course: Course, commands: readonly string[]): Topic[] {
-  const manual = filesBelow(packagePath(), 'docs').filter((path) => path.endsWith('.md'));
+  const manual = [...filesBelow(packagePath(), 'docs').filter((path) => path.endsWith('.md')), 'CHANGELOG.md'];
   const rank = ({ path }: { path: string }): number => FOLDERS.indexOf(posix.dirname(path));
   const pages = [
     ...manual.map((path) => ({ path, text: readFileSync(packagePath(path), 'utf8') })),
@@ -38,7 +40,7 @@ export function topicsOf(course: Course, commands: readonly string[]): Topic[] {
   ].sort((a, b) => rank(a) - rank(b));
   const taken = new Set(commands);
   return pages.map(({ path, text }) => {
-    const short = INDEXES[path] ?? posix.basename(path, '.md');
+    const short = NAMES[path] ?? posix.basename(path, '.md');
     const name = taken.has(short) ? longName(path) : short;
     taken.add(name);
     const markdown = text.replaceAll('\r', '').replaceAll(/^<!--.*?-->\n/gms, '');
@@ -48,7 +50,7 @@ export function topicsOf(course: Course, commands: readonly string[]): Topic[] {
 
 /** The pages that a word may mean, the best first. A path from an error message, such as `docs/guide/go.md`, works too. */
 export function topicsCalled(topics: readonly Topic[], word: string): Topic[] {
-  const wanted = longName(word.toLowerCase());
+  const wanted = longName(word);
   return topics.filter(({ name, path }) => [name, longName(path), posix.basename(path, '.md')].includes(wanted));
 }
 
@@ -68,5 +70,8 @@ export function topicsMentioning(topics: readonly Topic[], phrase: string): Topi
 }
 
 function longName(path: string): string {
-  return path.replace(/^docs\//, '').replace(/\.md$/, '');
+  return path
+    .toLowerCase()
+    .replace(/^docs\//, '')
+    .replace(/\.md$/, '');
 }
