@@ -24,7 +24,7 @@ export function overridesForAnyConfig(isGo: boolean): ReplayContext['overrides']
   return isGo ? ['suite', 'strict', 'race'] : ['suite', 'strict'];
 }
 
-/** The command that repeats a run: the same test, seed and edition, under the same policy. */
+/** The command that repeats a run: the same test and seed, under the same policy. */
 export function replayLine(
   plannedRun: PlannedRun,
   context: ReplayContext,
