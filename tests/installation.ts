@@ -3,10 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { packagePath } from '../src/base/package-path.ts';
-import { findToolchain } from '../src/submission/go/toolchain.ts';
 import { folderWith } from './cli/labs.ts';
-import { hasGo } from './go/has-go.ts';
-import { oldFolders, releasedRuns } from './old-data.ts';
 
 /** The first line of a page that begins with these words. */
 export function documented(start: string, page = 'README.md'): string {
@@ -51,14 +48,4 @@ export function installation(home = folderWith({})) {
   }
 
   return { prefix, installed: join(prefix, 'lib', 'node_modules', 'labs-6824'), env, type, succeed, install };
-}
-
-/** Replays a token of each edition with an installed labs: in Go if its version is there, and otherwise in TypeScript. */
-export function expectReleasedRuns(type: (line: string, cwd: string) => string): void {
-  const folderAt = oldFolders();
-  const installedGo = hasGo() ? findToolchain().version : undefined;
-  const runs = [installedGo, undefined].flatMap((version) => releasedRuns().filter(({ go }) => go === version));
-  const chosen = runs.filter((run) => run === runs.find(({ edition }) => edition === run.edition));
-  for (const { command, folder, result } of chosen)
-    expect(type(`labs ${command}`, folderAt(folder)), command).toContain(`"digest": "${result.digest}"`);
 }

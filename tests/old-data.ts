@@ -28,30 +28,13 @@ export function oldFolders(): (path: string) => string {
   };
 }
 
-/** A line of a `tokens.txt`. */
-export interface ReleasedRun {
-  /** The path for {@link oldFolders}. That folder has the code as it was in the release. */
-  folder: string;
-  /** The arguments of `labs`. */
-  command: string;
-  edition: number;
-  /** The version of Go that the digest needs; undefined for TypeScript. */
-  go: string | undefined;
-  result: { status: string; digest: string };
-}
-
-export function releasedRuns(): ReleasedRun[] {
-  const lists = filesBelow(OLD_DATA).filter((path) => path.endsWith('/tokens.txt'));
+/** The lines of all lists of tokens in a copy of a release's data. */
+export function storedTokens(copy: string): { folder: string; token: string; options: string[] }[] {
+  const lists = filesBelow(copy).filter((path) => posix.basename(path) === 'tokens.txt');
   return lists.flatMap((path) =>
-    (readFileSync(join(OLD_DATA, path), 'utf8').match(/^[^#\n].*/gm) ?? []).map((line) => {
-      const [token = '', status = '', digest = '', options = ''] = line.split('\t');
-      return {
-        folder: posix.dirname(path),
-        command: `replay ${token} ${options} --reporter json`,
-        edition: Number(/@\d+v(\d+)/.exec(token)?.[1] ?? 3),
-        go: /--go (\S+)/.exec(options)?.[1],
-        result: { status, digest },
-      };
+    (readFileSync(join(copy, path), 'utf8').match(/^[^#\n].*/gm) ?? []).map((line) => {
+      const [token = '', , , options = ''] = line.split('\t');
+      return { folder: join(copy, posix.dirname(path)), token, options: options.match(/\S+/g) ?? [] };
     }),
   );
 }

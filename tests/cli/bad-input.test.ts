@@ -93,7 +93,7 @@ describe('bad input gets a clear error and exit 2', () => {
   it('a bad token', async () => {
     expect(await refusal('replay', '2B/backup@')).toMatchInlineSnapshot(`
       "error: '2B/backup@' is not a replay token
-      hint:  expected a test and a seed, such as raft/log/backup@17v9; the replay line of a failure has one"
+      hint:  expected a test and a seed, such as raft/log/backup@17; the replay line of a failure has one"
     `);
     expect(await refusal('replay', '2B/bakcup@3')).toContain("did you mean '2B/backup'?");
   });

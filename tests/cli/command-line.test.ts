@@ -79,9 +79,8 @@ test('without code, labs test says where to go', () => {
   expect(() => planned([], folderWith({ 'notes.txt': '' }))).toThrow('there is no code for a lab of 6.5840 (2026) in ');
 });
 
-test('all labs of 2024 include its Lab 2 only where there is code for it', () => {
-  expect(partsOf(planned(['all'], folderWith({ 'raft.ts': '' }), '2024'))).toMatch(/^1 3A /);
-  expect(partsOf(planned(['all'], folderWith({ 'kvappend.ts': '' }), '2024'))).toMatch(/^1 2 3A /);
+test('all labs of 2024 include its Lab 2, even without code for it', () => {
+  expect(partsOf(planned(['all'], folderWith({ 'raft.ts': '' }), '2024'))).toMatch(/^1 2 3A /);
 });
 
 test.each(['utf8', 'utf16le'] as const)('a wrong key of a config in %s has its line', (encoding) => {
@@ -104,7 +103,9 @@ test('the list, too, tells one mistake once', async () => {
   const { stdout } = await labs(['test', '2A', '--seeds', '1', '--jobs', '1', '--reporter', 'list'], { cwd });
   expect(stdout.match(/^FAIL /gm)).toHaveLength(1);
   expect(stdout).toMatch(/same in +\d+ more tests fail in this way \(costs \d+ points in all\): 2A\/re-election, /);
-  expect(stdout).toMatch(/\nnext: labs explain 2A\/initial-election@1v9 .*\n\nThe course’s tests: .*\n0 passed, .*\n$/);
+  expect(stdout).toMatch(
+    /\nnext: labs explain 2A\/initial-election@1v\d+ .*\n\nThe course’s tests: .*\n0 passed, .*\n$/,
+  );
 });
 
 test('the examples of --help are valid command lines', () => {

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { buggyReference, votesTwice } from '../scenario/search/buggy.ts';
 import { labs } from './in-process.ts';
+import { withEditionAsN } from './labs.ts';
 
 test('labs explain tells two votes in one term, and the line of code that gave the second', async () => {
   const cwd = buggyReference(votesTwice);
   const { stdout, exitCode } = await labs(['explain', '2A/many-elections@1', '--submission', '.'], { cwd });
   expect(exitCode).toBe(1);
-  expect(stdout.replace(/^(next| {2}or): .* explain/gm, '$1: labs explain')).toMatchInlineSnapshot(`
+  expect(withEditionAsN(stdout).replace(/^(next| {2}or): .* explain/gm, '$1: labs explain')).toMatchInlineSnapshot(`
     "The history of server.votedFor on server 6, in short (✗ the mistake):
     ✓ 843.3 ms #46  server 6  votes for candidate 3 in term 2
         923 ms                reconnect server 2, server 5, server 4
@@ -26,7 +27,7 @@ test('labs explain tells two votes in one term, and the line of code that gave t
     server 6 voted for two candidates in term 2
       place     unknown: no line of your code is proved wrong
       hint      set votedFor on every vote, including a candidate’s vote for itself; deny other candidates while it is set, and clear it only when currentTerm increases (Figure 2, RequestVote)
-    next: labs explain 2A/many-elections@1 --submission . --at 65
+    next: labs explain 2A/many-elections@1vN --submission . --at 65
       or: --all, --var NAME, --rpc WORDS, -v, --print FILE:LINE, --html FILE
     "
   `);

@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { EDITION } from '../../src/base/edition.ts';
 import { packagePath } from '../../src/base/package-path.ts';
 import type { ReportDocument, TestReport } from '../../src/report/document.ts';
 
@@ -89,6 +90,11 @@ export function folderWithLabs(): string {
 /** The output without the parts that differ between machines and runs: folders and real times. */
 export function stable(text: string, folder = ''): string {
   return (folder === '' ? text : text.replaceAll(folder, 'DIR')).replaceAll(/ {3}\d+\.\d s$/gm, '   N s').trimEnd();
+}
+
+/** A text whose tokens and `go test` lines have N for today's edition of the tests. Any other edition stays. */
+export function withEditionAsN(text: string): string {
+  return text.replaceAll(new RegExp(`(?<=@\\d+v|-edition )${EDITION}(?!\\d)`, 'g'), 'N');
 }
 
 /** A `raft.ts` whose object has only the given members. */

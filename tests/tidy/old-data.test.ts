@@ -3,33 +3,32 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { filesBelow } from '../../src/base/files-below.ts';
 import { digestOf } from '../../src/submission/cache.ts';
-import { OLD_DATA, releasedRuns } from '../old-data.ts';
+import { OLD_DATA } from '../old-data.ts';
 
 test('the fixture of a release never changes', () => {
   const rows = readdirSync(OLD_DATA).map((commit) => {
     const files = filesBelow(OLD_DATA, commit).flatMap((path) => [path, readFileSync(join(OLD_DATA, path))]);
-    const runs = releasedRuns().filter(({ folder }) => folder.startsWith(commit));
-    return `${commit}: ${digestOf(...files)}, ${runs.length} tokens`;
+    return `${commit}: ${digestOf(...files)}`;
   });
   expect(rows.sort()).toMatchInlineSnapshot(`
     [
-      "382a837b: f5233d4d20d8f66c04be473cfaeb81e9, 11 tokens",
-      "40df7da: 25a05ce7d6feeef2a26d9472721960da, 0 tokens",
-      "4d8786f9: aa2bd24c26a6dbfe5f97a079bfb6c79b, 22 tokens",
-      "691d7c12: 712c3ead4d1f4233fc6e88a6402b728d, 3 tokens",
-      "7b4447eb: 7c2a1d0c83955afcc919f48f3cd62ea5, 9 tokens",
-      "8ab10a49: 935b175883a078ae6a62f74a307609fc, 28 tokens",
-      "9250cc62: bbe8d47ee30faeecc5afe4f2b6d1407c, 8 tokens",
-      "96e7d113: 66f89e5cb731ef87950e1d0589535be5, 0 tokens",
-      "9ea96489: a79c4aac9cdfa5b8275df050805a15c8, 22 tokens",
-      "a34cba43: 0f34c696e32bd8438ccf9a6bc85cc806, 13 tokens",
-      "a9a61dd5: b87dfc366e9636f8186e6d51bea894b3, 20 tokens",
-      "ac786471: 15667b8445de3a87a7b6458148dffc3a, 23 tokens",
-      "b78110e4: 64c31cf510e04e7742e4fc4e081eeede, 15 tokens",
-      "d1f1fd21: 096fa0bbdbaeab340e294dd72de11ceb, 8 tokens",
-      "ef122b86: 104667ee22b99fa7cf5149b67b0eea58, 14 tokens",
-      "fcf94cb7: a2d9369f2115d4348eed116772432136, 24 tokens",
-      "ff4e6b4: ce96a209c16be66c81c7b4af5a3d4606, 0 tokens",
+      "382a837b: f5233d4d20d8f66c04be473cfaeb81e9",
+      "40df7da: 25a05ce7d6feeef2a26d9472721960da",
+      "4d8786f9: aa2bd24c26a6dbfe5f97a079bfb6c79b",
+      "691d7c12: 712c3ead4d1f4233fc6e88a6402b728d",
+      "7b4447eb: 7c2a1d0c83955afcc919f48f3cd62ea5",
+      "8ab10a49: 935b175883a078ae6a62f74a307609fc",
+      "9250cc62: bbe8d47ee30faeecc5afe4f2b6d1407c",
+      "96e7d113: 66f89e5cb731ef87950e1d0589535be5",
+      "9ea96489: a79c4aac9cdfa5b8275df050805a15c8",
+      "a34cba43: 0f34c696e32bd8438ccf9a6bc85cc806",
+      "a9a61dd5: b87dfc366e9636f8186e6d51bea894b3",
+      "ac786471: 15667b8445de3a87a7b6458148dffc3a",
+      "b78110e4: 64c31cf510e04e7742e4fc4e081eeede",
+      "d1f1fd21: 096fa0bbdbaeab340e294dd72de11ceb",
+      "ef122b86: 104667ee22b99fa7cf5149b67b0eea58",
+      "fcf94cb7: a2d9369f2115d4348eed116772432136",
+      "ff4e6b4: ce96a209c16be66c81c7b4af5a3d4606",
     ]
   `);
 });

@@ -78,7 +78,7 @@ test('explain, replay and shrink take a number or a test of the last report', as
   };
   expect(await told('explain')).toContain('no test has run for this folder yet');
   await report(cwd, ...TESTS);
-  expect(await told('explain')).toMatch(/^next: .* explain 1\/wc@1v9 /m);
+  expect(await told('explain')).toMatch(/^next: .* explain 1\/wc@1v\d+ /m);
   expect(await told('replay', '2')).toContain('FAIL 2C/figure-8-commit');
   expect(await told('replay', 'TestInitialElection2A')).toContain('1 passed, 0 failed');
   expect(await told('shrink', '--runs', '1')).toContain('labs replay 1-wc@1.json');

@@ -6,7 +6,7 @@ import { packagePath } from '../../../src/base/package-path.ts';
 import { minorVersion } from '../../../src/submission/go/go-versions.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { labs } from '../../cli/in-process.ts';
-import { folderWith } from '../../cli/labs.ts';
+import { folderWith, withEditionAsN } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { MACHINES } from '../../go/machines.ts';
 
@@ -299,7 +299,7 @@ func TestB(t *testing.T) {}`;
 
   test('a test that hangs shows where it waits, and which process holds a lock', async () => {
     const { stdout } = await goTest('counter', '-machine=wasm -run Hang -timeout 1h -seed 1');
-    expect(withoutTimes(stdout).replaceAll(/goroutine \d+/g, 'goroutine N')).toMatchInlineSnapshot(`
+    expect(withoutTimes(withEditionAsN(stdout)).replaceAll(/goroutine \d+/g, 'goroutine N')).toMatchInlineSnapshot(`
       "panic: test timed out after 1h
       goroutine N [select]:
           at counter.add (counter_test.go:29)
@@ -316,7 +316,7 @@ func TestB(t *testing.T) {}`;
           at counter.(*Counter).Add (counter.go:20)
           at counter.(*Counter).Serve (counter.go:40)
           hint: unlock before every return, or write \`defer mu.Unlock()\` right after the Lock
-      labs: replay: labs go test -run '^TestHang$' -seed 1 -machine wasm -edition 9 -timeout 1h
+      labs: replay: labs go test -run '^TestHang$' -seed 1 -machine wasm -edition N -timeout 1h
       FAIL
       exit status 1
       FAIL	school/counter	Ns
@@ -326,7 +326,7 @@ func TestB(t *testing.T) {}`;
 
   test('-race reports the race of a server’s process, and none in the tests that have none', async () => {
     const { stdout, exitCode } = await goTest('counter', '-machine=wasm -race -run Race|Processes|Sockets -seed 1');
-    expect(withoutTimes(stdout).replaceAll(/(oroutine) \d+/g, '$1 N')).toMatchInlineSnapshot(`
+    expect(withoutTimes(withEditionAsN(stdout)).replaceAll(/(oroutine) \d+/g, '$1 N')).toMatchInlineSnapshot(`
       "==================
       WARNING: DATA RACE in the process counterd /tmp/one
       Read of c.connections by goroutine N:
@@ -344,7 +344,7 @@ func TestB(t *testing.T) {}`;
       labs: hint: neither goroutine holds a lock. Guard the variable with one, or give each goroutine a copy and send the result over a channel. A variable that a closure captures is shared
       ==================
       --- FAIL: TestRace (Ns)
-      labs: replay: labs go test -run '^TestRace$' -seed 1 -machine wasm -edition 9 -race
+      labs: replay: labs go test -run '^TestRace$' -seed 1 -machine wasm -edition N -race
       labs: TestProcesses: the test used the program sort, which the WebAssembly machine lacks, so \`go test\` may give another result
       FAIL
       exit status 1

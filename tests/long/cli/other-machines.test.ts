@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { EDITION } from '../../../src/base/edition.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
 import { folderWith } from '../../cli/labs.ts';
@@ -29,7 +30,7 @@ function labsAlone(folder: string, ...args: string[]): string {
 test.skipIf(!sandbox.hasBubblewrap)('from init to explain, nothing needs another program, a shell or /proc', () => {
   const folder = folderWith({});
   expect(labsAlone(folder, 'init', '.')).toContain('labs.js test 2A');
-  const token = '2A/initial-election@1v9';
+  const token = `2A/initial-election@1v${EDITION}`;
   expect(labsAlone(folder, 'test', '2A/initial-election', '--reporter', 'list')).toContain(`labs replay ${token}`);
   expect(labsAlone(folder, 'explain', token)).toContain('no leader was elected');
   const raft = join(folder, 'raft.ts');

@@ -1,6 +1,7 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { EDITION } from '../../../src/base/edition.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith, IDLE_RAFT, raftModule } from '../../cli/labs.ts';
 
@@ -61,7 +62,7 @@ describe('an error has its place in every format', () => {
       { cwd },
     );
     expect(exitCode).toBe(1);
-    expect(stdout).toContain('labs replay 2A/initial-election@1v9 --submission lab ');
+    expect(stdout).toContain(`labs replay 2A/initial-election@1v${EDITION} --submission lab `);
     await expectPlace(cwd, 'lab/存储 größe.ts', [2, 25]);
   });
 

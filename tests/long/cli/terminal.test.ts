@@ -1,6 +1,7 @@
 import { appendFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { EDITION } from '../../../src/base/edition.ts';
 import { HAS_TERMINAL, inTerminal, pathOf } from '../../cli/in-terminal.ts';
 import { folderWith, IDLE_RAFT, labs, raftModule } from '../../cli/labs.ts';
 
@@ -10,7 +11,7 @@ const stub = () =>
 describe.skipIf(!HAS_TERMINAL)('in a terminal', () => {
   test('the first failure is shown before its test has a row in the list', async () => {
     const lines = await inTerminal('labs test 3A --seeds 2 --jobs 1 --reporter list', { cwd: stub() }).screen();
-    expect(lines[0]).toMatch(/^first failure: 3A\/initial-election@1v9: \w/);
+    expect(lines[0]).toMatch(/^first failure: 3A\/initial-election@1v\d+: \w/);
   });
 
   test.each([60, 80])('a failure fits into %i columns, also in the list', async (columns) => {
@@ -18,7 +19,7 @@ describe.skipIf(!HAS_TERMINAL)('in a terminal', () => {
       inTerminal(`labs test 3A --seeds 1 --jobs 1 ${options}`, { columns, cwd: stub() }).screen();
     const [text, list] = [await screenOf(''), await screenOf('--reporter list')];
     expect(text).toContainEqual(expect.stringMatching(/^ {2}fails +3A\/initial-election/));
-    expect(list).toContain('  replay     labs replay 3A/initial-election@1v9');
+    expect(list).toContain(`  replay     labs replay 3A/initial-election@1v${EDITION}`);
     expect([...text, ...list].filter(({ length }) => length > columns)).toEqual([]);
   });
 

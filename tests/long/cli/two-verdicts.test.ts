@@ -63,7 +63,7 @@ describe('the course’s verdict', () => {
       '--reporter=list',
     );
     expect(exitCode).toBe(1);
-    expect(stdout).toMatch(/ok +3C\/unreliable-agree .*\n +FAIL +stricter 3C\/unreliable-agree@1v9 +persist before/);
+    expect(stdout).toMatch(/ok +3C\/unreliable-agree .*\n +FAIL +stricter 3C\/unreliable-agree@1v\d+ +persist before/);
     expect(stdout).toContain('stricter   3C/unreliable-agree passes the course’s checks: this is a stricter one');
     expect(stdout).toMatch(/raft\.persist-before-reply is broken in 3C\/unreliable-agree, and will cost/);
     expect(stable(stdout).split('\n').slice(-2)).toEqual([
@@ -162,7 +162,7 @@ describe('a finding', () => {
     const explained = await labs([
       'explain',
       '--all',
-      '3B/stale-campaigner@1v9',
+      '3B/stale-campaigner@1',
       '--strict',
       '--course',
       '2026',

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { labs } from '../../cli/in-process.ts';
-import { folderWith, stable, withoutNotes } from '../../cli/labs.ts';
+import { folderWith, stable, withEditionAsN, withoutNotes } from '../../cli/labs.ts';
 import { buggyReference, votesTwice } from '../../scenario/search/buggy.ts';
 
 describe('labs test', () => {
@@ -32,7 +32,7 @@ describe('labs test', () => {
     expect(run.exitCode).toBe(1);
     const failure = run.stdout.slice(run.stdout.indexOf('\nFAIL') + 1, run.stdout.lastIndexOf('\n\nnext:') + 1);
     const [, replay = ''] = /replay +labs (.+)/.exec(failure) ?? [];
-    expect(stable(failure, folder)).toMatchInlineSnapshot(`
+    expect(withEditionAsN(stable(failure, folder))).toMatchInlineSnapshot(`
       "FAIL 2A/many-elections (costs 2 points): server 6 voted for two candidates in term 2
         property   one vote per term (safety): a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
         expected   no vote for candidate 4: server 6 has voted for candidate 3 in term 2
@@ -50,7 +50,7 @@ describe('labs test', () => {
                      on server 6 at 941 ms, after RequestVote {term: 2, candidateId: 4, lastLogIndex: 0, lastLogTerm:
                      0} from server 4
         noticed    event 65, at 940.6 ms of virtual time
-        replay     labs replay 2A/many-elections@1v9 --submission DIR
+        replay     labs replay 2A/many-elections@1vN --submission DIR
         hint       at 940.6 ms, server 6 also votes for candidate 4 in term 2
                    set votedFor on every vote, including a candidate’s vote for itself; deny other candidates while it is set, and clear it only when currentTerm increases (Figure 2, RequestVote)"
     `);
@@ -166,7 +166,7 @@ describe('labs doctor', () => {
     const { exitCode, stdout } = await labs(['doctor', '--json']);
     const { checks } = JSON.parse(stdout);
     expect(checks.filter(({ state }: { state: string }) => state === 'bad')).toEqual([]);
-    expect(checks, 'the released name of the sandbox').toContainEqual(expect.objectContaining({ name: 'jail' }));
+    expect(checks).toContainEqual(expect.objectContaining({ name: 'sandbox' }));
     expect(exitCode).toBe(0);
   });
 });

@@ -1,8 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { gradeSpecFor } from '../../../src/cli/grade/grade-spec-for.ts';
-import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { oldData } from '../../old-data.ts';
@@ -39,22 +37,7 @@ describe('labs ci with code that fails only 3A/two-candidates', () => {
   });
 });
 
-test('a class of 2024 has the total of 0.1.0, unless it hands in Lab 2', () => {
-  const config = join(folderWith({ 'config.json': '{ "version": 1, "course": "2024" }' }), 'config.json');
-  const totalWith = (file: string) => {
-    const submission = findSubmission(folderWith({ [file]: '' }));
-    const { spec, notes } = gradeSpecFor([undefined], {
-      ...{ secret: undefined, saved: undefined, assignment: undefined },
-      options: { config, out: 'run', reporter: 'text' },
-      askCode: (ask) => [ask(submission)],
-    });
-    return [spec.parts.reduce((sum, { points }) => sum + points, 0), ...notes];
-  };
-  expect(totalWith('raft.ts')).toEqual([184, expect.stringContaining('Lab 2 is not graded')]);
-  expect(totalWith('kvappend.ts')).toEqual([196]);
-});
-
-test('a failure in a corpus of 0.1.0 is found again, although its test has changed', async () => {
+test('a failure in a corpus of another edition is found again with another seed, and one note says why', async () => {
   const args = [
     'fuzz',
     '2A/one-voter',
@@ -67,7 +50,8 @@ test('a failure in a corpus of 0.1.0 is found again, although its test has chang
     '--submission',
     VOTES_TWICE,
   ];
-  const { exitCode, stdout } = await labs(args, { cwd: OLD });
+  const { exitCode, stdout, stderr } = await labs(args, { cwd: OLD });
+  expect(stderr.match(/^note: .*edition/gm)).toEqual(['note: fuzz.jsonl has runs from another edition']);
   expect([exitCode, stdout]).toEqual([
     1,
     expect.stringMatching(/2572 {2}still fails: .* voted for two.*\n.*test has changed/),

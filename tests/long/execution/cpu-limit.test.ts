@@ -80,12 +80,12 @@ test.skipIf(!hasGo())(
   'handlers in endless loops share a core, and their statements are not recorded for long',
   async () => {
     const cwd = changedReference(ENDLESS_HANDLER);
-    const { stdout } = await labs(['replay', '2A/initial-election@1v9', '--reporter', 'json'], { cwd });
+    const { stdout } = await labs(['replay', '2A/initial-election@1', '--reporter', 'json'], { cwd });
     const { failure } = JSON.parse(stdout).parts[0].tests[0];
     expect(failure.stack).toEqual([expect.stringContaining('raft/replication.go:168')]);
     // With a core for each handler, the run has more than 3,000 events.
     expect(failure.event).toBeLessThan(1_500);
-    const { stderr } = await labs(['explain', '2A/initial-election@1v9', '--at', '500'], { cwd });
+    const { stderr } = await labs(['explain', '2A/initial-election@1', '--at', '500'], { cwd });
     expect(stderr).toMatch(/recorded only before event \d\d\b/);
   },
 );

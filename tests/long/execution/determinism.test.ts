@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { folderWith, IDLE_RAFT, labs, raftModule, stable } from '../../cli/labs.ts';
+import { folderWith, IDLE_RAFT, labs, raftModule, stable, withEditionAsN } from '../../cli/labs.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 
 // The depth of a recursion depends on the engine, and changes when the engine compiles the function again.
@@ -38,7 +38,7 @@ test('--check-determinism names the first event that differs, and the line', asy
   const args = ['test', '2A', '--test', 'initial', '--seeds', '1', '--check-determinism', '--submission', folder];
   const { exitCode, stdout } = await labs(args, { env: { NODE_OPTIONS: `--require ${JSON.stringify(preload)}` } });
   expect(exitCode).toBe(1);
-  const failure = stable(stdout, folder).split('\n').slice(3, -2).join('\n');
+  const failure = withEditionAsN(stable(stdout, folder)).split('\n').slice(3, -2).join('\n');
   const told = failure.replaceAll(/P0\\t\d+\\t\d+/g, 'P0\\tN\\tN');
   expect(told).toMatchInlineSnapshot(`
     "FAIL 2A/initial-election (costs 2 points): two runs with the same seed diverge at event 11, in server 1
@@ -57,7 +57,7 @@ test('--check-determinism names the first event that differs, and the line', asy
                     9 │     rpc: {},
                    10 │     start: () => ({ index: -1, term: 0, isLeader: false }),
       noticed    event 11, at 30 ms of virtual time
-      replay     labs replay 2A/initial-election@1v9 --submission DIR
+      replay     labs replay 2A/initial-election@1vN --submission DIR
       hint       look for what depends on the machine and not on the events: how deep the stack is when a recursion overflows, how much memory there is
     "
   `);

@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { EDITION } from '../../../src/base/edition.ts';
 import { findRun } from '../../../src/cli/find-run.ts';
-import { readFlags } from '../../../src/cli/go/go-test-flags.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { whyNoNativeMachine } from '../../../src/submission/go/go-test/machines.ts';
 import { labs } from '../../cli/in-process.ts';
@@ -65,13 +64,13 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('a handout’s o
     expect(await runsOf('replay', `kv/TestWrong@1v${EDITION}`)).toMatchObject([{ digest: native?.digest }]);
   });
 
-  test('have replay lines that name their edition, and a line of another one gets a note', async () => {
-    const notesOf = (words: string) =>
-      readFlags(`-run ^TestWrong$ -seed 1 -machine native${words}`.split(' '), {}).notes;
-    expect(['', ` -edition ${EDITION}`].map(notesOf)).toEqual([[], []]);
-    expect(notesOf(' -edition 7')).toEqual([expect.stringContaining('edition 7')]);
-    const { stdout } = await labs(['go', 'test', '-run', 'Wrong'], { cwd: join(cwd, 'handout', 'kv') });
-    expect(stdout).toContain(`-seed 1 -machine native -edition ${EDITION}\n`);
+  test('have replay lines that name their edition, and one of another edition gets a note', async () => {
+    const replay = (...flags: string[]) =>
+      labs(['go', 'test', '-run', 'Wrong', ...flags], { cwd: join(cwd, 'handout', 'kv') });
+    const [today, old] = [await replay(), await replay('-edition', '9')];
+    for (const { stdout } of [today, old]) expect(stdout).toContain(`-seed 1 -machine native -edition ${EDITION}\n`);
+    expect(today.stderr).not.toContain('edition');
+    expect(old.stderr.match(/^note: this replay line is from edition 9 /gm)).toHaveLength(1);
   });
 
   test('offer the other machine where that of a token is absent', ({ onTestFinished }) => {

@@ -133,7 +133,7 @@ test.each(RUNS)('every command gives a run of $id the same verdict, cost and exi
   expect([outcome.status, ...outcome.findings].join(' ')).toContain(row.kind);
   expect([outcome.rule, outcome.rulings]).toEqual([row.rule, row.rulings]);
   expect([run.seed, exitCode]).toEqual([SEED, exitCodeOf([outcome.status])]);
-  const token = `${id}@${run.seed}${run.edition === undefined ? '' : `v${run.edition}`}`;
+  const token = `${id}@${run.seed}v${run.edition}`;
   expect(await json('replay', token)).toMatchObject({ ...outcome, exitCode });
   expect(await json('ci', id, '--jobs', '1', '--host', 'vm')).toMatchObject({ ...outcome, exitCode });
   await expectSameForToken(cwd, token, exitCode);

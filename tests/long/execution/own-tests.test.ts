@@ -138,7 +138,7 @@ describe.skipIf(!hasGo())('labs test', () => {
     expect(stderr).toContain('raft.Make has more parameters than MIT’s, so the course’s tests run instead');
     expect(stdout).toContain('✓ the course’s tests: 1 of 1 pass, in one run\n');
     expect(exitCode).toBe(0);
-    const port = await labs(['replay', '2A/initial-election@1v9'], { cwd });
+    const port = await labs(['replay', '2A/initial-election@1'], { cwd });
     expect(port).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('Our tests pass zero values') });
   });
 

@@ -85,9 +85,9 @@ describe('each replay line gives the status and the digest of its run', () => {
     await expectLinesToGive(outcome, (await labs(['explain', ...run], { cwd })).stdout, cwd);
   });
 
-  test('that of an earlier edition, in which advice counts', async () => {
+  test('that of a token of another edition', async () => {
     const cwd = workspace({ course: '2022' });
-    const run = ['replay', '2B/backup@1v2'];
+    const run = ['replay', '2B/backup@1v2', '--strict'];
     const outcome = await outcomeOf(run, cwd);
     expect(outcome.status).toBe('failed');
     await expectLinesToGive(outcome, (await labs(run, { cwd })).stdout, cwd);

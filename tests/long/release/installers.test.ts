@@ -6,7 +6,7 @@ import { labsVersion } from '../../../src/base/labs-version.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { findSandbox } from '../../../src/sandbox/find-sandbox.ts';
 import { folderWith } from '../../cli/labs.ts';
-import { documented, expectReleasedRuns, installation } from '../../installation.ts';
+import { documented, installation } from '../../installation.ts';
 
 const ARCHIVE = `labs-6824-${labsVersion()}.tgz`;
 const NO_LEADER = /^1: .*no leader was elected.*\n0 passed, \d+ failed /s;
@@ -41,5 +41,4 @@ it('the last commit installs from a git address as the manual says, without a wa
   expect(succeed(documented('labs demo'))).toMatch(/^✗ .*^ {2}lin-kv\.ts:\d+.*│ +if /ms);
   expect(succeed('labs lecture 10/dirty-read')).toContain('the tail says old');
   if (hasSandbox) expect(succeed(documented('labs grade').replace(/#.*/, '--out from-git'))).toContain('student');
-  expectReleasedRuns(type);
 });

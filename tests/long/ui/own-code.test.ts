@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { EDITION } from '../../../src/base/edition.ts';
 import { hasChromium, launchChromium } from '../../chromium.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
@@ -67,7 +68,7 @@ describe.skipIf(!hasChromium('variables in the page of a run'))('the page of a r
     const folder = folderWith({});
     await labs(['test', '2B/basic-agree', '--submission', '.', '--seeds', '1', '--html', folder], { cwd });
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-    await page.goto(pathToFileURL(join(folder, '2B-basic-agree@1v9.html')).href);
+    await page.goto(pathToFileURL(join(folder, `2B-basic-agree@1v${EDITION}.html`)).href);
     const waits = await page.locator('.findings.waits').innerText();
     expect(waits).toMatch(/^Server \d has applied nothing, although it is leader/m);
     expect(await page.locator('.excerpts').textContent()).toMatch(

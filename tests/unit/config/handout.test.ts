@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { EDITION } from '../../../src/base/edition.ts';
 import { matchesGlobs } from '../../../src/base/globs.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { describeLeftOut } from '../../../src/config/handout/list-tests.ts';
@@ -82,8 +83,8 @@ func TestMain(m *testing.M) {}\nfunc (s *Suite) TestMethod(t *testing.T) {}\nfun
     });
     expect(expandParts(load({ parts }).course, ['lab2'])).toEqual(['lab2']);
     const { course } = load({});
-    expect(parseToken(course, 'lab1/TestLog2B@3v5').test.id).toBe('2B/TestLog2B');
-    expect(parseToken(course, 'lab2/paxos.TestBasic@3v5').test.id).toBe('paxos/TestBasic');
+    expect(parseToken(course, 'lab1/TestLog2B@3').test.id).toBe('2B/TestLog2B');
+    expect(parseToken(course, 'lab2/paxos.TestBasic@3').test.id).toBe('paxos/TestBasic');
   });
 
   test('may be hidden, and only a student’s copy may lack them', () => {
@@ -105,13 +106,13 @@ func TestMain(m *testing.M) {}\nfunc (s *Suite) TestMethod(t *testing.T) {}\nfun
 });
 
 describe('the machine of a handout’s test', () => {
-  test.each(['native', 'wasm'])('is that of its token, where the config says %s', (machine) => {
+  test.each(['native', 'wasm'])('is that of its token, or %s as in the config if the token is bare', (machine) => {
     const { course } = load({ machine });
-    const runs = ['', 'v5', 'v6', 'v7', 'v8', 'v8-wasm'].map((edition) =>
-      parseToken(course, `kv/TestBasic@3${edition}`),
-    );
-    expect(runs.map((run) => run.test.entry.machine)).toEqual(['wasm', 'wasm', 'native', 'native', 'native', 'wasm']);
-    expect(runs.map(tokenOf)).toEqual(['v5', 'v5', 'v6', 'v7', 'v8', 'v8-wasm'].map((end) => `kv/TestBasic@3${end}`));
+    const [native, wasm] = [`v${EDITION}`, `v${EDITION}-wasm`];
+    const runs = ['', native, wasm, 'v8', 'v8-wasm'].map((end) => parseToken(course, `kv/TestBasic@3${end}`));
+    expect(runs.map((run) => run.test.entry.machine)).toEqual([machine, 'native', 'wasm', 'native', 'wasm']);
+    const ends = [machine === 'wasm' ? wasm : native, native, wasm, native, wasm];
+    expect(runs.map(tokenOf)).toEqual(ends.map((end) => `kv/TestBasic@3${end}`));
   });
 
   test('has the real clock where the config asks for it, but never in WebAssembly', () => {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { EDITION } from '../../../src/base/edition.ts';
 import { withHoldRuns } from '../../../src/execution/holds/hold-runs.ts';
 import { planRuns } from '../../../src/execution/plan.ts';
 import { tokenOf } from '../../../src/execution/token.ts';
@@ -14,12 +15,12 @@ function tokensOf(seeds: number): string[] {
 
 test('runs with holds follow the other runs of their test, with the next seeds', () => {
   expect(tokensOf(2)).toEqual([
-    '4A/basic@7v9',
-    '4A/basic@8v9',
-    '4A/basic@9v9~holds.1',
-    '4A/basic@10v9~holds.1',
-    '4A/leader-failure@7v9',
-    '4A/leader-failure@8v9',
+    `4A/basic@7v${EDITION}`,
+    `4A/basic@8v${EDITION}`,
+    `4A/basic@9v${EDITION}~holds.1`,
+    `4A/basic@10v${EDITION}~holds.1`,
+    `4A/leader-failure@7v${EDITION}`,
+    `4A/leader-failure@8v${EDITION}`,
   ]);
 });
 

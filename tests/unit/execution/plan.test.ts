@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { EDITION } from '../../../src/base/edition.ts';
 import { expandParts } from '../../../src/config/names.ts';
 import { planRuns } from '../../../src/execution/plan.ts';
 import { MAX_SEED, parseToken, tokenOf } from '../../../src/execution/token.ts';
@@ -23,7 +24,7 @@ describe('a plan', () => {
 
 describe('a replay token', () => {
   it('names a test, a seed and perhaps a strategy, and comes back as it was', () => {
-    for (const token of [`2B/backup@${MAX_SEED}`, `2B/backup@${MAX_SEED}~delays.3`]) {
+    for (const token of [`2B/backup@${MAX_SEED}v${EDITION}`, `2B/backup@${MAX_SEED}v${EDITION}~delays.3`]) {
       expect(tokenOf(parseToken(course, token))).toBe(token);
     }
   });

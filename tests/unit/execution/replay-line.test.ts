@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { EDITION } from '../../../src/base/edition.ts';
 import { overridesForAnyConfig, replayLine } from '../../../src/execution/replay-line.ts';
 import { parseToken } from '../../../src/execution/token.ts';
 import type { Policy } from '../../../src/harness/variation.ts';
@@ -11,16 +12,22 @@ test.each<[Policy, string, string]>([
   [{ checks: 'course' }, ' --suite course', ' --suite course --no-strict --no-race'],
   [{ checks: 'strict', races: 'failure' }, ' --strict --race', ' --strict --race'],
 ])('a line names the policy %j, and overrides what a config may say', (variation, alone, besideConfig) => {
-  const plannedRun = { ...parseToken(COURSE, '2B/backup@1v9'), variation };
-  expect(replayLine(plannedRun, { overrides: [] })).toBe(`labs replay 2B/backup@1v9${alone}`);
+  const plannedRun = { ...parseToken(COURSE, '2B/backup@1'), variation };
+  expect(replayLine(plannedRun, { overrides: [] })).toBe(`labs replay 2B/backup@1v${EDITION}${alone}`);
   expect(replayLine(plannedRun, { overrides: overridesForAnyConfig(true) })).toBe(
-    `labs replay 2B/backup@1v9${besideConfig}`,
+    `labs replay 2B/backup@1v${EDITION}${besideConfig}`,
   );
 });
 
-test.each(['2B/backup@1v1', '2B/backup@1v2', '2B/backup@1~delays.3~without.2.9-31'])('%s stays as it is', (token) => {
-  expect(replayLine(parseToken(COURSE, token), { overrides: [] })).toBe(`labs replay ${token}`);
-});
+test.each(['', 'v1', `v${EDITION}`, `v${EDITION + 1}`])(
+  'the line of the token @1%s names the edition that has run',
+  (edition) => {
+    const end = '~delays.3~without.2.9-31';
+    expect(replayLine(parseToken(COURSE, `2B/backup@1${edition}${end}`), { overrides: [] })).toBe(
+      `labs replay 2B/backup@1v${EDITION}${end}`,
+    );
+  },
+);
 
 test('a line quotes what a shell would split or expand', () => {
   const plannedRun = { ...parseToken(COURSE, '2B/backup@1'), file: 'my run.json' };

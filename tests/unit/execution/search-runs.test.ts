@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { EDITION } from '../../../src/base/edition.ts';
 import { planRuns } from '../../../src/execution/plan.ts';
 import { searchRun, withSearchRuns } from '../../../src/execution/search/search-runs.ts';
 import { MAX_SEED, parseToken, tokenOf } from '../../../src/execution/token.ts';
@@ -38,9 +39,9 @@ test('the search has valid tokens with the largest seed', () => {
 test('in Go, every third seed holds goroutines', () => {
   const { test: search, steered } = planned(['3B'], { isGo: true }).at(-1);
   expect([1000, 1001, 1002].map((seed) => tokenOf(searchRun(search, seed, steered.holds)))).toEqual([
-    '3B/search@1000v11',
-    '3B/search@1001v11',
-    '3B/search@1002v11~holds.1',
+    `3B/search@1000v${EDITION}`,
+    `3B/search@1001v${EDITION}`,
+    `3B/search@1002v${EDITION}~holds.1`,
   ]);
 });
 
@@ -55,9 +56,9 @@ test('every part of every lab has a search', () => {
 });
 
 test.each([
-  ['3B/search@7~without.0', [0]],
-  ['3B/search@7~without.1-2.4.6-9', [1, 2, 4, 6, 7, 8, 9]],
-  ['3B/search@9~holds.1~without.3.5', [3, 5]],
+  [`3B/search@7v${EDITION}~without.0`, [0]],
+  [`3B/search@7v${EDITION}~without.1-2.4.6-9`, [1, 2, 4, 6, 7, 8, 9]],
+  [`3B/search@9v${EDITION}~holds.1~without.3.5`, [3, 5]],
 ])('the token %s names its omitted faults', (token, omittedFaults) => {
   const plannedRun = parseToken(course, token);
   expect(plannedRun.variation.omittedFaults).toEqual(omittedFaults);

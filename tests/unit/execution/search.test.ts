@@ -14,7 +14,7 @@ import { EMPTY_RUN } from '../../../src/verdict/run-result.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 const course = findCourse('2026');
-const { test: scenario } = parseToken(course, '3B/search@1v9');
+const { test: scenario } = parseToken(course, '3B/search@1');
 const passed = (rules) => ({ ...EMPTY_RUN, status: 'passed', failure: null, rules });
 const broken = (rule, attempts = 1) => ({ premises: [], broken: { rule, isOfEntries: true, attempts } });
 const failed = (property, rules) => ({ ...passed(rules), status: 'failed', failure: { property, stack: '' } });
@@ -80,7 +80,7 @@ test('a find is remembered for its folder, until it passes', () => {
   const folder = folderWith({});
   const tests = planRuns({ course, parts: ['3B'], pattern: undefined, seed: 1, seeds: 1 });
   const plannedRuns = withSearchRuns(tests, course, undefined, false);
-  const find = parseToken(course, '3B/search@77v11~without.2-5');
+  const find = parseToken(course, '3B/search@77~without.2-5');
   const remembered = (where: string) =>
     [...new RunHistory(where).remembered(plannedRuns, course).values()].map(tokenOf);
   new RunHistory(folder).note([{ plannedRun: find, run: failed('a'), isFind: true }]);

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { EDITION } from '../../../src/base/edition.ts';
 import { parseToken } from '../../../src/execution/token.ts';
 import { Corpus } from '../../../src/failures/fuzz/corpus.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
@@ -17,8 +18,10 @@ test.each([
 ])('a corpus %s grows, and opens again', (_, text) => {
   const path = fileWith(text);
   new Corpus(COURSE, path).add(parseToken(COURSE, '2A/swarm@2'), 'b');
-  expect(readFileSync(path, 'utf8')).toBe(`${text.trimEnd()}\n{"version":1,"run":"2A/swarm@2","signature":"b"}\n`);
-  expect(new Corpus(COURSE, path).entries.map(({ run }) => run)).toEqual(['2A/swarm@1', '2A/swarm@2']);
+  expect(readFileSync(path, 'utf8')).toBe(
+    `${text.trimEnd()}\n{"version":1,"run":"2A/swarm@2v${EDITION}","signature":"b"}\n`,
+  );
+  expect(new Corpus(COURSE, path).entries.map(({ run }) => run)).toEqual(['2A/swarm@1', `2A/swarm@2v${EDITION}`]);
 });
 
 test('a corpus of a later format is not called damaged', () => {
