@@ -103,7 +103,11 @@ function hasCode(choice: Choice | LabsError): boolean {
   return choice.tests.some(({ id }) => present.includes(partOf(id)));
 }
 
-function requiredNames(typed: readonly string[], { assignment }: TestOptions, { config }: Workspace): string[] {
+function requiredNames(
+  typed: readonly string[],
+  { assignment }: TestOptions,
+  { config }: Workspace,
+): readonly string[] {
   const named = [...typed, ...(assignment === undefined ? [] : findAssignment(config, assignment).parts)];
   return requiredParts(named, config);
 }

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { expect, test } from 'vitest';
@@ -14,12 +14,12 @@ import { withEditionAsN } from './labs.ts';
 
 const TEXT = { type: 'string' } as const;
 
-/** The course that a replay line means in its folder. The references are in no release's data, and a year needs no code. */
+/** The course that a replay line means in its folder. A line for our references needs only its year. */
 function courseOf(cwd: string, args: string[]) {
   const options = { course: TEXT, submission: TEXT, handout: TEXT, go: TEXT };
   const { values } = parseArgs({ args, options });
-  const isOwn = existsSync(join(cwd, values.submission ?? ''));
-  return isOwn ? openWorkspace({ ...values, cwd }).config.course : findCourse(values.course ?? '');
+  if (values.submission?.startsWith('reference/')) return findCourse(values.course ?? '');
+  return openWorkspace({ ...values, cwd }).config.course;
 }
 
 test('every token that a release has stored names a test of today, with the same seed and variation', () => {
