@@ -2,6 +2,9 @@ import { cpSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { findTest } from '../../../src/config/names.ts';
+import { findCourse } from '../../../src/labs/courses/registry.ts';
+import { judgeRun, type PlayRun } from '../../../src/verdict/run-rulings.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith, stable } from '../../cli/labs.ts';
 import {
@@ -12,6 +15,8 @@ import {
   timerOnNewTerm,
   votesTwice,
 } from '../../scenario/search/buggy.ts';
+import { runReference } from '../../scenario/services/run-scenario.ts';
+import { outcomeOf } from '../../verdict/builders.ts';
 
 const writesOutputInPlace = {
   file: 'mapreduce/run-reduce.ts',
@@ -35,21 +40,17 @@ async function report(folder, ...args) {
   return { runs: parts.flatMap(({ tests }) => tests), summary, exitCode };
 }
 
-/** Edition 9 holds TypeScript only to the course's pages, as all editions do with Go. */
-async function byCourseRules(folder, names) {
+/** Judges a bug in TypeScript only by the course's pages, as code in Go is judged. */
+async function byCourseRules({ file, from, to }, names) {
+  const play: PlayRun = async ({ test, variation, seed }) => ({
+    ...(await runReference(test, [{ file, find: from, replace: to }], variation, seed)),
+    durationMs: 0,
+  });
   const runs = [];
   for (const name of names) {
-    const { stdout } = await labs([
-      'replay',
-      `${name}@1v9`,
-      '--course',
-      '2022',
-      '--submission',
-      folder,
-      '--reporter',
-      'json',
-    ]);
-    runs.push(JSON.parse(stdout).parts[0].tests[0]);
+    const test = { ...findTest(findCourse('2022'), name), omittedChecks: ['instructions'] as const };
+    const plannedRun = { test, seed: 1 };
+    runs.push(await judgeRun(plannedRun, await play(plannedRun), play));
   }
   return runs;
 }
@@ -174,25 +175,25 @@ describe('a finding', () => {
 
   it('is advice by the course’s rules if the failure needs a copy of a request that the clerk’s next one has overtaken', async () => {
     const tests = ['shardctrler/duplicated-requests', 'shardctrler/late-copies'];
-    const runsOf = (bug) => byCourseRules(buggyReference(bug), tests);
+    const runsOf = (bug) => byCourseRules(bug, tests);
     const advice = { reason: 'advice', conditions: expect.stringContaining('after the clerk’s next request') };
     const passes = { status: 'passed', findings: [advice] };
     expect(await runsOf(remembersOnlyLastRequest)).toMatchObject([passes, passes]);
     // A retry harms a service that recognizes no duplicate at all.
     const [unaware] = await runsOf({ ...remembersOnlyLastRequest, to: '-1 === (this.latest' });
-    expect(unaware).toMatchObject({ status: 'failed', earned: 0 });
+    expect(outcomeOf(unaware)).toBe('failed');
   });
 
   it('is no advice if the code fails without the foreign fault, too', async () => {
     const idle = { file: 'mapreduce/worker.ts', from: 'await runMap(env, assignment);', to: 'await pause(1e9);' };
-    const runs = await byCourseRules(buggyReference(idle), ['1/unreliable']);
+    const runs = await byCourseRules(idle, ['1/unreliable']);
     expect(runs).toMatchObject([{ status: 'failed', failure: { conditions: 'messages are lost' } }]);
   });
 
   it('is advice only by the course’s rules if output is written in place', async () => {
     const [folder, names] = [buggyReference(writesOutputInPlace), ['1/crash-in-write', '1/straggler']];
     expect((await report(folder, ...names)).runs.map(({ status }) => status)).toEqual(['failed', 'failed']);
-    const runs = await byCourseRules(folder, names);
+    const runs = await byCourseRules(writesOutputInPlace, names);
     expect(runs.map(({ status }) => status)).toEqual(['passed', 'passed']);
     expect(runs.map(({ findings }) => findings.map(({ property }) => property))).toEqual([
       ['atomic output'],
