@@ -13,6 +13,7 @@ tests.add(RAFT, {
   name: 'raft/snapshots/snapshot-basic',
   title: 'snapshots basic: servers trim their logs when the service takes snapshots',
   goName: 'TestSnapshotBasic<part>',
+  omittedChecks: [],
   property: logCompaction,
   servers: 3,
   takesSnapshots: true,
@@ -23,6 +24,7 @@ tests.add(RAFT, {
 tests.add(RAFT, {
   name: 'raft/snapshots/snapshot-install',
   goName: 'TestSnapshotInstall<part>',
+  omittedChecks: [],
   ...snapshotInstallTest({ title: 'install snapshots (disconnect)', interruption: 'disconnect' }),
 });
 
@@ -54,6 +56,7 @@ function snapshotInstallTest({ interruption, ...definition }: SnapshotInstallOpt
 tests.add(RAFT, {
   name: 'raft/snapshots/snapshot-install-unreliable',
   goName: 'TestSnapshotInstallUnreliable<part>',
+  omittedChecks: [],
   ...snapshotInstallTest({
     title: 'install snapshots (disconnect+unreliable)',
     interruption: 'disconnect',
@@ -64,12 +67,14 @@ tests.add(RAFT, {
 tests.add(RAFT, {
   name: 'raft/snapshots/snapshot-install-crash',
   goName: 'TestSnapshotInstallCrash<part>',
+  omittedChecks: [],
   ...snapshotInstallTest({ title: 'install snapshots (crash)', interruption: 'crash' }),
 });
 
 tests.add(RAFT, {
   name: 'raft/snapshots/snapshot-install-unreliable-crash',
   goName: 'TestSnapshotInstallUnCrash<part>',
+  omittedChecks: [],
   ...snapshotInstallTest({ title: 'install snapshots (unreliable+crash)', interruption: 'crash', isUnreliable: true }),
 });
 
@@ -79,6 +84,7 @@ tests.add(RAFT, {
   name: 'raft/snapshots/snapshot-all-crash',
   title: 'crash and restart all servers',
   goName: 'TestSnapshotAllCrash<part>',
+  omittedChecks: [],
   property: leaderCompleteness,
   servers: 3,
   takesSnapshots: true,
@@ -115,6 +121,7 @@ tests.add(RAFT, {
   name: 'raft/snapshots/snapshot-init',
   title: 'snapshot initialization after crash: the snapshot survives two restarts',
   goName: 'TestSnapshotInit<part>',
+  omittedChecks: [],
   property: leaderCompleteness,
   servers: 3,
   isUnreliable: true,
