@@ -16,7 +16,7 @@ export function scenarioFile(name: string, body = ''): string {
   return `${IMPORTS}scenario('${name}', async (cluster) => {\n${body}\n});\n`;
 }
 
-/** A scenario of Raft whose run depends on the order of all microtasks, with its digest for seed 1 in edition 9. */
+/** A scenario of Raft whose run depends on the order of all microtasks, with its digest for seed 1. */
 export const RACES = {
   body: `const leader = await cluster.leader();
   const ticks = async () => { for (let n = cluster.random.int(0, 12); n > 0; n--) await null; };

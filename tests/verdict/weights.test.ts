@@ -9,7 +9,7 @@ import { judgeRun, type PlayRun } from '../../src/verdict/run-rulings.ts';
 import { runReference } from '../scenario/services/run-scenario.ts';
 import { outcomeOf } from './builders.ts';
 
-/** The verdict on a planted bug in its directed test. Edition 9 holds TypeScript to the year's pages, like Go. */
+/** The verdict on a planted bug in its directed test. The test holds TypeScript only to the year's pages, like Go. */
 async function judgedIn(year: number, bugId: string) {
   const { scenario, patches } = known(
     LAB_BUGS.find(({ id }) => id === bugId),
@@ -19,7 +19,8 @@ async function judgedIn(year: number, bugId: string) {
     ...(await runReference(test, patches, variation)),
     durationMs: 0,
   });
-  const plannedRun = { test: definedTest(known(scenario, 'scenario')), seed: 1, variation: { edition: 9, year } };
+  const labTest = { ...definedTest(known(scenario, 'scenario')), omittedChecks: ['instructions'] as const };
+  const plannedRun = { test: labTest, seed: 1, variation: { year } };
   const run = await judgeRun(plannedRun, await play(plannedRun), play);
   const findings = run.findings?.map(({ reason, rule }) => ({ reason, rule }));
   return { outcome: outcomeOf(run), rule: run.failure?.rule, findings };

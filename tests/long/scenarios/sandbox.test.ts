@@ -66,8 +66,8 @@ describe.skipIf(!HAS_SANDBOX)('in the sandbox, a scenario', () => {
     });
   });
 
-  test('plays the released run, although its calls race with each other', async () => {
-    expect(await play(RACES.body, { edition: 9 })).toMatchObject({ status: 'passed', digest: RACES.digest });
+  test('plays the same run as without it, although its calls race with each other', async () => {
+    expect(await play(RACES.body)).toMatchObject({ status: 'passed', digest: RACES.digest });
   });
 
   test.for([

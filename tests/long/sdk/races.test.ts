@@ -14,7 +14,7 @@ import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import { labs } from '../../cli/in-process.ts';
-import { folderWith } from '../../cli/labs.ts';
+import { folderWith, withEditionAsN } from '../../cli/labs.ts';
 import { changedReference } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { testOnlyPorts } from '../../go/only-ports.ts';
@@ -71,8 +71,7 @@ describe.skipIf(!hasGo())('the race detector', () => {
     const { stdout, exitCode } = await labs(args, { cwd: racy });
     const reports = stdout.match(/^WARNING[\s\S]*?\n\n/gm) ?? [];
     expect(
-      reports
-        .join('')
+      withEditionAsN(reports.join(''))
         .replaceAll(/--go \S+/g, '--go 1.x')
         .replaceAll(/\(at [^)]*\)/g, '(at …)')
         .replaceAll(/goroutine \d+/g, 'goroutine N')
@@ -107,7 +106,7 @@ describe.skipIf(!hasGo())('the race detector', () => {
                      118 │     rf.persist()
                      119 │   }
         noticed    event N
-        replay     labs replay 2A/initial-election@1v12 --race --go 1.x
+        replay     labs replay 2A/initial-election@1vN --race --go 1.x
         hint       a read needs the lock, too, even in a condition or in the arguments of DPrintf. Copy the value into a local variable while you hold the lock; a copy of a slice still shares its elements
         ungraded   the course’s grading does not look for data races
         same in    2 more tests show this: 2A/re-election, 2A/many-elections

@@ -3,15 +3,15 @@ import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { findTest } from '../../../src/config/names.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
+import { storedDigests } from '../../stored-digests.ts';
 import { runReference } from '../services/run-scenario.ts';
 
-test.each([
-  ['raft/election/one-voter', 'ca4b8bb86b94'],
-  ['raft/persistence/figure-8-commit', '45bd31261e86'],
-  ['kvraft/service/late-confirmation', '1f86ceb9c030'],
-])('the first edition of %s has the digest that it had when it was released', async (name, digest) => {
-  expect((await runReference(definedTest(name), [], { edition: 1 })).digest.slice(0, 12)).toBe(digest);
-});
+test.each(['raft/election/one-voter', 'raft/persistence/figure-8-commit', 'kvraft/service/late-confirmation'])(
+  '%s has its stored digest',
+  async (name) => {
+    expect((await runReference(definedTest(name))).digest).toBe(storedDigests().get(name));
+  },
+);
 
 test('a failure in a final phase says what happened there', async () => {
   const { failure } = await runReference(definedTest(labBug('R65').scenario), labBug('R65').patches);
@@ -55,15 +55,14 @@ test('a run in which too little happened has no verdict', async () => {
   expect(run).toMatchObject({ status: 'inconclusive', failure: { kind: 'vacuous', actual: '0' } });
 });
 
-test('servers that are to blame for that fail, since the ninth edition', async () => {
+test('servers that are to blame for that fail', async () => {
   const waitsForAllVotes = {
     file: 'raft/candidate.ts',
     find: 'if (!server.hasMajority(election.votes.size)) return;',
     replace: 'if (election.answers.size < server.others.length || !server.hasMajority(election.votes.size)) return;',
   };
-  const runIn = (edition) => runReference(definedTest('raft/log/longer-tail'), [waitsForAllVotes], { edition });
-  expect(await runIn(9)).toMatchObject({ status: 'failed', failure: { property: 'leader election' } });
-  expect(await runIn(8)).toMatchObject({ status: 'inconclusive' });
+  const run = await runReference(definedTest('raft/log/longer-tail'), [waitsForAllVotes]);
+  expect(run).toMatchObject({ status: 'failed', failure: { property: 'leader election' } });
 });
 
 test('with delayed messages an invariant gives a verdict, and a conclusion of the test does not', async () => {

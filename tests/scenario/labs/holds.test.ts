@@ -26,7 +26,7 @@ const silentLeader = scenario(RSM, {
 });
 
 async function failureWith(variation: Variation) {
-  const labTest = { ...definedTest('rsm/basic'), releases: [], prepare: silentLeader, withHolds: silentLeader };
+  const labTest = { ...definedTest('rsm/basic'), prepare: silentLeader, withHolds: silentLeader };
   return (await runReference(labTest, [], variation)).failure?.actual;
 }
 

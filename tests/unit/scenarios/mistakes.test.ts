@@ -239,16 +239,8 @@ test.for([
   expect((await play(body, { part: 'raft/snapshots' })).failure).toBe(null);
 });
 
-test.for([
-  ['calls that race', RACES.body, { status: 'passed', digest: RACES.digest }],
-  ['a wait behind a partition', CUT_OFF, { status: 'failed' }],
-  [
-    'a text in a field’s name',
-    "$.drop({ containing: 'Index' }); await $.leader();",
-    { status: 'inconclusive', virtualMs: 30_000 },
-  ],
-])('a token of edition 9 keeps its run with %s', async ([, body, expected]) => {
-  expect(await play(body, { variation: { edition: 9 } })).toMatchObject(expected);
+test('calls that race with each other always give the same run', async () => {
+  expect(await play(RACES.body)).toMatchObject({ status: 'passed', digest: RACES.digest });
 });
 
 test('an operation may wait for as long as the scenario keeps its fault', async () => {
