@@ -40,7 +40,7 @@ export function failureRows(failure: FailureReport, columns?: number): (readonly
   return rows.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const]));
 }
 
-/** Stands in for the code in a report that has no room for it, or that an earlier release has stored. */
+/** Stands in for the code in a report that has no room for it. */
 function provedPlace({ kind, rootCause }: FailureReport): string | undefined {
   // The output of a compiler names its own lines.
   if (kind === 'build' || rootCause?.place === undefined) return undefined;

@@ -47,7 +47,7 @@ function verdictOnly({ status, failure, skip, realClock, lack, unlistedTests }: 
       message: hasFailed ? 'this hidden test failed' : 'this hidden test got no verdict',
       expected: '',
       actual: '',
-      hint: hasFailed ? '' : 'the staff sees the reason with `labs verify --student`',
+      hint: '',
       atMs: 0,
       event: 0,
       stack: '',

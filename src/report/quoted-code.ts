@@ -28,7 +28,7 @@ export function codeIn(failure: FailureReport): QuotedCode {
 function excerptsIn({ kind, rootCause }: FailureReport): Excerpt[] {
   // The output of a compiler names all its lines.
   if (kind === 'build' || rootCause === undefined) return [];
-  // A report of an earlier release has only single lines.
+  // A cause whose source has not been read has only single lines.
   return (
     rootCause.excerpts ??
     rootCause.lines.flatMap(({ file, line, text, note, isGuess }) =>

@@ -1,6 +1,5 @@
 import { firstNames } from '../base/first-names.ts';
-import type { FinishedRun } from './run-result.ts';
-import { isFailure } from './run-result.ts';
+import { isFailure, type RunResult } from './run-result.ts';
 
 const TOLD_MAX = 3;
 
@@ -26,14 +25,14 @@ export interface HandIn {
  */
 export function reviewItemOf(
   { question, isMissing, isArranged, handouts, strayModules, stubs, absentCode }: HandIn,
-  results: readonly FinishedRun[],
+  runs: readonly { status: RunResult['status']; failure: { kind: string } | null }[],
 ): string | undefined {
   if (question !== undefined || isMissing) return question;
-  if (handouts !== undefined && results.some(({ run }) => isFailure(run)))
+  if (handouts !== undefined && runs.some(isFailure))
     return `several folders have a handout (${handouts.join(', ')}), and tests fail in the outermost one: keep only the one that counts`;
   if (strayModules !== undefined)
     return `the tests have run our stub, but there is other code in ${firstNames(strayModules, TOLD_MAX).join(', ')}: keep only the code that counts`;
-  const isUnbuilt = results.some(({ run }) => run.failure?.kind === 'build' && run.status !== 'harness-error');
+  const isUnbuilt = runs.some(({ failure, status }) => failure?.kind === 'build' && status !== 'harness-error');
   if (absentCode !== undefined && (isUnbuilt || stubs !== undefined))
     return `${isUnbuilt ? 'the code does not build' : 'the tests have run our stub'}, and the submission lacks the files of ${absentCode.join(', ')}: put the files themselves there`;
   return isArranged && isUnbuilt

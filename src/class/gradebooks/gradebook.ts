@@ -17,10 +17,8 @@ export function keyOf({ id, student }: SubmissionGrade, by: string): string {
 }
 
 /** The reason for which a student gets no mark in a platform's gradebook; undefined if there is a mark. */
-export function whyNoMark({ student, status, score, digest, adjustments }: SubmissionGrade): string | undefined {
+export function whyNoMark({ student, status, score, question }: SubmissionGrade): string | undefined {
   if (student.excused === 'yes') return 'excused';
   if (status === 'missing') return 'no submission';
-  if (score === null) return 'incomplete';
-  // Version 0.1.0 gave these 0 points.
-  return digest === '' && adjustments === undefined ? 'the submission could not be read' : undefined;
+  return score === null || question !== undefined ? 'incomplete' : undefined;
 }

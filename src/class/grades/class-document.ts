@@ -59,15 +59,9 @@ const submission = z.object({
   gradedBy: z
     .array(text)
     .exactOptional()
-    .describe('The versions of labs behind the verdicts; absent: that of the run.'),
-  goVersions: z
-    .array(text)
-    .exactOptional()
-    .describe('The releases of Go behind the verdicts; absent for other code, and up to labs 0.4.0.'),
-  leftOut: z
-    .array(text)
-    .default([])
-    .describe('Files that were submitted and are not graded, with the reasons; absent in the first runs.'),
+    .describe('The versions of labs behind the verdicts, if they had different tests; absent: that of the run.'),
+  goVersions: z.array(text).exactOptional().describe('The releases of Go behind the verdicts; absent for other code.'),
+  leftOut: z.array(text).describe('Files that were submitted and are not graded, with the reasons.'),
   tests: z.array(testGrade),
   parts: z.array(z.object({ id: text, points: number, earned: number })),
   points: number,

@@ -135,7 +135,7 @@ function mixture(
   return versions.length > 1 ? who.join(' and ') : undefined;
 }
 
-/** A warning for each part with points that no test gives. Up to 0.4.0, a wrong test id in the config had that effect. */
+/** A warning for each part with points that no test gives. */
 export function recountWarnings({
   parts,
   assignment,
@@ -148,7 +148,7 @@ export function recountWarnings({
     // Each of the two sums may have been rounded.
     if (points - reachable < 0.015 || tests.length === 0) return [];
     const run = assignment === undefined ? 'RUN' : `TERM/${assignment}`;
-    return `the tests of part ${id} give only ${reachable} of its ${points} points, probably because the config had a wrong test id; the scores need a recount: correct the config, and run \`labs regrade ${run} --recount\``;
+    return `the tests of part ${id} give only ${reachable} of its ${points} points, probably because the config had a wrong test id; correct the config, and run \`labs regrade ${run}\``;
   });
 }
 

@@ -6,9 +6,10 @@ import type { ClassResults } from '../record/class-results.ts';
 import { type GradeSpec, plannedRunOfSpec, specDigest } from '../record/grade-spec.ts';
 import { testRunsOf } from '../record/referee-units.ts';
 import { UnitKeys } from '../record/units.ts';
-import type { ClassDocument, ClassSummary, SubmissionGrade } from './class-document.ts';
+import type { ClassDocument, ClassSummary, RunIdentity, SubmissionGrade } from './class-document.ts';
 import { gradeSubmission } from './submission-grade.ts';
 import { findSuspects, type PortDifferences } from './suspects.ts';
+import { markTests } from './test-marks.ts';
 
 const HISTOGRAM_BUCKETS = 10;
 
@@ -17,21 +18,37 @@ export function makeClassDocument(spec: GradeSpec, results: ClassResults): Class
   const keys = new UnitKeys(spec);
   const graded = results.entries.map((entry) => ({
     entry,
-    grade: gradeSubmission(entry, results, { spec, keys }).grade,
+    grade: gradeSubmission(entry, markTests(entry, { spec, results, keys }), spec).grade,
   }));
-  const submissions = graded.map(({ grade }) => grade);
+  const suspects = findSuspects(graded, { spec, results, keys }, (grade) =>
+    portDifferences(grade, results, { spec, keys }),
+  );
+  return documentOf(
+    graded.map(({ grade }) => grade),
+    { spec, suspects, id: results.runId, specDigest: specDigest(spec), passesSolution: results.solution !== undefined },
+  );
+}
+
+interface RunFacts extends Pick<RunIdentity, 'id' | 'specDigest'>, Pick<ClassSummary, 'suspects'> {
+  spec: GradeSpec;
+  passesSolution: boolean;
+}
+
+/** The document with these grades. */
+export function documentOf(submissions: SubmissionGrade[], facts: RunFacts): ClassDocument {
+  const { spec, suspects } = facts;
   const goVersions = [...new Set(submissions.flatMap((grade) => grade.goVersions ?? []))].sort();
   return {
     version: 1,
     tool: 'labs',
     run: {
-      id: results.runId,
+      id: facts.id,
       course: spec.course,
       labsVersion: spec.labsVersion,
       ...(goVersions.length > 0 && { goVersions }),
-      specDigest: specDigest(spec),
+      specDigest: facts.specDigest,
       ...(spec.assignment !== undefined && { assignment: spec.assignment }),
-      ...(results.solution && { passesSolution: true }),
+      ...(facts.passesSolution && { passesSolution: true }),
       parts: spec.parts.map(({ id }) => id),
       seeds: spec.seeds,
       heldOutSeeds: Object.values(spec.heldOut.seeds)[0]?.length ?? 0,
@@ -39,12 +56,7 @@ export function makeClassDocument(spec: GradeSpec, results: ClassResults): Class
       host: spec.host,
     },
     submissions,
-    summary: {
-      ...summarize(submissions),
-      suspects: findSuspects(graded, { spec, results, keys }, (grade) =>
-        portDifferences(grade, results, { spec, keys }),
-      ),
-    },
+    summary: { ...summarize(submissions), suspects },
   };
 }
 

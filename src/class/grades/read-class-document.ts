@@ -3,9 +3,10 @@ import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { readJsonText } from '../../base/read-input.ts';
 import { refuseNewer } from '../../base/refuse-newer.ts';
+import { migratedGrades } from '../record/migration.ts';
 import { type ClassDocument, classSchema } from './class-document.ts';
 
-const GRADES_NAME = 'grades.json';
+export const GRADES_NAME = 'grades.json';
 
 /** Number of diagnostics shown about a malformed file. */
 const ISSUES_MAX = 5;
@@ -26,7 +27,7 @@ export function readClassDocument(run: string): ClassDocument {
   const path = findGrades(run);
   const value = parse(path, read(path));
   if ((value as Partial<ClassDocument> | null)?.tool === 'labs') refuseNewer(path, value, 1);
-  const result = classSchema.safeParse(value);
+  const result = classSchema.safeParse(migratedGrades(value));
   if (!result.success) {
     const { issues } = result.error;
     const lines = issues.slice(0, ISSUES_MAX).map(({ path: key, message }) => `  ${nameOf(key)}: ${message}`);

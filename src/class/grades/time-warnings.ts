@@ -26,7 +26,7 @@ export function timeWarnings(entries: readonly ClassEntry[], policy: LatePolicy 
       ...about('late in Canvas, but the config has no late policy', ({ upload }) => upload?.isLate === true),
     ];
   }
-  const judged = (entry: ClassEntry) => judgeLateness(entry, { version: 2, latePolicy: policy });
+  const judged = (entry: ClassEntry) => judgeLateness(entry, { latePolicy: policy });
   const deadlineMs = Date.parse(policy.deadline);
   return [
     ...outdated,

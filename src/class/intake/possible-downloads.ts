@@ -45,8 +45,7 @@ export function openPossibleDownloads(
 
 function hasOtherWork({ sources, isUnclear, earlier }: Owner): boolean {
   if (sources.length > 0 || isUnclear) return true;
-  // Format 1 has no `isListed`, and did not record where a submission was found.
-  return earlier?.isListed !== undefined && earlier.digest !== '' && !earlier.isFromPossibleDownload;
+  return earlier !== undefined && earlier.digest !== '' && !earlier.isFromPossibleDownload;
 }
 
 function placeOf({ uploads }: FoundSubmission): string {

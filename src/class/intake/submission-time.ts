@@ -114,15 +114,14 @@ function lastTimeIn(replaced: Replaced): StatedTime | undefined {
 
 function replacedBy(earlier: ClassEntry | undefined, isReplaced: boolean): Replaced {
   if (earlier === undefined) return [];
-  const { digest, replacedAtMs, platformTime } = earlier;
-  const older = earlier.replaced ?? (replacedAtMs === undefined ? [] : [{ digest: '', times: [replacedAtMs] }]);
+  const { digest, platformTime, replaced: older = [] } = earlier;
   if (!isReplaced) return older;
   const own = timeOfEntry(earlier);
   return [...older, { digest, times: own ? [...new Set([own, platformTime ?? own])] : [] }];
 }
 
 function withoutTime(entry: ClassEntry): ClassEntry {
-  const { submittedAtText, platformTime, conflictingTime, dating, replaced, replacedAtMs, upload, ...rest } = entry;
+  const { submittedAtText, platformTime, conflictingTime, dating, replaced, upload, ...rest } = entry;
   return rest;
 }
 

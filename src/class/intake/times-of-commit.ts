@@ -55,7 +55,7 @@ function compareToday(
   { stated: { attempts = [] }, before, isRead, policy }: Sources,
 ): Comparison | undefined {
   const { platformTime: last, dating } = before ?? {};
-  // A run may have its time from a release that did not record commits.
+  // Stored code whose commit is unknown keeps the time that it has.
   if (attempts.length === 0 || digest === '' || (!isRead && commit === undefined && last !== undefined))
     return undefined;
   // The folder `lab-joe-ab12345` may be named after a student or a group.

@@ -44,10 +44,8 @@ export function joinRosters(
     if (place > 0 && added.length > 0)
       warn(`only ${file} has these students: ${firstNames(added, TOLD_MAX).join(', ')}`);
   }
-  // Version 0.1.0 did not record who was in a roster. Only a roster could give a time or a missing student, though.
-  const hadRoster = before.some(({ isMissing, submittedAtMs }) => isMissing || submittedAtMs !== null);
   for (const [earlier, member] of paired(before, members, 'the run')) {
-    const { id, student, isListed = hadRoster } = earlier;
+    const { id, student, isListed } = earlier;
     if (member === undefined) members.push({ id, student, path: undefined, isListed, earlier });
     else Object.assign(member, { id: isListed ? id : member.id, student: { ...student, ...member.student }, earlier });
   }

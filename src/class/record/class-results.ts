@@ -15,6 +15,8 @@ export class ClassResults {
   /** The last of these records counts. */
   solution: SolutionRecord | undefined;
   bundled: BundledRecord | undefined;
+  /** That of `grades.json`; undefined if the journal has gone on since the grades were recorded, or has no such record. */
+  gradesDigest: string | undefined;
   #runId = '';
   #entries: readonly ClassEntry[] = [];
   readonly #units = new Map<string, UnitRecord[]>();
@@ -33,6 +35,7 @@ export class ClassResults {
   }
 
   record(record: JournalRecord): void {
+    this.gradesDigest = record.type === 'grades' ? record.digest : undefined;
     switch (record.type) {
       case 'begin':
         this.#runId = record.runId;
@@ -41,10 +44,9 @@ export class ClassResults {
         this.#entries = record.entries;
         break;
       case 'unit': {
-        // Two versions may run a test differently, so one cannot confirm or contradict the other.
+        // Two releases of Go may run a test differently, so one cannot confirm or contradict the other.
         const comparable = this.recordsOf(record.key).filter(
-          ({ labsVersion, goVersion = record.goVersion }) =>
-            labsVersion === record.labsVersion && goVersion === (record.goVersion ?? goVersion),
+          ({ goVersion = record.goVersion }) => goVersion === (record.goVersion ?? goVersion),
         );
         this.#units.set(record.key, [...comparable, record]);
         break;
@@ -56,7 +58,7 @@ export class ClassResults {
         this.bundled = record;
         break;
       case 'resume':
-        if (record.version !== undefined) this.forgetUndecided();
+        this.forgetUndecided();
         break;
     }
   }
@@ -66,7 +68,7 @@ export class ClassResults {
     return [...this.#units.values()].flat();
   }
 
-  /** The releases of Go behind the results; empty if there is no code in Go, or no release was recorded. */
+  /** The releases of Go behind the results; empty if there is no code in Go. */
   get goVersions(): string[] {
     return [...new Set(this.units.flatMap(({ goVersion }) => goVersion ?? []))].sort();
   }

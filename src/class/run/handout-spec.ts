@@ -33,7 +33,6 @@ export function handoutSpec(
     ...(ungraded.length > 0 && { ungraded }),
     ...(hasHidden && { hasHidden, hiddenFiles: handout.hiddenFiles }),
     ...(ports && { ports }),
-    ...(originals.some(({ machine }) => machine === 'native') && { hasReferee: true }),
   };
 }
 

@@ -4,7 +4,7 @@ import { type FileHandle, open } from 'node:fs/promises';
 import { LabsError } from '../../base/errors.ts';
 import { readInput } from '../../base/read-input.ts';
 import { checkRecord, type JournalRecord } from '../record/journal-record.ts';
-import { migratedFailure } from '../record/migrated-failure.ts';
+import { migratedRecord } from '../record/migration.ts';
 
 /** A line of a journal. */
 interface JournalLine {
@@ -18,7 +18,9 @@ interface JournalLine {
 }
 
 export interface JournalContents {
+  /** Those of a sealed journal lack the results. */
   records: JournalRecord[];
+  lines: number;
   /** `hash` of the last line. */
   head: string;
   /** Bytes after the last complete line, written when the machine or the process died. */
@@ -38,20 +40,23 @@ const RECORD_KEY = ',"record":';
  * @throws LabsError when there is no journal, or when its chain is broken anywhere else. Then somebody has changed the
  * file.
  */
-export function readJournal(path: string): JournalContents {
+export function readJournal(path: string, { isSealed = false } = {}): JournalContents {
   const bytes = readInput('journal', path);
   const records: JournalRecord[] = [];
   let head = GENESIS;
   let start = 0;
+  let lines = 0;
   for (;;) {
     const end = bytes.indexOf(0x0a, start);
     if (end < 0) break;
-    const line = readLine(bytes.toString('utf8', start, end), records.length, head, path);
-    records.push(line.record);
+    const place = `${path}:${lines + 1}`;
+    const line = readLine(bytes.toString('utf8', start, end), lines++, head, place);
+    const record = isSealed ? migratedRecord(line.record) : line.record;
+    if (record !== undefined) records.push(checked(record, place));
     head = line.hash;
     start = end + 1;
   }
-  return { records, head, tornBytes: bytes.length - start, soundBytes: start };
+  return { records, lines, head, tornBytes: bytes.length - start, soundBytes: start };
 }
 
 /**
@@ -68,9 +73,9 @@ export class Journal {
   #nextFlush: Promise<void> | undefined;
   #flush: Promise<void> = Promise.resolve();
 
-  private constructor(file: FileHandle, { records, head }: Pick<JournalContents, 'records' | 'head'>) {
+  private constructor(file: FileHandle, { lines, head }: Pick<JournalContents, 'lines' | 'head'>) {
     this.#file = file;
-    this.#seq = records.length;
+    this.#seq = lines;
     this.#head = head;
   }
 
@@ -79,8 +84,10 @@ export class Journal {
    *
    * @throws LabsError as {@link readJournal} does.
    */
-  static async open(path: string): Promise<{ journal: Journal } & JournalContents> {
-    const contents = existsSync(path) ? readJournal(path) : { records: [], head: GENESIS, tornBytes: 0, soundBytes: 0 };
+  static async open(path: string, options?: { isSealed: boolean }): Promise<{ journal: Journal } & JournalContents> {
+    const contents = existsSync(path)
+      ? readJournal(path, options)
+      : { records: [], lines: 0, head: GENESIS, tornBytes: 0, soundBytes: 0 };
     const file = await open(path, 'a');
     if (contents.tornBytes > 0) await file.truncate(contents.soundBytes);
     return { journal: new Journal(file, contents), ...contents };
@@ -121,8 +128,7 @@ function hashOf(seq: number, prev: string, recordText: string): string {
 }
 
 /** @throws LabsError that names the line, unless it follows from the one before it. */
-function readLine(text: string, seq: number, prev: string, path: string): Pick<JournalLine, 'hash' | 'record'> {
-  const place = `${path}:${seq + 1}`;
+function readLine(text: string, seq: number, prev: string, place: string): { hash: string; record: unknown } {
   const line = parseLine(text);
   const recordText = text.slice(text.indexOf(RECORD_KEY) + RECORD_KEY.length, -1);
   if (line?.seq !== seq || line.prev !== prev || line.hash !== hashOf(seq, prev, recordText)) {
@@ -130,17 +136,19 @@ function readLine(text: string, seq: number, prev: string, path: string): Pick<J
       hint: 'the journal has been changed since labs wrote it: restore it from a copy, or grade again with --fresh',
     });
   }
-  const { hash, record } = line;
+  return { hash: line.hash, record: line.record ?? null };
+}
+
+function checked(record: unknown, place: string): JournalRecord {
   try {
     checkRecord(record);
+    return record;
   } catch (cause) {
     throw new LabsError('broken-journal', `${place}: labs cannot read this record: ${(cause as Error).message}`, {
       hint: 'another version of labs wrote it: use that one, which `labsVersion` in run.json names, or grade again with --fresh',
       cause,
     });
   }
-  if (record.type === 'unit' && record.run.failure !== null) record.run.failure = migratedFailure(record.run.failure);
-  return { hash, record };
 }
 
 function parseLine(text: string): Partial<Record<keyof JournalLine, unknown>> | undefined {

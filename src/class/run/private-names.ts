@@ -47,6 +47,10 @@ export function withNames<P extends Person>(entries: readonly P[], folder: strin
   });
 }
 
+export function idsByPseudonym(folder: string): Map<string, string> {
+  return new Map(Object.entries(readNames(folder)).map(([pseudonym, { id }]) => [pseudonym, id]));
+}
+
 /** Pseudonym → who it is; empty for a run that has never been anonymous. */
 export function readNames(folder: string): Pseudonyms['people'] {
   const path = join(folder, PEOPLE_FILE);

@@ -1,6 +1,6 @@
 import { LabsError } from '../../base/errors.ts';
 import { groupBy } from '../../base/group-by.ts';
-import type { GradeSpec } from '../record/grade-spec.ts';
+import { type GradeSpec, hasReferee } from '../record/grade-spec.ts';
 import type { Unit } from '../record/units.ts';
 
 /** One of the parts into which a run is split. */
@@ -113,9 +113,9 @@ export function unitsOfShard(
 }
 
 /** The referee needs all results of a submission's package, and those of its ports. */
-export function bundleOf({ handout }: GradeSpec): ((unit: Unit) => string) | undefined {
-  if (!handout?.hasReferee) return undefined;
-  const { originals, ports } = handout;
+export function bundleOf(spec: GradeSpec): ((unit: Unit) => string) | undefined {
+  if (spec.handout === undefined || !hasReferee(spec)) return undefined;
+  const { originals, ports } = spec.handout;
   return ({ submissionDigest, testId }) =>
     `${submissionDigest} ${originals.find(({ id }) => id === testId || ports?.tests[id] === testId)?.package}`;
 }

@@ -136,7 +136,7 @@ function printStart({ units, settled, cutBytes, changes }: ClassRunStart, folder
   printNotes('note', changes);
   if (folder.spec.labsVersion !== labsVersion()) {
     printNotes('note', [
-      `labs ${folder.spec.labsVersion} began this run; labs ${labsVersion()} keeps its results, tests, seeds and limits`,
+      `labs ${folder.spec.labsVersion} began this run; labs ${labsVersion()} has the same tests, and keeps its results`,
     ]);
   }
   if (settled < units) warnOfOldNode();

@@ -1,12 +1,10 @@
 import { join } from 'node:path';
 import { noteNoEffect } from '../../base/print-notes.ts';
 import type { GradedClass } from '../../class/grades/mark-changes.ts';
-import { ClassResults } from '../../class/record/class-results.ts';
 import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import { classIn, gradedClass } from '../../class/run/graded-class.ts';
 import { mergeRuns } from '../../class/run/merge-runs.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
-import { writeGrades } from '../../class/run/write-grades.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { findAssignment } from '../../config/assignments.ts';
 import { openConfig } from '../../plan/open-config.ts';
@@ -28,9 +26,8 @@ export async function runMergeReports(paths: readonly string[], options: MergeRe
   noteNoEffect(options.config && term === undefined, '--config', 'on runs that are no assignment of a term');
   const out = join(options.out, runs[0]?.spec.assignment ?? '');
   return inTerm(term, async () => {
-    const { folder, records, missing, contradictions } = await mergeRuns({ paths, out, allowMissing });
-    const results = new ClassResults(records);
-    const after = gradedClass(folder, results.entries, writeGrades(folder, results));
+    const { folder, entries, document, missing, contradictions } = await mergeRuns({ paths, out, allowMissing });
+    const after = gradedClass(folder, entries, document);
     if (missing.length > 0) console.error(`warning: ${missing.join(', ')} missing: their tests are incomplete`);
     for (const each of contradictions) {
       console.error(`nondeterminism: two runs of the same code with the same seed differ: ${each}`);

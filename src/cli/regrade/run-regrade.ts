@@ -1,5 +1,6 @@
 import { cpSync, rmSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
+import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { shownPath } from '../../base/shown-path.ts';
@@ -14,10 +15,11 @@ import { readHandout } from '../../class/intake/staff-files.ts';
 import { takePackages } from '../../class/intake/take-packages.ts';
 import { findStudent } from '../../class/people/find-student.ts';
 import { findSecret } from '../../class/record/course-secret.ts';
-import { type GradeSpec, specDigest } from '../../class/record/grade-spec.ts';
-import { type ClassEntry, migratedEntry, type UnitRecord } from '../../class/record/journal-record.ts';
+import { type GradeSpec, hasReferee, specDigest } from '../../class/record/grade-spec.ts';
+import type { ClassEntry, UnitRecord } from '../../class/record/journal-record.ts';
 import { UnitKeys, unitsOf } from '../../class/record/units.ts';
-import { classIn } from '../../class/run/graded-class.ts';
+import { correctSealedRun } from '../../class/run/correct-sealed-run.ts';
+import { classIn, gradedClass } from '../../class/run/graded-class.ts';
 import { limitNotes, makeSpec } from '../../class/run/make-spec.ts';
 import { makeAnonymous, withNames } from '../../class/run/private-names.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
@@ -28,7 +30,7 @@ import { expandParts } from '../../config/names.ts';
 import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { isDecided, VERDICTS } from '../../verdict/points.ts';
 import { type Conclusion, concludeRun, inTerm, type Term } from '../grade/conclude-run.ts';
-import { executorFor, gradeWithProgress, hostOf, isolationFor } from '../grade/grade-with-progress.ts';
+import { executorFor, gradeWithProgress, hostOf, isolationFor, printEnd } from '../grade/grade-with-progress.ts';
 import { rulesNotes } from '../grade/rules-notes.ts';
 import { takeHandout } from '../grade/take-handout.ts';
 import { tryBeforeClass } from '../grade/try-before-class.ts';
@@ -36,7 +38,7 @@ import { solutionPath, trySolution } from '../grade/try-solution.ts';
 import { requireMachine } from '../require-machine.ts';
 import { isWholeRegrade, regradeConfig } from './regrade-config.ts';
 import type { RegradeOptions } from './regrade-options.ts';
-import { regradeSpec } from './regrade-spec.ts';
+import { regradeSpec, requireSameMarking } from './regrade-spec.ts';
 
 /**
  * `labs regrade` runs the selected submissions again. All others keep their results, and the old run is unchanged. In a
@@ -64,6 +66,8 @@ async function regrade(
   const keptHandout = isWholeRegrade(options) ? undefined : old.spec.handout?.digest;
   const today = makeSpec({ config, parts: names, assignment, host: hostOf(options), secret, keptHandout });
   const { spec, warnings } = regradeSpec({ old: old.spec, today, config }, options);
+  const keepsMarks = old.isSealed && !isWholeRegrade(options);
+  if (keepsMarks) requireSameMarking(old, today, options);
   const parts = spec.parts.map(({ id }) => id);
   const graded = classIn(old, results);
   const grades = graded.document.submissions;
@@ -73,7 +77,7 @@ async function regrade(
   if (selected.length > 0 && options.redis === undefined) requireMachine(spec);
   if (spec.handout !== undefined && isWholeRegrade(options))
     await tryBeforeClass(spec, config, isolationFor(spec, options).sandbox);
-  if (isWholeRegrade(options) || options.recount) printNotes('note', rulesNotes(spec, config.path));
+  if (isWholeRegrade(options) || (options.recount && !keepsMarks)) printNotes('note', rulesNotes(spec, config.path));
   if (selected.length > 0) printNotes('note', limitNotes(config, spec));
   const solutionAt =
     isWholeRegrade(options) || options.solution !== undefined ? solutionPath(options.solution, config) : undefined;
@@ -88,7 +92,7 @@ async function regrade(
           executorIn: (codeFolder) =>
             executorFor({ spec, codeFolder, path: old.path, isTrial: true }, options, undefined),
         });
-  const holdsStill = !isWholeRegrade(options) || specDigest(spec) === specDigest(old.spec);
+  const holdsStill = !isWholeRegrade(options) || specDigest(spec) === old.specDigest;
   const solution = trial?.record ?? (holdsStill ? results.solution : undefined);
   const wantedParts = options.only === undefined ? parts : expandParts(config.course, [options.only]);
   noteNoEffect(
@@ -117,7 +121,7 @@ async function regrade(
   takeHandout(spec, config, folder.codeFolder);
   printNotes('warning', takePackages(config, folder.codeFolder, { keepsResults: !isWholeRegrade(options) }));
   const judged = withJudgedResults(results.entries, graded.document);
-  const entries = withSlowness(judged.map(migratedEntry), folder.codeFolder).flatMap((entry) =>
+  const entries = withSlowness(judged, folder.codeFolder).flatMap((entry) =>
     wantedCode.has(entry.digest) ? withStubs([entry], folder.codeFolder, { spec }) : entry,
   );
   const keyInNewRun = carriedKeys(spec, entries, grades);
@@ -127,19 +131,9 @@ async function regrade(
   const outdated = new Set(
     isDeepStrictEqual(spec.waive, old.spec.waive) ? [] : results.units.filter(mayChange).map(({ key }) => key),
   );
-  const carried = results.units.flatMap(({ labsVersion = old.spec.labsVersion, ...record }) => {
-    if (isWanted(record) || outdated.has(record.key)) return [];
-    const key = keyInNewRun(record);
-    return key === undefined
-      ? []
-      : [
-          {
-            ...record,
-            key,
-            carriedFrom: record.carriedFrom ?? old.id,
-            ...(labsVersion !== spec.labsVersion && { labsVersion }),
-          },
-        ];
+  const carried = results.units.flatMap((record) => {
+    const key = isWanted(record) || outdated.has(record.key) ? undefined : keyInNewRun(record);
+    return key === undefined ? [] : { ...record, key, carriedFrom: record.carriedFrom ?? old.id };
   });
   const fate = term === undefined ? `${old.path} stays as it is` : `the new run will count as ${id}`;
   console.error(`${selected.length} of ${grades.length} submissions are graded again; ${fate}`);
@@ -147,14 +141,14 @@ async function regrade(
     warnings.push(
       `the new run does not count in a term; \`labs regrade RUN --recount --assignment ${id} --out TERM\` puts it there`,
     );
-  if (old.spec.labsVersion !== spec.labsVersion && selected.length > 0) {
+  if (old.isSealed) {
     printNotes('note', [
-      `the run is of labs ${old.spec.labsVersion}; labs ${spec.labsVersion} may judge the same code differently`,
+      `labs ${old.spec.labsVersion} graded the old run with other tests; today’s may judge the same code differently`,
     ]);
   }
   // The workers of a queue keep to the Go of the results that stay.
   const goVersion = carried.find((record) => record.goVersion !== undefined)?.goVersion;
-  const { goVersions } = results;
+  const { goVersions = [] } = graded.document.run;
   const go = goVersions.length === 0 ? undefined : (options.redis && goVersion) || installedGo();
   if (go !== undefined && !goVersions.includes(go) && selected.length > 0) {
     printNotes('note', [
@@ -175,6 +169,13 @@ async function regrade(
     ];
     return end && { ...end, warnings: [...end.warnings, ...told] };
   };
+  if (keepsMarks) {
+    const end = await conclude(
+      gradedClass(folder, run.entries, await correctSealedRun(folder, run.entries, old)),
+      true,
+    );
+    return printEnd(known(end, 'end of a complete run'), options);
+  }
   return gradeWithProgress({ ...run, folder, carried, options, conclude, goVersion, solution });
 }
 
@@ -211,7 +212,7 @@ function carriedKeys(
   );
   return ({ submissionDigest, testId, seed, isPlain }) => {
     const key = keys.keyOf(submissionDigest, testId, seed, isPlain);
-    const original = spec.handout?.hasReferee && spec.handout.originals.find(({ id }) => id === testId);
+    const original = hasReferee(spec) ? spec.handout?.originals.find(({ id }) => id === testId) : undefined;
     // On the real clock there is no referee, so a copied failure that plain Go has not confirmed would count.
     if (original?.hasRealClock && undecided.has(`${submissionDigest} ${testId}`)) return undefined;
     const mayBeReferees = original !== undefined && entries.some(({ digest }) => digest === submissionDigest);

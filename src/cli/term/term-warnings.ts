@@ -1,3 +1,4 @@
+import { EDITION } from '../../base/edition.ts';
 import { LabsError, orError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
 import { recountWarnings } from '../../class/grades/class-warnings.ts';
@@ -28,8 +29,10 @@ export function termWarnings(classes: ReadonlyMap<string, GradedClass>, config: 
     const isOfOtherHandout = ids.length === 0 && (spec.handout ?? config.handout) !== undefined;
     const whole =
       loaded === undefined || loaded instanceof LabsError ? withScenarioTests(config, spec.scenarios ?? []) : loaded;
-    const parts = isOfOtherHandout ? spec.parts : ids.map((part) => gradedPart(part.id, whole));
-    const today = { ...assignment, rule: config.grade.rule, parts };
+    // The tests of another edition keep their points.
+    const isSealed = spec.edition !== EDITION;
+    const parts = isOfOtherHandout || isSealed ? spec.parts : ids.map((part) => gradedPart(part.id, whole));
+    const today = { ...assignment, rule: isSealed ? spec.rule : config.grade.rule, parts };
     const differences = differencesOf(policyOf(spec), policyOf(today));
     return differences.length === 0
       ? []

@@ -47,6 +47,7 @@ export function classSite(path: string, allowWeaker: boolean): Site {
   }
 
   async function failedRun({ key, test }: { key: string; test: string }, signal: AbortSignal): Promise<GradedRun> {
+    folder.requireOpen('its runs cannot be repeated');
     const entries = graded?.results.entries.filter(({ id }) => graded?.keys.get(id) === key) ?? [];
     const unit =
       graded &&

@@ -1,0 +1,73 @@
+import { groupBy } from '../../base/group-by.ts';
+import { partReport, summaryOf, type TestReport } from '../../report/document.ts';
+import type { GradeSpec } from '../record/grade-spec.ts';
+import type { ClassEntry } from '../record/journal-record.ts';
+import type { ClassDocument, SubmissionGrade } from './class-document.ts';
+import { documentOf } from './make-class-document.ts';
+import { gradeSubmission } from './submission-grade.ts';
+import type { TestMarks } from './test-marks.ts';
+
+/** A run of another edition. */
+export interface SealedRun {
+  id: string;
+  spec: GradeSpec;
+  specDigest: string;
+}
+
+/**
+ * The grades of a sealed run, from the marks that its own edition has stored. A student without such marks stays incomplete.
+ *
+ * @param stored undefined if the run was interrupted before it wrote any grades.
+ * @param isCorrected tells whose facts have changed. Everybody else keeps the whole grade.
+ */
+export function sealedGrades(
+  { id, spec, specDigest }: SealedRun,
+  entries: readonly ClassEntry[],
+  { stored, isCorrected }: { stored: ClassDocument | undefined; isCorrected: (entry: ClassEntry) => boolean },
+): ClassDocument {
+  const byCode = groupBy(stored?.submissions ?? [], ({ digest }) => digest);
+  const suspicions = groupBy(stored?.summary.suspects ?? [], (suspect) => suspect.id);
+  const graded = entries.map((entry) => {
+    const ofCode = byCode.get(entry.digest) ?? [];
+    const own = ofCode.find((grade) => grade.id === entry.id);
+    // A roster may have given the student another id.
+    const source = own ?? (entry.digest === '' ? undefined : ofCode[0]);
+    const marks = source === undefined ? unmarked(entry, spec) : marksIn(source, entry);
+    return {
+      grade: own !== undefined && !isCorrected(entry) ? own : gradeSubmission(entry, marks, spec).grade,
+      suspects: (suspicions.get(source?.id ?? '') ?? []).map(({ reason }) => ({ id: entry.id, reason })),
+    };
+  });
+  const suspects = graded.flatMap((each) => each.suspects);
+  return documentOf(
+    graded.map(({ grade }) => grade),
+    { id, spec, specDigest, suspects, passesSolution: stored?.run.passesSolution ?? false },
+  );
+}
+
+function marksIn(grade: SubmissionGrade, entry: ClassEntry): TestMarks {
+  return {
+    ...grade,
+    report: { ...grade.report, submission: entry.id },
+    evidenceFor: (testId) => grade.tests.find(({ id }) => id === testId)?.evidence ?? [],
+  };
+}
+
+function unmarked(entry: ClassEntry, spec: GradeSpec): TestMarks {
+  const [seed = 0] = spec.seeds;
+  const nothing = { earned: 0, durationMs: 0, virtualMs: 0, events: 0, rpcs: 0, bytes: 0, peers: 0, commits: 0 };
+  const parts = spec.parts.map((part) =>
+    partReport(
+      part,
+      part.tests.map(({ id, title, points }): TestReport => {
+        return { id, title, seed, status: 'skipped', points, ...nothing, digest: '', failure: null };
+      }),
+    ),
+  );
+  const summary = summaryOf(
+    parts.flatMap(({ tests }) => tests),
+    parts,
+    undefined,
+  );
+  return { report: { version: 1, tool: 'labs', submission: entry.id, seed, parts, summary }, evidenceFor: () => [] };
+}

@@ -1,0 +1,112 @@
+import { matchesGlobs } from '../../base/globs.ts';
+import { groupsOf } from '../../base/group-by.ts';
+import { overridesForAnyConfig } from '../../execution/replay-line.ts';
+import { hasExtraTests, stricterIn } from '../../labs/courses/suite.ts';
+import { makeDocument, type ReportDocument } from '../../report/document.ts';
+import { isHidden } from '../../testkit/lab-test/lab-test.ts';
+import { leadingFailure, VERDICTS } from '../../verdict/points.ts';
+import { evidenceOf } from '../../verdict/referee.ts';
+import { EMPTY_RUN, type FinishedRun } from '../../verdict/run-result.ts';
+import { courseOfSpec, type GradeSpec, plannedRunOfSpec } from '../record/grade-spec.ts';
+import type { ClassEntry, UnitRun } from '../record/journal-record.ts';
+import { judgedSeeds, testRunsOf } from '../record/referee-units.ts';
+import { type SpecSeed, seedsOf, testsOfSpec } from '../record/units.ts';
+import type { SubmissionGrade } from './class-document.ts';
+import type { Recorded } from './copies.ts';
+
+/** What the tests say about a submission, before adjustments and lateness. */
+export interface TestMarks extends Pick<SubmissionGrade, 'report' | 'untouched' | 'goVersions' | 'gradedBy'> {
+  /** The lines that a test's grade has beside its runs. */
+  evidenceFor(testId: string): string[];
+}
+
+/** One run of a submission, with the number of its seed if students may know that number. */
+interface SeededResult extends FinishedRun {
+  seed: SpecSeed;
+  goVersions?: string[];
+  explanation?: UnitRun['explanation'];
+}
+
+/** Marks the tests of one submission, from the results in the journal. */
+export function markTests(entry: ClassEntry, recorded: Recorded): TestMarks {
+  const { spec, results } = recorded;
+  const seeded = withExplanations(resultsOf(entry, recorded));
+  const course = courseOfSpec(spec);
+  const { handout } = spec;
+  const isOwnFile = (path: string): boolean => handout === undefined || matchesGlobs(handout.studentFiles, path);
+  const goVersions = [...new Set(seeded.flatMap((result) => result.goVersions ?? []))].sort();
+  const document = makeDocument(seeded, {
+    course: { ...spec, isStricter: stricterIn(course), hasVerdicts: hasExtraTests(course) },
+    submission: entry.id,
+    hiding: handout?.hasHidden || course.tests.some(isHidden) ? isOwnFile : undefined,
+    replay: { course: course.id, overrides: overridesForAnyConfig(goVersions.length > 0) },
+  });
+  const untouched = untouchedNote(entry, seeded);
+  return {
+    report: withoutSecrets(document, spec, entry),
+    ...(goVersions.length > 0 && { goVersions }),
+    ...(untouched && { untouched }),
+    evidenceFor(testId) {
+      const seeds = seedsOf(spec, testId, entry).map(({ seed }) => seed);
+      const runs = testRunsOf({ digest: entry.digest, testId, seeds }, results, recorded);
+      return runs === undefined ? [] : evidenceOf(runs);
+    },
+  };
+}
+
+function resultsOf(entry: ClassEntry, recorded: Recorded): SeededResult[] {
+  const { spec, results } = recorded;
+  return testsOfSpec(spec).flatMap(({ id }) =>
+    judgedSeeds({ code: entry, testId: id }, results, recorded).map(({ seed, key, verdict }) => {
+      const plannedRun = plannedRunOfSpec(spec, { testId: id, seed: seed.seed });
+      if (entry.isMissing || entry.question !== undefined || verdict === undefined)
+        return { plannedRun, seed, run: { ...EMPTY_RUN, status: 'skipped', failure: null } };
+      const goVersions = results.recordsOf(key).flatMap(({ goVersion }) => goVersion ?? []);
+      const { explanation } = results.runsOf(key).find((run) => run.explanation && run.digest === verdict.digest) ?? {};
+      return { plannedRun, seed, goVersions, explanation, run: { ...verdict, durationMs: 0 } };
+    }),
+  );
+}
+
+/** Each shard explains one of its runs of a test. The grades have only the explanation that a single machine makes. */
+function withExplanations(results: readonly SeededResult[]): SeededResult[] {
+  const leading = groupsOf(results, ({ plannedRun }) => plannedRun.test.id).map((own) =>
+    leadingFailure(own, ({ run }) => run),
+  );
+  return results.map((result) => {
+    const { run, explanation } = result;
+    return run.failure && leading.includes(result)
+      ? { ...result, run: { ...run, failure: { ...run.failure, ...explanation } } }
+      : result;
+  });
+}
+
+/** A handout may contain the solution, so the same files are starter code only if they fail. */
+function untouchedNote({ stubs = [], changedFiles }: ClassEntry, results: readonly FinishedRun[]): string | undefined {
+  const failed = results.filter(({ run }) => VERDICTS[run.status] === 'failed');
+  const labs = stubs.filter((lab) => failed.some(({ plannedRun }) => plannedRun.test.entry.name === lab));
+  if (labs.length > 0) return `the code of ${labs.join(', ')} is still the stub`;
+  return changedFiles?.length === 0 && failed.length > 0 ? 'none of the handout’s files is changed' : undefined;
+}
+
+/** The document without the numbers of held-out seeds. */
+function withoutSecrets(document: ReportDocument, spec: GradeSpec, entry: ClassEntry): ReportDocument {
+  const ordinals = new Map(
+    testsOfSpec(spec).flatMap((test) =>
+      seedsOf(spec, test.id, entry)
+        .filter(({ isHeldOut }) => isHeldOut)
+        .map(({ seed }, i) => [`${test.id}@${seed}`, i + 1] as const),
+    ),
+  );
+  const parts = document.parts.map((part) => ({
+    ...part,
+    tests: part.tests.map((test) => {
+      const heldOut = ordinals.get(`${test.id}@${test.seed}`);
+      if (heldOut === undefined) return test;
+      const findings = test.findings?.map((finding) => ({ ...finding, replay: '' }));
+      const failure = test.failure && { ...test.failure, replay: '' };
+      return { ...test, seed: 0, heldOut, failure, ...(findings && { findings }) };
+    }),
+  }));
+  return { ...document, parts };
+}

@@ -1,0 +1,84 @@
+/**
+ * The only file that knows the older forms of a run folder. It gives their contents today's form, in memory.
+ * `src/class/README.md` lists the formats. All folders of an older format are sealed.
+ */
+import { UNNAMED_COURSE } from '../../labs/courses/registry.ts';
+import type { GradeSpec } from './grade-spec.ts';
+import { type ClassEntry, RUN_FORMAT } from './journal-record.ts';
+
+type Stored = Record<string, unknown>;
+type Optional<T, Key extends keyof T> = Omit<T, Key> & Partial<Pick<T, Key>>;
+
+export type StoredSpec = Optional<GradeSpec, 'edition' | 'courseId'>;
+type StoredEntry = Optional<ClassEntry, 'isListed'> & { replacedAtMs?: number };
+
+/** The last format whose journal does not cover the grades. */
+const UNCOVERED_FORMAT = 7;
+
+/**
+ * The format in which a folder's journal goes on. A folder of format 7 or older must stay readable for the version that
+ * graded it, which knows no record of the grades.
+ */
+export function continuedFormat(stored: number): number {
+  return stored <= UNCOVERED_FORMAT ? UNCOVERED_FORMAT : RUN_FORMAT;
+}
+
+export function migratedSpec(stored: StoredSpec): GradeSpec {
+  return { ...stored, courseId: stored.courseId ?? UNNAMED_COURSE, edition: stored.edition ?? 1 };
+}
+
+/** A record of a sealed journal; undefined for a result, which only its own edition can turn into a mark. */
+export function migratedRecord(record: unknown): unknown {
+  const { type, entries } = (record ?? {}) as { type?: string; entries?: unknown };
+  if (type === 'unit' || type === 'solution' || type === 'bundled') return undefined;
+  return type === 'class' && Array.isArray(entries) ? { type, entries: migratedEntries(entries) } : record;
+}
+
+function migratedEntries(entries: readonly StoredEntry[]): ClassEntry[] {
+  // Format 1 does not say who is in a roster. Only a roster could give a time or a missing student, though.
+  const hadRoster = entries.some(({ isMissing, submittedAtMs }) => isMissing || submittedAtMs !== null);
+  return entries.map(({ replacedAtMs, ...entry }) => ({
+    ...entry,
+    isListed: entry.isListed ?? hadRoster,
+    // Nor does it say where the code was found, so any download may replace that.
+    ...(entry.isListed === undefined && { isFromPossibleDownload: true }),
+    // It has no reviews, and takes an unreadable submission for one that does not build.
+    ...(entry.problem !== null && !entry.isMissing && { problem: null, question: entry.problem }),
+    // Format 2 has only the time of the last submission that was replaced.
+    ...(replacedAtMs !== undefined && !entry.replaced && { replaced: [{ digest: '', times: [replacedAtMs] }] }),
+  }));
+}
+
+/** The contents of a `grades.json`. They have not been checked yet, so anything that is malformed stays as it is. */
+export function migratedGrades(document: unknown): unknown {
+  for (const grade of listIn(document, 'submissions')) {
+    grade.leftOut ??= [];
+    // Release 0.1.0 gave 0 points for a submission that it could not read. The staff should review that.
+    if (grade.status === 'graded' && grade.digest === '' && grade.adjustments === undefined)
+      grade.question = grade.problem;
+    for (const run of listIn(grade.report, 'parts').flatMap((part) => listIn(part, 'tests'))) {
+      for (const failure of [run.failure, run.courseFailure, ...listIn(run, 'findings')])
+        migrateCause(objectIn(failure, 'rootCause'));
+    }
+  }
+  return document;
+}
+
+function migrateCause(cause: Stored | undefined): void {
+  // Up to 0.10.0, a table had a heading, and the place could be a whole function, which proves nothing.
+  delete objectIn(cause, 'table')?.heading;
+  if (objectIn(cause, 'place')?.function !== undefined) delete cause?.place;
+}
+
+function isObject(value: unknown): value is Stored {
+  return typeof value === 'object' && value !== null;
+}
+
+function objectIn(parent: unknown, key: string): Stored | undefined {
+  return isObject(parent) && isObject(parent[key]) ? parent[key] : undefined;
+}
+
+function listIn(parent: unknown, key: string): Stored[] {
+  const list = objectIn(parent, key);
+  return Array.isArray(list) ? list.filter(isObject) : [];
+}

@@ -1,0 +1,136 @@
+import { join } from 'node:path';
+import { known } from '../../base/assert.ts';
+import { shownPath } from '../../base/shown-path.ts';
+import { shownLine, shownText } from '../../base/shown-text.ts';
+import { adjustmentLines } from '../../class/grades/adjusted-points.ts';
+import type { SubmissionGrade } from '../../class/grades/class-document.ts';
+import { groundsOf, lostPointsOf, ruleText } from '../../class/grades/lost-points.ts';
+import { gradeSubmission } from '../../class/grades/submission-grade.ts';
+import { markTests } from '../../class/grades/test-marks.ts';
+import { findStudent } from '../../class/people/find-student.ts';
+import { shownPerson } from '../../class/people/keys.ts';
+import type { ClassResults } from '../../class/record/class-results.ts';
+import { courseOfSpec, plannedRunOfSpec } from '../../class/record/grade-spec.ts';
+import type { ClassEntry } from '../../class/record/journal-record.ts';
+import { judgedSeeds } from '../../class/record/referee-units.ts';
+import { type Unit, UnitKeys, unitsOf } from '../../class/record/units.ts';
+import { gradesOf } from '../../class/run/graded-class.ts';
+import { withNames } from '../../class/run/private-names.ts';
+import type { RunFolder } from '../../class/run/run-folder.ts';
+import { shownTime, timeOfEntry } from '../../class/tables/stated-time.ts';
+import { overridesForAnyConfig, replayLine } from '../../execution/replay-line.ts';
+import { asidesOf } from '../../report/asides.ts';
+import { chargeLines, failsLater } from '../../report/losses.ts';
+import { isHidden } from '../../testkit/lab-test/lab-test.ts';
+import { showScenarioLine } from '../../testkit/lab-test/user-scenario.ts';
+import { describeRuling } from '../../verdict/registry.ts';
+
+/**
+ * The reasons for one student's score, and for each test that cost points the first run that did not pass.
+ *
+ * @param who an id, another key or a name.
+ */
+export function studentCase(folder: RunFolder, results: ClassResults, who: string): { lines: string[]; units: Unit[] } {
+  const { spec } = folder;
+  const named = withNames(results.entries, folder.path) ?? results.entries;
+  const entry = results.entries.find(({ id }) => id === who) ?? findStudent(named, who);
+  const code = shownPath(join(folder.codeFolder, entry.digest));
+  if (folder.isSealed) {
+    const place = (results.entries.includes(entry) ? results.entries : named).indexOf(entry);
+    const stored = known(gradesOf(folder, results).submissions[place], `grade of ${entry.id}`);
+    return { lines: [...factLines(entry, stored, { code, rulings: [] }), ...storedReasons(stored)], units: [] };
+  }
+  const keys = new UnitKeys(spec);
+  const { grade, rulings } = gradeSubmission(entry, markTests(entry, { spec, results, keys }), spec);
+  const { handout } = folder;
+  const source = handout
+    ? { handout: shownPath(handout.folder), studentFiles: handout.studentFiles }
+    : { course: courseOfSpec(spec).id };
+  const overrides = overridesForAnyConfig(grade.goVersions !== undefined);
+  const replay = { submission: code, ...source, host: 'process', overrides } as const;
+  const failed = unitsOf(spec, [entry]).filter(({ key }) => results.verdictOf(key)?.failure);
+  const reported = grade.report.parts.flatMap((part) => part.tests);
+  // A rule that another test pays for is shown in the first test that has seen it.
+  const witnesses = reported.flatMap(({ charges = [] }) =>
+    charges.flatMap(({ points, seenIn, test = '' }) =>
+      points > 0 && !seenIn.includes(test) ? seenIn.slice(0, 1) : [],
+    ),
+  );
+  const lost = grade.tests.filter((test) => test.earned < test.points || witnesses.includes(test.id));
+  const units = lost.flatMap(({ id }) => {
+    const own = failed.filter(({ testId }) => testId === id);
+    return own.find(({ key }) => results.verdictOf(key)?.sharedRules === undefined) ?? own[0] ?? [];
+  });
+  const buildErrors = new Set<string>();
+  const runs = units.flatMap(({ key, testId, seed, isHeldOut }) => {
+    const test = known(
+      lost.find(({ id }) => id === testId),
+      `grade of ${testId}`,
+    );
+    const plannedRun = plannedRunOfSpec(spec, { testId, seed });
+    const run = known(results.verdictOf(key), `verdict of ${testId}`);
+    const seeds = judgedSeeds({ code: entry, testId }, results, { spec, keys });
+    const { failure } = seeds.find((each) => each.key === key)?.verdict ?? run;
+    const rule = ruleText((run.ownFailure ?? failure)?.rule ?? undefined);
+    const applied = new Set(seeds.flatMap(({ verdict }) => verdict?.rulings ?? []));
+    if (failure?.kind === 'build') {
+      if (buildErrors.has(failure.actual))
+        return [`${testId}: ${test.earned} of ${test.points}, with the same build error`];
+      buildErrors.add(failure.actual);
+    }
+    const replayLines = [
+      ...(isHeldOut ? ['  this seed is held out: do not pass the next line on'] : []),
+      `  ${replayLine(plannedRun, replay)}`,
+      ...(plannedRun.test.scenario ? ['  add --config with the config that names this scenario'] : []),
+    ];
+    // The student's page lacks the errors in the staff's files.
+    const errors = failure?.kind === 'build' && spec.handout?.hasHidden ? failure.actual.split('\n') : [];
+    return [
+      '',
+      `${testId}: ${test.earned} of ${test.points}, passed with ${test.passed} of ${test.runs} seeds`,
+      ...(isHidden(plannedRun.test) || errors.length > 0
+        ? ['  this is hidden from the student: do not pass the next lines on']
+        : []),
+      ...[failure?.message ?? '', ...(failure?.scenario ? [showScenarioLine(failure.scenario)] : []), ...errors].map(
+        (line) => `  ${shownLine(line)}`,
+      ),
+      ...(run.ownFailure ? [`  later, in the test’s own question: ${shownLine(run.ownFailure.message)}`] : []),
+      ...(rule ? [`  rule ${rule}`] : []),
+      ...[...applied].map((name) => `  ruling ${shownLine(describeRuling(name))}`),
+      ...[...asidesOf(run), ...(test.evidence ?? [])].map((aside) => `  ${aside}`),
+      ...(run.realClock === undefined ? replayLines : []),
+    ];
+  });
+  return { lines: [...factLines(entry, grade, { code, rulings }), ...runs], units };
+}
+
+function factLines(
+  entry: ClassEntry,
+  grade: SubmissionGrade,
+  { code, rulings }: { code: string; rulings: readonly string[] },
+): string[] {
+  const { score, points, status, problem, late, leftOut, report } = grade;
+  const reported = report.parts.flatMap((part) => part.tests);
+  const time = timeOfEntry(entry);
+  const facts = [
+    `${shownPerson(entry)}: ${score === null ? status : `${score} of ${points}`}`,
+    entry.digest && `  code       ${code}`,
+    time && `  submitted  ${shownTime(time)}`,
+    late && `  lateness   ${late.explanation}`,
+    leftOut.length > 0 && `  left out   ${leftOut.join(', ')}`,
+    problem && `  problem    ${problem}`,
+    ...adjustmentLines(grade).map((line) => `  adjusted   ${line}`),
+    ...chargeLines(reported.filter((run) => !failsLater(run))).map((line) => `  charged    ${line}`),
+    ...rulings.map((name) => `  ruling     ${describeRuling(name)}`),
+  ];
+  return facts.flatMap((line) => (line ? shownText(line) : []));
+}
+
+/** The reasons that a sealed run has stored for each lost point. */
+function storedReasons(grade: SubmissionGrade): string[] {
+  return lostPointsOf(grade).flatMap(({ test, loss }) => [
+    '',
+    shownLine(`${test.id}: ${test.earned} of ${test.points}, passed with ${test.passed} of ${test.runs} seeds`),
+    ...[loss?.message ?? [], groundsOf(loss), test.evidence ?? []].flat().map((line) => `  ${shownLine(line)}`),
+  ]);
+}
