@@ -1,7 +1,9 @@
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Executor } from '../../src/class/executors/executor.ts';
 import { unitsOf } from '../../src/class/record/units.ts';
+import { hasOtherGrades } from '../../src/class/run/correct-sealed-run.ts';
 import { gradeIntoFolder } from '../../src/class/run/grade-into-folder.ts';
 import { makeSpec } from '../../src/class/run/make-spec.ts';
 import { RunFolder } from '../../src/class/run/run-folder.ts';
@@ -13,7 +15,8 @@ import { folderWith } from './labs.ts';
 
 const TESTS = { '2A/initial-election': 4, '2A/re-election': 3 };
 
-function course(parts: object = { '2A': { points: 7, tests: TESTS } }): string {
+function course(): string {
+  const parts = { '2A': { points: 7, tests: TESTS } };
   const config = { version: 1, course: '2022', seeds: 1, grade: { parts: ['2A'] }, parts };
   return folderWith({ 'grading.config.json': JSON.stringify(config) });
 }
@@ -28,12 +31,20 @@ function machine(goVersion?: string, status: 'passed' | 'build-error' = 'passed'
   };
 }
 
-/** Writes the run of one student, with the config read as 0.4.0 read it. */
+/** Writes the run of one student. */
 async function store(cwd: string, name: string, executor: Executor, index?: number): Promise<RunFolder> {
-  const config = loadConfig(cwd, { names: 'literal' });
+  const config = loadConfig(cwd);
   const spec = makeSpec({ config, parts: [], host: 'process', secret: undefined });
   const folder = RunFolder.prepare(join(cwd, name), spec, index === undefined ? {} : { shard: { index, count: 2 } });
-  const facts = { student: {}, problem: null, isMissing: false, leftOut: [], submittedAtMs: null, extension: null };
+  const facts = {
+    student: {},
+    problem: null,
+    isMissing: false,
+    isListed: false,
+    leftOut: [],
+    submittedAtMs: null,
+    extension: null,
+  };
   const entries = [{ id: 'ann', digest: 'a'.repeat(64), ...facts }];
   await gradeIntoFolder({ folder, entries, executor, onStart() {}, onResult() {} });
   return folder;
@@ -44,23 +55,13 @@ async function told(cwd: string, command: string): Promise<string> {
   return `${exitCode}: ${stderr.replaceAll(`${cwd}/`, '')}`;
 }
 
-test.each(['2A/reelection', '2A/re-electon'])(
-  'a run that was graded with the id %s opens, and asks for a recount',
-  async (id) => {
-    const cwd = course({
-      '2A': { points: 7, optional: ['2A/swarm'], tests: { '2A/initial-election': 4, [id]: 3, '2A/swarm': 5 } },
-    });
-    await store(cwd, 'run', machine());
-    for (const command of ['report run', 'export csv run', 'diff run run', 'grade --out run --allow-weaker-jail'])
-      expect(await told(cwd, command), command).toMatch(/^0: .*give only 4 of its 7 points.*need a recount/s);
-    expect(await told(cwd, 'verify run --runs 0')).toContain('need a recount');
-  },
-);
-
-test('a run that has passed over the name of a part goes on, and asks for a recount', async () => {
-  const cwd = course({ 'raft/election': { points: 7, tests: TESTS } });
-  await store(cwd, 'run', machine());
-  expect(await told(cwd, 'grade --out run --parts 2A --allow-weaker-jail')).toMatch(/^0: .*need a recount/s);
+test('the journal covers the grades', async () => {
+  const cwd = course();
+  const folder = await store(cwd, 'run', machine());
+  const file = join(folder.path, 'grades.json');
+  expect(hasOtherGrades(folder, folder.readJournal().results)).toBe(false);
+  writeFileSync(file, readFileSync(file, 'utf8').replace('"score": 7', '"score": 8').replace('"score":7', '"score":8'));
+  expect(hasOtherGrades(folder, folder.readJournal().results)).toBe(true);
 });
 
 test('shards of different releases of Go are not merged, and a run names its release', async () => {
@@ -86,13 +87,13 @@ test('verify and diff name another release of Go', async () => {
   const folder = await store(cwd, 'run', machine('1.27.3'));
   const { results } = folder.readJournal();
   const units = unitsOf(folder.spec, results.entries).slice(0, 1);
-  const finding = await replayUnits(units, { results, spec: folder.spec }, machine('1.26.8', 'build-error'));
+  const finding = await replayUnits(units, results, machine('1.26.8', 'build-error'));
   expect(finding.isRight).toBe(false);
-  expect(finding.detail.replace(/labs [\d.]+/, 'labs N')).toMatchInlineSnapshot(`
+  expect(finding.detail).toMatchInlineSnapshot(`
     "0 runs give the same digests again
     the run was graded with Go 1.27.3, and this machine has Go 1.26.8; GOTOOLCHAIN=go1.27.3 chooses that release
     only the release of Go that graded these can check them:
-    2A/initial-election@1 of ann: passed with labs N and Go 1.27.3, now build-error"
+    2A/initial-election@1 of ann: passed with Go 1.27.3, now build-error"
   `);
   await store(cwd, 'older', machine('1.26.8'));
   expect(await told(cwd, 'diff older run')).toContain('older was graded with Go 1.26.8, and run with Go 1.27.3');

@@ -92,7 +92,7 @@ function absentCodeAt(folder: string): HandIn {
 function reviewBy(ofUpload: HandIn, byLab: ReadonlyMap<string, HandIn>): FoundCode['withReview'] {
   return (results) =>
     results.map((result) => {
-      const item = reviewItemOf({ ...ofUpload, ...byLab.get(result.plannedRun.test.entry.name) }, [result]);
+      const item = reviewItemOf({ ...ofUpload, ...byLab.get(result.plannedRun.test.entry.name) }, [result.run]);
       if (item === undefined) return result;
       const { failure } = result.run;
       const details = failure && ofUpload.question === undefined ? new Set([failure.message, failure.actual]) : [];

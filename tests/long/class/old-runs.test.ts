@@ -1,46 +1,101 @@
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { parse } from 'csv-parse/sync';
 import { describe, expect, test } from 'vitest';
-import { packagePath } from '../../../src/base/package-path.ts';
 import { Desk, GOOD, HAS_SANDBOX } from '../../desk.ts';
-import { oldData } from '../../old-data.ts';
+import { writeFiles } from '../../hand-ins.ts';
+import { OLD_DATA, oldData } from '../../old-data.ts';
 
-describe.skipIf(!HAS_SANDBOX).each(['ff4e6b4', '40df7da'])('a run of %s', (version) => {
-  const desk = new Desk({ 'late/dora.zip': { ...GOOD, 'remark.md': 'Mine.' } }, oldData(version));
-  const before = desk.scores();
+const scoresInCsv = (text) =>
+  Object.fromEntries(parse(text, { columns: true, bom: true }).map(({ id, score }) => [id, score]));
 
-  test('is not called changed, unless a mark has been', async () => {
-    const { exitCode, stdout } = await desk.labs('verify run --student bob');
-    expect(exitCode, stdout).toBe(0);
-    expect(stdout).toContain('the run was made by labs 0.1.0');
-    const csv = desk.read('run/grades.csv');
-    writeFileSync(join(desk.folder, 'run', 'grades.csv'), csv.replace('"missing"', '"graded"'));
-    expect((await desk.labs('verify run --cells 0')).stdout).toContain('does not match the journal: grades.csv\n');
-  });
-
-  test('is counted anew with the same marks', async () => {
-    expect((await desk.labs('regrade run --recount --out again')).stderr).toMatch(/ (\d+) runs to grade; \1 are in/);
-    expect(desk.scores('again')).toEqual(before);
-  });
-
-  test('keeps its edition in a regrade, and verifying says so', async () => {
-    await desk.labs('regrade run --recount --out recounted');
-    const { exitCode, stdout } = await desk.labs('verify recounted --cells 0');
-    expect([exitCode, stdout]).toEqual([0, expect.stringContaining('the run uses an older edition of the tests')]);
-  });
-
-  test('is not joined with a run of today', async () => {
-    const { exitCode, stderr } = await desk.labs('merge-reports run again --out joined');
-    expect([exitCode, stderr]).toEqual([2, expect.stringContaining('0.1.0')]);
-  });
-
-  test('goes on, and says who was graded by which version', async () => {
-    const { stderr } = await desk.labs('grade late --out run');
-    expect(desk.scores(), stderr).toEqual({ ...before, dora: before.alice });
-    for (const text of [stderr, desk.read('run/report/index.html')]) {
-      expect(text).toMatch(/labs 0\.1\.0 \(alice, bob, carl\) and labs [\d.]+ \(dora\)/);
+test.each(readdirSync(OLD_DATA))(
+  'the run folders of %s export their stored scores, verify, and take adjustments',
+  async (commit) => {
+    const old = new Desk({}, oldData(commit));
+    const paths = readdirSync(old.folder, { recursive: true, encoding: 'utf8' });
+    const runs = paths.filter(
+      (path) => path.endsWith('/grades.json') && paths.includes(`${dirname(path)}/journal.jsonl`),
+    );
+    expect(runs).not.toEqual([]);
+    for (const run of runs.map(dirname)) {
+      const exported = await old.labs(`export csv ${run}`);
+      expect(scoresInCsv(exported.stdout), exported.stderr).toEqual(scoresInCsv(old.read(`${run}/grades.csv`)));
+      expect(await old.labs(`verify ${run}`)).toMatchObject({ exitCode: 0 });
+      const before = old.scores(run);
+      const [id] = Object.entries(before).find(([, each]) => typeof each === 'number' && each > 0);
+      writeFiles(old.folder, { 'a.csv': `id,test,points,reason\n${id},all,0,copied\n` });
+      const { stderr } = await old.labs(`grade --out ${run} --adjustments a.csv`);
+      expect(old.scores(run), `${run}: ${stderr}`).toEqual({ ...before, [id]: 0 });
+      expect(await old.labs(`verify ${run}`)).toMatchObject({ exitCode: 0 });
     }
-    expect(desk.read('run/grades.csv')).toContain('"graded_by"');
+  },
+);
+
+describe('a run of 0.11.0', () => {
+  const charges = (files = {}) => new Desk(files, join(oldData('96e7d113'), 'charges'));
+
+  test('takes a late appeal, and keeps the other marks', async () => {
+    const desk = charges();
+    expect(desk.scores()).toEqual({ ann: 9, bob: 16 });
+    const { stderr } = await desk.labs('grade --out run --adjustments late-appeal.csv');
+    expect(desk.scores(), stderr).toEqual({ ann: 9, bob: 15 });
+  });
+
+  test('shows the stored reasons for a mark', async () => {
+    const { exitCode, stdout } = await charges().labs('verify run --student ann');
+    expect([exitCode, stdout]).toEqual([0, expect.stringContaining('2C/persist1')]);
+  });
+
+  test.each([
+    'grade late --out run',
+    'regrade run --students ann --out again',
+    'regrade run --only 2C --out again',
+    'merge-reports run --out joined',
+    'verify run --runs 3',
+  ])('refuses `%s`, and names both remedies', async (command) => {
+    const desk = charges({ 'late/dora.zip': GOOD });
+    const { exitCode, stderr } = await desk.labs(command);
+    expect([exitCode, stderr]).toEqual([2, expect.stringMatching(/use labs 0\.11\.0.*`labs regrade run`/s)]);
+    expect(desk.scores()).toEqual({ ann: 9, bob: 16 });
+  });
+
+  test('takes a new late policy, but no other points', async () => {
+    const desk = charges({ 'times.csv': 'id,submitted_at\nann,2026-10-01T12:00:00Z\nbob,2026-10-02T06:00:00Z\n' });
+    await desk.labs('grade --out run --roster times.csv');
+    const config = JSON.parse(desk.read('grading.config.json'));
+    const configure = (changes) =>
+      writeFiles(desk.folder, { 'grading.config.json': JSON.stringify({ ...config, ...changes }) });
+    configure({ grade: { ...config.grade, latePolicy: { deadline: '2026-10-01T23:00:00Z', penaltyPerDay: 0.25 } } });
+    const { stderr } = await desk.labs('regrade run --recount --late-policy config --out again');
+    expect(desk.scores('again'), stderr).toEqual({ ann: 9, bob: 12 });
+    configure({ parts: { '2C': { points: 2, tests: { '2C/persist1': 2 } } } });
+    expect(await desk.labs('regrade run --recount --out priced')).toMatchObject({ exitCode: 2 });
+  });
+
+  test('is called changed if a mark has been', async () => {
+    const desk = charges();
+    writeFiles(desk.folder, { 'run/grades.csv': desk.read('run/grades.csv').replace('"graded"', '"missing"') });
+    expect((await desk.labs('verify run')).stdout).toContain('grades.csv does not match grades.json');
+  });
+});
+
+describe.skipIf(!HAS_SANDBOX)('a run of 0.1.0', () => {
+  test('is graded again as a whole, with its adjustments', async () => {
+    const desk = new Desk({ 'a.csv': 'id,test,points,reason\nalice,,-2,no report\n' }, oldData('40df7da'));
+    await desk.labs('grade --out run --adjustments a.csv');
+    const { stderr } = await desk.labs('regrade run --out again');
+    const [alice] = JSON.parse(desk.read('again/grades.json')).submissions;
+    expect(alice, stderr).toMatchObject({ earned: alice.points - 2, adjustments: [{ reason: 'no report' }] });
+  });
+
+  test('that was interrupted cannot be finished, but graded again', async () => {
+    const desk = new Desk({}, oldData('ff4e6b4'));
+    for (const name of ['grades.json', 'grades.csv']) rmSync(join(desk.folder, 'run', name));
+    const refused = await desk.labs('grade --out run');
+    expect([refused.exitCode, refused.stderr]).toEqual([2, expect.stringContaining('`labs regrade run`')]);
+    const { stderr } = await desk.labs('regrade run --out again');
+    expect(desk.scores('again').alice, stderr).toBeGreaterThan(0);
   });
 });
 
@@ -50,25 +105,3 @@ test('an anonymous run of the first release fills a gradebook', async () => {
   const { stdout, stderr } = await desk.labs('export canvas anonymous-run --roster canvas.csv --assignment 9');
   expect(stdout, stderr).toBe(`${gradebook}12`);
 });
-
-test.skipIf(!HAS_SANDBOX).each(readdirSync(packagePath('tests', 'fixtures', 'old-data')))(
-  'the run folders of %s verify with their stored scores, and take adjustments',
-  async (version) => {
-    const home = oldData(version);
-    const paths = readdirSync(home, { recursive: true, encoding: 'utf8' });
-    const runs = paths.filter(
-      (path) => path.endsWith('/grades.json') && paths.includes(`${dirname(path)}/journal.jsonl`),
-    );
-    expect(runs).not.toEqual([]);
-    for (const run of runs.map(dirname)) {
-      const old = new Desk({}, home);
-      expect(await old.labs(`verify ${run} --runs 0`)).toMatchObject({ exitCode: 0 });
-      const before = old.scores(run);
-      const [id, score] = Object.entries(before).find(([, each]) => typeof each === 'number' && each > 0);
-      writeFileSync(join(home, 'a.csv'), `id,test,points,reason\n${id},all,0,copied\n`);
-      const { stderr } = await old.labs(`grade --out ${run} --adjustments a.csv`);
-      expect(old.scores(run), `${run}, which had ${score}: ${stderr}`).toEqual({ ...before, [id]: 0 });
-      expect(await old.labs(`verify ${run} --runs 0`)).toMatchObject({ exitCode: 0 });
-    }
-  },
-);

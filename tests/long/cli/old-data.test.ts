@@ -5,12 +5,9 @@ import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { makeProgram } from '../../../src/cli/main.ts';
 import { labs } from '../../cli/in-process.ts';
-import { hasGo } from '../../go/has-go.ts';
 import { oldFolders } from '../../old-data.ts';
 
 const REFERENCE = packagePath('reference', 'labs');
-
-const VERIFY = ['--jobs', '1', '--allow-weaker-jail'];
 
 const folderAt = oldFolders();
 
@@ -37,11 +34,7 @@ describe.each([
   });
 });
 
-test('a journal of 0.1.0 is what its grades, code and runs say', async () => {
-  expect(await run('40df7da', 'verify', 'run', '--cells', '4', '--seed', '1', ...VERIFY)).toMatch(/^0: ✓ journal/);
-});
-
-test('tokens, a corpus and a recorded run mean the runs that they meant', async () => {
+test('tokens, a corpus and a recorded run play today’s tests', async () => {
   const code = ['--submission', REFERENCE];
   expect(await run('ff4e6b4', 'fuzz', '2A', '--events', '1', '--corpus', 'fuzz.jsonl', ...code)).toContain(
     'known  2A/one-voter@60093~priorities.2572  passes now',
@@ -52,27 +45,12 @@ test('tokens, a corpus and a recorded run mean the runs that they meant', async 
 describe('0.2.0', () => {
   const cwd = folderAt('ac786471');
   const BOB = ['--submission', 'run/code/3bf8966a1800c8d9ccd1009a5cee23051fd1ef89a83275e4d2752ce3f78c197e'];
-  const runsOf = (report: string) =>
-    JSON.parse(report).parts[0].tests.map(({ id, seed, status, digest }) => ({ id, seed, status, digest }));
 
-  test('its class run is verified', async () => {
-    const { exitCode, stdout, stderr } = await labs(['verify', 'run', '--student', 'bob', ...VERIFY], { cwd });
-    expect(exitCode, stdout + stderr).toBe(0);
-  });
-
-  test('its corpus and its recorded run fail as they did', async () => {
+  test('its corpus and its recorded run still fail', async () => {
     expect((await labs(['fuzz', '3A', '--events', '1', '--corpus', 'fuzz.jsonl', ...BOB], { cwd })).stdout).toContain(
       'known  3A/re-election@362285  still fails',
     );
-    expect((await labs(['replay', 'shrunk-run.json', ...BOB], { cwd })).stdout).toMatch(
-      /FAIL 3A\/re-election.*event 123, at 5,304 ms/s,
-    );
-  });
-
-  test('its report has the runs of today', async () => {
-    const args = ['test', '3A/initial-election', '3A/re-election', '--seeds', '2', '--jobs', '1', '--reporter', 'json'];
-    const { stdout } = await labs([...args, ...BOB], { cwd });
-    expect(runsOf(stdout)).toEqual(runsOf(readFileSync(join(cwd, 'report.json'), 'utf8')));
+    expect((await labs(['replay', 'shrunk-run.json', ...BOB], { cwd })).stdout).toMatch(/FAIL 3A\/re-election/);
   });
 });
 
@@ -99,56 +77,33 @@ describe.each([
     expect(grades()).toBe(before);
   });
 
-  test('a run with a test that has changed since is verified, and keeps its digests', async () => {
-    const verified = await run(commit, 'verify', 'term/lab3a', '--student', 'alice', ...VERIFY);
-    expect(verified).toMatch(/^0: /);
-    expect(verified).not.toContain(`with labs ${release}`);
+  test('shows the stored reasons for a mark', async () => {
+    expect(await run(commit, 'verify', 'term/lab3a', '--student', 'alice')).toMatch(
+      new RegExp(`^0: .*labs ${release}`, 's'),
+    );
   });
 });
 
-describe.each([
-  ['0.5.0', 'fcf94cb7/own-tests', 'v5'],
-  ['0.6.0', '7b4447eb/own-tests', 'v6'],
-  ['0.7.0', '9250cc62/own-tests', 'v7'],
-  ['0.7.0', '691d7c12/own-tests', 'v7'],
-  ['0.8.0', 'a34cba43/own-tests', 'v8'],
-  ['0.8.0', 'a9a61dd5/own-tests', 'v8'],
-  ['0.9.0', 'b78110e4/own-tests', 'v9'],
-  ['0.9.0', '4d8786f9/own-tests', 'v9'],
-  ['0.10.0', '9ea96489/own-tests', 'v9'],
-])('a class that %s graded with the handout’s own tests, in %s', (release, cwd, edition) => {
-  test('has the same grades when it is reported again', async () => {
-    const grades = () => readFileSync(join(folderAt(cwd), 'run', 'grades.csv'), 'utf8');
-    const before = grades();
-    expect(await run(cwd, 'report', 'run')).toMatch(/^0: .*the class, with 3 pages of submissions/);
-    expect(grades()).toBe(before);
-  });
-
-  test('keeps its machine and edition when it is resumed or recounted', async () => {
-    expect(await run(cwd, 'regrade', 'run', '--recount', '--out', 'again', '--allow-weaker-sandbox')).toMatch(/^0: /);
-    expect(await run(cwd, 'grade', 'submissions', '--out', 'again', '--allow-weaker-sandbox')).toMatch(/^0: /);
-    const grades = readFileSync(join(folderAt(cwd), 'again', 'grades.json'), 'utf8');
-    expect(new Set(grades.match(/(?<=@\d+)v\d+/g))).toEqual(new Set([edition]));
-  });
-
-  test.skipIf(!hasGo())('is verified, and keeps its digests', async () => {
-    const verified = await run(cwd, 'verify', 'run', '--student', 'bob', ...VERIFY);
-    expect(verified).toMatch(/^0: /);
-    expect(verified).not.toContain(`with labs ${release}`);
-  });
+test.each([
+  ...[
+    'fcf94cb7',
+    '7b4447eb',
+    '9250cc62',
+    '691d7c12',
+    'a34cba43',
+    'a9a61dd5',
+    'b78110e4',
+    '4d8786f9',
+    '9ea96489',
+    '96e7d113',
+  ].map((commit) => `${commit}/own-tests`),
+  ...['4d8786f9', '9ea96489', '96e7d113'].map((commit) => `${commit}/scenarios`),
+])('a class with the staff’s tests, %s, has the same grades when it is reported again', async (cwd) => {
+  const grades = () => readFileSync(join(folderAt(cwd), 'run', 'grades.csv'), 'utf8');
+  const before = grades();
+  expect(await run(cwd, 'report', 'run')).toMatch(/^0: .*the class, with [23] pages of submissions/);
+  expect(grades()).toBe(before);
 });
-
-test.each(['4d8786f9', '9ea96489', '96e7d113'])(
-  'a class that %s graded with a hidden scenario is verified, and keeps its grades',
-  async (commit) => {
-    const cwd = `${commit}/scenarios`;
-    const grades = () => readFileSync(join(folderAt(cwd), 'run', 'grades.csv'), 'utf8');
-    const before = grades();
-    expect(await run(cwd, 'verify', 'run', '--student', 'ann', ...VERIFY)).toMatch(/^0: /);
-    expect(await run(cwd, 'report', 'run')).toMatch(/^0: .*the class, with 2 pages of submissions/);
-    expect(grades()).toBe(before);
-  },
-);
 
 test.each([
   'ac786471',

@@ -60,7 +60,6 @@ it.each<[string, string, Partial<Student>]>([
   ['not assigned in Canvas', 'N/A', {}],
   ['excused', '', { student: { ...ANN.student, excused: 'yes' } }],
   ['incomplete', '2', { question: 'the archive is damaged' }],
-  ['the submission could not be read', '', { digest: '', problem: 'as version 0.1.0 recorded it' }],
 ])('a cell is left alone: %s', (reason, cell, facts) => {
   const row = `Ann Lee,1,alee,A,${cell},`;
   expect(fill(row, [{ ...ANN, ...facts }])).toMatchObject({ text: '', leftAlone: new Map([[reason, ['leeann']]]) });

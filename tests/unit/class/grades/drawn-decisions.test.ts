@@ -86,7 +86,7 @@ function grade(before, model, tables) {
   const spec = { ...SPEC, latePolicy: LATE, parts: [{ ...PART, points: model.worthOf('2A'), tests }] };
   const earlier = before ? withJudgedResults(before.entries, before.document) : [];
   const students = IDS.map((id, i) => ({
-    ...{ id, problem: null, isMissing: false, leftOut: [], extension: null, ...earlier[i] },
+    ...{ id, problem: null, isMissing: false, isListed: true, leftOut: [], extension: null, ...earlier[i] },
     student: { email: `${id}@x.edu`, canvas_id: `${i + 1}`, ...(model.ownerOf(id) === 'red' && { group: 'red' }) },
     digest: `${model.ownerOf(id)} ${model.workOf(id).version}`,
     submittedAtMs: Date.parse(LATE.deadline) + 86_400_000 * model.workOf(id).daysLate - 1_000,

@@ -3,7 +3,6 @@ import { LabsError } from '../../../../src/base/errors.ts';
 import { BuildBudget } from '../../../../src/class/executors/build-budget.ts';
 import { makeClassDocument } from '../../../../src/class/grades/make-class-document.ts';
 import { ClassResults } from '../../../../src/class/record/class-results.ts';
-import { migratedFailure } from '../../../../src/class/record/migrated-failure.ts';
 import { unitsOf } from '../../../../src/class/record/units.ts';
 import { electionSafety } from '../../../../src/contract/raft.ts';
 import { blameHarness } from '../../../../src/execution/machine-errors.ts';
@@ -87,15 +86,4 @@ describe('no wording changes a mark or a suspicion', () => {
       expect(outcomeOf(blameHarness({ ...run('crashed'), failure })), text).toEqual(expected);
     }
   });
-});
-
-it('a journal of 0.2.0 gets its causes from the texts of that version', () => {
-  const causeOf = (message: string, actual: string) =>
-    migratedFailure({ ...run('crashed').failure, message, actual }).cause;
-  expect([
-    causeOf('the servers’ process ended', 'the process ended with exit code 1: RangeError'),
-    causeOf('the servers’ process ended', 'the worker process ended with signal SIGKILL'),
-    causeOf('the servers’ process ended', 'a frame of 4294967295 bytes'),
-    causeOf('server 0 crashed: the servers’ process ended', ''),
-  ]).toEqual(['exited', 'exited', 'broke-protocol', undefined]);
 });

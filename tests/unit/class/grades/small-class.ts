@@ -36,7 +36,15 @@ export const SPEC: GradeSpec = {
 const { durationMs, ...NO_RUN } = EMPTY_RUN;
 
 export function run(status: UnitRun['status'], digest = 'd', message = 'two leaders'): UnitRun {
-  const failure = { kind: 'safety', property: 'p', statement: 's', expected: 'e', actual: 'a', hint: 'h' } as const;
+  const failure = {
+    kind: 'safety',
+    rule: 'raft.election-safety',
+    property: 'p',
+    statement: 's',
+    expected: 'e',
+    actual: 'a',
+    hint: 'h',
+  } as const;
   const place = { atMs: 1, event: 1, stack: '', evidence: [] };
   return { ...NO_RUN, status, digest, failure: status === 'passed' ? null : { ...failure, ...place, message } };
 }
@@ -64,6 +72,7 @@ export function classOf(students: readonly Student[], spec = SPEC): ClassDocumen
     digest: fate === undefined ? '' : `code of ${facts.id}`,
     problem: fate === undefined ? 'nothing was submitted' : null,
     isMissing: fate === undefined,
+    isListed: false,
     leftOut: [],
     submittedAtMs: null,
     extension: null,

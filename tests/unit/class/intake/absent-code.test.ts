@@ -20,7 +20,7 @@ test.each([
   ['is our stub', { stubs: ['raft'] }, run('failed'), true],
   ['builds and fails', {}, run('failed'), false],
 ])('whether absent code needs review if the rest %s', (_, facts, result, isReviewed) => {
-  expect(reviewItemOf({ absentCode: ['lib (a link)'], ...facts }, [{ run: result }])).toEqual(
+  expect(reviewItemOf({ absentCode: ['lib (a link)'], ...facts }, [result])).toEqual(
     isReviewed ? expect.stringContaining('lib (a link)') : undefined,
   );
 });

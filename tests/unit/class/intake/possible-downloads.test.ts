@@ -42,7 +42,7 @@ async function owners(files: readonly string[], { roster, before = [], paths = [
 
 const BOB = 'bob_10233_998877_lab.tgz';
 const CY = 'cy_10234_998878_lab.tgz';
-const EARLIER: ClassEntry = {
+const LISTED: ClassEntry = {
   id: 'bob',
   student: { canvas_name: 'bob', canvas_id: '10233' },
   digest: 'code',
@@ -51,8 +51,8 @@ const EARLIER: ClassEntry = {
   leftOut: [],
   submittedAtMs: null,
   extension: null,
+  isListed: false,
 };
-const LISTED = { ...EARLIER, isListed: false };
 
 test.each<[string, string[], string, Start?]>([
   ['from Canvas', [`a/${BOB}`, `a/${CY}`], 'bob:a cy:a'],
@@ -62,7 +62,6 @@ test.each<[string, string[], string, Start?]>([
   ['beside another one', [`a/${BOB}`, `b/${CY}`], 'bob:a cy:b'],
   ['with a roster', [`a/${BOB}`], '10233:a', { roster: 'id\n10233\nzed' }],
   ['at a second start', [`a/${BOB}`], 'bob:a', { before: [{ ...LISTED, isFromPossibleDownload: true }] }],
-  ['in a run of format 1', [`a/${BOB}`], 'bob:a', { before: [EARLIER] }],
   ['that is named on the command line', [`a/${BOB}`], 'bob:a', { before: [LISTED], paths: ['.', 'a'] }],
 ])('a download of any name is found among students’ folders: %s', async (_, files, expected, start) => {
   expect(await owners(files, start)).toBe(expected);

@@ -17,11 +17,10 @@ it('grading takes the seeds of labs test, by part and language', () => {
   expect([seeds(TEST, 1), seeds(TEST, 2), seeds('2C/figure-8', 2)]).toEqual([[1, 2, 3, 4], [1, 2], [1]]);
 });
 
-it('other code has other held-out seeds, except in runs of format 1', () => {
-  const heldOut = (digest: string, version: 1 | 2 = 2) => seedsOf({ ...SPEC, version }, TEST, { digest }).at(-1)?.seed;
-  expect(new Set([heldOut('a'), heldOut('a'), heldOut('b'), heldOut('a', 1)]).size).toBe(3);
+it('other code has other held-out seeds', () => {
+  const heldOut = (digest: string) => seedsOf(SPEC, TEST, { digest }).at(-1)?.seed;
+  expect(new Set([heldOut('a'), heldOut('a'), heldOut('b')]).size).toBe(2);
   expect(heldOut('a')).toBeGreaterThan(OPEN_SEED_MAX);
-  expect([heldOut('b', 1)]).toEqual(SPEC.heldOut.seeds[TEST]);
 });
 
 it('a fault of the harness is tried again at the next start', () => {
@@ -29,10 +28,4 @@ it('a fault of the harness is tried again at the next start', () => {
   expect(results.verdictOf(UNIT.key)?.status).toBe('harness-error');
   results.record({ type: 'resume', version: 2, at: '', cutBytes: 0 });
   expect(results.runsOf(UNIT.key)).toEqual([]);
-});
-
-it('runs of two versions do not count as code that ran differently', () => {
-  const today = { ...recordOf(UNIT, run('failed', 'new')), labsVersion: '9.0.0' };
-  const results = new ClassResults([recordOf(UNIT, run('failed', 'old')), today, today]);
-  expect(results.verdictOf(UNIT.key)).toEqual(today.run);
 });

@@ -136,13 +136,6 @@ describe('a journal', () => {
       }),
     );
   });
-
-  it('is read if it is of the first versions, whose failures have no evidence', () => {
-    const path = join(folderWith({}), 'journal.jsonl');
-    const { evidence, rule, ...failure } = FAILURE;
-    writeFileSync(path, lineOf({ ...UNIT, run: { ...UNIT.run, failure } }));
-    expect(readJournal(path).records).toEqual([{ ...UNIT, run: { ...UNIT.run, failure: FAILURE } }]);
-  });
 });
 
 checkProperty(

@@ -48,8 +48,8 @@ it('a spec names the tests whose points come on top', () => {
 });
 
 it('a run of a later format is not called changed', () => {
-  expect(() => RunFolder.open(folderWith({ 'run.json': '{ "version": 8 }' }))).toThrow(
-    'is in version 8 of its file format',
+  expect(() => RunFolder.open(folderWith({ 'run.json': '{ "version": 99 }' }))).toThrow(
+    'is in version 99 of its file format',
   );
 });
 
