@@ -44,7 +44,7 @@ describe('a run of 0.11.0', () => {
 
   test('shows the stored reasons for a mark', async () => {
     const { exitCode, stdout } = await charges().labs('verify run --student ann');
-    expect([exitCode, stdout]).toEqual([0, expect.stringContaining('2C/persist1')]);
+    expect([exitCode, stdout]).toEqual([0, expect.stringContaining('2C/persist-1: 0 of 1')]);
   });
 
   test.each([
@@ -69,7 +69,7 @@ describe('a run of 0.11.0', () => {
     configure({ grade: { ...config.grade, latePolicy: { deadline: '2026-10-01T23:00:00Z', penaltyPerDay: 0.25 } } });
     const { stderr } = await desk.labs('regrade run --recount --late-policy config --out again');
     expect(desk.scores('again'), stderr).toEqual({ ann: 9, bob: 12 });
-    configure({ parts: { '2C': { points: 2, tests: { '2C/persist1': 2 } } } });
+    configure({ parts: { '2C': { points: 2, tests: { '2C/persist-1': 2 } } } });
     expect(await desk.labs('regrade run --recount --out priced')).toMatchObject({ exitCode: 2 });
   });
 
