@@ -17,7 +17,7 @@ export function simulationVerbs(context: Context, excuses: Omit<Wait<void>, 'att
   const { world, bridge } = driver;
   const nextStep = stepWaiter(world);
 
-  /** It has callbacks, because a further promise would change the order of concurrent calls in released runs. */
+  /** It has callbacks, because a further promise would change the order of concurrent calls. */
   function poll(condition: () => unknown, deadlineMs: number, onEnd: (holds: boolean) => void): void {
     const answer = bridge.enter('check', condition);
     const isAsync = answer instanceof ScenarioPromise;

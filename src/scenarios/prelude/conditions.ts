@@ -20,7 +20,7 @@ export class Conditions {
     try {
       const answer = condition();
       if (!(answer instanceof Promise)) return note(answer);
-      // A promise that depended on this one would change the order of concurrent calls in released runs.
+      // A promise that depended on this one would change the order of concurrent calls.
       const promise = Promise.resolve(answer);
       promise.then(note, (error: unknown) => this.#onThrown(this.#blamed(condition, error)));
       return promise;

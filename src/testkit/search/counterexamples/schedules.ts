@@ -2,7 +2,7 @@ import type { Premise } from '../../servers/rules/premises.ts';
 import type { StepRuleName } from '../../servers/rules/statements.ts';
 import type { Move, Role } from './two-quorums.ts';
 
-/** The counterexample that the proof of some rules guards against. A change of this table needs a new edition. */
+/** The counterexample that the proof of some rules guards against. A change of this table gives a seed another run. */
 export interface Schedule {
   /** The rules whose violation it turns into harm. */
   rules: readonly StepRuleName[];

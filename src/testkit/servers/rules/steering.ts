@@ -2,7 +2,7 @@ import type { StepRuleName } from './statements.ts';
 
 /**
  * The rules whose suspicions aim the nemesis. They decide which run a token of the search plays, so a change of this list, or
- * of when one of them is raised, needs a new edition. A rule that is not listed only reports.
+ * of when one of them is raised, changes the digests. A rule that is not listed only reports.
  */
 export const STEERING_RULES: ReadonlySet<StepRuleName> = new Set([
   'grant-vote',
