@@ -68,9 +68,7 @@ export function courseOf({ solution, test }: Omit<BuggySolution, 'patches'>): st
 export async function explanationIn(folder: string, { solution, test }: BuggySolution) {
   const options = { submission: folder, course: courseOf({ solution, test }) };
   const workspace = openWorkspace(options);
-  const tokens = Array.from({ length: SEEDS }, (_, seed) => `${test}@${seed + 1}v9`);
-  // Some bugs are caught only by the short runs of edition 10.
-  if (solution === 'typescript') tokens.push(`${test}@1v10`);
+  const tokens = Array.from({ length: SEEDS }, (_, seed) => `${test}@${seed + 1}`);
   const plannedRuns = tokens.map((token) => findRun(workspace.config.course, token));
   const submission = await loadCode(plannedRuns, { ...options, looks: true }, workspace);
   const runner = new TestRunner({

@@ -136,6 +136,6 @@ test('a leader that sends a lost entry again only with the next command fails th
   );
   const messages: (string | undefined)[] = [];
   for (const seed of seeds.slice(0, 3))
-    messages.push((await runReference(search, [givesUp], { edition: 4 }, seed)).failure?.message);
+    messages.push((await runReference(search, [givesUp], {}, seed)).failure?.message);
   expect(messages.join()).toContain('does not commit a command that it has accepted');
 });

@@ -155,13 +155,13 @@ test.each([
   ['mapreduce/late-map', 1],
   ['mapreduce/search', 1],
 ])(
-  'in %s, a stray file that only a straggler leaves behind fails, and was advice up to edition 9',
+  'in %s, a stray file that only a straggler leaves behind fails, and is advice by the course’s rules',
   async (id, seed) => {
     const yieldsToFirst = {
       "'tmp-' + env.pid": "'mr-out-tmp-' + env.pid",
       'await env.files.rename': 'if (!(await env.files.list()).includes(name)) await env.files.rename',
     };
-    expect((await runLab(yieldsToFirst, [id], seed, { edition: 9 }))[id]).toMatchObject({
+    expect((await runLab(yieldsToFirst, [id], seed, {}, { omittedChecks: ['instructions'] }))[id]).toMatchObject({
       status: 'passed',
       findings: [{ reason: 'advice', property: 'clean output' }],
     });

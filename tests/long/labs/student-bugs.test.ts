@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
 import { TestRunner } from '../../../src/execution/test-runner.ts';
-import { tokenOf } from '../../../src/execution/token.ts';
+import { parseToken, tokenOf } from '../../../src/execution/token.ts';
 import { makePlan } from '../../../src/plan/make-plan.ts';
 import { runsOf } from '../../../src/plan/plan.ts';
 import { partOf } from '../../../src/testkit/lab-test/lab-test.ts';
@@ -46,7 +46,7 @@ const BUGS: readonly StudentBug[] = [
         ...['if isDone(tasks) {', 'if c.reducesDone >= len(c.reduces) {'],
       ],
     },
-    token: '1/crash-in-write@1v11',
+    token: '1/crash-in-write@1',
     message: /^when the coordinator exited, the job’s output files had missing or wrong lines$/,
   },
   {
@@ -54,7 +54,7 @@ const BUGS: readonly StudentBug[] = [
     changes: {
       'kvsrv1/server.go': ['kv.mu.Lock()\n\tdefer kv.mu.Unlock()\n\t*reply = kv.store.Get(', '*reply = kv.store.Get('],
     },
-    token: '2/put-concurrent-reliable@1v9',
+    token: '2/put-concurrent-reliable@1',
     isRace: true,
     message: /^a data race on kv\.store$/,
     line: '*reply = kv.store.Get(',
@@ -62,7 +62,7 @@ const BUGS: readonly StudentBug[] = [
   {
     name: 'retry-hides-no-key',
     changes: { 'kvsrv1/client.go': ['isRetry && reply.Err == rpc.ErrVersion', 'isRetry && reply.Err != rpc.OK'] },
-    token: '2/swarm@1v11',
+    token: '2/swarm@1',
     message: /^a put returned ErrMaybe, although no server replied with ErrVersion$/,
   },
   {
@@ -93,7 +93,7 @@ func (rf *Raft) unusedTicker() {`,
         ...['rf.lastHeard, rf.electionTimeout = time.Now(), randomElectionTimeout()', 'rf.heard = make(chan struct{})'],
       ],
     },
-    token: '3A/many-elections@3v9~holds.1',
+    token: '3A/many-elections@3~holds.1',
     message: /is stuck: a lock is held while a goroutine waits for a channel$/,
     property: 'no deadlock',
     line: 'rf.heard <- struct{}{}',
@@ -109,7 +109,7 @@ func (rf *Raft) unusedTicker() {`,
         ],
       ],
     },
-    token: '4A/shutdown@3v9~holds.1',
+    token: '4A/shutdown@3~holds.1',
     course: '2025',
     message: /crashed after Kill: .*send on closed channel/,
     line: 'rf.applyCh <- msg',
@@ -119,7 +119,7 @@ func (rf *Raft) unusedTicker() {`,
     changes: {
       'kvraft1/rsm/rsm.go': ['if !isLeader {\n\t\trsm.mu.Unlock()', 'if false && !isLeader {\nrsm.mu.Unlock()'],
     },
-    token: '4A/swarm@1v11',
+    token: '4A/swarm@1',
     message: /^a request is still blocked at server \d$/,
   },
   {
@@ -131,14 +131,14 @@ func (rf *Raft) unusedTicker() {`,
         'if !isLeader {\nreturn rpc.ErrWrongLeader, nil\n}\nrsm.mu.Lock()',
       ],
     },
-    token: '4A/shutdown@4v9~holds.1',
+    token: '4A/shutdown@4~holds.1',
     message: /^no server completed a submitted request$/,
     line: 'rsm.mu.Lock()',
   },
   {
     name: 'superseded-controller-insists',
     changes: { 'shardkv1/shardctrler/shardctrler.go': ['if sck.Query().Num >= num {', 'if false {'] },
-    token: '5C/search@1013v11',
+    token: '5C/search@1013',
     options: { seeds: '5' },
     message: /keeps retrying a group that has left/,
   },
@@ -159,8 +159,9 @@ async function firstFailure(
   });
   const { workspace } = plan;
   const planned = runsOf(plan);
+  const wanted = tokenOf(parseToken(workspace.config.course, token));
   const first = known(
-    planned.find((plannedRun) => tokenOf(plannedRun) === token),
+    planned.find((plannedRun) => tokenOf(plannedRun) === wanted),
     `${token} in the plan`,
   );
   const { entry } = first.test;
@@ -246,7 +247,7 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
         'args.leaderCommit',
       ],
     });
-    const { stdout } = await labs(['explain', '2B/basic-agree@1v9'], { cwd });
+    const { stdout } = await labs(['explain', '2B/basic-agree@1'], { cwd });
     expect(stdout).toMatch(
       /^✗ .* gets AppendEntries, and reads the unexported field leaderCommit, which RPCs do not send/m,
     );
@@ -260,7 +261,7 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
         'rf.becomeLeader()\nrf.mu.Unlock()\n}\n}\n\n// RequestVote',
       ],
     });
-    const { stdout } = await labs(['explain', '2A/initial-election@1v9'], { cwd });
+    const { stdout } = await labs(['explain', '2A/initial-election@1'], { cwd });
     expect(stdout).toMatch(
       /^(?=.*79: defer rf\.mu\.Unlock\(\) → unlocks a mutex that is not locked).*90: rf\.mu\.Unlock\(\)/s,
     );
@@ -268,7 +269,7 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
 
   test('of counting a stale vote is shown in the goroutine that got the reply, not at the next RPC', async () => {
     const cwd = changedReference({ 'raft/election.go': [' || rf.currentTerm != args.Term', ''] });
-    const { stdout } = await labs(['explain', '2A/late-requests@1v9'], { cwd });
+    const { stdout } = await labs(['explain', '2A/late-requests@1'], { cwd });
     const [mistake = ''] = /^✗.*/m.exec(stdout) ?? [];
     expect(mistake).toMatch(/counts a stale vote/);
     expect(stdout).toMatch(/^The code:\n +\S*election\.go:\d+, in requestVote/m);

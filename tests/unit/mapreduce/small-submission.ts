@@ -7,6 +7,7 @@ import { MAPREDUCE_ENTRY } from '../../../src/labs/mapreduce/entry.ts';
 import { MAPREDUCE_SEARCH } from '../../../src/labs/mapreduce/search/search.ts';
 import { definedTests } from '../../../src/labs/registry.ts';
 import { bundleSubmission } from '../../../src/submission/typescript/bundle.ts';
+import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import type { TestRun } from '../../../src/testkit/lab-test/test-run.ts';
 
@@ -110,12 +111,13 @@ export async function runLab(
   ids: readonly string[] = definedTests('mapreduce').map(({ id }) => id),
   seed = 1,
   variation: Variation = { checks: 'strict' },
+  facts: Pick<LabTest, 'omittedChecks'> = {},
 ): Promise<Record<string, TestRun>> {
   const bundle = { code: await bundleOf(changes), fileName: 'labs-bundle.js' };
   const runs: Record<string, TestRun> = {};
   for (const test of [...definedTests('mapreduce'), MAPREDUCE_SEARCH].filter(({ id }) => ids.includes(id))) {
     const host = new VmHost(bundle);
-    runs[test.id] = await runTest(test, { seed, host, variation });
+    runs[test.id] = await runTest({ ...test, ...facts }, { seed, host, variation });
     host.close();
   }
   return runs;
