@@ -3,7 +3,7 @@ import { ALL_LABS, noUncaughtError } from '../contract/all-labs.ts';
 import { CONTRACTS } from '../contract/registry.ts';
 import type { Problem } from './resolve-config.ts';
 
-/** Code that breaks one of the other rules of all labs leaves no run that could answer a test's question. */
+/** Code that breaks one of the other rules of all labs leaves no run that could go on. */
 function isWaivable(id: string): boolean {
   return id === noUncaughtError.id || !ALL_LABS.rules.some((rule) => rule.id === id);
 }

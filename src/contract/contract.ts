@@ -35,7 +35,7 @@ export interface Clause {
   weights?: Weights;
   /** They replace `weights` in a short run. */
   inShortRuns?: Weights;
-  /** The rule of which this one is a special case. Both are charged as one, and a waiver of that rule covers this one. */
+  /** The rule of which this one is a special case. A waiver of that rule covers this one. */
   narrows?: Clause;
 }
 
@@ -56,6 +56,10 @@ export interface Property {
 /** Something that correct code guarantees. Only a {@link Contract} makes one. */
 export interface Rule extends Clause, Property {
   readonly isOfContract: true;
+  /** Present if breaking it has, by itself, harmed no client. It then fails only the tests that are about it. */
+  isMinor?: true;
+  /** The names of the parts that are about a minor rule. It is not minor there. */
+  subjectOf?: readonly string[];
 }
 
 /** The course's own tests check the limits that its pages state, so our short runs add none in Go. */
@@ -91,7 +95,7 @@ export class Contract {
     return this.#add(this.inputs, input);
   }
 
-  rule(rule: Clause & Omit<Property, 'statement'>): Rule {
+  rule(rule: Omit<Rule, 'statement' | 'isOfContract'>): Rule {
     const cited = [rule.source.page, rule.source.paper].filter(Boolean).join('; ');
     return this.#add(this.rules, {
       ...(rule.kind === 'performance' && { inShortRuns: { ...LIMITS_IN_SHORT_RUNS, ...rule.weights } }),
@@ -112,6 +116,10 @@ export class Contract {
 export function weightOf(clause: Clause, assignment: Assignment, { isShortRun = false } = {}): Weight {
   const weights = (isShortRun ? clause.inShortRuns : undefined) ?? clause.weights;
   return weights?.[assignment] ?? (assignment === 'instructions' ? undefined : weights?.pages) ?? 'error';
+}
+
+export function isMinorIn({ isMinor, subjectOf }: Rule, part: string): boolean {
+  return isMinor === true && !subjectOf?.includes(part);
 }
 
 /** Tells whether a list of ids, such as the staff's waivers, covers a clause. */

@@ -36,6 +36,7 @@ export const shardDeletion: Rule = SHARDING.rule({
   id: 'shards-are-deleted',
   name: 'shards are deleted',
   kind: 'performance',
+  isMinor: true,
   sentence: 'a group keeps no data of a shard that it has migrated away',
   source: {
     instructions: ['shardkv.md#steps', 'delete shards that have been handed over'],

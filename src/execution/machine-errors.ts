@@ -1,6 +1,6 @@
 import { EXIT } from '../base/exit-code.ts';
 import { MachineTrouble, scarceAddresses, troubleIn } from '../base/machine-trouble.ts';
-import { DURING_RUN } from '../verdict/during-run.ts';
+import { DURING_RUN } from '../testkit/lab-test/during-run.ts';
 import { ruled } from '../verdict/ruling.ts';
 import type { RunResult } from '../verdict/run-result.ts';
 

@@ -1,5 +1,5 @@
 import { shownPath } from '../base/shown-path.ts';
-import { hasExtraTests, stricterIn } from '../labs/courses/suite.ts';
+import { hasExtraTests } from '../labs/courses/suite.ts';
 import type { RunContext } from '../report/document.ts';
 import { gradedPart } from '../report/graded-part.ts';
 import type { Plan } from './plan.ts';
@@ -13,7 +13,6 @@ export function runContext({ settings, workspace }: Plan): RunContext {
     course: {
       parts: config.course.parts.map(({ id }) => gradedPart(id, config)),
       rule: config.grade.rule,
-      isStricter: stricterIn(config.course),
       hints: config.hints,
       hasVerdicts: hasExtraTests(config.course),
     },

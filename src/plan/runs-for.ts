@@ -1,5 +1,4 @@
 import { groupBy } from '../base/group-by.ts';
-import { namesOneTest, testsCalled } from '../config/names.ts';
 import { withCompanions } from '../execution/go-test/companions.ts';
 import { withHoldRuns } from '../execution/holds/hold-runs.ts';
 import type { PlanRequest } from '../execution/plan.ts';
@@ -10,10 +9,9 @@ import type { Course } from '../labs/courses/course.ts';
 import { testsOf } from '../labs/courses/course.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import { isSearch, partOf } from '../testkit/lab-test/lab-test.ts';
-import { isVaried, type PlannedRun } from '../verdict/planned-run.ts';
+import type { PlannedRun } from '../verdict/planned-run.ts';
 import type { Plan } from './plan.ts';
 import { showsOneRun } from './settings.ts';
-import type { Workspace } from './workspace.ts';
 
 type Setting = Pick<Plan, 'workspace' | 'settings'>;
 
@@ -45,29 +43,6 @@ export function runsOfOriginals(
   const originals = originalsFor(new Set(chosen.map(({ test }) => test)), config.course, buildsPlugins);
   const runs = withCompanions(originals.flatMap((test) => graded.map((seed) => ({ test, seed }))));
   return setting.settings.searches ? withHoldRuns(runs, () => 1) : runs;
-}
-
-/**
- * Adds the handout's tests to ours. Nothing long runs twice, so our version of a long test then only explains a failure,
- * unless it was named by its id, or `--strict` makes its checks count.
- */
-export function withOriginals(
-  ours: readonly PlannedRun[],
-  originals: readonly PlannedRun[],
-  { config }: Workspace,
-  names: readonly string[],
-): PlannedRun[] {
-  const named = testsCalled(
-    config.course,
-    names.filter((name) => name.includes('/') && namesOneTest(config.course, name)),
-  );
-  const spared = new Set(
-    originals.flatMap(
-      ({ test }) => test.ports?.filter((port) => port.isLong && !port.isExtra && !named.includes(port)) ?? [],
-    ),
-  );
-  const isSpared = (run: PlannedRun) => !config.strict && spared.has(run.test) && !isVaried(run);
-  return [...ours.map((run): PlannedRun => (isSpared(run) ? { ...run, onlyExplains: true } : run)), ...originals];
 }
 
 /** The further runs of the handout's tests that are needed if these ports do not build. */

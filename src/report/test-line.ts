@@ -1,7 +1,6 @@
 import type { ChalkInstance } from 'chalk';
 import { showNumber } from '../base/show-number.ts';
 import { joinToken } from '../execution/token.ts';
-import { wasSpared } from '../verdict/run-result.ts';
 import type { TestReport } from './document.ts';
 import { testName } from './test-name.ts';
 import type { TestOutcome } from './test-outcome.ts';
@@ -108,7 +107,6 @@ function lineText({ status, kind, name, token, title, tail }: Line, paint: Chalk
 
 /** The number of seeds with which a test passes. A single run has the figures that the Go labs print. */
 function figuresOf({ shown: test, runs, passed, uncounted }: TestOutcome): string {
-  if (wasSpared(test)) return '  not run: the course’s test has passed';
   if (runs > 1) return `  ${passed - uncounted} of ${runs - uncounted} seeds`;
   const time = `${(test.virtualMs / 1000).toFixed(1)} s`.padStart(8);
   // A handout's own tester keeps its counts to itself.

@@ -2,7 +2,6 @@ import { firstNames } from '../base/first-names.ts';
 import { groupBy } from '../base/group-by.ts';
 import { shownLine } from '../base/shown-text.ts';
 import type { Verdict } from '../verdict/points.ts';
-import { wasSpared } from '../verdict/run-result.ts';
 import { type Cause, labelOf, lookAlikeOf } from './causes.ts';
 import type { PartReport } from './document.ts';
 import { type CourseVerdict, failsWithHolds, type JudgedTest, judge } from './judgement.ts';
@@ -117,8 +116,7 @@ function countLine(name: string, tests: readonly Counted[]): VerdictLine[] {
 /** The number of runs of each test that passes. If none does, the runs of all together. */
 function runsText(tests: readonly Counted[], arePassing: boolean): string {
   const counts = tests.map(
-    ({ runs }) =>
-      runs.filter((run) => run.status !== 'skipped' && run.status !== 'build-error' && !wasSpared(run)).length,
+    ({ runs }) => runs.filter((run) => run.status !== 'skipped' && run.status !== 'build-error').length,
   );
   const total = counts.reduce((sum, count) => sum + count, 0);
   if (total === 0) return '';

@@ -1,5 +1,5 @@
 import { LabsError } from '../base/errors.ts';
-import { DURING_RUN } from './during-run.ts';
+import { DURING_RUN } from '../testkit/lab-test/during-run.ts';
 import { ruled } from './ruling.ts';
 import type { RunResult } from './run-result.ts';
 

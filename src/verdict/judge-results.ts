@@ -2,8 +2,8 @@
 
 import { known } from '../base/assert.ts';
 import { groupsOf } from '../base/group-by.ts';
+import { DURING_RUN } from '../testkit/lab-test/during-run.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
-import { DURING_RUN } from './during-run.ts';
 import { isCutShort } from './plain-runs.ts';
 import { isHeldOriginal, type PlannedRun } from './planned-run.ts';
 import { countedSeeds, isAtLimitOfMachine, overrulesLimit } from './repeats.ts';

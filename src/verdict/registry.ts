@@ -1,4 +1,4 @@
-import { DURING_RUN, type Named } from './during-run.ts';
+import { DURING_RUN, type Named } from '../testkit/lab-test/during-run.ts';
 import { RUN_RULINGS } from './run-rulings.ts';
 import { SUBMISSION_RULINGS } from './submission-rulings.ts';
 import { TEST_RULINGS } from './test-rulings.ts';

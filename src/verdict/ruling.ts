@@ -1,18 +1,17 @@
+import type { Named } from '../testkit/lab-test/during-run.ts';
+import { type Outcome, ruled as ruledInRun } from '../testkit/lab-test/ruled.ts';
 import type { Finding, RunFailure } from '../testkit/lab-test/test-run.ts';
-import type { Named } from './during-run.ts';
 import { EMPTY_RUN, type RunResult, type SkipReason, type Uncounted } from './run-result.ts';
 
 /** What a ruling makes of a run. */
 export type Decision =
-  /** The status stays. The failure may get other words. */
-  | { is: 'unchanged'; failure?: RunFailure }
-  | { is: 'failed'; failure: RunFailure }
+  | Outcome
   /** The run passes, and its failure becomes this finding. */
   | { is: 'warning'; finding: Finding }
   /** The run passes, because other runs decide its test. */
   | { is: 'uncounted'; why: Uncounted }
-  /** No points are given or taken. `mayBeAnswered`: another seed or a port may decide the test instead. */
-  | { is: 'undecided'; failure: RunFailure; mayBeAnswered?: true }
+  /** No points are given or taken, unless another seed or a port decides the test. */
+  | { is: 'unanswered'; failure: RunFailure }
   /** `isVoid`: no figure of the run can be trusted. */
   | { is: 'error of labs'; failure: RunFailure; isVoid?: true }
   | { is: 'skipped'; why: SkipReason; noVerdict?: string };
@@ -42,27 +41,24 @@ export function applyRulings<Run extends Ruled, Facts, Request>(
   return { run };
 }
 
-/** A copy of a run after a ruling. This function alone derives the stored fields from a decision. */
-export function ruled<Run extends Ruled>(run: Run, { name }: Named, decision: Decision = { is: 'unchanged' }): Run {
-  const rulings = [...new Set([...(run.rulings ?? []), name])];
-  const derived: Ruled = { ...decided(run, decision), rulings };
-  return derived as Run;
+/** A copy of a run after a ruling. */
+export function ruled<Run extends Ruled>(run: Run, ruling: Named, decision: Decision = { is: 'unchanged' }): Run {
+  if (decision.is === 'unchanged' || decision.is === 'failed' || decision.is === 'undecided')
+    return ruledInRun(run, ruling, decision);
+  const derived: Ruled = { ...decided(run, decision), ...(run.rulings && { rulings: run.rulings }) };
+  return ruledInRun(derived as Run, ruling);
 }
 
-function decided(run: Ruled, decision: Decision): Ruled & Partial<RunResult> {
+function decided(run: Ruled, decision: Exclude<Decision, Outcome>): Ruled & Partial<RunResult> {
   const passed = { ...run, status: 'passed', failure: null } as const;
   switch (decision.is) {
-    case 'unchanged':
-      return { ...run, failure: decision.failure ?? run.failure };
-    case 'failed':
-      return { ...run, status: 'failed', failure: decision.failure };
     case 'warning':
       return { ...passed, findings: [...(run.findings ?? []), decision.finding] };
     case 'uncounted':
       return { ...passed, uncounted: decision.why };
-    case 'undecided': {
-      const kept = decision.mayBeAnswered ? { ...EMPTY_RUN, noVerdict: decision.failure.message } : run;
-      return { ...kept, status: 'inconclusive', failure: { ...decision.failure, rule: null } };
+    case 'unanswered': {
+      const { failure } = decision;
+      return { ...EMPTY_RUN, noVerdict: failure.message, status: 'inconclusive', failure: { ...failure, rule: null } };
     }
     case 'error of labs':
       return {

@@ -1,4 +1,4 @@
-import type { Named } from './during-run.ts';
+import type { Named } from '../testkit/lab-test/during-run.ts';
 import { roundPoints } from './points.ts';
 
 /** What is known about a submission when its tests have their points. */

@@ -1,7 +1,7 @@
 import { matchesGlobs } from '../../base/globs.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import { overridesForAnyConfig } from '../../execution/replay-line.ts';
-import { hasExtraTests, stricterIn } from '../../labs/courses/suite.ts';
+import { hasExtraTests } from '../../labs/courses/suite.ts';
 import { makeDocument, type ReportDocument } from '../../report/document.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import { leadingFailure, VERDICTS } from '../../verdict/points.ts';
@@ -36,7 +36,7 @@ export function markTests(entry: ClassEntry, recorded: Recorded): TestMarks {
   const isOwnFile = (path: string): boolean => handout === undefined || matchesGlobs(handout.studentFiles, path);
   const goVersions = [...new Set(seeded.flatMap((result) => result.goVersions ?? []))].sort();
   const document = makeDocument(seeded, {
-    course: { ...spec, isStricter: stricterIn(course), hasVerdicts: hasExtraTests(course) },
+    course: { ...spec, hasVerdicts: hasExtraTests(course) },
     submission: entry.id,
     hiding: handout?.hasHidden || course.tests.some(isHidden) ? isOwnFile : undefined,
     replay: { course: course.id, overrides: overridesForAnyConfig(goVersions.length > 0) },

@@ -59,9 +59,29 @@ export function migratedGrades(document: unknown): unknown {
     for (const run of listIn(grade.report, 'parts').flatMap((part) => listIn(part, 'tests'))) {
       for (const failure of [run.failure, run.courseFailure, ...listIn(run, 'findings')])
         migrateCause(objectIn(failure, 'rootCause'));
+      migrateCharges(run, listIn(grade, 'tests').find(({ id }) => id === run.id) ?? {});
     }
   }
   return document;
+}
+
+/** In 0.11.0, a failed test could keep its points, and another could lose them for it. The test's grade now says so. */
+function migrateCharges(run: Stored, test: Stored): void {
+  const charges = listIn(run, 'charges').filter((charge) => charge.test === run.id && charge.points !== 0);
+  const later = objectIn(run, 'ownFailure');
+  const lines = [
+    ...(run.sharedRules === undefined ? [] : ['Release 0.11.0 took no points for this failure itself.']),
+    ...charges.map(
+      ({ rule, seenIn }) =>
+        `The test has lost points for the rule ${rule}, which is broken in ${[seenIn].flat().join(', ')}.`,
+    ),
+    ...(later === undefined ? [] : [`The test has lost its points for a later failure: ${later.message}`]),
+  ];
+  if (lines.length > 0) test.evidence = [...new Set([test.evidence ?? [], lines].flat())];
+  // Such a run had no verdict on a stricter check, but earned its points.
+  if (run.sharedRules !== undefined && run.status === 'inconclusive')
+    Object.assign(run, { status: 'passed', failure: null });
+  for (const key of ['charges', 'sharedRules', 'ownFailure']) delete run[key];
 }
 
 function migrateCause(cause: Stored | undefined): void {

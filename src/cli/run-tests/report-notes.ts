@@ -7,7 +7,7 @@ import { type Plan, searchesWhileIdle } from '../../plan/plan.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { verdictLines } from '../../report/verdict-lines.ts';
 import { isSearch } from '../../testkit/lab-test/lab-test.ts';
-import { type FinishedRun, wasSpared } from '../../verdict/run-result.ts';
+import type { FinishedRun } from '../../verdict/run-result.ts';
 
 /** The green screen suggests at least this many seeds. */
 const MORE_SEEDS = 20;
@@ -38,7 +38,7 @@ function howToGoOn(plan: Plan): string {
 
 /** Tells which runs are from the cache. */
 export function cachedNote(results: readonly FinishedRun[]): string[] {
-  const ran = results.filter(({ run }) => run.status !== 'skipped' && !wasSpared(run));
+  const ran = results.filter(({ run }) => run.status !== 'skipped');
   const cached = ran.filter(({ isCached }) => isCached).length;
   const which = cached === ran.length ? 'this code has been tested before' : `${cached} of ${ran.length} runs`;
   return cached === 0 ? [] : [`(cached: ${which}; --no-cache runs it again)`];

@@ -20,7 +20,6 @@ import type { RunFolder } from '../../class/run/run-folder.ts';
 import { shownTime, timeOfEntry } from '../../class/tables/stated-time.ts';
 import { overridesForAnyConfig, replayLine } from '../../execution/replay-line.ts';
 import { asidesOf } from '../../report/asides.ts';
-import { chargeLines, failsLater } from '../../report/losses.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import { showScenarioLine } from '../../testkit/lab-test/user-scenario.ts';
 import { describeRuling } from '../../verdict/registry.ts';
@@ -49,18 +48,8 @@ export function studentCase(folder: RunFolder, results: ClassResults, who: strin
   const overrides = overridesForAnyConfig(grade.goVersions !== undefined);
   const replay = { submission: code, ...source, host: 'process', overrides } as const;
   const failed = unitsOf(spec, [entry]).filter(({ key }) => results.verdictOf(key)?.failure);
-  const reported = grade.report.parts.flatMap((part) => part.tests);
-  // A rule that another test pays for is shown in the first test that has seen it.
-  const witnesses = reported.flatMap(({ charges = [] }) =>
-    charges.flatMap(({ points, seenIn, test = '' }) =>
-      points > 0 && !seenIn.includes(test) ? seenIn.slice(0, 1) : [],
-    ),
-  );
-  const lost = grade.tests.filter((test) => test.earned < test.points || witnesses.includes(test.id));
-  const units = lost.flatMap(({ id }) => {
-    const own = failed.filter(({ testId }) => testId === id);
-    return own.find(({ key }) => results.verdictOf(key)?.sharedRules === undefined) ?? own[0] ?? [];
-  });
+  const lost = grade.tests.filter((test) => test.earned < test.points);
+  const units = lost.flatMap(({ id }) => failed.find(({ testId }) => testId === id) ?? []);
   const buildErrors = new Set<string>();
   const runs = units.flatMap(({ key, testId, seed, isHeldOut }) => {
     const test = known(
@@ -71,7 +60,7 @@ export function studentCase(folder: RunFolder, results: ClassResults, who: strin
     const run = known(results.verdictOf(key), `verdict of ${testId}`);
     const seeds = judgedSeeds({ code: entry, testId }, results, { spec, keys });
     const { failure } = seeds.find((each) => each.key === key)?.verdict ?? run;
-    const rule = ruleText((run.ownFailure ?? failure)?.rule ?? undefined);
+    const rule = ruleText(failure?.rule ?? undefined);
     const applied = new Set(seeds.flatMap(({ verdict }) => verdict?.rulings ?? []));
     if (failure?.kind === 'build') {
       if (buildErrors.has(failure.actual))
@@ -94,7 +83,6 @@ export function studentCase(folder: RunFolder, results: ClassResults, who: strin
       ...[failure?.message ?? '', ...(failure?.scenario ? [showScenarioLine(failure.scenario)] : []), ...errors].map(
         (line) => `  ${shownLine(line)}`,
       ),
-      ...(run.ownFailure ? [`  later, in the test’s own question: ${shownLine(run.ownFailure.message)}`] : []),
       ...(rule ? [`  rule ${rule}`] : []),
       ...[...applied].map((name) => `  ruling ${shownLine(describeRuling(name))}`),
       ...[...asidesOf(run), ...(test.evidence ?? [])].map((aside) => `  ${aside}`),
@@ -109,8 +97,7 @@ function factLines(
   grade: SubmissionGrade,
   { code, rulings }: { code: string; rulings: readonly string[] },
 ): string[] {
-  const { score, points, status, problem, late, leftOut, report } = grade;
-  const reported = report.parts.flatMap((part) => part.tests);
+  const { score, points, status, problem, late, leftOut } = grade;
   const time = timeOfEntry(entry);
   const facts = [
     `${shownPerson(entry)}: ${score === null ? status : `${score} of ${points}`}`,
@@ -120,7 +107,6 @@ function factLines(
     leftOut.length > 0 && `  left out   ${leftOut.join(', ')}`,
     problem && `  problem    ${problem}`,
     ...adjustmentLines(grade).map((line) => `  adjusted   ${line}`),
-    ...chargeLines(reported.filter((run) => !failsLater(run))).map((line) => `  charged    ${line}`),
     ...rulings.map((name) => `  ruling     ${describeRuling(name)}`),
   ];
   return facts.flatMap((line) => (line ? shownText(line) : []));

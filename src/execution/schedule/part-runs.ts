@@ -1,7 +1,7 @@
 import { groupsOf } from '../../base/group-by.ts';
 import { isSearch, type LabTest, repeatsTest } from '../../testkit/lab-test/lab-test.ts';
 import { isHeldOriginal, type PlannedRun } from '../../verdict/planned-run.ts';
-import { type FinishedRun, isFailure, isPending, skippedResult, sparedResult } from '../../verdict/run-result.ts';
+import { type FinishedRun, isFailure, isPending } from '../../verdict/run-result.ts';
 
 /** One part's planned runs by their kinds, and what the scheduler has decided about them so far. A test is represented by its first run. */
 export class PartRuns {
@@ -57,18 +57,6 @@ export class PartRuns {
 
   originalOf({ test }: PlannedRun): PlannedRun | undefined {
     return this.#originalOf.get(test);
-  }
-
-  /** The result of a port that only explains a failure, if its original has passed or may still do so. */
-  resultWithoutRun(plannedRun: PlannedRun): FinishedRun | undefined {
-    const original = plannedRun.onlyExplains ? this.originalOf(plannedRun) : undefined;
-    if (original === undefined) return undefined;
-    const runs = this.resultsOf(original).map(({ run }) => run);
-    const made = runs.filter((run) => !isPending(run) && run.skipReason !== 'budget' && run.skipReason !== 'bail');
-    if (made.some(({ status, skip }) => status !== 'passed' || skip !== undefined)) return undefined;
-    // The further seeds of one original wait for the first seeds of all.
-    if (this.originals.some((each) => this.isPending(each))) return skippedResult(plannedRun, 'pending');
-    return made.length > 0 ? sparedResult(plannedRun) : undefined;
   }
 
   portsOf(original: PlannedRun): PlannedRun[] {

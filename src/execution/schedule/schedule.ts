@@ -55,12 +55,6 @@ export function schedule(
     let spent = 0;
     for (const plannedRun of stage.runs(part, rules)) {
       if (decided.has(plannedRun)) continue;
-      const spared = stage.isFirstRound || rules.makesAllPorts ? undefined : part.resultWithoutRun(plannedRun);
-      if (spared !== undefined) {
-        decided.set(plannedRun, spared);
-        if (isPending(spared.run)) unsettled.add(plannedRun);
-        continue;
-      }
       // A further seed costs about as much as the first one, which the budget can know in advance.
       const isOptional = plannedRun.isAdded || isHeldOriginal(plannedRun);
       const estimate = isOptional ? part.workOf(plannedRun) : undefined;

@@ -6,9 +6,9 @@ import { wrongRead } from '../../checker/wrong-read.ts';
 import { oneAtATime } from '../../contract/kvappend.ts';
 import { wordsOf } from '../../testkit/key-value/expect-linearizable.ts';
 import { endOf, type OperationEvents } from '../../testkit/key-value/kv-evidence.ts';
+import { DURING_RUN } from '../../testkit/lab-test/during-run.ts';
 import { evidence } from '../../testkit/lab-test/evidence.ts';
 import { Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { DURING_RUN } from '../../verdict/during-run.ts';
 
 /** People do not read more operations than this. */
 const SHOWN_MAX = 6;

@@ -1,7 +1,7 @@
 // For tests that stall a worker until another one has redone its task.
 
 import { reExecution } from '../../contract/mapreduce.ts';
-import { shared } from '../../testkit/lab-test/checks.ts';
+import { goingOn } from '../../testkit/lab-test/checks.ts';
 import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
 import type { MapReduceCluster } from './cluster.ts';
 import { REASSIGNED_MS } from './limits.ts';
@@ -26,7 +26,7 @@ export function needingReassignment(steps: Steps): Steps {
     } catch (error) {
       const stalled = isOfLiveness(error) ? neglectedCall(cluster) : undefined;
       if (stalled === undefined) throw error;
-      shared(cluster.world, () => failNotReassigned(cluster, stalled));
+      goingOn(cluster.world, () => failNotReassigned(cluster, stalled));
       cluster.extendJobTime();
       for (const worker of cluster.workers) {
         await cluster.release(worker, 'map');

@@ -2,7 +2,7 @@ import type { Rule } from '../../contract/contract.ts';
 import { balance, everyShardServed, exactlyOnce, membership, minimalTransfer } from '../../contract/shardctrler.ts';
 import type { World } from '../../harness/world.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
-import { shared } from '../../testkit/lab-test/checks.ts';
+import { goingOn } from '../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import {
   configText,
@@ -102,7 +102,7 @@ export function expectSame(property: Rule, config: Config, expected: Config, whe
 /** Without a world, the check is the caller's own. */
 export function asShared(world: World | undefined, check: () => void): void {
   if (world === undefined) check();
-  else shared(world, check);
+  else goingOn(world, check);
 }
 
 function expectServed(config: Config): void {

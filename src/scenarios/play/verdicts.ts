@@ -2,9 +2,9 @@ import { scenarioPasses } from '../../contract/all-labs.ts';
 import type { Property } from '../../contract/contract.ts';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { World } from '../../harness/world.ts';
+import { DURING_RUN } from '../../testkit/lab-test/during-run.ts';
 import { type FailureDetails, Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
-import { DURING_RUN } from '../../verdict/during-run.ts';
 import { Mistake } from '../mistake.ts';
 
 export const SCENARIO_WORKS: Property = {

@@ -5,7 +5,7 @@ import { describeKv, type KvOperation } from '../../checker/kv-history.ts';
 import { precedes, type WrongRead, wrongRead } from '../../checker/wrong-read.ts';
 import type { Rule } from '../../contract/contract.ts';
 import { durableWrites, exactlyOnce, freshReads, linearizability, wholeValues } from '../../contract/services.ts';
-import { DURING_RUN } from '../../verdict/during-run.ts';
+import { DURING_RUN } from '../lab-test/during-run.ts';
 import { Inconclusive, PropertyViolated } from '../lab-test/failure.ts';
 import type { AppliedLog } from '../servers/applied-log.ts';
 import { kvEvidence } from './kv-evidence.ts';

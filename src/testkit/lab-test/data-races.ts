@@ -5,12 +5,12 @@ import type { RacingAccess } from '../../harness/nodes/data-race.ts';
 import type { Hold } from '../../harness/nodes/hold.ts';
 import type { Moment, RaceLog, SeenRace } from '../../harness/race-log.ts';
 import type { Variation } from '../../harness/variation.ts';
-import { DURING_RUN } from '../../verdict/during-run.ts';
-import { type Ruled, ruled } from '../../verdict/ruling.ts';
+import { DURING_RUN } from './during-run.ts';
 import { type Evidence, evidence } from './evidence.ts';
 import { naming } from './failure.ts';
 import { counts } from './policy.ts';
 import { blamedFirst, lineOf, raceAdvice } from './race-advice.ts';
+import { type Ruled, ruled } from './ruled.ts';
 import type { Finding } from './test-run.ts';
 
 /** Races reported of one run. */

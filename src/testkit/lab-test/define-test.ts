@@ -46,6 +46,7 @@ export function defineTest<LabScenario>(lab: Lab<LabScenario>, definition: Named
     ...(goNameIn && { goNameIn }),
     ...(since !== undefined && { since }),
     ...(holdRuns !== undefined && { holdRuns }),
+    ...(definition.alsoAbout && { alsoAbout: definition.alsoAbout }),
     ...(definition.isLong && { isLong: true }),
     ...(definition.opensPart && { opensPart: true }),
     ...(definition.shortRuns && { shortRuns: definition.shortRuns }),

@@ -1,4 +1,4 @@
-import { DURING_RUN, type Named } from '../../verdict/during-run.ts';
+import { DURING_RUN, type Named } from './during-run.ts';
 
 /**
  * Reasons for which a violation does not fail a test.
@@ -12,6 +12,7 @@ import { DURING_RUN, type Named } from '../../verdict/during-run.ts';
  * - `forgiven`: the code works in the simulation, but may not with the course's own tester and files.
  * - `holds`: a handout's test fails with holds, but its deadlines may be too short for them.
  * - `unmatched filter`: a filter of a user's scenario has caught no message.
+ * - `minor`: the rule is minor, and the test is not about it.
  * - `waived`: the staff have made the rule a warning.
  */
 export const FINDING_REASONS = [
@@ -24,6 +25,7 @@ export const FINDING_REASONS = [
   'forgiven',
   'holds',
   'unmatched filter',
+  'minor',
   'waived',
 ] as const;
 
@@ -37,5 +39,6 @@ export const FINDING_RULINGS: Readonly<Partial<Record<FindingReason, Named>>> = 
   'after Kill': DURING_RUN.onlyWarns,
   suspicion: DURING_RUN.onlyWarns,
   forgiven: DURING_RUN.onlyWarns,
+  minor: DURING_RUN.minor,
   waived: DURING_RUN.waived,
 };

@@ -1,8 +1,8 @@
 import { LOADS_PLUGINS } from '../../harness/nodes/diagnostic.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
-import { DURING_RUN } from '../../verdict/during-run.ts';
-import { ruled } from '../../verdict/ruling.ts';
+import { DURING_RUN } from './during-run.ts';
+import { ruled } from './ruled.ts';
 import type { TestRun } from './test-run.ts';
 
 /** The property of such a run's failure. */

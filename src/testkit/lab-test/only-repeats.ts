@@ -2,7 +2,7 @@ import { showTimes } from '../../base/show-number.ts';
 import type { Property } from '../../contract/contract.ts';
 import type { Series } from '../../harness/repeats.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
-import { DURING_RUN } from '../../verdict/during-run.ts';
+import { DURING_RUN } from './during-run.ts';
 import { evidence } from './evidence.ts';
 import { Inconclusive } from './failure.ts';
 

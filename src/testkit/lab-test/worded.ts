@@ -7,7 +7,7 @@ import type { RunFailure } from './test-run.ts';
  * thing that happens to a failure, so no verdict, signature or diagnosis sees a remark.
  */
 export function worded<Failure extends RunFailure>(failure: Failure): Failure {
-  const { remarks: all = [], unsentField, thrown: _, stuck: __, messageWithoutFaults: ___, ...rest } = failure;
+  const { remarks: all = [], unsentField, thrown: _, stuck: __, ...rest } = failure;
   const remarks = all.filter(({ isWait }) => !isWait);
   // A lost field is a likely cause only until the run's statements show no receiver that reads it.
   const { isExamined, mistake, keys } = failure.rootCause ?? {};

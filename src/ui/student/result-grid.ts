@@ -12,14 +12,7 @@ import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.
 import { concernsOneLab } from '../../verdict/build-errors.ts';
 import { isLuckTrial, type PlannedRun } from '../../verdict/planned-run.ts';
 import { VERDICTS } from '../../verdict/points.ts';
-import {
-  type FinishedRun,
-  isPending,
-  LIMITS,
-  type RunResult,
-  skippedResult,
-  wasSpared,
-} from '../../verdict/run-result.ts';
+import { type FinishedRun, isPending, LIMITS, type RunResult, skippedResult } from '../../verdict/run-result.ts';
 import { LruCache } from '../lru-cache.ts';
 import type { LabBuild } from './lab-build.ts';
 
@@ -75,8 +68,6 @@ export interface Slot {
   work?: number;
   /** True if the scheduler leaves the run out. */
   isSkipped?: boolean;
-  /** True if it does so because the handout's test has passed. */
-  isSpared?: boolean;
 }
 
 /**
@@ -263,8 +254,7 @@ export class ResultGrid {
     for (const row of rows) {
       const scheduled = (byTest.get(row.test) ?? []).flatMap(([planned, { run }], place) => {
         const slot = this.#slotOf(planned);
-        slot.isSpared = wasSpared(run);
-        slot.isSkipped = slot.isSpared || (run.status === 'skipped' && !isPending(run));
+        slot.isSkipped = run.status === 'skipped' && !isPending(run);
         return isLuckTrial(planned) || (run.skipReason === 'budget' && place > 0 && !isCurrent(slot)) ? [] : slot;
       });
       for (const slot of row.unplanned) slot.isSkipped = hasReachedLimit(row) && !isCurrent(slot);

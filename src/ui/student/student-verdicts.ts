@@ -1,6 +1,6 @@
 import { basename, resolve } from 'node:path';
 import { groupBy } from '../../base/group-by.ts';
-import { hasExtraTests, stricterIn } from '../../labs/courses/suite.ts';
+import { hasExtraTests } from '../../labs/courses/suite.ts';
 import type { CauseView, Status, TestView } from '../../pages/student-data.ts';
 import { asideLines } from '../../report/asides.ts';
 import { causeRows, reachOf } from '../../report/cause-text.ts';
@@ -12,7 +12,7 @@ import { codeIn, codeText } from '../../report/quoted-code.ts';
 import { type VerdictLine, verdictLines } from '../../report/verdict-lines.ts';
 import { isFurtherSearch } from '../../verdict/planned-run.ts';
 import type { FinishedRun } from '../../verdict/run-result.ts';
-import { isPending, skippedResult, sparedResult } from '../../verdict/run-result.ts';
+import { isPending, skippedResult } from '../../verdict/run-result.ts';
 import { editorLink } from './problem.ts';
 import type { Project } from './project.ts';
 import { isCurrent, plannedRunOf, type Row, type Slot } from './result-grid.ts';
@@ -85,7 +85,6 @@ export function earnedPoints({ grid, project }: Tester): Map<string, number> {
 }
 
 function lastResultOf(slot: Slot): FinishedRun {
-  if (slot.isSpared && !isCurrent(slot)) return sparedResult(plannedRunOf(slot));
   return slot.run ? { plannedRun: plannedRunOf(slot), run: slot.run } : skippedResult(plannedRunOf(slot), 'pending');
 }
 
@@ -98,7 +97,6 @@ function documentOf(results: readonly FinishedRun[], { config, replay }: Project
     course: {
       parts: config.course.parts.map(({ id }) => gradedPart(id, config)),
       rule: config.grade.rule,
-      isStricter: stricterIn(config.course),
       hints: config.hints === 'off' ? 'off' : 'rule',
       hasVerdicts: hasExtraTests(config.course),
     },

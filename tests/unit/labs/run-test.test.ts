@@ -3,10 +3,10 @@ import { progress } from '../../../src/contract/replicated.ts';
 import { linearizability } from '../../../src/contract/services.ts';
 import type { Host } from '../../../src/harness/nodes/host.ts';
 import { KVRAFT_ENTRY } from '../../../src/labs/kvraft/entry.ts';
+import { DURING_RUN } from '../../../src/testkit/lab-test/during-run.ts';
 import { Inconclusive, PropertyViolated } from '../../../src/testkit/lab-test/failure.ts';
 import { runTest } from '../../../src/testkit/lab-test/run-test.ts';
 import type { TestRun } from '../../../src/testkit/lab-test/test-run.ts';
-import { DURING_RUN } from '../../../src/verdict/during-run.ts';
 
 /** Runs a test without nodes, with this driver and this judge. */
 function run(driver: () => Promise<void>, judge: () => void = () => {}): Promise<TestRun> {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { electionSafety } from '../../../src/contract/raft.ts';
 import { naming } from '../../../src/testkit/lab-test/failure.ts';
 import { worded } from '../../../src/testkit/lab-test/worded.ts';
-import { briefly } from '../../../src/verdict/own-question.ts';
+import { briefly } from '../../../src/verdict/course-status.ts';
 import { judgeRun } from '../../../src/verdict/run-rulings.ts';
 import { ended, failure, PORT } from '../../verdict/builders.ts';
 

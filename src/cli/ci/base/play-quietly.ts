@@ -31,7 +31,6 @@ export async function playQuietly(
   if (tools.signal?.aborted) return { results: [], trouble: OUT_OF_TIME };
   const rules = {
     ...plan.settings.rules,
-    makesAllPorts: true,
     addsSeeds: false,
     seeksLuck: false,
     endsAtLimits: false,

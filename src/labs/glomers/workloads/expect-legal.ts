@@ -1,7 +1,7 @@
 import type { Verdict } from '../../../checker/verdict.ts';
 import type { Rule } from '../../../contract/contract.ts';
+import { DURING_RUN } from '../../../testkit/lab-test/during-run.ts';
 import { Inconclusive, PropertyViolated } from '../../../testkit/lab-test/failure.ts';
-import { DURING_RUN } from '../../../verdict/during-run.ts';
 import { type Exchange, shownClash } from '../exchange.ts';
 
 /** People do not read more requests than this. */

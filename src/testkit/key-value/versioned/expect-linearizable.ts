@@ -5,7 +5,7 @@ import { describeVersioned, type VersionedOperation } from '../../../checker/kv-
 import type { Rule } from '../../../contract/contract.ts';
 import { knownOutcome, maybeAfterRetry, oneWriterPerVersion, rightErrors } from '../../../contract/kvsrv.ts';
 import { durableWrites, freshReads, linearizability, wholeValues } from '../../../contract/services.ts';
-import { DURING_RUN } from '../../../verdict/during-run.ts';
+import { DURING_RUN } from '../../lab-test/during-run.ts';
 import { Inconclusive, PropertyViolated, usualCauses } from '../../lab-test/failure.ts';
 import { besideNearestWrite, type Comparison } from '../nearest-write.ts';
 import { versionedEvidence } from './versioned-evidence.ts';

@@ -1,9 +1,9 @@
 import { determinism } from '../../../contract/all-labs.ts';
 import { placesOf } from '../../../harness/nodes/effects/read-effects.ts';
 import type { TraceEntry } from '../../../harness/trace/trace.ts';
-import { DURING_RUN } from '../../../verdict/during-run.ts';
-import { ruled } from '../../../verdict/ruling.ts';
+import { DURING_RUN } from '../during-run.ts';
 import { naming } from '../failure.ts';
+import { ruled } from '../ruled.ts';
 import type { RunOptions } from '../run-test.ts';
 import type { RunFailure, TestRun } from '../test-run.ts';
 

@@ -16,15 +16,11 @@ export const DURING_RUN = {
     name: 'rule-only-warns',
     reason: 'The broken rule is only a warning in this student’s contract.',
   },
+  minor: { name: 'minor-rule', reason: 'The broken rule is minor, and the test is not about it.' },
   waived: { name: 'waived', reason: 'The staff have made the broken rule a warning.' },
   courseChecksOnly: {
     name: 'course-checks-only',
     reason: 'Only the course’s own checks count, and its tester lacks this one.',
-  },
-  longTest: {
-    name: 'long-test-in-go',
-    reason:
-      'Students with a handout run its long tests in place of our versions, so our stricter checks only warn there.',
   },
   laterPart: { name: 'later-part', reason: 'Only a later part of the lab demands this.' },
   optionalPhase: {
