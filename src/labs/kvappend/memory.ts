@@ -41,7 +41,7 @@ export async function expectGrowth(
   await other.get('first');
   await other.get('k');
   if (growth <= most) return;
-  cluster.fail(memoryIsFreed, {
+  cluster.failOrWarn(memoryIsFreed, {
     message: 'the server uses too much memory',
     expected: `its memory grows by at most ${kilobytes(most)} after ${after}`,
     actual: `it grew by ${kilobytes(growth)}`,

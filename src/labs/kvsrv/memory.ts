@@ -37,7 +37,7 @@ export async function keptForCrowd(
 export function expectFewKept(cluster: KvsrvCluster, kept: number, perClerk = KEPT_PER_CLERK, clerks = CLERKS): void {
   const most = Math.round(clerks * perClerk);
   if (kept <= most) return;
-  cluster.fail(memoryless, {
+  cluster.failOrWarn(memoryless, {
     message: 'the server keeps state for every client',
     expected: `at most ${most} new entries in its tables after ${clerks} clients have written one key`,
     actual: `${kept} new entries`,

@@ -29,7 +29,7 @@ export function unchangedStore<Clerk extends Reader>(makeStore: (run: PointRun) 
         await goOn?.();
         await cluster.elapse(TRIMMING.pauseMs);
       }
-      expectSizes(all);
+      expectSizes({ ...all, world: run.world });
     };
     const repeat = async (operate: () => Promise<unknown>) => {
       for (let entry = 0; entry < FILLING.entries; entry++) await cluster.soon(operate());

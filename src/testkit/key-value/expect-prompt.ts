@@ -22,7 +22,7 @@ export function expectPrompt(
 ): void {
   if (isPrompt(cluster, operations, startMs)) return;
   const averageMs = (cluster.world.nowMs - startMs) / operations;
-  cluster.fail(promptReplication, {
+  cluster.failOrWarn(promptReplication, {
     message: 'operations take too long',
     expected: `at most ${OPERATION_MS.toFixed(1)} ms each, with ${operations} of them one after the other`,
     actual: `${averageMs.toFixed(1)} ms each`,

@@ -1,6 +1,9 @@
+import type { Rule } from '../../contract/contract.ts';
 import { logIsTrimmed, smallSnapshots, snapshotsOnlyWhenAsked } from '../../contract/replicated.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { PropertyViolated } from '../lab-test/failure.ts';
+import type { World } from '../../harness/world.ts';
+import { goingOn } from '../lab-test/checks.ts';
+import { type FailureDetails, PropertyViolated } from '../lab-test/failure.ts';
 
 /** Entries come in while a snapshot is made, so the state may be this many times `maxRaftState`. */
 export const SLACK = 8;
@@ -16,25 +19,31 @@ function limitOf(maxRaftState: number): number {
   return SLACK * Math.max(maxRaftState, LEAST_LIMIT_BYTES);
 }
 
+function failOrWarn(world: World, rule: Rule, details: FailureDetails): void {
+  goingOn(world, () => {
+    throw new PropertyViolated(rule, details);
+  });
+}
+
 /** Tells whether all logs are within their limit. */
 export function isTrimmed({ maxRaftState, servers }: Servers): boolean {
   return maxRaftState <= 0 || servers.every(({ disk }) => disk.stateSizeBytes <= limitOf(maxRaftState));
 }
 
 /** @throws PropertyViolated when a running server at rest keeps a longer log than it should, or a needless snapshot. */
-export function expectSizes({ maxRaftState, servers }: Servers): void {
+export function expectSizes({ world, maxRaftState, servers }: Servers & { world: World }): void {
   const limit = limitOf(maxRaftState);
   for (const { disk, spec, isAlive } of servers) {
     if (!isAlive) continue;
     if (maxRaftState < 0 && disk.snapshot !== '') {
-      throw new PropertyViolated(snapshotsOnlyWhenAsked, {
+      failOrWarn(world, snapshotsOnlyWhenAsked, {
         message: `${spec.name} took a snapshot although snapshots are turned off`,
         expected: 'no snapshot, since maxRaftState is −1',
         actual: `a snapshot of ${disk.snapshotSizeBytes} bytes`,
       });
     }
     if (maxRaftState > 0 && disk.stateSizeBytes > limit) {
-      throw new PropertyViolated(logIsTrimmed, {
+      failOrWarn(world, logIsTrimmed, {
         message: `the persisted Raft state of ${spec.name} is too large`,
         expected: `at most ${limit} bytes of Raft state: maxRaftState is ${maxRaftState}`,
         actual: `${disk.stateSizeBytes} bytes`,
@@ -47,10 +56,10 @@ export function expectSizes({ maxRaftState, servers }: Servers): void {
 export const SNAPSHOT_BYTES = 500;
 
 /** @throws PropertyViolated when a server's snapshot of one key, which one client has written, is large. */
-export function expectSmallSnapshots({ servers }: { servers: readonly SimNode[] }): void {
+export function expectSmallSnapshots({ world, servers }: { world: World; servers: readonly SimNode[] }): void {
   for (const { disk, spec } of servers) {
     if (disk.snapshotSizeBytes <= SNAPSHOT_BYTES) continue;
-    throw new PropertyViolated(smallSnapshots, {
+    failOrWarn(world, smallSnapshots, {
       message: `the snapshots of ${spec.name} are too large`,
       expected: `at most ${SNAPSHOT_BYTES} bytes for one key and one client`,
       actual: `${disk.snapshotSizeBytes} bytes`,

@@ -49,7 +49,7 @@ tests.add(RSM_COURSE, {
 function expectTrimmed(cluster: RsmCluster): void {
   for (const { disk, spec } of cluster.servers) {
     if (disk.stateSizeBytes <= STATE_FACTOR * MAX_RAFT_STATE) continue;
-    cluster.fail(logIsTrimmed, {
+    cluster.failOrWarn(logIsTrimmed, {
       message: `the persisted Raft state of ${spec.name} is too large`,
       expected: `at most ${STATE_FACTOR * MAX_RAFT_STATE} bytes of Raft state: maxRaftState is ${MAX_RAFT_STATE}`,
       actual: `${disk.stateSizeBytes} bytes`,

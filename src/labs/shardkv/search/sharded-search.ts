@@ -262,7 +262,7 @@ export class ShardedSearch<Clerk extends Reader> {
       await this.write();
       await this.#cluster.elapse(TRIMMING.pauseMs);
     }
-    expectSizes(owners);
+    expectSizes({ ...owners, world: this.#cluster.world });
   }
 
   #restartCrashed(): void {

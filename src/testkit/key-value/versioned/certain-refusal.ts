@@ -25,7 +25,7 @@ export async function certainRefusal(cluster: VersionedService, phase: FinalPhas
   });
   const answer = await cluster.soon(clerk.put(KEY, 'too late', 1));
   if (answer !== 'ErrMaybe' || requests > 1) return;
-  cluster.fail(knownOutcome, {
+  cluster.failOrWarn(knownOutcome, {
     message: 'a put returned ErrMaybe, although its clerk sent it only once',
     expected: 'ErrVersion: no earlier request can have taken effect',
     actual: answer,
