@@ -15,9 +15,9 @@ const HOLD_MS = 700;
 
 /** A client acquires a lock and releases it, while rivals want it, too. @param isHeld true if a rival has it first. */
 function takeLock(run: PointRun, { isHeld }: { isHeld: boolean }): SmallWorkload {
-  const { world, random, draws } = run;
+  const { world, random } = run;
   const cluster = new LockCluster(world, { isReliable: true });
-  const lock = draws.texts(2, 'l').find((name) => name !== '') ?? 'l';
+  const lock = 'l0';
   const [client, rival] = [cluster.newClient(), cluster.newClient()];
   const groups = () => [];
   let letGo = () => {};

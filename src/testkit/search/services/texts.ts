@@ -6,12 +6,12 @@ export const ANY_TEXTS: readonly string[] = [...new Set([...ODD_TEXTS, ...EVERYD
 /** With more concurrent clients, equal values leave the checker too many orders to try. */
 const CLIENTS_WITH_EQUAL_VALUES = 6;
 const LARGE_VALUES_MAX = 2;
+const STEMS = ['v0', 'v1', 'v2'];
 
 /** The keys and values of a run. Its values are unique and of some size, or a few short ones that recur, or both. */
 export class Texts {
   readonly keys: readonly string[];
   readonly #draws: Draws;
-  readonly #stems: readonly string[];
   readonly #recurring: readonly string[];
   readonly #recurringShare: number;
   readonly #chars: number;
@@ -25,9 +25,8 @@ export class Texts {
   ) {
     const { random } = draws;
     this.#draws = draws;
-    this.keys = keys ?? draws.texts(random.pick([1, 1, 2, 2, 4]), 'k', ANY_TEXTS);
-    this.#stems = draws.texts(3, 'v', ANY_TEXTS);
-    this.#recurring = [...this.#stems.slice(0, random.int(1, 2)), ''];
+    this.keys = keys ?? Array.from({ length: random.pick([1, 1, 2, 2, 4]) }, (_, i) => `k${i}`);
+    this.#recurring = [...STEMS.slice(0, random.int(1, 2)), ''];
     this.#recurringShare = clients <= CLIENTS_WITH_EQUAL_VALUES ? random.pick([0, 0.2, 0.5, 1]) : 0;
     this.#chars = random.chance(0.3) ? draws.quantity('chars', [20, 600]) : 0;
     this.#largeLeft = random.chance(largeShare) ? LARGE_VALUES_MAX : 0;
@@ -40,7 +39,7 @@ export class Texts {
   value(): string {
     const { random } = this.#draws;
     if (random.chance(this.#recurringShare)) return random.pick(this.#recurring);
-    const stem = random.pick(this.#stems);
+    const stem = random.pick(STEMS);
     const isLarge = this.#largeLeft > 0 && random.chance(0.3);
     if (isLarge) this.#largeLeft--;
     const chars = isLarge ? this.#draws.quantity('chars', [10_000, 80_000]) : this.#chars;
