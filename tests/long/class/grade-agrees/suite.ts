@@ -91,6 +91,27 @@ async function expectFullMarks(reference): Promise<void> {
   if (path !== undefined) await expect(digests).toMatchFileSnapshot(path);
 }
 
+/** Runs with pauses earn no points, so they are replayed and not graded. */
+async function expectStoredHolds(year: string, ids: readonly string[]): Promise<void> {
+  const { write } = known(
+    REFERENCES.find((each) => each.name === 'go' && each.year === year),
+    `reference of ${year}`,
+  );
+  const cwd = folderWith({});
+  write(cwd);
+  let digests = '';
+  for (const id of ids) {
+    const args = ['replay', `${id}@2~holds.1`, '--course', year, '--no-race', '--reporter', 'json'];
+    const { stdout, stderr } = await labs(args, { cwd });
+    expect(stdout, stderr).not.toBe('');
+    const runs = runsOf(JSON.parse(stdout));
+    expect(runs).toMatchObject([{ id, status: 'passed' }]);
+    digests += `${findTest(findCourse(year), id).name} ${runs[0].digest}\n`;
+  }
+  const path = digestsFileOf({ name: 'go', year, names: 'holds' });
+  if (path !== undefined) await expect(digests).toMatchFileSnapshot(path);
+}
+
 async function expectSameFailure({ scenario, patches }: LabBug, year: string, reference: string): Promise<void> {
   const { id } = findTest(findCourse(year), scenario);
   const write: Write = (folder) => {
@@ -133,4 +154,11 @@ export function defineTests(shard: Shard): void {
   test.skipIf(!hasGo()).each(shard(GO_BUGS.slice(0, 4)))('the bug $id in Go fails in the same way in both', (bug) =>
     expectSameFailure(bug, '2022', 'go'),
   );
+
+  test.skipIf(!hasGo()).each(
+    shard<[string, string[]]>([
+      ['2022', ['2B/swarm', '3A/swarm', '3B/swarm', '4A/swarm', '4B/swarm']],
+      ['2026', ['4A/swarm', '4B/swarm', '4C/swarm', '5C/swarm']],
+    ]),
+  )('the reference go passes its runs with pauses in %s, with the stored digests', expectStoredHolds);
 }
