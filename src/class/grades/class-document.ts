@@ -67,6 +67,10 @@ const submission = z.object({
   points: number,
   earned: number.describe('With the adjustments, and before lateness.'),
   adjustments: z.array(adjustment).exactOptional().describe('The staff’s decisions. `report` is without them.'),
+  editedTests: z
+    .array(text)
+    .exactOptional()
+    .describe('The course’s test files that the student has edited. They were not used.'),
   untouched: text.exactOptional().describe('Says that the student has handed in starter code.'),
   late: lateDecision.nullable(),
   isMarkedLate: z.literal(true).exactOptional().describe('Present if only the platform says that the work is late.'),

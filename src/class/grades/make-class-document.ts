@@ -7,6 +7,7 @@ import { type GradeSpec, plannedRunOfSpec, specDigest } from '../record/grade-sp
 import { testRunsOf } from '../record/referee-units.ts';
 import { UnitKeys } from '../record/units.ts';
 import type { ClassDocument, ClassSummary, RunIdentity, SubmissionGrade } from './class-document.ts';
+import { editedTestsIn } from './second-looks.ts';
 import { gradeSubmission } from './submission-grade.ts';
 import { findSuspects, type PortDifferences } from './suspects.ts';
 import { markTests } from './test-marks.ts';
@@ -16,10 +17,12 @@ const HISTOGRAM_BUCKETS = 10;
 /** Makes the document of a class, a pure function of the run's spec and its journal. */
 export function makeClassDocument(spec: GradeSpec, results: ClassResults): ClassDocument {
   const keys = new UnitKeys(spec);
-  const graded = results.entries.map((entry) => ({
-    entry,
-    grade: gradeSubmission(entry, markTests(entry, { spec, results, keys }), spec).grade,
-  }));
+  const editedTestsOf = editedTestsIn(results.entries, { hasHandout: spec.handout !== undefined });
+  const graded = results.entries.map((entry) => {
+    const editedTests = editedTestsOf(entry);
+    const marks = { ...markTests(entry, { spec, results, keys }), ...(editedTests.length > 0 && { editedTests }) };
+    return { entry, grade: gradeSubmission(entry, marks, spec).grade };
+  });
   const suspects = findSuspects(graded, { spec, results, keys }, (grade) =>
     portDifferences(grade, results, { spec, keys }),
   );

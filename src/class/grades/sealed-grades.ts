@@ -1,8 +1,10 @@
+import { isDeepStrictEqual } from 'node:util';
 import { groupBy } from '../../base/group-by.ts';
 import { partReport, summaryOf, type TestReport } from '../../report/document.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import type { ClassDocument, SubmissionGrade } from './class-document.ts';
+import { withJudgedResults } from './judged-results.ts';
 import { documentOf } from './make-class-document.ts';
 import { gradeSubmission } from './submission-grade.ts';
 import type { TestMarks } from './test-marks.ts';
@@ -18,12 +20,12 @@ export interface SealedRun {
  * The grades of a sealed run, from the marks that its own edition has stored. A student without such marks stays incomplete.
  *
  * @param stored undefined if the run was interrupted before it wrote any grades.
- * @param isCorrected tells whose facts have changed. Everybody else keeps the whole grade.
+ * @param keepsGrades true if the stored grades stay whole. Otherwise the entries' adjustments and times are applied again.
  */
 export function sealedGrades(
   { id, spec, specDigest }: SealedRun,
   entries: readonly ClassEntry[],
-  { stored, isCorrected }: { stored: ClassDocument | undefined; isCorrected: (entry: ClassEntry) => boolean },
+  { stored, keepsGrades = false }: { stored: ClassDocument | undefined; keepsGrades?: boolean },
 ): ClassDocument {
   const byCode = groupBy(stored?.submissions ?? [], ({ digest }) => digest);
   const suspicions = groupBy(stored?.summary.suspects ?? [], (suspect) => suspect.id);
@@ -33,8 +35,9 @@ export function sealedGrades(
     // A roster may have given the student another id.
     const source = own ?? (entry.digest === '' ? undefined : ofCode[0]);
     const marks = source === undefined ? unmarked(entry, spec) : marksIn(source, entry);
+    const [judged = entry] = stored && source ? withJudgedResults([entry], { ...stored, submissions: [source] }) : [];
     return {
-      grade: own !== undefined && !isCorrected(entry) ? own : gradeSubmission(entry, marks, spec).grade,
+      grade: own !== undefined && keepsGrades ? own : gradeSubmission(judged, marks, spec).grade,
       suspects: (suspicions.get(source?.id ?? '') ?? []).map(({ reason }) => ({ id: entry.id, reason })),
     };
   });
@@ -43,6 +46,12 @@ export function sealedGrades(
     graded.map(({ grade }) => grade),
     { id, spec, specDigest, suspects, passesSolution: stored?.run.passesSolution ?? false },
   );
+}
+
+/** Tells whether two documents give the same students the same scores for the same code. */
+export function hasSameScores(a: ClassDocument, b: ClassDocument): boolean {
+  const scoresIn = ({ submissions }: ClassDocument) => submissions.map(({ id, digest, score }) => [id, digest, score]);
+  return isDeepStrictEqual(scoresIn(a), scoresIn(b));
 }
 
 function marksIn(grade: SubmissionGrade, entry: ClassEntry): TestMarks {

@@ -15,7 +15,8 @@ import type { SubmissionGrade } from './class-document.ts';
 import type { Recorded } from './copies.ts';
 
 /** What the tests say about a submission, before adjustments and lateness. */
-export interface TestMarks extends Pick<SubmissionGrade, 'report' | 'untouched' | 'goVersions' | 'gradedBy'> {
+export interface TestMarks
+  extends Pick<SubmissionGrade, 'report' | 'untouched' | 'editedTests' | 'goVersions' | 'gradedBy'> {
   /** The lines that a test's grade has beside its runs. */
   evidenceFor(testId: string): string[];
 }

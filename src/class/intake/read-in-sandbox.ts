@@ -6,7 +6,7 @@ import { LabsError } from '../../base/errors.ts';
 import { ProgramFailed } from '../../sandbox/run-program.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { askScript } from '../../sandbox/sandboxed-script.ts';
-import { commitSchema } from '../record/journal-record.ts';
+import { commitSchema, testFilesSchema } from '../record/journal-record.ts';
 import type { Upload } from './read-upload.ts';
 import { BYTES_MAX, digestOf, FILES_MAX, type SubmissionFiles } from './submission-files.ts';
 import { type Download, type Unpacked, UPLOAD_BYTES_MAX } from './unpack-download.ts';
@@ -18,6 +18,7 @@ const answerSchema = z.object({
   isArranged: z.boolean(),
   absentCode: z.array(z.string()).optional(),
   handouts: z.array(z.string()).optional(),
+  testFiles: testFilesSchema.optional(),
   commit: commitSchema.optional().catch(undefined),
 });
 

@@ -12,11 +12,20 @@ import { type Download, unpackDownload } from './unpack-download.ts';
 async function read(upload: Upload): Promise<ReadAnswer> {
   const scratch = mkdtempSync(join(tmpdir(), 'labs-unpacked-'));
   try {
-    const { files, leftOut, isArranged = false, handouts, absentCode, commit } = await readUpload(upload, scratch);
+    const {
+      files,
+      leftOut,
+      isArranged = false,
+      handouts,
+      absentCode,
+      commit,
+      testFiles,
+    } = await readUpload(upload, scratch);
     return {
       files: [...files].map(([name, content]) => [name, content.toString('base64')]),
       leftOut,
       isArranged,
+      testFiles,
       handouts,
       absentCode,
       commit,

@@ -30,16 +30,10 @@ export interface StaffFiles extends SubmissionFiles {
 const PROGRAMS = ['7f454c46', 'cffaedfe', '4d5a9000'];
 const TOLD_MAX = 5;
 
-/**
- * @param keptDigest that of the copy in a run which goes on. It stays as it is: without empty folders up to 0.6.0,
- * and without dot files in 0.5.0.
- * @throws LabsError if the folder cannot be kept, or the patterns do not fit it.
- */
-export function readHandout({ folder, studentFiles }: HandoutPlace, keptDigest?: string): StaffFiles {
+/** @throws LabsError if the folder cannot be kept, or the patterns do not fit it. */
+export function readHandout({ folder, studentFiles }: HandoutPlace): StaffFiles {
   const all = readFiles(folder);
-  const older = inOrder(new Map([...all.files].filter(([path]) => keptDigest !== undefined && !isDotFile(path))));
-  const kept = [all, older].find(({ digest }) => digest === keptDigest);
-  const read = { ...all, ...(kept ?? inOrder(new Map([...all.files, ...placeholdersBelow(folder)]))) };
+  const read = { ...all, ...inOrder(new Map([...all.files, ...placeholdersBelow(folder)])) };
   const layout = layoutOf(read.files, studentFiles ?? []);
   const paths = [...read.files.keys()];
   const packages = [...new Set(layout.sources.map(([path]) => posix.dirname(path)))];

@@ -16,6 +16,9 @@ export interface HandoutLayout {
   sources: readonly (readonly [path: string, packageName: string, digest: string])[];
 }
 
+const TEST_FILES_MAX = 40;
+const DIGEST_CHARS = 12;
+
 /** A folder of the upload, and the folder of the handout that it stands for. Each is empty or ends in `/`. */
 interface Shift {
   from: string;
@@ -64,7 +67,19 @@ export function findStudentFiles(files: Files, layout: HandoutLayout): Submissio
         ignored.set(place, content);
     }
   }
-  return { ...inOrder(new Map([...ignored, ...taken])), leftOut };
+  const edited = [...files].flatMap(([path, content]) => {
+    const target = targets.get(path) ?? '';
+    return staffs.has(target) && staffs.get(target) !== textDigest(content) ? [[target, content] as const] : [];
+  });
+  return { ...inOrder(new Map([...ignored, ...taken])), leftOut, testFiles: testFilesIn(new Map(edited)) };
+}
+
+/** The Go tests among some files: each one's name with that of its folder, and the start of its digest. */
+export function testFilesIn(files: Files): [name: string, digest: string][] {
+  const tests = [...files].filter(([path]) => path.endsWith('_test.go') && !isVendored(path));
+  return tests
+    .slice(0, TEST_FILES_MAX)
+    .map(([path, content]) => [path.split('/').slice(-2).join('/'), textDigest(content).slice(0, DIGEST_CHARS)]);
 }
 
 /** Those of a submission's files that are graded. */

@@ -31,6 +31,8 @@ export interface SubmissionFiles {
   absentCode?: string[] | undefined;
   /** True if Go files came without their folders, and have been put into them. */
   isArranged?: boolean;
+  /** Its copies of the course's tests, as in a `ClassEntry`. */
+  testFiles?: [name: string, digest: string][] | undefined;
   /** Present if the upload has several copies of the handout: their folders. */
   handouts?: string[] | undefined;
   commit?: Commit | undefined;

@@ -10,7 +10,7 @@ import type { ClassEntry } from '../record/journal-record.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import type { FoundSubmission, Upload } from './found-submission.ts';
 import { readInSandbox } from './read-in-sandbox.ts';
-import { changedFiles, gradedFiles, type HandoutLayout } from './student-files.ts';
+import { changedFiles, gradedFiles, type HandoutLayout, testFilesIn } from './student-files.ts';
 import { inOrder, storeFiles, unreadable } from './submission-files.ts';
 import { withoutPlatformFiles } from './without-litter.ts';
 
@@ -34,6 +34,7 @@ export type TakenFiles =
       | 'digest'
       | 'leftOut'
       | 'changedFiles'
+      | 'testFiles'
       | 'isArranged'
       | 'handouts'
       | 'absentCode'
@@ -67,6 +68,7 @@ export async function takeFiles(
       commit,
       absentCode = [],
       isArranged: isArrangedNow,
+      testFiles: edited,
       ...read
     } = await readInSandbox(upload, sandbox);
     // Up to 0.5.0 a run kept only the files that are graded. The same upload must not become a new one.
@@ -76,6 +78,7 @@ export async function takeFiles(
     const own = before.some((entry) => entry.digest === read.digest) ? read : inOrder(withoutPlatformFiles(read.files));
     const { files, digest } = graded && older ? graded : own;
     const isArranged = isArrangedNow || older?.isArranged;
+    const testFiles = edited ?? testFilesIn(files);
     const folder = join(codeFolder, digest);
     if (!existsSync(folder)) storeFiles(files, folder);
     return {
@@ -85,6 +88,7 @@ export async function takeFiles(
       ...(commit && { commit }),
       ...(absentCode.length > 0 && { absentCode }),
       ...(layout && !older && { changedFiles: changedFiles(files, layout) }),
+      ...(testFiles.length > 0 && { testFiles }),
       ...(isArranged && { isArranged }),
       ...(isFromPossibleDownload && { isFromPossibleDownload }),
     };

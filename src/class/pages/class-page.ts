@@ -9,7 +9,7 @@ import { classWarnings } from '../grades/class-warnings.ts';
 import { shownTitle } from '../grades/shown-title.ts';
 import { brokenRules } from './broken-rules.ts';
 import { heatMap } from './heat-map.ts';
-import { adjustmentsSection, needsALook } from './needs-a-look.ts';
+import { adjustmentsSection, needsALook, secondLookSection } from './needs-a-look.ts';
 import { runFacts } from './run-facts.ts';
 import { shareBar } from './submission-page.ts';
 
@@ -32,7 +32,7 @@ ${tiles(summary, document)}
 ${runFacts(run)}${machine === undefined ? undefined : html`<p>${machine}</p>`}${classWarnings(document).map((warning) => html`<p><b>Warning:</b> ${warning}</p>`)}
 </header>
 <main>
-${needsALook(document, hrefs)}${adjustmentsSection(document, hrefs)}
+${needsALook(document, hrefs)}${secondLookSection(document, hrefs)}${adjustmentsSection(document, hrefs)}
 ${hasHistogram(summary) ? histogram(summary) : undefined}
 <section aria-labelledby="map">
 <h2 id="map">Tests × submissions</h2>

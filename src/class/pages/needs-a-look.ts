@@ -4,6 +4,7 @@ import { adjustmentLines, isReviewed } from '../grades/adjusted-points.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
 import { isUnfinished } from '../grades/is-unfinished.ts';
 import { HOW_TO_ADJUST, needsReview, openReviews, type Review } from '../grades/open-reviews.ts';
+import { secondLooks } from '../grades/second-looks.ts';
 import { shownPerson } from '../people/keys.ts';
 
 /** The student's page has the whole text. */
@@ -63,6 +64,22 @@ function unrunSection(rows: readonly Markup[]): Markup | undefined {
 <h2 id="unrun">Graded, with code that is untouched or did not run</h2>
 <div class="scroll short"><table class="look"><tbody>${rows}
 </tbody></table></div>
+</section>`;
+}
+
+/** The submissions that keep their scores, but that the staff may want to read. */
+export function secondLookSection(document: ClassDocument, hrefs: ReadonlyMap<string, string>): Markup | undefined {
+  const link = linkTo(document, hrefs);
+  const rows = document.submissions.flatMap((grade) => {
+    const reasons = secondLooks(grade).map((reason) => html`<p>${shownLine(reason, WHY_CHARS_MAX)}</p>`);
+    return reasons.length === 0 ? [] : html`<tr><th scope="row">${link(grade.id)}</th><td>${reasons}</td></tr>`;
+  });
+  if (rows.length === 0) return undefined;
+  return html`<section aria-labelledby="second-look">
+<h2 id="second-look">Worth a second look</h2>
+<div class="scroll short"><table class="look"><tbody>${rows}
+</tbody></table></div>
+<p class="note">These submissions keep their scores.</p>
 </section>`;
 }
 

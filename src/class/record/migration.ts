@@ -34,6 +34,19 @@ export function migratedRecord(record: unknown): unknown {
   return type === 'class' && Array.isArray(entries) ? { type, entries: migratedEntries(entries) } : record;
 }
 
+/** The failure that a result of a sealed journal tells. A student's grade lacks it if the test is hidden. */
+export interface StoredFailure {
+  submissionDigest: string;
+  testId: string;
+  message: string;
+}
+
+export function storedFailure(record: unknown): StoredFailure | undefined {
+  const message = objectIn(objectIn(record, 'run'), 'failure')?.message;
+  if (!isObject(record) || record.type !== 'unit' || typeof message !== 'string') return undefined;
+  return { submissionDigest: String(record.submissionDigest), testId: String(record.testId), message };
+}
+
 function migratedEntries(entries: readonly StoredEntry[]): ClassEntry[] {
   // Format 1 does not say who is in a roster. Only a roster could give a time or a missing student, though.
   const hadRoster = entries.some(({ isMissing, submittedAtMs }) => isMissing || submittedAtMs !== null);

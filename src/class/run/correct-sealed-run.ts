@@ -3,7 +3,7 @@ import { LabsError } from '../../base/errors.ts';
 import { readInput } from '../../base/read-input.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
 import { findGrades } from '../grades/read-class-document.ts';
-import { sealedGrades } from '../grades/sealed-grades.ts';
+import { hasSameScores, sealedGrades } from '../grades/sealed-grades.ts';
 import { ClassResults } from '../record/class-results.ts';
 import { sha256 } from '../record/grade-spec.ts';
 import { type ClassEntry, RUN_FORMAT } from '../record/journal-record.ts';
@@ -31,19 +31,17 @@ export async function correctSealedRun(
   }
   const { journal, records, tornBytes } = await Journal.open(folder.journalPath, folder);
   try {
-    const before = new Map(new ClassResults(records).entries.map((entry) => [entry.id, entry]));
-    const isCorrected = (entry: ClassEntry): boolean => !isDeepStrictEqual(before.get(entry.id), entry);
-    const document = sealedGrades(folder, entries, { stored, isCorrected });
-    if (before.size === entries.length && !entries.some(isCorrected)) return document;
+    const document = sealedGrades(folder, entries, { stored });
+    const isRecorded = isDeepStrictEqual(new ClassResults(records).entries, entries);
+    if (isRecorded && (stored === undefined || hasSameScores(stored, document))) return stored ?? document;
     const at = new Date().toISOString();
     await journal.append(
       records.length === 0
         ? { type: 'begin', runId: folder.id, specDigest: folder.specDigest, at }
         : { type: 'resume', version: folder.format, at, cutBytes: tornBytes },
     );
-    // The grades come first. After a crash the journal then lacks the correction, and the same command makes it again.
-    const grades = writeGrades(folder, document);
     await journal.append({ type: 'class', entries: [...entries] });
+    const grades = writeGrades(folder, document);
     if (folder.format === RUN_FORMAT) await journal.append(grades);
     return document;
   } finally {

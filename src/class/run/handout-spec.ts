@@ -14,12 +14,8 @@ import { readHandout } from '../intake/staff-files.ts';
 import type { HandoutSpec } from '../record/grade-spec.ts';
 
 /** @throws LabsError if the folder cannot be kept, or the patterns of the students' files do not fit it. */
-export function handoutSpec(
-  handout: NonNullable<LoadedConfig['handout']>,
-  parts: readonly GradedPart[],
-  keptDigest: string | undefined,
-): HandoutSpec {
-  const { digest, layout } = readHandout(handout, keptDigest);
+export function handoutSpec(handout: NonNullable<LoadedConfig['handout']>, parts: readonly GradedPart[]): HandoutSpec {
+  const { digest, layout } = readHandout(handout);
   const ids = new Set(parts.flatMap(({ tests }) => tests.map(({ id }) => id)));
   const originals = handout.originals.filter(({ id }) => ids.has(id));
   requirePlugins(originals);

@@ -4,7 +4,7 @@ import { type FileHandle, open } from 'node:fs/promises';
 import { LabsError } from '../../base/errors.ts';
 import { readInput } from '../../base/read-input.ts';
 import { checkRecord, type JournalRecord } from '../record/journal-record.ts';
-import { migratedRecord } from '../record/migration.ts';
+import { migratedRecord, type StoredFailure, storedFailure } from '../record/migration.ts';
 
 /** A line of a journal. */
 interface JournalLine {
@@ -20,6 +20,8 @@ interface JournalLine {
 export interface JournalContents {
   /** Those of a sealed journal lack the results. */
   records: JournalRecord[];
+  /** All that is left of these results. */
+  sealedFailures: StoredFailure[];
   lines: number;
   /** `hash` of the last line. */
   head: string;
@@ -43,6 +45,7 @@ const RECORD_KEY = ',"record":';
 export function readJournal(path: string, { isSealed = false } = {}): JournalContents {
   const bytes = readInput('journal', path);
   const records: JournalRecord[] = [];
+  const sealedFailures: StoredFailure[] = [];
   let head = GENESIS;
   let start = 0;
   let lines = 0;
@@ -53,10 +56,11 @@ export function readJournal(path: string, { isSealed = false } = {}): JournalCon
     const line = readLine(bytes.toString('utf8', start, end), lines++, head, place);
     const record = isSealed ? migratedRecord(line.record) : line.record;
     if (record !== undefined) records.push(checked(record, place));
+    else sealedFailures.push(...[storedFailure(line.record) ?? []].flat());
     head = line.hash;
     start = end + 1;
   }
-  return { records, lines, head, tornBytes: bytes.length - start, soundBytes: start };
+  return { records, sealedFailures, lines, head, tornBytes: bytes.length - start, soundBytes: start };
 }
 
 /**
@@ -87,7 +91,7 @@ export class Journal {
   static async open(path: string, options?: { isSealed: boolean }): Promise<{ journal: Journal } & JournalContents> {
     const contents = existsSync(path)
       ? readJournal(path, options)
-      : { records: [], lines: 0, head: GENESIS, tornBytes: 0, soundBytes: 0 };
+      : { records: [], sealedFailures: [], lines: 0, head: GENESIS, tornBytes: 0, soundBytes: 0 };
     const file = await open(path, 'a');
     if (contents.tornBytes > 0) await file.truncate(contents.soundBytes);
     return { journal: new Journal(file, contents), ...contents };

@@ -58,7 +58,10 @@ export async function gradeSealed(
     const pseudonyms = idsByPseudonym(folder.path);
     const adjusted = withAdjustments(collected.entries, adjustments, { spec, pseudonyms });
     if (assignment === undefined) requireOneStoredAssignment(adjusted.entries);
-    printNotes('note', [`labs ${spec.labsVersion} graded this run with other tests, and their marks stand`]);
+    printNotes('note', [
+      `labs ${spec.labsVersion} graded this run with other tests, and their marks stand`,
+      'the run keeps its own settings; `labs regrade RUN --recount` applies the config’s late policy',
+    ]);
     const { entries } = isAnonymous
       ? makeAnonymous(adjusted.entries, folder, findSecret(options.secretFile))
       : adjusted;

@@ -16,7 +16,7 @@ export function takeHandout(spec: GradeSpec, config: LoadedConfig, codeFolder: s
   const kept = handoutIn(spec, (digest) => resolve(codeFolder, digest));
   if (kept === undefined) return undefined;
   const folder = existsSync(kept.folder) ? kept.folder : (config.handout ?? kept).folder;
-  const files = readHandout({ ...kept, folder }, spec.handout?.digest);
+  const files = readHandout({ ...kept, folder });
   if (files.digest !== spec.handout?.digest) {
     throw new LabsError('bad-handout', `the files in ${shownPath(folder)} have changed since this run began`, {
       hint: 'restore them, or grade everybody with the new tests: labs regrade RUN --handout DIR',

@@ -1,5 +1,6 @@
 import { printNotes } from '../../base/print-notes.ts';
 import { wrapText } from '../../base/wrap-text.ts';
+import type { PropertyKind } from '../../contract/contract.ts';
 import { searchesFor } from '../../execution/search/search-runs.ts';
 import type { Course } from '../../labs/courses/course.ts';
 import { makePlan } from '../../plan/make-plan.ts';
@@ -16,6 +17,9 @@ interface ListedTest {
   part: string;
   title: string;
   points: number;
+  /** The id of the rule that the test is about, and its kind. */
+  rule: string;
+  kind: PropertyKind;
   property: string;
   checks: string;
   faults: readonly string[];
@@ -53,6 +57,8 @@ function listedTest(test: LabTest, points: number): ListedTest {
     part: partOf(test.id),
     title: test.title,
     points,
+    rule: test.property.id,
+    kind: test.property.kind,
     property: test.property.name,
     checks: test.property.statement,
     faults: test.faults,

@@ -19,7 +19,7 @@ import { type GradeSpec, hasReferee, specDigest } from '../../class/record/grade
 import type { ClassEntry, UnitRecord } from '../../class/record/journal-record.ts';
 import { UnitKeys, unitsOf } from '../../class/record/units.ts';
 import { correctSealedRun } from '../../class/run/correct-sealed-run.ts';
-import { classIn, gradedClass } from '../../class/run/graded-class.ts';
+import { classIn, gradedClass, replacedClassIn } from '../../class/run/graded-class.ts';
 import { limitNotes, makeSpec } from '../../class/run/make-spec.ts';
 import { makeAnonymous, withNames } from '../../class/run/private-names.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
@@ -63,13 +63,12 @@ async function regrade(
   const { results } = old.readJournal();
   const secret = findSecret(options.secretFile);
   const names = assignment?.parts ?? old.spec.parts.map(({ id }) => id);
-  const keptHandout = isWholeRegrade(options) ? undefined : old.spec.handout?.digest;
-  const today = makeSpec({ config, parts: names, assignment, host: hostOf(options), secret, keptHandout });
+  const today = makeSpec({ config, parts: names, assignment, host: hostOf(options), secret });
   const { spec, warnings } = regradeSpec({ old: old.spec, today, config }, options);
   const keepsMarks = old.isSealed && !isWholeRegrade(options);
   if (keepsMarks) requireSameMarking(old, today, options);
   const parts = spec.parts.map(({ id }) => id);
-  const graded = classIn(old, results);
+  const graded = keepsMarks ? classIn(old, results) : replacedClassIn(old, results);
   const grades = graded.document.submissions;
   const students = options.students?.split(',').map((text) => findStudent(grades, text).id);
   const isRecount = options.recount && (options.only ?? options.students ?? options.where) === undefined;
@@ -87,7 +86,7 @@ async function regrade(
       : await trySolution(solutionAt, {
           spec,
           config,
-          handout: config.handout && readHandout(config.handout, spec.handout?.digest),
+          handout: config.handout && readHandout(config.handout),
           sandbox: isolationFor(spec, options).sandbox,
           executorIn: (codeFolder) =>
             executorFor({ spec, codeFolder, path: old.path, isTrial: true }, options, undefined),
@@ -118,7 +117,7 @@ async function regrade(
     });
   }
   cpSync(old.codeFolder, folder.codeFolder, { recursive: true });
-  takeHandout(spec, config, folder.codeFolder);
+  if (!keepsMarks) takeHandout(spec, config, folder.codeFolder);
   printNotes('warning', takePackages(config, folder.codeFolder, { keepsResults: !isWholeRegrade(options) }));
   const judged = withJudgedResults(results.entries, graded.document);
   const entries = withSlowness(judged, folder.codeFolder).flatMap((entry) =>
@@ -142,8 +141,11 @@ async function regrade(
       `the new run does not count in a term; \`labs regrade RUN --recount --assignment ${id} --out TERM\` puts it there`,
     );
   if (old.isSealed) {
+    const { labsVersion } = old.spec;
+    const marks = keepsMarks ? 'their marks stand' : 'today’s may judge the same code differently';
     printNotes('note', [
-      `labs ${old.spec.labsVersion} graded the old run with other tests; today’s may judge the same code differently`,
+      `labs ${labsVersion} graded the old run with other tests; ${marks}`,
+      `labs ${labsVersion} cannot open the new run${term === undefined ? '' : ', nor a term that has it'}`,
     ]);
   }
   // The workers of a queue keep to the Go of the results that stay.
@@ -192,7 +194,7 @@ async function replaceInTerm(
   const { run, keptAt } = term.folder.replace(draft.spec.assignment ?? '', draft);
   if (keptAt !== undefined) console.error(`the old run is now in ${shownPath(keptAt)}`);
   const replaced = keptAt === undefined ? undefined : RunFolder.find(keptAt);
-  return concludeRun(run, { before: replaced === undefined ? graded : classIn(replaced), after, term });
+  return concludeRun(run, { before: replaced === undefined ? graded : replacedClassIn(replaced), after, term });
 }
 
 /** Gives the key that a result has in the new run; undefined for one that has no place there. */

@@ -20,9 +20,12 @@ import type { RunFolder } from '../../class/run/run-folder.ts';
 import { shownTime, timeOfEntry } from '../../class/tables/stated-time.ts';
 import { overridesForAnyConfig, replayLine } from '../../execution/replay-line.ts';
 import { asidesOf } from '../../report/asides.ts';
+import { HIDDEN } from '../../report/hide-tests.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import { showScenarioLine } from '../../testkit/lab-test/user-scenario.ts';
 import { describeRuling } from '../../verdict/registry.ts';
+
+const DO_NOT_PASS_ON = 'this is hidden from the student: do not pass the next lines on';
 
 /**
  * The reasons for one student's score, and for each test that cost points the first run that did not pass.
@@ -37,7 +40,7 @@ export function studentCase(folder: RunFolder, results: ClassResults, who: strin
   if (folder.isSealed) {
     const place = (results.entries.includes(entry) ? results.entries : named).indexOf(entry);
     const stored = known(gradesOf(folder, results).submissions[place], `grade of ${entry.id}`);
-    return { lines: [...factLines(entry, stored, { code, rulings: [] }), ...storedReasons(stored)], units: [] };
+    return { lines: [...factLines(entry, stored, { code, rulings: [] }), ...storedReasons(stored, folder)], units: [] };
   }
   const keys = new UnitKeys(spec);
   const { grade, rulings } = gradeSubmission(entry, markTests(entry, { spec, results, keys }), spec);
@@ -77,9 +80,7 @@ export function studentCase(folder: RunFolder, results: ClassResults, who: strin
     return [
       '',
       `${testId}: ${test.earned} of ${test.points}, passed with ${test.passed} of ${test.runs} seeds`,
-      ...(isHidden(plannedRun.test) || errors.length > 0
-        ? ['  this is hidden from the student: do not pass the next lines on']
-        : []),
+      ...(isHidden(plannedRun.test) || errors.length > 0 ? [`  ${DO_NOT_PASS_ON}`] : []),
       ...[failure?.message ?? '', ...(failure?.scenario ? [showScenarioLine(failure.scenario)] : []), ...errors].map(
         (line) => `  ${shownLine(line)}`,
       ),
@@ -113,10 +114,17 @@ function factLines(
 }
 
 /** The reasons that a sealed run has stored for each lost point. */
-function storedReasons(grade: SubmissionGrade): string[] {
-  return lostPointsOf(grade).flatMap(({ test, loss }) => [
-    '',
-    shownLine(`${test.id}: ${test.earned} of ${test.points}, passed with ${test.passed} of ${test.runs} seeds`),
-    ...[loss?.message ?? [], groundsOf(loss), test.evidence ?? []].flat().map((line) => `  ${shownLine(line)}`),
-  ]);
+function storedReasons(grade: SubmissionGrade, folder: RunFolder): string[] {
+  const failures = folder.readJournal().sealedFailures.filter((each) => each.submissionDigest === grade.digest);
+  const runs = grade.report.parts.flatMap(({ tests }) => tests);
+  return lostPointsOf(grade).flatMap(({ test, loss }) => {
+    const isWithheld = runs.some(({ id, failure }) => id === test.id && failure?.kind === HIDDEN);
+    const hidden = isWithheld ? failures.find(({ testId }) => testId === test.id) : undefined;
+    const told = hidden ? [DO_NOT_PASS_ON, hidden.message] : (loss?.message ?? []);
+    return [
+      '',
+      shownLine(`${test.id}: ${test.earned} of ${test.points}, passed with ${test.passed} of ${test.runs} seeds`),
+      ...[told, groundsOf(loss), test.evidence ?? []].flat().map((line) => `  ${shownLine(line)}`),
+    ];
+  });
 }

@@ -73,12 +73,57 @@ describe('a run of 0.11.0', () => {
     expect(await desk.labs('regrade run --recount --out priced')).toMatchObject({ exitCode: 2 });
   });
 
+  test('says why a passing test has lost its points', async () => {
+    const { stdout } = await charges().labs('verify run --student ann');
+    expect(stdout).toMatch(/candidacy-survives-crash: 0 of 1.*lost points for the rule raft\.election-safety/s);
+  });
+
+  test('keeps an adjustment of a student whose failed tests have kept their points', async () => {
+    const desk = charges({ 'a.csv': 'id,test,points,reason\nann,,1,report\n' });
+    await desk.labs('grade --out run --adjustments a.csv');
+    await desk.labs('grade --out run --adjustments late-appeal.csv');
+    expect(desk.scores()).toEqual({ ann: 10, bob: 15 });
+  });
+
+  test('takes a correction whose grades were not written', async () => {
+    const desk = charges();
+    const before = { 'run/grades.json': desk.read('run/grades.json'), 'run/grades.csv': desk.read('run/grades.csv') };
+    await desk.labs('grade --out run --adjustments late-appeal.csv');
+    writeFiles(desk.folder, before);
+    expect(await desk.labs('verify run')).toMatchObject({ exitCode: 1 });
+    await desk.labs('grade --out run');
+    expect(desk.scores()).toEqual({ ann: 9, bob: 15 });
+  });
+
+  test('whose grades are lost is not overwritten', async () => {
+    const desk = charges();
+    const csv = desk.read('run/grades.csv');
+    rmSync(join(desk.folder, 'run', 'grades.json'));
+    const { exitCode, stderr } = await desk.labs('grade --out run --adjustments late-appeal.csv');
+    expect([exitCode, stderr]).toEqual([2, expect.stringContaining('rebuild it with labs 0.11.0')]);
+    expect(desk.read('run/grades.csv')).toBe(csv);
+  });
+
+  test('shows the staff why a hidden test has failed', async () => {
+    const desk = new Desk({}, join(oldData('96e7d113'), 'own-tests'));
+    expect((await desk.labs('verify run --student cleo')).stdout).toMatch(/hidden from the student.*out of range/s);
+  });
+
   test('is called changed if a mark has been', async () => {
     const desk = charges();
     writeFiles(desk.folder, { 'run/grades.csv': desk.read('run/grades.csv').replace('"graded"', '"missing"') });
     expect((await desk.labs('verify run')).stdout).toContain('grades.csv does not match grades.json');
   });
 });
+
+test.each(['fcf94cb7', '7b4447eb', '96e7d113'])(
+  'a class that %s graded with a handout keeps its marks in a recount',
+  async (commit) => {
+    const desk = new Desk({}, join(oldData(commit), 'own-tests'));
+    const { stderr } = await desk.labs('regrade run --recount --out again');
+    expect(desk.scores('again'), stderr).toEqual(desk.scores());
+  },
+);
 
 describe.skipIf(!HAS_SANDBOX)('a run of 0.1.0', () => {
   test('is graded again as a whole, with its adjustments', async () => {

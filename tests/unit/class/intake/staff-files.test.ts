@@ -25,14 +25,7 @@ test('a dot file stays if it lies beside tests or the code names it, unless it b
   expect(dropped).toEqual(['.env (a dot file that no test names)', 'kv/.env (a dot file that no test names)']);
 });
 
-test('a run that began without the dot files goes on with the same handout', () => {
-  const { digest } = readHandout({ folder: folderWith(HANDOUT), studentFiles });
-  const today = { folder: folderWith({ ...HANDOUT, ...DOT_FILES }), studentFiles };
-  expect(readHandout(today).digest).not.toBe(digest);
-  expect(readHandout(today, digest).digest).toBe(digest);
-});
-
-test('empty folders stay in the copy of a handout, except in a run that began without them', () => {
+test('empty folders stay in the copy of a handout', () => {
   const folder = folderWith({ ...HANDOUT, 'logs/.gitkeep': '' });
   mkdirSync(join(folder, 'testdata', 'out'), { recursive: true });
   const read = readHandout({ folder, studentFiles });
@@ -43,6 +36,4 @@ test('empty folders stay in the copy of a handout, except in a run that began wi
     digest: read.digest,
     dropped: [],
   });
-  const { digest } = readHandout({ folder: folderWith(HANDOUT), studentFiles });
-  expect(readHandout({ folder, studentFiles }, digest).digest).toBe(digest);
 });

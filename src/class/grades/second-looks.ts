@@ -1,0 +1,57 @@
+import { firstNames } from '../../base/first-names.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { showNumber } from '../../base/show-number.ts';
+import { verdictOn } from '../../verdict/points.ts';
+import type { ClassEntry } from '../record/journal-record.ts';
+import type { SubmissionGrade } from './class-document.ts';
+
+const TOLD_MAX = 5;
+
+/** The reasons for which the staff may want to read a submission, although its score stands. */
+export function secondLooks(grade: SubmissionGrade): string[] {
+  const ofParts = grade.report.parts.flatMap(({ id, tests: runs }) => {
+    const { points = 0, earned = 0 } = grade.parts.find((part) => part.id === id) ?? {};
+    const ofCourse = [
+      ...groupBy(
+        runs.filter(({ suite }) => suite === 'course'),
+        (run) => run.id,
+      ).values(),
+    ];
+    const passed = ofCourse.filter((own) => verdictOn(own.map((run) => run.courseStatus ?? run.status)) === 'passed');
+    if (2 * earned < points && 2 * passed.length > ofCourse.length) {
+      const mark = `${showNumber(earned, 2)} of ${showNumber(points, 2)} points`;
+      return `${id}: passes the course’s own checks in ${passed.length} of ${ofCourse.length} tests, but earns ${mark}`;
+    }
+    // Most Go code has a data race, and the course does not grade that.
+    const warnings = runs.flatMap(({ findings = [] }) =>
+      findings.filter(({ kind, reason }) => kind === 'safety' && reason !== 'data race'),
+    );
+    const rules = [...new Set(warnings.flatMap(({ rule }) => rule ?? []))];
+    return earned >= points && rules.length > 0
+      ? `${id}: has full marks, but a warning about safety: ${rules.join(', ')}`
+      : [];
+  });
+  const edited = grade.editedTests
+    ? `has edited the tests, which changes no mark: ${firstNames(grade.editedTests, TOLD_MAX).join(', ')}`
+    : [];
+  return [grade.score === null ? [] : ofParts, edited].flat();
+}
+
+/** Tells which test files a student has edited. Without a handout, a file's original is the one that most of the class has. */
+export function editedTestsIn(
+  entries: readonly ClassEntry[],
+  { hasHandout }: { hasHandout: boolean },
+): (entry: ClassEntry) => string[] {
+  const copies = groupBy(
+    entries.flatMap(({ testFiles = [] }) => [...new Map(testFiles)]),
+    ([name]) => name,
+  );
+  const originals = new Map(
+    [...copies].map(([name, all]) => {
+      const usual = [...groupBy(all, ([, digest]) => digest)].find(([, same]) => 2 * same.length > all.length);
+      return [name, usual?.[0]];
+    }),
+  );
+  return ({ testFiles = [] }) =>
+    testFiles.flatMap(([name, digest]) => (hasHandout || (originals.get(name) ?? digest) !== digest ? name : []));
+}
