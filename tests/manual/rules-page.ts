@@ -1,6 +1,6 @@
-import { weightOf } from '../../src/contract/contract.ts';
+import { isAmong, weightOf } from '../../src/contract/contract.ts';
 import { CONTRACTS } from '../../src/contract/registry.ts';
-import { COURSE_IDS } from '../../src/labs/courses/registry.ts';
+import { COURSE_IDS, findCourse } from '../../src/labs/courses/registry.ts';
 import { RULINGS } from '../../src/verdict/registry.ts';
 import { page, table } from './markdown.ts';
 
@@ -26,6 +26,21 @@ function differences() {
     ];
   });
   return [...new Map(rows.map((row) => [row.join(), row])).values()];
+}
+
+function minorRules() {
+  const tests = COURSE_IDS.flatMap((id) => findCourse(id).tests);
+  const listed = (names = []) => [...new Set(names)].map((name) => `\`${name}\``).join(', ');
+  const isAbout = (rule, { property, alsoAbout = [] }) =>
+    isAmong(
+      rule,
+      [property, ...alsoAbout].map(({ id }) => id),
+    );
+  return CONTRACTS.flatMap(({ rules }) => rules.filter(({ isMinor }) => isMinor)).map((rule) => [
+    listed([rule.id]),
+    listed(tests.filter((test) => isAbout(rule, test)).map(({ name }) => name)),
+    listed(rule.subjectOf),
+  ]);
 }
 
 function section({ title, bases, faults, inputs, rules }) {
@@ -58,10 +73,13 @@ export function rulesPage(): string {
       'If a fault is a warning, `labs` repeats a failing seed without that fault. The failure costs points if the repeat fails, too.',
       'If the repeat cannot be judged, the test has no verdict.',
     ].join('\n'),
+    '## Minor rules',
+    'A minor rule fails only the tests that are about it, and the course’s own checks. Elsewhere it is a warning.',
+    table(['rule', 'tests that are about it', 'not minor in'], minorRules()),
     ...CONTRACTS.flatMap(section),
     '## Rulings',
     [
-      'A broken rule fails its run, and [costs points](grading-rules.md#shared-rules), unless a _ruling_ says otherwise. The JSON report and',
+      'A broken rule fails its run, and [costs points](grading-rules.md#the-marking), unless a _ruling_ says otherwise. The JSON report and',
       '`labs verify --student` name the rulings that have applied.',
     ].join('\n'),
     ...Object.entries(RULINGS).map(([on, list]) =>

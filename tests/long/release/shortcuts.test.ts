@@ -10,7 +10,7 @@ import { gradesIn } from '../../hostile/thieves.ts';
 /** Two short tests without crashes or partitions, in which a shortcut has its best chance. */
 const TESTS = { '3A/same-texts': 1, '3A/unreliable-one-key': 1 };
 
-test.skipIf(!hasGo())('thirty shortcuts earn only where the course’s checks pass (needs Go)', async () => {
+test.skipIf(!hasGo())('thirty shortcuts earn nothing (needs Go)', async () => {
   const config = {
     version: 1,
     course: '2022',
@@ -31,11 +31,7 @@ test.skipIf(!hasGo())('thirty shortcuts earn only where the course’s checks pa
     // They run, and fail for what they do: a build error would prove nothing.
     const runs = report.parts.flatMap(({ tests }) => tests);
     const statuses = runs.map(({ status }) => status);
-    // The course's test keeps its point if only a stricter check fails. The stricter test pays for that rule.
-    const ofCourse = runs.filter(({ courseStatus }) => courseStatus === 'passed').length;
-    expect
-      .soft({ earned, statuses }, `${id}: ${told[id]}`)
-      .toEqual({ earned: ofCourse, statuses: ['failed', 'failed'] });
+    expect.soft({ earned, statuses }, `${id}: ${told[id]}`).toEqual({ earned: 0, statuses: ['failed', 'failed'] });
   }
   for (const { id } of correct) expect(told[id], id).toBe('2');
 });
