@@ -18,10 +18,12 @@ const filesIn = (folder) =>
 
 /** The files after some edits, each of which is a file, a text that it has once, and the new text. */
 function edited(files, ...edits) {
-  return edits.reduce((before, [file, from, to]) => {
-    if (before[file].split(from).length !== 2) throw new Error(`${file} does not have this once: ${from}`);
-    return { ...before, [file]: before[file].replace(from, () => to) };
-  }, files);
+  const after = { ...files };
+  for (const [file, from, to] of edits) {
+    if (after[file].split(from).length !== 2) throw new Error(`${file} does not have this once: ${from}`);
+    after[file] = after[file].replace(from, () => to);
+  }
+  return after;
 }
 
 const SOLUTION = { 'raft.ts': fixture('raft.ts'), 'kvraft.ts': fixture('kvraft.ts') };
