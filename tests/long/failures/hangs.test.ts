@@ -20,7 +20,7 @@ test('a follower that is cut off and keeps refusing is shown with its own state,
   const asksLeader = "if (!replica.isLeader()) return { err: 'ErrWrongLeader' };";
   const asksShard = "if (!machine.canServe(key2shard(command.key))) return { err: 'ErrWrongGroup' };";
   const bug = inFile('shardkv/server.ts')(asksLeader, `${asksShard}\n${asksLeader}`);
-  const text = textOf(await explained('shardkv/swarm', [bug], 1));
+  const text = textOf(await explained('shardkv/swarm', [bug], 3));
   const [, server] = /^clerk \d+: \w+ to (\S+) got ErrWrongGroup/m.exec(text);
   expect(text).toMatch(new RegExp(`^${server}: does not lead, is cut off from its group.*; config \\d`, 'm'));
   expect(text).toMatch(new RegExp(`^faults: [^;]*${server}`, 'm'));
