@@ -7,7 +7,7 @@ import { makeDocument } from '../../../src/report/document.ts';
 import { findFormat, renderReport } from '../../../src/report/registry.ts';
 import { TEST_PASSES } from '../../../src/testkit/lab-test/test-run.ts';
 import { checkProperty } from '../../property.ts';
-import { classOf, run, SPEC } from '../class/grades/small-class.ts';
+import { classOf, run, run, SPEC } from '../class/grades/small-class.ts';
 import { FACTS } from './nasty-document.ts';
 
 const IDS = ['kv/TestSecret', 'kv/TestPut', 'kv/TestGet', 'log/TestSecret'];
@@ -82,10 +82,12 @@ checkProperty(
   60,
 );
 
+const UNBUILT = { status: 'build-error', failure: { ...run('failed').failure, kind: 'build' } };
+
 test.each([
-  [{ absentCode: ['kv (a link)'], problem: 'undefined: Put' }, 'lacks the files of kv (a link)'],
+  [{ absentCode: ['kv (a link)'], runFacts: UNBUILT }, 'lacks the files of kv (a link)'],
   [{ absentCode: ['kv (an empty submodule)'], stubs: ['kv'] }, 'lacks the files of kv (an empty submodule)'],
-])('although tests are withheld, a student learns that %j needs review', (handIn, reason) => {
+])('although tests are withheld, a student learns that the code needs review (%#)', (handIn, reason) => {
   const graded = classOf([{ id: 'ann', fate: () => 'failed', ...handIn }], spec);
   const [grade] = graded.submissions;
   expect(submissionPage(grade, graded).split('Needs review by the staff')[1]).toContain(reason);
