@@ -62,7 +62,7 @@ export class CourseTester {
     await this.untilEnded(cluster.coordinator);
     const exitCode = cluster.processes.endingOf(cluster.coordinator)?.exitCode;
     if (this.isScript || !exitCode) return;
-    cluster.fail(processesExit, {
+    cluster.failOrWarn(processesExit, {
       message: 'the coordinator exited with an error',
       expected: 'exit code 0',
       actual: `exit code ${exitCode}`,
@@ -109,22 +109,21 @@ export class CourseTester {
     this.fail(`the ${output.expected.length} lines of a sequential run in the files ${names}`, `${lines.length} lines`);
   }
 
-  /** Fails for an output that is not there, or not right. */
-  fail(expected: string, actual: string): never {
+  /** Fails for an output that is not there, or not right. It returns if only other files are in the way, and that is waived. */
+  fail(expected: string, actual: string): void {
     const { cluster } = this;
-    if (this.#isLate) this.#failLate();
+    const { isComplete } = cluster.output;
+    if (this.#isLate && !isComplete) this.#failLate();
     const unfinished = cluster.coordinator.isAlive ? exitWhenFinished : sequentialEquivalence;
-    return cluster.fail(cluster.output.isComplete ? cleanOutput : unfinished, {
-      message: `the course’s tester did not find the job’s output ${this.#when}`,
-      expected,
-      actual,
-    });
+    const details = { message: `the course’s tester did not find the job’s output ${this.#when}`, expected, actual };
+    if (!isComplete) this.cluster.fail(unfinished, details);
+    cluster.failOrWarn(cleanOutput, details);
   }
 
-  #failLate(): never {
-    const { coordinator, workers } = this.cluster;
+  #failLate(): void {
+    const { coordinator, workers, output } = this.cluster;
     const running = [coordinator, ...workers].filter(({ isAlive }) => isAlive).map(({ spec }) => spec.name);
-    return this.cluster.fail(jobCompletion, {
+    this.cluster.failOrWarn(output.isComplete ? processesExit : jobCompletion, {
       message: 'the MapReduce job did not finish within the time limit',
       expected: `the job ends within ${this.#limitMs / 1000} s`,
       actual: `still running: ${running.join(', ')}`,

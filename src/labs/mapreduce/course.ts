@@ -1,7 +1,9 @@
 import {
+  cleanOutput,
   exitWhenFinished,
   parallelMaps,
   parallelReduces,
+  processesExit,
   reExecution,
   runOnce,
   sequentialEquivalence,
@@ -20,6 +22,7 @@ tests.add(MAPREDUCE_COURSE, {
   goName: 'TestWc',
   holdRuns: 1,
   property: sequentialEquivalence,
+  alsoAbout: [cleanOutput],
   application: 'wc',
   hasLongInput: true,
   async run(tester) {
@@ -90,7 +93,7 @@ tests.add(MAPREDUCE_COURSE, {
     if (lines !== 1) tester.fail('one line for each key', `${lines} lines for the key 'a'`);
     const [maps, files] = [cluster.tasks.callsOf('map').length, cluster.job.texts.length];
     if (maps === files) return;
-    cluster.fail(runOnce, {
+    cluster.failOrWarn(runOnce, {
       message: `the map function was called ${maps} times`,
       expected: `one call for each of the ${files} files`,
       actual: `${maps} calls`,
@@ -103,6 +106,7 @@ tests.add(MAPREDUCE_COURSE, {
   title: 'early exit test: no worker or coordinator exits before the job is finished',
   goName: 'TestEarlyExit',
   property: exitWhenFinished,
+  alsoAbout: [processesExit],
   application: 'early_exit',
   async run(tester) {
     const { cluster, isScript } = tester;

@@ -8,6 +8,7 @@ import { type FaultCounts, faultMinimums, requireMinimum } from '../../testkit/l
 import { JOB_MS, type JobOptions, MapReduceCluster } from './cluster.ts';
 import { CourseTester } from './course-tester.ts';
 import { MAPREDUCE_ENTRY } from './entry.ts';
+import { LoneWorkers } from './lone-workers.ts';
 
 /** Time for a job, for the workers' last long call, and for their exit. */
 const TEST_MS = JOB_MS + 120_000;
@@ -74,12 +75,14 @@ export function prepareJob(world: World, scenario: Omit<MapReduceScenario, 'run'
   const job = typeof application === 'string' ? { application, nReduce, hasLongInput } : application(world);
   const cluster = new MapReduceCluster(world, job);
   cluster.tasks.mustRunOnce = scenario.mustRunOnce ?? false;
+  const loneWorkers = new LoneWorkers(world, cluster.job.texts.length);
   const finish = async () => {
     await cluster.finish();
     scenario.check?.({ cluster });
   };
   const conclude = async () => {
     await finish();
+    loneWorkers.expectNone();
     // A job in Go may talk through sockets alone, where no reply can be lost.
     const isOutOfReach = scenario.minimumFaults?.cut && world.sockets && world.network.counters.rpcs === 0;
     requireMinimum([...work(cluster), ...(isOutOfReach ? [] : faultMinimums(cluster.faults, scenario.minimumFaults))]);

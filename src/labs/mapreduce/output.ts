@@ -14,15 +14,14 @@ export function isOutputName(name: string): boolean {
   return OUTPUT_NAME.test(name);
 }
 
-/** The same for a run that overlooks wrong names, such as `mr-out0`. */
-export function isNumberedOutput(name: string): boolean {
+/** A wrong name, such as `mr-out0`, that still leaves no doubt about what the file is. */
+function isNumberedOutput(name: string): boolean {
   return /^mr-out[-_.]*\d+(\.\w+)?$/.test(name) && !name.endsWith('.tmp');
 }
 
 /** A job's output, as the Go script reads it: `sort mr-out* | grep .` */
 export class JobOutput {
   readonly #files: SharedFolder;
-  isOutput: (name: string) => boolean = isOutputName;
   /** The last text that was judged, so that a poll of an unchanged output costs little. */
   #judged: { text?: string; isComplete: boolean } = { isComplete: false };
   /** The sorted lines of a sequential run. */
@@ -42,17 +41,12 @@ export class JobOutput {
 
   /** The output files, unfinished ones included: name → non-empty lines, sorted. */
   read(): Map<string, string[]> {
-    const names = this.#files.names().filter((name) => this.isOutput(name));
-    return new Map(names.map((name) => [name, sortedLinesOf(this.#files.read(name) ?? '')]));
+    return new Map(this.#names.map((name) => [name, sortedLinesOf(this.#files.read(name) ?? '')]));
   }
 
   /** Is it what a sequential run writes, at this moment? */
   get isComplete(): boolean {
-    const text = this.#files
-      .names()
-      .filter((name) => this.isOutput(name))
-      .map((name) => this.#files.read(name))
-      .join('\n');
+    const text = this.#names.map((name) => this.#files.read(name)).join('\n');
     if (text !== this.#judged.text) {
       const lines = sortedLinesOf(text);
       const isComplete = lines.length === this.expected.length && lines.every((line, i) => line === this.expected[i]);
@@ -80,6 +74,12 @@ export class JobOutput {
       subject: key,
       evidence: this.#witness(key),
     });
+  }
+
+  /** Wrong names break a rule of their own, so the content of such files is judged if there is no other output. */
+  get #names(): string[] {
+    const names = this.#files.names();
+    return names.filter(names.some(isOutputName) ? isOutputName : isNumberedOutput);
   }
 
   #expectKeysApart(when: string): void {

@@ -11,7 +11,7 @@ export function expectParallelMaps(cluster: MapReduceCluster, written?: readonly
   const workers = new Set(maps.map(({ worker }) => worker));
   const overlapping = maps.filter(({ workersBusy }) => workersBusy === 2);
   if (workers.size === 2 && overlapping.length > 0) return;
-  cluster.fail(parallelMaps, {
+  cluster.failOrWarn(parallelMaps, {
     message: 'map workers did not run in parallel',
     expected: 'both workers run map tasks, and at least one of them begins while the other worker runs one',
     actual: `${workers.size} of 2 workers ran map tasks; ${overlapping.length} of ${maps.length} map tasks overlapped with another one`,
@@ -23,7 +23,7 @@ export function expectParallelReduces(cluster: MapReduceCluster, written?: reado
   const reduces = cluster.tasks.callsOf('reduce').filter(({ name }) => written?.includes(name) ?? true);
   const overlapping = reduces.filter(({ workersBusy }) => workersBusy === 2);
   if (overlapping.length >= 2) return;
-  cluster.fail(parallelReduces, {
+  cluster.failOrWarn(parallelReduces, {
     message: 'too few parallel reduces',
     expected: 'at least 2 reduce calls begin while the other worker runs one',
     actual: `${overlapping.length} of ${reduces.length}`,

@@ -1,7 +1,6 @@
 // For tests that stall a worker until another one has redone its task.
 
 import { reExecution } from '../../contract/mapreduce.ts';
-import { goingOn } from '../../testkit/lab-test/checks.ts';
 import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
 import type { MapReduceCluster } from './cluster.ts';
 import { REASSIGNED_MS } from './limits.ts';
@@ -15,25 +14,14 @@ export async function untilReassigned(cluster: MapReduceCluster, call: TaskCall)
   if (!isReassigned(cluster, call)) failNotReassigned(cluster, call);
 }
 
-/**
- * For a test that is about the harm of a task's second run. If a stalled task is never reassigned, there is no second run, so
- * the failure is of that shared rule. In the repeat the stalls end, and the job must still survive the test's other faults.
- */
+/** For steps that wait for a task's second run. If they hang, the failure names the stalled task that was never reassigned. */
 export function needingReassignment(steps: Steps): Steps {
-  return async ({ cluster }) => {
-    try {
-      await steps({ cluster });
-    } catch (error) {
+  return ({ cluster }) =>
+    steps({ cluster }).catch((error: unknown) => {
       const stalled = isOfLiveness(error) ? neglectedCall(cluster) : undefined;
       if (stalled === undefined) throw error;
-      goingOn(cluster.world, () => failNotReassigned(cluster, stalled));
-      cluster.extendJobTime();
-      for (const worker of cluster.workers) {
-        await cluster.release(worker, 'map');
-        await cluster.release(worker, 'reduce');
-      }
-    }
-  };
+      failNotReassigned(cluster, stalled);
+    });
 }
 
 /** A stalled call that no other worker has got. If a worker has ended, that is the likelier reason for a hang. */

@@ -6,7 +6,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import type { World } from '../../harness/world.ts';
 import type { TaskKind } from '../../sdk/programs/worker.ts';
-import { beyondCourse, type CheckKind } from '../../testkit/lab-test/checks.ts';
+import { beyondCourse, type CheckKind, goingOn } from '../../testkit/lab-test/checks.ts';
 import { type Evidence, evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 
@@ -147,7 +147,7 @@ export class TaskLog implements Observer {
   #begin(worker: SimNode, kind: TaskKind, name: string): void {
     if (this.mustRunOnce) {
       const requireFirst = () => this.#requireFirst(worker, kind, name);
-      if (kind === 'map' && this.repeatCheck === undefined) requireFirst();
+      if (kind === 'map' && this.repeatCheck === undefined) goingOn(this.#world, requireFirst);
       else beyondCourse(this.#world, this.repeatCheck ?? 'further check', requireFirst);
     }
     const call: TaskCall = {

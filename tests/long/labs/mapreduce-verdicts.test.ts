@@ -101,7 +101,7 @@ test.each([
   [
     'a coordinator that never ends',
     { "done: () => phase === 'done'": 'done: () => false' },
-    { 'mapreduce/wc': 'job completion' },
+    { 'mapreduce/wc': 'processes exit' },
   ],
   [
     'workers that never end',
@@ -152,11 +152,12 @@ test.each([
 });
 
 test.each([
-  ['mapreduce/late-map', 1],
-  ['mapreduce/search', 1],
-])(
+  ['mapreduce/late-map', 1, {}],
+  // The search is not about this minor rule.
+  ['mapreduce/search', 1, { checks: 'strict' }],
+] as const)(
   'in %s, a stray file that only a straggler leaves behind fails, and is advice by the course’s rules',
-  async (id, seed) => {
+  async (id, seed, counting) => {
     const yieldsToFirst = {
       "'tmp-' + env.pid": "'mr-out-tmp-' + env.pid",
       'await env.files.rename': 'if (!(await env.files.list()).includes(name)) await env.files.rename',
@@ -165,7 +166,7 @@ test.each([
       status: 'passed',
       findings: [{ reason: 'advice', property: 'clean output' }],
     });
-    expect((await runLab(yieldsToFirst, [id], seed, {}))[id]?.failure?.property).toBe('clean output');
+    expect((await runLab(yieldsToFirst, [id], seed, counting))[id]?.failure?.property).toBe('clean output');
   },
 );
 
@@ -216,14 +217,60 @@ const PINGS = {
 };
 
 test.each(['mapreduce/late-map', 'mapreduce/late-report'])(
-  'if a stalled task is never reassigned, %s breaks only that shared rule, and still checks the output',
+  'if a stalled task is never reassigned, %s fails and names that task',
   async (id) => {
-    const { [id]: first } = await runLab(PINGS, [id]);
-    expect(first?.failure).toMatchObject({ rule: reExecution.id, shared: 'check' });
-    const repeat = async (changes: Record<string, string>) =>
-      (await runLab(changes, [id], 1, { noted: [reExecution.id] }))[id];
-    expect(await repeat(PINGS)).toMatchObject({ status: 'passed' });
-    const wrongOutput = await repeat({ ...PINGS, 'let i = 0; i < nMap': 'let i = 1; i < nMap' });
-    expect(wrongOutput?.failure?.rule).toBe(sequentialEquivalence.id);
+    expect((await runLab(PINGS, [id]))[id]?.failure).toMatchObject({
+      rule: reExecution.id,
+      message: 'the map task of an unresponsive worker was not reassigned',
+    });
   },
 );
+
+const NEVER_DONE = { "done: () => phase === 'done'": 'done: () => false' };
+
+/** The tests whose main runs fail with the usual marking, each with its rule. */
+async function failures(changes: Record<string, string>, ids?: readonly string[]): Promise<Record<string, unknown>> {
+  const runs = Object.entries(await runLab(changes, ids, 1, {}));
+  return Object.fromEntries(runs.flatMap(([id, { failure }]) => (failure === null ? [] : [[id, failure.rule]])));
+}
+
+test.each([
+  [
+    'a coordinator that is never done',
+    NEVER_DONE,
+    { 'mapreduce/early-exit': 'mapreduce.processes-exit', 'mapreduce/crash-in-write': 'mapreduce.processes-exit' },
+  ],
+  [
+    'a worker that throws when it is told to exit',
+    { 'if (reply === undefined || reply.exit) return;': "if (!reply || reply.exit) throw new Error('gone');" },
+    { 'mapreduce/early-exit': 'all.no-uncaught-error', 'mapreduce/crash-in-write': 'all.no-uncaught-error' },
+  ],
+  [
+    'output with the name mr-out0',
+    { "await publish(env, 'mr-out-'": "await publish(env, 'mr-out'" },
+    { 'mapreduce/wc': 'mapreduce.clean-output', 'mapreduce/crash-in-write': 'mapreduce.clean-output' },
+  ],
+])('%s fails only the tests that are about that', async (_flaw, changes, expected) => {
+  const ids = ['wc', 'indexer', 'early-exit', 'partition', 'crash-in-write', 'straggler', 'late-map'];
+  const names = ids.map((id) => `mapreduce/${id}`);
+  expect(await failures(changes, names)).toEqual(expected);
+});
+
+test('a coordinator that is never done does not hide a wrong output', async () => {
+  const changes = { ...NEVER_DONE, 'let i = 0; i < nMap': 'let i = 1; i < nMap' };
+  expect(await failures(changes, ['mapreduce/partition'])).toEqual({
+    'mapreduce/partition': 'mapreduce.job-completion',
+  });
+});
+
+test('a worker that does the whole job on its own fails even where its output is right', async () => {
+  const changes = {
+    'files.map((file, id) => ({ phase, id, file, isDone: false }))': '[{ phase, id: 0, files, isDone: false }]',
+    "phase = phase === 'map' ? 'reduce' : 'done'": "phase = 'done'",
+    "await (reply.task.phase === 'map' ? map : reduce)(env, reply);": `
+      for (const [id, file] of reply.task.files.entries()) await map(env, { ...reply, task: { id, file } });
+      for (let id = 0; id < reply.nReduce; id++) await reduce(env, { ...reply, task: { id } });`,
+  };
+  for (const { failure } of Object.values(await runLab(changes, ['mapreduce/wc', 'mapreduce/partition'], 1, {})))
+    expect(failure?.message).toMatch(/^worker \d did the whole job on its own$/);
+});
