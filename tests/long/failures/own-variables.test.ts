@@ -26,12 +26,12 @@ describe('a student’s own variable in TypeScript', () => {
     const verbose = await output('test', ...ONE, '--verbose');
     expect(verbose).toContain('sees loud and high');
     expect(verbose).toContain('has {"LEVEL":"high","VERBOSE":"loud"}');
-    expect(await output('explain', '2A/initial-election@1v9')).toContain('sees loud and high');
+    expect(await output('explain', '2A/initial-election@1')).toContain('sees loud and high');
     await unseen();
   });
 
   test('is named by labs explain only if it changes the run', async () => {
-    const notes = async (env) => (await labs(['explain', '2A/initial-election@1v9'], { cwd, env })).stderr;
+    const notes = async (env) => (await labs(['explain', '2A/initial-election@1'], { cwd, env })).stderr;
     expect(await notes({ VERBOSE: 'loud' })).toMatch(/this run differs .* unset VERBOSE\n/);
     expect(await notes({ LEVEL: 'high' })).not.toContain('this run differs');
   });

@@ -115,7 +115,7 @@ test('--at shows where each async function waits, and since when', async () => {
     'void (async () => sleep(5))();',
     'if (env.me === 0) { void outer(); void outer(); void idle().next(); }',
   );
-  const screen = await screenOf(files, 'explain 2A/initial-election@1v9 --at end');
+  const screen = await screenOf(files, 'explain 2A/initial-election@1 --at end');
   expect(screen.slice(screen.indexOf('The async'))).toMatchInlineSnapshot(`
     "The async functions of server 0
       waits  raft.ts:5: async function apply() { for await (const _ of on(new EventEmitter(), 'commit')); } → since 700 ms (2 calls)
@@ -130,7 +130,7 @@ test('the awaits of CommonJS and of ES modules are each seen once', async () => 
     ...raftWith("void (async () => { await require('./old.cjs')(); })();"),
     'old.cjs': 'module.exports = async () => { await new Promise(() => {}); };',
   };
-  const screen = await screenOf(files, 'explain 2A/initial-election@1v9 --at end');
+  const screen = await screenOf(files, 'explain 2A/initial-election@1 --at end');
   expect(screen).toMatch(/of server 2\n {2}waits +old.cjs:1: .* since 0 ms\n {2}from +raft.ts:2: .*\n$/);
 });
 

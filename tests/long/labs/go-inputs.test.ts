@@ -43,20 +43,18 @@ const WHOLE_LOG = `var log []interface{}
 
 describe.skipIf(!hasGo())('code in Go', () => {
   test.each([
-    ['', '3A/odd-texts@1v10', 'failed'],
-    ['', '3A/odd-texts@1v11', 'passed'],
-    ['', '3A/swarm@1v11', 'passed'],
+    ['', '3A/odd-texts@1', 'passed'],
+    ['', '3A/swarm@1', 'passed'],
     // Seed 1 gives this key the empty value.
-    ['user:42:name', '3A/odd-texts@2v11', 'failed'],
-    ['user:42:name', '3A/swarm@1v11', 'passed'],
+    ['user:42:name', '3A/odd-texts@2', 'failed'],
+    ['user:42:name', '3A/swarm@1', 'passed'],
   ])('that reserves the key "%s": %s has %s', async (key, token, status) => {
     expect(await statusOf(token, '2022', reserving(key))).toBe(status);
   });
 
   test.each([
-    ['2022', '2D/snapshot-install@1v9', 'failed', WHOLE_LOG],
-    ['2022', '2D/snapshot-install@1v11', 'passed', WHOLE_LOG],
-    ['2021', '2D/snapshot-install-crash@1v11', 'passed', ''],
+    ['2022', '2D/snapshot-install@1', 'passed', WHOLE_LOG],
+    ['2021', '2D/snapshot-install-crash@1', 'passed', ''],
   ])('that decodes the snapshots of %s: %s has %s', async (year, token, status, decodes) => {
     expect(await statusOf(token, year, decoding(decodes))).toBe(status);
   });

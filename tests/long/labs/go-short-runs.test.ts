@@ -13,7 +13,7 @@ async function runOf(token: string, changes: Changes) {
 
 describe.skipIf(!hasGo())('in the short runs of Go', () => {
   test('a service that notices a lost leadership only at the next entry gets a warning', async () => {
-    const { status, findings } = await runOf('4A/swarm@2v10', {
+    const { status, findings } = await runOf('4A/swarm@2', {
       'kvraft1/rsm/rsm.go': [
         ...['\tid     int64\n', 'id int64\nterm int\n'],
         ...['request{op.Id, make', 'request{op.Id, term, make'],
@@ -37,7 +37,7 @@ describe.skipIf(!hasGo())('in the short runs of Go', () => {
       handler,
       `${handler}\nif !kv.shardOf(args.Key).IsServed {\nreply.Err = rpc.ErrWrongGroup\nreturn\n}`,
     ];
-    const { failure } = await runOf('5A/late-steps@1v10', {
+    const { failure } = await runOf('5A/late-steps@1', {
       'shardkv1/shardgrp/server.go': [...refusing('reply *rpc.GetReply) {'), ...refusing('reply *rpc.PutReply) {')],
     });
     expect(failure).toBeNull();
