@@ -20,6 +20,7 @@ export const memoryIsFreed: Rule = KVAPPEND.rule({
   id: 'memory-is-freed',
   name: 'memory is freed',
   kind: 'performance',
+  isMinor: true,
   sentence: 'the server keeps the values, and only what it needs to answer a retry',
   source: { instructions: ['kvappend.md#steps', 'Keep no more than you need.'], page: 'key/value server lab' },
   hint: 'the server saves replies to gets and puts, although only an append needs one; it keeps a reply after the same clerk’s next request has arrived',

@@ -85,6 +85,16 @@ export const logIsTrimmed: Rule = REPLICATED.rule({
   hint: 'the service does not compare persister.stateSize() with maxRaftState after each entry, on followers too; Raft’s snapshot() does not discard the entries, or does not persist the shorter log',
 });
 
+/** The premise of every test of snapshots, so a waiver of the limit above does not cover it. */
+export const snapshotsAreTaken: Rule = REPLICATED.rule({
+  id: 'snapshots-are-taken',
+  name: 'snapshots are taken',
+  kind: 'performance',
+  sentence: 'a service takes a snapshot when Raft’s state has reached maxRaftState',
+  source: { instructions: ['kvraft.md#rules', 'Followers do this too.'], page: 'key/value lab' },
+  hint: 'the service never calls Raft’s snapshot(); Raft does not save the snapshot with the persister, or erases it when it saves its state',
+});
+
 export const smallSnapshots: Rule = REPLICATED.rule({
   id: 'small-snapshots',
   name: 'snapshots are small',

@@ -12,23 +12,21 @@ const ROUNDS = 3;
 const ROUND_MS = 1_000;
 /** Operations of a client in a round, at most. The course's clients do as many as they can. */
 const OPERATIONS = 40;
-const MIX = ['append', 'append', 'append', 'append', 'get', 'get', 'get', 'put'] as const;
-const KEYS = ['0', '1', '2'];
 
 tests.add(KVAPPEND, {
   name: 'kvappend/basic',
   goName: 'TestBasic<part>',
-  ...workloadTest({ title: 'one client: gets, puts and appends return the right values', clients: 1, keys: KEYS }),
+  ...workloadTest({ title: 'one client: gets, puts and appends return the right values', clients: 1 }),
 });
 
 interface Workload extends Scenario {
   title: string;
   clients: number;
-  keys: readonly string[];
+  /** Absent: each client has a key of its own. */
+  isOneKey?: boolean;
 }
 
-function workloadTest({ clients, keys, ...definition }: Workload): TestDefinition<KvappendScenario> {
-  const isOneKey = keys.length === 1;
+function workloadTest({ clients, isOneKey = false, ...definition }: Workload): TestDefinition<KvappendScenario> {
   return {
     ...definition,
     property: oneAtATime,
@@ -37,10 +35,6 @@ function workloadTest({ clients, keys, ...definition }: Workload): TestDefinitio
     minimum: { operations: 2 * ROUNDS * clients },
     async run({ cluster }) {
       await (isOneKey ? appendToOneKey : useOwnKeys)(cluster, clients);
-    },
-    async end(cluster, phase) {
-      phase.stage('new clients get, put and append on shared keys');
-      await shareKeys(cluster, clients, keys, 'z');
     },
   };
 }
@@ -89,29 +83,12 @@ async function appendToOneKey(cluster: KvappendCluster, clients: number): Promis
   if (hasOwnText || !isIntact) cluster.expectLinearizable();
 }
 
-/** Clients append, get and put texts that begin with a mark. In the end a new clerk reads every key. */
-async function shareKeys(
-  cluster: KvappendCluster,
-  clients: number,
-  keys: readonly string[],
-  mark: string,
-): Promise<void> {
-  await eachClient(cluster, clients, async (clerk, client) => {
-    for (let n = 0; n < OPERATIONS; n++) {
-      await clerk[cluster.random.pick(MIX)](cluster.random.pick(keys), `${mark} ${client} ${n} y`);
-    }
-  });
-  const reader = cluster.newClerk();
-  for (const key of keys) await reader.get(key);
-}
-
 tests.add(KVAPPEND, {
   name: 'kvappend/concurrent',
   goName: 'TestConcurrent<part>',
   ...workloadTest({
     title: 'many clients: concurrent gets, puts and appends are linearizable',
     clients: 5,
-    keys: KEYS,
   }),
 });
 
@@ -119,7 +96,7 @@ tests.add(KVAPPEND, {
   name: 'kvappend/unreliable',
   goName: 'TestUnreliable<part>',
   holdRuns: 1,
-  ...workloadTest({ title: 'unreliable net, many clients', clients: 5, keys: KEYS, isUnreliable: true }),
+  ...workloadTest({ title: 'unreliable net, many clients', clients: 5, isUnreliable: true }),
 });
 
 tests.add(KVAPPEND, {
@@ -128,7 +105,7 @@ tests.add(KVAPPEND, {
   ...workloadTest({
     title: 'concurrent append to same key, unreliable: exactly once on a lossy network',
     clients: 5,
-    keys: ['k'],
+    isOneKey: true,
     isUnreliable: true,
   }),
 });

@@ -1,4 +1,4 @@
-import { oneAtATime } from '../../contract/kvappend.ts';
+import { memoryIsFreed, oneAtATime } from '../../contract/kvappend.ts';
 import { APPENDS, asKeys, firstOperations, known, ODD_TEXTS, TestList } from '../../testkit/verbs.ts';
 import { KVAPPEND } from './lab.ts';
 import { KVAPPEND_INPUTS, KVAPPEND_RUNS } from './short-runs.ts';
@@ -17,6 +17,7 @@ tests.add(KVAPPEND, {
   isExtra: true,
   faults: ['the server’s replies lost, while requests still arrive'],
   minimum: { operations: 16, faults: { cut: 8 } },
+  alsoAbout: [memoryIsFreed],
   shortRuns: KVAPPEND_RUNS,
   async run({ cluster }) {
     const [clerk, other] = [cluster.newClerk(), cluster.newClerk()];

@@ -1,6 +1,6 @@
 import { Burst } from '../../testkit/key-value/burst.ts';
 import type { GenericOptions } from '../../testkit/key-value/generic-definition.ts';
-import { type BurstSize, keepBusy, splitAtRandom } from '../../testkit/key-value/keep-busy.ts';
+import { keepBusy, splitAtRandom } from '../../testkit/key-value/keep-busy.ts';
 import { ELECTION_MS } from '../../testkit/key-value/service-group.ts';
 import { expectSizes } from '../../testkit/key-value/sizes.ts';
 import { putNext } from '../../testkit/key-value/versioned/put-next.ts';
@@ -8,30 +8,26 @@ import type { VersionedClerk } from '../../testkit/key-value/versioned/versioned
 import { background } from '../../testkit/lab-test/background.ts';
 import type { Kvraft1Cluster } from './cluster.ts';
 
-export interface GenericTestOptions extends GenericOptions {
+export interface Disturbances extends Pick<GenericOptions, 'clients' | 'partitions'> {
   /** Do all servers crash in every round, while clients wait for answers? */
   crashes?: boolean;
   /** The number of keys among which clients choose; absent: one, which all of them write. */
   keys?: number;
-  burst?: BurstSize;
 }
 
+const ROUNDS = 2;
 const ROUND_MS = 2_500;
 
-/** @param goesOn tells whether a round is played. Rounds count from 0. */
-export async function disturbUnderLoad(
-  cluster: Kvraft1Cluster,
-  options: GenericTestOptions,
-  goesOn: (round: number) => boolean,
-): Promise<void> {
-  const { crashes = false, partitions = false, keys = 1, burst: size } = options;
+/** Partitions or crashes the servers while clients wait for answers. */
+export async function disturbUnderLoad(cluster: Kvraft1Cluster, options: Disturbances): Promise<void> {
+  const { crashes = false, partitions = false, keys = 1 } = options;
   const clerks = Array.from({ length: cluster.world.variation.clients ?? options.clients }, () => cluster.newClerk());
   const reader = cluster.newClerk();
-  for (let round = 0; goesOn(round); round++) {
+  for (let round = 0; round < ROUNDS; round++) {
     const burst = new Burst();
     const clients = clerks.map((clerk, client) => work({ cluster, clerk, burst, keys, name: `${client} ${round}` }));
     const allDone = background(Promise.all(clients));
-    const busy = { burst, forMs: ROUND_MS / 2, ...(size === undefined ? {} : { size }) };
+    const busy = { burst, forMs: ROUND_MS / 2 };
     const disturbed = partitions ? { ...busy, disturb: () => splitAtRandom(cluster) } : busy;
     await keepBusy(cluster, disturbed);
     if (crashes) {

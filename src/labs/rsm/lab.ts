@@ -1,6 +1,6 @@
+import { expectSnapshot } from '../../testkit/key-value/premises.ts';
 import { withFurtherChecks } from '../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
-import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import { type FaultCounts, faultMinimums, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import { lagOf } from '../../testkit/servers/lag.ts';
 import { askWithoutMinorities } from '../../testkit/servers/without-minorities.ts';
@@ -19,8 +19,6 @@ export interface RsmScenario extends Scenario {
     faults?: FaultCounts;
   };
   run(context: { cluster: RsmCluster }): Promise<void>;
-  /** Goes on when the scenario is over, and its faults are repaired. */
-  end?(cluster: RsmCluster, phase: FinalPhase): Promise<void>;
 }
 
 /** The replicated state machine. Its requests add one to a counter, and their sums must make sense. */
@@ -47,7 +45,7 @@ export const RSM: Lab<RsmScenario> = {
           questions: ['inc' as const],
           ask: (request, present) => cluster.submit(request, present),
         });
-        await scenario.end?.(cluster, phase);
+        await expectSnapshot(cluster, phase, () => cluster.submit());
         cluster.submissions.check();
       },
       judge: () => cluster.submissions.check(),

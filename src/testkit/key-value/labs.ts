@@ -7,7 +7,8 @@ import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/req
 import { lagOf } from '../servers/lag.ts';
 import type { OneServer } from './one-server.ts';
 import { slownessOf } from './pace.ts';
-import { readWithoutMinorities } from './read-without-minorities.ts';
+import { expectConsensus, expectSnapshot } from './premises.ts';
+import { type Reader, readWithoutMinorities } from './read-without-minorities.ts';
 import type { AnyGroup, ServiceGroupOptions } from './service-group.ts';
 import { expectSizes } from './sizes.ts';
 
@@ -20,19 +21,29 @@ export interface StoreScenario<Cluster> extends Scenario {
   };
   /** True if the course's test ignores results of operations, and has no checker. */
   isHistoryBeyondCourse?: boolean;
+  /** True if clerks also write outside of the history, which then cannot judge what is read back. */
+  isHistoryPartial?: boolean;
   run(context: { cluster: Cluster }): Promise<void>;
-  /** Goes on when the scenario is over, and its faults are repaired. */
-  end?(cluster: Cluster, phase: FinalPhase): Promise<void>;
 }
 
 export interface ServiceScenario<Group> extends StoreScenario<Group> {
   servers: number;
   /** Absent: no snapshots. */
   maxRaftState?: number;
+  /** Brings the test's situation about in the final phase, if the scenario has been too small for that. */
+  ensurePremise?(cluster: Group, phase: FinalPhase): Promise<void>;
+}
+
+/** A few values of this length fill a log. */
+const FILLER_CHARS = 500;
+
+interface ReadableServer extends OneServer {
+  readonly history: OneServer['history'] & { operations(): readonly { input: { key: string } }[] };
+  newClerk(): Reader;
 }
 
 /** A key/value server on one machine. The whole history must be linearizable at the end of a test. */
-export function oneServerLab<Cluster extends OneServer>(
+export function oneServerLab<Cluster extends ReadableServer>(
   entry: LabEntry,
   LabCluster: new (world: World, options: { isReliable: boolean }) => Cluster,
 ): Lab<StoreScenario<Cluster>> {
@@ -49,8 +60,13 @@ export function oneServerLab<Cluster extends OneServer>(
           requireWork();
         },
         async end(phase) {
-          if (scenario.end === undefined) return;
-          await scenario.end(cluster, phase);
+          if (scenario.isHistoryPartial) return;
+          phase.stage('a new client reads the acknowledged writes');
+          if (!world.network.isReliable)
+            cluster.faults.inject({ kind: 'network-mode', isReliable: true, isReorderingReplies: false });
+          const reader = cluster.newClerk();
+          for (const key of new Set(cluster.history.operations().map(({ input }) => input.key)))
+            await cluster.soon(reader.get(key));
           cluster.expectLinearizable();
         },
         judge: expectLinearizable,
@@ -84,8 +100,14 @@ export function serviceLab<Group extends AnyGroup>(
         },
         async end(phase) {
           await readWithoutMinorities(cluster, [cluster], phase);
-          if (scenario.end === undefined) return;
-          await scenario.end(cluster, phase);
+          await expectConsensus(cluster, phase);
+          await scenario.ensurePremise?.(cluster, phase);
+          let filler: Reader | undefined;
+          let fillers = 0;
+          await expectSnapshot(cluster, phase, () => {
+            filler ??= cluster.newClerk();
+            return cluster.soon(cluster.create(filler, `padding ${++fillers}`, 'x'.repeat(FILLER_CHARS)));
+          });
           cluster.expectLinearizable();
         },
         judge: expectLinearizable,

@@ -1,5 +1,5 @@
+import { freshReads } from '../../contract/services.ts';
 import { background } from '../lab-test/background.ts';
-import type { FinalPhase } from '../lab-test/final-phase.ts';
 import { type AnyGroup, ELECTION_MS } from './service-group.ts';
 
 /** The others have a new leader by then, and a write of its own. */
@@ -9,15 +9,20 @@ const REPLICATION_MS = 250;
 /** Times of the reads, from the moment at which the first confirmation may arrive. */
 const READS_MS = [-1_000, -300, -100, 0, 100, REPLICATION_MS];
 
-/** Reads at a deposed leader before, while and after it hears that the others once had its entry. */
-export async function readAroundConfirmation(cluster: AnyGroup, phase: FinalPhase): Promise<void> {
+/** The scenario of a short run, for every replicated key/value service. */
+export const AROUND_CONFIRMATION = {
+  what: 'clients read from a deposed leader, before and after it receives delayed acknowledgments of its last entry',
+  property: freshReads,
+  servers: 3,
+  minimum: { operations: 2 * READS_MS.length },
+  run: ({ cluster }: { cluster: AnyGroup }) => readAroundConfirmation(cluster),
+};
+
+async function readAroundConfirmation(cluster: AnyGroup): Promise<void> {
   const { world } = cluster;
   const [writer, other] = [cluster.newClerk(), cluster.newClerk()];
   const readers = READS_MS.map((atMs) => ({ clerk: cluster.newClerk(), atMs }));
   const stranded = [writer, ...readers.map(({ clerk }) => clerk)];
-  phase.stage(
-    'clients read from a deposed leader, before and after it receives delayed acknowledgments of its last entry',
-  );
   await cluster.elapse(ELECTION_MS);
   for (const clerk of stranded) await cluster.soon(clerk.get('news'));
   const leader = await cluster.electedLeader();
@@ -33,7 +38,7 @@ export async function readAroundConfirmation(cluster: AnyGroup, phase: FinalPhas
   cluster.changeLinks({ latencyMs: undefined }, others, [leader]);
   await cluster.soon(cluster.create(other, 'news', 'x new y'));
   for (const { clerk, atMs } of readers) {
-    await cluster.elapse(Math.max(0, confirmedMs + atMs - phase.draw('pauseMs', [0, 50]) - world.nowMs));
+    await cluster.elapse(Math.max(0, confirmedMs + atMs - cluster.random.between(0, 50) - world.nowMs));
     waiting.push(background(clerk.get('news')));
   }
   await cluster.elapse(REPLICATION_MS);

@@ -5,8 +5,6 @@ import {
   background,
   ELECTION_MS,
   type KvClerk,
-  readAroundConfirmation,
-  readWithoutMinorities,
   requireMinimum,
   serviceInputs,
   serviceSwarm,
@@ -19,6 +17,7 @@ import { expectAppends } from '../expect-appends.ts';
 import { KVRAFT } from '../lab.ts';
 import { expectOddTexts, ODD_TEXT_COUNT, writeOddTexts } from '../odd-texts.ts';
 import { KVRAFT_SEARCHES } from '../search.ts';
+import { SERVICE_SITUATIONS } from '../situations.ts';
 import { appendUnanswered } from '../unanswered-append.ts';
 import { untilStored } from '../until-stored.ts';
 
@@ -204,7 +203,6 @@ tests.add(KVRAFT, {
       await cluster.soon(Promise.all([write, read]));
     }
   },
-  end: readAroundConfirmation,
 });
 
 const CRASH_AFTER_REPLY_ROUNDS = 4;
@@ -274,8 +272,6 @@ tests.add(KVRAFT, {
 
 const LATE_RETRY_OTHERS = 12;
 const PAUSE_MS = 1_500;
-/** If ids are drawn from a thousand numbers, two of 110 clients have the same one in 998 runs of 1,000. */
-const PASSERS_BY = [110, 120] as const;
 
 tests.add(KVRAFT, {
   name: 'kvraft/service/late-retry',
@@ -295,17 +291,6 @@ tests.add(KVRAFT, {
     cluster.limit(clerk, cluster.servers);
     await cluster.soon(append);
     await cluster.expectValue(clerk, 'k', value);
-  },
-  async end(cluster, phase) {
-    const clients = phase.draw('clients', PASSERS_BY);
-    phase.stage(`${clients} new clients append once each, which fails if two of them pick the same client id`);
-    const texts = Array.from({ length: clients }, (_, client) => `x guest ${client} y`);
-    for (const text of texts) {
-      const clerk = cluster.newClerk();
-      await cluster.soon(clerk.append('guests', text));
-      cluster.world.stop(clerk.node);
-    }
-    expectAppends('guests', await cluster.soon(cluster.newClerk().get('guests')), [texts]);
   },
 });
 
@@ -459,12 +444,8 @@ tests.add(KVRAFT, {
       await cluster.soon(one.put(key, ''));
       await expectText(cluster, other, { key, text: '', otherwise: EMPTY });
     }
-  },
-  // The scenario leaves only empty values, which a server that has nothing would return, too.
-  async end(cluster, phase) {
-    phase.stage('a client appends to an empty value');
-    await cluster.soon(cluster.newClerk().append('k0', 'x'));
-    await readWithoutMinorities(cluster, [cluster], phase);
+    // The final phase needs a value to read back: a server that has nothing would return empty ones, too.
+    await cluster.soon(one.append('k0', 'x'));
   },
 });
 
@@ -484,5 +465,11 @@ async function expectText(cluster: KvCluster, clerk: KvClerk, { key, text, other
 
 tests.add(KVRAFT, {
   name: 'kvraft/service/swarm',
-  ...serviceSwarm({ group: KvCluster, operations: APPENDS, search: KVRAFT_SEARCHES[0], takesSnapshots: false }),
+  ...serviceSwarm({
+    group: KvCluster,
+    operations: APPENDS,
+    search: KVRAFT_SEARCHES[0],
+    takesSnapshots: false,
+    situations: SERVICE_SITUATIONS,
+  }),
 });

@@ -22,8 +22,9 @@ tests.add(KVRAFT, {
   faults: ['a server partitioned while the others trim their logs, then needed for a majority'],
   minimum: { operations: PUTS + 12, faults: { partition: 3 } },
   run: ({ cluster }) => lagAndCatchUp(cluster, { isLong: false }),
-  async end(cluster, phase) {
-    phase.stage(`a server misses ${PUTS} puts again, with values of ${VALUE_CHARS} characters`);
+  async ensurePremise(cluster, phase) {
+    if (cluster.log.installedBy(...cluster.servers) > 0) return;
+    phase.stage(`no snapshot was installed yet, so a server misses ${PUTS} values of ${VALUE_CHARS} characters`);
     await lagAndCatchUp(cluster, { isLong: true });
   },
 });

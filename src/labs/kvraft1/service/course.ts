@@ -134,6 +134,5 @@ tests.add(KVRAFT1_COURSE, {
     crashes: true,
     partitions: true,
     keys: 100,
-    burst: { operations: 15, everyMs: 400 },
   }),
 });

@@ -1,18 +1,10 @@
 import { knownOutcome, maybeAfterRetry } from '../../../contract/kvsrv.ts';
-import { durableWrites, freshReads } from '../../../contract/services.ts';
-import {
-  background,
-  certainRefusal,
-  readAroundConfirmation,
-  requireMinimum,
-  serviceSwarm,
-  TestList,
-  VERSIONS,
-  within,
-} from '../../../testkit/verbs.ts';
+import { durableWrites, freshReads, linearizability } from '../../../contract/services.ts';
+import { background, requireMinimum, serviceSwarm, TestList, VERSIONS, within } from '../../../testkit/verbs.ts';
 import { Kvraft1Cluster } from '../cluster.ts';
 import { KVRAFT1 } from '../lab.ts';
 import { KVRAFT1_SEARCHES } from '../search.ts';
+import { SERVICE_SITUATIONS } from '../situations.ts';
 
 /** Our own tests of the key/value service. */
 export const tests = new TestList();
@@ -48,7 +40,6 @@ tests.add(KVRAFT1, {
       cluster.expectLinearizable();
     }
   },
-  end: readAroundConfirmation,
 });
 
 const NEW_LEADER_ROUNDS = 3;
@@ -84,7 +75,6 @@ tests.add(KVRAFT1, {
       cluster.restart(leader);
     }
   },
-  end: certainRefusal,
 });
 
 const CRASH_AFTER_REPLY_ROUNDS = 4;
@@ -131,7 +121,7 @@ tests.add(KVRAFT1, {
     const put = background(clerk.put('k', 'after', version));
     const early = await within(cluster.world, DOWN_MS, put);
     if (early !== undefined) {
-      cluster.fail(knownOutcome, {
+      cluster.failOrWarn(early === 'ErrMaybe' ? knownOutcome : linearizability, {
         message: 'a put returned while all servers were down',
         expected: 'no result yet: the outcome of the put is unknown',
         actual: early,
@@ -145,5 +135,12 @@ tests.add(KVRAFT1, {
 
 tests.add(KVRAFT1, {
   name: 'kvraft1/service/swarm',
-  ...serviceSwarm({ group: Kvraft1Cluster, operations: VERSIONS, search: KVRAFT1_SEARCHES[0], takesSnapshots: false }),
+  ...serviceSwarm({
+    group: Kvraft1Cluster,
+    operations: VERSIONS,
+    search: KVRAFT1_SEARCHES[0],
+    takesSnapshots: false,
+    situations: SERVICE_SITUATIONS,
+    alsoAbout: [knownOutcome],
+  }),
 });

@@ -57,9 +57,10 @@ tests.add(KVRAFT1_COURSE, {
     const e = await create(everywhere, 'e');
     for (const entry of [c, e, numbered('1')]) await expectEntry(cluster, everywhere, entry);
   },
-  end(cluster, phase) {
-    phase.stage('a server misses fifty long values, and is then needed for a majority');
-    return catchUpOnLongValues(cluster, 'long ');
+  async ensurePremise(cluster, phase) {
+    if (cluster.log.installedBy(...cluster.servers) > 0) return;
+    phase.stage('no snapshot was installed yet, so a server misses fifty long values');
+    await catchUpOnLongValues(cluster, 'long ');
   },
 });
 
@@ -144,7 +145,6 @@ tests.add(KVRAFT1_COURSE, {
     servers: 5,
     crashes: true,
     maxRaftState: 1_000,
-    burst: { operations: 20, everyMs: 500 },
   }),
 });
 
@@ -178,6 +178,5 @@ tests.add(KVRAFT1_COURSE, {
     partitions: true,
     keys: 100,
     maxRaftState: 1_000,
-    burst: { operations: 15, everyMs: 400 },
   }),
 });

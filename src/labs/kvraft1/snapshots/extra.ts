@@ -2,6 +2,7 @@ import { serviceSwarm, TestList, VERSIONS } from '../../../testkit/verbs.ts';
 import { Kvraft1Cluster } from '../cluster.ts';
 import { KVRAFT1 } from '../lab.ts';
 import { KVRAFT1_SEARCHES } from '../search.ts';
+import { SNAPSHOT_SITUATIONS } from '../situations.ts';
 
 /** Our own tests of the key/value service with snapshots. */
 export const tests = new TestList();
@@ -14,5 +15,6 @@ tests.add(KVRAFT1, {
     search: KVRAFT1_SEARCHES[1],
     takesSnapshots: true,
     hasOddTexts: true,
+    situations: SNAPSHOT_SITUATIONS,
   }),
 });

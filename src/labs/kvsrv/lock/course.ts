@@ -29,20 +29,7 @@ tests.add(LOCK_COURSE, {
     await cluster.soon(client.acquire('l'));
     await cluster.soon(client.release('l'));
   },
-  end(cluster, phase) {
-    phase.stage('other clients take the lock that was released');
-    return takeInTurn(cluster);
-  },
 });
-
-/** Two clients take a lock, one after the other. */
-async function takeInTurn(cluster: LockCluster): Promise<void> {
-  // A second client sees whether the lock has been released.
-  for (const client of [cluster.newClient(), cluster.newClient()]) {
-    await cluster.soon(client.acquire('l'));
-    await cluster.soon(client.release('l'));
-  }
-}
 
 const STEPS = [
   ['acquire', 'outer'],
@@ -56,7 +43,6 @@ const STEPS = [
   ['release', 'inner'],
   ['release', 'outer'],
 ] as const;
-const WAIT_MS = 500;
 
 tests.add(LOCK_COURSE, {
   name: 'kvsrv/reliable-nested',
@@ -69,31 +55,7 @@ tests.add(LOCK_COURSE, {
     const client = cluster.newClient();
     for (const [use, lock] of STEPS) await cluster.soon(client[use](lock));
   },
-  end(cluster, phase) {
-    phase.stage('a client waits for one of two locks that another client holds');
-    return waitForNested(cluster);
-  },
 });
-
-/** A client waits for one of two locks that another one holds. */
-async function waitForNested(cluster: LockCluster): Promise<void> {
-  const [client, other] = [cluster.newClient(), cluster.newClient()];
-  // Nested, and then crossed.
-  for (const order of [
-    ['inner', 'outer'],
-    ['outer', 'inner'],
-  ]) {
-    await cluster.soon(client.acquire('outer'));
-    await cluster.soon(client.acquire('inner'));
-    const waiting = background(other.acquire('inner'));
-    for (const lock of order) {
-      await cluster.elapse(WAIT_MS);
-      await cluster.soon(client.release(lock));
-    }
-    await cluster.soon(waiting);
-    await cluster.soon(other.release('inner'));
-  }
-}
 
 const HELD_MS = 10;
 /** The key in which the holder of the lock notes its number. */

@@ -1,9 +1,9 @@
 import { withFurtherChecks } from '../../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../../testkit/lab-test/define-test.ts';
-import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
 import { type FaultCounts, faultMinimums, requireMinimum } from '../../../testkit/lab-test/require-minimum.ts';
 import { LOCK_ENTRY } from '../entry.ts';
 import { LockCluster } from './lock-cluster.ts';
+import { takeOnce } from './take-once.ts';
 
 export interface LockScenario extends Scenario {
   /** A run that did less than this has tested nothing, and gets no verdict. */
@@ -13,8 +13,6 @@ export interface LockScenario extends Scenario {
     faults?: FaultCounts;
   };
   run(context: { cluster: LockCluster }): Promise<void>;
-  /** Goes on when the scenario is over, and all locks are released. */
-  end?(cluster: LockCluster, phase: FinalPhase): Promise<void>;
 }
 
 /** The lock. Whatever a test does, no two clients may hold it. */
@@ -31,7 +29,13 @@ export const LOCK: Lab<LockScenario> = {
           ...faultMinimums(cluster.faults, minimum.faults),
         ]);
       },
-      end: async (phase) => scenario.end?.(cluster, phase),
+      async end(phase) {
+        phase.stage('two new clients take a lock, one after the other');
+        if (!world.network.isReliable)
+          cluster.faults.inject({ kind: 'network-mode', isReliable: true, isReorderingReplies: false });
+        for (const client of [cluster.newClient(), cluster.newClient()])
+          await cluster.soon(takeOnce(cluster, client, 'l'));
+      },
       stats: () => ({ peers: 1, commits: cluster.uses.completed, faults: cluster.faults.schedule }),
     };
   },

@@ -2,11 +2,14 @@ import { mutualExclusion } from '../../../contract/lock.ts';
 import { atEveryPoint } from '../../../testkit/fault-points/at-every-point.ts';
 import { lostReply, lostRequest, MESSAGE_FAULTS, outage } from '../../../testkit/fault-points/message-faults.ts';
 import type { PointFault, PointRun } from '../../../testkit/fault-points/point-run.ts';
+import { situation } from '../../../testkit/fault-points/situation.ts';
 import type { SmallWorkload } from '../../../testkit/fault-points/small-workload.ts';
 import { watchRpcs } from '../../../testkit/fault-points/small-workload.ts';
+import { background } from '../../../testkit/lab-test/background.ts';
 import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
 import { runsOfSearch } from '../../../testkit/search/define-search.ts';
 import { lockSearch } from '../search.ts';
+import { LOCK } from './lab.ts';
 import type { LockClient } from './lock-cluster.ts';
 import { LockCluster } from './lock-cluster.ts';
 
@@ -78,6 +81,28 @@ const takingLock = {
   workload: (run: PointRun) => takeLock(run, { isHeld: false }),
 };
 
+const WAIT_MS = 500;
+
+/** A client waits for one of two locks that another one holds. */
+async function waitForNested(cluster: LockCluster): Promise<void> {
+  const [client, other] = [cluster.newClient(), cluster.newClient()];
+  // Nested, and then crossed.
+  for (const order of [
+    ['inner', 'outer'],
+    ['outer', 'inner'],
+  ]) {
+    await cluster.soon(client.acquire('outer'));
+    await cluster.soon(client.acquire('inner'));
+    const waiting = background(other.acquire('inner'));
+    for (const lock of order) {
+      await cluster.elapse(WAIT_MS);
+      await cluster.soon(client.release(lock));
+    }
+    await cluster.soon(waiting);
+    await cluster.soon(other.release('inner'));
+  }
+}
+
 export const LOCK_RUNS: readonly ShortRuns[] = [
   atEveryPoint({ ...takingLock, faults: [lostRequest, lostReply], runs: 10 }),
   atEveryPoint({ ...takingLock, faults: MESSAGE_FAULTS, runs: 2 }),
@@ -87,6 +112,12 @@ export const LOCK_RUNS: readonly ShortRuns[] = [
     workload: (run) => takeLock(run, { isHeld: true }),
     faults: [longHold, outage],
     runs: 1,
+  }),
+  situation(LOCK, {
+    what: 'a client waits for one of two locks that another client holds',
+    property: mutualExclusion,
+    minimum: { uses: 12 },
+    run: ({ cluster }) => waitForNested(cluster),
   }),
   runsOfSearch(lockSearch, 1),
 ];

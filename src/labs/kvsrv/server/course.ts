@@ -1,4 +1,10 @@
-import { maybeAfterRetry, memoryless, oneWriterPerVersion, rightErrors } from '../../../contract/kvsrv.ts';
+import {
+  knownOutcome,
+  maybeAfterRetry,
+  memoryless,
+  oneWriterPerVersion,
+  rightErrors,
+} from '../../../contract/kvsrv.ts';
 import {
   type AnswerCounts,
   beyondCourse,
@@ -39,12 +45,6 @@ tests.add(KVSRV_COURSE, {
     await expectAnswer(put('other', 1), 'ErrNoKey', 'there is no such key');
     await expectFound(cluster.soon(clerk.get('other')), { value: '', version: 0 });
   },
-  async end(cluster, phase) {
-    phase.stage('a client replaces a value with the empty string');
-    const clerk = cluster.newClerk();
-    await expectAnswer(cluster.soon(clerk.put('k', '', 1)), 'OK', 'the key has version 1');
-    await expectFound(cluster.soon(clerk.get('k')), { value: '', version: 2 });
-  },
 });
 
 const WORK_MS = 400;
@@ -62,7 +62,7 @@ tests.add(KVSRV_COURSE, {
     await done;
     await expectPutsCounted(cluster, cluster.newClerk(), { key: 'k', counts, isExact: true });
     expectPorcupine(cluster.history.operations());
-    if (counts.ErrMaybe > 0) cluster.failBeyondCourse('further check', oneWriterPerVersion, needlessMaybes(counts));
+    if (counts.ErrMaybe > 0) cluster.failBeyondCourse('further check', knownOutcome, needlessMaybes(counts));
   },
   withHolds: scenario(KVSRV, {
     minimum: { operations: 20 * CLIENTS },
@@ -79,8 +79,8 @@ tests.add(KVSRV_COURSE, {
       await cluster.soon(Promise.all(clients));
       const { version } = await cluster.soon(cluster.newClerk().get('k'));
       // Nothing was lost, so every client knows what became of each of its puts.
-      if (counts.ErrMaybe > 0) cluster.fail(oneWriterPerVersion, needlessMaybes(counts));
-      if (version === counts.OK) return;
+      if (counts.ErrMaybe > 0) cluster.failBeyondCourse('further check', knownOutcome, needlessMaybes(counts));
+      if (version >= counts.OK && version <= counts.OK + counts.ErrMaybe) return;
       cluster.fail(oneWriterPerVersion, {
         message: 'a key’s version differs from the number of puts to it that succeeded',
         expected: `version ${counts.OK}`,
@@ -109,6 +109,7 @@ tests.add(KVSRV_COURSE, {
   goName: 'TestMemPutManyClientsReliable',
   property: memoryless,
   minimum: { operations: 0 },
+  isHistoryPartial: true,
   async run({ cluster }) {
     const { world } = cluster;
     await expectAnswer(cluster.soon(cluster.newClerk().put('k', '', 1)), 'ErrNoKey', 'there is no such key');

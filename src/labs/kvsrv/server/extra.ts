@@ -1,4 +1,4 @@
-import { maybeAfterRetry, oneWriterPerVersion } from '../../../contract/kvsrv.ts';
+import { knownOutcome, maybeAfterRetry, memoryless, oneWriterPerVersion } from '../../../contract/kvsrv.ts';
 import { wholeValues } from '../../../contract/services.ts';
 import {
   asKeys,
@@ -109,6 +109,7 @@ function valueUnder(key: number): string {
 tests.add(KVSRV, {
   name: 'kvsrv/swarm',
   ...SWARM_FACTS,
+  alsoAbout: [knownOutcome, memoryless],
   minimum: { operations: 10 },
   run: ({ cluster }) => firstOperations(cluster, VERSIONS),
   shortRuns: KVSRV_RUNS,

@@ -53,7 +53,7 @@ func LabsStart(n *labsnode.Node, config labsnode.Config) labsnode.Program {
 	program.Call = func(method, args string) string {
 		switch method {
 		case "submit":
-			return labsSubmit(rsm, labsnode.Values(args)[0].(string))
+			return labsSubmit(rsm, labsnode.Values(args)[0] != "null")
 		case "count":
 			return fmt.Sprint(counter.count)
 		}
@@ -62,10 +62,10 @@ func LabsStart(n *labsnode.Node, config labsnode.Config) labsnode.Program {
 	return program
 }
 
-func labsSubmit(rsm *RSM, request string) string {
+func labsSubmit(rsm *RSM, isIncrement bool) string {
 	var err rpc.Err
 	var result any
-	if request == "inc" {
+	if isIncrement {
 		err, result = rsm.Submit(labsInc{})
 	} else {
 		err, result = rsm.Submit(labsNull{})

@@ -1,6 +1,5 @@
 import { knownOutcome } from '../../../contract/kvsrv.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import type { FinalPhase } from '../../lab-test/final-phase.ts';
 import type { Cluster } from '../../servers/cluster.ts';
 import type { VersionedClerk } from './versioned-clerk.ts';
 
@@ -13,8 +12,7 @@ interface VersionedService extends Cluster {
 }
 
 /** Expects ErrVersion for a put whose only request was refused. ErrMaybe would fit every history, so no checker minds it. */
-export async function certainRefusal(cluster: VersionedService, phase: FinalPhase): Promise<void> {
-  phase.stage('a client sends a put with a stale version, on a network without faults');
+export async function certainRefusal(cluster: VersionedService): Promise<void> {
   const clerk = cluster.newClerk();
   for (const value of ['first', 'second']) await cluster.soon(clerk.overwrite(KEY, value));
   let requests = 0;

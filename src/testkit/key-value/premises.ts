@@ -1,0 +1,64 @@
+import { noMinorityProgress, snapshotsAreTaken } from '../../contract/replicated.ts';
+import { background } from '../lab-test/background.ts';
+import type { FinalPhase } from '../lab-test/final-phase.ts';
+import { within } from '../lab-test/within.ts';
+import type { ServerGroup } from '../servers/server-group.ts';
+import type { AnyGroup } from './service-group.ts';
+import { isTrimmed } from './sizes.ts';
+
+/** So many entries exceed every test's `maxRaftState`, however well they are encoded. */
+const FILLERS_MAX = 400;
+/** A server may look at the size of its log only when it applies an entry, or only now and then. */
+const TRIMMING = { entries: 10, pauseMs: 500 };
+/** A clerk has asked every server by then, in most designs. */
+const SILENCE_MS = 1_000;
+
+/**
+ * Ends a test of snapshots. Its scenario may have written too little for one, so the log is filled if there is none yet.
+ *
+ * @param write adds an entry to the log.
+ * @throws PropertyViolated if no server takes a snapshot even then.
+ */
+export async function expectSnapshot(
+  group: ServerGroup & { maxRaftState: number },
+  phase: FinalPhase,
+  write: () => Promise<unknown>,
+): Promise<void> {
+  const { maxRaftState, servers } = group;
+  const lacksSnapshot = () => servers.every(({ disk }) => disk.snapshot === '');
+  if (maxRaftState <= 0 || !lacksSnapshot()) return;
+  phase.stage('no server has a snapshot yet, so the test fills the log');
+  for (let entry = 0; entry < FILLERS_MAX && lacksSnapshot() && isTrimmed(group); entry++) await write();
+  for (let entry = 0; entry < TRIMMING.entries && lacksSnapshot(); entry++) {
+    await write();
+    await group.elapse(TRIMMING.pauseMs);
+  }
+  if (!lacksSnapshot()) return;
+  group.fail(snapshotsAreTaken, {
+    message: 'no server has saved a snapshot, although this test is about snapshots',
+    expected: `a snapshot once Raft’s state reaches maxRaftState, which is ${maxRaftState} bytes`,
+    actual: `no snapshot, and up to ${Math.max(...servers.map(({ disk }) => disk.stateSizeBytes))} bytes of Raft state`,
+  });
+}
+
+/**
+ * Ends a test of a replicated service in which no entry was seen. Either its Raft is outside the lab's own module, or it does
+ * not use Raft: a clerk that writes to every server also survives the loss of a minority.
+ *
+ * @throws PropertyViolated if a write completes while no server reaches another.
+ */
+export async function expectConsensus(group: AnyGroup, phase: FinalPhase): Promise<void> {
+  if (group.log.isObserving || group.servers.length < 2) return;
+  phase.stage('a client writes while no server reaches another');
+  group.separate(...group.servers);
+  const write = background(group.create(group.newClerk(), 'without a majority', 'x').then(() => true));
+  if (await within(group.world, SILENCE_MS, write)) {
+    group.fail(noMinorityProgress, {
+      message: 'a put completed although no server could reach another',
+      expected: 'no reply: only a majority can commit',
+      actual: 'the put returned, and no server has ever applied an entry of its log',
+    });
+  }
+  group.heal();
+  await group.soon(write);
+}
