@@ -5,7 +5,6 @@ import { LeaderChanges } from '../../testkit/servers/leader-changes.ts';
 import type { RaftCluster } from './cluster.ts';
 import type { Features } from './features.ts';
 import { PATIENTLY } from './final-phases/expect-caught-up.ts';
-import { variedAbsences } from './final-phases/varied-absences.ts';
 import type { RaftScenario } from './lab.ts';
 import { expectLeader } from './search/bare-majority.ts';
 import type { RaftPart } from './short-runs/parts.ts';
@@ -25,7 +24,7 @@ export function swarmTest({
   property,
   part: { features, shortRuns },
 }: SwarmOptions): TestDefinition<RaftScenario> {
-  const { hasCommands, crashes, takesSnapshots } = features;
+  const { hasCommands, takesSnapshots } = features;
   return {
     title,
     property,
@@ -35,9 +34,6 @@ export function swarmTest({
     faults: ['leaders replaced', 'rigged elections', 'delayed messages', 'random faults'],
     minimum: { commits: hasCommands ? 2 : 0, elections: 1 },
     run: ({ cluster }) => changeLeaders(cluster, features),
-    async end(cluster, phase) {
-      if (hasCommands) await variedAbsences(cluster, phase, { crashes });
-    },
     shortRuns,
   };
 }

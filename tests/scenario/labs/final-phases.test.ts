@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { findTest } from '../../../src/config/names.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
@@ -12,13 +11,6 @@ test.each(['raft/election/one-voter', 'raft/persistence/figure-8-commit', 'kvraf
     expect((await runReference(definedTest(name))).digest).toBe(storedDigests().get(name));
   },
 );
-
-test('a failure in a final phase says what happened there', async () => {
-  const { failure } = await runReference(definedTest(labBug('R65').scenario), labBug('R65').patches);
-  expect(failure?.actual).toMatch(
-    /\nafter the test’s main phase, starting at [\d.]+ s: the test starts a fresh cluster of four servers/,
-  );
-});
 
 test('a variation makes the workload of a final phase smaller', async () => {
   const labTest = definedTest('shardctrler/stale-leader');
@@ -50,8 +42,9 @@ test.each(['stale-leader', 'deposed-leader'])('servers that never say who leads 
   expect(run).toMatchObject({ status: 'failed', failure: { property: 'leader election' } });
 });
 
-test('a run in which too little happened has no verdict', async () => {
-  const run = await runReference(definedTest('raft/log/fail-agree'), [], { omittedFaults: [0] });
+test('a stricter test in which too little happened has no verdict', async () => {
+  const stricter = { ...definedTest('raft/log/fail-agree'), isExtra: true };
+  const run = await runReference(stricter, [], { omittedFaults: [0] });
   expect(run).toMatchObject({ status: 'inconclusive', failure: { kind: 'vacuous', actual: '0' } });
 });
 
@@ -63,16 +56,6 @@ test('servers that are to blame for that fail', async () => {
   };
   const run = await runReference(definedTest('raft/log/longer-tail'), [waitsForAllVotes]);
   expect(run).toMatchObject({ status: 'failed', failure: { property: 'leader election' } });
-});
-
-test('with delayed messages an invariant gives a verdict, and a conclusion of the test does not', async () => {
-  const strategy = { name: 'priorities', salt: 1 } as const;
-  expect((await runReference(definedTest(labBug('R65').scenario), labBug('R65').patches, { strategy })).status).toBe(
-    'failed',
-  );
-  expect((await runReference(definedTest(labBug('R66').scenario), labBug('R66').patches, { strategy })).status).toBe(
-    'inconclusive',
-  );
 });
 
 test('backup counts the steps back, however many heartbeats there are, and however slow the steps are', async () => {

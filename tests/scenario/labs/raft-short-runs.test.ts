@@ -4,11 +4,13 @@ import { FEATURES } from '../../../src/labs/raft/features.ts';
 import { APPENDS, COMPACTS, delayedMessageRuns } from '../../../src/labs/raft/short-runs/delayed-messages.ts';
 import { raftRun } from '../../../src/labs/raft/short-runs/raft-run.ts';
 import { LOG_CHANGES, premiseRuns, restartRuns } from '../../../src/labs/raft/short-runs/schedule-runs.ts';
+import { situationRun } from '../../../src/labs/raft/short-runs/situation-runs.ts';
+import { evenGroup } from '../../../src/labs/raft/short-runs/situations/even-group.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { playWhole } from '../../../src/testkit/lab-test/short-runs.ts';
 import { runReference } from '../services/run-scenario.ts';
 
-const { log, persistence, snapshots } = FEATURES;
+const { election, log, persistence, snapshots } = FEATURES;
 
 /** Plays one series of short runs after a main run that does nothing. */
 async function failureIn(series, patches, variation = {}) {
@@ -23,7 +25,7 @@ test('Figure 8 needs no crash', async () => {
 });
 
 test('a restart shows an unsaved entry, without the invariant that reads messages', async () => {
-  const variation = { noted: ['raft.persist-before-reply'] };
+  const variation = { waived: ['raft.persist-before-reply'] };
   const failure = await failureIn(restartRuns(persistence, LOG_CHANGES), labBug('R69').patches, variation);
   expect(failure?.property).toBe('state machine safety');
   expect(failure?.actual).toContain('a follower replaces an entry, so that its log keeps its length, and restarts');
@@ -60,6 +62,23 @@ test('a rule that is broken without harm is followed up', async () => {
   const failure = await failureIn(() => [reElection], labBug('R68').patches);
   expect(failure?.property).toBe('state machine safety');
   expect(failure?.actual).toContain('a step seems to break a rule of the paper');
+});
+
+/** The situation with a group of four, as the main run of a test. */
+function splitInHalves(features) {
+  const { prepare } = situationRun(features, { play: evenGroup, servers: 4 });
+  return { ...definedTest('raft/log/one-follower'), prepare };
+}
+
+test('a failure in a situation says what happened there', async () => {
+  const { failure } = await runReference(definedTest(labBug('R65').scenario), labBug('R65').patches);
+  expect(failure?.actual).toContain('in one of the test’s short runs: the test splits a cluster of four servers');
+});
+
+test('with delayed messages an invariant gives a verdict, and a conclusion of the test does not', async () => {
+  const strategy = { name: 'priorities', salt: 1 } as const;
+  expect((await runReference(splitInHalves(election), labBug('R65').patches, { strategy })).status).toBe('failed');
+  expect((await runReference(splitInHalves(log), labBug('R66').patches, { strategy })).status).toBe('inconclusive');
 });
 
 test.each([

@@ -14,7 +14,7 @@ import { RAFT, VOLATILE_RAFT } from '../lab.ts';
 import { expectLeader } from '../search/bare-majority.ts';
 import { CommitReach } from '../search/commit-reach.ts';
 
-const LIMITS = { virtualMs: 600_000, events: 150_000 };
+export const LIMITS = { virtualMs: 600_000, events: 150_000 };
 const SNAPSHOT_INTERVALS = [2, 3, 5];
 /** So many commands lead to a snapshot. */
 export const UNTIL_SNAPSHOT: number = Math.max(...SNAPSHOT_INTERVALS);

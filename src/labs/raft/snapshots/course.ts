@@ -1,7 +1,5 @@
 import { leaderCompleteness, logCompaction, snapshotTransfer } from '../../../contract/raft.ts';
 import { type TestDefinition, TestList } from '../../../testkit/verbs.ts';
-import { firstEntriesAgain } from '../final-phases/first-entries.ts';
-import { crashAtInstall } from '../final-phases/snapshot-arrivals.ts';
 import { RAFT, type RaftScenario } from '../lab.ts';
 import { SNAPSHOT_INTERVAL } from '../snapshot-service.ts';
 import { expectSmallStates, type Interruption, ROUNDS, ROUNDS_LIMITS, snapshotRounds } from './snapshot-rounds.ts';
@@ -114,7 +112,6 @@ tests.add(RAFT, {
       }
     }
   },
-  end: crashAtInstall,
 });
 
 tests.add(RAFT, {
@@ -138,5 +135,4 @@ tests.add(RAFT, {
     cluster.restartAll();
     await cluster.agree();
   },
-  end: firstEntriesAgain,
 });

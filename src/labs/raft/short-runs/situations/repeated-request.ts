@@ -1,11 +1,11 @@
-import { repeatedVoteRequest } from '../../../contract/raft.ts';
-import type { Rpc } from '../../../harness/network/rpc.ts';
-import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
-import { deliverAgain, type SentRequest } from '../../../testkit/search/stale-requests.ts';
-import { nextMessage } from '../../../testkit/servers/next-message.ts';
-import type { RaftCluster } from '../cluster.ts';
-import { PATIENTLY } from './expect-caught-up.ts';
+import { repeatedVoteRequest } from '../../../../contract/raft.ts';
+import type { Rpc } from '../../../../harness/network/rpc.ts';
+import type { SimNode } from '../../../../harness/nodes/sim-node.ts';
+import { deliverAgain, type SentRequest } from '../../../../testkit/search/stale-requests.ts';
+import { nextMessage } from '../../../../testkit/servers/next-message.ts';
+import type { RaftCluster } from '../../cluster.ts';
+import { PATIENTLY } from '../../final-phases/expect-caught-up.ts';
+import type { Stages } from '../situation-runs.ts';
 
 /** A server that is cut off has stood for election by then. */
 const CAMPAIGN_MS = 3_000;
@@ -18,13 +18,12 @@ const PATIENCE = 4;
  * A refused RequestVote must not restart the election timer (Figure 2). Copies show that without a slow clock, which no
  * instructions name.
  */
-export async function repeatedRequest(cluster: RaftCluster, phase: FinalPhase): Promise<void> {
+export async function repeatedRequest(cluster: RaftCluster, stages: Stages): Promise<void> {
   const { world } = cluster;
   if (!world.demands(repeatedVoteRequest)) return;
-  await cluster.agree(PATIENTLY);
   const leader = await cluster.electedLeader();
   const [stale, upToDate] = cluster.others(leader) as [SimNode, SimNode];
-  phase.stage('copies of a stale candidate’s RequestVote keep arriving at the only server that can win');
+  stages.begin('copies of a stale candidate’s RequestVote keep arriving at the only server that can win');
   cluster.disconnect(stale);
   await cluster.agree(PATIENTLY);
   const matches = ({ from, to }: Rpc) => from === stale && to === upToDate;

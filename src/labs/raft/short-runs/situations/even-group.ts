@@ -1,24 +1,17 @@
-import { commitNeedsMajority } from '../../../contract/raft.ts';
-import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
-import type { RaftCluster } from '../cluster.ts';
-import { PATIENTLY } from './expect-caught-up.ts';
+import { commitNeedsMajority } from '../../../../contract/raft.ts';
+import type { RaftCluster } from '../../cluster.ts';
+import type { Features } from '../../features.ts';
+import { PATIENTLY } from '../../final-phases/expect-caught-up.ts';
+import type { Stages } from '../situation-runs.ts';
 
-const SERVERS = 4;
 /** The half without a leader holds several elections in this time. */
 const SPLIT_MS = 3_000;
 const PATIENCE = 4;
 
-/** Splits a new group of four in halves. Only in an even group does "half of the servers" differ from "more than half". */
-export async function evenGroup(
-  before: RaftCluster,
-  phase: FinalPhase,
-  { hasCommands }: { hasCommands: boolean },
-): Promise<void> {
-  phase.stage('the test starts a fresh cluster of four servers and splits it 2–2: neither half is a majority');
-  const cluster = before.replaceByNewGroup(SERVERS);
-  if (hasCommands) await cluster.agree(PATIENTLY);
-  await cluster.electedLeader(PATIENCE);
-  // A rival from the first election has given up by the second look.
+/** Splits a group of four in halves. Only in an even group does "half of the servers" differ from "more than half". */
+export async function evenGroup(cluster: RaftCluster, stages: Stages, { hasCommands }: Features): Promise<void> {
+  stages.begin('the test splits a cluster of four servers 2–2: neither half is a majority');
+  // A rival from the first election has given up by this second look.
   const leader = await cluster.electedLeader(PATIENCE);
   const half = [leader, cluster.random.pick(cluster.others(leader))];
   const rest = cluster.others(...half);

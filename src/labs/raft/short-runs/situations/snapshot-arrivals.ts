@@ -1,10 +1,10 @@
-import { termMonotonic } from '../../../contract/raft.ts';
-import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
-import type { RaftCluster } from '../cluster.ts';
-import { SNAPSHOT_INTERVAL } from '../snapshot-service.ts';
-import { agreeUntilDue } from '../snapshots/snapshot-rounds.ts';
-import { PATIENTLY } from './expect-caught-up.ts';
+import { termMonotonic } from '../../../../contract/raft.ts';
+import type { SimNode } from '../../../../harness/nodes/sim-node.ts';
+import type { RaftCluster } from '../../cluster.ts';
+import { PATIENTLY } from '../../final-phases/expect-caught-up.ts';
+import { SNAPSHOT_INTERVAL } from '../../snapshot-service.ts';
+import { agreeUntilDue } from '../../snapshots/snapshot-rounds.ts';
+import type { Stages } from '../situation-runs.ts';
 
 /** Every lost call has failed by then, so the leader sends again at the next command. */
 const FAILED_MS = 7_500;
@@ -16,11 +16,11 @@ const SLOW_RATE = 0.01;
 const SAVES = 3;
 
 /** Crashes a follower after each of the saves with which it catches up. */
-export async function crashAtInstall(cluster: RaftCluster, phase: FinalPhase): Promise<void> {
+export async function crashAtInstall(cluster: RaftCluster, stages: Stages): Promise<void> {
   for (let skip = 0; skip < SAVES; skip++) {
     const leader = await cluster.currentLeader();
     const [follower, other] = cluster.random.shuffled(cluster.others(leader)) as [SimNode, SimNode];
-    phase.stage(
+    stages.begin(
       `${follower.spec.name} needs a snapshot, and crashes while catching up, right after persisting its state (save number ${skip + 1})`,
     );
     // The follower's log has entries, which must not be applied on top of the snapshot.
@@ -42,8 +42,8 @@ export async function crashAtInstall(cluster: RaftCluster, phase: FinalPhase): P
 }
 
 /** A snapshot arrives that is later than the follower's own, and earlier than what the follower has applied. */
-export async function snapshotBehindService(cluster: RaftCluster, phase: FinalPhase): Promise<void> {
-  phase.stage('a follower that takes no snapshots receives the leader’s snapshot after applying later entries');
+export async function snapshotBehindService(cluster: RaftCluster, stages: Stages): Promise<void> {
+  stages.begin('a follower that takes no snapshots receives the leader’s snapshot after applying later entries');
   await agreeUntilDue(cluster, 1);
   const leader = await cluster.currentLeader();
   const follower = cluster.random.pick(cluster.others(leader));
@@ -62,10 +62,10 @@ export async function snapshotBehindService(cluster: RaftCluster, phase: FinalPh
 }
 
 /** A snapshot is the first that a follower hears of a term. Usually a heartbeat comes before it. */
-export async function snapshotBringsTerm(cluster: RaftCluster, phase: FinalPhase): Promise<void> {
+export async function snapshotBringsTerm(cluster: RaftCluster, stages: Stages): Promise<void> {
   const { log, watch } = cluster;
   const follower = cluster.random.pick(cluster.others(await cluster.currentLeader()));
-  phase.stage(`${follower.spec.name} misses an election, and the new leader sends it a snapshot`);
+  stages.begin(`${follower.spec.name} misses an election, and the new leader sends it a snapshot`);
   cluster.setClock(follower, SLOW_RATE);
   await cluster.elapse(HEARTBEAT_MS);
   cluster.disconnect(follower);

@@ -1,7 +1,8 @@
-import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
-import { repair } from '../../../testkit/servers/repair.ts';
-import type { RaftCluster } from '../cluster.ts';
-import { expectCaughtUp, PATIENTLY } from './expect-caught-up.ts';
+import { repair } from '../../../../testkit/servers/repair.ts';
+import type { RaftCluster } from '../../cluster.ts';
+import type { Features } from '../../features.ts';
+import { expectCaughtUp, PATIENTLY } from '../../final-phases/expect-caught-up.ts';
+import type { Stages } from '../situation-runs.ts';
 
 const ROUNDS = 6;
 const BURST = [1, 60] as const;
@@ -20,21 +21,21 @@ type Absence = 'is disconnected' | 'cannot send' | 'is down';
  * One server after the other misses commands, and comes back. The seed draws who is away, in which way and for how long,
  * the commands, the distance between the servers, and whether another command follows.
  */
-export async function variedAbsences(
-  cluster: RaftCluster,
-  phase: FinalPhase,
-  { crashes }: { crashes: boolean },
-): Promise<void> {
-  const nextAbsence = phase.deck<Absence>(['is disconnected', 'cannot send', ...(crashes ? ['is down' as const] : [])]);
-  const nextIsLeader = phase.deck([true, false]);
-  const nextDistance = phase.deck([NEAR_MS, NEAR_MS, FAR_MS]);
-  const nextIsQuiet = phase.deck([true, true, false]);
+export async function variedAbsences(cluster: RaftCluster, stages: Stages, { crashes }: Features): Promise<void> {
+  const nextAbsence = stages.deck<Absence>([
+    'is disconnected',
+    'cannot send',
+    ...(crashes ? ['is down' as const] : []),
+  ]);
+  const nextIsLeader = stages.deck([true, false]);
+  const nextDistance = stages.deck([NEAR_MS, NEAR_MS, FAR_MS]);
+  const nextIsQuiet = stages.deck([true, true, false]);
   for (let round = 0; round < ROUNDS; round++) {
     const leader = await cluster.currentLeader();
     const away = nextIsLeader() ? leader : cluster.random.pick(cluster.others(leader));
     const [absence, isQuiet] = [nextAbsence(), nextIsQuiet()];
-    const [burst, distanceMs] = [phase.draw('operations', BURST), phase.draw('distanceMs', nextDistance())];
-    phase.stage(
+    const [burst, distanceMs] = [stages.draw('operations', BURST), stages.draw('distanceMs', nextDistance())];
+    stages.begin(
       `links have ${distanceMs} ms of latency, ${away.spec.name} ${absence} during a burst of ${burst} commands, and ${isQuiet ? 'no' : 'a'} command follows its return`,
     );
     cluster.changeLinks({ latencyMs: [distanceMs / 2, distanceMs] });
@@ -44,16 +45,16 @@ export async function variedAbsences(
 
     if (absence === 'cannot send' && away !== leader) cluster.cut([away], cluster.others(away));
     else cluster.disconnect(away);
-    if (away === leader) await cluster.startMany(leader, 1 + phase.draw('operations', TAIL));
+    if (away === leader) await cluster.startMany(leader, 1 + stages.draw('operations', TAIL));
     if (absence === 'is down') cluster.crash(away);
     const byOthers = { ...PATIENTLY, servers: cluster.servers.length - 1 };
     await cluster.agree(byOthers);
     const next = await cluster.currentLeader();
     for (let i = 0; i < burst; i++) {
-      await cluster.start(next, cluster.freshCommand().padEnd(phase.draw('chars', COMMAND_CHARS), ', "é"\n'));
+      await cluster.start(next, cluster.freshCommand().padEnd(stages.draw('chars', COMMAND_CHARS), ', "é"\n'));
     }
     await cluster.agree(byOthers);
-    await cluster.elapse(phase.draw('pauseMs', PAUSE_MS));
+    await cluster.elapse(stages.draw('pauseMs', PAUSE_MS));
 
     closeIn.isCancelled = true;
     repair(cluster, [cluster]);
@@ -61,8 +62,8 @@ export async function variedAbsences(
     await cluster.agree(PATIENTLY);
   }
 
-  const chars = phase.draw('chars', LARGE_COMMAND_CHARS);
-  phase.stage(`the test submits a command of ${chars} characters`);
+  const chars = stages.draw('chars', LARGE_COMMAND_CHARS);
+  stages.begin(`the test submits a command of ${chars} characters`);
   await cluster.start(await cluster.currentLeader(), cluster.freshCommand().padEnd(chars, '.'));
   await cluster.agree(PATIENTLY);
 }

@@ -1,20 +1,18 @@
-import { commitNeedsMajority } from '../../../contract/raft.ts';
-import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
-import type { RaftCluster } from '../cluster.ts';
-import { agreeUntilDue } from '../snapshots/snapshot-rounds.ts';
-import { PATIENTLY } from './expect-caught-up.ts';
+import { commitNeedsMajority } from '../../../../contract/raft.ts';
+import type { RaftCluster } from '../../cluster.ts';
+import { PATIENTLY } from '../../final-phases/expect-caught-up.ts';
+import { agreeUntilDue } from '../../snapshots/snapshot-rounds.ts';
+import type { Stages } from '../situation-runs.ts';
 
 // The start of the log is a special case in most code, and scenarios have passed it before their first fault.
 
-const SERVERS = 3;
 const PATIENCE = 4;
 const ALONE_MS = 1_000;
 /** The group has its first snapshot by then, even if only heartbeats carry entries. */
 const LATE_MS = [3_000, 4_000] as const;
 
-export async function firstEntryAlone(before: RaftCluster, phase: FinalPhase): Promise<void> {
-  phase.stage('the test starts a fresh cluster, disconnects its leader, and gives that leader the first command');
-  const cluster = before.replaceByNewGroup(SERVERS);
+export async function firstEntryAlone(cluster: RaftCluster, stages: Stages): Promise<void> {
+  stages.begin('the test disconnects the first leader, and gives it the first command');
   const leader = await cluster.electedLeader(PATIENCE);
   cluster.disconnect(leader);
   const command = cluster.freshCommand();
@@ -29,11 +27,8 @@ export async function firstEntryAlone(before: RaftCluster, phase: FinalPhase): P
   await cluster.agree(PATIENTLY);
 }
 
-export async function firstEntriesAgain(before: RaftCluster, phase: FinalPhase): Promise<void> {
-  phase.stage(
-    'the test starts a fresh cluster, and delivers its first RPCs again after the whole log has been compacted',
-  );
-  const cluster = before.replaceByNewGroup(SERVERS, { takesSnapshots: true });
+export async function firstEntriesAgain(cluster: RaftCluster, stages: Stages): Promise<void> {
+  stages.begin('the first RPCs are delivered again after the whole log has been compacted');
   cluster.changeLinks({ duplicateProbability: 1, duplicateDelayMs: LATE_MS });
   await cluster.agree(PATIENTLY);
   await agreeUntilDue(cluster, 0);
