@@ -25,8 +25,13 @@ test.each(['kvraft/snapshots/swarm', 'kvraft1/snapshots/rsm-swarm'])(
 );
 
 test('a service without Raft fails a test without faults, even if its clerk writes to every server', async () => {
+  // It is so slow that the heartbeats of its idle Raft seem to serve the reads.
   const everywhere = [
-    { file: 'kvraft/server.ts', find: '(await replica.submit(command))', replace: 'machine.apply(command)' },
+    {
+      file: 'kvraft/server.ts',
+      find: '(await replica.submit(command))',
+      replace: '(await new Promise((done) => setTimeout(done, 200)), machine.apply(command))',
+    },
     {
       file: 'kvraft/clerk.ts',
       find: "servers.callUntilAnswered('PutAppend', { ...id, op, key, value })",
@@ -39,7 +44,7 @@ test('a service without Raft fails a test without faults, even if its clerk writ
 
 test.each([
   ['K40', 'kvraft/service/stale-read', 'replicated.snapshots-only-if-asked'],
-  ['P09', 'kvsrv/late-copies', 'kvsrv.maybe-only-in-doubt'],
+  ['P02', 'kvsrv/put-concurrent-reliable', 'kvsrv.maybe-only-in-doubt'],
 ])('the minor flaw %s is a warning in %s', async (id, name, rule) => {
   expect(await runReference(definedTest(name), labBug(id).patches)).toMatchObject({
     failure: null,
