@@ -252,7 +252,7 @@ export const SINCE_2025: readonly StudentBug[] = [
   ),
   mistake(
     'wrong-leader-is-no-attempt',
-    'kvraft1/service/many-partitions-many-clients',
+    'kvraft1/service/swarm',
     /ErrVersion/,
     /ErrMaybe/,
     group('\t\t\tisRetry = true\n', '\t\t\tisRetry = isRetry || errOf(&reply) != rpc.ErrWrongLeader\n'),
