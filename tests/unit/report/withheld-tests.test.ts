@@ -7,7 +7,7 @@ import { makeDocument } from '../../../src/report/document.ts';
 import { findFormat, renderReport } from '../../../src/report/registry.ts';
 import { TEST_PASSES } from '../../../src/testkit/lab-test/test-run.ts';
 import { checkProperty } from '../../property.ts';
-import { classOf, run, run, SPEC } from '../class/grades/small-class.ts';
+import { classOf, run, SPEC } from '../class/grades/small-class.ts';
 import { FACTS } from './nasty-document.ts';
 
 const IDS = ['kv/TestSecret', 'kv/TestPut', 'kv/TestGet', 'log/TestSecret'];
