@@ -68,7 +68,7 @@ export function classCsv(document: ClassDocument): string {
   return stringify([header, ...rows], { quoted: true, quoted_empty: true, escape_formulas: true });
 }
 
-/** A stricter test can pass, and still pay for a shared rule. These cells lead from the tallies to the score. */
+/** These cells lead from the tallies to the score. */
 function pointsBySuite(report: ReportDocument): number[] {
   const outcomes = outcomesOf(report);
   const earnedIn = (suite: string) =>

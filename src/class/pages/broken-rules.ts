@@ -28,6 +28,6 @@ export function brokenRules({ submissions }: ClassDocument, hrefs: ReadonlyMap<s
 <thead><tr><th scope="col">Rule</th><th scope="col">Students</th><th scope="col">Points</th></tr></thead>
 <tbody>${rows}
 </tbody></table></div>
-<p>To make a rule a warning for everybody, add its id to <code>waive</code> in the config, and run <code>labs regrade RUN --recount</code>.</p>
+<p>To make a rule a warning for everybody, add its id to <code>waive</code> in the config, and run <code>labs regrade RUN --recount</code>. A test that cannot go on after that rule still fails.</p>
 </section>`;
 }

@@ -29,14 +29,15 @@ export function termWarnings(classes: ReadonlyMap<string, GradedClass>, config: 
     const isOfOtherHandout = ids.length === 0 && (spec.handout ?? config.handout) !== undefined;
     const whole =
       loaded === undefined || loaded instanceof LabsError ? withScenarioTests(config, spec.scenarios ?? []) : loaded;
-    // The tests of another edition keep their points.
-    const isSealed = spec.edition !== EDITION;
-    const parts = isOfOtherHandout || isSealed ? spec.parts : ids.map((part) => gradedPart(part.id, whole));
-    const today = { ...assignment, rule: isSealed ? spec.rule : config.grade.rule, parts };
+    const parts = isOfOtherHandout ? spec.parts : ids.map((part) => gradedPart(part.id, whole));
+    const today = { ...assignment, rule: config.grade.rule, parts };
     const differences = differencesOf(policyOf(spec), policyOf(today));
+    // The marks of another edition's tests cannot be counted again.
+    const isLateness = differencesOf(policyOf(spec), policyOf({ ...today, latePolicy: spec.latePolicy })).length === 0;
+    const how = spec.edition === EDITION || isLateness ? '--recount' : '--late-policy config';
     return differences.length === 0
       ? []
-      : `${id} keeps the policy under which it was graded (${firstNames(differences, TOLD_MAX).join('; ')}); \`labs regrade TERM/${id} --recount\` applies the config’s`;
+      : `${id} keeps the policy under which it was graded (${firstNames(differences, TOLD_MAX).join('; ')}); \`labs regrade TERM/${id} ${how}\` applies the config’s`;
   });
   const isFree = config.grade.latePolicy === undefined;
   return [
