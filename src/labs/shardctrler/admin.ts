@@ -2,7 +2,14 @@ import { known } from '../../base/assert.ts';
 import { exactlyOnce, exactPlacement, immutableHistory, membership, queryBeyond } from '../../contract/shardctrler.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { expectGroups, expectLeastMoves, expectNewConfig, expectRebalanced, expectSame } from './config-checks.ts';
+import {
+  expectGroups,
+  expectLeastMoves,
+  expectNewConfig,
+  expectRebalanced,
+  expectSame,
+  expectSpread,
+} from './config-checks.ts';
 import { configText, type Groups, gidsOf } from './config-rules.ts';
 import type { CtrlerClerk } from './ctrler-clerk.ts';
 
@@ -44,12 +51,18 @@ export class Admin {
     this.history.push(config);
   }
 
-  /** Begins where others have worked before: it lets their groups leave. */
-  async takeOver(groups: Groups): Promise<void> {
-    if (gidsOf(groups).length > 0) await this.clerk.leave(gidsOf(groups));
-    const config = await this.clerk.query(-1);
-    expectGroups(config, {}, this.clerk.world);
-    this.history.push(config);
+  /**
+   * Begins where others have worked before.
+   *
+   * @param changes the number of their last joins and leaves whose configurations it checks.
+   */
+  async takeOver(groups: Groups, changes = 0): Promise<void> {
+    const latest = await this.clerk.query(-1);
+    expectGroups(latest, groups, this.clerk.world);
+    expectSpread(latest);
+    const first = Math.max(0, latest.num - changes);
+    this.history.push(changes === 0 ? latest : await this.clerk.query(first));
+    for (let num = first + 1; num <= latest.num; num++) this.#add(await this.clerk.query(num));
   }
 
   async join(groups: Groups): Promise<Config> {

@@ -11,7 +11,7 @@ import type { World } from '../../harness/world.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
 import type { Evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { asShared, expectGroups, expectLeastMoves, expectRebalanced } from './config-checks.ts';
+import { expectGroups, expectLeastMoves, expectRebalanced, goingOnIn } from './config-checks.ts';
 import { configText, type Groups, gidsOf, groupsText, movedShards } from './config-rules.ts';
 
 export type Change =
@@ -88,7 +88,7 @@ export class ChangeLog {
       else this.#causeOf(before, after).num = num;
       if (!isRegrouped) continue;
       expectRebalanced(before, after, world);
-      asShared(world, () => expectLeastMoves(before, after));
+      goingOnIn(world, () => expectLeastMoves(before, after));
     }
     this.#expectAllDone(configs, unchanged);
     this.#expectInTime(configs.length - 1);

@@ -16,7 +16,7 @@ import {
 } from './config-rules.ts';
 
 /**
- * @param world present where the placement of the shards is a shared check.
+ * @param world present where the run can go on after a shard that is misplaced.
  * @throws PropertyViolated unless the configuration has exactly these groups, and its shards belong to them.
  */
 export function expectGroups(config: Config, groups: Groups, world?: World): void {
@@ -28,7 +28,7 @@ export function expectGroups(config: Config, groups: Groups, world?: World): voi
       subject: config.num,
     });
   }
-  asShared(world, () => expectServed(config));
+  goingOnIn(world, () => expectServed(config));
 }
 
 /**
@@ -46,8 +46,14 @@ export function expectRebalanced(before: Config, after: Config, world?: World, w
       subject: after.num,
     });
   }
-  asShared(world, () => expectServed(after));
-  asShared(world, () => expectBalanced(after));
+  goingOnIn(world, () => expectServed(after));
+  expectSpread(after);
+  goingOnIn(world, () => expectBalanced(after));
+}
+
+/** An uneven share harms no client. But a controller that leaves all shards with one group lacks what the part is about. */
+export function expectSpread(config: Config): void {
+  if (new Set(config.shards).size === 1) expectBalanced(config);
 }
 
 export function expectBalanced(after: Config): void {
@@ -99,8 +105,8 @@ export function expectSame(property: Rule, config: Config, expected: Config, whe
   });
 }
 
-/** Without a world, the check is the caller's own. */
-export function asShared(world: World | undefined, check: () => void): void {
+/** Without a world, every violation is thrown. */
+export function goingOnIn(world: World | undefined, check: () => void): void {
   if (world === undefined) check();
   else goingOn(world, check);
 }

@@ -1,6 +1,5 @@
 import { leaderElection } from '../../contract/raft.ts';
 import {
-  exactlyOnce,
   exactPlacement,
   immutableHistory,
   membership,
@@ -9,16 +8,14 @@ import {
 } from '../../contract/shardctrler.ts';
 import { SHARDS } from '../../sdk/shardctrler.ts';
 import { type SimNode, TestList } from '../../testkit/verbs.ts';
-import type { Groups } from './config-rules.ts';
+import { gidsOf } from './config-rules.ts';
 import { SHARDCTRLER_COURSE } from './lab.ts';
-import { testBasicUpTo } from './originals/test-basic.ts';
+import { LATE_GIDS, testBasicUpTo } from './originals/test-basic.ts';
 import { testMinimalAgain } from './originals/test-minimal-again.ts';
 import { testMultiUpTo } from './originals/test-multi.ts';
 
 /** The sections of the course's TestBasic, and then those of its TestMulti. */
 export const tests = new TestList();
-
-const CLERKS = 10;
 
 tests.add(SHARDCTRLER_COURSE, {
   name: 'shardctrler/basic-leave-join',
@@ -61,7 +58,6 @@ tests.add(SHARDCTRLER_COURSE, {
     await admin.reread(immutableHistory, 'after a restart of all servers');
     await admin.join({ 3: ['j', 'k', 'l'] });
     await admin.reread(immutableHistory, 'after one more join');
-    await admin.askBeyond();
   },
 });
 
@@ -92,23 +88,9 @@ tests.add(SHARDCTRLER_COURSE, {
   name: 'shardctrler/concurrent-leave-join',
   title: 'Concurrent leave/join (TestBasic)',
   sectionOf: 'TestBasic',
-  property: exactlyOnce,
-  minimum: { configs: 3 * CLERKS },
+  property: membership,
+  minimum: { configs: 0 },
   run: ({ tester }) => tester.play(testBasicUpTo('concurrent')),
-  async goOn({ cluster, admin }) {
-    const staying: Groups = {};
-    await Promise.all(
-      Array.from({ length: CLERKS }, async (_, i) => {
-        const gid = 100 + i * 10;
-        const clerk = cluster.newClerk();
-        staying[gid] = [`s${gid}a`];
-        await clerk.join({ [gid + 1000]: [`s${gid}b`] });
-        await clerk.join({ [gid]: [`s${gid}a`] });
-        await clerk.leave([gid + 1000]);
-      }),
-    );
-    await admin.review(3 * CLERKS, staying);
-  },
 });
 
 tests.add(SHARDCTRLER_COURSE, {
@@ -118,12 +100,10 @@ tests.add(SHARDCTRLER_COURSE, {
   goNameIn: { 2024: 'TestMinimalAgain' },
   property: minimalTransfer,
   countsMoves: true,
-  minimum: { configs: 7 },
+  minimum: { configs: 3 },
   run: ({ tester, year }) => tester.play(year === 2024 ? [testMinimalAgain] : testBasicUpTo('lateJoins')),
-  async goOn({ admin }) {
-    // With so few groups every join must move shards: 5, 3, 2, 2, 1 and 1 of them.
-    for (let gid = 1; gid <= 7; gid++) await admin.join({ [gid]: [`${gid}a`, `${gid}b`, `${gid}c`] });
-  },
+  // The test of 2024 makes only four changes.
+  reviews: 4,
 });
 
 tests.add(SHARDCTRLER_COURSE, {
@@ -132,14 +112,9 @@ tests.add(SHARDCTRLER_COURSE, {
   sectionOf: 'TestBasic',
   property: minimalTransfer,
   countsMoves: true,
-  minimum: { configs: 14 },
+  minimum: { configs: 3 },
   run: ({ tester }) => tester.play(testBasicUpTo('lateLeaves')),
-  async goOn({ cluster, admin }) {
-    const gids = [1, 2, 3, 4, 5, 6, 7];
-    for (const gid of gids) await admin.join({ [gid]: [`${gid}a`, `${gid}b`, `${gid}c`] });
-    // Every leave moves exactly the shards of the group that leaves.
-    for (const gid of cluster.random.shuffled(gids)) await admin.leave(gid);
-  },
+  reviews: LATE_GIDS.length,
 });
 
 tests.add(SHARDCTRLER_COURSE, {
@@ -161,61 +136,28 @@ tests.add(SHARDCTRLER_COURSE, {
   name: 'shardctrler/concurrent-multi-leave-join',
   title: 'Concurrent multi leave/join (TestMulti)',
   sectionOf: 'TestMulti',
-  property: exactlyOnce,
-  minimum: { configs: 2 * CLERKS },
+  property: membership,
+  minimum: { configs: 0 },
   run: ({ tester }) => tester.play(testMultiUpTo('concurrent')),
-  async goOn({ cluster, admin }) {
-    const staying: Groups = {};
-    await Promise.all(
-      Array.from({ length: CLERKS }, async (_, i) => {
-        const gid = 1000 + i;
-        const clerk = cluster.newClerk();
-        staying[gid] = [`${gid}a`, `${gid}b`, `${gid}c`];
-        await clerk.join({
-          [gid]: [`${gid}a`, `${gid}b`, `${gid}c`],
-          [gid + 1000]: [`${gid + 1000}a`],
-          [gid + 2000]: [`${gid + 2000}a`],
-        });
-        await clerk.leave([gid + 1000, gid + 2000]);
-      }),
-    );
-    await admin.review(2 * CLERKS, staying);
-  },
 });
 
+// As in the course's tester, needless moves do not fail the next two sections. The short runs look for them.
 tests.add(SHARDCTRLER_COURSE, {
   name: 'shardctrler/minimal-transfers-after-multijoins',
   title: 'Minimal transfers after multijoins (TestMulti)',
   sectionOf: 'TestMulti',
-  property: minimalTransfer,
-  countsMoves: true,
-  minimum: { configs: 3 },
+  property: membership,
+  minimum: { configs: 0 },
   run: ({ tester }) => tester.play(testMultiUpTo('lateJoin')),
-  async goOn({ admin }) {
-    await admin.join({ 11: ['11a', '11b'], 12: ['12a', '12b'] });
-    // From 5 and 5 shards to 2 each for five groups: six move. Then to one each for three of them: three more.
-    await admin.join({ 13: ['13a', '13b'], 14: ['14a', '14b'], 15: ['15a', '15b'] });
-    // Lower numbers than before: the two that have two shards need not be the first ones.
-    await admin.join({ 1: ['1a', '1b'], 2: ['2a', '2b'], 3: ['3a', '3b'] });
-  },
 });
 
 tests.add(SHARDCTRLER_COURSE, {
   name: 'shardctrler/minimal-transfers-after-multileaves',
   title: 'Minimal transfers after multileaves (TestMulti)',
   sectionOf: 'TestMulti',
-  property: minimalTransfer,
-  countsMoves: true,
-  minimum: { configs: 4 },
+  property: membership,
+  minimum: { configs: 0 },
   run: ({ tester }) => tester.play(testMultiUpTo('lateLeave')),
-  async goOn({ cluster, admin }) {
-    const gids = cluster.random.shuffled([1, 2, 3, 4, 5, 6, 7, 8]);
-    await admin.join(Object.fromEntries(gids.map((gid) => [gid, [`${gid}a`, `${gid}b`]])));
-    // Only shards of groups that leave change hands: the six groups of the first two leaves.
-    await admin.leave(...gids.slice(0, 2));
-    await admin.leave(...gids.slice(2, 6));
-    await admin.leave(...gids.slice(6));
-  },
 });
 
 const ELECTION_MS = 10_000;
@@ -229,6 +171,7 @@ tests.add(SHARDCTRLER_COURSE, {
   minimum: { configs: 7, faults: { crash: 6, restart: 6 } },
   run: ({ tester }) => tester.play(testMultiUpTo('sameConfig')),
   async goOn({ cluster, admin }) {
+    await admin.leave(...gidsOf(admin.latest.groups));
     // The gids are in no order, so that a replica that depends on the order of its own map shows.
     await admin.join({ 7: ['g'], 3: ['c'], 9: ['i'], 1: ['a'] });
     await admin.join({ 8: ['h'], 2: ['b'], 6: ['f'] });

@@ -18,6 +18,7 @@ const SERVERS = 3;
 interface Administered {
   cluster: CtrlerCluster;
   admin: Admin;
+  phase: FinalPhase;
 }
 
 export interface ShardCtrlerScenario extends Scenario {
@@ -30,14 +31,14 @@ export interface ShardCtrlerScenario extends Scenario {
   /** Must every join and leave move as few shards as possible? */
   countsMoves?: boolean;
   run(context: Administered): Promise<void>;
-  /** Goes on when the scenario is over, and its faults are repaired. */
-  end?(cluster: CtrlerCluster, phase: FinalPhase, admin: Admin): Promise<void>;
 }
 
 export interface CourseScenario extends Omit<ShardCtrlerScenario, 'run'> {
   run(context: { tester: Tester; year: number | undefined }): Promise<void>;
-  /** Begins the final phase, when all groups have left. The administrator checks every configuration. */
-  goOn(context: Administered): Promise<void>;
+  /** The number of the section's last joins and leaves whose configurations the final phase checks. */
+  reviews?: number;
+  /** Tries the section's subject once more, where the course's tester checks too little of it. */
+  goOn?(context: Administered): Promise<void>;
 }
 
 /** Three servers, and an administrator who has seen configuration 0. Every configuration must be the same at the end. */
@@ -47,9 +48,9 @@ export const SHARDCTRLER: Lab<ShardCtrlerScenario> = {
     const { admin, administer, end, observed } = prepareGroup(world, scenario);
     return {
       ...observed,
-      async run() {
+      async run(phase) {
         await admin.start();
-        await administer(scenario.run);
+        await administer(scenario.run, phase);
       },
       end,
     };
@@ -65,9 +66,9 @@ export const SHARDCTRLER_COURSE: Lab<CourseScenario> = {
       ...observed,
       run: async () => scenario.run({ tester, year: world.variation.year }),
       async end(phase) {
-        phase.stage('all groups leave, and the test checks every configuration of further changes');
-        await admin.takeOver(tester.groups);
-        await administer(scenario.goOn);
+        phase.stage('the test checks the configurations more closely than the course’s tester does');
+        await admin.takeOver(tester.groups, scenario.reviews);
+        await administer(async (context) => scenario.goOn?.(context), phase);
         await end(phase);
       },
     };
@@ -80,8 +81,8 @@ function prepareGroup(world: World, scenario: Omit<ShardCtrlerScenario, 'run'>) 
   const admin = new Admin(cluster.newClerk(), scenario.countsMoves ? further : undefined);
   world.network.isReliable = !scenario.isUnreliable;
   const tester = new Tester(cluster, admin.clerk);
-  const administer = async (change: ShardCtrlerScenario['run']) => {
-    await change({ cluster, admin });
+  const administer = async (change: ShardCtrlerScenario['run'], phase: FinalPhase) => {
+    await change({ cluster, admin, phase });
     await admin.reread(immutableHistory, 'at the end of the test');
     requireMinimum([
       { what: 'configurations', least: scenario.minimum.configs, count: admin.history.length - 1 },
@@ -97,7 +98,6 @@ function prepareGroup(world: World, scenario: Omit<ShardCtrlerScenario, 'run'>) 
       // Replicas that place the shards differently lose points in the tests of that property only.
       ask: async ({ num, groups }) => expectGroups(await clerk.query(num), groups, world),
     });
-    await scenario.end?.(cluster, phase, admin);
   };
   const observed: Pick<PreparedTest, 'lag' | 'stats'> = {
     lag: () => lagOf(cluster),

@@ -52,6 +52,8 @@ export class ShardKvCluster extends Cluster {
   readonly ctrlers: CtrlerCluster;
   readonly groups: ReadonlyMap<Gid, ServerGroup>;
   readonly history = new KvHistory();
+  /** The groups that have ever joined. */
+  readonly joined = new Set<Gid>();
   readonly maxRaftState: number;
   readonly leastOperations: number;
   readonly #firstClerk: KvClerk | undefined;
@@ -129,6 +131,7 @@ export class ShardKvCluster extends Cluster {
   /** Lets groups join, all in one configuration (Go: `joinm`). */
   join(...gids: readonly Gid[]): Promise<void> {
     this.#owners.onChange();
+    for (const gid of gids) this.joined.add(gid);
     return this.#admin.join(
       Object.fromEntries(gids.map((gid) => [gid, this.group(gid).servers.map(({ spec }) => spec.name)])),
     );

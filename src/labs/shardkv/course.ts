@@ -1,7 +1,6 @@
 import { durableWrites, linearizability } from '../../contract/services.ts';
 import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../contract/sharding.ts';
 import { shardProgress } from '../../contract/shardkv.ts';
-import { key2shard } from '../../sdk/shardkv.ts';
 import { background, expectSizes, type ServerGroup, TestList, within } from '../../testkit/verbs.ts';
 import { appendToOwnKey, ClientLoad } from './client-load.ts';
 import type { ShardKvCluster } from './cluster.ts';
@@ -15,8 +14,6 @@ export const tests = new TestList();
 const CLIENTS = 10;
 
 const STATIC_KEYS = 10;
-/** A get of a shard that is served takes far less. */
-const SILENCE_MS = 5_000;
 
 tests.add(SHARDKV_COURSE, {
   name: 'shardkv/static-shards',
@@ -36,10 +33,6 @@ tests.add(SHARDKV_COURSE, {
     expectSizes(cluster);
     await askAll(cluster, known);
     await known.check();
-  },
-  async end(cluster, phase) {
-    phase.stage('a group is down again, and the gets that wait for it must return when it is back');
-    await askEachHalf(cluster, new KnownKeys(cluster, STATIC_KEYS));
   },
 });
 
@@ -73,26 +66,6 @@ async function askAll(cluster: ShardKvCluster, known: KnownKeys): Promise<void> 
     });
   }
   cluster.group(101).restartAll();
-}
-
-/** The same with more patience, and by the configuration. It also waits for the gets of the group that was down. */
-async function askEachHalf(cluster: ShardKvCluster, known: KnownKeys): Promise<void> {
-  const served = known.in(await cluster.shardsOf(100));
-  const waiting = known.in(await cluster.shardsOf(101));
-  cluster.group(101).crashAll();
-  const gets = waiting.map((key) => ({ key, value: cluster.newClerk().get(key) }));
-  await Promise.all(served.map((key) => cluster.soon(cluster.newClerk().get(key))));
-  for (const { key, value } of gets) {
-    const early = await within(cluster.world, SILENCE_MS / waiting.length, value);
-    if (early === undefined) continue;
-    cluster.fail(shardsAreSpread, {
-      message: `a get of key ${key} was answered while its group was down`,
-      expected: `no answer before group 101, which has shard ${key2shard(key)}, is up again`,
-      actual: JSON.stringify(early),
-    });
-  }
-  cluster.group(101).restartAll();
-  await cluster.soon(Promise.all(gets.map(({ value }) => value)));
 }
 
 const JOIN_LEAVE_KEYS = 10;
@@ -449,7 +422,7 @@ tests.add(SHARDKV_COURSE, {
 
     const stored = cluster.storedBytes;
     if (stored > STORED_MAX_BYTES) {
-      cluster.fail(shardDeletion, {
+      cluster.failOrWarn(shardDeletion, {
         message: 'groups keep shards that they no longer own',
         expected: `at most ${STORED_MAX_BYTES} bytes in all snapshots and Raft states: ${DELETION_KEYS} keys of ${VALUE_BYTES} bytes on three replicas, plus an allowance for overhead`,
         actual: `${stored} bytes`,

@@ -1,20 +1,11 @@
 import { durableWrites, exactlyOnce, freshReads, linearizability } from '../../contract/services.ts';
 import { shardProgress } from '../../contract/shardkv.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
-import {
-  background,
-  deafen,
-  EVERYDAY_TEXTS,
-  type FinalPhase,
-  type LinkQuality,
-  TestList,
-  within,
-} from '../../testkit/verbs.ts';
+import { background, deafen, type LinkQuality, TestList, within } from '../../testkit/verbs.ts';
 import { appendToOwnKey, ClientLoad } from './client-load.ts';
-import { GIDS, type Gid, type ShardKvCluster } from './cluster.ts';
+import { GIDS, type Gid } from './cluster.ts';
 import { KnownKeys } from './known-keys.ts';
 import { SHARDKV } from './lab.ts';
-import { moveOddTexts } from './move-odd-texts.ts';
 
 /** Our own tests of requests and messages that cross the handover of a shard. */
 export const tests = new TestList();
@@ -140,41 +131,7 @@ tests.add(SHARDKV, {
       await cluster.soon(writer.get(KEY));
     }
   },
-  end: writeBehindConfig,
 });
-
-/** A round trip within the old owner, in each round. A Raft that gives up its calls after 50 or 100 ms commits only with the short ones. */
-const ROUND_TRIPS_MS = [240, 80, 320, 80, 240, 40, 40, 40, 40];
-
-/**
- * While a slow group commits the configuration that takes a shard away, appends enter its log behind that entry. The new owner is
- * quick, so even one that has to ask for the shard has it before these appends are applied.
- */
-async function writeBehindConfig(cluster: ShardKvCluster, phase: FinalPhase): Promise<void> {
-  const CLIENTS = 8;
-  phase.stage('clients append to a key while its shard leaves a group that commits slowly');
-  const clerks = Array.from({ length: CLIENTS }, () => cluster.newClerk());
-  // These gets also let each clerk find the owner's leader.
-  const readBack = async () => {
-    await cluster.soon(Promise.all(clerks.map((clerk) => clerk.get(KEY))));
-    cluster.expectLinearizable();
-  };
-  await readBack();
-  for (const [round, tripMs] of ROUND_TRIPS_MS.entries()) {
-    const [from, to]: [Gid, Gid] = round % 2 === 0 ? [100, 101] : [101, 100];
-    cluster.group(from).changeLinks({ latencyMs: [tripMs / 2, tripMs / 2] });
-    await cluster.move(key2shard(KEY), to);
-    const appends: Promise<unknown>[] = [];
-    for (const [client, clerk] of clerks.entries()) {
-      await cluster.elapse((CONFIG_MS + tripMs) / CLIENTS);
-      appends.push(background(clerk.append(KEY, `x ${client} ${round} y`)));
-    }
-    await cluster.elapse(2 * tripMs);
-    cluster.group(from).changeLinks({ latencyMs: undefined });
-    await cluster.soon(Promise.all(appends));
-    await readBack();
-  }
-}
 
 const CROSSING_MOVES_ROUNDS = 4;
 
@@ -473,7 +430,6 @@ const RESTORE_CLIENTS = 6;
 /** The group must trim everything before this many writes. */
 const FILLERS = 40;
 const FILLER_CHARS = 150;
-const VALUE_CHARS = [1, 5_000] as const;
 
 tests.add(SHARDKV, {
   name: 'shardkv/retry-after-restore',
@@ -512,20 +468,5 @@ tests.add(SHARDKV, {
     for (const clerk of clerks) group.limit(clerk, group.servers);
     await cluster.soon(appends);
     await cluster.readAll();
-  },
-  async end(cluster, phase) {
-    phase.stage('keys and values with commas, quotes and newlines move to another group, which restarts');
-    const clerk = cluster.newClerk();
-    const nextText = phase.deck(EVERYDAY_TEXTS);
-    for (const key of EVERYDAY_TEXTS) {
-      await cluster.soon(clerk.put(key, nextText().padEnd(phase.draw('chars', VALUE_CHARS), '.')));
-    }
-    await cluster.join(101);
-    await cluster.leave(100);
-    for (const key of EVERYDAY_TEXTS) await cluster.soon(clerk.append(key, 'x moved y'));
-    await cluster.readAll();
-    cluster.group(101).restartAll();
-    await cluster.readAll();
-    await moveOddTexts(cluster, phase, { from: 101, to: 100 });
   },
 });

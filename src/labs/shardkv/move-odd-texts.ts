@@ -1,17 +1,11 @@
 import { asKeys, ODD_TEXTS } from '../../testkit/key-value/everyday-texts.ts';
-import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import type { Gid, ShardKvCluster } from './cluster.ts';
 
 /** Go and TypeScript agree on the shard of a key only if it is empty or begins with an ASCII character. */
 const KEYS = ODD_TEXTS.filter((text) => /^($|[ -~])/.test(text));
 
 /** Reads odd keys before they exist, and again after a write, a handover and a restart. `from` must be the only group. */
-export async function moveOddTexts(
-  cluster: ShardKvCluster,
-  phase: FinalPhase,
-  { from, to }: { from: Gid; to: Gid },
-): Promise<void> {
-  phase.stage('keys such as "" and "__proto__" are read and written, and move to another group, which restarts');
+export async function moveOddTexts(cluster: ShardKvCluster, { from, to }: { from: Gid; to: Gid }): Promise<void> {
   const keys = asKeys(cluster.world, KEYS);
   const clerk = cluster.newClerk();
   const read = async (): Promise<void> => {

@@ -11,6 +11,7 @@ const PAUSE_MS = [700, 1_500] as const;
  * lose it. But a service that keeps it must keep it across a restart, too.
  */
 export async function withoutGroups(cluster: ShardKvCluster, phase: FinalPhase): Promise<void> {
+  await cluster.join(...GIDS);
   const known = new KnownKeys(cluster, KEYS);
   const pause = () => cluster.elapse(phase.draw('pauseMs', PAUSE_MS));
   const handOver = async (from: readonly Gid[], to: Gid, meanwhile: () => void) => {
@@ -22,14 +23,10 @@ export async function withoutGroups(cluster: ShardKvCluster, phase: FinalPhase):
     await cluster.join(to);
     await known.check();
   };
-  phase.stage('all groups leave, and one joins');
   phase.isOptional = true;
   await handOver(GIDS, 100, () => {});
   await handOver([100], 101, () => {});
   phase.isOptional = false;
-  phase.stage(
-    'all groups leave, their servers restart, and one group joins; the same steps without a restart lost no data',
-  );
   await handOver([101], 102, () => {
     for (const group of cluster.groups.values()) group.restartAll();
   });

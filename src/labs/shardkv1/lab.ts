@@ -24,7 +24,7 @@ export interface Shardkv1Scenario extends Scenario {
   run(context: { cluster: Shardkv1Cluster; controller: Controller }): Promise<void>;
   /** Finishes a change that the scenario may have left unfinished, before the final phase reads all keys. */
   settle?(cluster: Shardkv1Cluster, phase: FinalPhase): Promise<void>;
-  /** Goes on when the scenario is over, and its faults are repaired. */
+  /** Reads back what is not a key. */
   end?(cluster: Shardkv1Cluster, phase: FinalPhase): Promise<void>;
 }
 
@@ -47,9 +47,8 @@ export const SHARDKV1: Lab<Shardkv1Scenario> = {
       async end(phase) {
         if (scenario.settle !== undefined) await scenario.settle(cluster, phase);
         await readWithoutMinorities(cluster, [...cluster.groups.values()], phase);
-        if (scenario.end === undefined) return;
-        await scenario.end(cluster, phase);
-        cluster.expectLinearizable();
+        cluster.expectMovedShards();
+        await scenario.end?.(cluster, phase);
       },
       judge: () => cluster.expectLinearizable(),
       lag: () => lagOfGroups([...cluster.groups.values()]),

@@ -22,8 +22,8 @@ export type Wait = <T>(call: Promise<T>) => Promise<T>;
 /** For a controller that the test keeps from getting on. */
 export const unlimited: Wait = (call) => call;
 
-/** The keys that a port has written. */
-export function spreadValues(sizeBytes = 20): KnownValues {
+/** The keys that a port writes. */
+function spreadValues(sizeBytes = 20): KnownValues {
   return new Map(Array.from({ length: KEYS }, (_, i) => [`k${i}`, `value ${i}`.padEnd(sizeBytes, '.')]));
 }
 
@@ -70,6 +70,7 @@ export class ShardTester {
     this.cluster.start(gid);
     await wait(controller.join(gid));
     if (!isMember(await wait(controller.query()), gid)) return false;
+    this.cluster.joined.add(gid);
     await this.cluster.elapse(BETWEEN_CHANGES_MS);
     return true;
   }

@@ -42,7 +42,7 @@ async function verdicts(year: string, name: string, patches: Patches): Promise<s
 test.each([
   ['a move that rebalances', '2022', 'shardctrler/move', labBug('C14').patches, 'exact placement'],
   ['needless moves', '2022', 'shardctrler/minimal-transfers-after-joins', labBug('C02').patches, 'minimal transfer'],
-  ['a coordinator that never exits', '2022', 'mapreduce/wc', NEVER_DONE, 'job completion'],
+  ['a coordinator that never exits', '2022', 'mapreduce/early-exit', NEVER_DONE, 'processes exit'],
   ['a log that is never trimmed', '2022', 'kvraft/snapshots/snapshot-rpc', NO_SNAPSHOTS, 'the log is trimmed'],
   ['a put that takes 35 s', '2022', 'shardkv/join-leave', lateClerk(35_000), 'progress'],
 ])('%s passes the course’s test of %s, and fails a further check of %s', async (_, year, name, patches, property) => {
@@ -51,7 +51,7 @@ test.each([
 
 test.each([
   ['needless moves', '2024', 'shardctrler/minimal-transfers-after-joins', labBug('C02').patches, 'minimal transfer'],
-  ['a coordinator that never exits', '2026', 'mapreduce/wc', NEVER_DONE, 'job completion'],
+  ['a coordinator that never exits', '2026', 'mapreduce/wc', NEVER_DONE, 'processes exit'],
   ['a job of more than 45 s', '2024', 'mapreduce/wc', SLOW_WORKERS, 'job completion'],
   ['an output file mr-out-10', '2026', 'mapreduce/wc', NUMBERED_FROM_1, 'clean output'],
   ['a worker that exits before the other', '2022', 'mapreduce/indexer', SECOND_WORKER_EXITS, 'exit when finished'],

@@ -82,7 +82,6 @@ describe('what the original does not check is a further check', () => {
       [inFile('kvsrv/clerk.ts')('{ key, value, version }', "{ key, value: value || '?', version }")],
     ],
     ['4C/speed', 'a log that is never trimmed', [server('    ...env,', '    ...env,\n    maxRaftState: -1,')]],
-    ['5A/progress-join', 'a group that serves nothing while a shard moves', labBug('H10').patches],
     [
       '5C/concurrent-reliable',
       'controllers that change nothing once there are several',
@@ -97,6 +96,13 @@ describe('what the original does not check is a further check', () => {
     expect((await asCourse(id, patches)).status).toBe('passed');
     const { failure } = await runReference(findTest(findCourse('2026'), id), patches);
     expect(failure?.isInEnding ?? failure?.isBeyondCourse).toBe(true);
+  });
+
+  test('a group that serves nothing while a shard moves passes 5A/progress-join, and fails a short run', async () => {
+    const { patches } = labBug('H10');
+    expect((await asCourse('5A/progress-join', patches)).status).toBe('passed');
+    const { failure } = await runReference(findTest(findCourse('2026'), '5A/late-steps'), patches);
+    expect(failure).toMatchObject({ isInShortRun: true, rule: 'sharding.unaffected-shards' });
   });
 
   test('the course’s model ignores the version of a get', async () => {

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
+import { RandomStream } from '../../../src/base/random.ts';
 import { findTest } from '../../../src/config/names.ts';
 import { findCourse } from '../../../src/labs/courses/registry.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
+import { longHistory } from '../../../src/labs/shardctrler/situations.ts';
 import { storedDigests } from '../../stored-digests.ts';
 import { runReference } from '../services/run-scenario.ts';
 
@@ -12,12 +14,13 @@ test.each(['raft/election/one-voter', 'raft/persistence/figure-8-commit', 'kvraf
   },
 );
 
-test('a variation makes the workload of a final phase smaller', async () => {
-  const labTest = definedTest('shardctrler/stale-leader');
-  // The scenario makes three configurations, and the final phase at least 70.
+test('a variation makes a drawn workload smaller', async () => {
+  const [shortRun] = longHistory(new RandomStream(1, 'short runs'));
+  const labTest = { ...definedTest('shardctrler/stale-leader'), ...shortRun };
+  // One configuration is made first, and then at least 70.
   expect(await runReference(labTest, [], { workload: { operations: 0 } })).toMatchObject({
     status: 'passed',
-    commits: 73,
+    commits: 71,
   });
 });
 

@@ -1,5 +1,6 @@
 import { minimalTransfer } from '../../../contract/shardctrler.ts';
 import { type Config, SHARDS } from '../../../sdk/shardctrler.ts';
+import { goingOn } from '../../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { movedShards } from '../config-rules.ts';
 import type { Tester } from './tester.ts';
@@ -14,9 +15,10 @@ export async function testMinimalAgain(tester: Tester): Promise<void> {
   const first = await tester.query();
   await tester.join({ 3: ['d', 'e', 'f'] });
   const second = await tester.query();
-  expectOnlyMovesOf(3, first, second);
+  goingOn(tester.cluster.world, () => expectOnlyMovesOf(3, first, second));
   await tester.leave([1]);
-  expectOnlyMovesOf(1, second, await tester.query());
+  const third = await tester.query();
+  goingOn(tester.cluster.world, () => expectOnlyMovesOf(1, second, third));
 }
 
 function expectOnlyMovesOf(gid: number, before: Config, after: Config): void {

@@ -1,5 +1,6 @@
 import type { Rule } from '../../../contract/contract.ts';
 import type { Config } from '../../../sdk/shardctrler.ts';
+import { goingOn } from '../../../testkit/lab-test/checks.ts';
 import type { CtrlerCluster } from '../cluster.ts';
 import { expectBalanced, expectGroups, expectSame } from '../config-checks.ts';
 import type { Groups } from '../config-rules.ts';
@@ -60,8 +61,9 @@ export class Tester {
       gid,
       config.groups[Number(gid)] ?? names,
     ]);
-    expectGroups(config, Object.fromEntries(withAnyServers));
-    expectBalanced(config);
+    const { world } = this.cluster;
+    expectGroups(config, Object.fromEntries(withAnyServers), world);
+    goingOn(world, () => expectBalanced(config));
   }
 
   /** Expects the right servers in each group of the latest configuration. */

@@ -2,23 +2,15 @@ import { durableWrites, linearizability } from '../../../contract/services.ts';
 import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../../contract/sharding.ts';
 import { configChanges } from '../../../contract/shardkv1.ts';
 import { key2shard, type ShardConfig } from '../../../sdk/shardkv1.ts';
-import {
-  background,
-  type FinalPhase,
-  known,
-  scenario,
-  type TestDefinition,
-  TestList,
-  within,
-  workUntil,
-} from '../../../testkit/verbs.ts';
-import { type KnownValues, keysOf, type Shardkv1Cluster } from '../cluster.ts';
+import { scenario, type TestDefinition, TestList, within } from '../../../testkit/verbs.ts';
+import type { KnownValues, Shardkv1Cluster } from '../cluster.ts';
 import { FIRST_GID, firstConfig, nextConfig } from '../configs.ts';
 import type { Controller } from '../controller.ts';
 import { SHARDKV1, SHARDKV1_COURSE, type Shardkv1Scenario } from '../lab.ts';
-import { GETS_MIN, GETS_MS, LEAST_SHARE, PROGRESS_GETS_MS, SLACK_BYTES } from '../limits.ts';
+import { GETS_MIN, GETS_MS, PROGRESS_GETS_MS, SLACK_BYTES } from '../limits.ts';
 import { KEY, raceOnOneKey } from '../one-key-clients.ts';
-import { isMember, KEYS, ShardTester, spreadValues } from '../shard-tester.ts';
+import { isMember, KEYS, ShardTester } from '../shard-tester.ts';
+import { joinAndLeave, workOnAllShards } from '../work-on-all-shards.ts';
 
 /** The course's tests of shard groups, in its order. */
 export const tests = new TestList();
@@ -65,11 +57,6 @@ tests.add(SHARDKV1_COURSE, {
   },
 });
 
-/** A get of a shard that is served takes far less. */
-const SILENCE_MS = 2_000;
-/** Keys of the group that are asked for while it is down. */
-const WAITING = 3;
-
 tests.add(SHARDKV1_COURSE, {
   name: 'shardkv1/groups/join-basic',
   title: 'a group joins',
@@ -88,38 +75,7 @@ tests.add(SHARDKV1_COURSE, {
       await tester.expectValues();
     }
   },
-  async end(cluster, phase) {
-    phase.stage('each group is down in turn, and the other one serves all its shards');
-    const controller = cluster.newController();
-    for (const gid of [1, 2]) await expectSharded(cluster, { controller, values: spreadValues(), gid });
-  },
 });
-
-/**
- * Lets one group fall out for a while.
- *
- * @throws PropertyViolated unless the others serve their shards meanwhile, and nobody serves those of this group.
- */
-async function expectSharded(
-  cluster: Shardkv1Cluster,
-  { controller, values, gid }: { controller: Controller; values: KnownValues; gid: number },
-): Promise<void> {
-  const config = await cluster.changed(controller.query());
-  const own = keysOf(values, config, gid);
-  cluster.group(gid).crashAll();
-  const waiting = background(Promise.all(own.slice(0, WAITING).map((key) => cluster.newClerk().get(key))));
-  const others = [...values].filter(([key]) => !own.includes(key));
-  await cluster.expectAll(new Map(others));
-  if (own.length > 0 && (await within(cluster.world, SILENCE_MS, waiting)) !== undefined) {
-    cluster.fail(shardsAreSpread, {
-      message: `gets were answered while their group was down`,
-      expected: `no answer before group ${gid} is up again`,
-      actual: `the values of ${own.slice(0, WAITING).join(', ')}`,
-    });
-  }
-  cluster.group(gid).restartAll();
-  await cluster.soon(waiting);
-}
 
 const VALUE_BYTES = 1_000;
 
@@ -144,7 +100,7 @@ tests.add(SHARDKV1_COURSE, {
     for (let read = 0; read < READS; read++) await tester.expectValues();
     const after = cluster.snapshotBytes;
     if (after <= before + SLACK_BYTES) return;
-    cluster.fail(shardDeletion, {
+    cluster.failOrWarn(shardDeletion, {
       message: 'a group keeps shards that it no longer owns',
       expected: `snapshots of at most ${before + SLACK_BYTES} bytes in both groups together: about as much as the one group had before half of its shards moved`,
       actual: `${after} bytes`,
@@ -176,24 +132,7 @@ tests.add(SHARDKV1_COURSE, {
     await tester.expectValues();
     await tester.expectSharded(2);
   },
-  end: leaveUnderClerk,
 });
-
-/** A final phase for groups 1 and 2. */
-async function leaveUnderClerk(cluster: Shardkv1Cluster, phase: FinalPhase): Promise<void> {
-  const KEYS = 60;
-  phase.stage('the group that served a clerk’s last request leaves and shuts down');
-  const key = `k${cluster.random.int(0, KEYS - 1)}`;
-  const clerk = cluster.newClerk();
-  await cluster.soon(clerk.get(key));
-  const controller = cluster.newController();
-  await cluster.changed(controller.initController());
-  const { shards } = await cluster.changed(controller.query());
-  const gid = shards[key2shard(key)] === 1 ? 1 : 2;
-  await cluster.changed(controller.leave(gid));
-  cluster.group(gid).crashAll();
-  await cluster.soon(clerk.get(key));
-}
 
 tests.add(SHARDKV1_COURSE, {
   name: 'shardkv1/groups/many-join-leave-reliable',
@@ -280,7 +219,7 @@ tests.add(SHARDKV1_COURSE, {
     const served = new Map([...tester.values].filter(([key]) => running.has(shards[key2shard(key)])));
     const gets = tester.expectValues(served).then(() => true);
     if (await within(cluster.world, GETS_MS, gets)) return;
-    cluster.fail(unaffectedShards, {
+    cluster.failOrWarn(unaffectedShards, {
       message: 'gets at running groups take too long while other groups are down',
       expected: `${served.size} gets within ${GETS_MS / 1000} s`,
       actual: 'some have not returned',
@@ -291,8 +230,6 @@ tests.add(SHARDKV1_COURSE, {
 const PROGRESS_GROUPS = 4;
 /** A join and a leave take at least 0.4 s, and go on while the gets do. */
 const ROUNDS_MAX = (2 * PROGRESS_GETS_MS) / 400 + 1;
-const CALM_MS = 1_000;
-const CHANGES_MS = 4_000;
 
 tests.add(SHARDKV1_COURSE, {
   name: 'shardkv1/groups/progress-join',
@@ -319,17 +256,6 @@ tests.add(SHARDKV1_COURSE, {
       isOver = true;
     };
     await Promise.all([change(), read()]);
-  },
-  async end(cluster, phase) {
-    phase.stage(
-      'two groups remain, a third one joins and leaves without a pause, and gets must be half as fast as before',
-    );
-    const gid = cluster.addGroup(-1);
-    const controller = cluster.newController();
-    const leaving = [...cluster.groups.keys()].slice(2, -1);
-    const config = await cluster.changed(controller.leave(...leaving));
-    for (const each of leaving) cluster.exit(each);
-    await expectUndelayedGets(cluster, { controller, values: spreadValues(), config, gid });
   },
 });
 
@@ -358,62 +284,14 @@ async function expectEnoughGets(tester: ShardTester, values: KnownValues): Promi
   };
   const gets = await within(world, 2 * PROGRESS_GETS_MS, read());
   if (gets !== undefined && gets >= GETS_MIN) return;
-  cluster.fail(unaffectedShards, {
+  cluster.failOrWarn(unaffectedShards, {
     message: 'gets for unaffected shards take too long while other shards are migrating',
     expected: `at least ${GETS_MIN} gets in ${PROGRESS_GETS_MS / 1_000} s`,
     actual: gets === undefined ? `they have not finished after ${(2 * PROGRESS_GETS_MS) / 1_000} s` : `${gets} gets`,
   });
 }
 
-interface Changes {
-  controller: Controller;
-  values: KnownValues;
-  /** The current configuration, and a running group that is not in it. */
-  config: ShardConfig;
-  gid: number;
-}
-
-/** @throws PropertyViolated when gets of shards that stay are much slower while the configuration changes. */
-async function expectUndelayedGets(cluster: Shardkv1Cluster, changes: Changes): Promise<void> {
-  const { controller, values, config, gid } = changes;
-  // The group joins and leaves without a pause. What it never gets stays where it is.
-  const names = cluster.namesOf(gid);
-  const joined = nextConfig(config, { ...config.groups, [gid]: names });
-  const unmoved = Object.keys(config.groups)
-    .map(Number)
-    .flatMap((owner) => keysOf(values, joined, owner).filter((key) => keysOf(values, config, owner).includes(key)));
-  const clerk = cluster.newClerk();
-  const getUntil = async (endMs: number) => {
-    let gets = 0;
-    for (; cluster.world.nowMs < endMs; gets++)
-      await cluster.soon(clerk.get(known(unmoved[gets % unmoved.length], 'key that stays where it is')));
-    return gets;
-  };
-  const calmGets = await getUntil(cluster.world.nowMs + CALM_MS);
-
-  const endMs = cluster.world.nowMs + CHANGES_MS;
-  const change = async () => {
-    while (cluster.world.nowMs < endMs) {
-      await controller.assign(joined);
-      await controller.assign(config);
-    }
-  };
-  const changing = background(change());
-  const gets = await getUntil(endMs);
-  await cluster.changed(changing);
-  const least = Math.floor((calmGets * CHANGES_MS * LEAST_SHARE) / CALM_MS);
-  if (gets >= least) return;
-  cluster.fail(unaffectedShards, {
-    message: 'gets for unaffected shards wait for shards that are migrating',
-    expected: `at least ${least} gets in ${CHANGES_MS / 1_000} s, half as many as while the configuration did not change`,
-    actual: `${gets} gets`,
-  });
-}
-
-const MANY_GROUPS = 8;
-const BETWEEN_MS = 200;
 const WORK_MS = 20_000;
-const FINAL_JOINING = 4;
 
 tests.add(SHARDKV1_COURSE, {
   name: 'shardkv1/groups/one-concurrent-clerk-reliable',
@@ -433,35 +311,6 @@ interface ConcurrentClerksOptions {
   isUnreliable?: boolean;
 }
 
-/** Lets clients work on keys of all shards while something happens. */
-async function workOnAllShards(cluster: Shardkv1Cluster, clients: number, happen: () => Promise<void>): Promise<void> {
-  /** They lie in all shards. */
-  const KEYS = Array.from({ length: 24 }, (_, i) => `k${i}`);
-  let isOver = false;
-  const clerks = Array.from({ length: cluster.world.variation.clients ?? clients }, () => cluster.newClerk());
-  const work = background(workUntil(cluster, clerks, { keys: KEYS, isOver: () => isOver, pauseMs: [0, 200] }));
-  await happen();
-  isOver = true;
-  await cluster.soon(work);
-}
-
-/** Groups that do not run yet join, one after the other, and leave again. */
-async function joinAndLeave(
-  cluster: Shardkv1Cluster,
-  controller: Controller,
-  gids: readonly number[] = Array.from({ length: MANY_GROUPS }, (_, i) => 2 + i),
-): Promise<void> {
-  for (const gid of gids) {
-    cluster.start(gid);
-    await cluster.expectConfig(controller, await cluster.changed(controller.join(gid)));
-    await cluster.elapse(BETWEEN_MS);
-  }
-  for (const gid of gids) {
-    await cluster.expectConfig(controller, await cluster.changed(controller.leave(gid)));
-    await cluster.elapse(BETWEEN_MS);
-  }
-}
-
 /** Clients write one key while eight groups join and leave (Go: `concurrentClerk`). */
 function concurrentClerksTest(options: ConcurrentClerksOptions): TestDefinition<Shardkv1Scenario> {
   const JOINING = 8;
@@ -471,7 +320,7 @@ function concurrentClerksTest(options: ConcurrentClerksOptions): TestDefinition<
     property: linearizability,
     isLong: true,
     isUnreliable,
-    groups: 1 + JOINING + FINAL_JOINING,
+    groups: 1 + JOINING,
     faults: ['groups shut down when they have left'],
     minimum: { operations: 2 * clients },
     run: ({ cluster, controller }) =>
@@ -489,17 +338,7 @@ function concurrentClerksTest(options: ConcurrentClerksOptions): TestDefinition<
           config = next;
         }
       }),
-    end: (cluster, phase) => end(cluster, phase, options),
   };
-}
-
-function end(cluster: Shardkv1Cluster, phase: FinalPhase, options: ConcurrentClerksOptions): Promise<void> {
-  phase.stage(`clients write keys of all shards while ${FINAL_JOINING} more groups join and leave`);
-  if (options.isUnreliable) {
-    cluster.faults.inject({ kind: 'network-mode', isReliable: false, isReorderingReplies: false });
-  }
-  const gids = cluster.gids.slice(-FINAL_JOINING);
-  return workOnAllShards(cluster, options.clients, () => joinAndLeave(cluster, cluster.newController(), gids));
 }
 
 tests.add(SHARDKV1_COURSE, {

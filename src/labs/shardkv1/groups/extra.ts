@@ -1,4 +1,4 @@
-import { certainRefusal, firstOperations, SWARM_FACTS, TestList, VERSIONS } from '../../../testkit/verbs.ts';
+import { firstOperations, SWARM_FACTS, TestList, VERSIONS } from '../../../testkit/verbs.ts';
 import { SHARDKV1 } from '../lab.ts';
 import { GROUP_RUNS } from '../short-runs/series.ts';
 
@@ -12,6 +12,5 @@ tests.add(SHARDKV1, {
   groups: 1,
   minimum: { operations: 10 },
   run: ({ cluster }) => firstOperations(cluster, VERSIONS),
-  end: certainRefusal,
   shortRuns: GROUP_RUNS,
 });

@@ -1,5 +1,5 @@
 import { changesEnd, changeWaitsForGroups, controllerFailure } from '../../../contract/shardkv1.ts';
-import { background, scenario, TestList, usualCauses, within } from '../../../testkit/verbs.ts';
+import { background, scenario, situation, TestList, usualCauses, within } from '../../../testkit/verbs.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
 import { SHARDKV1, SHARDKV1_COURSE } from '../lab.ts';
 import { RESUME_MS } from '../limits.ts';
@@ -69,16 +69,21 @@ tests.add(SHARDKV1_COURSE, {
     await expectPrompt(leaving, 2);
     await tester.expectValues();
   },
-  async end(cluster, phase) {
-    phase.stage('a group joins while the one that must give up shards is down');
-    const gid = cluster.addGroup(-1);
-    const controller = cluster.newController();
-    await cluster.expectConfig(
-      controller,
-      await changeWhileDown(cluster, { gid: 2, change: () => controller.join(gid) }),
-    );
-  },
-  shortRuns: OUTAGE_RUNS,
+  shortRuns: [
+    ...OUTAGE_RUNS,
+    situation(SHARDKV1, {
+      what: 'a group joins while the one that must give up shards is down',
+      property: changeWaitsForGroups,
+      groups: 2,
+      minimum: { operations: 0 },
+      async run({ cluster, controller }) {
+        await cluster.putAll(JOIN_LEAVE_KEYS);
+        cluster.start(2);
+        const joined = await changeWhileDown(cluster, { gid: 1, change: () => controller.join(2) });
+        await cluster.expectConfig(controller, joined);
+      },
+    }),
+  ],
   withHolds: scenario(SHARDKV1, {
     groups: 2,
     minimum: { operations: 2 * JOIN_LEAVE_KEYS, faults: { crash: 6, restart: 6 } },

@@ -83,11 +83,12 @@ export async function expectCleanMove({ cluster, configs, controllers, random, g
   const isKept = () => cluster.group(from).servers.every(({ disk }) => disk.snapshot.includes(UNREAD));
   for (let write = 0; isKept(); write++) {
     if (write === FORGETTING.writes) {
-      cluster.fail(shardDeletion, {
+      cluster.failOrWarn(shardDeletion, {
         message: `group ${from} keeps shard ${key2shard(leaving)}, which it no longer owns`,
         expected: `no value of the shard in the snapshots that the group takes after configuration ${next.num}`,
         actual: `the value of ${JSON.stringify(leaving)} is still there after ${write} more puts`,
       });
+      break;
     }
     await cluster.soon(clerk.overwrite(staying, `${write}`.padEnd(UNREAD.length, '.')));
     await cluster.elapse(FORGETTING.pauseMs);

@@ -1,0 +1,138 @@
+import { durableWrites, linearizability } from '../../contract/services.ts';
+import { shardsAreSpread } from '../../contract/sharding.ts';
+import { key2shard } from '../../sdk/shardkv.ts';
+import { situation } from '../../testkit/fault-points/situation.ts';
+import { EVERYDAY_TEXTS } from '../../testkit/key-value/everyday-texts.ts';
+import { background } from '../../testkit/lab-test/background.ts';
+import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
+import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';
+import { within } from '../../testkit/lab-test/within.ts';
+import type { Gid, ShardKvCluster } from './cluster.ts';
+import { KnownKeys } from './known-keys.ts';
+import { SHARDKV } from './lab.ts';
+import { moveOddTexts } from './move-odd-texts.ts';
+import { withoutGroups } from './without-groups.ts';
+
+const KEYS = 10;
+/** The groups have finished a handover by then. */
+const SETTLING_MS = 1_000;
+/** A get of a shard that is served takes far less. */
+const SILENCE_MS = 5_000;
+
+/** Only the keys of the running group are served. The other gets return when their group is back. */
+async function askEachHalf(cluster: ShardKvCluster): Promise<void> {
+  await cluster.join(100);
+  await cluster.join(101);
+  const known = new KnownKeys(cluster, KEYS);
+  await known.put(20);
+  await known.check();
+  await cluster.elapse(SETTLING_MS);
+  const served = known.in(await cluster.shardsOf(100));
+  const waiting = known.in(await cluster.shardsOf(101));
+  cluster.group(101).crashAll();
+  const gets = waiting.map((key) => ({ key, value: cluster.newClerk().get(key) }));
+  await Promise.all(served.map((key) => cluster.soon(cluster.newClerk().get(key))));
+  for (const { key, value } of gets) {
+    const early = await within(cluster.world, SILENCE_MS / waiting.length, value);
+    if (early === undefined) continue;
+    cluster.fail(shardsAreSpread, {
+      message: `a get of key ${key} was answered while its group was down`,
+      expected: `no answer before group 101, which has shard ${key2shard(key)}, is up again`,
+      actual: JSON.stringify(early),
+    });
+  }
+  cluster.group(101).restartAll();
+  await cluster.soon(Promise.all(gets.map(({ value }) => value)));
+}
+
+const KEY = '5';
+/** A group has learned of a new configuration by then. */
+const CONFIG_MS = 250;
+/** A round trip within the old owner, in each round. A Raft that gives up its calls after 50 or 100 ms commits only with the short ones. */
+const ROUND_TRIPS_MS = [240, 80, 320, 80, 240, 40, 40, 40, 40];
+
+/**
+ * While a slow group commits the configuration that takes a shard away, appends enter its log behind that entry. The new owner is
+ * quick, so even one that has to ask for the shard has it before these appends are applied.
+ */
+async function writeBehindConfig(cluster: ShardKvCluster): Promise<void> {
+  const CLIENTS = 8;
+  await cluster.join(100, 101);
+  await cluster.move(key2shard(KEY), 100);
+  await cluster.soon(cluster.newClerk().put(KEY, 'first'));
+  const clerks = Array.from({ length: CLIENTS }, () => cluster.newClerk());
+  // These gets also let each clerk find the owner's leader.
+  const readBack = async () => {
+    await cluster.soon(Promise.all(clerks.map((clerk) => clerk.get(KEY))));
+    cluster.expectLinearizable();
+  };
+  await readBack();
+  for (const [round, tripMs] of ROUND_TRIPS_MS.entries()) {
+    const [from, to]: [Gid, Gid] = round % 2 === 0 ? [100, 101] : [101, 100];
+    cluster.group(from).changeLinks({ latencyMs: [tripMs / 2, tripMs / 2] });
+    await cluster.move(key2shard(KEY), to);
+    const appends: Promise<unknown>[] = [];
+    for (const [client, clerk] of clerks.entries()) {
+      await cluster.elapse((CONFIG_MS + tripMs) / CLIENTS);
+      appends.push(background(clerk.append(KEY, `x ${client} ${round} y`)));
+    }
+    await cluster.elapse(2 * tripMs);
+    cluster.group(from).changeLinks({ latencyMs: undefined });
+    await cluster.soon(Promise.all(appends));
+    await readBack();
+  }
+}
+
+const VALUE_CHARS = [1, 5_000] as const;
+
+async function moveTexts(cluster: ShardKvCluster, phase: FinalPhase): Promise<void> {
+  await cluster.join(100);
+  const clerk = cluster.newClerk();
+  const nextText = phase.deck(EVERYDAY_TEXTS);
+  for (const key of EVERYDAY_TEXTS) {
+    await cluster.soon(clerk.put(key, nextText().padEnd(phase.draw('chars', VALUE_CHARS), '.')));
+  }
+  await cluster.join(101);
+  await cluster.leave(100);
+  for (const key of EVERYDAY_TEXTS) await cluster.soon(clerk.append(key, 'x moved y'));
+  await cluster.readAll();
+  cluster.group(101).restartAll();
+  await cluster.readAll();
+  await moveOddTexts(cluster, { from: 101, to: 100 });
+}
+
+const minimum = { operations: 0 };
+
+export const writesBehindConfig: ShortRuns = situation(SHARDKV, {
+  what: 'clients append to a key while its shard leaves a group that commits slowly',
+  property: linearizability,
+  groups: 2,
+  minimum,
+  run: ({ cluster }) => writeBehindConfig(cluster),
+});
+
+export const SITUATIONS: readonly ShortRuns[] = [
+  situation(SHARDKV, {
+    what: 'odd keys and values, such as "__proto__" or two lines, move to another group, which restarts',
+    property: durableWrites,
+    maxRaftState: 1_000,
+    groups: 2,
+    minimum,
+    run: ({ cluster, phase }) => moveTexts(cluster, phase),
+  }),
+  writesBehindConfig,
+  situation(SHARDKV, {
+    what: 'all groups leave, their servers restart, and one group joins; the same steps without a restart lost no data',
+    property: durableWrites,
+    maxRaftState: 1,
+    minimum,
+    run: ({ cluster, phase }) => withoutGroups(cluster, phase),
+  }),
+  situation(SHARDKV, {
+    what: 'a group is down, and the gets that wait for it must return when it is back',
+    property: shardsAreSpread,
+    groups: 2,
+    minimum,
+    run: ({ cluster }) => askEachHalf(cluster),
+  }),
+];

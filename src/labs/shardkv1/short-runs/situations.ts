@@ -1,0 +1,227 @@
+import { known } from '../../../base/assert.ts';
+import { knownOutcome } from '../../../contract/kvsrv.ts';
+import { linearizability } from '../../../contract/services.ts';
+import { shardsAreSpread, unaffectedShards } from '../../../contract/sharding.ts';
+import { changesEnd, shardProgress } from '../../../contract/shardkv1.ts';
+import { key2shard, type ShardConfig } from '../../../sdk/shardkv1.ts';
+import { situation } from '../../../testkit/fault-points/situation.ts';
+import { certainRefusal } from '../../../testkit/key-value/versioned/certain-refusal.ts';
+import { background } from '../../../testkit/lab-test/background.ts';
+import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
+import { within } from '../../../testkit/lab-test/within.ts';
+import { type KnownValues, keysOf, type Shardkv1Cluster } from '../cluster.ts';
+import { nextConfig } from '../configs.ts';
+import type { Controller } from '../controller.ts';
+import { SHARDKV1 } from '../lab.ts';
+import { CONTROLLERS, LEAST_SHARE, MOST_WORK_MS } from '../limits.ts';
+import { KEYS } from '../shard-tester.ts';
+import { joinAndLeave, workOnAllShards } from '../work-on-all-shards.ts';
+
+const minimum = { operations: 0 };
+
+/** Writes keys in all shards, and lets a second group join. */
+async function spreadOverTwo(cluster: Shardkv1Cluster, controller: Controller) {
+  const values = await cluster.putAll(KEYS);
+  cluster.start(2);
+  return { values, config: await cluster.changed(controller.join(2)) };
+}
+
+/** A get of a shard that is served takes far less. */
+const SILENCE_MS = 2_000;
+/** Keys of the group that are asked for while it is down. */
+const WAITING = 3;
+
+const downInTurn = situation(SHARDKV1, {
+  what: 'each of two groups is down in turn, and the other one serves all its shards',
+  property: shardsAreSpread,
+  groups: 2,
+  minimum,
+  async run({ cluster, controller }) {
+    const { values } = await spreadOverTwo(cluster, controller);
+    for (const gid of [1, 2]) await expectSharded(cluster, { controller, values, gid });
+  },
+});
+
+/**
+ * Lets one group fall out for a while.
+ *
+ * @throws PropertyViolated unless the others serve their shards meanwhile, and nobody serves those of this group.
+ */
+async function expectSharded(
+  cluster: Shardkv1Cluster,
+  { controller, values, gid }: { controller: Controller; values: KnownValues; gid: number },
+): Promise<void> {
+  const config = await cluster.changed(controller.query());
+  const own = keysOf(values, config, gid);
+  cluster.group(gid).crashAll();
+  const waiting = background(Promise.all(own.slice(0, WAITING).map((key) => cluster.newClerk().get(key))));
+  const others = [...values].filter(([key]) => !own.includes(key));
+  await cluster.expectAll(new Map(others));
+  if (own.length > 0 && (await within(cluster.world, SILENCE_MS, waiting)) !== undefined) {
+    cluster.fail(shardsAreSpread, {
+      message: `gets were answered while their group was down`,
+      expected: `no answer before group ${gid} is up again`,
+      actual: `the values of ${own.slice(0, WAITING).join(', ')}`,
+    });
+  }
+  cluster.group(gid).restartAll();
+  await cluster.soon(waiting);
+}
+
+const leaveUnderClerk = situation(SHARDKV1, {
+  what: 'the group that served a clerk’s last request leaves and shuts down',
+  property: shardProgress,
+  groups: 2,
+  minimum,
+  async run({ cluster, controller }) {
+    const { values, config } = await spreadOverTwo(cluster, controller);
+    const key = cluster.random.pick([...values.keys()]);
+    const clerk = cluster.newClerk();
+    await cluster.soon(clerk.get(key));
+    const gid = known(config.shards[key2shard(key)], 'owner of a shard');
+    await cluster.changed(controller.leave(gid));
+    cluster.group(gid).crashAll();
+    await cluster.soon(clerk.get(key));
+  },
+});
+
+const CALM_MS = 1_000;
+const CHANGES_MS = 4_000;
+
+const undelayedGets = situation(SHARDKV1, {
+  what: 'a third group joins and leaves without a pause, and gets must be half as fast as before',
+  property: unaffectedShards,
+  groups: 3,
+  minimum,
+  async run({ cluster, controller }) {
+    cluster.start(3);
+    await expectUndelayedGets(cluster, { controller, gid: 3, ...(await spreadOverTwo(cluster, controller)) });
+  },
+});
+
+interface Changes {
+  controller: Controller;
+  values: KnownValues;
+  /** The current configuration, and a running group that is not in it. */
+  config: ShardConfig;
+  gid: number;
+}
+
+/** @throws PropertyViolated when gets of shards that stay are much slower while the configuration changes. */
+async function expectUndelayedGets(cluster: Shardkv1Cluster, changes: Changes): Promise<void> {
+  const { controller, values, config, gid } = changes;
+  // The group joins and leaves without a pause. What it never gets stays where it is.
+  const names = cluster.namesOf(gid);
+  const joined = nextConfig(config, { ...config.groups, [gid]: names });
+  const unmoved = Object.keys(config.groups)
+    .map(Number)
+    .flatMap((owner) => keysOf(values, joined, owner).filter((key) => keysOf(values, config, owner).includes(key)));
+  const clerk = cluster.newClerk();
+  const getUntil = async (endMs: number) => {
+    let gets = 0;
+    for (; cluster.world.nowMs < endMs; gets++)
+      await cluster.soon(clerk.get(known(unmoved[gets % unmoved.length], 'key that stays where it is')));
+    return gets;
+  };
+  const calmGets = await getUntil(cluster.world.nowMs + CALM_MS);
+
+  const endMs = cluster.world.nowMs + CHANGES_MS;
+  const change = async () => {
+    while (cluster.world.nowMs < endMs) {
+      await controller.assign(joined);
+      await controller.assign(config);
+    }
+  };
+  const changing = background(change());
+  const gets = await getUntil(endMs);
+  await cluster.changed(changing);
+  const least = Math.floor((calmGets * CHANGES_MS * LEAST_SHARE) / CALM_MS);
+  if (gets >= least) return;
+  cluster.failOrWarn(unaffectedShards, {
+    message: 'gets for unaffected shards wait for shards that are migrating',
+    expected: `at least ${least} gets in ${CHANGES_MS / 1_000} s, half as many as while the configuration did not change`,
+    actual: `${gets} gets`,
+  });
+}
+
+const CLIENTS = 10;
+const JOINING = 4;
+
+function busyShards(isUnreliable: boolean): ShortRuns {
+  return situation(SHARDKV1, {
+    what: `clients write keys of all shards while ${JOINING} groups join and leave${isUnreliable ? ', and messages are lost' : ''}`,
+    property: linearizability,
+    isUnreliable,
+    groups: 1 + JOINING,
+    minimum,
+    run: ({ cluster, controller }) => workOnAllShards(cluster, CLIENTS, () => joinAndLeave(cluster, controller)),
+  });
+}
+
+const staleVersion = situation(SHARDKV1, {
+  what: 'a client sends a put with a stale version, on a network without faults',
+  property: knownOutcome,
+  groups: 1,
+  minimum,
+  run: ({ cluster }) => certainRefusal(cluster),
+});
+
+export const GROUP_SITUATIONS: readonly ShortRuns[] = [
+  staleVersion,
+  downInTurn,
+  leaveUnderClerk,
+  busyShards(false),
+  busyShards(true),
+  undelayedGets,
+];
+
+export const contest: ShortRuns = situation(SHARDKV1, {
+  what: 'four controllers let a group each join and leave, without a pause',
+  property: changesEnd,
+  groups: 1 + CONTROLLERS,
+  minimum,
+  async run({ cluster, controller }) {
+    const values = await cluster.putAll(KEYS);
+    const { num } = await cluster.changed(controller.query());
+    await changeConcurrently(cluster, { controller, gids: cluster.gids.slice(1), num });
+    await cluster.expectAll(values);
+  },
+});
+
+interface Contest {
+  controller: Controller;
+  /** A group for each controller, which does not run yet. */
+  gids: readonly number[];
+  /** The number of the current configuration. */
+  num: number;
+}
+
+/** @throws PropertyViolated when controllers that work at the same time keep each other from changing anything. */
+async function changeConcurrently(cluster: Shardkv1Cluster, { controller, gids, num: first }: Contest): Promise<void> {
+  const WORK_MS = 2_000;
+  const startMs = cluster.world.nowMs;
+  let configurations = 0;
+  const goesOn = () => {
+    const workedMs = cluster.world.nowMs - startMs;
+    return workedMs < WORK_MS || (configurations < CONTROLLERS && workedMs < MOST_WORK_MS);
+  };
+  const work = gids.map(async (gid) => {
+    cluster.start(gid);
+    const own = cluster.newController();
+    await own.initController();
+    while (goesOn()) {
+      const next = await own.join(gid);
+      configurations = Math.max(configurations, next.num - first);
+      await own.leave(gid);
+    }
+  });
+  await cluster.changed(Promise.all(work), MOST_WORK_MS + 60_000);
+  const { num } = await cluster.changed(controller.query());
+  if (num - first + 1 < CONTROLLERS) {
+    cluster.fail(changesEnd, {
+      message: 'concurrent controllers block all configuration changes',
+      expected: `at least ${CONTROLLERS} configurations by ${CONTROLLERS} controllers in ${MOST_WORK_MS / 1_000} s`,
+      actual: `${num - first + 1}: a change that one of them started is never completed, and blocks the following ones`,
+    });
+  }
+}
