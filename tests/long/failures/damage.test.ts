@@ -7,7 +7,9 @@ import { explained } from '../../scenario/search/explained.ts';
 
 /** The mistake in a test's explanation, for the reference with one change: its rule, its words, and the thing to look at. */
 async function mistakeIn(name: string, file: string, from: string, to: string): Promise<string> {
-  const { explanation, code, suspects } = await explained(`raft/${name}`, [{ file, from, to }]);
+  const { explanation, code, suspects } = await explained(`raft/${name}`, [{ file, from, to }], 1, {
+    checks: 'strict',
+  });
   const { rule, text, site, field, variable } = known(
     explanation.keyEvents.find(({ role }) => role === 'mistake'),
     'mistake',

@@ -5,13 +5,12 @@ import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
-import { hostFor } from '../../../src/harness/nodes/host-for.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
-import { observedRun } from '../../../src/testkit/lab-test/observed-run/observed-run.ts';
 import { folderWith } from '../../cli/labs.ts';
+import { observeWhole } from '../../play-whole.ts';
 
 /** The failure of a test on the reference with changes, and its waits and their lines, without line numbers. */
 async function stallWith(name: string, ...patches: readonly SourcePatch[]) {
@@ -21,11 +20,8 @@ async function stallWith(name: string, ...patches: readonly SourcePatch[]) {
   const lab = definedTest(name);
   const submission = await findSubmission(folder, { ...loadConfig(packagePath()), entries: {} }).load([lab.entry], {});
   const bundle = readBundle(known(submission.bundleFiles[lab.entry.name], 'bundle'));
-  const { run, observations } = await observedRun(lab, 'steps', () => ({
-    seed: 1,
-    host: hostFor(bundle),
-    variation: { checks: 'strict' },
-  }));
+  const main = { test: lab, seed: 1, variation: { checks: 'strict' } } as const;
+  const { run, observations } = await observeWhole(bundle, main, 'steps');
   const [record, failure] = [known(observations.record, 'record'), known(run.failure ?? undefined, 'failure')];
   const sources = { submission, map: submission.sourceMap(lab.entry.name) };
   const { explanation, waits, stall, code, suspects } = known(explainRun(record, failure, sources), 'explanation');
@@ -61,7 +57,7 @@ test('an entry that is never committed leads to the condition that says no', asy
 });
 
 test('a server that never starts an election shows the statement that keeps resetting its timer', async () => {
-  const { text, quoted } = await stallOf('R11');
+  const { text, quoted } = await stallWith('raft/log/stale-campaigner', ...labBug('R11').patches);
   expect(quoted).toContain('server.electionTimer.restart();');
   expect(text).toMatchInlineSnapshot(`
     "server 0 denies server 1 its vote, and never starts an election while such RPCs keep arriving
@@ -121,11 +117,11 @@ test('a leader whose service the test has stopped is not said to apply nothing',
   const { failure, text } = await stallOf('R62');
   expect(failure.message).toMatch(/^server \d stopped accepting entries/);
   expect(text).toMatchInlineSnapshot(`
-    "server 1 has not brought server 0 up to date since 9,568 ms: AppendEntries to server 0 got {term: 3, success: false, xLen: 23} (13,670 times)
-    server 0 rejects AppendEntries {term: 3, leaderId: 1, prevLogIndex: 23, prevLogTerm: 3, entries: [… 7], leaderCommit: 30}
+    "server 0 has not brought server 2 up to date since 1,719 ms: AppendEntries to server 2 got {term: 1, success: false, xLen: 3} (13,704 times)
+    server 2 rejects AppendEntries {term: 1, leaderId: 0, prevLogIndex: 3, prevLogTerm: 1, entries: [… 7], leaderCommit: 10}
       raft/append-entries.ts: if (args.prevLogIndex < log.lastIncludedIndex) return { term: server.currentTerm, success: false, xLen: args.prevLogIndex }; → yes
       raft/append-entries.ts: if (args.term < server.currentTerm) return { term: server.currentTerm, success: false }; → no
-      raft/roles.ts: server.currentTerm = term;"
+      raft/append-entries.ts: const { log } = server;"
   `);
 });
 
@@ -145,7 +141,7 @@ test('an index from start() that is not the applied one is reported with the sta
 
 test('a violated safety property has no waits, and a group of even size is among its usual causes', async () => {
   const half = inFile('raft/leader.ts')('holders.length + 1', 'holders.length + (server.peers.length % 2 ? 1 : 2)');
-  const { failure, text } = await stallWith('raft/log/one-follower', half);
+  const { failure, text } = await stallWith('raft/log/swarm', half);
   expect(failure.hint).toMatch(/^Usual causes: half of a group of even size is taken for a majority/);
   expect(text).toBe('');
 });

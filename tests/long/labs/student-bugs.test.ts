@@ -230,7 +230,7 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
 	if !rf.log.matches(args.PrevLogIndex, args.PrevLogTerm) {`,
       ],
     });
-    const { failure } = await resultIn(src, ['2D/follower-trims-first']);
+    const { failure } = await resultIn(src, ['2D/swarm']);
     expect(failure?.actual).toMatch(/the test has stopped the service of server \d, and meanwhile.* a lock is held/);
     expect(failure?.hint).toContain('prevLogIndex');
     expect(`${failure?.message} ${failure?.hint}`).not.toMatch(/lock|applyCh/);
@@ -269,7 +269,7 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
 
   test('of counting a stale vote is shown in the goroutine that got the reply, not at the next RPC', async () => {
     const cwd = changedReference({ 'raft/election.go': [' || rf.currentTerm != args.Term', ''] });
-    const { stdout } = await labs(['explain', '2A/late-requests@1'], { cwd });
+    const { stdout } = await labs(['explain', '2A/swarm@1'], { cwd });
     const [mistake = ''] = /^✗.*/m.exec(stdout) ?? [];
     expect(mistake).toMatch(/counts a stale vote/);
     expect(stdout).toMatch(/^The code:\n +\S*election\.go:\d+, in requestVote/m);

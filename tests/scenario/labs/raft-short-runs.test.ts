@@ -4,11 +4,10 @@ import { FEATURES } from '../../../src/labs/raft/features.ts';
 import { APPENDS, COMPACTS, delayedMessageRuns } from '../../../src/labs/raft/short-runs/delayed-messages.ts';
 import { raftRun } from '../../../src/labs/raft/short-runs/raft-run.ts';
 import { LOG_CHANGES, premiseRuns, restartRuns } from '../../../src/labs/raft/short-runs/schedule-runs.ts';
-import { situationRun } from '../../../src/labs/raft/short-runs/situation-runs.ts';
-import { evenGroup } from '../../../src/labs/raft/short-runs/situations/even-group.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { playWhole } from '../../../src/testkit/lab-test/short-runs.ts';
 import { runReference } from '../services/run-scenario.ts';
+import { splitInHalves } from './split-in-halves.ts';
 
 const { election, log, persistence, snapshots } = FEATURES;
 
@@ -63,12 +62,6 @@ test('a rule that is broken without harm is followed up', async () => {
   expect(failure?.property).toBe('state machine safety');
   expect(failure?.actual).toContain('a step seems to break a rule of the paper');
 });
-
-/** The situation with a group of four, as the main run of a test. */
-function splitInHalves(features) {
-  const { prepare } = situationRun(features, { play: evenGroup, servers: 4 });
-  return { ...definedTest('raft/log/one-follower'), prepare };
-}
 
 test('a failure in a situation says what happened there', async () => {
   const { failure } = await runReference(definedTest(labBug('R65').scenario), labBug('R65').patches);
