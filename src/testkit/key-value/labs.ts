@@ -100,7 +100,6 @@ export function serviceLab<Group extends AnyGroup>(
         },
         async end(phase) {
           await readWithoutMinorities(cluster, [cluster], phase);
-          await expectConsensus(cluster, phase);
           await scenario.ensurePremise?.(cluster, phase);
           let filler: Reader | undefined;
           let fillers = 0;
@@ -108,6 +107,7 @@ export function serviceLab<Group extends AnyGroup>(
             filler ??= cluster.newClerk();
             return cluster.soon(cluster.create(filler, `padding ${++fillers}`, 'x'.repeat(FILLER_CHARS)));
           });
+          await expectConsensus(cluster, phase);
           cluster.expectLinearizable();
         },
         judge: expectLinearizable,

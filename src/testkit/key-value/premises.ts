@@ -3,7 +3,7 @@ import { background } from '../lab-test/background.ts';
 import type { FinalPhase } from '../lab-test/final-phase.ts';
 import { within } from '../lab-test/within.ts';
 import type { ServerGroup } from '../servers/server-group.ts';
-import type { AnyGroup } from './service-group.ts';
+import { type AnyGroup, ELECTION_MS } from './service-group.ts';
 import { isTrimmed } from './sizes.ts';
 
 /** So many entries exceed every test's `maxRaftState`, however well they are encoded. */
@@ -12,6 +12,14 @@ const FILLERS_MAX = 400;
 const TRIMMING = { entries: 10, pauseMs: 500 };
 /** A clerk has asked every server by then, in most designs. */
 const SILENCE_MS = 1_000;
+
+/**
+ * Waits for the servers that the final phase has just reconnected. They may depose the leader, and the course lets a request wait
+ * at a deposed leader until another client writes.
+ */
+export function settle(group: ServerGroup): Promise<void> {
+  return group.elapse(2 * ELECTION_MS);
+}
 
 /**
  * Ends a test of snapshots. Its scenario may have written too little for one, so the log is filled if there is none yet.
@@ -28,6 +36,7 @@ export async function expectSnapshot(
   const lacksSnapshot = () => servers.every(({ disk }) => disk.snapshot === '');
   if (maxRaftState <= 0 || !lacksSnapshot()) return;
   phase.stage('no server has a snapshot yet, so the test fills the log');
+  await settle(group);
   for (let entry = 0; entry < FILLERS_MAX && lacksSnapshot() && isTrimmed(group); entry++) await write();
   for (let entry = 0; entry < TRIMMING.entries && lacksSnapshot(); entry++) {
     await write();
@@ -59,6 +68,4 @@ export async function expectConsensus(group: AnyGroup, phase: FinalPhase): Promi
       actual: 'the put returned, and no server has ever applied an entry of its log',
     });
   }
-  group.heal();
-  await group.soon(write);
 }

@@ -42,6 +42,23 @@ test('a service without Raft fails a test without faults, even if its clerk writ
   expect(failure?.rule).toBe('replicated.no-progress-in-minority');
 });
 
+test.each(['kvraft/service/same-texts', 'kvraft/snapshots/snapshot-rpc'])(
+  '%s passes a service whose Raft is outside the lab’s module',
+  async (name) => {
+    const unseen = [
+      {
+        file: 'raft.ts',
+        find: 'export function makeRaft',
+        replace: 'export const ownRaft = makeRaft;\nexport function makeRaft',
+      },
+      { file: 'rsm/replicated-state-machine.ts', find: '{ makeRaft }', replace: '{ ownRaft as makeRaft }' },
+    ];
+    const run = await runReference(definedTest(name), unseen);
+    expect(run.failure).toBeNull();
+    expect(run.faults.at(-1)?.fault).toMatchObject({ kind: 'partition', groups: [[0], [1], [2]] });
+  },
+);
+
 test.each([
   ['K40', 'kvraft/service/stale-read', 'replicated.snapshots-only-if-asked'],
   ['P02', 'kvsrv/put-concurrent-reliable', 'kvsrv.maybe-only-in-doubt'],

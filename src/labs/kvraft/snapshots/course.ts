@@ -1,5 +1,12 @@
 import { catchUpBySnapshot, smallSnapshots } from '../../../contract/replicated.ts';
-import { ELECTION_MS, expectSizes, expectSmallSnapshots, type SimNode, TestList } from '../../../testkit/verbs.ts';
+import {
+  ELECTION_MS,
+  expectSizes,
+  expectSmallSnapshots,
+  type SimNode,
+  settle,
+  TestList,
+} from '../../../testkit/verbs.ts';
 import type { KvCluster } from '../cluster.ts';
 import { genericTest } from '../generic-test.ts';
 import { KVRAFT } from '../lab.ts';
@@ -25,6 +32,7 @@ tests.add(KVRAFT, {
   async ensurePremise(cluster, phase) {
     if (cluster.log.installedBy(...cluster.servers) > 0) return;
     phase.stage(`no snapshot was installed yet, so a server misses ${PUTS} values of ${VALUE_CHARS} characters`);
+    await settle(cluster);
     await lagAndCatchUp(cluster, { isLong: true });
   },
 });

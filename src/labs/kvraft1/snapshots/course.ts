@@ -5,6 +5,7 @@ import {
   expectSizes,
   expectSmallSnapshots,
   type SimNode,
+  settle,
   TestList,
   type VersionedClerk,
 } from '../../../testkit/verbs.ts';
@@ -60,6 +61,7 @@ tests.add(KVRAFT1_COURSE, {
   async ensurePremise(cluster, phase) {
     if (cluster.log.installedBy(...cluster.servers) > 0) return;
     phase.stage('no snapshot was installed yet, so a server misses fifty long values');
+    await settle(cluster);
     await catchUpOnLongValues(cluster, 'long ');
   },
 });
