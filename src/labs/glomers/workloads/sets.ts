@@ -2,6 +2,7 @@ import { known } from '../../../base/assert.ts';
 import { asValue } from '../../../checker/files/jepsen-values.ts';
 import { eventualSet } from '../../../checker/files/workloads/eventual-set.ts';
 import { nothingInvented, reachesAll } from '../../../contract/glomers.ts';
+import { goingOn } from '../../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import type { Client } from '../client.ts';
 import { type Exchange, inOrder, shown, shownClash, succeeded } from '../exchange.ts';
@@ -109,7 +110,8 @@ class GrowingSet implements WorkloadRun {
     if (this.#targets === undefined) return;
     const { add, value, lastMiss = add } = slowest;
     const late = shown('mistake', lastMiss, `still lacks ${value}, ${formatTime(this.#figures.maximumMs)} later`);
-    expectTargets(this.#figures, this.#targets, inOrder([shown('before', add), late]));
+    const [figures, targets] = [this.#figures, this.#targets];
+    goingOn(world, () => expectTargets(figures, targets, inOrder([shown('before', add), late])));
   }
 
   figures(): string | undefined {
