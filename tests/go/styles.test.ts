@@ -10,12 +10,13 @@ import { writePatched } from '../../src/submission/source-patch.ts';
 import { folderWith } from '../cli/labs.ts';
 import { inStyle } from './in-style.ts';
 
-test('every further check of Raft and of the key/value service has a planted bug, except the swarms, which name none', () => {
+test('every further check of Raft and of the key/value service has a planted bug, except the swarms, which need none', () => {
   const course = findCourse('2026');
+  const named = new Set(STYLE_BUGS.map(({ test: name }) => name));
   const checks = expandParts(course, ['3', '4'])
     .flatMap((part) => testsOf(course, part))
-    .filter(({ isExtra, name }) => isExtra && !name.endsWith('swarm'));
-  expect(new Set(STYLE_BUGS.map(({ test: name }) => name))).toEqual(new Set(checks.map(({ name }) => name)));
+    .filter(({ isExtra, name }) => isExtra && (!name.endsWith('swarm') || named.has(name)));
+  expect(named).toEqual(new Set(checks.map(({ name }) => name)));
 });
 
 test.each(RAFT_STYLES)('every bug fits the style %s', (style) => {

@@ -77,7 +77,7 @@ export const GO_BUGS: readonly LabBug[] = [
     part: 'raft/log',
     bug: 'Start asks GetState whether it leads, and takes the mutex again to append.',
     rule: '§5.3: only the leader of a term creates entries of that term',
-    scenario: 'raft/log/leader-again',
+    scenario: 'raft/log/swarm',
     expected: ['state machine safety'],
     patches: [
       {

@@ -45,7 +45,7 @@ export const ELECTION_BUGS: readonly StyleBug[] = [
     ],
   },
   {
-    test: 'raft/election/late-requests',
+    test: 'raft/election/swarm',
     bug: 'a majority of votes from an earlier term elects a candidate',
     heartbeats: [vote(' || rf.term != args.Term', '')],
   },

@@ -93,8 +93,8 @@ describe('the course’s verdict', () => {
 
   it('leaves out the ending with --suite course, and the replay line of its finding is strict', async () => {
     const folder = buggyReference({ ...votesTwice, to: 'return true;' });
-    const all = await report(packagePath('reference', 'labs'), '3B/leader-failure');
-    const course = await report(packagePath('reference', 'labs'), '3B/leader-failure', '--suite', 'course');
+    const all = await report(packagePath('reference', 'labs'), '3C/persist-3');
+    const course = await report(packagePath('reference', 'labs'), '3C/persist-3', '--suite', 'course');
     expect(course.runs[0].events).toBeLessThan(all.runs[0].events);
     const { runs } = await report(folder, '3A/many-elections', '--suite', 'course');
     expect(runs[0].findings[0].replay).toMatch(/ --course 2026 --strict$/);

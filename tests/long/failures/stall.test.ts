@@ -117,8 +117,8 @@ test('a leader whose service the test has stopped is not said to apply nothing',
   const { failure, text } = await stallOf('R62');
   expect(failure.message).toMatch(/^server \d stopped accepting entries/);
   expect(text).toMatchInlineSnapshot(`
-    "server 0 has not brought server 2 up to date since 1,719 ms: AppendEntries to server 2 got {term: 1, success: false, xLen: 3} (13,704 times)
-    server 2 rejects AppendEntries {term: 1, leaderId: 0, prevLogIndex: 3, prevLogTerm: 1, entries: [… 7], leaderCommit: 10}
+    "server 1 has not brought server 0 up to date since 1,735 ms: AppendEntries to server 0 got {term: 1, success: false, xLen: 3} (13,684 times)
+    server 0 rejects AppendEntries {term: 1, leaderId: 1, prevLogIndex: 3, prevLogTerm: 1, entries: [… 7], leaderCommit: 10}
       raft/append-entries.ts: if (args.prevLogIndex < log.lastIncludedIndex) return { term: server.currentTerm, success: false, xLen: args.prevLogIndex }; → yes
       raft/append-entries.ts: if (args.term < server.currentTerm) return { term: server.currentTerm, success: false }; → no
       raft/append-entries.ts: const { log } = server;"

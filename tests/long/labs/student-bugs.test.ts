@@ -230,7 +230,7 @@ describe.skipIf(!hasGo())('a bug that students have had in Go', () => {
 	if !rf.log.matches(args.PrevLogIndex, args.PrevLogTerm) {`,
       ],
     });
-    const { failure } = await resultIn(src, ['2D/swarm']);
+    const { failure } = await resultIn(src, ['2D/follower-trims-first']);
     expect(failure?.actual).toMatch(/the test has stopped the service of server \d, and meanwhile.* a lock is held/);
     expect(failure?.hint).toContain('prevLogIndex');
     expect(`${failure?.message} ${failure?.hint}`).not.toMatch(/lock|applyCh/);
