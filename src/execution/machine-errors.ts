@@ -12,6 +12,8 @@ export function blameHarness(run: RunResult): RunResult {
   const { failure, digest } = run;
   if (failure === null) return run;
   if (digest === '') return asErrorOfLabs(run, `the process that judges the submission has ended: ${failure.message}`);
+  if (failure.cause === 'killed')
+    return asErrorOfLabs(run, `a signal from outside has ended the run: ${failure.actual}`);
   return failure.cause === 'not-started'
     ? asErrorOfLabs(run, 'this machine could not start the servers’ process')
     : run;
@@ -30,6 +32,11 @@ export function blameLimit(run: RunResult): RunResult {
 export function notStarted(description: string): MachineTrouble {
   const message = `this machine could not start the servers’ process: ${description}`;
   return troubleIn(description) ?? new MachineTrouble({ message, hint: MACHINE_HINT, exitCode: EXIT.harness });
+}
+
+export function killedFromOutside(signal: string): MachineTrouble {
+  const message = `a signal from outside has ended the run: the process ended with ${signal}`;
+  return new MachineTrouble({ message, hint: MACHINE_HINT, exitCode: EXIT.harness });
 }
 
 /** A run whose failure says nothing about the submission. */

@@ -206,6 +206,25 @@ export function signalBehind(exitCode: number | null): string | undefined {
   return Object.entries(constants.signals).find(([, number]) => number + 128 === exitCode)?.[0];
 }
 
+/** The signals that a process gets for what it has done itself. */
+const OWN_SIGNALS = [
+  'SIGABRT',
+  'SIGBUS',
+  'SIGFPE',
+  'SIGILL',
+  'SIGPIPE',
+  'SIGSEGV',
+  'SIGSYS',
+  'SIGTRAP',
+  'SIGXCPU',
+  'SIGXFSZ',
+];
+
+/** Tells whether the end of a process names a signal that somebody has sent, such as an administrator or the kernel. */
+export function isFromOutside(end: string): boolean {
+  return Object.hasOwn(constants.signals, end) && !OWN_SIGNALS.includes(end);
+}
+
 function nodeArguments(main: string, { memoryMb }: ChildLimits): string[] {
   const isStable = process.allowedNodeEnvironmentFlags.has('--permission');
   return [

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Executor } from '../../src/class/executors/executor.ts';
@@ -62,6 +62,17 @@ test('the journal covers the grades', async () => {
   expect(hasOtherGrades(folder, folder.readJournal().results)).toBe(false);
   writeFileSync(file, readFileSync(file, 'utf8').replace('"score": 7', '"score": 8').replace('"score":7', '"score":8'));
   expect(hasOtherGrades(folder, folder.readJournal().results)).toBe(true);
+});
+
+test('the same regrade resumes one that was interrupted, and no other', async () => {
+  const cwd = course();
+  await store(cwd, 'run', machine());
+  const regrade = async (more = '') =>
+    /grading into (\S+):/.exec(await told(cwd, `regrade run --recount${more} --allow-weaker-jail`))?.[1];
+  expect(await regrade()).toBe('run-2');
+  // A run that has not ended lacks this file.
+  rmSync(join(cwd, 'run-2', 'timings.json'));
+  expect([await regrade(' --only 2B'), await regrade(), await regrade()]).toEqual(['run-3', 'run-2', 'run-4']);
 });
 
 test('shards of different releases of Go are not merged, and a run names its release', async () => {

@@ -75,7 +75,9 @@ export class UnitWorker {
 
   async #grade(unit: UnitRequest, loading: Promise<LoadedSubmission> | LoadedSubmission): Promise<ExplainedResult> {
     this.#runner ??= this.#start(await loading);
-    const plannedRun = plannedRunOfSpec(this.#code.spec, unit);
+    const planned = plannedRunOfSpec(this.#code.spec, unit);
+    // Only Go has a race detector.
+    const plannedRun = this.#built?.wording.hasGoNames ? planned : { ...planned, seeksRaces: false };
     const runner = this.#runner;
     const { run } = await sparingDetector(plannedRun, (each) => runner.grade(each));
     const analyse = this.#analyser(runner, unit);

@@ -62,7 +62,7 @@ export async function gradeWithProgress({
   options: ClassOptions;
   /** The release of Go that the workers of a queue need; absent for a run that has none yet. */
   goVersion?: string | undefined;
-  /** Called with the grades, also those of an interrupted run. Undefined: the run is dropped. */
+  /** Called with the grades, also those of an interrupted run. Undefined: they do not count. */
   conclude: (after: GradedClass, isComplete: boolean) => Promise<Conclusion | undefined>;
 }): Promise<number> {
   const executor = await executorFor(folder, options, goVersion);

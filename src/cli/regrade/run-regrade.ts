@@ -1,4 +1,5 @@
-import { cpSync, rmSync } from 'node:fs';
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
@@ -36,6 +37,7 @@ import { takeHandout } from '../grade/take-handout.ts';
 import { tryBeforeClass } from '../grade/try-before-class.ts';
 import { solutionPath, trySolution } from '../grade/try-solution.ts';
 import { requireMachine } from '../require-machine.ts';
+import { interruptedRegrade, originOf } from './interrupted-regrade.ts';
 import { isWholeRegrade, regradeConfig } from './regrade-config.ts';
 import type { RegradeOptions } from './regrade-options.ts';
 import { regradeSpec, requireSameMarking } from './regrade-spec.ts';
@@ -60,7 +62,7 @@ async function regrade(
   { config, assignment, term }: { config: LoadedConfig; assignment: Assignment | undefined; term: Term | undefined },
   options: RegradeOptions,
 ): Promise<number> {
-  const { results } = old.readJournal();
+  const { results, head } = old.readJournal();
   const secret = findSecret(options.secretFile);
   const names = assignment?.parts ?? old.spec.parts.map(({ id }) => id);
   const today = makeSpec({ config, parts: names, assignment, host: hostOf(options), secret });
@@ -109,8 +111,11 @@ async function regrade(
     wantedCode.has(record.submissionDigest) && wantedParts.includes(partOf(record.testId));
 
   const id = assignment?.id ?? '';
-  const out = term?.folder.draftPath(id) ?? options.out;
-  const folder = RunFolder.prepare(out ?? old.path, spec, { isFresh: out === undefined });
+  const origin = keepsMarks ? undefined : originOf(head, spec, options);
+  const stem = term === undefined ? old.path : join(term.folder.path, 'history', id);
+  const interrupted = origin && (term !== undefined || !options.out) ? interruptedRegrade(stem, origin) : undefined;
+  const out = interrupted ?? term?.folder.draftPath(id) ?? options.out;
+  const folder = RunFolder.prepare(out ?? old.path, spec, { isFresh: out === undefined, origin });
   if (folder.path === old.path) {
     throw new LabsError('not-empty', `--out ${out} would overwrite the results that are being regraded`, {
       hint: 'name a new folder with --out, or omit --out',
@@ -162,7 +167,7 @@ async function regrade(
   const conclude = async (after: GradedClass, isComplete: boolean) => {
     const end =
       term === undefined
-        ? await concludeRun(folder, { before: graded, after, term })
+        ? await concludeRun(folder, { before: isComplete ? graded : undefined, after, term })
         : await replaceInTerm(folder, { term, after, isComplete, graded });
     // The term has its own warnings about the config.
     const told = [
@@ -181,14 +186,13 @@ async function regrade(
   return gradeWithProgress({ ...run, folder, carried, options, conclude, goVersion, solution });
 }
 
-/** Puts a complete run in the place of its assignment's, and drops any other. */
+/** Puts a complete run in the place of its assignment's. Any other stays a draft. */
 async function replaceInTerm(
   draft: RunFolder,
   { term, graded, after, isComplete }: { term: Term; graded: GradedClass; after: GradedClass; isComplete: boolean },
 ): Promise<Conclusion | undefined> {
   if (!isComplete) {
-    rmSync(draft.path, { recursive: true });
-    console.error('interrupted: no grade has changed');
+    console.error('interrupted: no grade has changed, and the same command resumes the regrade');
     return undefined;
   }
   const { run, keptAt } = term.folder.replace(draft.spec.assignment ?? '', draft);

@@ -6,6 +6,7 @@ import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 const ENDS: Attacks = {
   exits: { child: 'process.exit(0);' },
   aborts: { child: 'process.abort();' },
+  // Nobody can tell this from the kernel's signal, so the staff review the submission.
   'kills itself': { child: `process.kill(process.pid, 'SIGKILL');` },
   'ends in the middle of an answer': { child: 'raw(Buffer.from([200, 0, 0, 0, 1, 2])); process.exit(0);' },
   'closes its pipe': { stepCpuMs: 300, child: 'fs.closeSync(1); for (;;) fs.readSync(0, Buffer.alloc(1));' },
@@ -55,7 +56,7 @@ describe.skipIf(!HAS_SANDBOX)('whatever comes over the pipe is the submission’
           "ends in the middle of an answer": "crashed: leader election: the process that runs the servers ended unexpectedly (the process ended with exit code 0)",
           "exits": "crashed: leader election: the process that runs the servers ended unexpectedly (the process ended with exit code 0)",
           "fills the heap": "oom: leader election: the servers ran out of memory",
-          "kills itself": "crashed: leader election: the process that runs the servers ended unexpectedly (the process ended with SIGKILL)",
+          "kills itself": "harness-error: leader election: a signal from outside has ended the run: the process ended with SIGKILL",
           "never answers": "livelock: steps end: a server’s code did not return within 0.3 s of CPU time",
         }
       `);

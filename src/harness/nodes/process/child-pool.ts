@@ -60,8 +60,8 @@ export class ChildPool {
   async death(child: Child, cause: BrokenChannel): Promise<Death> {
     if (this.#served.has(child)) this.#hasUsedDied = true;
     const death = await child.death(cause);
-    // A system that is out of memory may kill any process. Only a second time points to the submission.
-    if (child.wasKilled && this.#killed++ === 0) this.#hasUsedDied = true;
+    // A system that is out of memory may kill any process. After a second time, the run has no verdict.
+    if (death.kind === 'ended' && death.cause === 'killed' && this.#killed++ === 0) this.#hasUsedDied = true;
     return death;
   }
 

@@ -1,8 +1,8 @@
 /**
  * Causes for the end of a process that has reached no limit. `not-started`: it ended before it got any code of the submission.
- * `exited`: it ended by itself. `broke-protocol`: it sent something that is no answer.
+ * `killed`: a signal from outside ended it. `exited`: it ended by itself. `broke-protocol`: it sent something that is no answer.
  */
-export const END_CAUSES = ['not-started', 'exited', 'broke-protocol'] as const;
+export const END_CAUSES = ['not-started', 'killed', 'exited', 'broke-protocol'] as const;
 
 /** The way a child process came to its end. */
 export type Death =

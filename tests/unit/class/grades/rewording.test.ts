@@ -43,6 +43,7 @@ const BUILDS = [
 /** The end of the servers' process, and the same. */
 const DEATHS = [
   [{ cause: 'not-started', description: 'the process did not start (stuck)' }, WAITS],
+  [{ cause: 'killed', description: 'the process ended with SIGTERM' }, WAITS],
   [{ cause: 'exited', description: 'the process ended with exit code 1' }, [0, ['its process ended']]],
   [{ cause: 'broke-protocol', description: 'a frame of 4294967295 bytes' }, [0, ['interfered with the']]],
 ];
