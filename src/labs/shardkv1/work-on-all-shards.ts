@@ -22,10 +22,15 @@ export async function workOnAllShards(
 }
 
 /** All groups but the first one start and join, one after the other, and leave again. */
-export async function joinAndLeave(cluster: Shardkv1Cluster, controller: Controller): Promise<void> {
+export async function joinAndLeave(
+  cluster: Shardkv1Cluster,
+  controller: Controller,
+  onStart?: (gid: number) => void,
+): Promise<void> {
   const gids = cluster.gids.slice(1);
   for (const gid of gids) {
     cluster.start(gid);
+    onStart?.(gid);
     await cluster.expectConfig(controller, await cluster.changed(controller.join(gid)));
     await cluster.elapse(BETWEEN_MS);
   }

@@ -61,7 +61,7 @@ const CAUGHT_BY: Record<string, string> = {
   'restarted-group-commits-nothing': 'shardkv/restart-after-handover',
   'late-install-revives-shard': 'shardkv1/concurrent/swarm',
   'clerk-keeps-dead-group': 'shardkv1/groups/late-steps',
-  'running-write-passes-freeze': 'shardkv1/groups/many-concurrent-clerk-reliable',
+  'running-write-passes-freeze': 'shardkv1/groups/late-steps',
   'move-given-up-while-source-down': 'shardkv1/recovery/join-leave',
   'late-install-overwrites': 'shardkv1/recovery/recover-ctrler',
 };

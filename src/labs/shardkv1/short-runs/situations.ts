@@ -10,7 +10,7 @@ import { background } from '../../../testkit/lab-test/background.ts';
 import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
 import { within } from '../../../testkit/lab-test/within.ts';
 import { type KnownValues, keysOf, type Shardkv1Cluster } from '../cluster.ts';
-import { nextConfig } from '../configs.ts';
+import { FIRST_GID, nextConfig } from '../configs.ts';
 import type { Controller } from '../controller.ts';
 import { SHARDKV1 } from '../lab.ts';
 import { CONTROLLERS, LEAST_SHARE, MOST_WORK_MS } from '../limits.ts';
@@ -146,15 +146,23 @@ async function expectUndelayedGets(cluster: Shardkv1Cluster, changes: Changes): 
 
 const CLIENTS = 10;
 const JOINING = 4;
+/** One way within a group. While it commits a freeze, more puts enter its log. A call still takes less than 50 ms. */
+const SLOW_MS = [10, 20] as const;
 
 function busyShards(isUnreliable: boolean): ShortRuns {
   return situation(SHARDKV1, {
-    what: `clients write keys of all shards while ${JOINING} groups join and leave${isUnreliable ? ', and messages are lost' : ''}`,
+    what: `clients write keys of all shards while ${JOINING} groups join and leave${isUnreliable ? ', and messages are lost' : ', and commit slowly'}`,
     property: linearizability,
     isUnreliable,
     groups: 1 + JOINING,
     minimum,
-    run: ({ cluster, controller }) => workOnAllShards(cluster, CLIENTS, () => joinAndLeave(cluster, controller)),
+    run({ cluster, controller }) {
+      const slowDown = (gid: number) => {
+        if (!isUnreliable) cluster.group(gid).changeLinks({ latencyMs: SLOW_MS });
+      };
+      slowDown(FIRST_GID);
+      return workOnAllShards(cluster, CLIENTS, () => joinAndLeave(cluster, controller, slowDown));
+    },
   });
 }
 
