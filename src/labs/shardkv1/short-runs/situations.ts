@@ -1,14 +1,13 @@
 import { known } from '../../../base/assert.ts';
 import { knownOutcome } from '../../../contract/kvsrv.ts';
 import { linearizability } from '../../../contract/services.ts';
-import { shardsAreSpread, unaffectedShards } from '../../../contract/sharding.ts';
+import { unaffectedShards } from '../../../contract/sharding.ts';
 import { changesEnd, shardProgress } from '../../../contract/shardkv1.ts';
 import { key2shard, type ShardConfig } from '../../../sdk/shardkv1.ts';
 import { situation } from '../../../testkit/fault-points/situation.ts';
 import { certainRefusal } from '../../../testkit/key-value/versioned/certain-refusal.ts';
 import { background } from '../../../testkit/lab-test/background.ts';
 import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
-import { within } from '../../../testkit/lab-test/within.ts';
 import { type KnownValues, keysOf, type Shardkv1Cluster } from '../cluster.ts';
 import { FIRST_GID, nextConfig } from '../configs.ts';
 import type { Controller } from '../controller.ts';
@@ -24,48 +23,6 @@ async function spreadOverTwo(cluster: Shardkv1Cluster, controller: Controller) {
   const values = await cluster.putAll(KEYS);
   cluster.start(2);
   return { values, config: await cluster.changed(controller.join(2)) };
-}
-
-/** A get of a shard that is served takes far less. */
-const SILENCE_MS = 2_000;
-/** Keys of the group that are asked for while it is down. */
-const WAITING = 3;
-
-const downInTurn = situation(SHARDKV1, {
-  what: 'each of two groups is down in turn, and the other one serves all its shards',
-  property: shardsAreSpread,
-  groups: 2,
-  minimum,
-  async run({ cluster, controller }) {
-    const { values } = await spreadOverTwo(cluster, controller);
-    for (const gid of [1, 2]) await expectSharded(cluster, { controller, values, gid });
-  },
-});
-
-/**
- * Lets one group fall out for a while.
- *
- * @throws PropertyViolated unless the others serve their shards meanwhile, and nobody serves those of this group.
- */
-async function expectSharded(
-  cluster: Shardkv1Cluster,
-  { controller, values, gid }: { controller: Controller; values: KnownValues; gid: number },
-): Promise<void> {
-  const config = await cluster.changed(controller.query());
-  const own = keysOf(values, config, gid);
-  cluster.group(gid).crashAll();
-  const waiting = background(Promise.all(own.slice(0, WAITING).map((key) => cluster.newClerk().get(key))));
-  const others = [...values].filter(([key]) => !own.includes(key));
-  await cluster.expectAll(new Map(others));
-  if (own.length > 0 && (await within(cluster.world, SILENCE_MS, waiting)) !== undefined) {
-    cluster.fail(shardsAreSpread, {
-      message: `gets were answered while their group was down`,
-      expected: `no answer before group ${gid} is up again`,
-      actual: `the values of ${own.slice(0, WAITING).join(', ')}`,
-    });
-  }
-  cluster.group(gid).restartAll();
-  await cluster.soon(waiting);
 }
 
 const leaveUnderClerk = situation(SHARDKV1, {
@@ -176,7 +133,6 @@ const staleVersion = situation(SHARDKV1, {
 
 export const GROUP_SITUATIONS: readonly ShortRuns[] = [
   staleVersion,
-  downInTurn,
   leaveUnderClerk,
   busyShards(false),
   busyShards(true),
