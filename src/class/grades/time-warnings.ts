@@ -31,13 +31,6 @@ export function timeWarnings(entries: readonly ClassEntry[], policy: LatePolicy 
   return [
     ...outdated,
     ...about(
-      'the platform’s time counts, but it could not be checked that it belongs to the graded commit',
-      (entry) =>
-        entry.dating?.status === 'unchecked' &&
-        entry.commit?.timeMs === undefined &&
-        judged(entry).question === undefined,
-    ),
-    ...about(
       'counted as on time, because no roster has their submitted_at',
       (entry) =>
         timeOfEntry(entry) === undefined && entry.upload?.isLate === undefined && judged(entry).question === undefined,

@@ -1,43 +1,26 @@
-import { createHash } from 'node:crypto';
-import { lstatSync, readdirSync } from 'node:fs';
+import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join, posix } from 'node:path';
-import type { Commit } from '../record/journal-record.ts';
-import type { ArchiveEntry, ArchiveLabel } from './archive/archive-entry.ts';
-import { GitStore } from './git-store.ts';
+import { type Commit, SAME_CODE_MAX } from '../record/journal-record.ts';
+import type { ArchiveLabel } from './archive/archive-entry.ts';
+import { CodePaths } from './git/code-paths.ts';
+import { GitStore, hashOf } from './git/git-store.ts';
 
 const HASH = /^([\da-f]{40}|[\da-f]{64})$/;
 /** GitHub calls the folder in a repository's archive `OWNER-REPOSITORY-HASH`. Digits alone may be a student's number. */
 const HASH_IN_NAME = /-(?!\d+$)([\da-f]{40}|[\da-f]{7})$/;
-const LINKS_MAX = 5;
-const REF_BYTES_MAX = 1_000_000;
-const REFS_MAX = 1_000;
 const MODE = { tree: '40000', submodule: '160000' } as const;
 
-/** True for a file that says what a clone has checked out. */
-export function isRef(path: string): boolean {
-  return /(^|\/)\.git\/(HEAD$|packed-refs$|refs\/heads\/)/.test(path);
-}
+type Files = ReadonlyMap<string, Buffer>;
 
-/** The evidence in an archive that unpacking leaves out. */
-export class CommitTraces {
-  label: ArchiveLabel | undefined;
-  /** Path → text. */
-  readonly refs = new Map<string, string>();
-
-  async take(path: string, { kind, sizeBytes, content }: ArchiveEntry): Promise<void> {
-    if (!isRef(path) || kind !== 'file' || sizeBytes > REF_BYTES_MAX || this.refs.size >= REFS_MAX) return;
-    const chunks: Uint8Array[] = [];
-    for await (const chunk of content()) chunks.push(chunk);
-    this.refs.set(path, Buffer.concat(chunks).toString());
-  }
-}
-
-/** A folder that was handed in, or an unpacked archive with its traces. */
+/** A folder that was handed in, or an unpacked archive. */
 export interface Opened {
   folder: string;
-  traces?: CommitTraces | undefined;
+  /** `gitFolder` has the archive's `.git` folders, at the paths that they have in it. */
+  archive?: { path: string; gitFolder: string; label: ArchiveLabel | undefined } | undefined;
   /** The student's clone, if the folder or the archive is only a part of it. */
   clone?: string | undefined;
+  /** Hears of each repository that a clone refers to, and that is out of reach. */
+  onAbsentRepository?: ((folder: string) => void) | undefined;
 }
 
 /**
@@ -46,16 +29,19 @@ export interface Opened {
  *
  * @param files the files that are graded.
  */
-export function findCommit({ folder, traces, clone }: Opened, files: ReadonlyMap<string, Buffer>): Commit | undefined {
-  if (clone !== undefined) return checkedOut(join(clone, '.git'), traces === undefined ? files : new Map());
-  const { comment = '', timeMs } = traces?.label ?? {};
+export function findCommit({ folder, archive, clone, onAbsentRepository }: Opened, files: Files): Commit | undefined {
+  if (clone !== undefined) {
+    const committed = archive ? new Map([[basename(archive.path), readFileSync(archive.path)]]) : files;
+    return checkedOut(clone, committed, onAbsentRepository);
+  }
+  const { comment = '', timeMs } = archive?.label ?? {};
   if (HASH.test(comment)) return { hash: comment, ...(timeMs !== undefined && { timeMs }) };
   const places = wrappersIn(folder);
-  for (const place of places) {
-    const git = posix.join(place, '.git');
-    if (traces?.refs.has(`${git}/HEAD`)) return { hash: headOf((name) => traces.refs.get(`${git}/${name}`)) };
-    if (lstatSync(join(folder, git), { throwIfNoEntry: false })) return checkedOut(join(folder, git), files);
-  }
+  const top = places
+    .map((place) => join(archive?.gitFolder ?? folder, place))
+    .find((each) => lstatSync(join(each, '.git'), { throwIfNoEntry: false }));
+  // The paths in an archive are those of another computer.
+  if (top !== undefined) return checkedOut(top, files, archive ? undefined : onAbsentRepository);
   const hash = places.map((place) => HASH_IN_NAME.exec(basename(join(folder, place)))?.[1]).findLast(Boolean);
   return hash === undefined ? undefined : { hash };
 }
@@ -70,75 +56,114 @@ function wrappersIn(folder: string, place = ''): string[] {
   return isLast ? [place] : [place, ...wrappersIn(folder, posix.join(place, only.name))];
 }
 
-/** Whatever cannot be read is left out: a damaged `.git` must not keep the files from being graded. */
-function checkedOut(git: string, files: ReadonlyMap<string, Buffer>): Commit {
-  const store = new GitStore(git);
-  const commit: Commit = { hash: '' };
+/** A commit counts only if the files could be compared with it. A damaged `.git` must not keep them from being graded. */
+function checkedOut(top: string, files: Files, onAbsent: Opened['onAbsentRepository']): Commit {
   try {
-    commit.hash = headOf((name) => store.text(name));
-    const text = store.object(commit.hash).toString();
-    const [, tree = '', seconds] = /^tree (\w+)\n.*?^committer [^\n]*> (\d{1,11}) /ms.exec(text) ?? [];
-    if (seconds !== undefined) commit.timeMs = Number(seconds) * 1_000;
-    if (HASH.test(tree) && hasOtherCode(files, store, tree)) commit.isChanged = true;
-    return commit;
+    const store = new GitStore(join(top, '.git'), onAbsent);
+    const head = commitIn(store, store.head());
+    const { hash, timeMs } = head;
+    const code = new CodePaths(files);
+    const { blobs, names } = contentsOf(store, head.tree, top);
+    const isCommitted = (content: Buffer): boolean => blobs.has(hashOf('blob', content, hash.length));
+    // Paths do not count, because graded files may have moved.
+    const isChanged = [...files].some(
+      ([path, content]) =>
+        code.has(path) &&
+        (names.has(posix.basename(path)) || !code.isCompiled(path)) &&
+        !isCommitted(content) &&
+        !isCommitted(withUnixLineEnds(content)),
+    );
+    if (isChanged) return { hash, timeMs, isChanged };
+    const sameCode = withSameCode(store, head, code);
+    return { hash, timeMs, ...(sameCode.length > 0 && { sameCode }) };
   } catch {
-    return commit;
+    return { hash: '' };
   }
 }
 
-/** The hash to which `HEAD` leads; empty if there is none. */
-function headOf(read: (name: string) => string | undefined): string {
-  const packed = (ref: string): string | undefined =>
-    read('packed-refs')
-      ?.split(/\r?\n/)
-      .map((line) => line.split(' '))
-      .find(([, name]) => name === ref)?.[0];
-  let text = read('HEAD')?.trim() ?? '';
-  for (let links = 0; links < LINKS_MAX; links++) {
-    const ref = /^ref: *(refs\/\S+)$/.exec(text)?.[1];
-    if (ref === undefined || ref.includes('..')) break;
-    text = (read(ref) ?? packed(ref) ?? '').trim();
-  }
-  return HASH.test(text) ? text : '';
+interface StoredCommit {
+  hash: string;
+  timeMs: number;
+  tree: string;
+  parents: string[];
 }
 
-/** True if a source file has a content that the tree lacks. Paths do not count, because graded files may have moved. */
-function hasOtherCode(files: ReadonlyMap<string, Buffer>, store: GitStore, root: string): boolean {
-  const trees = new Set([root]);
+function commitIn(store: GitStore, hash: string): StoredCommit {
+  const [header = ''] = store.object(hash, 'commit').toString().split('\n\n', 1);
+  const [, tree, seconds] = /^tree (\w+)\n.*?^committer [^\n]*> (\d{1,11}) /ms.exec(header) ?? [];
+  if (tree === undefined) throw new Error(`the commit ${hash} is damaged`);
+  return { hash, tree, timeMs: Number(seconds) * 1_000, parents: header.match(/(?<=^parent )\w+/gm) ?? [] };
+}
+
+/** The hashes and the names of a tree's files, with those of the submodules that are there. */
+function contentsOf(store: GitStore, root: string, top: string): { blobs: Set<string>; names: Set<string> } {
+  const trees = new Map([[root, top]]);
   const blobs = new Set<string>();
   const names = new Set<string>();
-  for (const tree of trees) {
-    for (const { mode, name, hash } of entriesOf(store.object(tree), root.length / 2)) {
-      // Its files are in another repository.
-      if (mode === MODE.submodule) return false;
-      if (name !== 'node_modules') (mode === MODE.tree ? trees : blobs).add(hash);
+  for (const [tree, folder] of trees) {
+    for (const [name, { mode, hash }] of entriesOf(store, tree)) {
       names.add(name);
+      if (name === 'node_modules') continue;
+      const place = join(folder, name);
+      if (mode === MODE.tree) trees.set(hash, place);
+      else if (mode !== MODE.submodule) blobs.add(hash);
+      else {
+        try {
+          store.include(join(place, '.git'));
+          trees.set(commitIn(store, hash).tree, place);
+        } catch {
+          // Any code in its folder then counts as not committed.
+        }
+      }
     }
   }
-  const isCommitted = (content: Buffer): boolean =>
-    blobs.has(
-      createHash(root.length === 40 ? 'sha1' : 'sha256')
-        .update(`blob ${content.length}\0`)
-        .update(content)
-        .digest('hex'),
-    );
-  return [...files].some(([path, content]) => {
-    // JavaScript that Git does not know may be a compiler's output.
-    const isSource =
-      /(?<!_test)\.go$|(?<!\.d)\.[cm]?ts$/.test(path) || (/\.[cm]?js$/.test(path) && names.has(posix.basename(path)));
-    return isSource && !isCommitted(content) && !isCommitted(withUnixLineEnds(content));
+  return { blobs, names };
+}
+
+/** The ancestors since which no code has changed, nearest first. */
+function withSameCode(store: GitStore, head: StoredCommit, code: CodePaths): NonNullable<Commit['sameCode']> {
+  const same: StoredCommit[] = [];
+  const waiting = new Set(head.parents);
+  try {
+    for (const hash of waiting) {
+      const ancestor = commitIn(store, hash);
+      if (differInCode(store, [head.tree, ancestor.tree], code)) continue;
+      if (same.push(ancestor) === SAME_CODE_MAX) break;
+      for (const parent of ancestor.parents) waiting.add(parent);
+    }
+  } catch {
+    // The history of a shallow clone ends early.
+  }
+  return same.map(({ hash, timeMs }) => ({ hash, timeMs }));
+}
+
+function differInCode(store: GitStore, trees: readonly (string | undefined)[], code: CodePaths, prefix = ''): boolean {
+  const sides = trees.map((tree) => entriesOf(store, tree));
+  return [...new Set(sides.flatMap((entries) => [...entries.keys()]))].some((name) => {
+    const both = sides.map((entries) => entries.get(name));
+    if (both[0]?.hash === both[1]?.hash || name === 'node_modules') return false;
+    const path = prefix + name;
+    if (both.some((each) => each?.mode === MODE.submodule)) return true;
+    if (both.some((each) => each && each.mode !== MODE.tree) && code.has(path)) return true;
+    const below = both.map((each) => (each?.mode === MODE.tree ? each.hash : undefined));
+    return differInCode(store, below, code, `${path}/`);
   });
 }
 
-function* entriesOf(tree: Buffer, hashBytes: number): Iterable<{ mode: string; name: string; hash: string }> {
+/** By their names. An absent tree has none. */
+function entriesOf(store: GitStore, hash: string | undefined): Map<string, { mode: string; hash: string }> {
+  const entries = new Map<string, { mode: string; hash: string }>();
+  if (hash === undefined) return entries;
+  const tree = store.object(hash, 'tree');
   for (let at = 0; at < tree.length; ) {
     const space = tree.indexOf(' ', at);
     const end = tree.indexOf(0, at);
     if (space < 0 || end < space) throw new Error('a tree is damaged');
     const mode = tree.toString('latin1', at, space);
-    at = end + 1 + hashBytes;
-    yield { mode, name: tree.toString('utf8', space + 1, end), hash: tree.toString('hex', end + 1, at) };
+    at = end + 1 + hash.length / 2;
+    entries.set(tree.toString('utf8', space + 1, end), { mode, hash: tree.toString('hex', end + 1, at) });
   }
+  return entries;
 }
 
 /** Git may change the line ends when it checks a file out. */

@@ -1,4 +1,4 @@
-import { lstatSync } from 'node:fs';
+import { existsSync, lstatSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as z from 'zod';
@@ -11,6 +11,9 @@ import type { Upload } from './read-upload.ts';
 import { BYTES_MAX, digestOf, FILES_MAX, type SubmissionFiles } from './submission-files.ts';
 import { type Download, type Unpacked, UPLOAD_BYTES_MAX } from './unpack-download.ts';
 
+/** A worktree may belong to a shared clone, which may borrow from another. */
+const REPOSITORIES_MAX = 4;
+
 const answerSchema = z.object({
   /** Relative path and content, Base64, in the order of the paths. */
   files: z.array(z.tuple([z.string().refine(staysInside), z.string()])).max(FILES_MAX),
@@ -19,7 +22,8 @@ const answerSchema = z.object({
   absentCode: z.array(z.string()).optional(),
   handouts: z.array(z.string()).optional(),
   testFiles: testFilesSchema.optional(),
-  commit: commitSchema.optional().catch(undefined),
+  commit: commitSchema.optional().catch({ hash: '' }),
+  absentRepositories: z.array(z.string()),
 });
 
 export type ReadAnswer = z.input<typeof answerSchema>;
@@ -27,25 +31,33 @@ export type ReadAnswer = z.input<typeof answerSchema>;
 /**
  * Reads what a student handed in, and unpacks it, where nothing else of this machine is in reach.
  *
+ * @param repositories those in which a worktree or a shared clone has its commits. The reader finds them, and is started again.
  * @throws LabsError when it cannot be read, also when it keeps its reader busy for ever.
  */
-export async function readInSandbox(upload: Upload, sandbox: Sandbox): Promise<SubmissionFiles> {
+export async function readInSandbox(
+  upload: Upload,
+  sandbox: Sandbox,
+  repositories: readonly string[] = [],
+): Promise<SubmissionFiles> {
   const { path, clone } = upload;
   // A link in the place of `.git` could lead anywhere.
-  const git = clone === undefined ? [] : [join(clone, '.git')].filter((each) => lstatSync(each).isDirectory());
+  const git = clone === undefined ? [] : [join(clone, '.git')].filter((each) => !lstatSync(each).isSymbolicLink());
   const script = {
     name: 'sandboxed-reader.cjs',
     // The submission over the folder for temporary files: it may be in there.
     mounts: [
       { path: tmpdir(), as: 'empty' },
-      ...[path, ...git].map((each) => ({ path: each, as: 'readable' }) as const),
+      ...[path, ...git, ...repositories].map((each) => ({ path: each, as: 'readable' }) as const),
     ],
     environment: { TMPDIR: tmpdir() },
     // Base64 takes a third more, and names come on top.
     answerBytes: 2 * BYTES_MAX,
   } as const;
   try {
-    const { files, ...facts } = await askScript(sandbox, script, upload, answerSchema);
+    const { files, absentRepositories, ...facts } = await askScript(sandbox, script, upload, answerSchema);
+    const more = absentRepositories.filter((folder) => !repositories.includes(folder) && isRepository(folder));
+    if (more.length > 0 && repositories.length + more.length <= REPOSITORIES_MAX)
+      return await readInSandbox(upload, sandbox, [...repositories, ...more]);
     const contents = new Map(files.map(([name, base64]) => [name, Buffer.from(base64, 'base64')]));
     return { files: contents, digest: digestOf(contents), ...facts };
   } catch (error) {
@@ -59,6 +71,11 @@ export async function readInSandbox(upload: Upload, sandbox: Sandbox): Promise<S
       },
     );
   }
+}
+
+/** A student may have chosen the path, so it must lead to a folder of Git, and through no link. */
+function isRepository(folder: string): boolean {
+  return ['HEAD', 'objects', 'refs'].every((name) => existsSync(join(folder, name))) && realpathSync(folder) === folder;
 }
 
 /** Runs `unpackDownload` in the sandbox. @throws LabsError when the zip cannot be unpacked. */

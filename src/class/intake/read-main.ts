@@ -11,6 +11,7 @@ import { type Download, unpackDownload } from './unpack-download.ts';
 
 async function read(upload: Upload): Promise<ReadAnswer> {
   const scratch = mkdtempSync(join(tmpdir(), 'labs-unpacked-'));
+  const absentRepositories = new Set<string>();
   try {
     const {
       files,
@@ -20,7 +21,7 @@ async function read(upload: Upload): Promise<ReadAnswer> {
       absentCode,
       commit,
       testFiles,
-    } = await readUpload(upload, scratch);
+    } = await readUpload({ ...upload, onAbsentRepository: (folder) => absentRepositories.add(folder) }, scratch);
     return {
       files: [...files].map(([name, content]) => [name, content.toString('base64')]),
       leftOut,
@@ -29,6 +30,7 @@ async function read(upload: Upload): Promise<ReadAnswer> {
       handouts,
       absentCode,
       commit,
+      absentRepositories: [...absentRepositories],
     };
   } catch (error) {
     throw error instanceof LabsError ? error : unreadable(error);

@@ -20,7 +20,7 @@ export const NESTED_MAX = 3;
 /** A file in a package by which a hand-out in Go is known. */
 const IN_HAND_OUT = /^(src\/)?(raft1?|mr)\//;
 
-export interface Upload {
+export interface Upload extends Pick<Opened, 'clone' | 'onAbsentRepository'> {
   /** A folder or an archive. */
   path: string;
   /** Files by which a folder with code is known. */
@@ -29,8 +29,6 @@ export interface Upload {
   hasCanvasNumbers?: boolean;
   /** Present if the upload is laid over the staff's folder. */
   layout?: HandoutLayout | undefined;
-  /** The student's clone, if the upload is only a part of it. */
-  clone?: string | undefined;
 }
 
 /** Package → its folder in the hand-outs since 2025. Before, each folder was called like its package. */
@@ -89,7 +87,7 @@ function hasCode({ files }: SubmissionFiles, { signs, layout }: Pick<Upload, 'si
 
 /** @param absent collects the absent code of the upload and of its inner archives. */
 async function findCode(
-  { path, signs, hasCanvasNumbers, layout, clone }: Upload,
+  { path, signs, hasCanvasNumbers, layout, clone, onAbsentRepository }: Upload,
   scratch: string,
   { depth, absent }: { depth: number; absent: Set<string> },
 ): Promise<SubmissionFiles> {
@@ -98,7 +96,7 @@ async function findCode(
   if (kind === undefined) throw new LabsError('no-submission', `${path} is neither a folder nor an archive`);
   mkdirSync(scratch, { recursive: true });
   const { read, notUnpacked, opened: unpacked } = await readWithinLimits(kind, { path, signs, layout }, scratch);
-  const source = { ...unpacked, clone };
+  const source = { ...unpacked, clone, onAbsentRepository };
   for (const each of read.absentCode ?? []) absent.add(each);
   const all = hasCanvasNumbers ? { ...read, ...inOrder(withoutCanvasNumbers(read.files)) } : read;
   const leftOut = [...notUnpacked, ...all.leftOut];
@@ -154,12 +152,12 @@ async function findCode(
   }
   const [found] = opened.values();
   if (found === undefined && arranged !== undefined)
-    return { ...inOrder(arranged), leftOut: told(leftOut), isArranged: true, commit: findCommit(source, arranged) };
+    return { ...inOrder(arranged), leftOut: told(leftOut), isArranged: true, commit: findCommit(source, all.files) };
   const others = [...all.files.keys()].filter((name) => !opened.has(name));
   return {
     ...(found ?? all),
     // An archive that is committed to a clone has the time of the clone's commit.
-    commit: findCommit(source, all.files) ?? found?.commit,
+    commit: findCommit(source, new Map(archives.filter(([name]) => opened.has(name)))) ?? found?.commit,
     leftOut: told([
       ...(found?.leftOut ?? []),
       ...leftOut,

@@ -3,7 +3,8 @@ import { basename } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { archiveEnding, extractArchive } from './archive/extract-archive.ts';
 import type { ArchiveLimits } from './archive/safe-folder.ts';
-import { CommitTraces, type Opened } from './find-commit.ts';
+import type { Opened } from './find-commit.ts';
+import { keepGitFiles } from './git/keep-git-files.ts';
 import { BYTES_MAX, DEPTH_MAX, FILES_MAX, IGNORED_FOLDERS } from './submission-files.ts';
 import type { IsWanted } from './without-litter.ts';
 
@@ -42,17 +43,17 @@ const archive: SourceKind = {
   nameOf: (path) => basename(path).slice(0, -(archiveEnding(path) ?? '').length),
   async open(path, scratch, isWanted) {
     const links: string[] = [];
-    const traces = new CommitTraces();
+    const opened: Opened['archive'] = { path, gitFolder: `${scratch}-git`, label: undefined };
     const leftOut = await extractArchive(path, scratch, {
       ...ARCHIVE_LIMITS,
       ...(isWanted && { isWanted }),
       onLink: (link) => void links.push(link),
-      onIgnored: (name, entry) => traces.take(name, entry),
+      onIgnored: keepGitFiles(opened.gitFolder),
       onLabel: (label) => {
-        traces.label = label;
+        opened.label = label;
       },
     });
-    return { folder: scratch, leftOut, links, traces };
+    return { folder: scratch, leftOut, links, archive: opened };
   },
 };
 

@@ -69,21 +69,22 @@ function compareToday(
 /** The date inside a commit never becomes the time of submission, because its author chooses it. It only raises doubts. */
 function compare(commit: Commit | undefined, attempts: readonly Attempt[], policy: LatePolicy | null): Comparison {
   const inOrder = attempts.toSorted((a, b) => compareTimes(a.time, b.time, policy) || 0);
-  const first = known(inOrder[0], 'first attempt');
   const last = known(inOrder.at(-1), 'last attempt');
-  if (commit === undefined)
-    return { dating: { status: 'unchecked', ...(first !== last && { otherTime: first.time }) } };
-  const { hash, timeMs, isChanged } = commit;
-  if (hash === '' || isChanged) return { dating: { status: 'unlisted' } };
+  if (commit === undefined || commit.hash === '' || commit.isChanged) return { dating: { status: 'unlisted' } };
+  const commits = [commit, ...(commit.sameCode ?? [])];
   const isOwn = ({ hash: listed, time }: Attempt): boolean =>
-    listed === undefined
-      ? timeMs !== undefined && compareTimes(time, timeMs, policy) === 0
-      : hash.startsWith(listed) || listed.startsWith(hash);
-  // A commit that is submitted again was already there the first time.
+    commits.some(({ hash, timeMs }) =>
+      listed === undefined
+        ? timeMs !== undefined && compareTimes(time, timeMs, policy) === 0
+        : hash.startsWith(listed) || listed.startsWith(hash),
+    );
+  // Code that is submitted again was already there the first time.
   const own = inOrder.find(isOwn);
   if (own !== undefined)
     return { dating: { status: 'listed', ...(!isOwn(last) && { otherTime: last.time }) }, time: own.time };
-  const isNewer = timeMs !== undefined && compareTimes(timeMs - CLOCK_ERROR_MS, last.time, policy) > 0;
-  if (last.hash !== undefined || isNewer) return { dating: { status: 'unlisted' } };
-  return { dating: { status: 'unchecked', ...(timeMs !== undefined && { otherTime: timeMs }) } };
+  const otherTime = commits
+    .flatMap(({ timeMs }) => timeMs ?? [])
+    .find((timeMs) => !(compareTimes(timeMs - CLOCK_ERROR_MS, last.time, policy) > 0));
+  if (last.hash !== undefined || otherTime === undefined) return { dating: { status: 'unlisted' } };
+  return { dating: { status: 'unchecked', otherTime } };
 }

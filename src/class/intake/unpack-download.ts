@@ -2,8 +2,8 @@ import { basename } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { EntryRefused } from './archive/archive-entry.ts';
 import { readZip } from './archive/read-zip.ts';
-import { type ArchiveLimits, SafeFolder } from './archive/safe-folder.ts';
-import { isRef } from './find-commit.ts';
+import { SafeFolder } from './archive/safe-folder.ts';
+import { keepGitFiles } from './git/keep-git-files.ts';
 import { platformName, studentsAmong } from './platform-name.ts';
 import { ARCHIVE_LIMITS } from './source-kinds.ts';
 
@@ -23,12 +23,6 @@ export type Unpacked = { problems: [string, string][] } | { tops: string[] };
 export const UPLOAD_BYTES_MAX = 200_000_000;
 const DOWNLOAD_BYTES_MAX = 20_000_000_000;
 const LIMITS = { ...ARCHIVE_LIMITS, fileBytes: UPLOAD_BYTES_MAX, totalBytes: UPLOAD_BYTES_MAX };
-/** A zip of clones keeps the few files of each `.git` that name its commit. */
-const OF_CLONES: ArchiveLimits = {
-  ...LIMITS,
-  ignoredFolders: new Set([...LIMITS.ignoredFolders].filter((name) => name !== '.git')),
-  isWanted: (path) => isRef(path) || !path.split('/').includes('.git'),
-};
 
 /**
  * Unpacks the zip in which a platform hands over a class. Each name at its top has limits of its own, so that one
@@ -44,7 +38,7 @@ export async function unpackDownload({ path, into, studentsMin }: Download): Pro
   const prefix = isWrapped ? `${only}/` : '';
   const tops = topsOf(names.map((name) => name.slice(prefix.length)));
   if (studentsAmong(tops) < studentsMin) return { tops };
-  const folders = new Map(tops.map((top) => [top, new SafeFolder(into, studentsMin === 0 ? OF_CLONES : LIMITS)]));
+  const folders = new Map(tops.map((top) => [top, new SafeFolder(into, { ...LIMITS, onIgnored: keepGitFiles(into) })]));
   const problems = new Map<string, string>();
   await readZip(
     path,

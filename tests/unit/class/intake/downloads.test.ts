@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type CollectOptions, collectClass } from '../../../../src/class/intake/collect-class.ts';
@@ -5,6 +6,7 @@ import { platformName } from '../../../../src/class/intake/platform-name.ts';
 import { readRoster } from '../../../../src/class/people/roster.ts';
 import { findIsolation } from '../../../../src/execution/isolation.ts';
 import { folderWith } from '../../../cli/labs.ts';
+import { commit, git } from '../../../clones.ts';
 import { type Files, writeFiles } from '../../../hand-ins.ts';
 
 const { sandbox } = findIsolation({ limits: { memoryMb: 128, stepCpuMs: 2_000, cpuS: 20 }, isStrict: false }).isolation;
@@ -123,22 +125,30 @@ test.each<[string, Files, string[], string]>([
   expect(entries.map(({ id, digest, question }) => `${id}:${question ? '?' : digest}`).join(' ')).toBe(expected);
 });
 
+const DATE = '2026-10-01T12:00:00Z';
+
 test('a zip of clones keeps their commits', async () => {
-  const hash = 'a1'.repeat(20);
-  const clone = {
-    'ann/raft.ts': CODE['raft.ts'],
-    'ann/.git/HEAD': 'ref: refs/heads/main',
-    'ann/.git/refs/heads/main': hash,
-  };
+  const folder = folderWith({});
+  const hash = commit(join(folder, 'ann'), CODE, DATE);
+  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) =>
+    statSync(join(folder, path)).isFile(),
+  );
+  const clone = Object.fromEntries(paths.map((path) => [path, readFileSync(join(folder, path))]));
   const { entries } = await collectClass(optionsFor({ 'a.zip': { ...clone, ...named('bob') } }, ['id\nann\nbob']));
-  expect(entries.map(({ commit }) => commit)).toEqual([{ hash }, undefined]);
+  expect(entries.map(({ commit }) => commit)).toEqual([{ hash, timeMs: Date.parse(DATE) }, undefined]);
 });
 
-test('a folder inside a clone has the clone’s commit', async () => {
-  const hash = 'a1'.repeat(20);
-  const folder = folderWith({ 'ann/lab/raft.ts': CODE['raft.ts'], 'ann/.git/HEAD': hash });
-  const { entries } = await collectClass({ ...optionsFor({}, [`id,path\nann,${folder}/ann/lab`]), paths: [] });
-  expect(entries.map(({ commit }) => commit)).toEqual([{ hash }]);
+test.each([
+  ['a folder inside a clone', [], 'origin/lab'],
+  ['a worktree', ['worktree', 'add', '../ann'], 'ann'],
+  ['a folder inside a worktree', ['worktree', 'add', '../ann'], 'ann/lab'],
+  ['a shared clone', ['clone', '--shared', '.', '../ann'], 'ann'],
+])('the sandbox finds the commit of %s', async (_, words, path) => {
+  const folder = folderWith({});
+  const hash = commit(join(folder, 'origin'), { 'lab/raft.ts': CODE['raft.ts'] }, DATE);
+  if (words.length > 0) git(join(folder, 'origin'), words);
+  const { entries } = await collectClass({ ...optionsFor({}, [`id,path\nann,${folder}/${path}`]), paths: [] });
+  expect(entries.map(({ commit }) => commit)).toEqual([{ hash, timeMs: Date.parse(DATE) }]);
 });
 
 test.each([

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, renameSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { GitStore } from '../../../../src/class/intake/git-store.ts';
+import { GitStore } from '../../../../src/class/intake/git/git-store.ts';
 import { readUpload } from '../../../../src/class/intake/read-upload.ts';
 import type { Commit } from '../../../../src/class/record/journal-record.ts';
 import { SIGNS } from '../../../../src/submission/find-submission.ts';
@@ -15,6 +15,16 @@ const CODE = 'export function makeRaft() {}\n';
 
 async function commitOf(path: string): Promise<Commit | undefined> {
   return (await readUpload({ path, signs: SIGNS }, join(folderWith({}), 'scratch'))).commit;
+}
+
+function made(clone: string, words: readonly string[]): { path: string } {
+  git(clone, words);
+  return { path: join(clone, '../other') };
+}
+
+function packed(clone: string): { path: string } {
+  execFileSync('tar', ['-cf', 'a.tar', 'clone'], { cwd: join(clone, '..') });
+  return { path: join(clone, '../a.tar') };
 }
 
 /** Each case changes a clone with two commits, and may return another path to read. */
@@ -52,7 +62,23 @@ test.each<[string, (clone: string) => unknown, string]>([
     (clone) => void writeFiles(clone, { '.git/refs/heads/main': 'ref: refs/heads/main' }),
     'unreadable',
   ],
-  ['lost objects', (clone) => rmSync(join(clone, '.git/objects'), { recursive: true }), 'second'],
+  ['lost objects', (clone) => rmSync(join(clone, '.git/objects'), { recursive: true }), 'unreadable'],
+  [
+    'another commit under the name of the first',
+    (clone) => {
+      const [first = '', second = ''] = git(clone, ['rev-parse', 'HEAD~', 'HEAD']).split('\n');
+      const fileOf = (hash: string) => join(clone, '.git/objects', hash.slice(0, 2), hash.slice(2));
+      renameSync(fileOf(second), fileOf(first));
+      writeFileSync(join(clone, '.git/HEAD'), first);
+    },
+    'unreadable',
+  ],
+  ['a new JavaScript file', (clone) => void writeFiles(clone, { 'log.js': '1' }), 'second dated changed'],
+  ['compiled output that nothing imports', (clone) => void writeFiles(clone, { 'raft.js': '1' }), 'second dated'],
+  ['new settings', (clone) => void writeFiles(clone, { 'tsconfig.json': '{}' }), 'second dated changed'],
+  ['a worktree', (clone) => made(clone, ['worktree', 'add', '-b', 'due', '../other', 'HEAD~']), 'first dated'],
+  ['a shared clone', (clone) => made(clone, ['clone', '--shared', '.', '../other']), 'second dated'],
+  ['a shallow clone', (clone) => made(clone, ['clone', '--depth=1', `file://${clone}`, '../other']), 'second dated'],
   ['no .git', (clone) => rmSync(join(clone, '.git'), { recursive: true }), 'none'],
   ['a folder around the clone', (clone) => ({ path: join(clone, '..') }), 'second dated'],
   ...['zip', 'tar.gz'].map((format): [string, (clone: string) => unknown, string] => [
@@ -63,15 +89,9 @@ test.each<[string, (clone: string) => unknown, string]>([
     },
     'first dated',
   ]),
-  [
-    'an archive of the clone',
-    (clone) => {
-      git(clone, ['pack-refs', '--all']);
-      execFileSync('tar', ['-cf', 'a.tar', 'clone'], { cwd: join(clone, '..') });
-      return { path: join(clone, '../a.tar') };
-    },
-    'second',
-  ],
+  ['an archive of the clone', (clone) => packed(clone), 'second dated'],
+  ['an archive of a packed clone', (clone) => [git(clone, ['gc']), packed(clone)][1], 'second dated'],
+  ['an archive of a changed clone', (clone) => packed(writeFiles(clone, { 'raft.ts': CODE })), 'second dated changed'],
   [
     'an unpacked archive of GitHub',
     (clone) => {
@@ -99,6 +119,46 @@ test.each<[string, (clone: string) => unknown, string]>([
   );
 });
 
+test.each<[string, Record<string, string>, boolean]>([
+  ['a README', { 'README.md': '# Mine' }, true],
+  ['the files of the platform', { '.github/workflows/grade.yml': 'on: push', '.classroom50.yaml': 'a: 1' }, true],
+  ['a source file', { 'raft.ts': `${CODE}// 2\n` }, false],
+  ['a source file in a new folder', { 'a/b/log.ts': '' }, false],
+  ['an imported file', { 'times.json': '2' }, false],
+  ['an embedded file', { 'data/a.txt': '2' }, false],
+  ['the settings', { 'package.json': '{}' }, false],
+])('a commit of %s keeps the code of its parent only if no build reads it', async (_, files, isSame) => {
+  const clone = join(folderWith({}), 'clone');
+  const code = { 'raft.ts': CODE, 'a.ts': "import './times.json';", 'times.json': '1', 'a.go': '//go:embed data\n' };
+  const first = commit(clone, code, FIRST);
+  commit(clone, files, SECOND);
+  expect((await commitOf(clone))?.sameCode).toEqual(isSame ? [{ hash: first, timeMs: Date.parse(FIRST) }] : undefined);
+});
+
+test.each<[string, Record<string, string>, true | undefined]>([
+  ['nothing', {}, undefined],
+  ['a file beside it', { 'raft.ts': `${CODE}// 2\n` }, true],
+  ['a file in it', { 'log/log.ts': '// 2' }, true],
+])('a clone with a submodule is compared with its commit after a change of %s', async (_, files, isChanged) => {
+  const clone = join(folderWith({}), 'clone');
+  commit(join(clone, '../log'), { 'log.ts': '// 1' });
+  commit(clone, { 'raft.ts': CODE });
+  git(clone, ['-c', 'protocol.file.allow=always', 'submodule', 'add', '../log']);
+  const hash = commit(clone, {}, FIRST);
+  writeFiles(clone, files);
+  for (const path of [clone, packed(clone).path])
+    expect(await commitOf(path)).toEqual({ hash, timeMs: Date.parse(FIRST), isChanged });
+});
+
+test('an archive in a clone is compared with the commit', async () => {
+  const archiveOf = (text: string) =>
+    readFileSync(packed(writeFiles(join(folderWith({}), 'clone'), { 'raft.ts': text })).path);
+  const clone = join(folderWith({}), 'clone');
+  commit(clone, { 'a.tar': archiveOf(CODE) });
+  expect(await commitOf(clone)).toEqual({ hash: git(clone, ['rev-parse', 'HEAD']), timeMs: Date.parse(FIRST) });
+  expect(await commitOf(writeFiles(clone, { 'a.tar': archiveOf(`${CODE}// 2`) }))).toMatchObject({ isChanged: true });
+});
+
 test.each([
   ['sha1', 'true'],
   ['sha256', 'false'],
@@ -111,6 +171,21 @@ test.each([
   git(clone, ['-c', `repack.useDeltaBaseOffset=${byOffset}`, 'repack', '-adf']);
   const blobs = [0, 1, 2, 3].map((back) => git(clone, ['rev-parse', `HEAD~${back}:a.txt`]));
   const store = new GitStore(join(clone, '.git'));
-  for (const hash of [git(clone, ['rev-parse', 'HEAD']), ...blobs])
-    expect(store.object(hash).toString().trim()).toBe(git(clone, ['cat-file', '-p', hash]));
+  const head = git(clone, ['rev-parse', 'HEAD']);
+  for (const hash of [head, ...blobs]) {
+    const content = store.object(hash, hash === head ? 'commit' : 'blob');
+    expect(content.toString().trim()).toBe(git(clone, ['cat-file', '-p', hash]));
+  }
+});
+
+test('HEAD is read from a reftable', () => {
+  // Git 2.56 has written it, for a repository with the branches `main` and `main2`.
+  const table =
+    'UkVGVAEAEAAAAAAAAAAAAQAAAAAAAAADcgAAeQAjSEVBRAAPcmVmcy9oZWFkcy9tYWluAHlyZWZzL2hlYWRzL21haW4BD76Ah+JD7ZVu78WlIpU9+avp8pMPCTICD76Ah+JD7ZVu78WlIpU9+avp8pMAABwAADMAAlJFRlQBABAAAAAAAAAAAAEAAAAAAAAAAwAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAC94dCJ';
+  const folder = writeFiles(folderWith({}), {
+    HEAD: 'ref: refs/heads/.invalid',
+    'reftable/tables.list': 'a.ref\n',
+    'reftable/a.ref': Buffer.from(table, 'base64'),
+  });
+  expect(new GitStore(folder).head()).toBe('0fbe8087e243ed956eefc5a522953df9abe9f293');
 });

@@ -1,19 +1,36 @@
+import { createHash } from 'node:crypto';
 import { deflateSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import type { Files } from '../../../hand-ins.ts';
 import { due, PaperTerm, type Start, times } from './paper-term.ts';
 
-/** A punctual commit, one that is two days late, and one that no table has. */
-const [A, B, C] = ['a1', 'b2', 'c3'].map((pair) => pair.repeat(20)) as [string, string, string];
 const [IN_TIME, LATE] = ['2026-10-01T20:00:00Z', '2026-10-03T20:00:00Z'];
 
+/** Path in `.git` → content, for all commits below. */
+const OBJECTS: Record<string, Buffer> = {};
+
+function stored(type: string, content: string): string {
+  const object = `${type} ${content.length}\0${content}`;
+  const hash = createHash('sha1').update(object).digest('hex');
+  OBJECTS[`objects/${hash.slice(0, 2)}/${hash.slice(2)}`] = deflateSync(object);
+  return hash;
+}
+
+/** A commit without files. So it has the same code as its parent. */
+function dated(date: string, parent?: string): string {
+  const header = `tree ${stored('tree', '')}\n${parent ? `parent ${parent}\n` : ''}`;
+  return stored('commit', `${header}committer test <test> ${Date.parse(date) / 1_000} +0000\n`);
+}
+
+/** A punctual commit, one that is two days late, and one that no table has. */
+const [A, B, C] = [dated(IN_TIME), dated(LATE), dated('2026-10-02T00:00:00Z')];
+
 /** A clone whose code earns all 4 points. */
-function clone(hash: string, date?: string, name = 'ds-lab-ann'): Files {
-  const object = `commit 0\0tree 0\ncommitter test <test> ${Date.parse(date ?? '') / 1_000} +0000\n`;
+function clone(hash: string, name = 'ds-lab-ann'): Files {
   return {
     [`${name}/raft.ts`]: `good ${hash}`,
     [`${name}/.git/HEAD`]: hash || 'ref: refs/heads/main',
-    ...(date && { [`${name}/.git/objects/${hash.slice(0, 2)}/${hash.slice(2)}`]: deflateSync(object) }),
+    ...Object.fromEntries(Object.entries(OBJECTS).map(([path, content]) => [`${name}/.git/${path}`, content])),
   };
 }
 
@@ -43,17 +60,20 @@ test.each<[string, Files, string, string]>([
   ['the newest commit', clone(B), BOTH, '2'],
   ['an older commit', clone(A), BOTH, '4!'],
   ['a commit that the table lacks', clone(B), scores(row(A, IN_TIME)), '?'],
-  ['a commit that the table lacks, with a forged date', clone(B, IN_TIME), scores(row(A, IN_TIME)), '?'],
+  [
+    'a commit that the table lacks, with a forged date',
+    clone(dated('2026-10-01T19:00:00Z')),
+    scores(row(A, IN_TIME)),
+    '?',
+  ],
+  ['a late commit that changes no code', clone(dated(LATE, A)), scores(row(A, IN_TIME)), '4'],
+  ['a commit that changes no code after a late one', clone(dated(IN_TIME, B)), BOTH, '2'],
+  ['a listed commit that cannot be read', clone('a1'.repeat(20)), scores(row('a1'.repeat(20), IN_TIME)), '?'],
   ['a commit that was submitted twice', clone(A), scores(row(A, LATE), row(A, IN_TIME)), '4'],
   ['a commit that only a tag names', clone(A), scores(`ann,${LATE},${tag(B)},`, `ann,${IN_TIME},${tag(A)},`), '4!'],
   ['a tag that names another commit than its link', clone(B), scores(`ann,${IN_TIME},${tag(B)},${link(A)}`), '?'],
   ['a tag of the student’s own', clone(A), scores(`ann,${IN_TIME},submit/final,${link(A.toUpperCase())}`), '4'],
-  [
-    'a row without a commit, which has its date',
-    clone(A, IN_TIME),
-    scores(row(B, LATE), `ann,${IN_TIME},submit/x,`),
-    '4!',
-  ],
+  ['a row without a commit, which has its date', clone(A), scores(row(B, LATE), `ann,${IN_TIME},submit/x,`), '4!'],
   [
     'a commit that was punctual only in the student’s earlier group',
     clone(A),
@@ -66,32 +86,33 @@ test.each<[string, Files, string, string]>([
   ['a clone without a commit', clone(''), BOTH, '?'],
   [
     'an abbreviated commit in a folder’s name',
-    { 'ann/org-ds-lab-ann-a1a1a1a/a': '', 'ann/raft.ts': 'good' },
+    { [`ann/org-ds-lab-ann-${A.slice(0, 7)}/a`]: '', 'ann/raft.ts': 'good' },
     BOTH,
     '4!',
   ],
-  ['plain files and one row', PLAIN, scores(row(B, LATE)), '2!'],
-  ['plain files and rows that cost the same', PLAIN, scores(row(B, IN_TIME), row(A, '2026-09-30T20:00:00Z')), '4!'],
+  ['plain files and one row', PLAIN, scores(row(B, LATE)), '?'],
+  ['plain files and rows that cost the same', PLAIN, scores(row(B, IN_TIME), row(A, '2026-09-30T20:00:00Z')), '?'],
   ['plain files and rows that do not', PLAIN, BOTH, '?'],
   [
     'an account that looks like a commit',
     { 'ds-lab-abc1234/raft.ts': 'good' },
-    scores(`abc1234,${LATE},${tag(B)},`),
-    '2!',
+    scores(`abc1234,${LATE},${tag('abc1234')},`),
+    '?',
   ],
   [
     'an account that ends like a commit, and its partner',
     { 'ds-lab-joe-ab12345/raft.ts': 'good' },
-    scores(...['joe-ab12345', 'ann'].map((user) => `${user},${LATE},,${link(B, 'ds-lab-joe-ab12345')}`)),
-    '2,2!',
+    scores(...['joe-ab12345', 'ann'].map((user) => `${user},${LATE},,${link('ab12345', 'ds-lab-joe-ab12345')}`)),
+    '?,?',
   ],
-  ['GitHub Classroom and a punctual push', clone(A, '2026-09-30T20:00:00Z'), grades(IN_TIME), '4'],
-  ['GitHub Classroom and a clock that is ahead', clone(A, '2026-10-01T20:03:00Z'), grades(IN_TIME), '4'],
-  ['GitHub Classroom and a late push', clone(B, '2026-10-03T19:00:00Z'), grades(LATE), '2'],
-  ['GitHub Classroom and a newer clone', clone(B, LATE), grades(IN_TIME), '?'],
-  ['GitHub Classroom and an older clone', clone(A, IN_TIME), grades(LATE), '?'],
-  ['GitHub Classroom and a clone without a date, as in a zip', clone(B), grades(IN_TIME), '4!'],
-  ['GitHub Classroom and plain files', PLAIN, grades(LATE), '2!'],
+  ['GitHub Classroom and a punctual push', clone(dated('2026-09-30T20:00:00Z')), grades(IN_TIME), '4'],
+  ['GitHub Classroom and a clock that is ahead', clone(dated('2026-10-01T20:03:00Z')), grades(IN_TIME), '4'],
+  ['GitHub Classroom and a late push', clone(dated('2026-10-03T19:00:00Z')), grades(LATE), '2'],
+  ['GitHub Classroom and a newer clone', clone(B), grades(IN_TIME), '?'],
+  ['GitHub Classroom and an older clone', clone(A), grades(LATE), '?'],
+  ['GitHub Classroom and a later commit that changes no code', clone(dated(LATE, A)), grades(IN_TIME), '4'],
+  ['GitHub Classroom and a commit that cannot be read', clone('b2'.repeat(20)), grades(IN_TIME), '?'],
+  ['GitHub Classroom and plain files', PLAIN, grades(LATE), '?'],
 ])('a time belongs to a commit: %s', async (_, files, roster, marks) => {
   expect(await marksAfter({ files, rosters: [roster] })).toBe(marks);
 });
@@ -109,31 +130,30 @@ test.each([
 test.each<[string, Files, string, string]>([
   ['a part of a clone with a late repair', clone(B), 'ann,in/ds-lab-ann/lab', '?'],
   ['a part of a punctual clone', clone(A), 'ann,in/ds-lab-ann/lab', '4'],
-  ['a part of the staff’s repository', clone(B), 'ann,in/ds-lab-ann/lab\nbob,in/ds-lab-ann/bob', '4,4!'],
+  ['a part of the staff’s repository', clone(B), 'ann,in/ds-lab-ann/lab\nbob,in/ds-lab-ann/bob', '?,4'],
 ])('a roster’s path leads to %s', async (_, repository, paths, marks) => {
   const files = { ...repository, 'ds-lab-ann/lab/raft.ts': 'good', 'ds-lab-ann/bob/raft.ts': 'good, too' };
   const term = new PaperTerm(due('2026-10-01'));
   await term.grade('lab', { files, rosters: [`github,path\n${paths}`, scores(row(A, IN_TIME))] });
-  const isUnchecked = term.warnings.some((warning) => warning.includes('could not be checked'));
-  expect(Object.values(term.marks('lab')).join() + (isUnchecked ? '!' : '')).toBe(marks);
+  expect(Object.values(term.marks('lab')).join()).toBe(marks);
 });
 
 test('all members of a group get the time of their clone’s commit', async () => {
   const rows = ['ann', 'bob'].flatMap((user) => [`${user},${IN_TIME},,${link(A, 'ds-lab-group-1')}`]);
-  const start = (hash: string) => ({ files: clone(hash, undefined, 'ds-lab-group-1'), rosters: [scores(...rows)] });
+  const start = (hash: string) => ({ files: clone(hash, 'ds-lab-group-1'), rosters: [scores(...rows)] });
   expect(await marksAfter(start(A), start(B))).toBe('4,4 ?,?');
 });
 
 describe('in a run that goes on', () => {
   const OLD = scores(row(A, IN_TIME));
   const unlisted = { files: clone(B), rosters: [OLD] };
-  const doubtful = { files: clone(A, IN_TIME), rosters: [grades(LATE)] };
+  const doubtful = { files: clone(A), rosters: [grades(LATE)] };
   const answer = (time: string) => ({ rosters: [times(`ann,${time}`)] });
 
   test.each<[string, Start[], string]>([
     ['a later table dates the commit', [unlisted, {}, { rosters: [BOTH] }], '? ? 2'],
     ['an older table changes nothing', [{ files: clone(B), rosters: [BOTH] }, { rosters: [OLD] }], '2 2'],
-    ['the table may come after the clones', [{ files: clone(A, undefined, 'ann') }, { rosters: [BOTH] }], '4! 4!'],
+    ['the table may come after the clones', [{ files: clone(A, 'ann') }, { rosters: [BOTH] }], '4! 4!'],
     ['a listed commit is checked out', [unlisted, { files: clone(A), rosters: [OLD] }], '? 4'],
     [
       'the staff goes back to the punctual commit',
@@ -169,7 +189,7 @@ test('a review names the commit and the remedy', async () => {
     [clone(C), BOTH],
     [clone(''), BOTH],
     [PLAIN, BOTH],
-    [clone(A, IN_TIME), grades(LATE)],
+    [clone(A), grades(LATE)],
   ] as const) {
     const term = new PaperTerm(due('2026-10-01'));
     await term.grade('lab', { files, rosters: [roster] });
@@ -177,10 +197,10 @@ test('a review names the commit and the remedy', async () => {
   }
   expect(questions).toMatchInlineSnapshot(`
     [
-      "the platform’s table has no time for the graded commit c3c3c3c: download the table and the code again, check out a commit that the table has, or set its submitted_at in a roster",
-      "the clone has no commit that can be read, so the platform’s table cannot date it: check out a commit that the table has, or set its submitted_at in a roster",
-      "the platform’s table has submissions from 2026-10-01T20:00:00.000Z to 2026-10-03T20:00:00.000Z, and the code does not show which commit it is: grade the clone, or set its submitted_at in a roster",
-      "the graded commit a1a1a1a is dated 2026-10-01T20:00:00.000Z, but the platform’s table has 2026-10-03T20:00:00.000Z, which may be the time of another commit: update the clone, or set its submitted_at in a roster",
+      "the platform’s table has no time for the graded commit 8460682: download the table and the code again, check out a commit that the table has, or set its submitted_at in a roster",
+      "the clone has no commit that can be read, so the platform’s table cannot date it: clone the repository again, or set its submitted_at in a roster",
+      "the code does not show which commit it is, so the platform’s table cannot date it: grade the clone, or set its submitted_at in a roster",
+      "the graded commit c9abc86 is dated 2026-10-01T20:00:00.000Z, but the platform’s table has 2026-10-03T20:00:00.000Z, which may be the time of another commit: update the clone, or set its submitted_at in a roster",
     ]
   `);
 });

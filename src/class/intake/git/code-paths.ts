@@ -1,0 +1,53 @@
+import { posix } from 'node:path';
+import { matchesGlobs } from '../../../base/globs.ts';
+import { archiveEnding } from '../archive/extract-archive.ts';
+
+/** Grading never runs a student's copy of a Go test. */
+const SOURCE = /(?<!_test)\.go$|(?<!\.d)\.[cm]?tsx?$|\.([cm]?jsx?|[sSch]|syso)$/;
+const SETTINGS = /(^|\/)(go\.(mod|work)|(package|[jt]sconfig[^/]*|grading\.config)\.json)$/;
+const OUTPUT_FOLDER = /(?:^|\/)(out|dist|build|coverage)\//;
+const PATH_CHARS_MAX = 400;
+
+/** Tells which files can change what a submission does. In doubt, a file can. */
+export class CodePaths {
+  readonly #files: ReadonlyMap<string, Buffer>;
+  readonly #hasSources: boolean;
+  readonly #hasTypeScript: boolean;
+  /** The names in all paths that the code has in quotes. */
+  readonly #mentioned: Set<string>;
+  readonly #embedded: string[];
+
+  constructor(files: ReadonlyMap<string, Buffer>) {
+    const sources = [...files.keys()].filter((path) => SOURCE.test(path));
+    const texts = [...sources, 'grading.config.json'].map((path) => files.get(path)?.toString() ?? '');
+    this.#files = files;
+    this.#hasSources = sources.length > 0;
+    this.#hasTypeScript = sources.some((path) => path.endsWith('ts'));
+    this.#mentioned = new Set(
+      texts
+        .flatMap((text) => text.split(/['"`]/))
+        .filter((piece) => piece.length <= PATH_CHARS_MAX && /[./]/.test(piece))
+        .flatMap((piece) => piece.split('/')),
+    );
+    this.#embedded = texts
+      .flatMap((text) => text.match(/(?<=\/\/go:embed[ \t]).*/g) ?? [])
+      .flatMap((line) => line.match(/[^\s"`]+/g) ?? [])
+      .flatMap((pattern) => ['', '/**'].map((below) => `**/${pattern.replace(/^all:/, '')}${below}`));
+  }
+
+  has(path: string): boolean {
+    if (SOURCE.test(path) || SETTINGS.test(path)) return true;
+    // An archive beside the code is not opened.
+    if (archiveEnding(path) !== undefined) return !this.#hasSources;
+    const names = [posix.basename(path), posix.basename(path, '.json')];
+    return names.some((name) => this.#mentioned.has(name)) || matchesGlobs(this.#embedded, path);
+  }
+
+  /** True for a compiler's output that no import leads to. */
+  isCompiled(path: string): boolean {
+    if (!this.#hasTypeScript || !/\.[cm]?js$/.test(path)) return false;
+    const folder = OUTPUT_FOLDER.exec(path)?.[1];
+    if (folder !== undefined) return !this.#mentioned.has(folder);
+    return this.#files.has(path.replace(/js$/, 'ts')) && !this.#mentioned.has(posix.basename(path));
+  }
+}
