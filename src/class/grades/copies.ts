@@ -1,4 +1,4 @@
-import { groupBy, groupsOf } from '../../base/group-by.ts';
+import { groupBy, groupsOf, uniqueBy } from '../../base/group-by.ts';
 import type { TestReport } from '../../report/document.ts';
 import { isAtLimitOfMachine } from '../../verdict/repeats.ts';
 import type { ClassResults } from '../record/class-results.ts';
@@ -12,6 +12,8 @@ import { isUnfinished } from './is-unfinished.ts';
 export interface Graded {
   entry: ClassEntry;
   grade: SubmissionGrade;
+  /** True if the student has handed in other code since. */
+  isReplaced?: boolean;
 }
 
 /** The results of a class, and what is needed to look them up. */
@@ -25,7 +27,8 @@ type Run = Pick<TestReport, 'id' | 'seed' | 'status' | 'digest'>;
 
 /** The other submissions that resemble one. Only the first are named, so that a large class takes linear time. */
 export interface Others {
-  firstIds: string[];
+  own: Graded;
+  first: Graded[];
   count: number;
 }
 
@@ -48,19 +51,18 @@ const PASSED_SHARE_MIN = 1 / 3;
 
 const NAMED_MAX = 5;
 
-/** Id → the submissions of other students and teams that have the same files. Stubs, and code that passes no test, are left out. */
-export function withSameFiles(submissions: readonly Graded[], spec: GradeSpec): Map<string, Others> {
+/** Id → the submissions of other students and teams whose built files are the same. Stubs, and code that passes no test, are left out. */
+export function withSameFiles(submissions: readonly Graded[], spec: GradeSpec): Map<string, Others[]> {
   const isStarterCode = ({ entry: { stubs = [], changedFiles }, grade }: Graded): boolean =>
     (changedFiles?.length === 0 && grade.untouched !== undefined) ||
     !grade.tests.some(({ id, passed }) => passed > 0 && !stubs.includes(testOfSpec(spec, id).entry.name));
-  return othersAmong(
-    groupsOf(
-      submissions.filter((each) => !isStarterCode(each)),
-      ({ grade }) => grade.digest,
-    ),
-    submissions,
-    ({ grade }) => grade.id,
-  );
+  // After a regrade, replaced code has no results of its own.
+  const sets = groupsOf(submissions, codeOf).filter((members) => !members.every(isStarterCode));
+  return othersAmong(sets, submissions, ({ grade }) => grade.id);
+}
+
+function codeOf({ entry }: Graded): string {
+  return entry.codeDigest ?? entry.digest;
 }
 
 /**
@@ -70,7 +72,7 @@ export function withSameFiles(submissions: readonly Graded[], spec: GradeSpec): 
  * All graded parts have to agree, and each must have been begun. Two students who build on the staff's Raft, or on the
  * staff's leader election, agree in the parts that they were given.
  */
-export function withSameRuns(submissions: readonly Graded[], recorded: Recorded): Map<string, Others> {
+export function withSameRuns(submissions: readonly Graded[], recorded: Recorded): Map<string, Others[]> {
   // A handout's test may be so lax that any code runs alike, so there only the ports tell.
   const isTelling = ({ id, status }: Run): boolean => {
     const { entry, original } = testOfSpec(recorded.spec, id);
@@ -84,7 +86,7 @@ export function withSameRuns(submissions: readonly Graded[], recorded: Recorded)
     sha256(JSON.stringify(runs.map(({ id, seed, digest }) => [id, seed, digest]))),
   );
   const begun = alike.filter((members) => members.every(({ grade }) => grade.untouched === undefined));
-  return othersAmong(begun, submissions, ({ grade }) => grade.digest);
+  return othersAmong(begun, submissions, codeOf);
 }
 
 /**
@@ -110,7 +112,7 @@ function hasBegunEachPart({ report }: SubmissionGrade): boolean {
 }
 
 /**
- * Id → the other members of its set. A group whose members are all in one set is a team that has worked together, and its
+ * Id → the other members of each of its sets. A group whose members are all in one set is a team that has worked together, and its
  * members are not named to each other. A tutorial group has members in other sets, too.
  *
  * @param ownKeyOf members with the same key are not named to each other either.
@@ -119,21 +121,26 @@ function othersAmong(
   sets: readonly (readonly Graded[])[],
   submissions: readonly Graded[],
   ownKeyOf: (member: Graded) => string,
-): Map<string, Others> {
+): Map<string, Others[]> {
   const groups = groupBy(
-    submissions.filter(({ grade }) => grade.digest !== ''),
+    submissions.filter(({ grade, isReplaced }) => grade.digest !== '' && !isReplaced),
     groupOf,
   );
-  const others = new Map<string, Others>();
-  for (const members of sets) {
+  const others = new Map<string, Others[]>();
+  for (const set of sets) {
+    const members = uniqueBy(set, ({ grade }) => grade.id);
     const here = groupBy(members, groupOf);
     const isTeam = (group: string): boolean => group !== '' && here.get(group)?.length === groups.get(group)?.length;
     const keyOf = (member: Graded): string => (isTeam(groupOf(member)) ? `team ${groupOf(member)}` : ownKeyOf(member));
     for (const [key, own] of groupBy(members, keyOf)) {
       if (own.length === members.length) continue;
-      const first = members.slice(0, own.length + NAMED_MAX).filter((member) => keyOf(member) !== key);
-      const firstIds = first.slice(0, NAMED_MAX).map(({ grade }) => grade.id);
-      for (const { grade } of own) others.set(grade.id, { firstIds, count: members.length - own.length });
+      const first = members
+        .slice(0, own.length + NAMED_MAX)
+        .filter((member) => keyOf(member) !== key)
+        .slice(0, NAMED_MAX);
+      const count = members.length - own.length;
+      for (const each of own)
+        others.set(each.grade.id, [...(others.get(each.grade.id) ?? []), { own: each, first, count }]);
     }
   }
   return others;

@@ -4,6 +4,7 @@ import { isDecided, roundPoints, VERDICTS } from '../../verdict/points.ts';
 import { passesFurtherSeed } from '../../verdict/referee.ts';
 import type { ClassResults } from '../record/class-results.ts';
 import { type GradeSpec, plannedRunOfSpec, specDigest } from '../record/grade-spec.ts';
+import type { ClassEntry } from '../record/journal-record.ts';
 import { testRunsOf } from '../record/referee-units.ts';
 import { UnitKeys } from '../record/units.ts';
 import type { ClassDocument, ClassSummary, RunIdentity, SubmissionGrade } from './class-document.ts';
@@ -23,13 +24,27 @@ export function makeClassDocument(spec: GradeSpec, results: ClassResults): Class
     const marks = { ...markTests(entry, { spec, results, keys }), ...(editedTests.length > 0 && { editedTests }) };
     return { entry, grade: gradeSubmission(entry, marks, spec).grade };
   });
-  const suspects = findSuspects(graded, { spec, results, keys }, (grade) =>
+  const replaced = results.entries.flatMap(replacedIn).map((entry) => {
+    const { grade } = gradeSubmission(entry, markTests(entry, { spec, results, keys }), spec);
+    return { entry, grade, isReplaced: true };
+  });
+  const suspects = findSuspects([...graded, ...replaced], { spec, results, keys }, (grade) =>
     portDifferences(grade, results, { spec, keys }),
   );
   return documentOf(
     graded.map(({ grade }) => grade),
     { spec, suspects, id: results.runId, specDigest: specDigest(spec), passesSolution: results.solution !== undefined },
   );
+}
+
+/** A student's earlier submissions, newest first. A copy stays a copy when its owner hands in other code. */
+function replacedIn({ id, student, groupPseudonym, slowness, replaced = [] }: ClassEntry): ClassEntry[] {
+  const person = { id, student, ...(groupPseudonym && { groupPseudonym }), ...(slowness && { slowness }) };
+  const plain = { problem: null, isMissing: false, isListed: true, leftOut: [], submittedAtMs: null, extension: null };
+  return replaced
+    .filter(({ digest }) => digest !== '')
+    .toReversed()
+    .map(({ times: _, ...code }) => ({ ...person, ...plain, ...code }));
 }
 
 interface RunFacts extends Pick<RunIdentity, 'id' | 'specDigest'>, Pick<ClassSummary, 'suspects'> {

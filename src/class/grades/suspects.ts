@@ -23,13 +23,18 @@ const SUSPICIONS: readonly ((grade: SubmissionGrade) => string | undefined)[] = 
   lostItsProcess,
 ];
 
-/** Submissions that a person should look at, with the reasons, in the order of their ids. */
+/**
+ * Submissions that a person should look at, with the reasons, in the order of their ids.
+ *
+ * @param uploads the graded submissions, and then those that they have replaced.
+ */
 export function findSuspects(
-  submissions: readonly Graded[],
+  uploads: readonly Graded[],
   recorded: Recorded,
   differences: (grade: SubmissionGrade) => PortDifferences,
 ): Suspect[] {
   const { spec, results } = recorded;
+  const submissions = uploads.filter(({ isReplaced }) => !isReplaced);
   const failsPorts = (grade: SubmissionGrade) =>
     reason('passes some of the course’s tests, but fails our versions of them', differences(grade).failedPorts);
   const failsOriginals = (grade: SubmissionGrade) =>
@@ -54,15 +59,15 @@ export function findSuspects(
       'its servers exchange messages like those of the Paxos in the archive of labs',
       testsWhere(grade, ({ id }) => withPaxos.has(`${grade.digest} ${id}`)),
     );
-  const sameFiles = withSameFiles(submissions, spec);
-  const sameRuns = withSameRuns(submissions, recorded);
+  const sameFiles = withSameFiles(uploads, spec);
+  const sameRuns = withSameRuns(uploads, recorded);
   return submissions.flatMap(({ entry: { changedFiles = [] }, grade }) =>
     [
       ...[runsAsOurs, runsOnPaxos, failsPorts, failsOriginals].map((suspicion) => suspicion(grade)),
       reason('changed files that most other students left alone', changedFiles.filter(isLeftAloneByMost)),
       ...SUSPICIONS.map((suspicion) => suspicion(grade)),
-      resembles('has the same files as', sameFiles.get(grade.id)),
-      resembles(`behaves in ${runsInWords(grade, recorded)} exactly like`, sameRuns.get(grade.id)),
+      ...resemblances(() => 'has the same files as', sameFiles.get(grade.id)),
+      ...resemblances((own) => `behaves in ${runsInWords(own, recorded)} exactly like`, sameRuns.get(grade.id)),
     ].flatMap((found) => (found === undefined ? [] : { id: grade.id, reason: found })),
   );
 }
@@ -100,10 +105,13 @@ function runsInWords(grade: SubmissionGrade, recorded: Recorded): string {
   return `${length} ${length === 1 ? 'run' : 'runs'}`;
 }
 
-function resembles(what: string, others: Others | undefined): string | undefined {
-  if (others === undefined) return undefined;
-  const { firstIds, count } = others;
-  return `${what}: ${firstIds.join(', ')}${count > firstIds.length ? `, and ${count - firstIds.length} more` : ''}`;
+function resemblances(what: (grade: SubmissionGrade) => string, all: readonly Others[] = []): string[] {
+  const lines = all.map(({ own, first, count }) => {
+    const names = first.map(({ grade, isReplaced }) => `${grade.id}${isReplaced ? ' (an earlier upload)' : ''}`);
+    const more = count > first.length ? `, and ${count - first.length} more` : '';
+    return `${own.isReplaced ? 'an earlier upload ' : ''}${what(own.grade)}: ${names.join(', ')}${more}`;
+  });
+  return [...new Set(lines)];
 }
 
 /** Ids of the tests that have such a run. */

@@ -7,6 +7,7 @@ import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { labsOfSpec } from '../record/units.ts';
+import { codeDigest } from './code-digest.ts';
 import { IGNORED_FOLDERS } from './submission-files.ts';
 
 /** The class with the slowness of each submission's language, on which its usual number of seeds depends. */
@@ -20,7 +21,7 @@ export function withSlowness(entries: readonly ClassEntry[], codeFolder: string)
 type StubFacts = Pick<ClassEntry, 'stubs' | 'strayModules'>;
 
 /**
- * The class with the labs that each student has not begun.
+ * The class with the labs that each student has not begun, and with the digest by which copies are found.
  *
  * @param before entries whose results are kept. Their code keeps its facts, too, because another release may have graded it.
  */
@@ -30,12 +31,21 @@ export function withStubs(
   { spec, before = [] }: { spec: GradeSpec; before?: readonly ClassEntry[] },
 ): ClassEntry[] {
   const labs = spec.handout === undefined ? labsOfSpec(spec) : [];
-  const stored = new Map<string, StubFacts>(before.map((entry) => [entry.digest, entry]));
-  return entries.map(({ stubs: _, strayModules: __, ...entry }) => {
+  const stored = new Map<string, StubFacts & Pick<ClassEntry, 'codeDigest'>>(
+    before.map((entry) => [entry.digest, entry]),
+  );
+  return entries.map(({ stubs: _, strayModules: __, codeDigest: ___, ...entry }) => {
     if (entry.digest === '') return entry;
-    const { stubs, strayModules } =
-      stored.get(entry.digest) ?? stubsIn(resolve(codeFolder, entry.digest), labs, spec.entries);
-    return { ...entry, ...(stubs && { stubs }), ...(strayModules && { strayModules }) };
+    const folder = resolve(codeFolder, entry.digest);
+    const kept = stored.get(entry.digest);
+    const { stubs, strayModules } = kept ?? stubsIn(folder, labs, spec.entries);
+    const code = kept ? kept.codeDigest : codeDigest(folder, labs, spec);
+    return {
+      ...entry,
+      ...(stubs && { stubs }),
+      ...(strayModules && { strayModules }),
+      ...(code && { codeDigest: code }),
+    };
   });
 }
 

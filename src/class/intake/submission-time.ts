@@ -114,10 +114,16 @@ function lastTimeIn(replaced: Replaced): StatedTime | undefined {
 
 function replacedBy(earlier: ClassEntry | undefined, isReplaced: boolean): Replaced {
   if (earlier === undefined) return [];
-  const { digest, platformTime, replaced: older = [] } = earlier;
+  const { digest, codeDigest, stubs, changedFiles, platformTime, replaced: older = [] } = earlier;
   if (!isReplaced) return older;
   const own = timeOfEntry(earlier);
-  return [...older, { digest, times: own ? [...new Set([own, platformTime ?? own])] : [] }];
+  const code = {
+    digest,
+    ...(codeDigest && { codeDigest }),
+    ...(stubs && { stubs }),
+    ...(changedFiles && { changedFiles }),
+  };
+  return [...older, { ...code, times: own ? [...new Set([own, platformTime ?? own])] : [] }];
 }
 
 function withoutTime(entry: ClassEntry): ClassEntry {

@@ -129,7 +129,7 @@ test.each([
   const ann = { id: 'ann', digest: 'same' };
   const after = (digest) => withStubs([ann], code, { spec: SPEC, before: [{ ...ann, digest, stubs: ['raft'] }] });
   expect(after('same')).toEqual([{ ...ann, stubs: ['raft'] }]);
-  expect(after('other')).toEqual([{ ...ann, ...today }]);
+  expect(after('other')).toEqual([{ ...ann, ...today, codeDigest: expect.any(String) }]);
 });
 
 const stubPath = ({ name }) => packagePath('templates', 'workspace', `${name}.ts`);

@@ -93,3 +93,34 @@ it('a reason names five others, and counts the rest', () => {
   const { suspects } = classOf([...'abcdefgh'].map((id) => ({ id, fate: passes, runsAs: alike }))).summary;
   expect(suspects[2].reason).toMatch(/: a, b, d, e, f, and 2 more$/);
 });
+
+it('submissions with other files and the same built code are listed once', () => {
+  expect(classOf(pair({ codeDigest: 'built' })).summary.suspects).toEqual([
+    { id: 'a', reason: 'has the same files as: b' },
+    { id: 'b', reason: 'has the same files as: a' },
+  ]);
+});
+
+it.each<[string, Partial<Student>, string[]]>([
+  ['a solution', {}, ['an earlier upload has the same files as: b', 'has the same files as: a (an earlier upload)']],
+  ['a stub', { stubs: ['raft'] }, []],
+])('a copy of %s is judged as before when its owner hands in other code', (_, facts, reasons) => {
+  const replaced = [{ digest: 'first code of a', codeDigest: 'built', times: [], ...facts }];
+  const { suspects } = classOf([
+    { id: 'a', fate: passes, replaced },
+    { id: 'b', fate: passes, codeDigest: 'built', ...facts },
+  ]).summary;
+  expect(suspects.map(({ reason }) => reason)).toEqual(reasons);
+});
+
+it('the runs of a replaced submission are compared with those of other students only', () => {
+  const replaced = [{ digest: 'code of b', times: [] }];
+  const reasons = (runsAs: Student['runsAs']) =>
+    classOf([
+      { id: 'a', fate: passes, replaced, runsAs },
+      { id: 'b', fate: passes, runsAs: alike },
+      { id: 'c', fate: passes, runsAs: alike },
+    ]).summary.suspects.flatMap(({ id, reason }) => (id === 'a' && reason.includes('behaves') ? reason : []));
+  expect(reasons(undefined)).toEqual(['an earlier upload behaves in 4 runs exactly like: c']);
+  expect(reasons(alike)).toEqual(['behaves in 4 runs exactly like: b, c']);
+});

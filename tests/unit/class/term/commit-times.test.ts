@@ -1,38 +1,12 @@
-import { createHash } from 'node:crypto';
-import { deflateSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import type { Files } from '../../../hand-ins.ts';
+import { clone, dated } from './paper-clones.ts';
 import { due, PaperTerm, type Start, times } from './paper-term.ts';
 
 const [IN_TIME, LATE] = ['2026-10-01T20:00:00Z', '2026-10-03T20:00:00Z'];
 
-/** Path in `.git` → content, for all commits below. */
-const OBJECTS: Record<string, Buffer> = {};
-
-function stored(type: string, content: string): string {
-  const object = `${type} ${content.length}\0${content}`;
-  const hash = createHash('sha1').update(object).digest('hex');
-  OBJECTS[`objects/${hash.slice(0, 2)}/${hash.slice(2)}`] = deflateSync(object);
-  return hash;
-}
-
-/** A commit without files. So it has the same code as its parent. */
-function dated(date: string, parent?: string): string {
-  const header = `tree ${stored('tree', '')}\n${parent ? `parent ${parent}\n` : ''}`;
-  return stored('commit', `${header}committer test <test> ${Date.parse(date) / 1_000} +0000\n`);
-}
-
 /** A punctual commit, one that is two days late, and one that no table has. */
 const [A, B, C] = [dated(IN_TIME), dated(LATE), dated('2026-10-02T00:00:00Z')];
-
-/** A clone whose code earns all 4 points. */
-function clone(hash: string, name = 'ds-lab-ann'): Files {
-  return {
-    [`${name}/raft.ts`]: `good ${hash}`,
-    [`${name}/.git/HEAD`]: hash || 'ref: refs/heads/main',
-    ...Object.fromEntries(Object.entries(OBJECTS).map(([path, content]) => [`${name}/.git/${path}`, content])),
-  };
-}
 
 const PLAIN = { 'ds-lab-ann/raft.ts': 'good' };
 const tag = (hash: string) => `submit/2026-10-01T20-00-00Z-${hash.slice(0, 7)}`;

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { clone, dated } from './paper-clones.ts';
 import { due, folders, PaperTerm, type Start, times } from './paper-term.ts';
 
 /** The marks after each of these starts, for a lab that is due on 1 October. */
@@ -220,29 +221,18 @@ describe('clones', () => {
       '4 4 2',
     ],
     ['a copy among plain folders', { ann: 'good', bob: 'good', 'old-ann': 'half' }, 'id\nann\nbob', '4 4'],
-    [
-      'Classroom’s grades',
-      { 'lab3-octo-ann': 'good', 'lab3-bobcat-1': 'half', 'lab3-zed': 'good' },
-      `${GRADES}\nlab3,octo-ann,alee,lab3-octo-ann,2026-10-01 20:00:00 UTC\nlab3,bobcat,bberg,lab3-bobcat-1,2026-10-03 20:00:00 UTC\nlab3,zed,,lab3-zed,`,
-      '4 1 ?',
-    ],
   ])('with %s', async (_, code, roster, marks) => {
     expect(await marksAfter({ files: folders(code), rosters: [roster] })).toEqual([marks]);
   });
-});
 
-test('a column of times that the staff has added to a platform’s export goes before the download', async () => {
-  const files = { 'Lab_ann_attempt_2026-10-03-20-00-00_raft.ts': 'good' };
-  expect(await marksAfter({ files, rosters: [`Username,Last Access,submitted_at\nann,,${IN_TIME}`] })).toEqual(['4']);
-});
-
-test('a date without an hour counts unless the hour matters, and a remark concerns its student alone', async () => {
-  const start = {
-    files: folders({ ann: 'good', bob: 'good', cy: 'good' }),
-    rosters: ['id,Date submitted\nann,2026-10-01\nbob,3 Oct 2026\ncy,by mail'],
-  };
-  expect(await marksAfter(start)).toEqual(['4 2 ?']);
-  const term = new PaperTerm(due('2026-10-01', { deadline: '2026-10-01T12:00:00-04:00' }));
-  await term.grade('run', start);
-  expect(term.question('run', 'ann')).toContain('has no time of day, which matters here');
+  test('with Classroom’s grades', async () => {
+    const [punctual, late] = [dated('2026-10-01T20:00:00Z'), dated('2026-10-03T20:00:00Z')];
+    const files = {
+      ...clone(punctual, 'lab3-octo-ann'),
+      ...clone(late, 'lab3-bobcat-1', 'half'),
+      ...clone(punctual, 'lab3-zed'),
+    };
+    const roster = `${GRADES}\nlab3,octo-ann,alee,lab3-octo-ann,2026-10-01 20:00:00 UTC\nlab3,bobcat,bberg,lab3-bobcat-1,2026-10-03 20:00:00 UTC\nlab3,zed,,lab3-zed,`;
+    expect(await marksAfter({ files, rosters: [roster] })).toEqual(['4 1 ?']);
+  });
 });
