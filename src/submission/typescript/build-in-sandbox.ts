@@ -47,10 +47,10 @@ export async function buildInSandbox(request: BuildRequest, sandbox: Sandbox): P
   }
 }
 
-/** Everything that a build may see: the folders with code, and the packages beside and above them. */
+/** Everything that a build may see: the folders with code, and the course's packages in grading, or else those above. */
 function mountsOf({ folder, substitutes, grading }: BuildRequest): Mount[] {
   const folders = [folder, ...substitutes.map(([, other]) => other)];
-  const packages = [...new Set([...folders.flatMap(foldersAbove), ...(grading?.packages ? [grading.packages] : [])])]
+  const packages = [...new Set(grading ? [grading.packages ?? []].flat() : folders.flatMap(foldersAbove))]
     .map((each) => join(each, 'node_modules'))
     .filter((path) => existsSync(path))
     .sort((a, b) => a.length - b.length);

@@ -25,9 +25,9 @@ const workspace = (manifest, dependencies = {}) => ({
   'packages/core/src/core.ts': SOLUTION,
 });
 
-/** Builds as in a run folder whose course offers ms 2.1.2. */
+/** Builds as in a run folder whose course offers ms 2.1.2. Another package lies above that folder. */
 function graded(files, entry = RAFT_ENTRY) {
-  const packages = writeFiles(folderWith({}), {
+  const packages = writeFiles(join(folderWith({ 'node_modules/stray/index.js': SOLUTION }), 'run'), {
     'node_modules/ms/package.json': '{ "name": "ms", "version": "2.1.2" }',
     'node_modules/ms/index.js': '',
   });
@@ -87,8 +87,17 @@ test.each([
     { ...from('ms'), 'package.json': '{ "dependencies": { "ms": "^2.1.3" } }' },
     /only ms 2.1.2.*ALIAS@npm:/,
   ],
+  [
+    'a package above the run folder',
+    { ...from('stray'), 'package.json': '{ "dependencies": { "stray": "*" } }' },
+    /npm install/,
+  ],
 ])('%s needs review', async (_, files, hint) => {
   await expect(graded(files)).rejects.toMatchObject({ code: 'unoffered-package', hint: expect.stringMatching(hint) });
+});
+
+test('a package above the run folder does not exist', async () => {
+  await expect(graded(from('stray'))).rejects.toThrow('Could not resolve "stray"');
 });
 
 test('neither another case nor a workspace leads out of the submission', async () => {
