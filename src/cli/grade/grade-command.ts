@@ -61,7 +61,8 @@ export function gradeCommand(): Command {
     .option('--no-anonymous', 'show real names again after grading with --anonymous');
   return addGradeOptions(addHandoutOptions(command)).action(async (paths: string[], options: GradeOptions) => {
     const { runGrade } = await import('./run-grade.ts');
-    process.exitCode = await runGrade(paths, options);
+    const { withStaffConfig } = await import('./staff-config.ts');
+    process.exitCode = await runGrade(paths, withStaffConfig(options, [options.out], paths));
   });
 }
 

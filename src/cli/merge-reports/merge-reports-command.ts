@@ -12,6 +12,7 @@ export function mergeReportsCommand(): Command {
     .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'))
     .action(async (runs: string[], options: MergeReportsOptions) => {
       const { runMergeReports } = await import('./run-merge-reports.ts');
-      process.exitCode = await runMergeReports(runs, options);
+      const { withStaffConfig } = await import('../grade/staff-config.ts');
+      process.exitCode = await runMergeReports(runs, withStaffConfig(options, runs));
     });
 }

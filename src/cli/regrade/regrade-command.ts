@@ -37,6 +37,7 @@ export function regradeCommand(): Command {
     );
   return addGradeOptions(command).action(async (run: string, options: RegradeOptions) => {
     const { runRegrade } = await import('./run-regrade.ts');
-    process.exitCode = await runRegrade(run, options);
+    const { withStaffConfig } = await import('../grade/staff-config.ts');
+    process.exitCode = await runRegrade(run, withStaffConfig(options, [run]));
   });
 }

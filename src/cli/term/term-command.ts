@@ -10,6 +10,7 @@ export function termCommand(): Command {
     .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'));
   return addConfigOptions(command).action(async (folder: string, options: TermOptions) => {
     const { runTerm } = await import('./run-term.ts');
-    process.exitCode = await runTerm(folder, options);
+    const { withStaffConfig } = await import('../grade/staff-config.ts');
+    process.exitCode = await runTerm(folder, withStaffConfig(options, [folder]));
   });
 }

@@ -1,0 +1,65 @@
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { LabsError } from '../../base/errors.ts';
+import { isOutside } from '../../base/is-outside.ts';
+import { packagePath } from '../../base/package-path.ts';
+import { realPath } from '../../base/real-path.ts';
+import { shellWord } from '../../base/shell-word.ts';
+import { shownPath } from '../../base/shown-path.ts';
+import { pathsInRoster } from '../../class/people/roster.ts';
+import { CONFIG_NAME } from '../../config/config-name.ts';
+import { topOfCode } from '../../plan/scenarios/origins.ts';
+import { SIGNS } from '../../submission/find-submission.ts';
+import { orNothing } from '../../submission/or-nothing.ts';
+import { foldersAbove } from '../../submission/typescript/folders-above.ts';
+
+/** The options of a command that gives marks, with a config that no student has written. */
+export function withStaffConfig<Options extends { config?: string | undefined; roster?: string[] | undefined }>(
+  options: Options,
+  runs: readonly string[],
+  paths: readonly string[] = [],
+): Options {
+  if (options.config !== undefined) return options;
+  // A later step reports a roster that cannot be read.
+  const listed = options.roster?.flatMap((file) => orNothing(() => pathsInRoster(file)) ?? []) ?? [];
+  const config = staffConfig([...paths, ...listed], runs);
+  return config === undefined ? options : { ...options, config };
+}
+
+/**
+ * The nearest config that is not part of a submission; undefined if that is the nearest of all, or there is none.
+ *
+ * @param submissions the places of the students' files.
+ * @param runs the run folders, which have copies of these files.
+ * @throws LabsError if a student may have written the only config, or the nearest of several.
+ */
+export function staffConfig(
+  submissions: readonly string[],
+  runs: readonly string[],
+  cwd: string = process.cwd(),
+): string | undefined {
+  const tops = submissions.map((place) => realPath(topOfCode(place)));
+  const isCopy = (folder: string) =>
+    runs.some((run) => !isOutside(realPath(run), folder)) &&
+    foldersAbove(folder).some((above) => existsSync(join(above, 'run.json')));
+  const all = foldersAbove(join(realPath(cwd), CONFIG_NAME)).filter((folder) => existsSync(join(folder, CONFIG_NAME)));
+  const [nearest, next] = all.filter((folder) => !isCopy(folder) && tops.every((top) => isOutside(top, folder)));
+  if (nearest === undefined && all[0] !== undefined) throw refusal(all[0], 'lies among the submitted files');
+  if (nearest === undefined) return undefined;
+  // The staff's solution and a student who is not graded this time look alike.
+  const isBelowOther = next !== undefined && next !== realPath(packagePath());
+  const isBesideStudent = tops.some((top) => dirname(top) === dirname(nearest) && hasCode(top));
+  if (hasCode(nearest) && (isBelowOther || isBesideStudent)) throw refusal(nearest, 'may be a student’s');
+  return nearest === all[0] ? undefined : join(nearest, CONFIG_NAME);
+}
+
+function hasCode(folder: string): boolean {
+  return SIGNS.some(([file]) => file !== CONFIG_NAME && existsSync(join(folder, file)));
+}
+
+function refusal(folder: string, reason: string): LabsError {
+  const path = shownPath(join(folder, CONFIG_NAME));
+  return new LabsError('untrusted-config', `${path} ${reason}, so it cannot set the rules and points`, {
+    hint: `name the staff’s config with --config FILE; if you wrote this one, add --config ${shellWord(path)}`,
+  });
+}

@@ -1,0 +1,33 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { staffConfig } from '../../../src/cli/grade/staff-config.ts';
+import { folderWith } from '../../cli/labs.ts';
+
+const CONFIG = 'grading.config.json';
+const workspace = (folder) => ({ [`${folder}/${CONFIG}`]: '{}', [`${folder}/src/raft.ts`]: '' });
+const CLASS = { ...workspace('class/ann'), ...workspace('class/bob'), ...workspace('run/code/1'), 'run/run.json': '' };
+const BELOW_STAFF = { ...CLASS, [CONFIG]: '{}' };
+
+function chosen(files, cwd, submissions) {
+  const home = folderWith(files);
+  const places = submissions.map((path) => join(home, path));
+  try {
+    return staffConfig(places, [join(home, 'run')], join(home, cwd)) === join(home, CONFIG) ? 'above' : 'nearest';
+  } catch (error) {
+    return error.code;
+  }
+}
+
+test.each([
+  ['beside the staff’s config', BELOW_STAFF, '.', ['class'], 'nearest'],
+  ['in the staff’s solution', { ...CLASS, ...workspace('solution') }, 'solution', ['class'], 'nearest'],
+  ['in the submission', BELOW_STAFF, 'class/ann', ['class/ann'], 'above'],
+  ['in the submission’s src', BELOW_STAFF, 'class/ann/src', ['class/ann/src'], 'above'],
+  ['in one submission of the class', BELOW_STAFF, 'class/ann', ['class'], 'above'],
+  ['in the run folder’s copy of a submission', BELOW_STAFF, 'run/code/1', [], 'above'],
+  ['in the submission, without another config', CLASS, 'class/ann', ['class/ann'], 'untrusted-config'],
+  ['in another student’s folder', CLASS, 'class/ann', ['class/bob'], 'untrusted-config'],
+  ['in a student’s folder, for a stored run', BELOW_STAFF, 'class/ann', [], 'untrusted-config'],
+])('grading that is started %s takes no student’s config', (_, files, cwd, submissions, outcome) => {
+  expect(chosen(files, cwd, submissions)).toBe(outcome);
+});
