@@ -9,7 +9,7 @@ const OF_SUBMISSION = new Set([
   // Of submissions in Go.
   ...[
     'missing-function',
-    'missing-module',
+    'no-lab-package',
     'no-go-mod',
     'bad-go-mod',
     'other-module-name',
@@ -24,6 +24,7 @@ const OF_ONE_LAB = [
   'unknown-go',
   'no-go-lab',
   'no-download',
+  'missing-module',
   'build-budget',
   'not-simulated',
   'unguarded-code',

@@ -85,6 +85,8 @@ export interface FailedBuild {
   wantedGo: string;
   /** Packages that the submission imports from outside its module. */
   outside: readonly string[];
+  /** One of them that a sandbox cannot have. Go then gets no other module either, and may complain about any. */
+  unoffered?: string | undefined;
   hasSystemFiles: boolean;
   /** Path → path of what the compiler read instead. */
   replace: Readonly<Record<string, string>>;
@@ -96,6 +98,11 @@ export interface FailedBuild {
 
 /** The path of a module or a package that the build needs, and that this machine lacks. */
 export function missingModule(build: FailedBuild): string | undefined {
+  const named = moduleInOutput(build);
+  return named && (build.unoffered ?? named);
+}
+
+function moduleInOutput(build: FailedBuild): string | undefined {
   const { output, outside } = build;
   // Go tries to lock a module's place before it downloads, and a sandbox can only read the staff's modules.
   const [locked] = /\/go-modules\/\S+(?=: read-only file system)/.exec(output) ?? [];
@@ -133,14 +140,16 @@ export function explainBuildError(build: FailedBuild): LabsError {
     );
     const names = missing.split('/');
     const own = names.map((_, i) => names.slice(i + 1).join('/')).find((path) => existsSync(join(root, path)));
-    if (own !== undefined && own !== '') {
+    if (own !== undefined && own !== '' && !build.requires.some((path) => isIn(path, missing))) {
       return new LabsError('other-module-name', `'${missing}' is imported, but go.mod calls the module '${module}'`, {
         hint: `write \`module ${missing.slice(0, -own.length - 1)}\` into go.mod, or '${module}/${own}' into the imports`,
         places,
       });
     }
     return new LabsError('missing-module', `the package ${missing} is not on this machine`, {
-      hint: `${howToFetch(missing, build)}; before you submit, run \`go mod vendor -e\`, which copies the package into your code`,
+      hint: build.unoffered
+        ? 'grading has only the common modules; the author can add this one to go.mod, and run `go mod vendor -e`, which copies it into the code'
+        : `${howToFetch(missing, build)}; before you submit, run \`go mod vendor -e\`, which copies the package into your code`,
       places,
     });
   }

@@ -31,7 +31,7 @@ export function findModules(
   { target, module, toolchain, workFolder, commonModules, isSandboxed }: ModuleRequest,
   outside: readonly string[],
   local: readonly string[],
-): { flags: string[]; env: Record<string, string> } {
+): { flags: string[]; env: Record<string, string>; unoffered?: string | undefined } {
   const staff = staffOf(target);
   const trusted = staff?.hasStudentsGoMod === false ? staff : undefined;
   // `go mod vendor` copies the folders of replace lines, but not those of a workspace. It also leaves out the packages that
@@ -51,8 +51,10 @@ export function findModules(
   if (trusted) return { flags, env: { GOMODCACHE: trusted.cache, GOPROXY: 'off' } };
   // For a module without a version, Go would take whichever another submission has needed.
   const versioned = [...requires.map(({ path }) => path), ...requiredByLocalModules(target)];
-  const hasVersions = outside.every((name) => versioned.some((path) => isIn(path, name)));
-  const folders = hasVersions ? [...(staff ? [join(staff.cache, 'cache', 'download')] : []), commonModules] : [];
+  const unversioned = outside.filter((name) => !versioned.some((path) => isIn(path, name)));
+  const folders =
+    unversioned.length === 0 ? [...(staff ? [join(staff.cache, 'cache', 'download')] : []), commonModules] : [];
   const proxies = [...folders.map((folder) => pathToFileURL(folder).href), toolchain.environment.GOPROXY];
-  return { flags, env: { GOPROXY: proxies.join() } };
+  const unoffered = isSandboxed ? unversioned.find((name) => !local.includes(name)) : undefined;
+  return { flags, env: { GOPROXY: proxies.join() }, unoffered };
 }
