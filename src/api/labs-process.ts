@@ -2,6 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { text as readText } from 'node:stream/consumers';
 import type { Answers, ListedPart, Outcome } from '../cli/vitest/messages.ts';
+import { annotate, withoutCommands } from './github-log.ts';
 import { startProgram } from './start-program.ts';
 
 type Failure = Extract<Outcome, { verdict: 'failed' }>;
@@ -29,7 +30,9 @@ export class LabsProcess {
   async parts(): Promise<ListedPart[]> {
     await this.#firstAnswer;
     if (this.#answers.parts !== undefined) return this.#answers.parts;
-    throw errorAt(await this.#failure());
+    const failure = await this.#failure();
+    annotate(failure.message, failure.frames[0]);
+    throw errorAt(failure);
   }
 
   /** Notes and warnings go to the console. An error of the round fails each test that is begun. */
@@ -48,7 +51,7 @@ export class LabsProcess {
         const failure = await this.#failure();
         return { ...Object.fromEntries(ids.map((id) => [id, failure])), ...notBegun };
       }
-      if (output !== '') console.warn(output);
+      if (output !== '') console.warn(withoutCommands(output));
       return { ...outcomes, ...notBegun };
     } finally {
       signal.removeEventListener('abort', this.#stop);
@@ -65,7 +68,8 @@ export class LabsProcess {
 }
 
 /** An error whose stack has only these places in the student's files. */
-export function errorAt({ message, frames }: Failure): Error {
+export function errorAt({ message: text, frames }: Failure): Error {
+  const message = withoutCommands(text);
   const name = 'labs';
   const lines = frames.map(({ method, file, line, column }) => {
     const place = `${file}:${line}:${column}`;

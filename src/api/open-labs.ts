@@ -2,8 +2,10 @@ import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Outcome } from '../cli/vitest/messages.ts';
 import { type CommandOptions, flagsOf } from './command-options.ts';
+import { annotate, withoutCommands } from './github-log.ts';
 import { errorAt, LabsProcess } from './labs-process.ts';
 
+export { watchLabs } from './watch-labs.ts';
 export type { CommandOptions };
 
 /** A test, a suite or a file of Vitest. */
@@ -45,6 +47,7 @@ export async function openLabs(testFileUrl: string, options: CommandOptions = {}
   const parts = await first.parts();
   const listed = new Set(parts.flatMap(({ tests }) => tests));
   const rounds = new Map<string, Promise<Record<string, Outcome>>>();
+  const annotated = new Set<string>();
 
   function startRound(id: string, { task, signal }: VitestContext): void {
     const ids = [...new Set([id, ...chosenIn(task.file)])].filter((each) => listed.has(each) && !rounds.has(each));
@@ -65,8 +68,12 @@ export async function openLabs(testFileUrl: string, options: CommandOptions = {}
       if (!rounds.has(id)) startRound(id, context);
       const outcome = (await rounds.get(id))?.[id];
       if (outcome === undefined) throw new Error(`the test ${id} no longer exists`);
-      if (outcome.verdict === 'skipped') context.skip(outcome.reason);
-      if (outcome.verdict === 'failed') throw errorAt(outcome);
+      if (outcome.verdict === 'skipped') context.skip(withoutCommands(outcome.reason));
+      if (outcome.verdict !== 'failed') return;
+      // Tests with one cause have the same message.
+      if (!annotated.has(outcome.message)) annotate(outcome.message, outcome.frames[0]);
+      annotated.add(outcome.message);
+      throw errorAt(outcome);
     },
   };
 }

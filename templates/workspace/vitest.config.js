@@ -1,7 +1,7 @@
+import { watchLabs } from 'labs-6824/vitest';
+
 export default {
-  test: {
-    // labs.test.ts does not import your code, so watch mode needs these patterns. `**` alone skips folders such as ~/.local.
-    forceRerunTriggers: ['**/{,.*/**/}!(*.test).ts', '**/{,.*/**/}{grading.config,package}.json'],
-    hideSkippedTests: true,
-  },
+  // labs.test.ts does not import your code, so watch mode and --changed need this plugin.
+  plugins: [watchLabs()],
+  test: { hideSkippedTests: true },
 };

@@ -1,7 +1,11 @@
 import { known } from '../../base/assert.ts';
 import { printNotes } from '../../base/print-notes.ts';
+import { CONFIG_NAME } from '../../config/config-name.ts';
+import { testsCalled } from '../../config/names.ts';
+import { Gate } from '../../plan/gate.ts';
 import { whereToStart } from '../../plan/not-begun.ts';
 import { type Plan, withOnlyTests } from '../../plan/plan.ts';
+import { requiredParts } from '../../plan/required-parts.ts';
 import { runContext } from '../../plan/run-context.ts';
 import { asidesIn } from '../../report/asides.ts';
 import { causesOf } from '../../report/causes.ts';
@@ -15,9 +19,19 @@ import { prepareRound } from '../run-tests/open-round.ts';
 import type { Outcome } from './messages.ts';
 import { outcomesFor, warningsIn } from './outcomes-for.ts';
 
-/** Listed tests that the plan lacks are not begun. */
+/** Listed tests that the plan lacks are not begun. They fail if `labs ci` requires them. */
 export function notBegunAmong(plan: Plan, ids: readonly string[]): Record<string, Outcome> {
-  return Object.fromEntries(ids.filter((id) => !isPlanned(id, plan)).map((id) => [id, notBegunOutcome(id, plan)]));
+  const { config } = plan.workspace;
+  const names = requiredParts([], config);
+  const gate = new Gate(names, config);
+  const required = new Set(testsCalled(config.course, names).flatMap(({ id }) => (gate.counts(id) ? id : [])));
+  const outcomeOf = (id: string): Outcome => {
+    const skipped = notBegunOutcome(id, plan);
+    if (!required.has(id)) return skipped;
+    const message = `${skipped.reason}\nThis part has to pass; "ci.parts" in ${CONFIG_NAME} chooses the parts that do.`;
+    return { verdict: 'failed', message, frames: [] };
+  };
+  return Object.fromEntries(ids.filter((id) => !isPlanned(id, plan)).map((id) => [id, outcomeOf(id)]));
 }
 
 /** Runs those of the tests that are begun, in one round. @throws LabsError when no lab builds. */

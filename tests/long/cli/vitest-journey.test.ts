@@ -85,10 +85,13 @@ describe.for([
     expect(inWorkspace(`npx tsc ${options} labs.test.ts`)).toMatch(/^0: /);
   });
 
-  it('skips the labs that are not begun, and says where to start', () => {
+  it('fails the required part that is not begun, skips the others, and says where to start', () => {
     const { screen, tests, passed, failed } = run('');
-    expect(screen).toMatch(/^0: .*2A is not begun: .*raft\.ts/s);
-    expect([tests.length > 0, passed, failed]).toEqual([true, [], []]);
+    expect(screen).toMatch(/^1: .*2A is not begun: .*raft\.ts/s);
+    expect([tests.length > failed.length, passed]).toEqual([true, []]);
+    expect(new Set(failed.map((id) => id.split('/')[0]))).toEqual(new Set(['2A']));
+    rmSync(join(workspace, 'raft.ts'));
+    expect(run('-t initial-election').failed).toEqual(['2A/initial-election']);
   });
 
   it('passes a correct part', () => {
@@ -137,9 +140,40 @@ describe.for([
     expect(run('mine').screen).toMatch(/^1: .*name ends in \.scenario\.ts/s);
   });
 
+  it('sees a changed file of JavaScript from the root of a monorepo, and annotates the failure on GitHub', () => {
+    solveRaft();
+    add('raft/policy.js', 'export function vote() {}');
+    edit('raft/request-vote.ts', 'if (lastLogTerm !==', 'vote(); $&');
+    write(
+      'raft/request-vote.ts',
+      `import { vote } from './policy.js';\n${readFileSync(join(workspace, 'raft/request-vote.ts'))}`,
+    );
+    add('root.config.js', "export default { test: { projects: ['./vitest.config.js'] } };");
+    succeed(
+      'git init -q && git add -A && git -c user.name=a -c user.email=a@example.com commit -qm start',
+      workspace,
+      PATH,
+    );
+    onTestFinished(() => rmSync(join(workspace, '.git'), { recursive: true }));
+    write('raft/policy.js', 'export function vote() { throw new Error("no vote\\n::warning::a ##[warning]b"); }');
+    const screen = inWorkspace('GITHUB_ACTIONS=true npx vitest run -c root.config.js --changed -t initial-election');
+    expect(screen).toMatch(/^1: /);
+    expect(screen.match(/^\s*::.*|##\[.*/gm)).toEqual([
+      expect.stringContaining(`::error title=labs,file=${workspace}/raft/policy.js,line=1,`),
+    ]);
+  });
+
   it('runs again after each edit in watch mode', async () => {
     solveRaft();
-    const words = ['node_modules/vitest/vitest.mjs', '--watch', '-t', 'initial-election|wrong-guess'];
+    const words = [
+      'node_modules/vitest/vitest.mjs',
+      '--watch',
+      '--reporter=default',
+      '--reporter=json',
+      '--outputFile=out.json',
+      '-t',
+      'initial-election|wrong-guess',
+    ];
     const vitest = spawn(node, words, { cwd: workspace, env: { ...env, PATH } });
     onTestFinished(() => void vitest.kill());
     let screen = '';
@@ -158,7 +192,11 @@ describe.for([
     write('raft/request-vote.ts', vote);
     expect(await nextReport()).toMatch(/Tests +1 passed/);
 
-    add('mine.scenario.ts', SCENARIO);
+    write('mine.scenario.ts', SCENARIO);
     expect(await nextReport()).toMatch(/mine.scenario.ts:5.*Tests +1 failed \| 1 passed/s);
+
+    rmSync(join(workspace, 'mine.scenario.ts'));
+    expect(await nextReport()).toMatch(/Tests +1 passed/);
+    expect(screen).not.toContain('RERUN  out.json');
   });
 });

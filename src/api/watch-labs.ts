@@ -1,0 +1,51 @@
+import { dirname, resolve } from 'node:path';
+
+/** What the plugin needs of Vitest. */
+interface Vitest {
+  config: { root: string; forceRerunTriggers: string[]; outputFile?: unknown; reporters: readonly unknown[] };
+  vite: {
+    watcher: {
+      unwatch(paths: string[]): unknown;
+      emit(event: string, path: string): unknown;
+      prependListener(event: 'unlink', listener: (path: string) => void): unknown;
+    };
+  };
+}
+
+/** `**` alone skips hidden folders, such as ~/.local. */
+const ANYWHERE = `**/${'{,.*/**/}'.repeat(3)}{,.}`;
+/** The files that can be part of a build, and those that decide which packages are. */
+const TRIGGERS = [
+  '!(*.test).{ts,mts,cts,tsx,js,mjs,cjs,jsx,json,txt,go}',
+  '{go.mod,go.sum,go.work,yarn.lock,pnpm-lock.yaml,labs.tgz}',
+].map((name) => ANYWHERE + name);
+
+/**
+ * A plugin with which `vitest --changed` and watch mode see the labs' code, although no test file imports it. Vitest reads
+ * `forceRerunTriggers` only from its root config, which is another file in a monorepo.
+ */
+export function watchLabs(): { name: string } {
+  const configureVitest = ({ vitest: { config, vite } }: { vitest: Vitest }): void => {
+    if (TRIGGERS.every((each) => config.forceRerunTriggers.includes(each))) return;
+    config.forceRerunTriggers.push(...TRIGGERS);
+    // Vitest runs nothing after a deletion.
+    vite.watcher.prependListener('unlink', (path) => vite.watcher.emit('change', path));
+    vite.watcher.unwatch(reportsOf(config).map((path) => resolve(config.root, path)));
+  };
+  return Object.assign({ name: 'labs' }, { configureVitest });
+}
+
+/** The places of Vitest's own reports, which would start run after run. A page comes with a folder of scripts. */
+function reportsOf({ outputFile, reporters }: Vitest['config']): string[] {
+  const ofReporters = reporters.flatMap((each) =>
+    Array.isArray(each) ? [each[1]?.outputFile ?? (each[0] === 'html' && 'html')] : [],
+  );
+  return [
+    '.vitest',
+    outputFile,
+    ...Object.values(typeof outputFile === 'object' ? { ...outputFile } : {}),
+    ...ofReporters,
+  ]
+    .filter((path) => typeof path === 'string')
+    .map((path) => (path.endsWith('.html') && dirname(path) !== '.' ? dirname(path) : path));
+}
