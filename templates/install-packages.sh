@@ -43,22 +43,36 @@ elif [ -z "$version" ] && [ "$name" = yarn ]; then
 fi
 
 # Newer versions of Node come without Corepack, so npm gets the manager, in a folder where the project's settings do not apply.
+# The manager's own script may run: pnpm 12 needs it to put its program in place.
 tools=$(mktemp -d)
 trap 'rm -rf "$tools"' EXIT
 get() {
-  (cd "$tools" && npm install --ignore-scripts --no-audit --no-fund --loglevel=error --prefix . "$1")
+  (cd "$tools" && npm install --ignore-scripts=false --no-audit --no-fund --loglevel=error --prefix . "$1")
   PATH=$tools/node_modules/.bin:$PATH
+}
+
+# After an upgrade of labs, the lock file has the old archive's checksum. It has the new one until this script ends.
+renew_checksum() {
+  lock=$root/$1
+  if [ ! -f "$lock" ] || [ ! -f .labs/labs.tgz ]; then return; fi
+  sum=$(node -p "require('crypto').createHash('$2').update(fs.readFileSync('.labs/labs.tgz')).digest('$3')")
+  cp "$lock" "$tools/lock"
+  trap 'cp "$tools/lock" "$lock"; rm -rf "$tools"' EXIT
+  sed -E "${4/SUM/$sum}" "$tools/lock" > "$lock"
 }
 
 # As with npm, an outdated lock file is no error. Code that the project adds to its manager is left out where that is possible.
 case $name@$version in
 npm@*)
-  # After an upgrade of labs, the lock file has the old archive's checksum. npm accepts the new archive only if it is named.
+  # npm accepts a new archive of labs if it is named.
   archive=$(! grep -qF 'file:.labs/labs.tgz' package.json || echo ./.labs/labs.tgz)
   npm install --no-save --ignore-scripts --no-audit --no-fund ${archive:+"$archive"}
   ;;
 pnpm@*)
   get "pnpm@$version"
+  # This is the declared version, so pnpm need not look up its own packages for all systems.
+  export pnpm_config_pm_on_fail=ignore
+  renew_checksum pnpm-lock.yaml sha512 base64 's|(integrity: sha512-)[^,]+(, tarball: file:.*\.labs/labs\.tgz)|\1SUM\2|'
   # Below a workspace that does not list this package, pnpm would install only the others.
   members=$(pnpm list --recursive --depth -1 --parseable --config.ignore-pnpmfile=true)
   apart=$(grep -qxF "$(pwd -P)" <<< "$members" || echo --ignore-workspace)
@@ -66,6 +80,7 @@ pnpm@*)
   ;;
 yarn@1 | yarn@1.*)
   get "yarn@$version"
+  renew_checksum yarn.lock sha1 hex 's|(\.labs/labs\.tgz#)[0-9a-f]+|\1SUM|'
   YARN_IGNORE_PATH=1 yarn install --pure-lockfile --ignore-scripts --ignore-engines --non-interactive
   ;;
 yarn@*)

@@ -1,4 +1,6 @@
 import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
@@ -57,4 +59,16 @@ it.each([
     encoding: 'utf8',
   });
   expect(output.trim().replaceAll('\n', ' ')).toBe(calls);
+});
+
+it.each([
+  ['yarn.lock', 'sha1', 'hex', (sum) => `resolved "file:.labs/labs.tgz#${sum}"\nresolved "other.tgz#0a"\n`],
+  ['pnpm-lock.yaml', 'sha512', 'base64', (sum) => `{integrity: sha512-${sum}, tarball: file:.labs/labs.tgz}\n`],
+])('%s has the checksum of an upgraded archive, but only during the installation', (name, hash, encoding, lockWith) => {
+  const cwd = folderWith({ ...PLAIN, '.git/HEAD': '', '.labs/labs.tgz': 'new', [name]: lockWith('0a') });
+  const standIns = `npm() { :; }; yarn() { cat ${name}; }; pnpm() { if [ $1 = install ]; then yarn; fi; }`;
+  const script = packagePath('templates', 'install-packages.sh');
+  const seen = execFileSync('bash', ['-c', `${standIns}\n. "$0"`, script], { cwd, encoding: 'utf8' });
+  expect(seen).toBe(lockWith(createHash(hash).update('new').digest(encoding)));
+  expect(readFileSync(join(cwd, name), 'utf8')).toBe(lockWith('0a'));
 });
