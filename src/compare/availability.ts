@@ -4,7 +4,7 @@ import type { SystemRun } from './system-run.ts';
 export interface Availability {
   /**
    * Share of the requests that were due during the fault and were answered before it ended; null without a fault, and
-   * if the load cannot measure it.
+   * if the load cannot measure it. A comparison shows it {@link relativeTo} a run in which the fault does nothing.
    */
   availability: number | null;
   /**
@@ -38,4 +38,10 @@ export function availabilityOf(run: SystemRun, { ratePerS }: Pick<RunPlan, 'rate
     return { availability: null, availabilityUnknown: 'closed-loop' };
   const answered = returned.filter(({ outcome }) => outcome?.status === 'done');
   return { availability: during.length === 0 ? null : answered.length / during.length, availabilityUnknown: null };
+}
+
+/** The share that a fault leaves of the answers without it. Requests that queue up or conflict anyway are not its doing. */
+export function relativeTo(struck: number, unharmed: number | null): number | null {
+  if (unharmed === 0) return null;
+  return Math.min(1, struck / (unharmed ?? 1));
 }

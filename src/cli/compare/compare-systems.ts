@@ -2,6 +2,7 @@ import { known } from '../../base/assert.ts';
 import { optimiseRealms } from '../../base/engine-options.ts';
 import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
+import { availabilityOf, relativeTo } from '../../compare/availability.ts';
 import { bundleSystem } from '../../compare/bundle-system.ts';
 import { WrongReply } from '../../compare/clerk-system.ts';
 import { type ComparedSystem, compareSystem, withVerdictOf } from '../../compare/comparison.ts';
@@ -79,13 +80,19 @@ type Play = <T>(
   plan: RunPlan,
 ) => Promise<T>;
 
-/** Under a fault, a probed plan takes up to three runs: for the figures, for the recovery, and to look for bugs. */
+/** Under a fault, a probed plan takes up to four runs: two for the figures, one for the recovery, and one to look for bugs. */
 async function rowOf(system: System, plan: RunPlan, play: Play): Promise<ComparedSystem> {
-  if (!plan.isProbed) return compareSystem(system, plan, await play(runSystem, plan));
-  const run = await play(runSystem, { ...plan, isSteady: true });
+  const measuring = plan.isProbed ? { ...plan, isSteady: true } : plan;
+  const run = await play(runSystem, measuring);
   if (run.faultPeriodMs === null || run.spinning !== null) return compareSystem(system, plan, run);
-  const steady = compareSystem(system, plan, run, isOutage(plan.faults) ? await play(runRecovery, plan) : null);
-  if (steady.verdict === 'illegal') return steady;
+  const hasRecovery = plan.isProbed && isOutage(plan.faults);
+  const steady = compareSystem(system, plan, run, hasRecovery ? await play(runRecovery, plan) : null);
+  if (steady.availability !== null && steady.availability < 1) {
+    // The fault keeps its times, and does nothing.
+    const unharmed = await play(runSystem, { ...measuring, faults: { ...plan.faults, inject: () => () => {} } });
+    steady.availability = relativeTo(steady.availability, availabilityOf(unharmed, plan).availability);
+  }
+  if (!plan.isProbed || steady.verdict === 'illegal') return steady;
   return withVerdictOf(steady, compareSystem(system, plan, await play(runSystem, burstPlanOf(plan))));
 }
 

@@ -55,7 +55,7 @@ export function tableLegend({
 }): string {
   const costs = hasFault
     ? [
-        'answered     share of requests sent during the fault and answered before its end',
+        'answered     requests sent and answered during the fault, relative to no fault',
         'recovery     time from a crash or partition until new writes are answered',
       ]
     : sweep === undefined

@@ -34,7 +34,7 @@ export function comparisonFigures(results: readonly ComparedSystem[]): Figure[] 
   const charts = [
     {
       question: 'Are requests answered during the fault?',
-      note: 'requests that were sent during the fault, and answered before its end',
+      note: 'requests that were sent and answered during the fault, relative to no fault',
       chart: isHeldUp
         ? bars('answers', PERCENT, { answered: ({ availability }) => availability && 100 * availability })
         : undefined,

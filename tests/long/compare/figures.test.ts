@@ -83,6 +83,12 @@ test('a fault that does nothing changes no figure, although requests conflict', 
   expect(struck.recoveredAfterMs).toBeLessThan(2 * writeMs.p50);
 });
 
+test('a fault that does nothing lowers no availability, although requests queue up', async () => {
+  const conditions = findConditions({ workload: 'pairs', topology: 'three-regions', faults: 'none' });
+  const plan = planOf({ ...conditions, seed: 1, clients: 12, requests: 200, ratePerS: 10, isProbed: true });
+  expect((await run('2pc', { ...plan, faults: HARMLESS })).availability).toBe(1);
+});
+
 test.each([5, 10_000, 'max'])('at the rate %s, a fault of five seconds strikes during the load', async (rate) => {
   const plan = planFor('paxos', rate, { faults: 'power-cut', requests: 100 });
   const { verdict, availability, writeMs, recoveredAfterMs } = await run('paxos', plan);

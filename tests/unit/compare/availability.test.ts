@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { availabilityOf } from '../../../src/compare/availability.ts';
+import { availabilityOf, relativeTo } from '../../../src/compare/availability.ts';
 
 const request = (dueAtMs, returnAtMs) => ({ dueAtMs, returnAtMs, outcome: { status: 'done' } });
 const [answered, stuck, later] = [request(110, 120), request(130, 210), request(220, 230)];
@@ -15,4 +15,14 @@ test.each([
 ])('the availability under %s', (_, ratePerS, loadMs, measured, availability, availabilityUnknown) => {
   const run = { startMs: 0, faultPeriodMs: [100, 200], setting: { loadMs }, measured };
   expect(availabilityOf(run, { ratePerS })).toEqual({ availability, availabilityUnknown });
+});
+
+test.each([
+  [0.57, 0.57, 1],
+  [0.25, 0.5, 0.5],
+  [0.6, 0.5, 1],
+  [0.5, null, 0.5],
+  [0, 0, null],
+])('a share of %s under a fault and of %s without it is an availability of %s', (struck, unharmed, availability) => {
+  expect(relativeTo(struck, unharmed)).toBe(availability);
 });
