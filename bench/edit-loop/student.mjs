@@ -123,6 +123,7 @@ export class Student {
    */
   async cpuS(words) {
     const before = this.#usedCpuS();
+    if (existsSync(join(this.folder, 'grading.config.json'))) words.push('--config', 'grading.config.json');
     const options = { cwd: this.folder, env: this.#env, stdio: 'ignore' };
     const child = spawn(process.execPath, [join(this.#clone, 'bin', 'labs.js'), ...words], options);
     let workerBytes = 0;
@@ -154,6 +155,7 @@ export class Student {
   /** The CPU time of `labs grade`, s. It is sampled, because nobody is told the time of a process that dies with its sandbox. */
   async gradeCpuS(parts) {
     const words = ['grade', this.folder, '--parts', parts.join(','), '--out', join(this.#home, 'out'), '--jobs', '1'];
+    if (existsSync(join(this.folder, 'grading.config.json'))) words.push('--config', 'grading.config.json');
     const options = { cwd: this.folder, env: this.#env, stdio: 'ignore' };
     const child = spawn(process.execPath, [join(this.#clone, 'bin', 'labs.js'), ...words], options);
     const used = new Map();

@@ -41,10 +41,14 @@ describe.skipIf(!HAS_SANDBOX)('a scenario that tries to write a file and to exit
       ['test 2A/initial-election --host process', 1],
       ['list', 2],
       ['test', 2],
-      ['grade .', 2],
+      ['grade . --config grading.config.json', 2],
+      ['grade . --out ../../inside --jobs 1', 0],
       ['help raft', 0],
     ])
       expect([line, (await labs(line.split(' '), { cwd: eve })).exitCode, hasRun()]).toEqual([line, exitCode, false]);
+    expect(JSON.parse(readFileSync(join(cwd, 'inside', 'grades.json'), 'utf8')).submissions).toMatchObject([
+      { points: 1, score: 0 },
+    ]);
   });
 
   test.for([
