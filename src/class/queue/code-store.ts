@@ -10,8 +10,8 @@ import { unpackPackages } from '../../submission/typescript/course-packages.ts';
 import { staysInside } from '../intake/read-in-sandbox.ts';
 import { BYTES_MAX, digestOf, OF_VENDOR, readWithVendor, storeFiles } from '../intake/submission-files.ts';
 import { sha256 } from '../record/grade-spec.ts';
+import { inOneStep, KEPT_S } from './unit-job.ts';
 
-const KEPT_S = 7 * 24 * 60 * 60;
 /** A grader renews the staff's solution during its trial. So the solution also leaves if that grader is killed. */
 const TRIAL_KEPT_S = 30;
 /** Limit of a packed submission. Base64 and the names take space beyond the content. */
@@ -94,7 +94,10 @@ export class CodeStore {
   async putModules(digest: string, files: ReadonlyMap<string, Buffer>): Promise<void> {
     const key = modulesKeyOf(digest);
     const stored = new Set(await this.#redis.hkeys(key));
-    for (const [path, content] of files) if (!stored.has(path)) await this.#redis.hset(key, path, content);
+    for (const [path, content] of files) {
+      if (stored.has(path)) continue;
+      await inOneStep(this.#redis.multi().hset(key, path, content).expire(key, KEPT_S));
+    }
     await this.#redis.expire(key, KEPT_S);
   }
 

@@ -17,6 +17,7 @@ import {
   LOCK_MS,
   LOST_WORKERS_MAX,
   queueName,
+  renewQueue,
   STALLED_CHECK_MS,
   type Tools,
   type UnitJob,
@@ -90,7 +91,7 @@ export class QueueWorker {
     );
     const id = randomUUID();
     const announce = () => {
-      if (redis.status === 'ready') announceWorker(redis, id, tools).catch(tell);
+      if (redis.status === 'ready') Promise.all([announceWorker(redis, id, tools), this.#renewQueues()]).catch(tell);
       this.#removeSolutions().catch(tell);
     };
     redis.on('ready', announce);
@@ -98,10 +99,15 @@ export class QueueWorker {
     announce();
   }
 
+  async #renewQueues(): Promise<void> {
+    await Promise.all(this.#workers.map((worker) => renewQueue(this.#options.connection.redis, worker)));
+  }
+
   /** Finishes the units that are running, if Redis is there to take their results, and takes no more. */
   async close(): Promise<void> {
     const isLost = this.#options.connection.redis.status !== 'ready';
     await Promise.all(this.#workers.map((worker) => worker.close(isLost)));
+    if (!isLost) this.#renewQueues().catch(() => {});
     this.#isClosed = true;
     clearInterval(this.#announcing);
     for (const worker of this.#idle.values()) worker.close();

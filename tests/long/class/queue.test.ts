@@ -80,6 +80,11 @@ function startGrader(out: string, submissions = 'submissions', ...more: string[]
 const ask = (...words: string[]) =>
   execFileSync('redis-cli', ['-p', String(port), ...words], { encoding: 'utf8' }).trim();
 
+const keysWithoutExpiry = () =>
+  ask('keys', '*')
+    .split('\n')
+    .filter((key) => ask('ttl', key) === '-1');
+
 /** Stops a worker at a moment at which it has a job. */
 async function stopAtWork({ child }: Started): Promise<void> {
   const hasJob = () => {
@@ -184,13 +189,15 @@ describe.skipIf(!hasRedis())('a queue on a real Redis', () => {
     await expectGradesOfOneMachine(grader, 'evicted/run');
   });
 
-  test('a grader that is killed finds what has been done meanwhile', async () => {
+  test('a grader that is killed finds what has been done meanwhile, and leaves nothing for ever', async () => {
     await startRedis();
     const first = await startGrader('resumed/run');
     await expect.poll(() => ask('keys', 'bull:*:wait')).not.toBe('');
+    await expect.poll(keysWithoutExpiry).toEqual([]);
     await kill(first);
     await startWorker();
     await expect.poll(() => ask('keys', 'bull:*:completed')).not.toBe('');
+    await expect.poll(keysWithoutExpiry).toEqual([]);
     await expectGradesOfOneMachine(await startGrader('resumed/run'), 'resumed/run');
   });
 
