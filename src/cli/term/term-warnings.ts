@@ -5,6 +5,7 @@ import { recountWarnings } from '../../class/grades/class-warnings.ts';
 import { differencesOf } from '../../class/grades/differences.ts';
 import type { GradedClass } from '../../class/grades/mark-changes.ts';
 import type { GradeSpec } from '../../class/record/grade-spec.ts';
+import { spelledAsSaved } from '../../class/run/changed-settings.ts';
 import { assignmentsOf } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { partsCalled } from '../../config/names.ts';
@@ -30,7 +31,8 @@ export function termWarnings(classes: ReadonlyMap<string, GradedClass>, config: 
     const whole =
       loaded === undefined || loaded instanceof LabsError ? withScenarioTests(config, spec.scenarios ?? []) : loaded;
     const parts = isOfOtherHandout ? spec.parts : ids.map((part) => gradedPart(part.id, whole));
-    const today = { ...assignment, rule: config.grade.rule, parts };
+    const latePolicy = spelledAsSaved(assignment.latePolicy, spec.latePolicy);
+    const today = { ...assignment, latePolicy, rule: config.grade.rule, parts };
     const differences = differencesOf(policyOf(spec), policyOf(today));
     // The marks of another edition's tests cannot be counted again.
     const isLateness = differencesOf(policyOf(spec), policyOf({ ...today, latePolicy: spec.latePolicy })).length === 0;
