@@ -1,4 +1,6 @@
 import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import { type Files, writeFiles } from './hand-ins.ts';
 
 /** Runs Git without the settings of this machine. */
@@ -25,4 +27,12 @@ export function commit(folder: string, files: Files, date?: string): string {
   git(folder, ['add', '.']);
   git(folder, ['commit', '-m', 'work'], date);
   return git(folder, ['rev-parse', 'HEAD']);
+}
+
+/** All files below a folder, with those of Git. */
+export function filesIn(folder: string): Files {
+  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) =>
+    statSync(join(folder, path)).isFile(),
+  );
+  return Object.fromEntries(paths.map((path) => [path, readFileSync(join(folder, path))]));
 }

@@ -2,6 +2,8 @@ import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { describe, expect, test } from 'vitest';
+import { folderWith } from '../../cli/labs.ts';
+import { commit, filesIn } from '../../clones.ts';
 import { BUGGY, CONFIG, Desk, GOOD, HAS_SANDBOX } from '../../desk.ts';
 import type { Files } from '../../hand-ins.ts';
 
@@ -52,6 +54,10 @@ const TERM = {
   ),
 };
 
+const clones = folderWith({});
+for (const leader of LEADERS)
+  commit(join(clones, `clones/lab5-team-${leader.team}`), { 'lab.zip': leader.zip }, `${timeOf(leader, 4)}:00 -0400`);
+
 const FILES: Files = {
   'grading.config.json': JSON.stringify(TERM),
   'gradebook.csv': gradebook(() => ',,,,'),
@@ -90,7 +96,7 @@ const FILES: Files = {
     ...each(inAutolab, ({ email }) => [`${email}_1_handin.zip`, buggy]),
     ...each(inAutolab, ({ email, zip }) => [`${email}_2_handin.zip`, zip]),
   },
-  ...each(LEADERS, ({ team, zip }) => [`clones/lab5-team-${team}/lab.zip`, zip]),
+  ...filesIn(clones),
   'classroom.csv': table(
     'github_username,roster_identifier,student_repository_name,submission_timestamp',
     (student) => `gh-${student.i},${student.email},lab5-team-${student.team},${timeOf(student, 4)}:00 -0400`,

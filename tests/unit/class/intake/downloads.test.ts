@@ -1,4 +1,3 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type CollectOptions, collectClass } from '../../../../src/class/intake/collect-class.ts';
@@ -6,7 +5,7 @@ import { platformName } from '../../../../src/class/intake/platform-name.ts';
 import { readRoster } from '../../../../src/class/people/roster.ts';
 import { findIsolation } from '../../../../src/execution/isolation.ts';
 import { folderWith } from '../../../cli/labs.ts';
-import { commit, git } from '../../../clones.ts';
+import { commit, filesIn, git } from '../../../clones.ts';
 import { type Files, writeFiles } from '../../../hand-ins.ts';
 
 const { sandbox } = findIsolation({ limits: { memoryMb: 128, stepCpuMs: 2_000, cpuS: 20 }, isStrict: false }).isolation;
@@ -130,10 +129,7 @@ const DATE = '2026-10-01T12:00:00Z';
 test('a zip of clones keeps their commits', async () => {
   const folder = folderWith({});
   const hash = commit(join(folder, 'ann'), CODE, DATE);
-  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) =>
-    statSync(join(folder, path)).isFile(),
-  );
-  const clone = Object.fromEntries(paths.map((path) => [path, readFileSync(join(folder, path))]));
+  const clone = filesIn(folder);
   const { entries } = await collectClass(optionsFor({ 'a.zip': { ...clone, ...named('bob') } }, ['id\nann\nbob']));
   expect(entries.map(({ commit }) => commit)).toEqual([{ hash, timeMs: Date.parse(DATE) }, undefined]);
 });
