@@ -1,3 +1,5 @@
+import { textOrBytes } from './decode-text.ts';
+
 /** `AppendPacked` in `src/sdk/go/node/json.go` writes these characters, and those below a space, as `~` and one more. */
 const PACKED = '"\\~';
 const FIRST_CODE = 0xa0;
@@ -13,8 +15,7 @@ export function unpackedBytes(text: string): string {
 /** Bytes as the text that they are in UTF-8. Anything else stays as it is. */
 export function textOfBytes(bytes: string): string {
   if (!/[\x80-\xff]/.test(bytes) || /[\u0100-\uffff]/.test(bytes)) return bytes;
-  const text = new TextDecoder().decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)));
-  return text.includes('\ufffd') ? bytes : text;
+  return textOrBytes(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)));
 }
 
 /** A message that cites JSON of a Go program, with the quotes inside its texts written as JSON writes them. */

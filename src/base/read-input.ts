@@ -1,5 +1,5 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { encodingOf } from './encoding-of.ts';
+import { decodeText } from './decode-text.ts';
 import { LabsError } from './errors.ts';
 import { showNumber } from './show-number.ts';
 import { shownPath } from './shown-path.ts';
@@ -63,8 +63,7 @@ export function readInput(kind: keyof typeof INPUT_BYTES_MAX, path: string): Buf
 
 /** Reads the text of a file in JSON, as {@link readInput} does, and checks its depth. */
 export function readJsonText(kind: keyof typeof INPUT_BYTES_MAX, path: string): string {
-  const bytes = readInput(kind, path);
-  const text = bytes.toString(encodingOf(bytes)).replace(/^\uFEFF/, '');
+  const text = decodeText(readInput(kind, path));
   const place = tooDeepAt(text);
   if (place === undefined) return text;
   throw new BeyondLimit(path, `line ${place.line}, column ${place.column}: ${TOO_DEEP}`);

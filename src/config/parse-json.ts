@@ -1,24 +1,23 @@
 import { findNodeAtLocation, type ParseError, parse, parseTree, printParseErrorCode, visit } from 'jsonc-parser';
 
 /**
- * Reads JSON as people save it: with comments, a comma behind the last entry, or a byte order mark.
+ * Reads JSON as people save it: with comments, or a comma behind the last entry.
  *
  * @throws SyntaxError that names line and column.
  */
 export function parseJson(text: string): unknown {
   const errors: ParseError[] = [];
-  const json = text.replace(/^\uFEFF/, '');
-  const value: unknown = parse(json, errors, { allowTrailingComma: true });
+  const value: unknown = parse(text, errors, { allowTrailingComma: true });
   const [first] = errors;
   if (first === undefined) return value;
-  const before = json.slice(0, first.offset).split('\n');
+  const before = text.slice(0, first.offset).split('\n');
   const place = `line ${before.length}, column ${(before.at(-1) ?? '').length + 1}`;
   throw new SyntaxError(`${place}: ${inWords(printParseErrorCode(first.error))}`);
 }
 
 /** The line of the value at a path; undefined if there is no such value, or the text has only one line. */
 export function lineAt(text: string, path: readonly PropertyKey[]): number | undefined {
-  const tree = parseTree(text.replace(/^\uFEFF/, ' '));
+  const tree = parseTree(text);
   const node =
     tree &&
     findNodeAtLocation(
@@ -32,7 +31,7 @@ export function lineAt(text: string, path: readonly PropertyKey[]): number | und
 export function repeatedKeys(text: string): (string | number)[][] {
   const objects: Set<string>[] = [];
   const repeated: (string | number)[][] = [];
-  visit(text.replace(/^\uFEFF/, ''), {
+  visit(text, {
     onObjectBegin: () => void objects.push(new Set()),
     onObjectEnd: () => void objects.pop(),
     onObjectProperty(key, _offset, _length, _line, _column, pathOf) {

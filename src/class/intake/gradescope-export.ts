@@ -1,7 +1,7 @@
 import { basename, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
-import { encodingOf } from '../../base/encoding-of.ts';
+import { decodeText } from '../../base/decode-text.ts';
 import { LabsError } from '../../base/errors.ts';
 import { readInput } from '../../base/read-input.ts';
 import { asSubmission, type FoundSubmission, type Place } from './found-submission.ts';
@@ -51,7 +51,7 @@ async function readList(path: string): Promise<Map<string, Listed>> {
   try {
     const bytes = readInput('file of metadata', path);
     // Every value stays text, so that ids keep their zeros.
-    const documents = parseAllDocuments(bytes.toString(encodingOf(bytes)), { schema: 'failsafe', logLevel: 'error' });
+    const documents = parseAllDocuments(decodeText(bytes), { schema: 'failsafe', logLevel: 'error' });
     const list = new Map<string, Listed>();
     for (const document of documents) {
       if (document.errors.length > 0) throw document.errors[0];

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
+import { textOrBytes } from '../../base/decode-text.ts';
 import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
 import { isVendored } from '../../base/is-vendored.ts';
@@ -66,7 +67,7 @@ function readFiles(
   function visit(place: Buffer, path: string, depth: number): void {
     if (depth > DEPTH_MAX) throw tooLarge(`folders are nested more than ${DEPTH_MAX} deep`);
     for (const entry of read(() => readdirSync(place, { withFileTypes: true, encoding: 'buffer' }))) {
-      const own = decoded(entry.name);
+      const own = textOrBytes(entry.name);
       const name = path === '' ? own : `${path}/${own}`;
       const inside = Buffer.concat([place, SEPARATOR, entry.name]);
       if (entry.isDirectory()) {
@@ -103,16 +104,6 @@ export function inOrder(files: ReadonlyMap<string, Buffer>): Pick<SubmissionFile
 }
 
 const SEPARATOR = Buffer.from(sep);
-const UTF_8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
-
-/** The name of a file. A name that is not UTF-8 comes from an old archive, and is read as Latin-1. */
-function decoded(name: Buffer): string {
-  try {
-    return UTF_8.decode(name);
-  } catch {
-    return name.toString('latin1');
-  }
-}
 
 /** Writes files below a folder, which is there completely or not at all. */
 export function storeFiles(files: ReadonlyMap<string, Buffer>, folder: string): void {

@@ -1,6 +1,5 @@
-import { isUtf8 } from 'node:buffer';
-import { analyse } from 'chardet';
 import { type CsvError, parse } from 'csv-parse/sync';
+import { decodeText } from '../../base/decode-text.ts';
 import { LabsError } from '../../base/errors.ts';
 import { BeyondLimit, readInput } from '../../base/read-input.ts';
 import { showNumber } from '../../base/show-number.ts';
@@ -27,9 +26,6 @@ const TITLE_LINES_MAX = 20;
 export const [TABLE_LINES_MAX, TABLE_COLUMNS_MAX] = [1_100_000, 100_000];
 /** The first cell of a spreadsheet's sums, or the end of a block that was copied from Markdown. */
 const FOOTER = /^(totals?|average|summe|合计|```):?$/i;
-
-/** The encodings in which Excel saves a plain "CSV" where people do not write in Latin letters. */
-const OTHER_SCRIPTS = ['GB18030', 'Big5', 'Shift_JIS', 'EUC-KR', 'windows-1251'];
 
 /** The first bytes of .xlsx, .ods and .numbers, and those of .xls. */
 const WORKBOOKS = ['504b0304', 'd0cf11e0'];
@@ -58,11 +54,7 @@ export class Table {
         cause,
       });
     }
-    const { text, guess } = decodeTable(bytes, file);
-    const table = new Table(file, text);
-    if (guess !== undefined)
-      table.notes.add(`not in UTF-8, so read as ${guess}; if names look wrong, save it as "CSV UTF-8"`);
-    return table;
+    return new Table(file, textOfTable(bytes, file));
   }
 
   /** @throws LabsError with the line that is no row of a table. */
@@ -252,44 +244,20 @@ export function answerIn(cell: string): boolean | undefined {
 }
 
 /**
- * The text of a table, with its byte order mark. `guess` names the encoding if the file is not in Unicode.
+ * The text of a table, with its byte order mark, which a filled gradebook keeps.
  *
- * @throws LabsError for a file that holds no text.
+ * @throws LabsError for a file that holds no text in Unicode.
  */
-function decodeTable(bytes: Buffer, file: string): { text: string; guess: string | undefined } {
-  const unicode = unicodeOf(bytes);
-  const encoding = unicode ?? guessEncoding(bytes);
-  // `stream` avoids a fast path that takes windows-1252 for Latin-1 in some versions of Node.
-  const text = new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes, { stream: true });
-  const isWorkbook = WORKBOOKS.includes(bytes.toString('hex', 0, 4));
-  if (isWorkbook || text.includes('\0')) {
-    throw new LabsError(
-      'bad-table',
-      `${file} holds ${isWorkbook ? 'a workbook or an archive' : 'binary data'}, not text`,
-      {
-        hint: 'save the sheet as "CSV UTF-8", and name that file',
-      },
-    );
+function textOfTable(bytes: Buffer, file: string): string {
+  const refusal = (what: string) =>
+    new LabsError('bad-table', `${file} ${what}`, { hint: 'save the sheet as "CSV UTF-8", and name that file' });
+  if (WORKBOOKS.includes(bytes.toString('hex', 0, 4))) throw refusal('holds a workbook or an archive, not text');
+  const text = decodeText(bytes, { ignoreBOM: true });
+  if (text.includes('\0')) throw refusal('holds binary data, not text');
+  try {
+    return decodeText(bytes, { ignoreBOM: true, fatal: true });
+  } catch {
+    const line = text.slice(0, text.indexOf('\ufffd')).split(/\r\n?|\n/).length;
+    throw refusal(`is not in UTF-8, so the letters in line ${line} cannot be read with certainty`);
   }
-  return { text, guess: unicode === undefined ? encoding : undefined };
-}
-
-function unicodeOf(bytes: Buffer): string | undefined {
-  const start = bytes.toString('hex', 0, 4);
-  if (/^(fffe|..00..00)/.test(start)) return 'utf-16le';
-  if (/^(feff|00..00..)/.test(start)) return 'utf-16be';
-  return isUtf8(bytes) ? 'utf-8' : undefined;
-}
-
-/** A few names are too little text for statistics. But an accent stands alone, and other scripts fill whole words. */
-function guessEncoding(bytes: Buffer): string {
-  const text = bytes.toString('latin1');
-  const count = (pattern: RegExp) => text.match(pattern)?.length ?? 0;
-  if (count(/[\x80-\xff]{3}/g) > 0) {
-    const fitting = OTHER_SCRIPTS.filter((name) => !new TextDecoder(name).decode(bytes).includes('\ufffd'));
-    const likely = analyse(bytes).find(({ name, confidence }) => confidence > 25 && fitting.includes(name));
-    return likely?.name ?? fitting[0] ?? 'windows-1252';
-  }
-  // Small letters with accents have these codes on a Mac and on Windows. 0x92 is Windows' apostrophe.
-  return count(/[a-z][\x87-\x91\x95-\x9f]/gi) > count(/[\xe0-\xff]/g) ? 'macintosh' : 'windows-1252';
 }

@@ -1,8 +1,7 @@
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { StringDecoder } from 'node:string_decoder';
 import { type HistoryParser, jepsenEtcdParser, porcupineKvParser } from 'porcupine-ts';
-import { encodingOf } from '../../base/encoding-of.ts';
+import { decoderFor } from '../../base/decode-text.ts';
 import { LabsError } from '../../base/errors.ts';
 import { INPUT_BYTES_MAX } from '../../base/read-input.ts';
 import { showNumber } from '../../base/show-number.ts';
@@ -45,7 +44,7 @@ export async function openHistory(path: string, format: string | undefined): Pro
   const name = file === '-' ? 'standard input' : file;
   const chunks = chunksOf(file, name);
   const first = await chunks.next();
-  const start = (first.done ? '' : first.value).replace(/^\uFEFF/, '');
+  const start = first.done ? '' : first.value;
   if (start.trim() === '' && start.length < CHUNK_BYTES) {
     throw new LabsError('empty-history', `${name} is empty`, { hint: 'a history has at least one operation' });
   }
@@ -88,15 +87,16 @@ async function* chunksOf(file: string, name: string): AsyncGenerator<string> {
   const size = bytesAt(file);
   if (size > BYTES_MAX && Number.isFinite(size)) throw tooLarge(`${name} has ${showNumber(size)} bytes`);
   const stream = file === '-' ? process.stdin : createReadStream(file, { highWaterMark: CHUNK_BYTES });
-  let decoder: StringDecoder | undefined;
+  let decoder: ReturnType<typeof decoderFor> | undefined;
   let bytes = 0;
   let text = '';
   try {
     for await (const chunk of stream) {
       bytes += chunk.length;
       if (bytes > BYTES_MAX) break;
-      decoder ??= new StringDecoder(encodingOf(chunk));
-      text += decoder.write(chunk);
+      decoder ??= decoderFor(chunk);
+      // The decoder's own strings take two bytes for each character, even in ASCII.
+      text += Buffer.from(decoder.decode(chunk, { stream: true })).toString();
       if (bytes < CHUNK_BYTES) continue;
       yield text;
       text = '';

@@ -90,8 +90,7 @@ describe('the forms of a table', () => {
     ['mixed line ends', 'id,name\r\n007,Jörg Müller\r8,Bo\n'],
     ['a formula that keeps zeros', PLAIN.replace('007', '="007"')],
     ['the accents of macOS', PLAIN.normalize('NFD')],
-    ['Windows-1252', Buffer.from(PLAIN, 'latin1')],
-    ['Mac Roman', withName('4a9a7267204d9f6c6c6572')],
+    ['UTF-16 with the high byte first', Buffer.from(`\ufeff${PLAIN}`, 'utf16le').swap16()],
     ['UTF-16', Buffer.from(`\ufeff${PLAIN}`, 'utf16le')],
     ['German headers', 'Matrikelnummer;Name;Vorname\n007;Müller;Jörg\n'],
   ])('%s', (_, content) => {
@@ -102,10 +101,16 @@ describe('the forms of a table', () => {
     expect(readRoster(file(`${PLAIN}Total,1\n`), null).entries).toHaveLength(1);
   });
 
-  it('GBK, which is named as a guess', () => {
-    const { entries, notes } = readRoster(file(withName('cdf5ceb0')), null);
-    expect(entries[0]?.student.name).toBe('王伟');
-    expect(notes.join()).toContain('read as GB18030');
+  it.each([
+    ['Windows-1250', 'a3756b61737a20aff3b3e6'],
+    ['Windows-1252', '4af67267204dfc6c6c6572'],
+    ['Windows-1254', '4179fe652059fd6c64fd7a'],
+    ['Mac Roman', '4a9a7267204d9f6c6c6572'],
+    ['GBK', 'cdf5ceb0'],
+  ])('%s is refused with the cause, and never garbled', (_, hex) => {
+    expect(() => first(withName(hex))).toThrow(
+      'is not in UTF-8, so the letters in line 2 cannot be read with certainty',
+    );
   });
 
   const EIGHT_PM = Date.UTC(2026, 9, 2);
