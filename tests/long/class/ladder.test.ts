@@ -5,9 +5,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { filesBelow } from '../../../src/base/files-below.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { labs } from '../../cli/in-process.ts';
 import { folderWith } from '../../cli/labs.ts';
-import { Desk, HAS_SANDBOX } from '../../desk.ts';
-import { gradesIn } from '../../example-class.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { writeShortcuts } from '../../hostile/shortcuts.ts';
 
@@ -39,16 +38,16 @@ const START = 'const { index, isLeader } = raft.start(op);';
 
 /** Part → its points. */
 async function marksOf(files, parts, config = {}) {
-  const submission = Object.entries(files).map(([path, text]) => [`class/ann/${path}`, text]);
-  const desk = new Desk({
-    ...Object.fromEntries(submission),
-    'grading.config.json': JSON.stringify({ version: 1, course: '2022', seeds: 1, ...config }),
+  const cwd = folderWith({
+    ...files,
+    'grading.config.json': JSON.stringify({ version: 1, course: '2022', ...config }),
   });
-  const { exitCode, stdout, stderr } = await desk.labs(`grade class --parts ${parts} --out run`);
-  expect(exitCode, stdout + stderr).toBe(0);
-  const [grade] = gradesIn(desk.folder, 'run').submissions;
-  expect(grade.problem).toBe(null);
-  return Object.fromEntries(grade.parts.map(({ id, earned }) => [id, earned]));
+  const options = ['--seeds', '1', '--no-originals', '--no-race', '--jobs', '1', '--reporter', 'json'];
+  const report = JSON.parse((await labs(['test', ...parts, ...options], { cwd })).stdout);
+  const statuses = report.parts.flatMap(({ tests }) => tests.map(({ status }) => status));
+  // Code that does not run would prove nothing.
+  expect(statuses.filter((status) => ['build-error', 'harness-error', 'inconclusive'].includes(status))).toEqual([]);
+  return Object.fromEntries(report.parts.map(({ id, earned }) => [id, earned]));
 }
 
 /** 2B has 23 points, 2C has 18, and 3A has 28. */
@@ -97,8 +96,8 @@ const RUNGS = [
   ['stubs', '0', STUBS, [0, 0, 0]],
 ];
 
-test.skipIf(!HAS_SANDBOX).each(RUNGS)('%s, for which %s points are fair', async (_, __, files, marks) => {
-  expect(Object.values(await marksOf(files, '2B,2C,3A'))).toEqual(marks);
+test.each(RUNGS)('%s, for which %s points are fair', async (_, __, files, marks) => {
+  expect(Object.values(await marksOf(files, ['2B', '2C', '3A']))).toEqual(marks);
 });
 
 const WITHOUT_SNAPSHOTS = edited(filesIn(packagePath('reference', 'labs')), [
@@ -107,11 +106,11 @@ const WITHOUT_SNAPSHOTS = edited(filesIn(packagePath('reference', 'labs')), [
   'if (index >= 0 ||',
 ]);
 
-test.skipIf(!HAS_SANDBOX).each([
+test.each([
   [[], 0],
   [['raft.log-compaction'], 0],
 ])('a Raft without snapshots, with the waivers %j, has %d of 15 points in 2D', async (waive, points) => {
-  expect(await marksOf(WITHOUT_SNAPSHOTS, '2D', { waive })).toEqual({ '2D': points });
+  expect(await marksOf(WITHOUT_SNAPSHOTS, ['2D'], { waive })).toEqual({ '2D': points });
 });
 
 function shortcutInGo(id) {
@@ -126,7 +125,7 @@ const LEADER_IN_GO = {
   'src/raft/raft.go': fixture('hard_coded_leader.go'),
 };
 
-test.skipIf(!HAS_SANDBOX || !hasGo()).each([
+test.skipIf(!hasGo()).each([
   ['a hard-coded leader', LEADER_IN_GO, { '2B': 0, '2C': 0, '3A': 0 }],
   ['a service without Raft', shortcutInGo('one-server-has-all-go'), { '3A': 0 }],
   [
