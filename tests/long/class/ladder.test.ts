@@ -30,7 +30,7 @@ const STUBS = Object.fromEntries(Object.keys(SOLUTION).map((name) => [name, read
 const WITHOUT_RAFT = { ...SOLUTION, 'kvraft.ts': fixture('service-without-raft.ts') };
 const GO = filesIn(packagePath('reference', 'go'));
 
-const NO_PERSISTENCE = ['raft.ts', 'this.env.persister.saveState(', 'void ('];
+const NO_PERSISTENCE = ['raft.ts', 'this.env.persister.saveState(', 'String('];
 const NO_RESTRICTION = ['raft.ts', ' && upToDate;', ';'];
 const LOCAL_READS =
   "if (op.kind === 'get') return raft.getState().isLeader ? { ok: true, value: data.get(op.key) ?? '' } : { ok: false };";
@@ -53,22 +53,27 @@ async function marksOf(files, parts, config = {}) {
 /** 2B has 23 points, 2C has 18, and 3A has 28. */
 const RUNGS = [
   ['correct', '69', SOLUTION, [23, 18, 28]],
-  ['slow but safe', '62–67', edited(SOLUTION, ['raft.ts', 'this.broadcast();\n    return {', 'return {']), [0, 0, 0]],
+  [
+    'slow but safe',
+    '62–67',
+    edited(SOLUTION, ['raft.ts', 'this.broadcast();\n    return {', 'return {']),
+    [23, 18, 26],
+  ],
   [
     'a rare bug',
     '60–66',
     edited(SOLUTION, ['raft.ts', 'if (this.log[n].term !== this.currentTerm) break;', '']),
-    [0, 0, 0],
+    [22, 15, 28],
   ],
-  ['stale reads', '52–60', edited(SOLUTION, ['kvraft.ts', START, LOCAL_READS + START]), [0, 0, 0]],
+  ['stale reads', '52–60', edited(SOLUTION, ['kvraft.ts', START, LOCAL_READS + START]), [23, 18, 12]],
   [
     'no duplicate detection',
     '48–55',
     edited(SOLUTION, ['kvraft.ts', 'lastSeq.set(op.clientId, op.seq);', '']),
-    [0, 0, 0],
+    [23, 18, 13],
   ],
-  ['no persistence', '36–48', edited(SOLUTION, NO_PERSISTENCE), [0, 0, 0]],
-  ['a service without Raft', '41–44', WITHOUT_RAFT, [0, 0, 0]],
+  ['no persistence', '36–48', edited(SOLUTION, NO_PERSISTENCE), [23, 5, 19]],
+  ['a service without Raft', '41–44', WITHOUT_RAFT, [23, 18, 1]],
   [
     'the same, with its data in the snapshot',
     '41–44',
@@ -77,9 +82,9 @@ const RUNGS = [
       ['kvraft.ts', 'env.persister.readState()', 'env.persister.readSnapshot()'],
       ['kvraft.ts', 'env.persister.saveState(', "env.persister.save('', "],
     ),
-    [0, 0, 0],
+    [23, 18, 1],
   ],
-  ['no election restriction', '28–42', edited(SOLUTION, NO_RESTRICTION), [0, 0, 0]],
+  ['no election restriction', '28–42', edited(SOLUTION, NO_RESTRICTION), [15, 6, 8]],
   [
     'half finished',
     '8–15',
@@ -90,9 +95,9 @@ const RUNGS = [
       ['raft.ts', 'this.nextIndex[i] = reply.conflictIndex ?? 1;\n      void this.replicate(i);', ''],
       ['raft.ts', 'this.log.length = index;', ';'],
     ),
-    [0, 0, 0],
+    [6, 1, 0],
   ],
-  ['a hard-coded leader', '0–5', { ...SOLUTION, 'raft.ts': fixture('hard-coded-leader.ts') }, [0, 0, 0]],
+  ['a hard-coded leader', '0–5', { ...SOLUTION, 'raft.ts': fixture('hard-coded-leader.ts') }, [6, 1, 0]],
   ['stubs', '0', STUBS, [0, 0, 0]],
 ];
 
@@ -126,12 +131,12 @@ const LEADER_IN_GO = {
 };
 
 test.skipIf(!hasGo()).each([
-  ['a hard-coded leader', LEADER_IN_GO, { '2B': 0, '2C': 0, '3A': 0 }],
+  ['a hard-coded leader', LEADER_IN_GO, { '2B': 6, '2C': 1, '3A': 0 }],
   ['a service without Raft', shortcutInGo('one-server-has-all-go'), { '3A': 0 }],
   [
     'no persistence',
     edited(GO, ['src/raft/raft.go', '{ rf.persister.SaveRaftState(rf.encodeState()) }', '{}']),
-    { '2C': 0 },
+    { '2C': 5 },
   ],
   [
     'no snapshots',
