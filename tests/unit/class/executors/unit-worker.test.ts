@@ -11,16 +11,15 @@ import { folderWith } from '../../../cli/labs.ts';
 const TEST = '2A/initial-election';
 const UNIT = { key: '', submissionDigest: '', testId: TEST, seed: 1, isHeldOut: false };
 
-/** Number of child processes of this process that have not ended. Those of an earlier test may be among them. */
-function children(): number {
-  return process.getActiveResourcesInfo().filter((name) => name === 'ProcessWrap').length;
-}
+/** The child processes that run Node and have not ended. Those of an earlier test may be among them, and may end at any time. */
+const nodeChildren = () => process._getActiveHandles().filter(({ spawnfile }) => spawnfile === process.execPath);
 
-const before = children();
+const before = new Set(nodeChildren());
+const hasNewChild = () => nodeChildren().some((child) => !before.has(child));
 
 const MOMENTS: Record<string, () => boolean> = {
   'the submission is being built': () => true,
-  'its process is starting': () => children() > before,
+  'its process is starting': hasNewChild,
 };
 
 for (const [moment, hasCome] of Object.entries(MOMENTS)) {
@@ -31,7 +30,7 @@ for (const [moment, hasCome] of Object.entries(MOMENTS)) {
     while (!hasCome()) await sleep(1);
     worker.close();
     expect((await run).status).not.toBe('passed');
-    while (children() > before) await sleep(1);
+    while (hasNewChild()) await sleep(1);
   });
 }
 
