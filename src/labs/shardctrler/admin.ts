@@ -54,12 +54,11 @@ export class Admin {
   /**
    * Begins where others have worked before.
    *
-   * @param groups those that the controller must have by now; undefined if that is not checked.
    * @param changes the number of their last joins and leaves whose configurations it checks.
    */
-  async takeOver(groups: Groups | undefined, changes = 0): Promise<void> {
+  async takeOver(groups: Groups, changes = 0): Promise<void> {
     const latest = await this.clerk.query(-1);
-    if (groups !== undefined) expectGroups(latest, groups, this.clerk.world);
+    expectGroups(latest, groups, this.clerk.world);
     expectSpread(latest);
     const first = Math.max(0, latest.num - changes);
     this.history.push(changes === 0 ? latest : await this.clerk.query(first));

@@ -111,7 +111,6 @@ tests.add(SHARDCTRLER_COURSE, {
   title: 'Minimal transfers after leaves (TestBasic)',
   sectionOf: 'TestBasic',
   property: minimalTransfer,
-  alsoAbout: [membership],
   countsMoves: true,
   minimum: { configs: 3 },
   run: ({ tester }) => tester.play(testBasicUpTo('lateLeaves')),

@@ -1,9 +1,9 @@
-import { immutableHistory, membership } from '../../contract/shardctrler.ts';
+import { immutableHistory } from '../../contract/shardctrler.ts';
 import type { World } from '../../harness/world.ts';
 import { beyondCourse } from '../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
 import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
-import type { PreparedTest, TestFacts } from '../../testkit/lab-test/lab-test.ts';
+import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
 import { type FaultCounts, faultMinimums, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import { lagOf } from '../../testkit/servers/lag.ts';
 import { askWithoutMinorities } from '../../testkit/servers/without-minorities.ts';
@@ -33,7 +33,7 @@ export interface ShardCtrlerScenario extends Scenario {
   run(context: Administered): Promise<void>;
 }
 
-export interface CourseScenario extends Omit<ShardCtrlerScenario, 'run'>, Pick<TestFacts, 'property' | 'alsoAbout'> {
+export interface CourseScenario extends Omit<ShardCtrlerScenario, 'run'> {
   run(context: { tester: Tester; year: number | undefined }): Promise<void>;
   /** The number of the section's last joins and leaves whose configurations the final phase checks. */
   reviews?: number;
@@ -67,9 +67,7 @@ export const SHARDCTRLER_COURSE: Lab<CourseScenario> = {
       run: async () => scenario.run({ tester, year: world.variation.year }),
       async end(phase) {
         phase.stage('the test checks the configurations more closely than the course’s tester does');
-        // Each section plays the earlier ones first, and must not fail for their joins and leaves.
-        const isAboutGroups = [scenario.property, ...(scenario.alsoAbout ?? [])].includes(membership);
-        await admin.takeOver(isAboutGroups ? tester.groups : undefined, scenario.reviews);
+        await admin.takeOver(tester.groups, scenario.reviews);
         await administer(async (context) => scenario.goOn?.(context), phase);
         await end(phase);
       },

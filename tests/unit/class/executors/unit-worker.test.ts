@@ -11,26 +11,27 @@ import { folderWith } from '../../../cli/labs.ts';
 const TEST = '2A/initial-election';
 const UNIT = { key: '', submissionDigest: '', testId: TEST, seed: 1, isHeldOut: false };
 
-/** The child processes that run Node and have not ended. Those of an earlier test may be among them, and may end at any time. */
-const nodeChildren = () => process._getActiveHandles().filter(({ spawnfile }) => spawnfile === process.execPath);
+/** Number of child processes of this process that have not ended. Those of an earlier test may be among them. */
+function children(): number {
+  return process.getActiveResourcesInfo().filter((name) => name === 'ProcessWrap').length;
+}
 
-const before = new Set(nodeChildren());
-const hasNewChild = () => nodeChildren().some((child) => !before.has(child));
+const before = children();
 
 const MOMENTS: Record<string, () => boolean> = {
   'the submission is being built': () => true,
-  'its process is starting': hasNewChild,
+  'its process is starting': () => children() > before,
 };
 
 for (const [moment, hasCome] of Object.entries(MOMENTS)) {
   test(`a worker that is closed while ${moment} leaves no process`, async () => {
-    const code = new LabCode(packagePath('reference', 'labs'), RAFT_ENTRY, { entries: {} });
+    const code = new LabCode(packagePath('reference', 'labs'), RAFT_ENTRY, { courseId: '2022', entries: {} });
     const worker = new UnitWorker(code, { memoryMb: 128, stepCpuMs: 2_000, cpuS: 20 }, undefined);
     const run = worker.run(UNIT);
     while (!hasCome()) await sleep(1);
     worker.close();
     expect((await run).status).not.toBe('passed');
-    while (hasNewChild()) await sleep(1);
+    while (children() > before) await sleep(1);
   });
 }
 
@@ -45,7 +46,7 @@ test.each([
   const correct = readFileSync(path, 'utf8');
   // The statement gives the build a file that no other test uses.
   writeFileSync(path, text ?? `${correct}\nglobalThis.own = true;`);
-  const code = new LabCode(folder, RAFT_ENTRY, { entries: {} });
+  const code = new LabCode(folder, RAFT_ENTRY, { courseId: '2022', entries: {} });
   const built = await code.load(undefined).catch(() => undefined);
   // From here on, the first build is not that of the code.
   if (text === undefined) writeFileSync(built.bundleFiles.raft.codePath, '');
