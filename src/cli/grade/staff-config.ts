@@ -23,7 +23,7 @@ export function withStaffConfig<Options extends { config?: string | undefined; r
   // A later step reports a roster that cannot be read.
   const listed = options.roster?.flatMap((file) => orNothing(() => pathsInRoster(file)) ?? []) ?? [];
   const config = staffConfig([...paths, ...listed], runs);
-  return config === undefined ? options : { ...options, config };
+  return config === undefined ? options : { ...options, config, isConfigFound: true };
 }
 
 /**

@@ -3,6 +3,8 @@ import type { ClassOptions } from '../grade/grade-with-progress.ts';
 /** The options as commander delivers them. */
 export interface RegradeOptions extends ClassOptions {
   out?: string;
+  /** True if `config` was found by `withStaffConfig`, and not named by the user. */
+  isConfigFound?: boolean;
   recount?: boolean;
   latePolicy?: 'run' | 'config';
   assignment?: string;

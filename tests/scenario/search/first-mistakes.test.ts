@@ -70,7 +70,7 @@ test.each([
   ],
   [
     'reply-term',
-    'raft/election/swarm',
+    'raft/election/later-term',
     /rejects RequestVote with the reply \{term: 0,/,
     [inFile('raft/request-vote.ts')('{ term: server.currentTerm, voteGranted }', '{ term: 0, voteGranted }')],
   ],

@@ -3,8 +3,8 @@ import { matchesGlobs } from '../../../base/globs.ts';
 import { archiveEnding } from '../archive/extract-archive.ts';
 
 /** Grading never runs a student's copy of a Go test. */
-const SOURCE = /(?<!_test)\.go$|(?<!\.d)\.[cm]?tsx?$|\.([cm]?jsx?|[sSch]|syso)$/;
-const SETTINGS = /(^|\/)(go\.(mod|work)|(package|[jt]sconfig[^/]*|grading\.config)\.json)$/;
+const SOURCE = /(?<!_test)\.go$|\.[cm]?tsx?$|\.([cm]?jsx?|[sSch]|syso)$/;
+const SETTINGS = /(^|\/)(go\.(mod|sum|work)|vendor\/modules\.txt|(package|[jt]sconfig[^/]*|grading\.config)\.json)$/;
 const OUTPUT_FOLDER = /(?:^|\/)(out|dist|build|coverage)\//;
 const PATH_CHARS_MAX = 400;
 
@@ -19,7 +19,9 @@ export class CodePaths {
 
   constructor(files: ReadonlyMap<string, Buffer>) {
     const sources = [...files.keys()].filter((path) => SOURCE.test(path));
-    const texts = [...sources, 'grading.config.json'].map((path) => files.get(path)?.toString() ?? '');
+    const texts = [...sources, ...[...files.keys()].filter((path) => SETTINGS.test(path))].map(
+      (path) => files.get(path)?.toString() ?? '',
+    );
     this.#files = files;
     this.#hasSources = sources.length > 0;
     this.#hasTypeScript = sources.some((path) => path.endsWith('ts'));
