@@ -28,11 +28,13 @@ export class WorkerPool {
    * Runs all tasks. Groups take turns; when fewer are left than workers, the workers help each other.
    *
    * @param onResult awaited before its worker goes on.
+   * @param isWanted asked just before a task begins. A task that is not wanted is left out.
    * @throws the first error of a worker or of `onResult`, which closes the pool.
    */
   async run<Task, Result>(
     groups: readonly TaskGroup<Task, Result>[],
     onResult: (task: Task, result: Result) => void | Promise<void>,
+    isWanted: (task: Task) => boolean = () => true,
   ): Promise<void> {
     const crews = groups.map((group) => ({ group, begun: 0, workers: 0 }));
     const errors: unknown[] = [];
@@ -44,6 +46,7 @@ export class WorkerPool {
         try {
           while (tasksLeft(crew) > 0 && !this.#isClosed) {
             const task = known(crew.group.tasks[crew.begun++], 'task');
+            if (!isWanted(task)) continue;
             const result = await worker.run(task);
             if (!this.#isClosed) await onResult(task, result);
           }

@@ -32,7 +32,7 @@ export function asResult({ key }: Unit, { durationMs, courseRun: _, ...run }: Ru
 
 /**
  * Carries out units, in any order, wherever it likes. `onResult` is awaited before the unit counts as done; a result
- * may be reported twice.
+ * may be reported twice. A unit that has not begun may be left out once `isWanted` is false for it.
  *
  * @throws LabsError when it cannot go on; what has been reported stays valid.
  */
@@ -40,6 +40,7 @@ export interface Executor {
   run(
     units: readonly PendingUnit[],
     onResult: (result: UnitResult, durationMs: number) => Promise<void>,
+    isWanted?: (unit: Unit) => boolean,
   ): Promise<void>;
   close(): Promise<void>;
 }

@@ -33,13 +33,14 @@ export class LocalExecutor implements Executor {
     this.#pool = new WorkerPool(options.jobs);
   }
 
-  run(units: readonly Unit[], onResult: Parameters<Executor['run']>[1]): Promise<void> {
+  run(...[units, onResult, isWanted]: Parameters<Executor['run']>): Promise<void> {
     const needsGo = needsGoIn(this.#options.spec, this.#options.folderOf);
     const goVersion = units.some(needsGo) ? installedGo() : undefined;
-    return this.#pool.run(this.#byCode(units), (unit, run) => {
+    const report = (unit: Unit, run: RunResult) => {
       const [result, durationMs] = asResult(unit, run);
       return onResult({ ...result, ...(needsGo(unit) && { goVersion }) }, durationMs);
-    });
+    };
+    return this.#pool.run(this.#byCode(units), report, isWanted);
   }
 
   /** Ends what runs: nothing more is reported. */
