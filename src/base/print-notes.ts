@@ -5,7 +5,12 @@ export function printNotes(kind: 'note' | 'warning', notes: Iterable<string>): v
   for (const note of notes) console.error(`${kind}: ${shownLine(note, ERROR_MAX)}`);
 }
 
-/** Says that an option has no effect, if the condition holds. @param reason begins with its conjunction or preposition. */
+/** A note that an option has no effect, if the condition holds. @param reason begins with its conjunction or preposition. */
+export function noEffect(condition: unknown, option: string, reason: string): string[] {
+  return condition ? [`${option} has no effect ${reason}`] : [];
+}
+
+/** Prints that note. */
 export function noteNoEffect(condition: unknown, option: string, reason: string): void {
-  if (condition) printNotes('note', [`${option} has no effect ${reason}`]);
+  printNotes('note', noEffect(condition, option, reason));
 }

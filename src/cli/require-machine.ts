@@ -1,5 +1,4 @@
 import { LabsError } from '../base/errors.ts';
-import { printNotes } from '../base/print-notes.ts';
 import { type GradeSpec, machineOfSpec } from '../class/record/grade-spec.ts';
 import { limitsThatDiffer } from '../sandbox/host-limits.ts';
 import { whyNoNativeMachine } from '../submission/go/go-test/machines.ts';
@@ -14,14 +13,14 @@ export function keptMachine(spec: GradeSpec, asked: MachineName | undefined): Ma
   });
 }
 
-/** Warns of limits that do not hold here. @throws LabsError if this computer lacks the machine of a class run. */
-export function requireMachine(spec: GradeSpec): void {
-  if (machineOfSpec(spec) !== 'native') return;
+/** Returns warnings about limits that do not hold here. @throws LabsError if this computer lacks the machine of a class run. */
+export function checkMachine(spec: GradeSpec): string[] {
+  if (machineOfSpec(spec) !== 'native') return [];
   const reason = whyNoNativeMachine();
   if (reason !== undefined) {
     throw new LabsError('no-machine', `the run needs the native machine, which this computer lacks: ${reason}`, {
       hint: 'use another computer, or grade everybody in a new folder with --machine wasm',
     });
   }
-  printNotes('warning', limitsThatDiffer());
+  return limitsThatDiffer();
 }

@@ -16,9 +16,13 @@ const noted = new WeakSet<LoadedConfig>();
  * @param names of parts and tests, or replay tokens.
  */
 export function noteYear(names: readonly string[], config: LoadedConfig): void {
-  if (!config.isCourseAssumed || noted.has(config)) return;
+  if (!noted.has(config)) printNotes('note', yearNotes(names, config));
   noted.add(config);
-  const { course } = config;
+}
+
+/** The same note as data. */
+export function yearNotes(names: readonly string[], { course, isCourseAssumed }: LoadedConfig): string[] {
+  if (!isCourseAssumed) return [];
   const numbers = names.flatMap((name) => name.split(',')).flatMap((name) => NUMBER.exec(name.trim())?.[1] ?? []);
   const parts = [...new Set(numbers.flatMap((number) => partsCalled(course, number)))];
   const meanings = firstNames(
@@ -26,6 +30,6 @@ export function noteYear(names: readonly string[], config: LoadedConfig): void {
     TOLD_MAX,
   );
   if (parts.length > 0)
-    printNotes('note', [`no year is given, so it is ${course.name}, in which ${meanings.join(', ')}. ${REMEDY}`]);
-  else if (process.stderr.isTTY) printNotes('note', [`parts have the numbers of ${course.name}. ${REMEDY}`]);
+    return [`no year is given, so it is ${course.name}, in which ${meanings.join(', ')}. ${REMEDY}`];
+  return process.stderr.isTTY ? [`parts have the numbers of ${course.name}. ${REMEDY}`] : [];
 }

@@ -28,6 +28,16 @@ export function lockFolder(folder: string): () => void {
   };
 }
 
+/** Does work under the lock of a folder, if there is one. */
+export async function whileLocked<T>(folder: string | undefined, work: () => Promise<T>): Promise<T> {
+  const unlock = folder === undefined ? undefined : lockFolder(folder);
+  try {
+    return await work();
+  } finally {
+    unlock?.();
+  }
+}
+
 function ownerOf(path: string): number | undefined {
   try {
     return Number(readFileSync(path, 'utf8'));

@@ -5,7 +5,7 @@ import { shownPath } from '../../base/shown-path.ts';
 import type { ClassDocument } from '../../class/grades/class-document.ts';
 import { type GradedClass, type MarkChange, markChanges } from '../../class/grades/mark-changes.ts';
 import { courseOfSpec } from '../../class/record/grade-spec.ts';
-import { lockFolder } from '../../class/run/lock-folder.ts';
+import { whileLocked } from '../../class/run/lock-folder.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
 import { settleTerm } from '../../class/term/settle-term.ts';
 import { TERM_NAME, type TermFolder } from '../../class/term/term-folder.ts';
@@ -32,14 +32,10 @@ export interface Conclusion {
 
 /** Does work on a run while no other command can change its term. */
 export async function inTerm<T>(term: Term | undefined, work: () => Promise<T>): Promise<T> {
-  if (term === undefined) return work();
-  const unlock = lockFolder(term.folder.path);
-  try {
-    if (!existsSync(join(term.folder.path, TERM_NAME))) await settleTerm(term.folder, term.config);
-    return await work();
-  } finally {
-    unlock();
-  }
+  return whileLocked(term?.folder.path, async () => {
+    if (term && !existsSync(join(term.folder.path, TERM_NAME))) await settleTerm(term.folder, term.config);
+    return work();
+  });
 }
 
 /** Brings the rest of a run's term up to date, and finds all marks that the command has changed. */

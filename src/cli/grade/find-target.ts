@@ -1,10 +1,14 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { shellWord } from '../../base/shell-word.ts';
 import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { assignmentsOf, findAssignment } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
+import { partsCalled } from '../../config/names.ts';
+import { COURSES } from '../../labs/courses/registry.ts';
 import { openConfig } from '../../plan/open-config.ts';
 import type { Term } from './conclude-run.ts';
 import type { GradeOptions } from './grade-options.ts';
@@ -62,6 +66,27 @@ export function findTarget(options: GradeOptions): Target {
   const folder = isTerm ? TermFolder.prepare(out) : saved && TermFolder.of(saved);
   if (folder !== undefined) findAssignment(config, assignment ?? '');
   return { path, saved, assignment, config, term: folder && { folder, config } };
+}
+
+/** @throws LabsError if there is nothing to grade, or a path is clearly no submission. */
+export function checkPaths(paths: readonly string[], { saved }: Target, options: GradeOptions): void {
+  if (paths.length === 0 && options.roster === undefined && !(saved && existsSync(saved.journalPath))) {
+    throw new LabsError('no-submission', 'no submissions were named', {
+      hint: 'name folders with submissions (labs grade DIR…), or a roster that has their paths (--roster FILE)',
+    });
+  }
+  const [only = ''] = paths;
+  if (paths.length === 1 && ['run.json', 'journal.jsonl'].every((name) => existsSync(join(only, name)))) {
+    throw new LabsError('no-submission', `${only} holds the results of a class, not submissions`, {
+      hint: `to resume that run: labs grade --out ${shellWord(only)}`,
+    });
+  }
+  // `labs test 2A 2B` takes spaces, but in `--parts 2A 2B` the second part would be a submission.
+  const stray = paths.filter((path) => !existsSync(path) && COURSES.some((each) => partsCalled(each, path).length > 0));
+  if (stray.length === 0) return;
+  throw new LabsError('no-submission', `${stray[0]} is a part, but labs grade expects submissions there`, {
+    hint: `name the parts with commas between them: --parts ${[options.parts ?? [], stray].flat().join(',')}`,
+  });
 }
 
 function unfit(option: string, hint: string): LabsError {

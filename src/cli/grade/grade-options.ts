@@ -1,6 +1,17 @@
-import type { ClassOptions } from './grade-with-progress.ts';
+import type { GradeSpec } from '../../class/record/grade-spec.ts';
+import type { ConfigOptions } from '../../plan/options.ts';
 
-/** The options as commander delivers them. */
+/** Options of the commands that run a class, as commander delivers them. */
+export interface ClassOptions extends ConfigOptions {
+  secretFile?: string;
+  solution?: string;
+  jobs?: string;
+  strictIsolation?: boolean;
+  allowWeakerJail?: boolean;
+  redis?: string;
+  reporter: string;
+}
+
 export interface GradeOptions extends ClassOptions {
   out: string;
   assignment?: string;
@@ -15,4 +26,8 @@ export interface GradeOptions extends ClassOptions {
   anonymous?: boolean;
   shard?: string;
   timings?: string;
+}
+
+export function hostOf({ strictIsolation }: ClassOptions): GradeSpec['host'] {
+  return strictIsolation ? 'process-per-node' : 'process';
 }

@@ -18,7 +18,10 @@ import { isPortOf } from '../../testkit/lab-test/lab-test.ts';
 const TOLD_MAX = 5;
 
 /** Warnings for a class that is graded with our ports, if they do not fit the handout of most, or leave out somebody's code. */
-export function portsWarnings({ spec, codeFolder }: RunFolder, entries: readonly ClassEntry[]): string[] {
+export function portsWarnings(
+  { spec, codeFolder }: Pick<RunFolder, 'spec' | 'codeFolder'>,
+  entries: readonly ClassEntry[],
+): string[] {
   const course = courseOfSpec(spec);
   if (!/^\d+$/.test(course.id)) return [];
   const labs = labsOfSpec(spec).map(({ name }) => name);

@@ -8,8 +8,8 @@ import { RunFolder } from '../../class/run/run-folder.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { findAssignment } from '../../config/assignments.ts';
 import { openConfig } from '../../plan/open-config.ts';
+import { printEnd } from '../grade/conclude-plan.ts';
 import { concludeRun, inTerm, type Term } from '../grade/conclude-run.ts';
-import { printEnd } from '../grade/grade-with-progress.ts';
 
 export interface MergeReportsOptions {
   out: string;

@@ -14,7 +14,7 @@ export function regradeCommand(): Command {
     )
     .option(
       '--recount',
-      'recompute all scores with the config’s current points, scoring rule and late policy; by itself, this runs no tests',
+      'recompute all scores with the config’s current points, scoring rule and late policy; by itself, this runs only the tests that new settings affect',
     )
     .addOption(
       new Option(

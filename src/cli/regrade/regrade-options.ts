@@ -1,4 +1,4 @@
-import type { ClassOptions } from '../grade/grade-with-progress.ts';
+import type { ClassOptions } from '../grade/grade-options.ts';
 
 /** The options as commander delivers them. */
 export interface RegradeOptions extends ClassOptions {

@@ -1,0 +1,80 @@
+import type { GradedClass } from '../../class/grades/mark-changes.ts';
+import type { CollectOptions } from '../../class/intake/collect-class.ts';
+import type { StaffFiles } from '../../class/intake/staff-files.ts';
+import type { Adjustments } from '../../class/people/adjustments.ts';
+import type { ClassResults } from '../../class/record/class-results.ts';
+import type { CourseSecret } from '../../class/record/course-secret.ts';
+import type { GradeSpec } from '../../class/record/grade-spec.ts';
+import type { ClassEntry, SolutionRecord, UnitRecord } from '../../class/record/journal-record.ts';
+import type { PrepareOptions, RunFolder } from '../../class/run/run-folder.ts';
+import type { Timings } from '../../class/run/timings.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
+import type { Term } from './conclude-run.ts';
+import type { Workers } from './workers.ts';
+
+/** What `labs grade` or `labs regrade` is going to do. The stages after the plan see no options. */
+export interface GradePlan extends Remarks {
+  /** In a new run, the submissions may still decide the course. See `Submissions.rulesFor`. */
+  spec: GradeSpec;
+  config: LoadedConfig;
+  source: Submissions | OldRun;
+  out: { path: string } & PrepareOptions;
+  term: Term | undefined;
+  /** The marks before the command; undefined for a new run. */
+  before: GradedClass | undefined;
+  /** A run of another edition, whose marks stand. No test runs then. */
+  sealed: RunFolder | undefined;
+  workers: Workers;
+  timings: Timings;
+  /** True if the handout's tests are first built with its own code. */
+  triesHandout: boolean;
+  /** The staff's solution, which has to pass first, unless it has this digest. */
+  solution: { path: string; passedDigest?: string | undefined } | undefined;
+  secret: CourseSecret | undefined;
+  isAnonymous: boolean;
+  /** Notes that apply only if no submission is in Go. */
+  notesWithoutGo: string[];
+  reporter: string;
+}
+
+export interface Remarks {
+  notes: string[];
+  warnings: string[];
+}
+
+/** Submissions and tables that are added to a run. */
+export interface Submissions {
+  kind: 'submissions';
+  intake: Pick<CollectOptions, 'paths' | 'rosters' | 'extensions' | 'before' | 'keepingTime' | 'sandbox'>;
+  adjustments: Adjustments[];
+  /** False if the command only corrects or resumes the run. */
+  hasCode: boolean;
+  /** The journal of the run that goes on. */
+  stored: ClassResults | undefined;
+  /** The run's spec if the students' code has the handouts of this course. */
+  rulesFor(course: string | undefined): { spec: GradeSpec } & Remarks;
+}
+
+/** A class that is copied from another run. */
+export interface OldRun extends ClassToGrade {
+  kind: 'old run';
+  folder: RunFolder;
+  /** False if everybody is graded again. */
+  keepsResults: boolean;
+}
+
+/** A class whose code has been read. */
+export interface ClassToGrade {
+  spec: GradeSpec;
+  /** With their real names. */
+  entries: readonly ClassEntry[];
+  /** The staff's files, with which the solution is tried. */
+  handout: StaffFiles | undefined;
+  /** The release of Go that the workers of a queue need; undefined for a run that has none yet. */
+  goVersion: string | undefined;
+  /** The results of another run that still hold, and its trial of the solution. */
+  carried?: readonly UnitRecord[];
+  carriedSolution?: SolutionRecord | undefined;
+  /** They follow the grades, because nobody reads what scrolled away hours ago. */
+  lastWarnings: string[];
+}

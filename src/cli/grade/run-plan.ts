@@ -1,0 +1,86 @@
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { printNotes } from '../../base/print-notes.ts';
+import type { GradedClass } from '../../class/grades/mark-changes.ts';
+import { takePackages } from '../../class/intake/take-packages.ts';
+import type { SolutionRecord } from '../../class/record/journal-record.ts';
+import { correctSealedRun } from '../../class/run/correct-sealed-run.ts';
+import { gradedClass } from '../../class/run/graded-class.ts';
+import { whileLocked } from '../../class/run/lock-folder.ts';
+import { makeAnonymous, PEOPLE_FILE } from '../../class/run/private-names.ts';
+import { RunFolder } from '../../class/run/run-folder.ts';
+import type { ClassToGrade, GradePlan, Remarks } from './grade-plan.ts';
+import { gradeWithProgress } from './grade-with-progress.ts';
+import { readClass } from './read-class.ts';
+import { takeHandout } from './take-handout.ts';
+import { tryBeforeClass } from './try-before-class.ts';
+import { trySolution } from './try-solution.ts';
+import { executorFor, isolationFor } from './workers.ts';
+
+/** How the run of a plan has ended. */
+export interface RunEnd extends Pick<ClassToGrade, 'lastWarnings'> {
+  folder: RunFolder;
+  /** Undefined for a shard. */
+  after: GradedClass | undefined;
+  /** False after Ctrl-C. */
+  isComplete: boolean;
+}
+
+/** Reads or copies the class into the plan's folder, and runs its tests. */
+export async function runPlan(plan: GradePlan): Promise<RunEnd> {
+  const { spec, source, out } = plan;
+  printRemarks(plan);
+  if (plan.triesHandout) await tryBeforeClass(spec, plan.config, isolationFor(spec, plan.workers).sandbox);
+  if (source.kind === 'old run') return runClass(plan, source);
+  const placed = { ...plan, out: { path: RunFolder.reserve(out.path, out.isFresh), shard: out.shard } };
+  return whileLocked(placed.out.path, async () => {
+    const read = await readClass(placed, source);
+    printRemarks(read);
+    return runClass(placed, read);
+  });
+}
+
+function printRemarks({ notes, warnings }: Remarks): void {
+  printNotes('note', notes);
+  printNotes('warning', warnings);
+}
+
+async function runClass(plan: GradePlan, toGrade: ClassToGrade): Promise<RunEnd> {
+  const { source, config, sealed, timings } = plan;
+  const { spec, goVersion, carried = [], lastWarnings } = toGrade;
+  // Before the folder has a spec, so that the same command works with a corrected config.
+  const solution = (await passedSolution(plan, toGrade)) ?? toGrade.carriedSolution;
+  const folder = RunFolder.prepare(plan.out.path, spec, plan.out);
+  if (source.kind === 'old run') {
+    cpSync(source.folder.codeFolder, folder.codeFolder, { recursive: true });
+    printNotes('warning', takePackages(config, folder.codeFolder, source));
+  }
+  // Reading a class takes long enough for somebody to edit a test.
+  if (sealed === undefined) takeHandout(folder.spec, config, folder.codeFolder);
+  const run = plan.isAnonymous ? makeAnonymous(toGrade.entries, folder, plan.secret) : { entries: toGrade.entries };
+  if (plan.isAnonymous) console.error(`pseudonyms and real names: ${join(folder.path, PEOPLE_FILE)}`);
+  const { isComplete, document } = sealed
+    ? { isComplete: true, document: await correctSealedRun(folder, run.entries, sealed) }
+    : await gradeWithProgress(
+        { ...run, folder, carried, solution, timings, executor: await executorFor(folder, plan.workers, goVersion) },
+        plan.notesWithoutGo,
+      );
+  return { folder, after: document && gradedClass(folder, run.entries, document), isComplete, lastWarnings };
+}
+
+/** Tries the staff's solution. Undefined if there is none, or it has passed before. */
+async function passedSolution(
+  { solution, config, workers, out }: GradePlan,
+  { spec, handout, goVersion }: ClassToGrade,
+): Promise<SolutionRecord | undefined> {
+  if (solution === undefined) return undefined;
+  const trial = await trySolution(solution.path, {
+    spec,
+    config,
+    handout,
+    sandbox: isolationFor(spec, workers).sandbox,
+    executorIn: (codeFolder) => executorFor({ spec, path: out.path, codeFolder, isTrial: true }, workers, goVersion),
+    passedDigest: solution.passedDigest,
+  });
+  return trial?.record;
+}

@@ -1,0 +1,213 @@
+import { join, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { LabsError } from '../../base/errors.ts';
+import { noEffect } from '../../base/print-notes.ts';
+import { installedGo } from '../../class/executors/go-release.ts';
+import type { SubmissionGrade } from '../../class/grades/class-document.ts';
+import { withJudgedResults } from '../../class/grades/judged-results.ts';
+import { selectGrades } from '../../class/grades/select-grades.ts';
+import { timeWarnings } from '../../class/grades/time-warnings.ts';
+import { withSlowness, withStubs } from '../../class/intake/class-code.ts';
+import { readHandout } from '../../class/intake/staff-files.ts';
+import { findStudent } from '../../class/people/find-student.ts';
+import { ClassResults } from '../../class/record/class-results.ts';
+import { findSecret } from '../../class/record/course-secret.ts';
+import { type GradeSpec, hasReferee, specDigest } from '../../class/record/grade-spec.ts';
+import type { ClassEntry, UnitRecord } from '../../class/record/journal-record.ts';
+import { openUnits } from '../../class/record/referee-units.ts';
+import { UnitKeys, unitsOf } from '../../class/record/units.ts';
+import { classIn, replacedClassIn } from '../../class/run/graded-class.ts';
+import { limitNotes, makeSpec } from '../../class/run/make-spec.ts';
+import { withNames } from '../../class/run/private-names.ts';
+import type { RunFolder } from '../../class/run/run-folder.ts';
+import { NO_TIMINGS } from '../../class/run/timings.ts';
+import type { Assignment } from '../../config/assignments.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
+import { expandParts } from '../../config/names.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
+import { isDecided, VERDICTS } from '../../verdict/points.ts';
+import type { Term } from '../grade/conclude-run.ts';
+import { hostOf } from '../grade/grade-options.ts';
+import type { GradePlan } from '../grade/grade-plan.ts';
+import { rulesNotes } from '../grade/rules-notes.ts';
+import { solutionPath } from '../grade/try-solution.ts';
+import { planWorkers } from '../grade/workers.ts';
+import { checkMachine } from '../require-machine.ts';
+import { interruptedRegrade, originOf } from './interrupted-regrade.ts';
+import { isWholeRegrade } from './regrade-config.ts';
+import type { RegradeOptions } from './regrade-options.ts';
+import { checkMarking, regradeSpec } from './regrade-spec.ts';
+
+interface Setting {
+  config: LoadedConfig;
+  /** Those that the choice of the config has caused. */
+  warnings: string[];
+  assignment: Assignment | undefined;
+  term: Term | undefined;
+}
+
+/** Turns the options, the config and the old run into the plan of `labs regrade`. */
+export function planRegrade(old: RunFolder, setting: Setting, options: RegradeOptions): GradePlan {
+  const { config, assignment, term } = setting;
+  const { results, head } = old.readJournal();
+  const secret = findSecret(options.secretFile);
+  const names = assignment?.parts ?? old.spec.parts.map(({ id }) => id);
+  const today = makeSpec({ config, parts: names, assignment, host: hostOf(options), secret });
+  const { spec, warnings: ofSpec } = regradeSpec({ old: old.spec, today, config }, options);
+  const isWhole = isWholeRegrade(options);
+  const sealed = old.isSealed && !isWhole ? old : undefined;
+  const ofMarking = sealed ? checkMarking(old, today, options) : [];
+  const { workers, notes: ofWorkers } = planWorkers(options);
+  const before = sealed ? classIn(old, results) : replacedClassIn(old, results);
+  const grades = before.document.submissions;
+  const parts = spec.parts.map(({ id }) => id);
+  const wantedParts = options.only === undefined ? parts : expandParts(config.course, [options.only]);
+  const wantedCode = new Set(selectedGrades(grades, options).map(({ digest }) => digest));
+  const entries = withSlowness(withJudgedResults(results.entries, before.document), old.codeFolder).flatMap((entry) =>
+    wantedCode.has(entry.digest) ? withStubs([entry], old.codeFolder, { spec }) : entry,
+  );
+  const keyInNewRun = carriedKeys(spec, entries, grades);
+  const outdated = outdatedByWaivers(results.units, old.spec, spec);
+  const carried = results.units.flatMap((record) => {
+    const isWanted = wantedCode.has(record.submissionDigest) && wantedParts.includes(partOf(record.testId));
+    const key = isWanted || outdated.has(record.key) ? undefined : keyInNewRun(record);
+    return key === undefined ? [] : { ...record, key, carriedFrom: record.carriedFrom ?? old.id };
+  });
+  const open = sealed ? [] : openUnits(spec, unitsOf(spec, entries), new ClassResults(carried));
+  const openCode = new Set(open.map(({ submissionDigest }) => submissionDigest));
+  const runsTests = open.length > 0;
+  // The workers of a queue keep to the Go of the results that stay.
+  const goVersion = carried.find((record) => record.goVersion !== undefined)?.goVersion;
+  const solutionAt = isWhole || options.solution !== undefined ? solutionPath(options.solution, config) : undefined;
+  const named = withNames(entries, old.path);
+  const again = entries.filter(({ digest }) => openCode.has(digest)).length;
+  const fate = term === undefined ? `${old.path} stays as it is` : `the new run will count as ${assignment?.id}`;
+  const isForParts = wantedParts.some((part) => parts.includes(part));
+  const hasNoPolicy = !old.spec.latePolicy && !today.latePolicy;
+  const notes = [
+    isWhole || (options.recount && !sealed) ? rulesNotes(spec, config.path) : [],
+    runsTests ? limitNotes(config, spec) : [],
+    noEffect(!isForParts, `--only ${options.only}`, `on a run of ${parts.join(', ')}`),
+    noEffect(options.latePolicy && hasNoPolicy, '--late-policy', 'if neither the run nor the config has one'),
+    `${again} of ${grades.length} submissions are graded again; ${fate}`,
+    runsTests && !isWhole && outdated.size > 0
+      ? 'the waivers have changed, so the runs that they can affect are repeated'
+      : [],
+    old.isSealed ? editionNotes(old.spec, { keepsMarks: !isWhole, isInTerm: term !== undefined }) : [],
+    runsTests ? goNotes(before.document.run.goVersions ?? [], workers.redis && goVersion) : [],
+    sealed ? [] : ofWorkers,
+  ].flat();
+  const lastWarnings = [
+    // The term has its own warnings about the config.
+    term === undefined ? [...config.warnings, ...ofSpec] : [],
+    term === undefined && assignment !== undefined
+      ? `the new run does not count in a term; \`labs regrade RUN --recount --assignment ${assignment.id} --out TERM\` puts it there`
+      : [],
+    timeWarnings(entries, spec.latePolicy),
+  ].flat();
+  return {
+    spec,
+    config,
+    source: {
+      kind: 'old run',
+      folder: old,
+      keepsResults: !isWhole,
+      spec,
+      entries: named ?? entries,
+      handout: solutionAt === undefined ? undefined : config.handout && readHandout(config.handout),
+      goVersion,
+      carried,
+      carriedSolution: !isWhole || specDigest(spec) === old.specDigest ? results.solution : undefined,
+      lastWarnings,
+    },
+    out: placeFor(old, setting, { out: options.out, origin: sealed ? undefined : originOf(head, spec, options) }),
+    term,
+    before,
+    sealed,
+    workers,
+    timings: NO_TIMINGS,
+    triesHandout: isWhole && spec.handout !== undefined,
+    solution: solutionAt === undefined ? undefined : { path: solutionAt },
+    secret,
+    isAnonymous: named !== undefined,
+    notes,
+    notesWithoutGo: noEffect(options.race, '--race', 'without a submission in Go'),
+    warnings: [...setting.warnings, ...ofMarking, ...(runsTests && !workers.redis ? checkMachine(spec) : [])],
+    reporter: options.reporter,
+  };
+}
+
+function selectedGrades(
+  grades: readonly SubmissionGrade[],
+  { recount, only, students, where }: RegradeOptions,
+): SubmissionGrade[] {
+  if (recount && (only ?? students ?? where) === undefined) return [];
+  return selectGrades(grades, { students: students?.split(',').map((text) => findStudent(grades, text).id), where });
+}
+
+/** The keys of the units that other waivers can change: those that have failed, or have met a waived rule. */
+function outdatedByWaivers(records: readonly UnitRecord[], old: GradeSpec, spec: GradeSpec): Set<string> {
+  const mayChange = ({ run }: UnitRecord) =>
+    run.status !== 'passed' || run.findings?.some(({ reason }) => reason === 'waived');
+  return new Set(isDeepStrictEqual(spec.waive, old.waive) ? [] : records.filter(mayChange).map(({ key }) => key));
+}
+
+/** The folder of the new run, which is that of the same regrade if this has been interrupted. */
+function placeFor(
+  old: RunFolder,
+  { term, assignment }: Setting,
+  { out, origin }: Record<'out' | 'origin', string | undefined>,
+): GradePlan['out'] {
+  const id = assignment?.id ?? '';
+  const stem = term === undefined ? old.path : join(term.folder.path, 'history', id);
+  const interrupted = origin && (term !== undefined || !out) ? interruptedRegrade(stem, origin) : undefined;
+  const path = interrupted ?? term?.folder.draftPath(id) ?? out;
+  if (path === undefined) return { path: old.path, isFresh: true, origin };
+  if (resolve(path) !== old.path) return { path, origin };
+  throw new LabsError('not-empty', `--out ${path} would overwrite the results that are being regraded`, {
+    hint: 'name a new folder with --out, or omit --out',
+  });
+}
+
+function editionNotes(
+  { labsVersion }: GradeSpec,
+  { keepsMarks, isInTerm }: Record<'keepsMarks' | 'isInTerm', boolean>,
+): string[] {
+  const marks = keepsMarks ? 'their marks stand' : 'today’s may judge the same code differently';
+  return [
+    `labs ${labsVersion} graded the old run with other tests; ${marks}`,
+    `labs ${labsVersion} cannot open the new run${isInTerm ? ', nor a term that has it' : ''}`,
+  ];
+}
+
+/** @param ofQueue the release that the workers of a queue will use. */
+function goNotes(earlier: readonly string[], ofQueue: string | undefined): string[] {
+  const go = earlier.length === 0 ? undefined : ofQueue || installedGo();
+  if (go === undefined || earlier.includes(go)) return [];
+  return [`the run was graded with Go ${earlier.join(' and ')}; Go ${go} may judge the same code differently`];
+}
+
+/** Gives the key that a result has in the new run; undefined for one that has no place there. */
+function carriedKeys(
+  spec: GradeSpec,
+  entries: readonly ClassEntry[],
+  grades: readonly SubmissionGrade[],
+): (record: UnitRecord) => string | undefined {
+  const keys = new UnitKeys(spec);
+  const graded = new Set(unitsOf(spec, entries).map(({ key }) => key));
+  const undecided = new Set(
+    grades.flatMap(({ digest, report }) =>
+      report.parts.flatMap(({ tests }) =>
+        tests.flatMap(({ id, status }) => (isDecided(VERDICTS[status]) ? [] : `${digest} ${id}`)),
+      ),
+    ),
+  );
+  return ({ submissionDigest, testId, seed, isPlain }) => {
+    const key = keys.keyOf(submissionDigest, testId, seed, isPlain);
+    const original = hasReferee(spec) ? spec.handout?.originals.find(({ id }) => id === testId) : undefined;
+    // On the real clock there is no referee, so a copied failure that plain Go has not confirmed would count.
+    if (original?.hasRealClock && undecided.has(`${submissionDigest} ${testId}`)) return undefined;
+    const mayBeReferees = original !== undefined && entries.some(({ digest }) => digest === submissionDigest);
+    return graded.has(key) || mayBeReferees ? key : undefined;
+  };
+}
