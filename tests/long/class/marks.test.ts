@@ -61,7 +61,8 @@ test.skipIf(!HAS_SANDBOX)(
       "did you mean 'mapreduce.clean-output'?",
     );
     waiving('mapreduce.clean-output');
-    await desk.labs('regrade run --recount --out waived');
+    const recount = await desk.labs('regrade run --recount --out waived');
+    expect(recount.stderr).toMatch(/2 of 2 submissions are graded again.*\n.*the waivers have changed/);
     expect(desk.scores('waived')).toEqual({ name: 16, panic: 15 });
     expect(desk.read('waived/report/submissions/name.html')).toContain('your course has made this rule a warning');
     expect((await desk.labs('test 1 --submission class/name')).exitCode).toBe(0);
