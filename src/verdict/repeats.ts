@@ -1,5 +1,6 @@
 import { STEPS_END } from '../testkit/lab-test/failure.ts';
 import type { RunFailure } from '../testkit/lab-test/test-run.ts';
+import { type ScoringRule, VERDICTS } from './points.ts';
 import type { RunResult } from './run-result.ts';
 
 interface Run extends Pick<RunResult, 'status' | 'realClock'> {
@@ -33,6 +34,21 @@ export function countedRuns<Each extends Run>(runs: readonly Each[], isLimitOver
 export function countedSeeds<Seed>(seeds: readonly Seed[], runsOf: (seed: Seed) => readonly Run[]): readonly Seed[] {
   const first = seeds.slice(0, 1);
   return hasRealClock(first.flatMap(runsOf)) ? first : seeds;
+}
+
+/** A test's seeds, up to the failure that has cost all its points. The later ones cannot change a mark. */
+export function untilLost<Seed>(
+  seeds: readonly Seed[],
+  rule: ScoringRule,
+  runsOf: (seed: Seed) => readonly Pick<RunResult, 'status' | 'courseStatus'>[],
+): readonly Seed[] {
+  if (rule.kind === 'proportional') return seeds;
+  // A page also says whether the course's own checks pass, and a failure of a stricter check leaves that open.
+  const failed = seeds.filter((seed) =>
+    runsOf(seed).some(({ status, courseStatus }) => VERDICTS[status] === 'failed' && courseStatus !== 'passed'),
+  );
+  const last = failed[rule.kind === 'all' ? 0 : Math.max(0, seeds.length - rule.k)];
+  return last === undefined ? seeds : seeds.slice(0, seeds.indexOf(last) + 1);
 }
 
 /** Tells whether grading must make a seed's first or second run: a failure is reproducible only if it happens twice. */

@@ -105,10 +105,13 @@ export function comparedRuns({ report, digest }: SubmissionGrade, { spec, result
     .filter((run) => run.failure?.kind !== 'crash' && !isAtLimitOfMachine(run));
 }
 
+/** A test that fails has fewer runs than one that passes, so each test has the same weight. */
 function hasBegunEachPart({ report }: SubmissionGrade): boolean {
-  return report.parts.every(
-    ({ tests }) => tests.filter(({ status }) => status === 'passed').length >= PASSED_SHARE_MIN * tests.length,
-  );
+  const shareOf = (runs: readonly Run[]) => runs.filter(({ status }) => status === 'passed').length / runs.length;
+  return report.parts.every(({ tests }) => {
+    const shares = groupsOf(tests, ({ id }) => id).map(shareOf);
+    return shares.reduce((sum, share) => sum + share, 0) >= PASSED_SHARE_MIN * shares.length;
+  });
 }
 
 /**

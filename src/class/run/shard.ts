@@ -112,9 +112,10 @@ export function unitsOfShard(
   return units.filter((unit) => own.has(unit));
 }
 
-/** The referee needs all results of a submission's package, and those of its ports. */
-export function bundleOf(spec: GradeSpec): ((unit: Unit) => string) | undefined {
-  if (spec.handout === undefined || !hasReferee(spec)) return undefined;
+/** A failure makes its test's later seeds needless. The referee needs all results of a submission's package, and those of its ports. */
+export function bundleOf(spec: GradeSpec): (unit: Unit) => string {
+  if (spec.handout === undefined || !hasReferee(spec))
+    return ({ submissionDigest, testId }) => `${submissionDigest} ${testId}`;
   const { originals, ports } = spec.handout;
   return ({ submissionDigest, testId }) =>
     `${submissionDigest} ${originals.find(({ id }) => id === testId || ports?.tests[id] === testId)?.package}`;

@@ -56,7 +56,8 @@ export async function runSolution(
   const { graded, further } = solutionUnits(spec, code);
   const units = [...graded, ...further];
   const options: SettleOptions = {
-    spec,
+    // The staff are told how many seeds fail, whatever the rule.
+    spec: { ...spec, rule: { kind: 'proportional' } },
     // An explanation quotes the code, and a queue keeps a log of its results.
     executor: {
       run: (pending, onRun) =>

@@ -5,6 +5,8 @@ import type { ClassEntry } from '../../class/record/journal-record.ts';
 import type { Unit } from '../../class/record/units.ts';
 import type { ClassRunStart } from '../../class/run/grade-into-folder.ts';
 
+type Start = Pick<ClassRunStart, 'units' | 'settled'> & Partial<Pick<ClassRunStart, 'outlook'>>;
+
 const UPDATE_EVERY_MS = { spinner: 250, lines: 15_000 } as const;
 /** Number of units after which the remaining time can be estimated. */
 const ESTIMATE_AFTER = 10;
@@ -12,14 +14,14 @@ const TOLD_MAX = 3;
 
 /** Shows the progress of a class run on standard error. A terminal has a spinner; otherwise a line is printed now and then. */
 export class GradeProgress {
-  readonly #start: Pick<ClassRunStart, 'units' | 'settled'>;
+  readonly #start: Start;
   readonly #spinner: Ora | undefined;
   readonly #timer: NodeJS.Timeout;
   readonly #startMs = performance.now();
   #settledSince = 0;
   #plain: { startMs: number; failures: number; left: number; students: string[] } | undefined;
 
-  constructor(start: Pick<ClassRunStart, 'units' | 'settled'>, spinner: Ora | undefined) {
+  constructor(start: Start, spinner: Ora | undefined) {
     this.#start = start;
     this.#spinner = spinner?.start(this.#describe());
     this.#timer = setInterval(() => this.#show(), UPDATE_EVERY_MS[spinner ? 'spinner' : 'lines']).unref();
@@ -27,6 +29,8 @@ export class GradeProgress {
 
   onResult(settled: number): void {
     this.#settledSince += settled;
+    // The expensive submissions come after the others' checks with plain Go.
+    if (settled > 0) this.#plain = undefined;
   }
 
   onPlain(left: readonly Unit[], entries: readonly ClassEntry[]): void {
@@ -56,10 +60,13 @@ export class GradeProgress {
       const waiting = left === 0 ? '' : `; waiting for ${shownLine(firstNames(students, TOLD_MAX).join(', '))}`;
       return `${failures - left} of ${failures} checks with plain Go after ${Math.round((performance.now() - startMs) / 1_000)} s${waiting}`;
     }
-    const { units, settled } = this.#start;
+    const { units, settled, outlook } = this.#start;
     const done = settled + this.#settledSince;
-    const leftMs = ((performance.now() - this.#startMs) / this.#settledSince) * (units - done);
-    return `${done} of ${units} verdicts${this.#settledSince < ESTIMATE_AFTER ? '' : `, about ${duration(leftMs)} left`}`;
+    const { workLeft = (units - done) / this.#settledSince, postponed = 0 } = outlook?.() ?? {};
+    const isEstimated = this.#settledSince >= ESTIMATE_AFTER || (postponed > 0 && Number.isFinite(workLeft));
+    const time = isEstimated ? `, about ${duration((performance.now() - this.#startMs) * workLeft)} left` : '';
+    const last = `; ${postponed} slow ${postponed === 1 ? 'submission comes' : 'submissions come'} last`;
+    return `${done} of ${units} verdicts${time}${postponed > 0 ? last : ''}`;
   }
 }
 

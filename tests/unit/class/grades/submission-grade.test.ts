@@ -12,7 +12,7 @@ describe('the grade of a submission', () => {
     expect(gradeOf({ fate }, { ...SPEC, rule: { kind: 'proportional' } })).toMatchObject({ earned: 2.67, score: 2.67 });
     expect(gradeOf({ fate }).tests.map(({ status, passed, runs }) => [status, passed, runs])).toEqual([
       ['passed', 3, 3],
-      ['failed', 2, 3],
+      ['failed', 1, 2],
     ]);
   });
 
