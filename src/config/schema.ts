@@ -31,7 +31,13 @@ const limit = {
     .min(500)
     .max(600_000)
     .describe('CPU time that one event may take, in ms. Five times as much real time is allowed.'),
-  cpuS: z.int().min(1).max(86_400).describe('CPU time that the servers of one run may use, in seconds.'),
+  cpuS: z
+    .int()
+    .min(1)
+    .max(86_400)
+    .describe(
+      'CPU time that one run may use, in seconds. In the sandbox, the servers and the simulator each get this much.',
+    ),
 };
 
 const limits = z.strictObject({

@@ -69,7 +69,7 @@ function resultsOf(entry: ClassEntry, recorded: Recorded): SeededResult[] {
   );
 }
 
-/** Each shard explains one of its runs of a test. The grades have only the explanation that a single machine makes. */
+/** A journal may explain several runs of a test, as after a regrade. The grades have only that of the leading failure. */
 function withExplanations(results: readonly SeededResult[]): SeededResult[] {
   const leading = groupsOf(results, ({ plannedRun }) => plannedRun.test.id).map((own) =>
     leadingFailure(own, ({ run }) => run),

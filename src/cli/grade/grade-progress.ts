@@ -8,7 +8,7 @@ import type { ClassRunStart } from '../../class/run/grade-into-folder.ts';
 type Start = Pick<ClassRunStart, 'units' | 'settled'> & Partial<Pick<ClassRunStart, 'outlook'>>;
 
 const UPDATE_EVERY_MS = { spinner: 250, lines: 15_000 } as const;
-/** Number of units after which the remaining time can be estimated. */
+/** Number of results after which the remaining time can be estimated. */
 const ESTIMATE_AFTER = 10;
 const TOLD_MAX = 3;
 
@@ -19,6 +19,7 @@ export class GradeProgress {
   readonly #timer: NodeJS.Timeout;
   readonly #startMs = performance.now();
   #settledSince = 0;
+  #results = 0;
   #plain: { startMs: number; failures: number; left: number; students: string[] } | undefined;
 
   constructor(start: Start, spinner: Ora | undefined) {
@@ -29,6 +30,7 @@ export class GradeProgress {
 
   onResult(settled: number): void {
     this.#settledSince += settled;
+    this.#results++;
     // The expensive submissions come after the others' checks with plain Go.
     if (settled > 0) this.#plain = undefined;
   }
@@ -63,7 +65,7 @@ export class GradeProgress {
     const { units, settled, outlook } = this.#start;
     const done = settled + this.#settledSince;
     const { workLeft = (units - done) / this.#settledSince, postponed = 0 } = outlook?.() ?? {};
-    const isEstimated = this.#settledSince >= ESTIMATE_AFTER || (postponed > 0 && Number.isFinite(workLeft));
+    const isEstimated = (this.#results >= ESTIMATE_AFTER || postponed > 0) && Number.isFinite(workLeft);
     const time = isEstimated ? `, about ${duration((performance.now() - this.#startMs) * workLeft)} left` : '';
     const last = `; ${postponed} slow ${postponed === 1 ? 'submission comes' : 'submissions come'} last`;
     return `${done} of ${units} verdicts${time}${postponed > 0 ? last : ''}`;

@@ -18,7 +18,7 @@ export class StalledTests {
   note({ test }: PlannedRun, position: number, run: RunResult): void {
     const isCostly = test.ports !== undefined && isCostlyTimeout(run);
     // An endless loop is certainly a bug, and `go test` also ends at a test that hangs. Correct code may reach the CPU limit.
-    const endsPart = run.failure?.stuck?.isEndless === true || isCostly;
+    const endsPart = run.failure?.stuck?.loop !== undefined || isCostly;
     const isTooSlow = run.noVerdict !== undefined && run.failure?.cause === 'cpu-limit';
     if (endsPart || isTooSlow || wasStopped(run)) this.#stalls.push({ test, position, endsPart });
   }

@@ -41,7 +41,7 @@ export async function whichLayer({ results, ...search }: LayerSearch): Promise<M
     ...new Map(
       results
         .toReversed()
-        .filter(({ run }) => breaksProperty(run) && !run.failure?.stuck?.isEndless)
+        .filter(({ run }) => breaksProperty(run) && run.failure?.stuck?.loop !== 'endless')
         .map((result) => [result.plannedRun.test, result]),
     ).values(),
   ];

@@ -19,8 +19,11 @@ export interface Diagnostic {
   stack: string;
   /** `unsent`: the name of the field. */
   field?: string;
-  /** `standstill`: a loop computes without end. It has its place already, so the run is not repeated for places. */
-  isEndless?: true;
+  /**
+   * `standstill`: a loop never ends. A busy one waits for something. An endless one computes, and has its place already, so the
+   * run is not repeated for places.
+   */
+  loop?: 'busy' | 'endless';
 }
 
 /** The level of the notes in which a Go program tells what the course's tester would not forgive. */
@@ -57,7 +60,7 @@ export function diagnosticsIn(notes: string): Diagnostic[] {
 }
 
 function readDiagnostic(json: string): Diagnostic {
-  const { kind, message, actual, hint, stack, field, isEndless } = JSON.parse(String(JSON.parse(json)));
+  const { kind, message, actual, hint, stack, field, loop } = JSON.parse(String(JSON.parse(json)));
   return {
     kind: ['standstill', 'locked', 'unplaced', 'exit', 'ignored', 'unsent', 'goroutines'].includes(kind)
       ? kind
@@ -67,6 +70,6 @@ function readDiagnostic(json: string): Diagnostic {
     hint: String(hint),
     stack: String(stack),
     ...(field !== undefined && { field: String(field) }),
-    ...(isEndless === true && { isEndless }),
+    ...((loop === 'busy' || loop === 'endless') && { loop }),
   };
 }

@@ -35,14 +35,14 @@ export function withDiagnostics(
   const excuseOf = (node: SimNode) => heldUp.find((held) => held.node === node)?.text;
   const trouble = [...standstills, ...locked].find(({ node }) => excuseOf(node) === undefined);
   if (trouble !== undefined && (failure.kind === 'liveness' || failure.kind === 'crash')) {
-    const { node, message, actual, hint, stack, isEndless } = trouble;
+    const { node, message, actual, hint, stack, loop } = trouble;
     const effect = failure.kind === 'liveness' ? `\nas a result, ${failure.message}; ${failure.actual}` : '';
     return {
       ...failure,
       ...(failure.kind === 'crash' && NO_DEADLOCK),
       // Verdicts read the cause, so a short wait changes only the words.
       ...(trouble.kind === 'standstill' && { cause: 'deadlock' }),
-      stuck: { node: node.id, how: message, ...(isEndless && { isEndless }) },
+      stuck: { node: node.id, how: message, ...(loop && { loop }) },
       message: `${node.spec.name} is stuck: ${message}`,
       expected: 'no goroutine stays blocked',
       actual: `${actual}${effect}`,

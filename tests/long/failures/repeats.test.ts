@@ -56,6 +56,24 @@ test('in a report for a program, the same run gets its verdict', async () => {
   expect(exitCode).toBe(1);
 });
 
+test.each([
+  ['forever', 'true', 'failed'],
+  ['for half a minute', 'Date.now() - startMs < 30_000', 'passed'],
+])('a job that repeats its tasks %s gets its verdict after few of them', async (_, condition, expected) => {
+  const file = 'mapreduce/task-table.ts';
+  const find = "this.tasks[number] = { state: 'completed' };";
+  const patches = [
+    { file, find, replace: `if (${condition}) return void (this.tasks[number] = { state: 'idle' });\n${find}` },
+    { file, find: 'export class', replace: 'const startMs = Date.now();\nexport class' },
+  ];
+  const cwd = planted({ solution: 'typescript', test: '1/wc', patches }).folder;
+  const { stdout } = await labs(['test', '1/wc', '--course', '2022', '--seeds', '1', '--reporter', 'json'], { cwd });
+  const { status, failure, events } = JSON.parse(stdout).parts[0].tests[0];
+  expect(status).toBe(expected);
+  if (failure) expect(failure.message).toBe('the MapReduce job did not finish within the time limit');
+  expect(events).toBeLessThan(10_000);
+});
+
 test.skipIf(!hasGo())('a task that is given out again and again stops two tests, and skips the others', async () => {
   const patches = [
     { file: 'src/mr/coordinator.go', find: 'c.maps[task.Number] = completed', replace: 'c.maps[task.Number] = idle' },

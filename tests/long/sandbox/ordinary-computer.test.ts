@@ -27,6 +27,14 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('the sandbox o
     for (const seed of [1, 2]) expect((await runner.run(built, { name: 'TestAboveModule', seed })).failure).toBe(null);
   });
 
+  test.each([false, true])(
+    'fails a test that exits with the code of a signal (real clock: %s)',
+    async (hasRealClock) => {
+      const { status, failure } = await runner.run(built, { name: 'TestExitLikeSignal', seed: 1, hasRealClock });
+      expect([status, failure?.message]).toEqual(['failed', expect.stringContaining('exited with code 137')]);
+    },
+  );
+
   test.each([
     ['TestManyProcesses', 'process-limit', 'the test had more than 128 processes at once'],
     ['TestLargeFiles', 'disk-limit', 'the test wrote more than 1 GB, or more than 100000 files'],

@@ -23,9 +23,9 @@ test('one stopped run skips the later runs of its test, and two skip those of th
   ]);
 });
 
-test('one endless loop skips the later runs of its part', () => {
+test.each(['endless', 'busy'])('one %s loop skips the later runs of its part', (loop) => {
   const stalled = new StalledTests();
-  stalled.note({ test: second }, 3, runWith({ stuck: { isEndless: true } }));
+  stalled.note({ test: second }, 3, runWith({ stuck: { loop } }));
   expect([stalled.skips(third, 2), stalled.skips(third, 5), stalled.skips(ofOtherPart, 6)]).toEqual([
     false,
     true,

@@ -45,8 +45,8 @@ export function describeStall(goroutineDump: GoroutineDump): Diagnostic | undefi
   // Only a loop that advances a variable of its own condition rests in this function (`src/sdk/go/node/tick.go`).
   const isCounting = goroutineDump.goroutines.includes('/labsnode.payBatch(');
   return isCounting
-    ? { kind: 'standstill', ...ENDLESS_LOOP, stack: loop.stack, isEndless: true }
-    : { kind: 'standstill', ...LOOP, stack: loop.stack };
+    ? { kind: 'standstill', ...ENDLESS_LOOP, stack: loop.stack, loop: 'endless' }
+    : { kind: 'standstill', ...LOOP, stack: loop.stack, loop: 'busy' };
 }
 
 /** Finds a lock whose owner has returned or waits for itself. That needs no patience, which a slow clock would stretch. */

@@ -1,4 +1,4 @@
-// Package computer has habits that work on any ordinary computer, and two that meet a limit.
+// Package computer has habits that work on any ordinary computer, two that meet a limit, and one that exits.
 package computer
 
 import (
@@ -60,4 +60,8 @@ func TestLargeFiles(t *testing.T) {
 		must(t, syscall.Fallocate(int(file.Fd()), 0, 0, 520<<20))
 	}
 	time.Sleep(time.Hour)
+}
+
+func TestExitLikeSignal(t *testing.T) {
+	os.Exit(137)
 }
