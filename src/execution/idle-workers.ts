@@ -12,9 +12,11 @@ export interface WorkerRequest {
   key: string;
   /** Names the code to run. A worker that has it loaded is preferred. */
   code: string;
+  /** True to refuse a worker that has had other code. If a new one has to start, it serves nobody else either. */
+  isExclusive?: boolean | undefined;
 }
 
-/** Lends workers for trusted code. A worker that is closed goes back. */
+/** Lends workers, whose nodes are trusted or in the sandbox. A worker that is closed goes back. */
 export interface WorkerSource {
   /** The parent of the workers, if that is another process. */
   readonly pid?: number | undefined;
@@ -56,6 +58,8 @@ export class IdleWorkers implements WorkerSource {
   readonly #all = new Set<WorkerProcess>();
   /** The one that was used last is last. */
   #idle: Idle[] = [];
+  /** Those that have had more than one code. */
+  readonly #shared = new WeakSet<WorkerProcess>();
   #isClosed = false;
 
   /** @param idleMax number of idle workers of each script above which the oldest one ends. */
@@ -64,7 +68,10 @@ export class IdleWorkers implements WorkerSource {
   }
 
   take(request: WorkerRequest): Worker {
-    const process = this.#takeIdle(request) ?? new WorkerProcess({ ...request, consoleFd: undefined });
+    const idle = this.#takeIdle(request);
+    const process = idle ?? new WorkerProcess({ ...request, consoleFd: undefined });
+    // It would displace a worker that has optimised much more of the harness.
+    const isDisposable = request.isExclusive === true && idle === undefined;
     this.#all.add(process);
     if (this.#isClosed) process.close();
     let last: Promise<Exchange<unknown>> = Promise.resolve(GIVEN_BACK);
@@ -82,7 +89,7 @@ export class IdleWorkers implements WorkerSource {
         const impatience = setTimeout(() => process.close(), GRACE_MS);
         void last.then((outcome) => {
           clearTimeout(impatience);
-          if (hasFailedItself(outcome) || holdsMemory(outcome)) this.#end(process);
+          if (isDisposable || hasFailedItself(outcome) || holdsMemory(outcome)) this.#end(process);
           else this.#keep(process, request);
         });
       },
@@ -95,17 +102,23 @@ export class IdleWorkers implements WorkerSource {
     for (const process of this.#all) this.#end(process);
   }
 
-  #takeIdle({ memoryMb, script, key, code }: WorkerRequest): WorkerProcess | undefined {
+  #takeIdle({ memoryMb, script, key, code, isExclusive }: WorkerRequest): WorkerProcess | undefined {
     const fitting = this.#idle.filter(
       ({ request, process }) =>
         process.isAlive && request.memoryMb === memoryMb && request.script === script && request.key === key,
     );
-    const { process } = fitting.findLast(({ request }) => request.code === code) ?? fitting.at(-1) ?? {};
-    if (process !== undefined) this.#wake(process);
-    return process;
+    const same = fitting.filter(({ request }) => request.code === code);
+    const chosen = isExclusive
+      ? same.findLast(({ process }) => !this.#shared.has(process))
+      : (same.at(-1) ?? fitting.at(-1));
+    if (chosen === undefined) return undefined;
+    if (chosen.request.code !== code) this.#shared.add(chosen.process);
+    this.#wake(chosen.process);
+    return chosen.process;
   }
 
   #keep(process: WorkerProcess, request: WorkerRequest): void {
+    if (request.script === undefined) process.tell({ type: 'rest' });
     this.#idle.push({ process, request, rest: setTimeout(() => this.#end(process), REST_MS).unref() });
     if (this.#isClosed || !process.isAlive) this.#end(process);
     const alike = this.#idle.filter((each) => each.request.script === request.script);

@@ -1,6 +1,6 @@
 import { known } from '../base/assert.ts';
 
-/** Tasks for the same code. Its workers run nothing else: whatever a submission does to a worker, no other submission meets. */
+/** Tasks for the same code. Its workers run nothing else. */
 export interface TaskGroup<Task, Result> {
   /** In the order in which they begin. Tasks that have not begun can be taken out of the list. */
   readonly tasks: Task[];

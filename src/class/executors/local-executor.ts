@@ -1,3 +1,4 @@
+import { IdleWorkers } from '../../execution/idle-workers.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import { type TaskGroup, WorkerPool } from '../../execution/worker-pool.ts';
 import { releaseCache } from '../../submission/cache.ts';
@@ -24,6 +25,7 @@ export interface LocalExecutorOptions {
 export class LocalExecutor implements Executor {
   readonly #options: LocalExecutorOptions;
   readonly #pool: WorkerPool;
+  readonly #simulators: IdleWorkers;
   readonly #budget = new BuildBudget();
   /** The code of the last units. Their second runs and the referee's come next, and need no second build. */
   #codes = new Map<string, LabCode>();
@@ -31,6 +33,7 @@ export class LocalExecutor implements Executor {
   constructor(options: LocalExecutorOptions) {
     this.#options = options;
     this.#pool = new WorkerPool(options.jobs);
+    this.#simulators = new IdleWorkers(options.jobs);
   }
 
   run(...[units, onResult, isWanted]: Parameters<Executor['run']>): Promise<void> {
@@ -46,6 +49,7 @@ export class LocalExecutor implements Executor {
   /** Ends what runs: nothing more is reported. */
   close(): Promise<void> {
     this.#pool.close();
+    this.#simulators.close();
     releaseCache();
     return Promise.resolve();
   }
@@ -68,7 +72,8 @@ export class LocalExecutor implements Executor {
           staff: handoutIn(spec, folderOf),
         });
       codes.set(name, code);
-      const group = groups.get(name) ?? { tasks: [], startWorker: () => new UnitWorker(code, spec.limits, isolation) };
+      const startWorker = () => new UnitWorker(code, spec.limits, isolation, this.#simulators);
+      const group = groups.get(name) ?? { tasks: [], startWorker };
       groups.set(name, group);
       group.tasks.push(unit);
     }

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { machineTrouble } from '../../base/machine-trouble.ts';
+import type { WorkerSource } from '../../execution/idle-workers.ts';
 import { asErrorOfLabs } from '../../execution/machine-errors.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import { TestRunner } from '../../execution/test-runner.ts';
@@ -23,7 +24,7 @@ import type { LabCode } from './lab-code.ts';
 /** A longer run is not repeated for its hint: a class has many. */
 const HINTED_EVENTS_MAX = 5_000;
 
-type UnitRequest = Omit<PendingUnit, 'attempt'>;
+type UnitRequest = Omit<PendingUnit, 'attempt'> & Partial<Pick<PendingUnit, 'attempt'>>;
 type ExplainedResult = RunResult & Pick<UnitRun, 'explanation'>;
 
 /** A worker process for the units of one code. Everything that can go wrong ends up in a unit's verdict. */
@@ -31,6 +32,7 @@ export class UnitWorker {
   readonly #code: LabCode;
   readonly #limits: GradeSpec['limits'];
   readonly #isolation: ProcessIsolation | undefined;
+  readonly #simulators: WorkerSource | undefined;
   #analysis: AnalysisProcess | undefined;
   /** Present once an analysis has met a limit. The code then gets no further one. */
   #limitMet: LimitMet | undefined;
@@ -39,7 +41,9 @@ export class UnitWorker {
   #built: LoadedSubmission | undefined;
   #isClosed = false;
 
-  constructor(code: LabCode, limits: GradeSpec['limits'], isolation: ProcessIsolation | undefined) {
+  /** @param simulators workers that other submissions use before and after this one, if nodes are in the sandbox. */
+  constructor(code: LabCode, limits: GradeSpec['limits'], isolation: ProcessIsolation | undefined, simulators?: WorkerSource) {
+    this.#simulators = simulators;
     this.#code = code;
     this.#limits = limits;
     this.#isolation = isolation;
@@ -74,7 +78,7 @@ export class UnitWorker {
   }
 
   async #grade(unit: UnitRequest, loading: Promise<LoadedSubmission> | LoadedSubmission): Promise<ExplainedResult> {
-    this.#runner ??= this.#start(await loading);
+    this.#runner ??= this.#start(await loading, unit);
     const planned = plannedRunOfSpec(this.#code.spec, unit);
     // Only Go has a race detector.
     const plannedRun = this.#built?.wording.hasGoNames ? planned : { ...planned, seeksRaces: false };
@@ -123,13 +127,16 @@ export class UnitWorker {
     });
   };
 
-  #start(submission: LoadedSubmission): TestRunner {
+  #start(submission: LoadedSubmission, { attempt = 1 }: UnitRequest): TestRunner {
     this.#built = submission;
+    const simulators = this.#simulators;
     const runner = new TestRunner({
       submission,
       limits: this.#limits,
       consoleFd: undefined,
       isolation: this.#isolation,
+      // Whatever another submission may have left in a simulator cannot confirm a failure.
+      simulators: simulators && { take: (request) => simulators.take({ ...request, isExclusive: attempt > 1 }) },
     });
     if (this.#isClosed) runner.close();
     return runner;

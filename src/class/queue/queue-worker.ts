@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { Worker } from 'bullmq';
+import { IdleWorkers } from '../../execution/idle-workers.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import { releaseCache } from '../../submission/cache.ts';
 import { PrivateFolder } from '../../submission/private-folder.ts';
@@ -63,6 +64,7 @@ export class QueueWorker {
   #running = 0;
   /** Jobs that have been taken from one queue while those of the others use all places. */
   readonly #waiting: (() => void)[] = [];
+  readonly #simulators: IdleWorkers;
   readonly #budget = new BuildBudget();
   /** Processes that have loaded a submission's lab and wait for more units of it, oldest first. */
   readonly #idle = new Map<string, UnitWorker>();
@@ -73,6 +75,7 @@ export class QueueWorker {
     this.#options = options;
     const { connection, tools, jobs } = options;
     const { bullmq, redis } = connection;
+    this.#simulators = new IdleWorkers(jobs);
     const tell = (error: Error) => connection.tell(error);
     this.#code = new CodeStore(redis);
     this.#trialCode = new CodeStore(redis, true);
@@ -111,6 +114,7 @@ export class QueueWorker {
     this.#isClosed = true;
     clearInterval(this.#announcing);
     for (const worker of this.#idle.values()) worker.close();
+    this.#simulators.close();
     releaseCache();
     this.#idle.clear();
   }
@@ -177,6 +181,7 @@ export class QueueWorker {
         this.#built(name, new LabCode(folder, entry, { ...spec, budget: this.#budget, staff, packages })),
         spec.limits,
         this.#options.isolationOf(spec),
+        this.#simulators,
       );
     const run = async (each: UnitJob['unit']): Promise<UnitJobResult> => {
       const [result, durationMs] = asResult(each, await worker.run(each));
