@@ -39,10 +39,17 @@ export class UnitWorker {
   #runner: TestRunner | undefined;
   /** The build that the runner has. */
   #built: LoadedSubmission | undefined;
+  /** True once a unit is repeated. From then on, it takes no simulator that has served another submission. */
+  #isExclusive = false;
   #isClosed = false;
 
   /** @param simulators workers that other submissions use before and after this one, if nodes are in the sandbox. */
-  constructor(code: LabCode, limits: GradeSpec['limits'], isolation: ProcessIsolation | undefined, simulators?: WorkerSource) {
+  constructor(
+    code: LabCode,
+    limits: GradeSpec['limits'],
+    isolation: ProcessIsolation | undefined,
+    simulators?: WorkerSource,
+  ) {
     this.#simulators = simulators;
     this.#code = code;
     this.#limits = limits;
@@ -78,7 +85,13 @@ export class UnitWorker {
   }
 
   async #grade(unit: UnitRequest, loading: Promise<LoadedSubmission> | LoadedSubmission): Promise<ExplainedResult> {
-    this.#runner ??= this.#start(await loading, unit);
+    // Whatever another submission may have left in a simulator cannot confirm a failure.
+    if ((unit.attempt ?? 1) > 1 && !this.#isExclusive) {
+      this.#isExclusive = true;
+      this.#runner?.close();
+      this.#runner = undefined;
+    }
+    this.#runner ??= this.#start(await loading);
     const planned = plannedRunOfSpec(this.#code.spec, unit);
     // Only Go has a race detector.
     const plannedRun = this.#built?.wording.hasGoNames ? planned : { ...planned, seeksRaces: false };
@@ -127,7 +140,7 @@ export class UnitWorker {
     });
   };
 
-  #start(submission: LoadedSubmission, { attempt = 1 }: UnitRequest): TestRunner {
+  #start(submission: LoadedSubmission): TestRunner {
     this.#built = submission;
     const simulators = this.#simulators;
     const runner = new TestRunner({
@@ -135,8 +148,7 @@ export class UnitWorker {
       limits: this.#limits,
       consoleFd: undefined,
       isolation: this.#isolation,
-      // Whatever another submission may have left in a simulator cannot confirm a failure.
-      simulators: simulators && { take: (request) => simulators.take({ ...request, isExclusive: attempt > 1 }) },
+      simulators: simulators && { take: (request) => simulators.take({ ...request, isExclusive: this.#isExclusive }) },
     });
     if (this.#isClosed) runner.close();
     return runner;
