@@ -36,7 +36,7 @@ function lossesIn(desk, run) {
 }
 
 test.skipIf(!HAS_SANDBOX)(
-  'a flaw that every test sees costs one point, and the staff can waive it for the class',
+  'a minor flaw that every test sees fails only the tests that are about it, and the staff can waive it for the class',
   async () => {
     const desk = deskOf(['name', 'panic']);
     await desk.labs('grade class --parts 1 --out run');

@@ -65,6 +65,20 @@ test('a duplicating link delivers a request twice, within its delay, and the cal
   expect(calls.every(({ ok, endMs }) => ok && endMs <= 4)).toBe(true);
 });
 
+test('a copy never overtakes its original, which alone is answered', async () => {
+  const copies = await withPair(async ({ world, a, ask }) => {
+    const arrivals: boolean[] = [];
+    world.observers.add({ onArrival: ({ isDuplicate }) => void arrivals.push(isDuplicate) });
+    world.network.updateLink(0, 1, { duplicateProbability: 1, latencyMs: [1, 20] });
+    for (let n = 0; n < 20; n++) {
+      await ask(a, 'call', 1, 'echo', n);
+      await world.sleep(50);
+    }
+    return arrivals;
+  });
+  expect(copies).toEqual(Array.from({ length: 40 }, (_, place) => place % 2 === 1));
+});
+
 test('a link that does not duplicate delivers once', () => {
   expect(new Wire(3).calls(500).every(({ arrivalsMs }) => arrivalsMs.length === 1)).toBe(true);
 });
