@@ -102,8 +102,7 @@ tests.add(SHARDCTRLER_COURSE, {
   countsMoves: true,
   minimum: { configs: 3 },
   run: ({ tester, year }) => tester.play(year === 2024 ? [testMinimalAgain] : testBasicUpTo('lateJoins')),
-  // The test of 2024 makes only four changes.
-  reviews: 4,
+  reviews: LATE_GIDS.length + 1,
 });
 
 tests.add(SHARDCTRLER_COURSE, {
@@ -149,6 +148,8 @@ tests.add(SHARDCTRLER_COURSE, {
   property: membership,
   minimum: { configs: 0 },
   run: ({ tester }) => tester.play(testMultiUpTo('lateJoin')),
+  // Back to the last configuration that has no more groups than shards.
+  reviews: 2,
 });
 
 tests.add(SHARDCTRLER_COURSE, {
@@ -158,6 +159,7 @@ tests.add(SHARDCTRLER_COURSE, {
   property: membership,
   minimum: { configs: 0 },
   run: ({ tester }) => tester.play(testMultiUpTo('lateLeave')),
+  reviews: 3,
 });
 
 const ELECTION_MS = 10_000;
