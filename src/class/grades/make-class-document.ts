@@ -18,7 +18,7 @@ const HISTOGRAM_BUCKETS = 10;
 /** Makes the document of a class, a pure function of the run's spec and its journal. */
 export function makeClassDocument(spec: GradeSpec, results: ClassResults): ClassDocument {
   const keys = new UnitKeys(spec);
-  const editedTestsOf = editedTestsIn(results.entries, { hasHandout: spec.handout !== undefined });
+  const editedTestsOf = editedTestsIn(results.entries, spec);
   const graded = results.entries.map((entry) => {
     const editedTests = editedTestsOf(entry);
     const marks = { ...markTests(entry, { spec, results, keys }), ...(editedTests.length > 0 && { editedTests }) };

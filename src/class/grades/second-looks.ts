@@ -2,6 +2,7 @@ import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { verdictOn } from '../../verdict/points.ts';
+import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import type { SubmissionGrade } from './class-document.ts';
 
@@ -40,7 +41,7 @@ export function secondLooks(grade: SubmissionGrade): string[] {
 /** Tells which test files a student has edited. Without a handout, a file's original is the one that most of the class has. */
 export function editedTestsIn(
   entries: readonly ClassEntry[],
-  { hasHandout }: { hasHandout: boolean },
+  { handout }: Pick<GradeSpec, 'handout'>,
 ): (entry: ClassEntry) => string[] {
   const copies = groupBy(
     entries.flatMap(({ testFiles = [] }) => [...new Map(testFiles)]),
@@ -52,6 +53,10 @@ export function editedTestsIn(
       return [name, usual?.[0]];
     }),
   );
+  // Students never had a hidden file, so one of that name is their own.
+  const isHidden = (name: string) => handout?.hiddenFiles?.some((path) => `/${path}`.endsWith(`/${name}`));
   return ({ testFiles = [] }) =>
-    testFiles.flatMap(([name, digest]) => (hasHandout || (originals.get(name) ?? digest) !== digest ? name : []));
+    testFiles.flatMap(([name, digest]) =>
+      (handout ? !isHidden(name) : (originals.get(name) ?? digest) !== digest) ? name : [],
+    );
 }

@@ -14,7 +14,6 @@ import {
   textsIn,
 } from '../../example-class.ts';
 import { hasGo } from '../../go/has-go.ts';
-import { MACHINES } from '../../go/machines.ts';
 
 const QUIETLY = ['--jobs', '1', '--allow-weaker-sandbox'];
 /** A key of the spec, which has nothing of these files' contents. */
@@ -53,7 +52,7 @@ describe.skipIf(!hasGo())('a class that is graded with the staff’s own tests',
     expect(verified.stdout).toContain('was given out twice');
 
     const { version, spec } = JSON.parse(readFileSync(join(cwd, 'run', 'run.json'), 'utf8'));
-    expect(version).toBe(MACHINES.includes('native') ? 5 : 4);
+    expect(version).toBe(8);
     appendFileSync(join(cwd, 'run', 'code', spec.handout.digest, 'counter', 'hidden_test.go'), '\n');
     expect((await labs(['verify', 'run', '--runs', '0'], { cwd })).stdout).toContain('the code has been changed');
   });
