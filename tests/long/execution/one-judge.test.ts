@@ -57,7 +57,7 @@ const RUNS: (Setting & { kind: string; rule: string; rulings?: string[] })[] = [
     id: '2C/persist-1',
     suite: 'course',
     rule: 'raft.state-machine-safety',
-    rulings: ['course-checks-only'],
+    rulings: ['minor-rule'],
   },
   {
     kind: 'failed',

@@ -123,7 +123,7 @@ describe('in Raft', () => {
       ),
     ],
     [
-      /stores an entry of term \d+, and keeps one of term \d+ after it/,
+      /replaces a conflicting entry, but keeps index \d+ of term \d+ after it/,
       'raft/persistence/figure-8-unreliable',
       follower(
         'removeConflicting(log, index);\n  log.append(...entries.slice(firstNew));',
