@@ -57,6 +57,18 @@ test.each([1, 2, 3, 7])('%i shards, merged, are the run that was not split', asy
   expect(results(`${count}/run`)).toEqual(results('whole/run'));
 });
 
+test('shards may spell their deadline in different offsets', async () => {
+  for (const [i, deadline] of ['2026-10-01T23:00:00Z', '2026-10-02T01:00:00+02:00'].entries()) {
+    const config = { ...CONFIG, grade: { latePolicy: { deadline, penaltyPerDay: 0.1 } } };
+    writeFileSync(join(folder, `offset-${i}.json`), JSON.stringify(config));
+    await grade(`offset/${i}`, '--shard', `${i + 1}/2`, '--config', `offset-${i}.json`);
+  }
+  const merged = await labs(['merge-reports', 'offset/0', 'offset/1', '--out', 'offset/run'], { cwd: folder });
+  expect(merged.exitCode, merged.stderr).toBe(0);
+  const scoresIn = (out: string) => JSON.parse(results(out)[0] as string).submissions.map(({ score }) => score);
+  expect(scoresIn('offset/run')).toEqual(scoresIn('whole/run'));
+});
+
 test('what cannot be merged is explained, and changes nothing', async () => {
   await grade('other/shard-1', '--shard', '1/3', '--strict-isolation');
   cpSync(join(folder, '3/shard-2'), join(folder, 'unfinished'), { recursive: true });
