@@ -1,10 +1,9 @@
-import { basename, dirname } from 'node:path';
 import { groupBy } from '../../base/group-by.ts';
-import { classroom50GroupOf, DOWNLOAD_OF_CLASSROOM_50, NUMBERED_GROUP } from '../people/classroom50.ts';
+import { classroom50GroupOf, NUMBERED_GROUP } from '../people/classroom50.ts';
 import type { Person } from '../people/keys.ts';
 import { type Match, Register } from '../people/register.ts';
 import type { RosterEntry } from '../people/roster.ts';
-import type { FoundSubmission } from './found-submission.ts';
+import { classroom50AssignmentOf, type FoundSubmission } from './found-submission.ts';
 
 type Student = Person & Pick<RosterEntry, 'attempts'>;
 
@@ -131,9 +130,9 @@ function repositoryOf({ student }: Person): string | undefined {
 }
 
 /** Each classroom has a `group-1.zip`. Only the name of the download around it shows the classroom. */
-function matchRepository<P extends Person>({ id, shown }: FoundSubmission, users: P[]): NameMatch<P> {
-  const download = basename(dirname(shown)).replace(/\.zip$/i, '');
-  const prefix = NUMBERED_GROUP.exec(id)?.index === 0 ? DOWNLOAD_OF_CLASSROOM_50.exec(download)?.[1] : undefined;
+function matchRepository<P extends Person>(folder: FoundSubmission, users: P[]): NameMatch<P> {
+  const { id } = folder;
+  const prefix = NUMBERED_GROUP.exec(id)?.index === 0 ? classroom50AssignmentOf(folder) : undefined;
   const group = users.filter((user) => prefix === undefined || repositoryOf(user) === `${prefix}${id}`.toLowerCase());
   if (new Set(group.map(repositoryOf)).size === 1) return { match: { kind: 'unknown' }, group };
   const repositories = [...new Set(users.map(repositoryOf))].join(' or ');

@@ -6,8 +6,6 @@ import { CodePaths } from './git/code-paths.ts';
 import { GitStore, hashOf } from './git/git-store.ts';
 
 const HASH = /^([\da-f]{40}|[\da-f]{64})$/;
-/** GitHub calls the folder in a repository's archive `OWNER-REPOSITORY-HASH`. Digits alone may be a student's number. */
-const HASH_IN_NAME = /-(?!\d+$)([\da-f]{40}|[\da-f]{7})$/;
 const MODE = { tree: '40000', submodule: '160000' } as const;
 
 type Files = ReadonlyMap<string, Buffer>;
@@ -19,31 +17,31 @@ export interface Opened {
   archive?: { path: string; gitFolder: string; label: ArchiveLabel | undefined } | undefined;
   /** The student's clone, if the folder or the archive is only a part of it. */
   clone?: string | undefined;
+  /** True for an archive that GitHub has made. A student can write any comment and any name. */
+  isFromGitHub?: boolean | undefined;
   /** Hears of each repository that a clone refers to, and that is out of reach. */
   onAbsentRepository?: ((folder: string) => void) | undefined;
 }
 
 /**
- * The commit that a submission is a copy of: the one that its clone has checked out, or that its archive was made of.
- * Undefined if nothing shows that it comes from Git.
+ * The commit that a submission is a copy of: the one that its clone has checked out, or that GitHub made its archive of.
+ * Undefined if nothing proves that it comes from Git.
  *
  * @param files the files that are graded.
  */
-export function findCommit({ folder, archive, clone, onAbsentRepository }: Opened, files: Files): Commit | undefined {
+export function findCommit(opened: Opened, files: Files): Commit | undefined {
+  const { folder, archive, clone, isFromGitHub, onAbsentRepository } = opened;
   if (clone !== undefined) {
     const committed = archive ? new Map([[basename(archive.path), readFileSync(archive.path)]]) : files;
     return checkedOut(clone, committed, onAbsentRepository);
   }
   const { comment = '', timeMs } = archive?.label ?? {};
-  if (HASH.test(comment)) return { hash: comment, ...(timeMs !== undefined && { timeMs }) };
-  const places = wrappersIn(folder);
-  const top = places
+  if (isFromGitHub && HASH.test(comment)) return { hash: comment, ...(timeMs !== undefined && { timeMs }) };
+  const top = wrappersIn(folder)
     .map((place) => join(archive?.gitFolder ?? folder, place))
     .find((each) => lstatSync(join(each, '.git'), { throwIfNoEntry: false }));
   // The paths in an archive are those of another computer.
-  if (top !== undefined) return checkedOut(top, files, archive ? undefined : onAbsentRepository);
-  const hash = places.map((place) => HASH_IN_NAME.exec(basename(join(folder, place)))?.[1]).findLast(Boolean);
-  return hash === undefined ? undefined : { hash };
+  return top === undefined ? undefined : checkedOut(top, files, archive ? undefined : onAbsentRepository);
 }
 
 /** The folder itself, and each folder below it that has no other beside it, as relative paths. */

@@ -1,6 +1,7 @@
-import { basename } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { DOWNLOAD_OF_CLASSROOM_50 } from '../people/classroom50.ts';
 import type { Person } from '../people/keys.ts';
 import { OWN_NUMBER, type PlatformName, uploaderOf } from './platform-name.ts';
 
@@ -74,6 +75,12 @@ export function asSubmission(all: readonly Place[]): FoundSubmission {
   } = platform ?? { id: name.normalize('NFC'), student: {}, platform: undefined };
   const problem = places.find((place) => place.problem !== undefined)?.problem;
   return { ...facts, shown, uploads, problem: problem ?? (twice && `two uploads are called ${basename(twice.name)}`) };
+}
+
+/** The `CLASSROOM-ASSIGNMENT-` of the download of Classroom 50 in which a submission lies; undefined for any other. */
+export function classroom50AssignmentOf({ shown, platform }: FoundSubmission): string | undefined {
+  const download = basename(dirname(resolve(shown))).replace(/\.zip$/i, '');
+  return platform === undefined ? DOWNLOAD_OF_CLASSROOM_50.exec(download)?.[1] : undefined;
 }
 
 /** True if a platform seems to have named the contents of a folder. `lab_2_2026_final.zip` only has the form of Canvas. */

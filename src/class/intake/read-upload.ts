@@ -20,7 +20,7 @@ export const NESTED_MAX = 3;
 /** A file in a package by which a hand-out in Go is known. */
 const IN_HAND_OUT = /^(src\/)?(raft1?|mr)\//;
 
-export interface Upload extends Pick<Opened, 'clone' | 'onAbsentRepository'> {
+export interface Upload extends Pick<Opened, 'clone' | 'isFromGitHub' | 'onAbsentRepository'> {
   /** A folder or an archive. */
   path: string;
   /** Files by which a folder with code is known. */
@@ -87,7 +87,7 @@ function hasCode({ files }: SubmissionFiles, { signs, layout }: Pick<Upload, 'si
 
 /** @param absent collects the absent code of the upload and of its inner archives. */
 async function findCode(
-  { path, signs, hasCanvasNumbers, layout, clone, onAbsentRepository }: Upload,
+  { path, signs, hasCanvasNumbers, layout, clone, isFromGitHub, onAbsentRepository }: Upload,
   scratch: string,
   { depth, absent }: { depth: number; absent: Set<string> },
 ): Promise<SubmissionFiles> {
@@ -96,7 +96,7 @@ async function findCode(
   if (kind === undefined) throw new LabsError('no-submission', `${path} is neither a folder nor an archive`);
   mkdirSync(scratch, { recursive: true });
   const { read, notUnpacked, opened: unpacked } = await readWithinLimits(kind, { path, signs, layout }, scratch);
-  const source = { ...unpacked, clone, onAbsentRepository };
+  const source = { ...unpacked, clone, isFromGitHub, onAbsentRepository };
   for (const each of read.absentCode ?? []) absent.add(each);
   const all = hasCanvasNumbers ? { ...read, ...inOrder(withoutCanvasNumbers(read.files)) } : read;
   const leftOut = [...notUnpacked, ...all.leftOut];

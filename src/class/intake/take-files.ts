@@ -1,14 +1,15 @@
 import { accessSync, constants, cpSync, existsSync, rmSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { machineTrouble } from '../../base/machine-trouble.ts';
+import { realPath } from '../../base/real-path.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
 import type { Sign } from '../../submission/submission.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
-import type { FoundSubmission, Upload } from './found-submission.ts';
+import { classroom50AssignmentOf, type FoundSubmission, type Upload } from './found-submission.ts';
 import { readInSandbox } from './read-in-sandbox.ts';
 import { changedFiles, gradedFiles, type HandoutLayout, testFilesIn } from './student-files.ts';
 import { inOrder, storeFiles, unreadable } from './submission-files.ts';
@@ -45,22 +46,26 @@ export type TakenFiles =
 
 /** Reads a submission in the sandbox, and keeps a copy of its code. */
 export async function takeFiles(
-  { uploads, problem, platform, clone, isFromPossibleDownload }: FoundSubmission,
+  found: FoundSubmission,
   { codeFolder, entries, sandbox, layout, before = [] }: TakeOptions,
   scratch: string,
 ): Promise<TakenFiles> {
+  const { uploads, problem, platform, clone, isFromPossibleDownload } = found;
   if (problem !== undefined) return { question: problem };
   const joined = join(scratch, 'uploads');
   let path = joined;
   try {
-    path = resolve(inOnePlace(uploads, joined));
+    const place = resolve(inOnePlace(uploads, joined));
+    // Git knows a worktree by its real path, and the sandbox has no links.
+    path = join(realPath(dirname(place)), basename(place));
     const configured = Object.values(entries).map((file): Sign => [file.toLowerCase(), file]);
     const upload = {
       path,
       layout,
       clone,
+      isFromGitHub: classroom50AssignmentOf(found) !== undefined,
       signs: [...SIGNS, ...configured],
-      hasCanvasNumbers: platform === 'Canvas' && path === joined,
+      hasCanvasNumbers: platform === 'Canvas' && place === joined,
     };
     const {
       leftOut,

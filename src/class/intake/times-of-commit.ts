@@ -51,19 +51,16 @@ export function timesOfCommit(entry: ClassEntry, ofStudent: Times, sources: Sour
 }
 
 function compareToday(
-  { id, commit, digest, student }: ClassEntry,
+  { commit, digest }: ClassEntry,
   { stated: { attempts = [] }, before, isRead, policy }: Sources,
 ): Comparison | undefined {
   const { platformTime: last, dating } = before ?? {};
   // Stored code whose commit is unknown keeps the time that it has.
   if (attempts.length === 0 || digest === '' || (!isRead && commit === undefined && last !== undefined))
     return undefined;
-  // The folder `lab-joe-ab12345` may be named after a student or a group.
-  const names = [id, student.github_username, student.student_repository_name];
-  const own = names.some((name) => commit?.hash && name?.toLowerCase().endsWith(commit.hash)) ? undefined : commit;
   // The same files may have had a row in an earlier table, also under another commit.
-  const proven = dating?.status === 'listed' && last !== undefined && own ? [{ time: last, hash: own.hash }] : [];
-  return compare(own, [...proven, ...attempts], policy);
+  const proven = dating?.status === 'listed' && last !== undefined && commit ? [{ time: last, hash: commit.hash }] : [];
+  return compare(commit, [...proven, ...attempts], policy);
 }
 
 /** The date inside a commit never becomes the time of submission, because its author chooses it. It only raises doubts. */

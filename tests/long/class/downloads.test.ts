@@ -120,8 +120,9 @@ describe.skipIf(!HAS_SANDBOX)('a class on Classroom 50', () => {
     repositories.map(({ owner }) => [`${owner}.zip`, readFileSync(join(clones, `.${owner}.zip`))]),
   );
   const files = {
-    'all.zip': zips,
-    ...below('picked', zips),
+    'ds-lab-submissions.zip': zips,
+    ...below('ds-lab-submissions', zips),
+    ...below('uploads', zips),
     'scores.csv': [
       'username,datetime,submission_tag,submitted_by,review_url',
       ...repositories.flatMap(({ members, attempts, url }) =>
@@ -141,10 +142,15 @@ describe.skipIf(!HAS_SANDBOX)('a class on Classroom 50', () => {
   test.each([
     ['its clones', 'scores.csv', clones, 2],
     ['its clones', 'page.csv', clones, 'incomplete'],
-    ['its zip', 'scores.csv', 'all.zip', 2],
-    ['its folder of zips', 'page.csv', 'picked', 'incomplete'],
+    ['its zip', 'scores.csv', 'ds-lab-submissions.zip', 2],
+    ['its folder of zips', 'page.csv', 'ds-lab-submissions', 'incomplete'],
   ])('has the times of the commits in %s, with %s', async (_, table, path, bo) => {
     const scores = await scoresOf(new Desk(files), `${path} --roster ${table}`);
     expect(scores).toEqual({ ann: 'incomplete', bo, cy: 2, di: 2, ed: 2, flo: 2 });
+  });
+
+  test('has no time for an archive that a student may have made', async () => {
+    const scores = await scoresOf(new Desk(files), 'uploads --roster scores.csv');
+    expect(Object.values(scores)).toEqual(Array(6).fill('incomplete'));
   });
 });

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { closeSync, existsSync, lstatSync, openSync, readdirSync, readSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { inflateSync } from 'node:zlib';
+import { realPath } from '../../../base/real-path.ts';
 import { readReftable } from './read-reftable.ts';
 
 const LINKS_MAX = 5;
@@ -46,6 +47,20 @@ export class GitStore {
   constructor(git: string, onAbsent?: (repository: string) => void) {
     this.#onAbsent = onAbsent;
     this.#folders = this.include(git);
+    if (!this.#isOwn(git)) throw new Error(`${git} leads to the repository of another folder`);
+  }
+
+  /**
+   * Anybody can point to another repository, and so to its `HEAD`. That of a worktree or a submodule points back.
+   * Borrowed objects need no such check, because their hashes prove them.
+   */
+  #isOwn(git: string): boolean {
+    const [own = git, common] = this.#folders;
+    if (own === git) return common === undefined && lstatSync(git).isDirectory();
+    const worktree = /^\s*worktree = "?(.+?)"?\r?$/m.exec(this.#text(join(own, 'config')) ?? '')?.[1];
+    const back = this.#text(join(own, 'gitdir'))?.trim() ?? (worktree && join(worktree, '.git'));
+    const isPart = common === undefined || own === join(common, 'worktrees', basename(own));
+    return isPart && back !== undefined && realPath(resolve(own, back)) === realPath(git);
   }
 
   /** Adds the objects of a clone, such as a submodule, and returns its folders of Git. */

@@ -13,8 +13,8 @@ import { writeFiles } from '../../../hand-ins.ts';
 const [FIRST, SECOND] = ['2026-10-01T12:00:00Z', '2026-10-04T12:00:00Z'];
 const CODE = 'export function makeRaft() {}\n';
 
-async function commitOf(path: string): Promise<Commit | undefined> {
-  return (await readUpload({ path, signs: SIGNS }, join(folderWith({}), 'scratch'))).commit;
+async function commitOf(path: string, isFromGitHub = false): Promise<Commit | undefined> {
+  return (await readUpload({ path, signs: SIGNS, isFromGitHub }, join(folderWith({}), 'scratch'))).commit;
 }
 
 function made(clone: string, words: readonly string[]): { path: string } {
@@ -25,6 +25,10 @@ function made(clone: string, words: readonly string[]): { path: string } {
 function packed(clone: string): { path: string } {
   execFileSync('tar', ['-cf', 'a.tar', 'clone'], { cwd: join(clone, '..') });
   return { path: join(clone, '../a.tar') };
+}
+
+function copyOf(clone: string, files: Record<string, string>): string {
+  return writeFiles(join(clone, '../copy'), { 'raft.ts': `${CODE}// 2\n`, ...files });
 }
 
 /** Each case changes a clone with two commits, and may return another path to read. */
@@ -85,30 +89,63 @@ test.each<[string, (clone: string) => unknown, string]>([
     `the ${format} of git archive`,
     (clone) => {
       git(clone, ['archive', '--prefix=code/', '-o', `../a.${format}`, 'HEAD~']);
-      return { path: join(clone, `../a.${format}`) };
+      return { path: join(clone, `../a.${format}`), isFromGitHub: true };
     },
     'first dated',
   ]),
+  [
+    'an archive whose comment a student may have written',
+    (clone) => [git(clone, ['archive', '-o', '../a.zip', 'HEAD~']), { path: join(clone, '../a.zip') }][1],
+    'none',
+  ],
+  [
+    'a .git that points to another clone',
+    (clone) => ({ path: copyOf(clone, { '.git': `gitdir: ${clone}/.git` }) }),
+    'unreadable',
+  ],
+  [
+    'a .git that points to another worktree',
+    (clone) => {
+      const { path } = made(clone, ['worktree', 'add', '../other']);
+      return { path: copyOf(clone, { '.git': readFileSync(join(path, '.git'), 'utf8') }) };
+    },
+    'unreadable',
+  ],
+  [
+    'a .git that takes its branches from another clone',
+    (clone) => ({ path: copyOf(clone, { '.git/HEAD': 'ref: refs/heads/main', '.git/commondir': `${clone}/.git` }) }),
+    'unreadable',
+  ],
+  [
+    'a submodule of the staff’s repository',
+    (clone) => {
+      const staff = join(clone, '../staff');
+      commit(staff, { 'README.md': '' });
+      git(staff, ['-c', 'protocol.file.allow=always', 'submodule', 'add', '../clone', 'ann']);
+      return { path: join(staff, 'ann') };
+    },
+    'second dated',
+  ],
   ['an archive of the clone', (clone) => packed(clone), 'second dated'],
   ['an archive of a packed clone', (clone) => [git(clone, ['gc']), packed(clone)][1], 'second dated'],
   ['an archive of a changed clone', (clone) => packed(writeFiles(clone, { 'raft.ts': CODE })), 'second dated changed'],
   [
-    'an unpacked archive of GitHub',
+    'a folder that is named after a commit',
     (clone) => {
       const path = join(clone, `../org-lab-ann-${git(clone, ['rev-parse', 'HEAD'])}`);
       rmSync(join(clone, '.git'), { recursive: true });
       renameSync(clone, path);
       return { path };
     },
-    'second',
+    'none',
   ],
 ])('the commit is read with %s', async (_, change, expected) => {
   const clone = join(folderWith({}), 'clone');
   const first = commit(clone, { 'raft.ts': CODE }, FIRST);
   const second = commit(clone, { 'raft.ts': `${CODE}// 2\n` }, SECOND);
-  const { path = clone } = Object(change(clone)) as { path?: string };
+  const { path = clone, isFromGitHub } = Object(change(clone)) as { path?: string; isFromGitHub?: boolean };
   const [which = '', ...facts] = expected.split(' ');
-  expect(await commitOf(path)).toEqual(
+  expect(await commitOf(path, isFromGitHub)).toEqual(
     which === 'none'
       ? undefined
       : {

@@ -59,10 +59,10 @@ test.each<[string, Files, string, string]>([
   ['a newer commit than that of the web page', clone(B), page(A, IN_TIME), '?'],
   ['a clone without a commit', clone(''), BOTH, '?'],
   [
-    'an abbreviated commit in a folder’s name',
+    'a folder that is named after a punctual commit',
     { [`ann/org-ds-lab-ann-${A.slice(0, 7)}/a`]: '', 'ann/raft.ts': 'good' },
     BOTH,
-    '4!',
+    '?',
   ],
   ['plain files and one row', PLAIN, scores(row(B, LATE)), '?'],
   ['plain files and rows that cost the same', PLAIN, scores(row(B, IN_TIME), row(A, '2026-09-30T20:00:00Z')), '?'],
@@ -173,7 +173,7 @@ test('a review names the commit and the remedy', async () => {
     [
       "the platform’s table has no time for the graded commit 8460682: download the table and the code again, check out a commit that the table has, or set its submitted_at in a roster",
       "the clone has no commit that can be read, so the platform’s table cannot date it: clone the repository again, or set its submitted_at in a roster",
-      "the code does not show which commit it is, so the platform’s table cannot date it: grade the clone, or set its submitted_at in a roster",
+      "the code does not prove which commit it is, so the platform’s table cannot date it: grade the clone, or the platform’s download under its own name, or set its submitted_at in a roster",
       "the graded commit c9abc86 is dated 2026-10-01T20:00:00.000Z, but the platform’s table has 2026-10-03T20:00:00.000Z, which may be the time of another commit: update the clone, or set its submitted_at in a roster",
     ]
   `);
