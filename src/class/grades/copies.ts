@@ -120,7 +120,7 @@ function hasBegunEachPart({ report }: SubmissionGrade): boolean {
  *
  * @param ownKeyOf members with the same key are not named to each other either.
  */
-function othersAmong(
+export function othersAmong(
   sets: readonly (readonly Graded[])[],
   submissions: readonly Graded[],
   ownKeyOf: (member: Graded) => string,

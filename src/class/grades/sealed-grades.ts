@@ -6,6 +6,7 @@ import type { ClassEntry } from '../record/journal-record.ts';
 import type { ClassDocument, SubmissionGrade } from './class-document.ts';
 import { withJudgedResults } from './judged-results.ts';
 import { documentOf } from './make-class-document.ts';
+import { sealedSuspects } from './sealed-suspects.ts';
 import { gradeSubmission } from './submission-grade.ts';
 import type { TestMarks } from './test-marks.ts';
 
@@ -28,7 +29,6 @@ export function sealedGrades(
   { stored, keepsGrades = false }: { stored: ClassDocument | undefined; keepsGrades?: boolean },
 ): ClassDocument {
   const byCode = groupBy(stored?.submissions ?? [], ({ digest }) => digest);
-  const suspicions = groupBy(stored?.summary.suspects ?? [], (suspect) => suspect.id);
   const graded = entries.map((entry) => {
     const ofCode = byCode.get(entry.digest) ?? [];
     const own = ofCode.find((grade) => grade.id === entry.id);
@@ -38,10 +38,11 @@ export function sealedGrades(
     const [judged = entry] = stored && source ? withJudgedResults([entry], { ...stored, submissions: [source] }) : [];
     return {
       grade: own !== undefined && keepsGrades ? own : gradeSubmission(judged, marks, spec).grade,
-      suspects: (suspicions.get(source?.id ?? '') ?? []).map(({ reason }) => ({ id: entry.id, reason })),
+      entry,
+      storedId: source?.id,
     };
   });
-  const suspects = graded.flatMap((each) => each.suspects);
+  const suspects = sealedSuspects(graded, stored?.summary.suspects ?? []);
   return documentOf(
     graded.map(({ grade }) => grade),
     { id, spec, specDigest, suspects, passesSolution: stored?.run.passesSolution ?? false },

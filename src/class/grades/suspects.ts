@@ -105,7 +105,7 @@ function runsInWords(grade: SubmissionGrade, recorded: Recorded): string {
   return `${length} ${length === 1 ? 'run' : 'runs'}`;
 }
 
-function resemblances(what: (grade: SubmissionGrade) => string, all: readonly Others[] = []): string[] {
+export function resemblances(what: (grade: SubmissionGrade) => string, all: readonly Others[] = []): string[] {
   const lines = all.map(({ own, first, count }) => {
     const names = first.map(({ grade, isReplaced }) => `${grade.id}${isReplaced ? ' (an earlier upload)' : ''}`);
     const more = count > first.length ? `, and ${count - first.length} more` : '';
