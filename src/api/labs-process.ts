@@ -27,6 +27,10 @@ export class LabsProcess {
     this.#firstAnswer = Promise.race([once(child, 'message'), this.#output]);
   }
 
+  get inputs(): readonly string[] {
+    return this.#answers.inputs ?? [];
+  }
+
   async parts(): Promise<ListedPart[]> {
     await this.#firstAnswer;
     if (this.#answers.parts !== undefined) return this.#answers.parts;

@@ -1,9 +1,10 @@
-import { dirname, resolve } from 'node:path';
+import { dirname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Outcome } from '../cli/vitest/messages.ts';
 import { type CommandOptions, flagsOf } from './command-options.ts';
 import { annotate, withoutCommands } from './github-log.ts';
 import { errorAt, LabsProcess } from './labs-process.ts';
+import type { TestMeta } from './watch-labs.ts';
 
 export { watchLabs } from './watch-labs.ts';
 export type { CommandOptions };
@@ -17,7 +18,7 @@ export interface VitestTask {
 
 /** What `run` needs of the context that Vitest gives to a test. */
 export interface VitestContext {
-  readonly task: { readonly file: VitestTask };
+  readonly task: { readonly file: VitestTask; readonly meta?: object };
   readonly signal: AbortSignal;
   skip(reason: string): void;
 }
@@ -41,7 +42,8 @@ export async function openLabs(testFileUrl: string, options: CommandOptions = {}
     throw new TypeError(`openLabs expects import.meta.url as its first argument, but got ${shown(testFileUrl)}`);
   if (typeof options !== 'object' || options === null)
     throw new TypeError(`openLabs expects options such as { seeds: 10 }, but got ${shown(options)}`);
-  const cwd = resolve(dirname(fileURLToPath(testFileUrl)), options.cwd ?? '.');
+  const folder = dirname(fileURLToPath(testFileUrl));
+  const cwd = resolve(folder, options.cwd ?? '.');
   const flags = flagsOf('openLabs', { ...options, cwd });
   const first = new LabsProcess(flags, cwd);
   const parts = await first.parts();
@@ -52,7 +54,11 @@ export async function openLabs(testFileUrl: string, options: CommandOptions = {}
   function startRound(id: string, { task, signal }: VitestContext): void {
     const ids = [...new Set([id, ...chosenIn(task.file)])].filter((each) => listed.has(each) && !rounds.has(each));
     // Only a test whose title is not its id needs a further round.
-    const round = (rounds.size === 0 ? first : new LabsProcess(flags, cwd)).run(ids, signal);
+    const labs = rounds.size === 0 ? first : new LabsProcess(flags, cwd);
+    const round = labs.run(ids, signal).finally(() => {
+      const labsInputs = labs.inputs.filter((path) => !`${path}${sep}`.startsWith(`${folder}${sep}`));
+      if (labsInputs.length > 0) Object.assign(task.meta ?? {}, { labsInputs } satisfies TestMeta);
+    });
     for (const each of ids) rounds.set(each, round);
   }
 

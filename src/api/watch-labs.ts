@@ -2,14 +2,21 @@ import { dirname, resolve } from 'node:path';
 
 /** What the plugin needs of Vitest. */
 interface Vitest {
-  config: { root: string; forceRerunTriggers: string[]; outputFile?: unknown; reporters: readonly unknown[] };
+  config: { root: string; watch: boolean; forceRerunTriggers: string[]; outputFile?: unknown; reporters: unknown[] };
   vite: {
     watcher: {
+      add(paths: string[]): unknown;
       unwatch(paths: string[]): unknown;
       emit(event: string, path: string): unknown;
       prependListener(event: 'unlink', listener: (path: string) => void): unknown;
     };
   };
+}
+
+/** What a test tells the plugin. */
+export interface TestMeta {
+  /** The places outside the test file's folder from which the labs are built. Vitest watches only its root. */
+  labsInputs?: string[];
 }
 
 /** `**` alone skips hidden folders, such as ~/.local. */
@@ -31,6 +38,8 @@ export function watchLabs(): { name: string } {
     // Vitest runs nothing after a deletion.
     vite.watcher.prependListener('unlink', (path) => vite.watcher.emit('change', path));
     vite.watcher.unwatch(reportsOf(config).map((path) => resolve(config.root, path)));
+    const onTestCaseResult = (test: { meta(): TestMeta }) => void vite.watcher.add(test.meta().labsInputs ?? []);
+    if (config.watch) config.reporters.push({ onTestCaseResult });
   };
   return Object.assign({ name: 'labs' }, { configureVitest });
 }

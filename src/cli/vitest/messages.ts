@@ -27,5 +27,7 @@ export interface Answers {
   /** The outcomes of the tests that are not begun. They come before the round, whose errors do not concern them. */
   notBegun?: Record<string, Outcome>;
   outcomes?: Record<string, Outcome>;
+  /** The folders and files whose changes can change an outcome. The round may add some. */
+  inputs?: string[];
   errorFrames?: Frame[];
 }

@@ -19,6 +19,9 @@ import { prepareRound } from '../run-tests/open-round.ts';
 import type { Outcome } from './messages.ts';
 import { outcomesFor, warningsIn } from './outcomes-for.ts';
 
+/** Gets the files that the builds have read. */
+type OnInputs = (files: readonly string[]) => void;
+
 /** Listed tests that the plan lacks are not begun. They fail if `labs ci` requires them. */
 export function notBegunAmong(plan: Plan, ids: readonly string[]): Record<string, Outcome> {
   const { config } = plan.workspace;
@@ -35,7 +38,11 @@ export function notBegunAmong(plan: Plan, ids: readonly string[]): Record<string
 }
 
 /** Runs those of the tests that are begun, in one round. @throws LabsError when no lab builds. */
-export async function runChosen(plan: Plan, ids: readonly string[]): Promise<Record<string, Outcome>> {
+export async function runChosen(
+  plan: Plan,
+  ids: readonly string[],
+  onInputs: OnInputs,
+): Promise<Record<string, Outcome>> {
   const begun = ids.filter((id) => isPlanned(id, plan));
   if (begun.length === 0) {
     // Vitest's usual report has no reasons for skipped tests.
@@ -45,7 +52,7 @@ export async function runChosen(plan: Plan, ids: readonly string[]): Promise<Rec
   }
   const originals = plan.tests.flatMap(({ test }) => (test.ports?.some(({ id }) => begun.includes(id)) ? test.id : []));
   const chosen = withOnlyTests(plan, [...begun, ...originals]);
-  const document = await withReuse(plan.settings, (reuse) => documentOf(chosen, reuse));
+  const document = await withReuse(plan.settings, (reuse) => documentOf(chosen, reuse, onInputs));
   const causes = causesOf(document);
   noteLastRun(plan.workspace.submission.folder, document, causes, plan.settings.code);
   for (const warning of warningsIn(causes)) console.error(warning);
@@ -62,11 +69,12 @@ function notBegunOutcome(id: string, { workspace: { config, submission } }: Plan
   return { verdict: 'skipped', reason: `${partOf(id)} is not begun: ${advice}` };
 }
 
-async function documentOf(plan: Plan, reuse: Reuse): Promise<ReportDocument> {
+async function documentOf(plan: Plan, reuse: Reuse, onInputs: OnInputs): Promise<ReportDocument> {
   const round = await prepareRound(plan, { reuse });
   const context = runContext(plan);
   const results = await explainRound(round, await round.run(), context);
   round.remember(results);
+  onInputs(await round.builds.inputs());
   const layers = await layersOf(round, results);
   const document = presentable(makeDocument(results, { ...context, layers }), MAX_TEXT_CHARS);
   printNotes('note', [...asidesIn(document), ...round.notesOn(document, context)]);

@@ -1,9 +1,13 @@
 // The process behind `labs-6824/vitest`. It takes the options of `labs test`, and makes the same plan.
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { makePlan } from '../../plan/make-plan.ts';
 import type { TestOptions } from '../../plan/options.ts';
+import type { Plan } from '../../plan/plan.ts';
+import { codeFolderOf } from '../../plan/workspace.ts';
 import { endWithInput } from '../end-with-input.ts';
 import { printError, printUncaughtErrors } from '../print-error.ts';
 import { testCommand } from '../run-tests/test-command.ts';
@@ -11,17 +15,27 @@ import { listedParts } from './listed-parts.ts';
 import type { Answers } from './messages.ts';
 
 function send(answers: Answers): Promise<unknown> {
-  return new Promise((resolve) => process.send?.(answers, resolve));
+  return new Promise((done) => process.send?.(answers, done));
 }
 
 async function serve(names: string[], options: TestOptions): Promise<void> {
   const plan = makePlan('test', names, options);
   printNotes('note', plan.notes);
   const request = once(process, 'message');
-  await send({ parts: listedParts(plan) });
+  const inputs = inputsOf(plan);
+  await send({ parts: listedParts(plan), inputs });
   const [{ notBegunAmong, runChosen }, [ids]] = await Promise.all([import('./run-chosen.ts'), request]);
   await send({ notBegun: notBegunAmong(plan, ids) });
-  await send({ outcomes: await runChosen(plan, ids) });
+  const outcomes = await runChosen(plan, ids, (built) => inputs.push(...built));
+  await send({ outcomes, inputs });
+}
+
+function inputsOf({ workspace }: Plan): string[] {
+  const { path, handout, scenarioFiles = [] } = workspace.config;
+  const code = existsSync(workspace.submission.folder) ? codeFolderOf(workspace) : undefined;
+  return [code, path, handout?.folder, ...scenarioFiles.flatMap((file) => file.inputs)].flatMap((each) =>
+    each === undefined ? [] : resolve(each),
+  );
 }
 
 printUncaughtErrors();

@@ -198,5 +198,12 @@ describe.for([
     rmSync(join(workspace, 'mine.scenario.ts'));
     expect(await nextReport()).toMatch(/Tests +1 passed/);
     expect(screen).not.toContain('RERUN  out.json');
+
+    const outside = join(home, `outside-${major}`);
+    for (const name of ['raft', 'raft.ts']) cpSync(join(workspace, name), join(outside, name), { recursive: true });
+    edit('grading.config.json', '"."', JSON.stringify(outside));
+    expect(await nextReport()).toMatch(/Tests +1 passed/);
+    writeFileSync(join(outside, 'raft/request-vote.ts'), `throw new Error("far away");\n${vote}`);
+    expect(await nextReport()).toMatch(/far away.*Tests +1 failed/s);
   });
 });
