@@ -1,17 +1,22 @@
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { LabsError } from '../../base/errors.ts';
+import { join, resolve } from 'node:path';
+import * as z from 'zod';
+import { LabsError, orError } from '../../base/errors.ts';
 import { isOutside } from '../../base/is-outside.ts';
 import { packagePath } from '../../base/package-path.ts';
+import { readJsonText } from '../../base/read-input.ts';
 import { realPath } from '../../base/real-path.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { pathsInRoster } from '../../class/people/roster.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
+import { parseJson } from '../../config/parse-json.ts';
 import { topOfCode } from '../../plan/scenarios/origins.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
 import { orNothing } from '../../submission/or-nothing.ts';
 import { foldersAbove } from '../../submission/typescript/folders-above.ts';
+
+const places = z.object({ submission: z.string(), entries: z.record(z.string(), z.string()) }).partial();
 
 /** The options of a command that gives marks, with a config that no student has written. */
 export function withStaffConfig<Options extends { config?: string | undefined; roster?: string[] | undefined }>(
@@ -31,7 +36,7 @@ export function withStaffConfig<Options extends { config?: string | undefined; r
  *
  * @param submissions the places of the students' files.
  * @param runs the run folders, which have copies of these files.
- * @throws LabsError if a student may have written the only config, or the nearest of several.
+ * @throws LabsError if a student may have written it.
  */
 export function staffConfig(
   submissions: readonly string[],
@@ -43,18 +48,22 @@ export function staffConfig(
     runs.some((run) => !isOutside(realPath(run), folder)) &&
     foldersAbove(folder).some((above) => existsSync(join(above, 'run.json')));
   const all = foldersAbove(join(realPath(cwd), CONFIG_NAME)).filter((folder) => existsSync(join(folder, CONFIG_NAME)));
-  const [nearest, next] = all.filter((folder) => !isCopy(folder) && tops.every((top) => isOutside(top, folder)));
+  const [nearest] = all.filter((folder) => !isCopy(folder) && tops.every((top) => isOutside(top, folder)));
   if (nearest === undefined && all[0] !== undefined) throw refusal(all[0], 'lies among the submitted files');
   if (nearest === undefined) return undefined;
   // The staff's solution and a student who is not graded this time look alike.
-  const isBelowOther = next !== undefined && next !== realPath(packagePath());
-  const isBesideStudent = tops.some((top) => dirname(top) === dirname(nearest) && hasCode(top));
-  if (hasCode(nearest) && (isBelowOther || isBesideStudent)) throw refusal(nearest, 'may be a student’s');
+  if (nearest !== realPath(packagePath()) && isWorkspace(nearest))
+    throw refusal(nearest, 'lies beside code, and may be a student’s');
   return nearest === all[0] ? undefined : join(nearest, CONFIG_NAME);
 }
 
-function hasCode(folder: string): boolean {
-  return SIGNS.some(([file]) => file !== CONFIG_NAME && existsSync(join(folder, file)));
+/** True if a config's folder has the code of a lab, or the config says where that is. */
+function isWorkspace(folder: string): boolean {
+  // A later step reports a config that cannot be read.
+  const config = orError(() => parseJson(readJsonText('config', join(folder, CONFIG_NAME))));
+  const { submission = '.', entries = {} } = places.safeParse(config).data ?? {};
+  const files = [...SIGNS.map(([file]) => file).filter((file) => file !== CONFIG_NAME), ...Object.values(entries)];
+  return ['.', submission].some((code) => files.some((file) => existsSync(resolve(folder, code, file))));
 }
 
 function refusal(folder: string, reason: string): LabsError {

@@ -39,6 +39,7 @@ func TestPart(t *testing.T) { t.Run("one", func(t *testing.T) { t.Skip() }) }
   'class/ann/kv/kv.go': 'package kv\n',
 };
 const QUIETLY = ['--jobs', '1', '--allow-weaker-sandbox'];
+const AS_STAFF = ['--config', 'grading.config.json', ...QUIETLY];
 
 afterEach(() => void vi.unstubAllEnvs());
 
@@ -110,7 +111,7 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('a handout’s o
   });
 
   test('keep the machine of their run folder, whose reports tell skips and the real clock', async () => {
-    const graded = await labs(['grade', 'class', '--out', 'run', ...QUIETLY], { cwd });
+    const graded = await labs(['grade', 'class', '--out', 'run', ...AS_STAFF], { cwd });
     const files = ['grades.csv', 'report/index.html', 'report/submissions/ann.html'];
     for (const text of [graded.stderr, ...files.map((name) => readFileSync(join(cwd, 'run', name), 'utf8'))]) {
       expect(text).toContain('a subtest was skipped');
@@ -120,10 +121,10 @@ describe.skipIf(!hasGo() || whyNoNativeMachine() !== undefined)('a handout’s o
     const verified = await labs(['verify', 'run', '--student', 'ann', ...QUIETLY], { cwd });
     expect(verified.exitCode, verified.stdout).toBe(0);
     expect(verified.stdout.match(/labs replay \S+/g)).toEqual([`labs replay kv/TestWrong@1v${EDITION}`]);
-    expect((await labs(['grade', 'class', '--out', 'run', ...QUIETLY], { cwd })).exitCode).toBe(0);
-    await labs(['regrade', 'run', '--recount', ...QUIETLY], { cwd });
+    expect((await labs(['grade', 'class', '--out', 'run', ...AS_STAFF], { cwd })).exitCode).toBe(0);
+    await labs(['regrade', 'run', '--recount', ...AS_STAFF], { cwd });
     expect(gradesIn(cwd, 'run-2').submissions).toEqual(gradesIn(cwd, 'run').submissions);
-    const refused = await labs(['regrade', 'run', '--students', 'ann', '--machine', 'wasm'], { cwd });
+    const refused = await labs(['regrade', 'run', '--students', 'ann', '--machine', 'wasm', ...AS_STAFF], { cwd });
     expect(refused).toMatchObject({ exitCode: 2, stderr: expect.stringContaining('keeps that machine') });
   });
 });

@@ -111,14 +111,20 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('on a user’s
   });
 
   test('without the kernel’s lists of children, the limit on memory holds', () => {
-    const output = type('labs grade greedy --out no-children --jobs 1', preloading('no-children.cjs'));
+    const output = type(
+      'labs grade greedy --config grading.config.json --out no-children --jobs 1',
+      preloading('no-children.cjs'),
+    );
     expect(gradedTest('no-children').status, output).toBe('failed');
     expect(readFileSync(join(cwd, 'no-children', 'grades.json'), 'utf8')).toContain('out of memory');
   });
 
   test('with limits that differ, grading warns first, and then gives its verdicts', () => {
     const variables = { ...preloading('no-memory.cjs'), GOTMPDIR: folderWith({}) };
-    const output = type('ulimit -n 1024; labs grade modest --out limited --jobs 1', variables);
+    const output = type(
+      'ulimit -n 1024; labs grade modest --config grading.config.json --out limited --jobs 1',
+      variables,
+    );
     expect(output).toMatch(/^0: .*warning: .*limits\.memoryMb.*warning: .*only 1024 files.* to grade/s);
     expect(gradedTest('limited').status).toBe('passed');
     expect(type('labs doctor --go', variables)).toMatch(/poor +go tests .*limits\.memoryMb/s);

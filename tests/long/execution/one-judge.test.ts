@@ -137,7 +137,8 @@ test.each(RUNS)('every command gives a run of $id the same verdict, cost and exi
   expect(await json('replay', token)).toMatchObject({ ...outcome, exitCode });
   expect(await json('ci', id, '--jobs', '1', '--host', 'vm')).toMatchObject({ ...outcome, exitCode });
   await expectSameForToken(cwd, token, exitCode);
-  await labs(['grade', 'class', '--out', 'out', '--jobs', '1', '--allow-weaker-jail'], { cwd });
+  const grade = ['grade', 'class', '--config', 'grading.config.json', '--out', 'out'];
+  await labs([...grade, '--jobs', '1', '--allow-weaker-jail'], { cwd });
   const [{ report }] = JSON.parse(readFileSync(join(cwd, 'out', 'grades.json'), 'utf8')).submissions;
   expect(outcomeIn(report)).toEqual(outcome);
   const { stdout } = await labs(['verify', 'out', '--student', 'ada', '--allow-weaker-jail'], { cwd });

@@ -133,7 +133,8 @@ describe('each replay line gives the status and the digest of its run', () => {
 
   test('those of a grade, in its pages and from verify, beside any config', async () => {
     const cwd = workspace({ course: '2026', parts: PARTS, grade: { seeds: [1] } });
-    await labs(['grade', 'class', '--parts', '3B', '--strict', '--out', 'run', '--jobs', '1'], { cwd });
+    const grade = ['grade', 'class', '--config', 'grading.config.json', '--parts', '3B'];
+    await labs([...grade, '--strict', '--out', 'run', '--jobs', '1'], { cwd });
     const { stdout } = await labs(['verify', 'run', '--student', 'a b', '--jobs', '1'], { cwd });
     const outcome = await outcomeOf(['replay', '3B/backup@1', '--strict'], cwd);
     expect(outcome.status).toBe('failed');

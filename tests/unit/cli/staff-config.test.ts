@@ -20,7 +20,30 @@ function chosen(files, cwd, submissions) {
 
 test.each([
   ['beside the staff’s config', BELOW_STAFF, '.', ['class'], 'nearest'],
-  ['in the staff’s solution', { ...CLASS, ...workspace('solution') }, 'solution', ['class'], 'nearest'],
+  ['in the staff’s solution', { ...CLASS, ...workspace('solution') }, 'solution', ['class'], 'untrusted-config'],
+  ['beside the staff’s solution', { ...BELOW_STAFF, 'solution/raft.ts': '' }, '.', ['class'], 'nearest'],
+  [
+    'in a student’s folder, for another class',
+    { ...CLASS, 'other/cy/raft.ts': '' },
+    'class/ann',
+    ['other'],
+    'untrusted-config',
+  ],
+  ['in a student’s folder, for a stored run without another config', CLASS, 'class/ann/src', [], 'untrusted-config'],
+  [
+    'in a folder whose config names its code',
+    { [`cy/${CONFIG}`]: '{"submission":"a/b"}', 'cy/a/b/raft.ts': '' },
+    'cy',
+    [],
+    'untrusted-config',
+  ],
+  [
+    'in a folder whose config names its module',
+    { [`cy/${CONFIG}`]: '{"entries":{"raft":"a.ts"}}', 'cy/a.ts': '' },
+    'cy',
+    [],
+    'untrusted-config',
+  ],
   ['in the submission', BELOW_STAFF, 'class/ann', ['class/ann'], 'above'],
   ['in the submission’s src', BELOW_STAFF, 'class/ann/src', ['class/ann/src'], 'above'],
   ['in one submission of the class', BELOW_STAFF, 'class/ann', ['class'], 'above'],
