@@ -1,9 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
+import type { Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { LabsError } from '../../base/errors.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { shellWord } from '../../base/shell-word.ts';
+import { withExpiringScripts } from './expiring-scripts.ts';
 
 const CONNECT_MS = 5_000;
 /** A connection is made anew if an answer takes this long. Workers wait for a job for 10 s at most. */
@@ -52,11 +54,16 @@ export class Connection {
       .catch((error: Error) => errors.push(error));
     probe.disconnect();
     if (errors[0] !== undefined) throw explained(errors[0], address);
-    const redis = new Redis(address.url, { maxRetriesPerRequest: null, socketTimeout: SILENT_MS });
+    const redis = withExpiringScripts(new Redis(address.url, { maxRetriesPerRequest: null, socketTimeout: SILENT_MS }));
     const connection = new Connection(bullmq, redis, address);
     redis.on('error', (error) => connection.tell(error));
     redis.on('ready', () => connection.#told.clear());
     return connection;
+  }
+
+  queue<Data, Answer>(name: string): Queue<Data, Answer> {
+    // BullMQ would write its version without a script, and so without an expiry.
+    return new this.bullmq.Queue<Data, Answer>(name, { connection: this.redis, skipMetasUpdate: true });
   }
 
   /** The address without its password. */

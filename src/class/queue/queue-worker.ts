@@ -110,7 +110,6 @@ export class QueueWorker {
   async close(): Promise<void> {
     const isLost = this.#options.connection.redis.status !== 'ready';
     await Promise.all(this.#workers.map((worker) => worker.close(isLost)));
-    if (!isLost) this.#renewQueues().catch(() => {});
     this.#isClosed = true;
     clearInterval(this.#announcing);
     for (const worker of this.#idle.values()) worker.close();

@@ -7,6 +7,7 @@ import { afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { filesBelow } from '../../../src/base/files-below.ts';
 import { labsVersion } from '../../../src/base/labs-version.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { Connection } from '../../../src/class/queue/connect.ts';
 import { findToolchain } from '../../../src/submission/go/toolchain.ts';
 import { orNothing } from '../../../src/submission/or-nothing.ts';
 import { brokenMembers, buggyMembers, type ClassMember, correctMembers, writeClass } from '../../class.ts';
@@ -187,6 +188,23 @@ describe.skipIf(!hasRedis())('a queue on a real Redis', () => {
     expect(ask('del', ...ask('keys', 'labs:code:*').split('\n'))).toBe('4');
     await startWorker();
     await expectGradesOfOneMachine(grader, 'evicted/run');
+  });
+
+  test('every key expires from its first write', async ({ onTestFinished }) => {
+    await startRedis();
+    const connection = await Connection.open(url);
+    const worker = new connection.bullmq.Worker('jobs', null, { connection: connection.redis });
+    onTestFinished(() => worker.close(true).finally(() => connection.redis.disconnect()));
+    const expectExpiry = (state: string) => {
+      expect(ask('keys', '*')).toContain(`bull:jobs:${state}`);
+      expect(keysWithoutExpiry()).toEqual([]);
+    };
+    await connection.queue('jobs').addBulk([{ name: 'job', data: 1 }]);
+    expectExpiry('wait');
+    const job = await worker.getNextJob('token');
+    expectExpiry('active');
+    await job.moveToCompleted(2, 'token', false);
+    expectExpiry('completed');
   });
 
   test('a grader that is killed finds what has been done meanwhile, and leaves nothing for ever', async () => {
