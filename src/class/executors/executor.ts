@@ -8,6 +8,8 @@ import type { Unit } from '../record/units.ts';
 export interface PendingUnit extends Unit {
   /** Number of this run of the unit, from 1. A failure has to be confirmed by a second run. */
   attempt: number;
+  /** The first run, if it has a verdict by the course's checks. */
+  confirms?: Required<Pick<RunResult, 'digest' | 'courseStatus'>>;
   /** The referee's budget for the test's package; absent: the usual one. */
   budgetMs?: number | undefined;
   /** Present if a failure is to be explained: the level of its hints. */

@@ -14,8 +14,10 @@ import { AnalysisProcess, LimitMet, leftOutCause } from '../../round/analysis-pr
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
 import { worded } from '../../testkit/lab-test/worded.ts';
 import { costsPoints, judgeUnbuilt } from '../../verdict/build-errors.ts';
+import { withCourseStatus } from '../../verdict/course-status.ts';
 import { sparingDetector } from '../../verdict/judge-results.ts';
-import type { RunResult } from '../../verdict/run-result.ts';
+import type { PlannedRun } from '../../verdict/planned-run.ts';
+import type { FinishedRun, RunResult } from '../../verdict/run-result.ts';
 import { type GradeSpec, plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { UnitRun } from '../record/journal-record.ts';
 import type { PendingUnit } from './executor.ts';
@@ -96,7 +98,13 @@ export class UnitWorker {
     // Only Go has a race detector.
     const plannedRun = this.#built?.wording.hasGoNames ? planned : { ...planned, seeksRaces: false };
     const runner = this.#runner;
-    const { run } = await sparingDetector(plannedRun, (each) => runner.grade(each));
+    const beforeMs = runner.spent.ms;
+    const { run } = await sparingDetector(plannedRun, (each) => graded(runner, each, unit.confirms));
+    // A failure may cause replays that take much longer than its own run.
+    return { ...(await this.#explain({ plannedRun, run }, unit, runner)), durationMs: runner.spent.ms - beforeMs };
+  }
+
+  async #explain({ plannedRun, run }: FinishedRun, unit: UnitRequest, runner: TestRunner): Promise<ExplainedResult> {
     const analyse = this.#analyser(runner, unit);
     const hinted = run.events <= HINTED_EVENTS_MAX ? await withHint({ plannedRun, run }, analyse) : run;
     if (unit.explainsWith === undefined || run.failure?.kind === 'build') return hinted;
@@ -153,6 +161,15 @@ export class UnitWorker {
     if (this.#isClosed) runner.close();
     return runner;
   }
+}
+
+/** A repeat that fails like the first run has the same verdict by the course's checks, which may take a much longer run. */
+async function graded(runner: TestRunner, plannedRun: PlannedRun, first: PendingUnit['confirms']) {
+  if (first === undefined) return runner.grade(plannedRun);
+  const { run } = await runner.judge(plannedRun);
+  if (run.failure?.isBeyondCourse && run.digest === first.digest)
+    return { run: { ...run, courseStatus: first.courseStatus } };
+  return { run: await withCourseStatus(plannedRun, run, async (longer) => (await runner.run(longer)).run) };
 }
 
 /** True for an error that only a build without the cache can confirm. A build that has run into its limits is not repeated. */

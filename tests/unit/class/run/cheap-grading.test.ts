@@ -77,6 +77,17 @@ it.each([
   expect({ open, settled }).toEqual({ open: [], settled: 6 });
 });
 
+it.each([
+  ['passed', { digest: FAILS.digest, courseStatus: 'passed' }],
+  ['harness-error', undefined],
+])(
+  'a repeat is told that the course’s checks have ended as %s only if that is a verdict',
+  async (courseStatus, told) => {
+    const { made } = await settle(['code'], () => ({ ...FAILS, courseStatus }));
+    expect([made[0], made.at(-1)].map(({ confirms }) => confirms)).toEqual([undefined, told]);
+  },
+);
+
 checkProperty(
   'results of needless seeds, as parallel jobs leave them, change nothing in the grades',
   fc.property(
