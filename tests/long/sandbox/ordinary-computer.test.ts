@@ -35,6 +35,13 @@ describe.skipIf(!hasGo() || !HAS_SANDBOX || whyNoNativeMachine())('the sandbox o
     },
   );
 
+  test.each(['TestOwnSignal', 'TestDeadlock'])(
+    'does not take the end of %s for a signal from outside',
+    async (name) => {
+      expect((await runner.run(built, { name, seed: 1 })).failure?.rule).toEqual(expect.any(String));
+    },
+  );
+
   test.each([
     ['TestManyProcesses', 'process-limit', 'the test had more than 128 processes at once'],
     ['TestLargeFiles', 'disk-limit', 'the test wrote more than 1 GB, or more than 100000 files'],

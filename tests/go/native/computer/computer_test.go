@@ -1,4 +1,4 @@
-// Package computer has habits that work on any ordinary computer, two that meet a limit, and one that exits.
+// Package computer has habits that work on any ordinary computer, two that meet a limit, and three that end as if by a signal.
 package computer
 
 import (
@@ -64,4 +64,12 @@ func TestLargeFiles(t *testing.T) {
 
 func TestExitLikeSignal(t *testing.T) {
 	os.Exit(137)
+}
+
+func TestOwnSignal(t *testing.T) {
+	syscall.Kill(syscall.Getpid(), syscall.SIGKILL)
+}
+
+func TestDeadlock(t *testing.T) {
+	select {}
 }
