@@ -6,6 +6,7 @@ import { archiveEnding } from '../archive/extract-archive.ts';
 const SOURCE = /(?<!_test)\.go$|\.[cm]?tsx?$|\.([cm]?jsx?|[sSch]|syso)$/;
 const SETTINGS = /(^|\/)(go\.(mod|sum|work)|vendor\/modules\.txt|(package|[jt]sconfig[^/]*|grading\.config)\.json)$/;
 const OUTPUT_FOLDER = /(?:^|\/)(out|dist|build|coverage)\//;
+const ESCAPED_IMPORT = /\b(?:from|import|require)[\s(]{0,80}['"`][^'"`\\\n]{0,400}\\/;
 const PATH_CHARS_MAX = 400;
 
 /** Tells which files can change what a submission does. In doubt, a file can. */
@@ -15,6 +16,7 @@ export class CodePaths {
   readonly #hasTypeScript: boolean;
   /** The names in all paths that the code has in quotes. */
   readonly #mentioned: Set<string>;
+  readonly #hasEscapedImport: boolean;
   readonly #embedded: string[];
 
   constructor(files: ReadonlyMap<string, Buffer>) {
@@ -22,15 +24,16 @@ export class CodePaths {
     const texts = [...sources, ...[...files.keys()].filter((path) => SETTINGS.test(path))].map(
       (path) => files.get(path)?.toString() ?? '',
     );
+    const quoted = texts.flatMap((text) => text.split(/['"`]/)).filter(({ length }) => length <= PATH_CHARS_MAX);
+    // With these settings, an import may be a bare name.
+    const hasBareImports = quoted.includes('baseUrl') || quoted.includes('paths') || quoted.includes('imports');
     this.#files = files;
     this.#hasSources = sources.length > 0;
     this.#hasTypeScript = sources.some((path) => path.endsWith('ts'));
     this.#mentioned = new Set(
-      texts
-        .flatMap((text) => text.split(/['"`]/))
-        .filter((piece) => piece.length <= PATH_CHARS_MAX && /[./]/.test(piece))
-        .flatMap((piece) => piece.split('/')),
+      quoted.filter((piece) => hasBareImports || /[./]/.test(piece)).flatMap((piece) => piece.split('/')),
     );
+    this.#hasEscapedImport = texts.some((text) => ESCAPED_IMPORT.test(text));
     this.#embedded = texts
       .flatMap((text) => text.match(/(?<=\/\/go:embed[ \t]).*/g) ?? [])
       .flatMap((line) => line.match(/[^\s"`]+/g) ?? [])
@@ -41,6 +44,7 @@ export class CodePaths {
     if (SOURCE.test(path) || SETTINGS.test(path)) return true;
     // An archive beside the code is not opened.
     if (archiveEnding(path) !== undefined) return !this.#hasSources;
+    if (this.#hasEscapedImport && /\.(json|txt)$/.test(path)) return true;
     const names = [posix.basename(path), posix.basename(path, '.json')];
     return names.some((name) => this.#mentioned.has(name)) || matchesGlobs(this.#embedded, path);
   }

@@ -172,6 +172,16 @@ test.each<[string, Record<string, string>, boolean]>([
   expect((await commitOf(clone))?.sameCode).toEqual(isSame ? [{ hash: first, timeMs: Date.parse(FIRST) }] : undefined);
 });
 
+test.each([
+  ['a bare name', { 'raft.ts': "import 'steps';", 'tsconfig.json': '{ "compilerOptions": { "baseUrl": "." } }' }],
+  ['an escape', { 'raft.ts': "import './s\\x74eps.json';" }],
+])('a file that is imported with %s is code', async (_, code) => {
+  const clone = join(folderWith({}), 'clone');
+  commit(clone, { ...code, 'steps.json': '1' }, FIRST);
+  commit(clone, { 'steps.json': '2' }, SECOND);
+  expect((await commitOf(clone))?.sameCode).toBeUndefined();
+});
+
 test.each<[string, Record<string, string>, true | undefined]>([
   ['nothing', {}, undefined],
   ['a file beside it', { 'raft.ts': `${CODE}// 2\n` }, true],
