@@ -59,8 +59,8 @@ export async function readClass(plan: GradePlan, source: Submissions): Promise<C
  *
  * @throws LabsError if this machine would judge the rest of the class with another one.
  */
-function goOfRun(
-  { spec, out, workers }: GradePlan,
+export function goOfRun(
+  { spec, out, workers }: Pick<GradePlan, 'spec' | 'out' | 'workers'>,
   results: ClassResults,
   entries: readonly ClassEntry[],
 ): { goVersion?: string | undefined; notes?: string[] } {

@@ -19,7 +19,7 @@ import { UnitKeys, unitsOf } from '../../class/record/units.ts';
 import { classIn, replacedClassIn } from '../../class/run/graded-class.ts';
 import { limitNotes, makeSpec } from '../../class/run/make-spec.ts';
 import { withNames } from '../../class/run/private-names.ts';
-import type { RunFolder } from '../../class/run/run-folder.ts';
+import { RunFolder } from '../../class/run/run-folder.ts';
 import { NO_TIMINGS } from '../../class/run/timings.ts';
 import type { Assignment } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
@@ -29,6 +29,7 @@ import { isDecided, VERDICTS } from '../../verdict/points.ts';
 import type { Term } from '../grade/conclude-run.ts';
 import { hostOf } from '../grade/grade-options.ts';
 import type { GradePlan } from '../grade/grade-plan.ts';
+import { goOfRun } from '../grade/read-class.ts';
 import { rulesNotes } from '../grade/rules-notes.ts';
 import { solutionPath } from '../grade/try-solution.ts';
 import { planWorkers } from '../grade/workers.ts';
@@ -76,8 +77,12 @@ export function planRegrade(old: RunFolder, setting: Setting, options: RegradeOp
   const open = sealed ? [] : openUnits(spec, unitsOf(spec, entries), new ClassResults(carried));
   const openCode = new Set(open.map(({ submissionDigest }) => submissionDigest));
   const runsTests = open.length > 0;
+  const out = placeFor(old, setting, { out: options.out, origin: sealed ? undefined : originOf(head, spec, options) });
+  const begun = out.isFresh || sealed ? undefined : RunFolder.find(out.path)?.readJournal().results;
   // The workers of a queue keep to the Go of the results that stay.
-  const goVersion = carried.find((record) => record.goVersion !== undefined)?.goVersion;
+  const goVersion =
+    (begun && goOfRun({ spec, out, workers }, begun, entries).goVersion) ??
+    carried.find((record) => record.goVersion !== undefined)?.goVersion;
   const solutionAt = isWhole || options.solution !== undefined ? solutionPath(options.solution, config) : undefined;
   const named = withNames(entries, old.path);
   const again = entries.filter(({ digest }) => openCode.has(digest)).length;
@@ -111,7 +116,7 @@ export function planRegrade(old: RunFolder, setting: Setting, options: RegradeOp
     source: {
       kind: 'old run',
       folder: old,
-      keepsResults: !isWhole,
+      keepsResults: !isWhole || (begun?.units.length ?? 0) > 0,
       spec,
       entries: named ?? entries,
       handout: solutionAt === undefined ? undefined : config.handout && readHandout(config.handout),
@@ -120,7 +125,7 @@ export function planRegrade(old: RunFolder, setting: Setting, options: RegradeOp
       carriedSolution: !isWhole || specDigest(spec) === old.specDigest ? results.solution : undefined,
       lastWarnings,
     },
-    out: placeFor(old, setting, { out: options.out, origin: sealed ? undefined : originOf(head, spec, options) }),
+    out,
     term,
     before,
     sealed,
