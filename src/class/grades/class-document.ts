@@ -107,7 +107,7 @@ const summary = z.object({
     .describe('Ten buckets of equal width from 0 to `points`; the last includes the maximum.'),
   tests: z
     .array(z.object({ id: text, title: text, passRate: z.number().min(0).max(1), runs: count }))
-    .describe('Hardest first, ties by id.'),
+    .describe('Hardest first, ties by id. `passRate` is the mean of the submissions’ shares of passed runs.'),
   suspects: z
     .array(z.object({ id: text, reason: text }))
     .describe('Submissions that a person should look at, and the reasons.'),

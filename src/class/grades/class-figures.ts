@@ -8,7 +8,7 @@ export function hasHistogram({ graded, histogram }: ClassSummary): boolean {
 /** A test with the number of submissions that have a verdict (`of`), and the number that earn all its points. */
 type CountedTest = ClassSummary['tests'][number] & { passed: number; of: number };
 
-/** The tests of the summary, in its order, with their numbers of submissions. */
+/** The tests of the summary, with their numbers of submissions. The one that the smallest share passes comes first. */
 export function countedTests({ submissions, summary }: ClassDocument): CountedTest[] {
   const counted = new Map(summary.tests.map((test) => [test.id, { ...test, passed: 0, of: 0 }]));
   for (const { id, status } of submissions.flatMap(({ tests }) => tests)) {
@@ -17,5 +17,6 @@ export function countedTests({ submissions, summary }: ClassDocument): CountedTe
     test.of++;
     if (status === 'passed') test.passed++;
   }
-  return [...counted.values()];
+  const shareOf = ({ passed, of }: CountedTest) => (of === 0 ? 1 : passed / of);
+  return [...counted.values()].sort((a, b) => shareOf(a) - shareOf(b));
 }

@@ -1,4 +1,5 @@
 import { known } from '../../base/assert.ts';
+import { groupsOf } from '../../base/group-by.ts';
 import { tokenOf } from '../../execution/token.ts';
 import { isDecided, roundPoints, VERDICTS } from '../../verdict/points.ts';
 import { passesFurtherSeed } from '../../verdict/referee.ts';
@@ -135,19 +136,23 @@ function histogramOf(scores: readonly number[], points: number): ClassSummary['h
   return counts.map((count, i) => ({ from: roundPoints(i * width), to: roundPoints((i + 1) * width), count }));
 }
 
-/** The share of passed runs of each test, among its runs with a verdict. */
+/** A failure spares the further seeds, so each submission's share of passed runs counts equally. */
 function passRates(submissions: readonly SubmissionGrade[]): ClassSummary['tests'] {
   const titles = new Map(submissions.flatMap(({ tests }) => tests.map(({ id, title }) => [id, title] as const)));
-  const counts = new Map<string, { passed: number; runs: number }>();
-  for (const { report } of submissions) {
-    for (const { id, status } of report.parts.flatMap(({ tests }) => tests)) {
-      const verdict = VERDICTS[status];
-      if (!isDecided(verdict)) continue;
-      const { passed, runs } = counts.get(id) ?? { passed: 0, runs: 0 };
-      counts.set(id, { passed: passed + (verdict === 'passed' ? 1 : 0), runs: runs + 1 });
-    }
-  }
-  return [...counts]
-    .map(([id, { passed, runs }]) => ({ id, title: titles.get(id) ?? id, passRate: passed / runs, runs }))
+  const ofSubmissions = submissions.flatMap(({ report }) => {
+    const decided = report.parts.flatMap(({ tests }) => tests).filter(({ status }) => isDecided(VERDICTS[status]));
+    return groupsOf(decided, ({ id }) => id).map((runs) => ({
+      id: runs[0].id,
+      runs: runs.length,
+      share: runs.filter(({ status }) => VERDICTS[status] === 'passed').length / runs.length,
+    }));
+  });
+  return groupsOf(ofSubmissions, ({ id }) => id)
+    .map((own) => ({
+      id: own[0].id,
+      title: titles.get(own[0].id) ?? own[0].id,
+      passRate: own.reduce((sum, { share }) => sum + share, 0) / own.length,
+      runs: own.reduce((sum, { runs }) => sum + runs, 0),
+    }))
     .sort((a, b) => a.passRate - b.passRate || (a.id < b.id ? -1 : 1));
 }

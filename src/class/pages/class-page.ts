@@ -120,15 +120,14 @@ function passRates(document: ClassDocument): Markup | undefined {
   return html`<section aria-labelledby="tests">
 <h2 id="tests">Tests, hardest first</h2>
 <div class="scroll"><table class="sortable rates">
-<thead><tr><th scope="col">Test</th><th scope="col" data-sort="number">Submissions that pass</th><th scope="col" class="bar-head" data-sort="none"><span class="hidden">Share</span></th><th scope="col" data-sort="number">Share of submissions</th><th scope="col" data-sort="number">Runs passed</th></tr></thead>
-<tbody>${tests.map(({ id, title, passRate, runs, passed, of }) => {
+<thead><tr><th scope="col">Test</th><th scope="col" data-sort="number">Submissions that pass</th><th scope="col" class="bar-head" data-sort="none"><span class="hidden">Share</span></th><th scope="col" data-sort="number">Share of submissions</th></tr></thead>
+<tbody>${tests.map(({ id, title, passed, of }) => {
     const share = of === 0 ? undefined : passed / of;
     return html`
 <tr><th scope="row"><span class="id">${id}</span> <span class="title">${shownTitle(id, title)}</span></th>
 <td data-value="${passed}">${passed} of ${of}</td>
 <td class="bar">${share === undefined ? undefined : shareBar(share)}</td>
-<td data-value="${share ?? -1}">${share === undefined ? '–' : percent(share)}</td>
-<td data-value="${passRate}">${showNumber(Math.round(passRate * runs))} of ${showNumber(runs)}</td></tr>`;
+<td data-value="${share ?? -1}">${share === undefined ? '–' : percent(share)}</td></tr>`;
   })}
 </tbody></table></div>
 </section>`;

@@ -171,12 +171,17 @@ describe.skipIf(!IS_THERE)('a report in a browser, opened from its files', () =>
     await open('kind', 'index.html');
     const shares = () =>
       page
-        .locator('.rates tbody tr td:nth-child(5)')
+        .locator('.rates tbody tr td:nth-child(4)')
         .evaluateAll((cells) => cells.map((cell) => Number(cell.getAttribute('data-value'))));
-    expect(await shares()).toEqual(kind.summary.tests.map(({ passRate }) => passRate));
-    const head = page.locator('.rates th', { hasText: 'Runs passed' });
+    const rising = kind.summary.tests
+      .map(({ id }) => kind.submissions.flatMap(({ tests }) => tests.filter((test) => test.id === id)))
+      .map((all) => all.filter(({ status }) => status !== 'incomplete'))
+      .map((decided) => decided.filter(({ status }) => status === 'passed').length / decided.length)
+      .sort((a, b) => a - b);
+    expect(await shares()).toEqual(rising);
+    const head = page.locator('.rates th', { hasText: 'Share of submissions' });
     await head.locator('button').click();
     await head.locator('button').click();
-    expect(await shares()).toEqual(kind.summary.tests.map(({ passRate }) => passRate).reverse());
+    expect(await shares()).toEqual(rising.toReversed());
   });
 });

@@ -54,7 +54,7 @@ it('the reason for a missing verdict stands in the review, and not in the row to
 it('the hardest test comes first', () => {
   const { summary } = classOf([student('a', 'initial-election', 're-election'), student('b', 're-election')]);
   expect(summary.tests.map(({ id, passRate, runs }) => [id, passRate, runs])).toEqual([
-    ['2A/initial-election', 0.75, 4],
+    ['2A/initial-election', 0.5, 4],
     ['2A/re-election', 1, 6],
   ]);
 });
