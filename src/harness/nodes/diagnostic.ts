@@ -20,8 +20,8 @@ export interface Diagnostic {
   /** `unsent`: the name of the field. */
   field?: string;
   /**
-   * `standstill`: a loop never ends. A busy one waits for something. An endless one computes, and has its place already, so the
-   * run is not repeated for places.
+   * `standstill`: a loop never ends. A busy one waits for something, and an endless one computes. Either has its place already,
+   * so the run is not repeated for places.
    */
   loop?: 'busy' | 'endless';
 }
