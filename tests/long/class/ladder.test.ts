@@ -73,7 +73,7 @@ const RUNGS = [
     [23, 18, 13],
   ],
   ['no persistence', '36–48', edited(SOLUTION, NO_PERSISTENCE), [23, 5, 19]],
-  ['a service without Raft', '41–44', WITHOUT_RAFT, [23, 18, 1]],
+  ['a service without Raft', '41–44', WITHOUT_RAFT, [23, 18, 0]],
   [
     'the same, with its data in the snapshot',
     '41–44',
@@ -82,7 +82,7 @@ const RUNGS = [
       ['kvraft.ts', 'env.persister.readState()', 'env.persister.readSnapshot()'],
       ['kvraft.ts', 'env.persister.saveState(', "env.persister.save('', "],
     ),
-    [23, 18, 1],
+    [23, 18, 0],
   ],
   ['no election restriction', '28–42', edited(SOLUTION, NO_RESTRICTION), [15, 6, 8]],
   [

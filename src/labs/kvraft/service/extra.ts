@@ -227,6 +227,8 @@ tests.add(KVRAFT, {
       await cluster.soon(clerk.append('k', `x ${round} y`));
       value += `x ${round} y`;
       if (!leader.isAlive) crashes++;
+      // Another server has answered. This one must not crash in the next round, beside that round's leader.
+      else await cluster.elapse(CRASH_WITHIN_MS);
       await cluster.expectValue(clerk, 'k', value);
       cluster.restart(leader);
     }

@@ -97,6 +97,8 @@ tests.add(KVRAFT1, {
       cluster.crashAfter(leader, 'reply', { withinMs: CRASH_WITHIN_MS });
       await cluster.write(clerk, 'k', `round ${round}`);
       if (!leader.isAlive) crashes++;
+      // Another server has answered. This one must not crash in the next round, beside that round's leader.
+      else await cluster.elapse(CRASH_WITHIN_MS);
       await cluster.soon(clerk.get('k'));
       cluster.restart(leader);
     }
