@@ -1,8 +1,10 @@
 /** The program that compiles one lab's program of a submission in Go in a sandbox. */
+import { optimiseLate } from '../../base/engine-options.ts';
 import { answerRequest } from '../../sandbox/sandboxed-script.ts';
 import { requireOrdinaryFiles } from '../ordinary-files.ts';
 import { type CompileRequest, compileGo } from './compile.ts';
 
+optimiseLate();
 void answerRequest(async (request: CompileRequest) => {
   const { root, localModules = {} } = request.target;
   for (const folder of [root, ...Object.values(localModules)]) requireOrdinaryFiles(folder);
