@@ -41,12 +41,10 @@ export class BeyondLimit extends LabsError {
  */
 export function readInput(kind: keyof typeof INPUT_BYTES_MAX, path: string): Buffer {
   const bytesMax = INPUT_BYTES_MAX[kind];
-  const refusal = (size: string) =>
-    new BeyondLimit(path, `it has ${size} bytes, and a ${kind} may have at most ${showNumber(bytesMax / MB)} MB`);
   const fd = openSync(path, 'r');
   try {
     const { size } = fstatSync(fd);
-    if (size > bytesMax) throw refusal(showNumber(size));
+    if (size > bytesMax) throw tooLarge(kind, path, showNumber(size));
     let bytes = Buffer.allocUnsafe(size + 1);
     for (let length = 0; ; ) {
       // A pipe or a device has no size.
@@ -54,11 +52,47 @@ export function readInput(kind: keyof typeof INPUT_BYTES_MAX, path: string): Buf
       const read = readSync(fd, bytes, length, bytes.length - length, null);
       if (read === 0) return bytes.subarray(0, length);
       length += read;
-      if (length > bytesMax) throw refusal(`more than ${showNumber(bytesMax)}`);
+      if (length > bytesMax) throw tooLarge(kind, path, `more than ${showNumber(bytesMax)}`);
     }
   } finally {
     closeSync(fd);
   }
+}
+
+/**
+ * Reads a file line by line, as {@link readInput} does, without holding all of it. Each line has its line feed, which only the
+ * last one may lack.
+ */
+export function* readInputLines(kind: keyof typeof INPUT_BYTES_MAX, path: string): Generator<Buffer> {
+  const bytesMax = INPUT_BYTES_MAX[kind];
+  const fd = openSync(path, 'r');
+  try {
+    const { size } = fstatSync(fd);
+    if (size > bytesMax) throw tooLarge(kind, path, showNumber(size));
+    let begun: Buffer[] = [];
+    for (let length = 0; ; ) {
+      const room = Buffer.allocUnsafe(CHUNK_BYTES);
+      const chunk = room.subarray(0, readSync(fd, room));
+      if (chunk.length === 0) break;
+      length += chunk.length;
+      if (length > bytesMax) throw tooLarge(kind, path, `more than ${showNumber(bytesMax)}`);
+      let start = 0;
+      for (let end = chunk.indexOf(0x0a) + 1; end > 0; end = chunk.indexOf(0x0a, start) + 1) {
+        const rest = chunk.subarray(start, end);
+        yield begun.length === 0 ? rest : Buffer.concat([...begun, rest]);
+        [begun, start] = [[], end];
+      }
+      if (start < chunk.length) begun.push(chunk.subarray(start));
+    }
+    if (begun.length > 0) yield Buffer.concat(begun);
+  } finally {
+    closeSync(fd);
+  }
+}
+
+function tooLarge(kind: keyof typeof INPUT_BYTES_MAX, path: string, size: string): BeyondLimit {
+  const limit = showNumber(INPUT_BYTES_MAX[kind] / MB);
+  return new BeyondLimit(path, `it has ${size} bytes, and a ${kind} may have at most ${limit} MB`);
 }
 
 /** Reads the text of a file in JSON, as {@link readInput} does, and checks its depth. */

@@ -1,5 +1,4 @@
-// Version 4: the current one adds 100 ms to every command, and on Node 20 takes quadratic time for a long line.
-import stringWidth from 'string-width';
+import { textWidth } from './text-width.ts';
 
 /** Fewest characters of text in a line, however narrow the window is. */
 const ROOM_MIN = 20;
@@ -27,12 +26,12 @@ export function wrapText(
   head: string,
   text: string,
   columns: number | undefined,
-  indent: number = stringWidth(head),
+  indent: number = textWidth(head),
 ): string {
   const room = Math.max(ROOM_MIN, (columns ?? Number.POSITIVE_INFINITY) - indent);
   const lines = text
     .split('\n')
-    .flatMap((line) => (stringWidth(line) <= room ? line : filled(wordsOf(line, room), room)));
+    .flatMap((line) => (textWidth(line) <= room ? line : filled(wordsOf(line, room), room)));
   return head + lines.join(`\n${' '.repeat(indent)}`);
 }
 
@@ -43,7 +42,7 @@ export function wrapText(
 export function layOut(text: string, columns: number | undefined): string {
   if (columns === undefined) return text;
   const fitted = (line: string) => {
-    if (stringWidth(line) <= columns) return line;
+    if (textWidth(line) <= columns) return line;
     const plain = line.replace(COLOURS, '');
     const label = BEFORE_COMMAND.exec(plain)?.[0];
     if (label !== undefined) return commandLines(line, label.length, columns);
@@ -55,7 +54,7 @@ export function layOut(text: string, columns: number | undefined): string {
 
 /** The rows that a text takes in a window, which breaks any line that is too long. */
 export function rowsOf(text: string, columns: number = Number.POSITIVE_INFINITY): number {
-  return text.split('\n').reduce((sum, line) => sum + Math.max(1, Math.ceil(stringWidth(line) / columns)), 0);
+  return text.split('\n').reduce((sum, line) => sum + Math.max(1, Math.ceil(textWidth(line) / columns)), 0);
 }
 
 /** The beginning of a text that takes at most so many rows. */
@@ -69,8 +68,7 @@ export function firstRows(text: string, rows: number, columns: number = Number.P
 /** The longest beginning of a line without colours that has at most this width. */
 export function cutTo(line: string, width: number): string {
   const characters = [...line].slice(0, width);
-  for (let excess = stringWidth(characters.join('')) - width; excess > 0; )
-    excess -= stringWidth(characters.pop() ?? ' ');
+  for (let excess = textWidth(characters.join('')) - width; excess > 0; ) excess -= textWidth(characters.pop() ?? ' ');
   return characters.join('');
 }
 
@@ -83,13 +81,13 @@ function commandLines(line: string, indent: number, columns: number): string {
     part === '' ? [] : `${' '.repeat(indent)}${at === 0 ? '' : '# '}${part.trimStart()}`,
   );
   // The shells of Windows have no common way to continue a line.
-  const staysWhole = stringWidth(words.join('')) <= columns || process.platform === 'win32';
+  const staysWhole = textWidth(words.join('')) <= columns || process.platform === 'win32';
   return [staysWhole ? words.join('') : filled(words, columns - 2, indent + 2).join(' \\\n'), ...comment].join('\n');
 }
 
 function wordsOf(line: string, room: number): string[] {
   return (line.trimEnd().match(PHRASE) ?? []).flatMap((phrase) =>
-    stringWidth(phrase.trimStart()) <= room ? phrase : (phrase.match(WORD) ?? []),
+    textWidth(phrase.trimStart()) <= room ? phrase : (phrase.match(WORD) ?? []),
   );
 }
 
@@ -98,7 +96,7 @@ function filled(words: readonly string[], columns: number, indent = 0): string[]
   const lines: string[] = [];
   let line = '';
   for (const word of words) {
-    if (stringWidth(line) <= indent || stringWidth(line + word) <= columns) line += word;
+    if (textWidth(line) <= indent || textWidth(line + word) <= columns) line += word;
     else {
       lines.push(line);
       line = ' '.repeat(indent) + word.trimStart();

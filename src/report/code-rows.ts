@@ -1,5 +1,5 @@
 import type { ChalkInstance } from 'chalk';
-import stringWidth from 'string-width';
+import { textWidth } from '../base/text-width.ts';
 import { cutTo, wrapText } from '../base/wrap-text.ts';
 import { describeValue, type ExcerptLine, type ExpressionValue } from '../testkit/lab-test/excerpt.ts';
 
@@ -27,7 +27,7 @@ export function codeRows(line: ExcerptLine, style: CodeStyle): { code: string[];
     (_, at) => at === 0 || within(indentation, listOf(read.slice(0, at + 1)), room).length <= VALUE_ROWS_MAX,
   );
   const last = rows.at(-1) ?? '';
-  const fits = (words: string) => stringWidth(`${last}  ${words}`) <= room;
+  const fits = (words: string) => textWidth(`${last}  ${words}`) <= room;
   const noted = note === undefined ? '' : `→ ${note}`;
   const all = values.length === 0 ? noted : `${noted === '' ? '→' : `${noted}:`} ${listOf(values)}`;
   const code = rows.map((row) => colour(row));
@@ -47,11 +47,10 @@ function labelUnder(row: string, values: readonly ExpressionValue[], { room, isP
   const [first, ...others] = values;
   const at = first ? positionOf(first.expression, row) : -1;
   if (first === undefined || at < 0) return undefined;
-  const underline =
-    ' '.repeat(stringWidth(row.slice(0, at))) + (isPlace ? '^' : '─').repeat(stringWidth(first.expression));
+  const underline = ' '.repeat(textWidth(row.slice(0, at))) + (isPlace ? '^' : '─').repeat(textWidth(first.expression));
   const value = first.isAssigned ? describeValue({ ...first, expression: '' }).trim() : first.value;
   const label = `${underline} ${value}${others.length > 0 ? `${others.some(isComparison) ? ';' : ', with'} ${listOf(others)}` : ''}`;
-  return stringWidth(label) <= room ? label : undefined;
+  return textWidth(label) <= room ? label : undefined;
 }
 
 /** Finds an expression as a whole: `term` is neither in `args.term` nor in `terms`. */
@@ -76,7 +75,7 @@ function within(indentation: string, text: string, room: number): string[] {
     return head === row || head === '' ? [row] : [head, ...split(row.slice(head.length))];
   };
   const whole = indentation + text;
-  return stringWidth(whole) <= room
+  return textWidth(whole) <= room
     ? [whole]
     : wrapText(indentation, text, room, indentation.length + 4)
         .split('\n')

@@ -1,5 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { groupsOf } from '../../base/group-by.ts';
+import { withProgress } from '../../base/with-progress.ts';
 import { tokenOf } from '../../execution/token.ts';
 import { isDecided, roundPoints, VERDICTS } from '../../verdict/points.ts';
 import { passesFurtherSeed } from '../../verdict/referee.ts';
@@ -20,7 +21,8 @@ const HISTOGRAM_BUCKETS = 10;
 export function makeClassDocument(spec: GradeSpec, results: ClassResults): ClassDocument {
   const keys = new UnitKeys(spec);
   const editedTestsOf = editedTestsIn(results.entries, spec);
-  const graded = results.entries.map((entry) => {
+  const describe = (done: number) => `adding up the marks: ${done} of ${results.entries.length}`;
+  const graded = Array.from(withProgress(results.entries, describe), (entry) => {
     const editedTests = editedTestsOf(entry);
     const marks = { ...markTests(entry, { spec, results, keys }), ...(editedTests.length > 0 && { editedTests }) };
     return { entry, grade: gradeSubmission(entry, marks, spec).grade };

@@ -19,7 +19,7 @@ import { GENERATOR } from '../../pages/render-page.ts';
  *
  * @throws LabsError when `folder` holds anything that is not a page of a report, or cannot be written.
  */
-export function writePages(pages: ReadonlyMap<string, string>, folder: string): void {
+export function writePages(pages: Iterable<readonly [path: string, text: string]>, folder: string): void {
   const target = resolve(folder);
   refuseOtherFiles(target, folder);
   let fresh: string | undefined;
@@ -34,6 +34,8 @@ export function writePages(pages: ReadonlyMap<string, string>, folder: string): 
     }
     replace(target, report, join(fresh, 'old'));
   } catch (cause) {
+    // Making a page may fail, too.
+    if (!(cause instanceof Error && 'syscall' in cause)) throw cause;
     throw new LabsError('bad-output', `cannot write the report to ${folder}: ${(cause as Error).message}`, {
       hint: 'name a folder that you may write to with --out DIR',
       cause: Object.assign(cause as Error, { path: folder }),

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { LabsError } from '../../base/errors.ts';
-import { readInput } from '../../base/read-input.ts';
+import { readInputLines } from '../../base/read-input.ts';
+import { withProgress } from '../../base/with-progress.ts';
 import { checkRecord, type JournalRecord } from '../record/journal-record.ts';
 import { migratedRecord, type StoredFailure, storedFailure } from '../record/migration.ts';
 
@@ -37,30 +38,46 @@ const GENESIS = '0'.repeat(64);
 const RECORD_KEY = ',"record":';
 
 /**
+ * The records of the open journal that was read last, and the hashes of their lines. A command reads a journal to make its plan, and
+ * again once it has locked the folder. Both readings share their records, which take hundreds of megabytes in a large class.
+ */
+let latest: { hashes: readonly string[]; records: readonly JournalRecord[] } = { hashes: [], records: [] };
+
+/**
  * Reads a journal. A torn last line is left out and counted.
  *
  * @throws LabsError when there is no journal, or when its chain is broken anywhere else. Then somebody has changed the
  * file.
  */
 export function readJournal(path: string, { isSealed = false } = {}): JournalContents {
-  const bytes = readInput('journal', path);
   const records: JournalRecord[] = [];
+  const hashes: string[] = [];
   const sealedFailures: StoredFailure[] = [];
-  let head = GENESIS;
-  let start = 0;
-  let lines = 0;
-  for (;;) {
-    const end = bytes.indexOf(0x0a, start);
-    if (end < 0) break;
-    const place = `${path}:${lines + 1}`;
-    const line = readLine(bytes.toString('utf8', start, end), lines++, head, place);
-    const record = isSealed ? migratedRecord(line.record) : line.record;
-    if (record !== undefined) records.push(checked(record, place));
-    else sealedFailures.push(...[storedFailure(line.record) ?? []].flat());
-    head = line.hash;
-    start = end + 1;
+  let [soundBytes, tornBytes] = [0, 0];
+  const progress = () => `reading the journal: ${Math.floor((100 * soundBytes) / statSync(path).size)} %`;
+  for (const bytes of withProgress(readInputLines('journal', path), progress)) {
+    if (bytes.at(-1) !== 0x0a) {
+      tornBytes = bytes.length;
+      break;
+    }
+    const seq = hashes.length;
+    const place = `${path}:${seq + 1}`;
+    const { hash, recordText } = readLine(
+      bytes.toString('utf8', 0, bytes.length - 1),
+      seq,
+      hashes.at(-1) ?? GENESIS,
+      place,
+    );
+    hashes.push(hash);
+    soundBytes += bytes.length;
+    const earlier = !isSealed && latest.hashes[seq] === hash ? latest.records[seq] : undefined;
+    const stored = earlier ?? parsed(recordText) ?? null;
+    const record = isSealed ? migratedRecord(stored) : stored;
+    if (record !== undefined) records.push(earlier ?? checked(record, place));
+    else sealedFailures.push(...[storedFailure(stored) ?? []].flat());
   }
-  return { records, sealedFailures, lines, head, tornBytes: bytes.length - start, soundBytes: start };
+  if (!isSealed) latest = { hashes, records: [...records] };
+  return { records, sealedFailures, lines: hashes.length, head: hashes.at(-1) ?? GENESIS, tornBytes, soundBytes };
 }
 
 /**
@@ -132,15 +149,16 @@ function hashOf(seq: number, prev: string, recordText: string): string {
 }
 
 /** @throws LabsError that names the line, unless it follows from the one before it. */
-function readLine(text: string, seq: number, prev: string, place: string): { hash: string; record: unknown } {
-  const line = parseLine(text);
-  const recordText = text.slice(text.indexOf(RECORD_KEY) + RECORD_KEY.length, -1);
+function readLine(text: string, seq: number, prev: string, place: string): { hash: string; recordText: string } {
+  const recordAt = text.indexOf(RECORD_KEY);
+  const line = parsed(text.slice(0, recordAt) + text.slice(-1)) as Partial<JournalLine> | undefined;
+  const recordText = text.slice(recordAt + RECORD_KEY.length, -1);
   if (line?.seq !== seq || line.prev !== prev || line.hash !== hashOf(seq, prev, recordText)) {
     throw new LabsError('broken-journal', `${place}: this line breaks the journal’s hash chain`, {
       hint: 'the journal has been changed since labs wrote it: restore it from a copy, or grade again with --fresh',
     });
   }
-  return { hash: line.hash, record: line.record ?? null };
+  return { hash: line.hash, recordText };
 }
 
 function checked(record: unknown, place: string): JournalRecord {
@@ -155,7 +173,7 @@ function checked(record: unknown, place: string): JournalRecord {
   }
 }
 
-function parseLine(text: string): Partial<Record<keyof JournalLine, unknown>> | undefined {
+function parsed(text: string): unknown {
   try {
     return JSON.parse(text) ?? undefined;
   } catch {

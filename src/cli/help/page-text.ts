@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import chalk from 'chalk';
-import stringWidth from 'string-width';
 import { packagePath } from '../../base/package-path.ts';
+import { textWidth } from '../../base/text-width.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { Topic } from './topics.ts';
 
@@ -59,9 +59,9 @@ function cellsOf(row: string): string[] {
 
 /** Columns if they fit. Otherwise each row is a paragraph, with its other cells below its first. */
 function tableText([head = [], ...rows]: readonly string[][], columns: number): string {
-  const widths = head.map((_, at) => Math.max(...[head, ...rows].map((row) => stringWidth(row[at] ?? ''))) + 2);
+  const widths = head.map((_, at) => Math.max(...[head, ...rows].map((row) => textWidth(row[at] ?? ''))) + 2);
   if (widths.reduce((sum, width) => sum + width, -2) <= columns) {
-    const padded = (cell: string, at: number): string => cell + ' '.repeat((widths[at] ?? 0) - stringWidth(cell));
+    const padded = (cell: string, at: number): string => cell + ' '.repeat((widths[at] ?? 0) - textWidth(cell));
     const aligned = (row: readonly string[]): string => row.map(padded).join('').trimEnd();
     return [chalk.dim(aligned(head)), ...rows.map(aligned)].join('\n');
   }

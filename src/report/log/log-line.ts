@@ -1,5 +1,5 @@
 import type { ChalkInstance } from 'chalk';
-import stringWidth from 'string-width';
+import { textWidth } from '../../base/text-width.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { LogEntry } from '../../testkit/lab-test/observed-run/log-entry.ts';
 import { LOG_MARKS, repeatsText } from './log-view.ts';
@@ -19,6 +19,6 @@ export function logLine(entry: LogEntry, paint: ChalkInstance, columns: number |
   const words = wrapText(head, styled(text), columns);
   if (entry.repeats === undefined) return words;
   const note = repeatsText(entry);
-  const fits = columns === undefined || stringWidth(`${words.split('\n').at(-1)} ${note}`) <= columns;
-  return `${words}${fits ? ' ' : '\n'.padEnd(stringWidth(head) + 1)}${paint.dim(note)}`;
+  const fits = columns === undefined || textWidth(`${words.split('\n').at(-1)} ${note}`) <= columns;
+  return `${words}${fits ? ' ' : '\n'.padEnd(textWidth(head) + 1)}${paint.dim(note)}`;
 }

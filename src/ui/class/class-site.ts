@@ -74,7 +74,7 @@ export function classSite(path: string, allowWeaker: boolean): Site {
     state: () => state,
     page(name) {
       if (name.startsWith('run/')) return runs.get(name)?.html;
-      report ??= graded && classPages(graded.document);
+      report ??= graded && new Map(classPages(graded.document));
       return report?.get(name);
     },
     close: () => clearTimeout(timer),

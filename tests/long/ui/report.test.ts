@@ -50,7 +50,7 @@ describe.skipIf(!IS_THERE)('a report in a browser, opened from its files', () =>
   const foreignRequests = () => requests.filter((url) => !url.startsWith(pathToFileURL(folder).href));
 
   test('nothing that a submission says runs, loads or disturbs anything, on any page', async () => {
-    const names = [...classPages(hostile).keys()];
+    const names = [...new Map(classPages(hostile)).keys()];
     for (const name of names) {
       await open('hostile', ...name.split('/'));
       expect(await page.evaluate('window.broken'), name).toBeUndefined();

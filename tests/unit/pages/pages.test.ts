@@ -76,7 +76,7 @@ describe('names of pages', () => {
 
 describe('the pages of a class of hostile submissions', () => {
   const document = randomClass({ seed: 7, submissions: 6, parts: ['2A', '2B'], seeds: 2, words: hostileWords });
-  const pages = classPages(document);
+  const pages = new Map(classPages(document));
 
   test('there is one per submission, and the class’s', () => {
     expect(pages.size).toBe(7);
@@ -93,13 +93,13 @@ describe('the pages of a class of hostile submissions', () => {
   });
 
   test('the same document gives the same bytes', () => {
-    expect(classPages(structuredClone(document))).toEqual(pages);
+    expect(new Map(classPages(structuredClone(document)))).toEqual(pages);
   });
 });
 
 describe('the page of a submission', () => {
   const document = randomClass({ seed: 3, submissions: 5, parts: ['2A'], seeds: 2, heldOutSeeds: 2 });
-  const pages = classPages(document);
+  const pages = new Map(classPages(document));
 
   test('holds nothing of another student', () => {
     for (const { id } of document.submissions) {
@@ -125,7 +125,7 @@ describe('the page of a submission', () => {
     const count = (pages: ReadonlyMap<string, string>) =>
       [...pages.values()].join('').split('<dt>Hint</dt>').length - 1;
     expect(count(pages)).toBeGreaterThan(0);
-    expect(count(classPages(silent))).toBe(0);
+    expect(count(new Map(classPages(silent)))).toBe(0);
   });
 
   test('says of a failure what labs test says, in the same order', () => {

@@ -7,7 +7,7 @@ import { writePages } from '../../../src/class/pages/write-pages.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { randomClass } from './random-class.ts';
 
-const pages = classPages(randomClass({ seed: 1, submissions: 2, parts: ['2A'] }));
+const pages = new Map(classPages(randomClass({ seed: 1, submissions: 2, parts: ['2A'] })));
 
 function refusal(folder: string): string {
   try {

@@ -117,6 +117,17 @@ describe('a journal', () => {
     expect(errorOf(path)).toMatch(/^JOURNAL:3: /);
   });
 
+  it('reads lines of megabytes, and holds their records only once, however often it is read', async () => {
+    const path = join(folderWith({}), 'journal.jsonl');
+    const written = [record('a'), record('ä'.repeat(1_500_000)), record('b')];
+    const { journal } = await Journal.open(path);
+    await Promise.all(written.map((each) => journal.append(each)));
+    await journal.close();
+    const [first, second] = [readJournal(path).records, readJournal(path).records];
+    expect(first).toEqual(written);
+    expect(second.map((each, place) => each === first[place])).toEqual([true, true, true]);
+  });
+
   it('takes no record that its readers would refuse', async () => {
     const { journal } = await Journal.open(join(folderWith({}), 'journal.jsonl'));
     expect(() => journal.append({ ...record('a'), at: undefined } as unknown as JournalRecord)).toThrow(
