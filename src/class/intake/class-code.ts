@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { withProgress } from '../../base/with-progress.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import type { Places, Submission } from '../../submission/submission.ts';
 import { changedModules, hiddenSourceNotes } from '../../submission/typescript/hidden-sources.ts';
@@ -12,8 +13,9 @@ import { IGNORED_FOLDERS } from './submission-files.ts';
 
 /** The class with the slowness of each submission's language, on which its usual number of seeds depends. */
 export function withSlowness(entries: readonly ClassEntry[], codeFolder: string): ClassEntry[] {
-  return entries.map((entry) => {
-    const slowness = lookAtCode(entry, codeFolder, (code) => code.slowness) ?? 1;
+  const slownesses = lookAtEach(entries, codeFolder, (code) => code.slowness);
+  return entries.map((entry, place) => {
+    const slowness = slownesses[place] ?? 1;
     return slowness === 1 ? entry : { ...entry, slowness };
   });
 }
@@ -74,7 +76,7 @@ export function hiddenSourceWarnings(entries: readonly ClassEntry[], codeFolder:
 
 /** The course whose hand-out at least half of the submissions use. A few students cannot decide it for the others. */
 export function courseOfClass(entries: readonly ClassEntry[], codeFolder: string): string | undefined {
-  const courses = entries.flatMap((entry) => lookAtCode(entry, codeFolder, (code) => [code.courseId]) ?? []);
+  const courses = lookAtEach(entries, codeFolder, (code) => [code.courseId]).flatMap((found) => found ?? []);
   // The two years have the same labs.
   const asOne = courses.map((id) => (id === '2025' ? '2026' : id));
   return commonOf(courses) ?? commonOf(asOne);
@@ -94,6 +96,16 @@ export function lookAtCode<T>(
   look: (code: Submission) => T,
 ): T | undefined {
   return digest === '' ? undefined : lookInFolder(resolve(codeFolder, digest), {}, look);
+}
+
+/** The same for each student of a class, in their order. */
+export function lookAtEach<T>(
+  entries: readonly ClassEntry[],
+  codeFolder: string,
+  look: (code: Submission) => T,
+): (T | undefined)[] {
+  const describe = (done: number) => `looking at the code: ${done} of ${entries.length}`;
+  return Array.from(withProgress(entries, describe), (entry) => lookAtCode(entry, codeFolder, look));
 }
 
 /** The same for a folder that was handed in. */

@@ -53,6 +53,7 @@ export function readJournal(path: string, { isSealed = false } = {}): JournalCon
   const records: JournalRecord[] = [];
   const hashes: string[] = [];
   const sealedFailures: StoredFailure[] = [];
+  const texts = new Map<string, string>();
   let [soundBytes, tornBytes] = [0, 0];
   const progress = () => `reading the journal: ${Math.floor((100 * soundBytes) / statSync(path).size)} %`;
   for (const bytes of withProgress(readInputLines('journal', path), progress)) {
@@ -71,7 +72,7 @@ export function readJournal(path: string, { isSealed = false } = {}): JournalCon
     hashes.push(hash);
     soundBytes += bytes.length;
     const earlier = !isSealed && latest.hashes[seq] === hash ? latest.records[seq] : undefined;
-    const stored = earlier ?? parsed(recordText) ?? null;
+    const stored = earlier ?? withSharedTexts(parsed(recordText) ?? null, texts);
     const record = isSealed ? migratedRecord(stored) : stored;
     if (record !== undefined) records.push(earlier ?? checked(record, place));
     else sealedFailures.push(...[storedFailure(stored) ?? []].flat());
@@ -179,4 +180,17 @@ function parsed(text: string): unknown {
   } catch {
     return undefined;
   }
+}
+
+/** Makes equal strings in a parsed value one string. Most of a journal repeats: rules, hints, digests and quoted lines. */
+function withSharedTexts(value: unknown, texts: Map<string, string>): unknown {
+  if (typeof value === 'string') {
+    const shared = texts.get(value);
+    if (shared === undefined) texts.set(value, value);
+    return shared ?? value;
+  }
+  if (typeof value !== 'object' || value === null) return value;
+  const fields = value as Record<string, unknown>;
+  for (const key of Object.keys(fields)) fields[key] = withSharedTexts(fields[key], texts);
+  return value;
 }

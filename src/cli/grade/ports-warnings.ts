@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { firstNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { lookAtCode } from '../../class/intake/class-code.ts';
+import { lookAtCode, lookAtEach } from '../../class/intake/class-code.ts';
 import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import type { ClassEntry } from '../../class/record/journal-record.ts';
 import { labsOfSpec } from '../../class/record/units.ts';
@@ -28,9 +28,8 @@ export function portsWarnings(
   const withCode = entries.filter(({ digest }) => digest !== '');
   // What only a few students have is their own.
   const ofMost = (look: (labTree: LabTree | undefined, folder: string) => string[]) => {
-    const all = withCode.flatMap((entry) => [
-      ...new Set(lookAtCode(entry, codeFolder, (code) => look(labTreeOf(code), code.folder))),
-    ]);
+    const found = lookAtEach(withCode, codeFolder, (code) => look(labTreeOf(code), code.folder));
+    const all = found.flatMap((texts) => [...new Set(texts)]);
     return [...groupBy(all, (text) => text)].flatMap(([text, { length }]) =>
       2 * length > withCode.length ? text : [],
     );
