@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
+import { keepGarbageSmall } from '../../base/engine-options.ts';
 import { LabsError } from '../../base/errors.ts';
 import { readInputLines } from '../../base/read-input.ts';
 import { withProgress } from '../../base/with-progress.ts';
@@ -32,6 +33,9 @@ export interface JournalContents {
   soundBytes: number;
 }
 
+/** Above this size, memory matters more than the time for collecting garbage. */
+const LARGE_BYTES = 100_000_000;
+
 const GENESIS = '0'.repeat(64);
 
 /** The end of a line: the record, whose text is hashed as it stands there. */
@@ -55,7 +59,9 @@ export function readJournal(path: string, { isSealed = false } = {}): JournalCon
   const sealedFailures: StoredFailure[] = [];
   const texts = new Map<string, string>();
   let [soundBytes, tornBytes] = [0, 0];
-  const progress = () => `reading the journal: ${Math.floor((100 * soundBytes) / statSync(path).size)} %`;
+  const { size } = statSync(path);
+  if (size > LARGE_BYTES) keepGarbageSmall();
+  const progress = () => `reading the journal: ${Math.floor((100 * soundBytes) / size)} %`;
   for (const bytes of withProgress(readInputLines('journal', path), progress)) {
     if (bytes.at(-1) !== 0x0a) {
       tornBytes = bytes.length;
