@@ -1,6 +1,6 @@
 import { remembered } from '../base/remembered.ts';
-import type { RecordedRun } from '../failures/record/recorded-run.ts';
 import { groupName } from '../failures/record/requests.ts';
+import type { RecordedRun } from '../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../testkit/lab-test/observed-run/run-record.ts';
 import type { Row } from './row.ts';
 

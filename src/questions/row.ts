@@ -1,8 +1,8 @@
 import { describeStep } from '../failures/record/describe-step.ts';
-import type { RecordedRun } from '../failures/record/recorded-run.ts';
 import { groupName } from '../failures/record/requests.ts';
 import { groupLabel } from '../failures/store/shard-groups.ts';
 import { isInPeriod, type LogView, namesNode } from '../report/log/log-view.ts';
+import type { RecordedRun } from '../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../testkit/lab-test/observed-run/run-record.ts';
 
 /** One item of a list about a recorded run. */

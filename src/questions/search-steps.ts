@@ -1,8 +1,8 @@
 import { remembered } from '../base/remembered.ts';
 import type { CodeOfRun } from '../failures/own-code/code-of-run.ts';
 import { describeStep } from '../failures/record/describe-step.ts';
-import type { RecordedRun } from '../failures/record/recorded-run.ts';
 import { showPath, showValue } from '../harness/nodes/variables/value.ts';
+import type { RecordedRun } from '../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../testkit/lab-test/observed-run/run-record.ts';
 import { messageText } from './rpc-rows.ts';
 import { hasWords, searchable, wordsIn } from './words.ts';

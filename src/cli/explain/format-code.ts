@@ -6,9 +6,9 @@ import type { CodeOfRun } from '../../failures/own-code/code-of-run.ts';
 import type { Statement } from '../../failures/own-code/own-code.ts';
 import { fieldsOf } from '../../failures/own-code/variable.ts';
 import { describeStep } from '../../failures/record/describe-step.ts';
-import type { RecordedRun } from '../../failures/record/recorded-run.ts';
 import { showPath } from '../../harness/nodes/variables/value.ts';
 import { ValueWords } from '../../questions/writes.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { windowColumns } from '../window-columns.ts';
 

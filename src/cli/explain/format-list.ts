@@ -1,7 +1,6 @@
 import chalk from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import type { RecordedRun } from '../../failures/record/recorded-run.ts';
 import { groupLabel, serverGroupsOf } from '../../failures/store/shard-groups.ts';
 import { logViewOf } from '../../plan/log-view-of.ts';
 import type { LogOptions } from '../../plan/options.ts';
@@ -9,6 +8,7 @@ import { type Fold, foldRows, unfolded } from '../../questions/fold-rows.ts';
 import { nodesCalled, type Row, rowsInView } from '../../questions/row.ts';
 import type { RpcRow } from '../../questions/rpc-rows.ts';
 import type { LogView } from '../../report/log/log-view.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ExplainOptions } from './explain-options.ts';
 import { hanging } from './format-code.ts';

@@ -1,7 +1,7 @@
+import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { describeStep, labelOf, nameOf, shorten, showCommand } from '../record/describe-step.ts';
 import { formatSends, speaksMaelstrom } from '../record/maelstrom-steps.ts';
-import type { Json, RecordedRun } from '../record/recorded-run.ts';
 import { stateAt } from '../record/saved-state.ts';
 
 /** The first event in which two runs differ. */

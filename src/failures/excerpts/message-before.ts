@@ -1,9 +1,9 @@
 import { showNumber } from '../../base/show-number.ts';
+import type { Json } from '../../testkit/lab-test/observed-run/read-json.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { describeStep, field, nameOf, shorten, showCall, showCommand } from '../record/describe-step.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
-import type { Json } from '../record/read-json.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Execution } from '../slice/trace.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 

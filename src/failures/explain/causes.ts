@@ -1,7 +1,7 @@
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { describeStep, field } from '../record/describe-step.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 
 /** At most this many steps are told that led to a key event, one by the other. */
 const CHAIN_MAX = 5;

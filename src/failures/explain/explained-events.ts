@@ -1,8 +1,8 @@
 import { known } from '../../base/assert.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedFault, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { KeyEvent, Touch } from '../obligations/key-event.ts';
 import { describeStep } from '../record/describe-step.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Repetition } from '../record/repetitions.ts';
 import { groupName } from '../record/requests.ts';
 import { causesOf } from './causes.ts';

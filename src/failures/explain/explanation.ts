@@ -1,7 +1,7 @@
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { proofOf } from '../obligations/key-events.ts';
 import type { ToldFailure } from '../obligations/obligation.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import { findRepetitions } from '../record/repetitions.ts';
 import { fociOf } from '../trail/focus.ts';
 import { touchesOf } from '../trail/touches.ts';

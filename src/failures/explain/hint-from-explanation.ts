@@ -1,10 +1,10 @@
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { withGoNames } from '../../testkit/lab-test/go-names.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { hasOwnPlace, type RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { RULES, type RuleName } from '../obligations/rules.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import { hasService } from '../record/requests.ts';
 
 const SEEN_CHARS_MAX = 240;

@@ -1,7 +1,7 @@
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { describeStep } from '../record/describe-step.ts';
 import { faultLines } from '../record/fault-lines.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import type { ExplainedEvents, FaultRow, StepRow } from './explained-events.ts';
 
 /** At most this many steps outline a run that has no key event, and this many of the student's own markers are told. */

@@ -1,12 +1,12 @@
 import { groupsOf } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { ClientCall, RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { LastMoment } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import { msBetween } from '../obligations/obligation.ts';
 import { raftVariables } from '../obligations/raft/raft-variables.ts';
 import { describeStep, nameOf, shorten } from '../record/describe-step.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import { SlicedRun } from '../slice/sliced-run.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import type { History, HistoryRow } from '../trail/history.ts';

@@ -4,9 +4,9 @@ import type { Misuse } from '../../harness/nodes/variables/typescript/promise-no
 import { placesIn } from '../../submission/places-in.ts';
 import type { StackMap } from '../../submission/stack-map.ts';
 import { isInPackage } from '../../submission/typescript/npm-packages.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Suspect } from '../slice/suspect.ts';
 import type { LinesIn } from '../waits/wait.ts';
 import { stackOfSites } from '../waits/waiting-functions.ts';

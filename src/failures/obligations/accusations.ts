@@ -1,7 +1,7 @@
 import { uniqueBy } from '../../base/group-by.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { raftGroups } from '../record/raft-calls.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import { attemptsOf } from '../record/requests.ts';
 import { type Trail, trailOf } from '../trail/trail.ts';
 import type { KeyEvent } from './key-event.ts';

@@ -2,8 +2,8 @@
 
 import { MARK } from '../../harness/nodes/variables/line-log.ts';
 import { UNREAD } from '../../harness/nodes/variables/value.ts';
+import { oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { oncePerRun, type RecordedRun } from './recorded-run.ts';
 
 /** The periods in which the trace has dropped one of a node's roots. Each lasts until the node's next start. */
 const blindPeriodsOf = oncePerRun(({ record: { steps } }) =>

@@ -1,8 +1,8 @@
 import { cutMiddle } from '../../base/cut-middle.ts';
+import { isLargeNumber } from '../../testkit/lab-test/observed-run/read-json.ts';
+import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { describeLines, speaksMaelstrom } from './maelstrom-steps.ts';
-import { isLargeNumber } from './read-json.ts';
-import type { Json, RecordedRun } from './recorded-run.ts';
 
 /** A step in words. */
 export interface StepWords {

@@ -1,6 +1,6 @@
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import { oncePerRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep, TextId } from '../../testkit/lab-test/observed-run/run-record.ts';
-import type { RecordedRun } from './recorded-run.ts';
-import { oncePerRun } from './recorded-run.ts';
 
 /** A request of a node to the shared files of MapReduce. */
 export interface FileOperation {

@@ -1,8 +1,8 @@
 import { firstNames } from '../../base/first-names.ts';
 import { type Message, parseMessage } from '../../labs/glomers/message.ts';
 import { formatBody, typeOf } from '../../labs/glomers/words.ts';
+import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import type { Json, RecordedRun } from './recorded-run.ts';
 
 const RECEIVERS_MAX = 3;
 const CLAUSES_MAX = 2;

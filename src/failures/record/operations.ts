@@ -1,5 +1,5 @@
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { TextId } from '../../testkit/lab-test/observed-run/run-record.ts';
-import type { RecordedRun } from './recorded-run.ts';
 
 /** An operation of a client, from the call of its clerk to the return; or a task of a worker of MapReduce. */
 export interface Operation {

@@ -1,10 +1,10 @@
+import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import { oncePerRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { parseMessage } from '../../testkit/servers/rules/parse-message.ts';
 import { type Answer, answerTo, type Call, hidesEntries } from '../../testkit/servers/rules/vocabulary.ts';
 import { field } from './describe-step.ts';
 import { raftStepsOf } from './raft-steps.ts';
-import type { Json, RecordedRun } from './recorded-run.ts';
-import { oncePerRun } from './recorded-run.ts';
 
 /** An RPC of the paper's Figures 2 and 13. */
 export type RaftCall = RecordedMessage & Call & Answer;

@@ -1,9 +1,9 @@
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import { isFirstBoot, oncePerRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { sizeOf } from '../../testkit/lab-test/observed-run/saved-text.ts';
 import { groupByNames, type Message, type Step } from '../../testkit/servers/rules/step.ts';
 import { Vocabulary } from '../../testkit/servers/rules/vocabulary.ts';
-import type { RecordedRun } from './recorded-run.ts';
-import { isFirstBoot, oncePerRun } from './recorded-run.ts';
 
 /** The steps of a Raft group as the rules for single steps take them, and what the whole run teaches about its messages. */
 export interface RaftSteps {

@@ -1,6 +1,6 @@
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field, nameOf } from './describe-step.ts';
-import type { RecordedRun } from './recorded-run.ts';
 
 /** Something that happened again and again, with the same outcome. */
 export interface Repetition {

@@ -1,10 +1,10 @@
 import { groupBy } from '../../base/group-by.ts';
+import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import { oncePerRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field, nameOf, showCommand } from './describe-step.ts';
 import { type Operation, operationsOf } from './operations.ts';
 import { numberIn } from './raft-calls.ts';
-import type { Json, RecordedRun } from './recorded-run.ts';
-import { oncePerRun } from './recorded-run.ts';
 
 /** An RPC to a service, with the fields that the hand-outs give it. */
 export interface Request extends RecordedMessage {

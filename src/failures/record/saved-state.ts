@@ -1,8 +1,8 @@
+import { readJson } from '../../testkit/lab-test/observed-run/read-json.ts';
+import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import { oncePerRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { answeredCalls, commandOfEntry, numberIn, raftCalls, termOfEntry } from './raft-calls.ts';
 import { readGob } from './read-gob.ts';
-import { readJson } from './read-json.ts';
-import type { Json, RecordedRun } from './recorded-run.ts';
-import { oncePerRun } from './recorded-run.ts';
 
 /** An entry of a server's log. */
 export interface LogEntry {

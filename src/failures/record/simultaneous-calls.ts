@@ -1,5 +1,5 @@
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import type { RecordedRun } from './recorded-run.ts';
 
 /** The calls of one method that a node gets at the moment of this one. If they overlap, all begin in the step of the last. */
 export function simultaneousCalls(run: RecordedRun, { node, atMs, call }: RecordedStep): RecordedStep[] {

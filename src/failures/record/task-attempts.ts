@@ -1,9 +1,9 @@
 import { groupBy } from '../../base/group-by.ts';
+import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import { oncePerRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field, shorten } from './describe-step.ts';
 import { type FileOperation, fileOperationsOf } from './file-operations.ts';
-import type { Json, RecordedRun } from './recorded-run.ts';
-import { oncePerRun } from './recorded-run.ts';
 
 /** The work of a MapReduce worker on a task that a reply of the coordinator has given it. */
 export interface TaskAttempt {

@@ -1,6 +1,6 @@
+import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field, operationIn } from './describe-step.ts';
-import type { Json, RecordedRun } from './recorded-run.ts';
 
 /** JSON with a configuration of shards in it. */
 export const CONFIGURATION = /"shards":/i;

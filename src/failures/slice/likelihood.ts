@@ -1,5 +1,5 @@
 import { log, power } from '../../base/portable-math.ts';
-import { isFirstBoot } from '../record/recorded-run.ts';
+import { isFirstBoot } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { exprsOf, isOperation } from '../source/syntax.ts';
 import type { Asked, Question } from './question.ts';
 import type { Sources } from './sources.ts';

@@ -1,6 +1,6 @@
+import { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage, RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { RecordedRun } from '../record/recorded-run.ts';
 import { whyValue } from './data-dependences.ts';
 import { whyMessage } from './messages.ts';
 import type { Lead } from './question.ts';

@@ -1,10 +1,10 @@
 import { groupBy } from '../../base/group-by.ts';
 import { remembered } from '../../base/remembered.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { hasAllStatements } from '../record/completeness.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Program } from '../source/program.ts';
 import { blockOf, type Call, type Func, parentsOf, type Stmt, subtreeOf } from '../source/syntax.ts';
 

@@ -1,4 +1,4 @@
-import type { RecordedRun } from '../record/recorded-run.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { groupName, type Request, requestsOf } from '../record/requests.ts';
 import { type Holding, VALUE_END_CHARS } from '../trail/holdings.ts';
 import { stringsIn } from './find-variables.ts';

@@ -1,6 +1,6 @@
 // The ways in which a get misses a stored value: it is overwritten, left behind in a move, not read, or with a later owner.
 
-import type { Json, RecordedRun } from '../record/recorded-run.ts';
+import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { attemptsOf, groupName, type Request, requestsOf } from '../record/requests.ts';
 import { type Holding, VALUE_END_CHARS } from '../trail/holdings.ts';
 import type { Trail } from '../trail/trail.ts';

@@ -1,7 +1,7 @@
 import { groupsOf } from '../../base/group-by.ts';
+import { readJson } from '../../testkit/lab-test/observed-run/read-json.ts';
+import { type Json, oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { field } from '../record/describe-step.ts';
-import { readJson } from '../record/read-json.ts';
-import { type Json, oncePerRun, type RecordedRun } from '../record/recorded-run.ts';
 import { groupName } from '../record/requests.ts';
 
 /** The servers of each group, and each server that has none. */

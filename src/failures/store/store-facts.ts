@@ -1,10 +1,10 @@
 import { basename } from 'node:path';
 import { shownLine } from '../../base/shown-text.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { FactTable, TableRow } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { shorten, showCall } from '../record/describe-step.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import type { History, HistoryRow } from '../trail/history.ts';
 import type { Trail } from '../trail/trail.ts';
 import { explainStall } from '../waits/explain-stall.ts';

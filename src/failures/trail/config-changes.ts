@@ -1,9 +1,9 @@
+import { readJson } from '../../testkit/lab-test/observed-run/read-json.ts';
+import type { Json } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { cause, firstOf } from '../obligations/obligation.ts';
 import { field } from '../record/describe-step.ts';
 import { numberIn } from '../record/raft-calls.ts';
-import { readJson } from '../record/read-json.ts';
-import type { Json } from '../record/recorded-run.ts';
 import { attemptsOf, type Request, requestsOf, showRequest } from '../record/requests.ts';
 import { isSharded, type Trail } from './trail.ts';
 

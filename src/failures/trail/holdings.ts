@@ -1,6 +1,7 @@
 import { groupsOf } from '../../base/group-by.ts';
 import type { Change } from '../../harness/nodes/variables/changes.ts';
 import { segmentOf, showChange, showPath, type Value } from '../../harness/nodes/variables/value.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import {
@@ -14,7 +15,6 @@ import {
 } from '../own-code/variable.ts';
 import type { Difference } from '../own-code/variable-history.ts';
 import { hasVariables } from '../record/completeness.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 
 type Path = readonly string[];

@@ -1,4 +1,5 @@
 import { showPath, showValue } from '../../harness/nodes/variables/value.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { firstOf, type ToldFailure } from '../obligations/obligation.ts';
@@ -15,7 +16,6 @@ import {
 } from '../own-code/variable.ts';
 import type { Difference } from '../own-code/variable-history.ts';
 import { numberIn, raftCalls } from '../record/raft-calls.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import { accessOf } from '../source/syntax.ts';
 
 const ENTRY_CHARS = 56;

@@ -1,7 +1,7 @@
 import { groupBy } from '../../base/group-by.ts';
+import type { Json } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { Facts } from '../obligations/obligation.ts';
 import { fileOperationsOf } from '../record/file-operations.ts';
-import type { Json } from '../record/recorded-run.ts';
 import { type TaskAttempt, taskAttemptsOf } from '../record/task-attempts.ts';
 import { type Holding, holdingsOf, pathsMarked } from './holdings.ts';
 

@@ -1,6 +1,7 @@
 import { groupBy } from '../../base/group-by.ts';
 import type { Change } from '../../harness/nodes/variables/changes.ts';
 import { showChange, showPath, UNREAD } from '../../harness/nodes/variables/value.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import {
@@ -13,7 +14,6 @@ import {
   type Writer,
 } from '../own-code/variable.ts';
 import { hasAllChanges } from '../record/completeness.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import { groupName } from '../record/requests.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { serviceChanges } from './holdings.ts';

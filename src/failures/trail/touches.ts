@@ -1,9 +1,9 @@
 import { known } from '../../base/assert.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { KeyEvent, Touch } from '../obligations/key-event.ts';
 import { field, showValue } from '../record/describe-step.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import { type Request, showRequest } from '../record/requests.ts';
 import { attemptAt, showReply, type TaskAttempt, taskAttemptsOf } from '../record/task-attempts.ts';
 import type { Trail } from './trail.ts';

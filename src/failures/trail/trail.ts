@@ -1,11 +1,11 @@
 import { key2shard as olderKey2shard } from '../../sdk/shardkv.ts';
 import { key2shard } from '../../sdk/shardkv1.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { TextId } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Facts, ToldFailure } from '../obligations/obligation.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { operationIn } from '../record/describe-step.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import {
   type Attempts,
   attemptsOf,

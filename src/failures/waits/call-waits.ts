@@ -1,9 +1,9 @@
 import { showNumber } from '../../base/show-number.ts';
 import type { Evidence } from '../../testkit/lab-test/evidence.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { showCall } from '../record/describe-step.ts';
 import { groupOf } from '../record/raft-calls.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import { type Attempts, attemptsOf, groupName, pendingOf } from '../record/requests.ts';
 import type { Criterion } from '../slice/focus.ts';
 import { configurationIn } from '../store/shard-groups.ts';

@@ -1,9 +1,9 @@
 import { cutMiddle } from '../../base/cut-middle.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { showNumber, showTimes } from '../../base/show-number.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage, RecordedStep, TextId } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field, nameOf, shorten, showValue } from '../record/describe-step.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Criterion } from '../slice/focus.ts';
 import { configurationIn } from '../store/shard-groups.ts';
 import { ENDS, eventBeforeEnd, PATIENCE_MS, type Series, timeOf, type Wait } from './wait.ts';

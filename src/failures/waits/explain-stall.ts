@@ -1,8 +1,8 @@
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { hasOwnPlace, type RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import { groupName, requestsOf } from '../record/requests.ts';
 import { stateAt } from '../record/saved-state.ts';
 import {

@@ -1,7 +1,7 @@
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { stepsOf } from '../obligations/obligation.ts';
 import { snapshotTakenIn } from '../obligations/raft/raft-variables.ts';
 import { type RaftCall, raftCalls, raftGroups } from '../record/raft-calls.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Criterion } from '../slice/focus.ts';
 import { eventBeforeEnd, lastEventOf, lastFault, PATIENCE_MS } from './wait.ts';
 

@@ -1,8 +1,8 @@
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { FactTable, TableRow } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { showCall } from '../record/describe-step.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import { groupName } from '../record/requests.ts';
 import { configurationIn, onlyAsks, serverGroupsOf } from '../store/shard-groups.ts';
 import { shardStateOf, shardVariablesOf } from '../store/shard-states.ts';

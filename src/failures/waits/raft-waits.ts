@@ -1,8 +1,8 @@
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { termIn } from '../../testkit/servers/rules/vocabulary.ts';
 import { lacksSnapshot } from '../obligations/progress/replication.ts';
 import { field } from '../record/describe-step.ts';
 import { entriesField, understands } from '../record/raft-calls.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Criterion } from '../slice/focus.ts';
 import { electionWaits } from './election-waits.ts';
 import { describeSeries, lastEnded, reactionTo, receiverOf, seriesOf, showRequest } from './exchange.ts';

@@ -1,8 +1,8 @@
 import { showNumber } from '../../base/show-number.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { LineRole } from '../../testkit/lab-test/root-cause.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
-import type { RecordedRun } from '../record/recorded-run.ts';
 import type { Criterion } from '../slice/focus.ts';
 
 /** The ends of an RPC. An earlier one says more about a wait than a later one. */

@@ -1,6 +1,6 @@
-import { RecordedRun } from '../../failures/record/recorded-run.ts';
 import type { PlayedRun } from '../../pages/lecture-data.ts';
 import type { Request } from '../../sdk/baseline.ts';
+import { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 
 /** A call of a script that has returned. */

@@ -12,9 +12,9 @@ import { wrongRestore } from '../../../src/failures/obligations/services/restore
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
 import { describeStep, showCommand } from '../../../src/failures/record/describe-step.ts';
 import { raftCalls } from '../../../src/failures/record/raft-calls.ts';
-import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { advise } from '../../../src/submission/go/advise.ts';
 import { NO_UNCAUGHT_ERROR } from '../../../src/testkit/lab-test/failure.ts';
+import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 import { labs } from '../../cli/in-process.ts';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';

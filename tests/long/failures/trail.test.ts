@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { brokenOnTrail } from '../../../src/failures/obligations/proofs.ts';
-import type { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { attemptsOf } from '../../../src/failures/record/requests.ts';
 import { taskAttemptsOf } from '../../../src/failures/record/task-attempts.ts';
 import { trailOf } from '../../../src/failures/trail/trail.ts';
 import type { Evidence } from '../../../src/testkit/lab-test/evidence.ts';
+import type { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 import { labs } from '../../cli/in-process.ts';
 import { buggyReference, inFile } from '../../scenario/search/buggy.ts';
 import { explained, firstScreenOf, screenOf } from '../../scenario/search/explained.ts';

@@ -4,13 +4,13 @@ import { GO_BUGS } from '../../../reference/planted-bugs/go/index.ts';
 import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { divergenceOf } from '../../../src/failures/diff/divergence.ts';
-import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { hostFor } from '../../../src/harness/nodes/host-for.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import { type SourcePatch, writePatched } from '../../../src/submission/source-patch.ts';
 import { observedRun } from '../../../src/testkit/lab-test/observed-run/observed-run.ts';
+import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
 

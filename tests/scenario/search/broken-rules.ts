@@ -5,11 +5,11 @@ import { loadConfig } from '../../../src/config/load-config.ts';
 import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import type { KeyEvent } from '../../../src/failures/obligations/key-event.ts';
 import type { RuleName } from '../../../src/failures/obligations/rules.ts';
-import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
 import type { SourcePatch } from '../../../src/submission/source-patch.ts';
+import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 import type { RunFailure } from '../../../src/testkit/lab-test/test-run.ts';
 import { observeWhole } from '../../play-whole.ts';
 

@@ -3,7 +3,7 @@ import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { DETAIL, type Row } from '../../../src/failures/explain/explained-events.ts';
 import { Explanation } from '../../../src/failures/explain/explanation.ts';
 import { describeStep } from '../../../src/failures/record/describe-step.ts';
-import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
+import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 import { RunRecorder } from '../../../src/testkit/lab-test/observed-run/run-recorder.ts';
 import type { RunFailure, TestRun } from '../../../src/testkit/lab-test/test-run.ts';
 import { type Patch, raftBundle, raftTest, runRaft } from '../harness/raft-run.ts';

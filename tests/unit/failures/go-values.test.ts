@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { shorten, showCommand } from '../../../src/failures/record/describe-step.ts';
-import { readJson } from '../../../src/failures/record/read-json.ts';
+import { readJson } from '../../../src/testkit/lab-test/observed-run/read-json.ts';
 
 test('texts of a Go program are unpacked, and what a terminal would obey is named', () => {
   expect(readJson('["{~ÀNum~À:1}","Ã©~Á~Â","~»[2J"]')).toEqual(['{"Num":1}', 'é\\~', '⟨U+001B⟩[2J']);

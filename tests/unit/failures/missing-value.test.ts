@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import {
   copyOfFormerOwner,
   emptyTransferAfter,
   isOverwrite,
   unreadValue,
 } from '../../../src/failures/store/missing-value.ts';
+import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 
 const holding = (value, event) => ({ step: { node: 0, event }, path: ['.a'], value, whole: value });
 

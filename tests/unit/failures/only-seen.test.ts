@@ -3,9 +3,9 @@ import { lastMomentsOf } from '../../../src/failures/explain/last-moments.ts';
 import { entriesProgress } from '../../../src/failures/obligations/progress/replication.ts';
 import { snapshotTakenIn } from '../../../src/failures/obligations/raft/raft-variables.ts';
 import { violationsIn } from '../../../src/failures/obligations/raft/violations.ts';
-import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { needlessElections } from '../../../src/failures/waits/election-waits.ts';
 import { reachedAt } from '../../../src/failures/waits/group.ts';
+import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 import { learnRoles } from '../../../src/testkit/servers/noted-run/learn-roles.ts';
 
 const SERVERS = ['server 0', 'server 1', 'server 2'];

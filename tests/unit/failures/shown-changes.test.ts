@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { describeDifference, VariableHistory } from '../../../src/failures/own-code/variable-history.ts';
-import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { holdingsOf } from '../../../src/failures/trail/holdings.ts';
+import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 
 const LONG = 'x'.repeat(80);
 const struct = (fields) => ({ kind: 'struct', keys: Object.keys(fields), items: Object.values(fields) });

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { applyChange, noVariables } from '../../../src/failures/own-code/variable.ts';
-import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { attemptsOf } from '../../../src/failures/record/requests.ts';
 import { carrierOf } from '../../../src/failures/store/carrier.ts';
 import { constantNames } from '../../../src/failures/store/constant-names.ts';
@@ -11,6 +10,7 @@ import { describeConfigurations, describeStates, shardVariablesIn } from '../../
 import { holdingsOf } from '../../../src/failures/trail/holdings.ts';
 import { unlessNet } from '../../../src/harness/nodes/variables/changes.ts';
 import { endOfHangWindow } from '../../../src/testkit/lab-test/hang-window.ts';
+import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 
 const compound = (kind) => (parts) => ({ kind, keys: Object.keys(parts), items: Object.values(parts) });
 const [struct, map] = ['struct', 'map'].map(compound);

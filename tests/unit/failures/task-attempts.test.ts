@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { taskAttemptsOf } from '../../../src/failures/record/task-attempts.ts';
+import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 
 test('a reply from another worker gives no task', () => {
   const run = new RecordedRun({

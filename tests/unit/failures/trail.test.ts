@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { CodeOfRun } from '../../../src/failures/own-code/code-of-run.ts';
-import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { holdingsOf } from '../../../src/failures/trail/holdings.ts';
 import { divergencesOf } from '../../../src/failures/trail/replicas.ts';
 import type { Change } from '../../../src/harness/nodes/variables/changes.ts';
+import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../src/testkit/lab-test/observed-run/run-record.ts';
 
 function runOf(parts: readonly Partial<RecordedStep>[], texts: string[] = []): RecordedRun {

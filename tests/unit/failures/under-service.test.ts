@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { failureOfOriginal } from '../../../src/failures/explain/failure-of-original.ts';
 import { misplacedEntries } from '../../../src/failures/obligations/raft/entry-indices.ts';
-import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { divergencesOf } from '../../../src/failures/trail/replicas.ts';
 import { seriesOf } from '../../../src/failures/waits/exchange.ts';
+import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 import { TEST_PASSES } from '../../../src/testkit/lab-test/test-run.ts';
 
 const CLERK = 3;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { summarise } from '../../../src/failures/explain/summarise.ts';
-import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
+import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../src/testkit/lab-test/observed-run/run-record.ts';
 
 /** What a page says about a server that asks for a vote in vain. */

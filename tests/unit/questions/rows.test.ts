@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { CodeOfRun } from '../../../src/failures/own-code/code-of-run.ts';
 import { parsePath } from '../../../src/failures/own-code/variable.ts';
-import { RecordedRun } from '../../../src/failures/record/recorded-run.ts';
 import { entryOf } from '../../../src/harness/nodes/variables/line-log.ts';
 import { changeRows } from '../../../src/questions/change-rows.ts';
 import { foldRows } from '../../../src/questions/fold-rows.ts';
@@ -10,6 +9,7 @@ import { rpcRows } from '../../../src/questions/rpc-rows.ts';
 import { stepSearch } from '../../../src/questions/search-steps.ts';
 import { VariableName } from '../../../src/questions/variable-name.ts';
 import { hasWords, searchable, wordsIn } from '../../../src/questions/words.ts';
+import { RecordedRun } from '../../../src/testkit/lab-test/observed-run/recorded-run.ts';
 
 const NODES = ['server-101-0', 'server-101-1', 'clerk 0'].map((name, at) => ({
   name,

@@ -1,8 +1,8 @@
 import { isOutputName } from '../../../labs/mapreduce/output.ts';
 import { placesIn } from '../../../submission/places-in.ts';
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { TextId } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { type FileOperation, fileOperationsOf, showFileOperation, writesUpTo } from '../../record/file-operations.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
 import { attemptAt, showReply, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
 import { executionAt } from '../../slice/frames.ts';
 import { SlicedRun } from '../../slice/sliced-run.ts';

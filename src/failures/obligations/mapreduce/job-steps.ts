@@ -1,5 +1,5 @@
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { Trail } from '../../trail/trail.ts';
 import { stepsOf } from '../obligation.ts';
 

@@ -1,9 +1,9 @@
 import { cutMiddle } from '../../../base/cut-middle.ts';
 import { showTimes } from '../../../base/show-number.ts';
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { shorten } from '../../record/describe-step.ts';
 import { type FileOperation, textOf, writesUpTo } from '../../record/file-operations.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
 import { attemptAt, showTask, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
 import type { Effect } from '../../source/effects.ts';
 import type { Trail } from '../../trail/trail.ts';

@@ -1,9 +1,9 @@
 import { exitWhenFinished } from '../../../contract/mapreduce.ts';
 import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { describeDifference } from '../../own-code/variable-history.ts';
 import { field } from '../../record/describe-step.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
 import { showReply, showTask, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
 import type { Focus } from '../../slice/focus.ts';
 import type { Trail } from '../../trail/trail.ts';

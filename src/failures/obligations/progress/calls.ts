@@ -1,7 +1,7 @@
 import { showTimes } from '../../../base/show-number.ts';
+import { isSeenLeader, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { field } from '../../record/describe-step.ts';
-import { isSeenLeader, type RecordedRun } from '../../record/recorded-run.ts';
 import { callWaits, isOfServer, pendingCalls } from '../../waits/call-waits.ts';
 import { electionWaits, needlessElections } from '../../waits/election-waits.ts';
 import { liveGroups } from '../../waits/group.ts';

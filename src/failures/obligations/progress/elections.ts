@@ -1,8 +1,8 @@
 import { groupsOf } from '../../../base/group-by.ts';
 import { showTimes } from '../../../base/show-number.ts';
+import { isSeenLeader, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { nameOf, shorten } from '../../record/describe-step.ts';
 import { answeredCalls, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
-import { isSeenLeader, type RecordedRun } from '../../record/recorded-run.ts';
 import { liveGroups } from '../../waits/group.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { asCause, cause, endOf, firstOf, mistake, msBetween, type Obligation, seen } from '../obligation.ts';

@@ -1,6 +1,7 @@
 import { groupsOf } from '../../../base/group-by.ts';
 import { showNumber, showTimes } from '../../../base/show-number.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { termIn } from '../../../testkit/servers/rules/vocabulary.ts';
 import {
@@ -11,7 +12,6 @@ import {
   type RaftCall,
   understands,
 } from '../../record/raft-calls.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import type { Focus } from '../../slice/focus.ts';
 import type { KeyEvent } from '../key-event.ts';

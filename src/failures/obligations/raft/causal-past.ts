@@ -1,5 +1,5 @@
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { type FileOperation, fileOperationsOf } from '../../record/file-operations.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
 
 /**
  * The backward slice of some events: they, and all events that can have influenced them. These are the earlier steps of their

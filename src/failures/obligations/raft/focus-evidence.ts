@@ -1,7 +1,7 @@
 import { applyOrder, persistBeforeReply, startContract, stateMachineSafety } from '../../../contract/raft.ts';
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { Focus } from '../../slice/focus.ts';
 import type { KeyEvent } from '../key-event.ts';
 import type { ToldFailure } from '../obligation.ts';

@@ -1,8 +1,8 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { termIn } from '../../../testkit/servers/rules/vocabulary.ts';
 import { type Variable, variableAt } from '../../own-code/variable.ts';
 import { type AnsweredCall, answeredCalls, raftCalls } from '../../record/raft-calls.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
 import { isWorkOfHandler } from '../../slice/is-work-of-handler.ts';
 import { SlicedRun } from '../../slice/sliced-run.ts';
 import { isSameField } from '../../slice/sources.ts';

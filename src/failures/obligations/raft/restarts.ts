@@ -1,7 +1,7 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { overlaps, type Variable } from '../../own-code/variable.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import { cause, consequence, firstOf, mistake, stepsOf } from '../obligation.ts';
 import { type Damage, damageBy } from './damage.ts';

@@ -1,11 +1,11 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { marksIn } from '../../../testkit/servers/rules/marks.ts';
 import { parseMessage } from '../../../testkit/servers/rules/parse-message.ts';
 import { fieldsOf, type Variable, variableAt } from '../../own-code/variable.ts';
 import { hasDisks } from '../../record/completeness.ts';
 import { type RaftCall, raftCalls } from '../../record/raft-calls.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { asConsequence, consequence, mistake, seen, stepsOf } from '../obligation.ts';

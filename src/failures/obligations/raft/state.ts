@@ -1,9 +1,9 @@
 import { durability } from '../../../contract/raft.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
+import { isSeenLeader, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { asValue, variableAt } from '../../own-code/variable.ts';
 import { groupOf, raftCalls, raftGroups } from '../../record/raft-calls.ts';
-import { isSeenLeader, type RecordedRun } from '../../record/recorded-run.ts';
 import { isSameField } from '../../slice/sources.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { asConsequence, type Facts, firstOf, mistake, type Obligation, seen, type ToldFailure } from '../obligation.ts';

@@ -5,10 +5,10 @@ import {
   termMonotonic,
   voteOnce,
 } from '../../../contract/raft.ts';
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { Suspicion } from '../../../testkit/servers/rules/suspicion.ts';
 import { raftCalls } from '../../record/raft-calls.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { asCause, cause, consequence, firstOf, mistake, type Obligation, type ToldFailure } from '../obligation.ts';
 import { sliceOf } from './causal-past.ts';

@@ -1,3 +1,5 @@
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
+import { oncePerRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { checkStep } from '../../../testkit/servers/rules/check-step.ts';
 import { GroupModel } from '../../../testkit/servers/rules/group-model.ts';
@@ -5,8 +7,6 @@ import type { Suspicion } from '../../../testkit/servers/rules/suspicion.ts';
 import { overlaps } from '../../own-code/variable.ts';
 import { answeredCalls, groupOf, raftCalls, understands } from '../../record/raft-calls.ts';
 import { raftStepsOf } from '../../record/raft-steps.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
-import { oncePerRun } from '../../record/recorded-run.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import type { Focus } from '../../slice/focus.ts';
 import type { KeyEvent } from '../key-event.ts';

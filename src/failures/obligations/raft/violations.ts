@@ -8,10 +8,10 @@ import {
   stateMachineSafety,
 } from '../../../contract/raft.ts';
 import type { Evidence } from '../../../testkit/lab-test/evidence.ts';
+import { isSeenLeader, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { showTip } from '../../../testkit/servers/rules/group-model.ts';
 import { showCommand } from '../../record/describe-step.ts';
 import { groupOf, raftCalls } from '../../record/raft-calls.ts';
-import { isSeenLeader, type RecordedRun } from '../../record/recorded-run.ts';
 import { consequence, firstOf, seen } from '../obligation.ts';
 import { modelOf } from './suspicions.ts';
 

@@ -1,11 +1,11 @@
 import { groupBy } from '../../../base/group-by.ts';
 import { immutableHistory, membership, replicaAgreement } from '../../../contract/shardctrler.ts';
+import type { Json, RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../../own-code/parsed-code.ts';
 import { type Variable, variableAt } from '../../own-code/variable.ts';
 import { describeDifference } from '../../own-code/variable-history.ts';
 import { field, showCommand } from '../../record/describe-step.ts';
-import type { Json, RecordedRun } from '../../record/recorded-run.ts';
 import { type Attempts, attemptsOf } from '../../record/requests.ts';
 import type { Focus } from '../../slice/focus.ts';
 import { type Holding, holdingsOf } from '../../trail/holdings.ts';

@@ -1,6 +1,6 @@
 import { exactlyOnce } from '../../../contract/services.ts';
+import type { Json, RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { field } from '../../record/describe-step.ts';
-import type { Json, RecordedRun } from '../../record/recorded-run.ts';
 import { type Attempts, attemptsOf, type Request } from '../../record/requests.ts';
 import type { Trail } from '../../trail/trail.ts';
 import { READ } from '../../trail/trail.ts';

@@ -1,6 +1,6 @@
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { hasDisks } from '../../record/completeness.ts';
-import type { RecordedRun } from '../../record/recorded-run.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause, consequence, mistake, stepsOf } from '../obligation.ts';
 

@@ -1,5 +1,5 @@
 import { field } from '../../../failures/record/describe-step.ts';
-import type { Json } from '../../../failures/record/recorded-run.ts';
+import type { Json } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { termClass } from './format.ts';
 
 /** A configuration of the shards: the group of each shard. */

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { nameOf } from '../../../failures/record/describe-step.ts';
-import type { RecordedRun } from '../../../failures/record/recorded-run.ts';
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage, RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { describeLoss } from './arrows.tsx';
 import { formatSpan } from './format.ts';

@@ -1,5 +1,5 @@
 import { faultLines } from '../../../failures/record/fault-lines.ts';
-import type { RecordedRun } from '../../../failures/record/recorded-run.ts';
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedFault } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { Geometry } from './geometry.ts';
 

@@ -1,5 +1,5 @@
 import { known } from '../../../base/assert.ts';
-import type { RecordedRun } from '../../../failures/record/recorded-run.ts';
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 
 /** The places of the lanes. A folded lane is a thread without a name, which neighbours share. */
 export interface Geometry {

@@ -1,4 +1,4 @@
-import type { Status } from '../../../failures/record/recorded-run.ts';
+import type { Status } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { fitName } from './fit-name.ts';
 import { termClass } from './format.ts';
 import { type Geometry, THREAD_PX } from './geometry.ts';

@@ -1,7 +1,7 @@
 import { nameOf, shorten, showValue } from '../../../failures/record/describe-step.ts';
 import type { Operation } from '../../../failures/record/operations.ts';
-import type { Json, RecordedRun } from '../../../failures/record/recorded-run.ts';
 import { keyOf } from '../../../failures/record/writes.ts';
+import type { Json, RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import type { PageState } from './page-state.ts';
 

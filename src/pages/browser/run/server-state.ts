@@ -1,7 +1,7 @@
 import { field } from '../../../failures/record/describe-step.ts';
-import type { Json, RecordedRun } from '../../../failures/record/recorded-run.ts';
 import { stateAt } from '../../../failures/record/saved-state.ts';
 import { CONFIGURATION } from '../../../failures/record/writes.ts';
+import type { Json, RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 
 /** A field whose value differs after a step. */

@@ -1,8 +1,8 @@
 import { cutMiddle } from '../../../base/cut-middle.ts';
 import { showNumber } from '../../../base/show-number.ts';
 import { showCommand } from '../../../failures/record/describe-step.ts';
-import type { RecordedRun } from '../../../failures/record/recorded-run.ts';
 import { type LogEntry, type SavedState, stateAt } from '../../../failures/record/saved-state.ts';
+import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { Configuration } from './configuration.tsx';
 import { termClass } from './format.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../../failures/record/recorded-run.ts';
+import type { Json } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { Configuration, isConfiguration } from './configuration.tsx';
 
 /** Longer texts, and lists with more items, are folded. Nothing is cut off. */

@@ -1,14 +1,8 @@
-import { known } from '../../base/assert.ts';
-import { lastPosition } from '../../base/last-position.ts';
-import { goMethod } from '../../testkit/lab-test/go-names.ts';
-import type {
-  RecordedMessage,
-  RecordedStep,
-  Role,
-  RunRecord,
-  TextId,
-} from '../../testkit/lab-test/observed-run/run-record.ts';
+import { known } from '../../../base/assert.ts';
+import { lastPosition } from '../../../base/last-position.ts';
+import { goMethod } from '../go-names.ts';
 import { type Json, readJson } from './read-json.ts';
+import type { RecordedMessage, RecordedStep, Role, RunRecord, TextId } from './run-record.ts';
 import { SavedTexts } from './saved-texts.ts';
 
 export type { Json };

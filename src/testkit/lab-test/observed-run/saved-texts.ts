@@ -1,5 +1,5 @@
-import type { RecordedSave } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { textAfter } from '../../testkit/lab-test/observed-run/saved-text.ts';
+import type { RecordedSave } from './run-record.ts';
+import { textAfter } from './saved-text.ts';
 
 /** So many states of a node stay in memory. All states of a long run would not fit. */
 const CHECKPOINTS_MAX = 128;

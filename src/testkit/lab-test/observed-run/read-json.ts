@@ -1,5 +1,5 @@
-import { textOfBytes, unpackedBytes } from '../../base/packed-text.ts';
-import { shownText } from '../../base/shown-text.ts';
+import { textOfBytes, unpackedBytes } from '../../../base/packed-text.ts';
+import { shownText } from '../../../base/shown-text.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
