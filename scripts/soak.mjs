@@ -51,8 +51,8 @@ try {
   await soak(targets, {
     jobs,
     isOver: () => performance.now() >= deadlineMs,
-    onRun(target, result) {
-      for (const text of report.add(target, result)) console.log(text);
+    onRun(target, result, refuted) {
+      for (const text of report.add(target, result, refuted)) console.log(text);
     },
   });
   process.exitCode = report.hasPassed ? 0 : 1;

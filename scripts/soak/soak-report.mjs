@@ -24,17 +24,19 @@ export class SoakReport {
   /**
    * @param {Target} target
    * @param {import('../../src/verdict/run-result.ts').FinishedRun} result
+   * @param {object[]} refuted the warnings that the run's record contradicts.
    * @returns {string[]} the texts to print. A warning costs no points, so it appears only once for each design.
    */
-  add(target, { plannedRun, run }) {
+  add(target, { plannedRun, run }, refuted = []) {
     const { design, plan } = target;
     if (design.mayBreak?.includes(run.failure?.property)) return [];
-    const verdict = VERDICTS[run.status];
+    const verdict = refuted.length > 0 ? 'failed' : VERDICTS[run.status];
     this.#runs.set(target, this.#runs.get(target) + 1);
     this.#verdicts[verdict]++;
     const replay = replayLine(plannedRun, replayContext(plan.settings.code, plan.workspace));
     const describe = (label, { message }) =>
       `${label} ${plannedRun.test.name} with ${design.id}: ${message}\n  ${replay.replace('labs', 'node bin/labs.js')}`;
+    if (refuted.length > 0) return refuted.map((finding) => describe('REFUTED', finding));
     if (verdict !== 'passed') return [describe(verdict === 'failed' ? 'FAIL' : 'NO VERDICT', run.failure)];
     const keyOf = ({ reason, property }) => `${design.id} ${reason} ${property}`;
     const unseen = (run.findings ?? []).filter((finding) => !this.#warnings.has(keyOf(finding)));

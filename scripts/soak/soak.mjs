@@ -6,6 +6,7 @@ import { TestRunner } from '../../dist/execution/test-runner.js';
 import { runsOf } from '../../dist/plan/plan.js';
 import { loadCode } from '../../dist/round/load-code.js';
 import { isSearch } from '../../dist/testkit/lab-test/lab-test.js';
+import { isRefuted } from '../../dist/testkit/lab-test/observations/observation.js';
 import { FairTurns } from './fair-turns.mjs';
 
 /**
@@ -26,12 +27,13 @@ const shareOf = ({ part, plan }) => (plan.tests[0].test.entry.standalone ? 'stan
  * target's time goes to its search, and its other tests share the rest.
  *
  * @param {Target[]} targets
- * @param {{ jobs: number, isOver: () => boolean, onRun: (target: Target, result: FinishedRun) => void }} options
+ * @param {{ jobs: number, isOver: () => boolean, onRun: (target: Target, result: FinishedRun, refuted: object[]) => void }} options
  */
 export async function soak(targets, { jobs, isOver, onRun }) {
   const turns = new FairTurns(targets, [shareOf, ({ part }) => part, ({ design }) => design.language]);
   const testsOf = remembered(({ plan }) => new FairTurns(plan.tests, [({ test }) => isSearch(test)]));
   const codeOf = remembered(({ plan }) => loadCode(runsOf(plan), plan.settings.code, plan.workspace));
+  const verifiedOf = remembered(() => new Set());
   const workers = new IdleWorkers(jobs);
 
   async function takeTurn(target, playerOf) {
@@ -44,7 +46,8 @@ export async function soak(targets, { jobs, isOver, onRun }) {
       do {
         const test = testsOf(target).next();
         const startMs = performance.now();
-        onRun(target, await playerOf(test)(runner));
+        const result = await playerOf(test)(runner);
+        onRun(target, result, await refutedIn(result, runner, verifiedOf(target)));
         testsOf(target).charge(test, performance.now() - startMs);
       } while (performance.now() < endMs && !isOver());
     } finally {
@@ -64,6 +67,22 @@ export async function soak(targets, { jobs, isOver, onRun }) {
   } finally {
     workers.close();
   }
+}
+
+/**
+ * The warnings of a run that its record contradicts. Each kind of observation is verified once in each test.
+ *
+ * @param {FinishedRun} result
+ * @param {TestRunner} runner
+ * @param {Set<string>} verified
+ */
+async function refutedIn({ plannedRun, run }, runner, verified) {
+  const keyOf = ({ observation }) => `${plannedRun.test.id} ${observation.kind}`;
+  const due = (run.findings ?? []).filter((finding) => finding.observation && !verified.has(keyOf(finding)));
+  if (due.length === 0) return [];
+  for (const finding of due) verified.add(keyOf(finding));
+  const { run: again, observations } = await runner.run(plannedRun, 'events');
+  return (again.findings ?? []).filter((finding) => observations.record && isRefuted(finding, observations.record));
 }
 
 /**

@@ -106,6 +106,7 @@ export function rootCauseOf(
         ...(rule === 'export-fields' && { readsUnsentField: true }),
       },
     }),
+    ...(full?.isRefuted && { isRefuted: true }),
     ...(place && { place }),
     ...(full?.code && { isExamined: true }),
     lines: uniqueBy(all, keyOf).slice(0, LINES_MAX),

@@ -1,10 +1,10 @@
 import { shownLine } from '../../base/shown-text.ts';
-import type { FailureDetails } from '../../testkit/lab-test/failure.ts';
+import type { WordedDetails } from '../../testkit/lab-test/failure.ts';
 import { isInteger, type Message, messageOf, parseLine } from './message.ts';
 import { formatValue } from './words.ts';
 
 /** The fault of a line, as the end of the sentence `n0 wrote invalid output: …`. */
-export interface Malformed extends Omit<FailureDetails, 'message'> {
+export interface Malformed extends Omit<WordedDetails, 'message'> {
   what: string;
 }
 

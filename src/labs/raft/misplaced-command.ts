@@ -1,5 +1,5 @@
 import { evidence, type Sighting } from '../../testkit/lab-test/evidence.ts';
-import type { FailureDetails } from '../../testkit/lab-test/failure.ts';
+import type { WordedDetails } from '../../testkit/lab-test/failure.ts';
 import type { CommandLog } from './command-log.ts';
 
 /** The index that `start()` returned for a command, and the step in which it did. */
@@ -17,7 +17,7 @@ export function misplacedCommand(
   log: CommandLog,
   command: string,
   { promises, appliedBefore }: { promises: readonly StartPromise[]; appliedBefore: number },
-): Partial<FailureDetails> | undefined {
+): Partial<WordedDetails> | undefined {
   const [first] = promises;
   for (let index = appliedBefore + 1; first !== undefined && index <= log.lastIndex; index++) {
     if (log.commandAt(index) !== command) continue;

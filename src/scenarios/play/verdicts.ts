@@ -3,8 +3,9 @@ import type { Property } from '../../contract/contract.ts';
 import { delaysMessages } from '../../harness/holds.ts';
 import type { World } from '../../harness/world.ts';
 import { DURING_RUN } from '../../testkit/lab-test/during-run.ts';
-import { type FailureDetails, Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
+import type { Words } from '../../testkit/lab-test/observations/kind.ts';
 import { Mistake } from '../mistake.ts';
 
 export const SCENARIO_WORKS: Property = {
@@ -25,10 +26,10 @@ export function brokenScenario({ message, hint }: Mistake): Inconclusive {
 }
 
 /** An assertion counts on the faults that its scenario has set up. So it proves nothing if `labs shrink` or `fuzz` has changed them. */
-export function failedAssertion({ variation, isFaultFree }: World, details: FailureDetails): Error {
+export function failedAssertion({ variation, isFaultFree }: World, words: Words): Error {
   if (isFaultFree || variation.omittedFaults?.length || delaysMessages(variation))
     return brokenScenario(new Mistake('this run changes the faults that an assertion may count on'));
-  return new PropertyViolated(scenarioPasses, { ...details, cause: 'assertion' });
+  return new PropertyViolated(scenarioPasses, { kind: 'assertion', ...words, cause: 'assertion' });
 }
 
 const REMEDY = 'end that fault first, or use completes() for an operation that may hang';
@@ -59,9 +60,10 @@ export function afterUnmetCondition(probe: Promise<unknown>, faults: string): Pr
   );
 }
 
-export function evenWithoutFaults({ property, details }: PropertyViolated, faults: string): PropertyViolated {
+export function evenWithoutFaults(violation: PropertyViolated, faults: string): PropertyViolated {
   const note = `labs had ended the scenario’s faults (${faults}), and waited once more`;
-  return new PropertyViolated(property, { ...details, actual: [details.actual, note].filter(Boolean).join('\n') });
+  violation.details = { ...violation.details, actual: [violation.details.actual, note].filter(Boolean).join('\n') };
+  return violation;
 }
 
 export function blockedWait(verb: string, obstacle: string): Mistake {

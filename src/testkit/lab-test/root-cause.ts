@@ -68,6 +68,8 @@ export interface RootCause {
   keys: string[];
   /** The wrong step in words, and the rule that it breaks; absent if no rule is known. */
   mistake?: { step: string; rule: string; readsUnsentField?: true };
+  /** Present if the record contradicts the failure's observation, which is then left out. That is a bug of `labs`. */
+  isRefuted?: true;
   /** Absent if the run proves none. */
   place?: ProvedPlace;
   /** Present if the run's statements were searched for a place. A long run is repeated without them, or not at all. */

@@ -1,4 +1,6 @@
 import type { Remark } from './failure.ts';
+import { isRefuted } from './observations/observation.ts';
+import type { RunRecord } from './observed-run/run-record.ts';
 import { unsentFieldKey } from './root-cause.ts';
 import type { RunFailure } from './test-run.ts';
 
@@ -7,7 +9,7 @@ import type { RunFailure } from './test-run.ts';
  * thing that happens to a failure, so no verdict, signature or diagnosis sees a remark.
  */
 export function worded<Failure extends RunFailure>(failure: Failure): Failure {
-  const { remarks: all = [], unsentField, thrown: _, stuck: __, ...rest } = failure;
+  const { remarks: all = [], unsentField, thrown: _, stuck: __, observation: ___, ...rest } = failure;
   const remarks = all.filter(({ isWait }) => !isWait);
   // A lost field is a likely cause only until the run's statements show no receiver that reads it.
   const { isExamined, mistake, keys } = failure.rootCause ?? {};
@@ -31,7 +33,18 @@ export function worded<Failure extends RunFailure>(failure: Failure): Failure {
     actual: [failure.actual, ...remarks.map(({ text }) => text)].join('\n'),
     hint: around(failure.hint, 'hint'),
     stack: around(failure.stack, 'stack'),
+    ...(failure.rootCause?.isRefuted && refuted(failure)),
   } as Failure;
+}
+
+/** The words of a failure whose observation is left out. */
+function refuted({ property }: RunFailure): Pick<RunFailure, 'message' | 'expected' | 'actual'> {
+  return { message: `the check of “${property}” has failed`, expected: '', actual: '' };
+}
+
+/** A failure for a view that has the record of its run. */
+export function verified(failure: RunFailure, record: RunRecord | undefined): RunFailure {
+  return record && isRefuted(failure, record) ? { ...failure, ...refuted(failure) } : failure;
 }
 
 export function withRemark<Failure extends RunFailure>(failure: Failure, remark: Remark): Failure {

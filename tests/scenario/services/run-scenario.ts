@@ -6,6 +6,7 @@ import { bundleSubmission } from '../../../src/submission/typescript/bundle.ts';
 import { BUNDLE_NAME } from '../../../src/submission/typescript/bundle-source-map.ts';
 import { locateEntry } from '../../../src/submission/typescript/locate.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
+import type { Aspect } from '../../../src/testkit/lab-test/observed-run/observed-run.ts';
 import type { TestRun } from '../../../src/testkit/lab-test/test-run.ts';
 import { observeWhole } from '../../play-whole.ts';
 
@@ -27,8 +28,17 @@ export async function runReference(
   seed = SEED,
   root = ROOT,
 ): Promise<TestRun> {
+  return (await observeReference(labTest, { patches, variation, seed, root })).run;
+}
+
+/** The same, and looks at an aspect of the run. */
+export async function observeReference(
+  labTest: LabTest,
+  { patches = [] as LabBug['patches'], variation = {} as Variation, seed = SEED, root = ROOT },
+  aspect?: Aspect,
+) {
   const { entry } = labTest;
   const entryPath = locateEntry(root, entry, undefined);
   const { code } = await bundleSubmission({ entry, entryPath, root, replacements: {}, patches });
-  return (await observeWhole({ code, fileName: BUNDLE_NAME }, { test: labTest, seed, variation })).run;
+  return observeWhole({ code, fileName: BUNDLE_NAME }, { test: labTest, seed, variation }, aspect);
 }

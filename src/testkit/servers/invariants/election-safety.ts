@@ -21,9 +21,10 @@ export class ElectionSafety implements Observer {
       this.#leaders.set(term, { node, atMs: this.#clock.nowMs, event: this.#clock.event });
     } else if (known.node !== node) {
       throw new PropertyViolated(electionSafety, {
-        message: `two leaders were elected in term ${term}`,
-        expected: `no leader in term ${term} but ${known.node.spec.name}, elected at ${known.atMs.toFixed(1)} ms`,
-        actual: `${node.spec.name} also became leader in term ${term}`,
+        kind: 'two-leaders',
+        term,
+        first: known.node.spec.name,
+        second: node.spec.name,
         evidence: [
           evidence('before', known, `becomes leader in term ${term}`),
           evidence('consequence', { node, event: this.#clock.event }, `becomes leader in term ${term}, too`),

@@ -1,0 +1,3 @@
+// What the nodes of Gossip Glomers answer.
+
+export const GLOMERS = {};

@@ -1,0 +1,3 @@
+// What the clients of a key/value service are told.
+
+export const KEY_VALUE = {};

@@ -1,0 +1,3 @@
+// What Raft's servers apply, save and send.
+
+export const LOGS = {};

@@ -1,0 +1,3 @@
+// What a shard controller answers, and which groups serve a shard.
+
+export const SHARDS = {};
