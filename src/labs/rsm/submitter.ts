@@ -94,10 +94,10 @@ export class Submitter {
     const call = cluster.submitAt(server, request, (result) => {
       sum = result;
     });
-    const late = (limit: string) =>
+    const late = (withinMs: number) =>
       new PropertyViolated(submissionsReturn, {
         message: 'no server completed a submitted request',
-        expected: `submit() returns within ${limit} at a server that is connected`,
+        expected: `submit() returns within ${withinMs / 1000} s at a server that is connected`,
         actual: `it is still blocked at ${server.spec.name}`,
       });
     return (await awaitAnswer(cluster.world, call, late)) ? sum : undefined;

@@ -68,16 +68,16 @@ export class CtrlerClerk {
   }
 
   async #call(method: string, ...args: unknown[]): Promise<string> {
-    const late = (limit: string) =>
+    const late = (withinMs: number) =>
       new PropertyViolated(administration, {
         message: `${method}(${args.map((arg) => JSON.stringify(arg)).join(', ')}) did not complete`,
-        expected: `an answer within ${limit}`,
+        expected: `an answer within ${withinMs / 1000} s`,
         actual: `${this.node.spec.name} is still waiting for one`,
         evidence: this.#answers.waitOf(this.node.spec.name),
       });
     const json = await awaitAnswer(this.world, this.world.call(this.node, method, args), late);
     // The clerk's process has ended.
-    if (json === undefined) throw late('the test’s time');
+    if (json === undefined) throw late(this.world.budget.limits.virtualMs);
     return json;
   }
 }

@@ -23,7 +23,7 @@ export interface Expectation {
 /** Waits for something that clients do and nothing hinders. @throws PropertyViolated when it takes too long. */
 export async function expectSoon<T>(promise: Promise<T>, expectation: Expectation): Promise<T> {
   const { world, withinMs } = expectation;
-  if (withinMs === undefined) return awaitAnswer(world, promise, (limit) => tooLate(expectation, limit));
+  if (withinMs === undefined) return awaitAnswer(world, promise, (ms) => tooLate(expectation, `${ms / 1000} s`));
   const done = promise.then((value) => ({ value }));
   const result = await within(world, withinMs, done);
   if (result !== undefined) return result.value;

@@ -18,23 +18,24 @@ export function excuseWaiting(world: World, ms: number): void {
  * Waits for something that clients do and nothing hinders. The course's tester limits only the time of the whole test, so
  * the shorter limit here is a further check.
  *
- * @param late makes the failure from the limit in words: `30 s`.
+ * @param late makes the failure from the limit that has passed.
  */
 export async function awaitAnswer<T>(
   world: World,
   promise: Promise<T>,
-  late: (limit: string) => PropertyViolated,
+  late: (withinMs: number) => PropertyViolated,
 ): Promise<T> {
+  const sinceMs = world.nowMs;
   const done = promise.then((value) => ({ value }));
   const leftMs = () => (excusedUntilMs.get(world) ?? 0) - world.nowMs;
   let prompt = await within(world, ANSWER_MS, done);
   while (prompt === undefined && leftMs() > 0) prompt = await within(world, Math.ceil(leftMs()), done);
   if (prompt !== undefined) return prompt.value;
   beyondCourse(world, 'further check', () => {
-    throw timedOut(world, late(`${ANSWER_MS / 1000} s`), () => awaitAnswer(world, promise, late));
+    throw timedOut(world, late(ANSWER_MS), () => awaitAnswer(world, promise, late));
   });
   const { virtualMs } = world.budget.limits;
   const slow = await within(world, Math.max(0, Math.floor(virtualMs - world.nowMs)), done);
   if (slow !== undefined) return slow.value;
-  throw late(`the test’s ${virtualMs / 1000} s`);
+  throw late(world.nowMs - sinceMs);
 }

@@ -10,10 +10,10 @@ import { Changes } from './changes.ts';
 export function stalledMove(run: PointRun): SmallWorkload {
   const changes = new Changes(run);
   const clients = new StoreClients(changes.store, run);
-  const waits = (key: string) => (limit: string) =>
+  const waits = (key: string) => (withinMs: number) =>
     new PropertyViolated(unaffectedShards, {
       message: 'a shard that does not move is unavailable while another one does',
-      expected: `the key ${JSON.stringify(key)} is read and written within ${limit}, since its shard stays where it is`,
+      expected: `the key ${JSON.stringify(key)} is read and written within ${withinMs / 1000} s, since its shard stays where it is`,
       actual: 'the clerk is still waiting',
     });
   return {

@@ -1,7 +1,10 @@
 // What a call of the submission's methods has returned, or that it has not.
 
+import { isWhole } from '../is-whole.ts';
+import type { RecordedRun } from '../observed-run/recorded-run.ts';
+import { showReturned } from '../show-returned.ts';
 import { kind, type NodeName, seconds } from './kind.ts';
-import { type Call, callsOf, isSameText, ROUNDING_MS } from './queries.ts';
+import { type Call, callsOf, cut, idsOf, isSameText, ROUNDING_MS } from './queries.ts';
 
 /** A call that the test has made. */
 export interface NamedCall {
@@ -9,6 +12,17 @@ export interface NamedCall {
   method: string;
   /** The list of arguments as JSON, which may be cut. */
   args: string;
+}
+
+/** A call with its result as JSON, which may be cut. Of an object, it may have only the fields that the check has read. */
+export type ReturnedCall = NamedCall & { result: string };
+
+export function asJson(value: unknown): string {
+  return cut(JSON.stringify(value) ?? 'null');
+}
+
+export function namedCall(node: { spec: { name: NodeName } }, method: string, args: readonly unknown[]): NamedCall {
+  return { node: node.spec.name, method, args: asJson(args) };
 }
 
 /** `put("k", "v")`. */
@@ -20,6 +34,80 @@ export function isCall({ method, args }: Omit<NamedCall, 'node'>, call: Call): b
   return call.method === method && isSameText(call.args, args);
 }
 
+/** Tells whether a recorded result is the one that a check names. */
+export function isResult(result: string, recorded: string): boolean {
+  if (isSameText(result, recorded)) return true;
+  const whole: unknown = JSON.parse(recorded);
+  if (!result.startsWith('{')) return isSameText(result, asJson(whole));
+  // The fields of a cut object cannot be compared, and their order is free.
+  return result.endsWith('…') || hasPart(whole, JSON.parse(result));
+}
+
+function hasPart(whole: unknown, part: unknown): boolean {
+  if (typeof part !== 'object' || part === null) return whole === part;
+  return Object.entries(part).every(([name, field]) => hasPart(fieldsOf(whole)[name], field));
+}
+
+function fieldsOf(value: unknown): Record<string, unknown> {
+  return Object(value);
+}
+
+type EndedCall = Call & { returned: NonNullable<Call['returned']>; result: string };
+
+/** The recorded calls that fit a named one, and have returned. */
+export function returnsOf(seen: NamedCall & { result?: string }, run: RecordedRun): EndedCall[] {
+  return callsOf(run, seen.node).filter(
+    (call): call is EndedCall =>
+      call.result !== undefined &&
+      isCall(seen, call) &&
+      (seen.result === undefined || isResult(seen.result, call.result)),
+  );
+}
+
+/** The RPCs that a node has sent during a call. */
+export function rpcsOf({ node, called, returned }: Call, { record }: RecordedRun) {
+  const end = returned?.event ?? Number.POSITIVE_INFINITY;
+  return record.messages.filter(({ from, sent }) => from === node && sent >= called.event && sent <= end);
+}
+
+/** `client 1 called get("k"), which returned "v"`. */
+export function showReturn({ node, result, ...call }: NamedCall & { result?: string }): string {
+  const value = result === undefined ? '' : ` ${showReturned(result)}`;
+  return `${node} called ${showCall(call)}, which returned${value}`;
+}
+
+/** `a get`, `an append`, `changeConfigTo()`. */
+export function aCall(method: string): string {
+  if (method === 'append') return 'an append';
+  return ['get', 'put', 'query', 'join', 'leave', 'move'].includes(method) ? `a ${method}` : `${method}()`;
+}
+
+interface Form {
+  words: string;
+  fits(result: unknown): boolean;
+  hint?: string;
+}
+
+/** What a method must return. */
+const FORMS = {
+  string: {
+    words: "a string, which is '' if the key has no value",
+    fits: (result) => typeof result === 'string',
+    hint: 'keep values in a Map, since a plain object has inherited keys such as __proto__; the value of a missing key is the empty string',
+  },
+  'versioned value': {
+    words: "{ value, version, err: 'OK' } with a version from 1 on, or err: 'ErrNoKey'",
+    fits: (result) => {
+      const { value, version, err } = fieldsOf(result);
+      return err === 'ErrNoKey' || (err === 'OK' && typeof value === 'string' && isWhole(version) && version > 0);
+    },
+  },
+  'put answer': {
+    words: 'one of OK, ErrNoKey, ErrVersion, ErrMaybe',
+    fits: (result) => ['OK', 'ErrNoKey', 'ErrVersion', 'ErrMaybe'].some((answer) => answer === result),
+  },
+} satisfies Record<string, Form>;
+
 export const CALLS = {
   'call-waits': kind<NamedCall & { sinceMs: number; nowMs: number; withinMs: number }>({
     words: ({ node, sinceMs, nowMs, withinMs, ...call }) => ({
@@ -27,9 +115,64 @@ export const CALLS = {
       expected: `the call returns within ${seconds(withinMs)}`,
       actual: `${node} called ${showCall(call)} at ${sinceMs.toFixed(1)} ms and has no answer at ${nowMs.toFixed(1)} ms`,
     }),
+    // A busy node takes a call later than it is made, and one that has just been made has no step yet.
     holdsIn: (seen, run) =>
+      seen.sinceMs === seen.nowMs ||
       callsOf(run, seen.node).some(
-        (call) => isCall(seen, call) && !call.returned && Math.abs(call.called.atMs - seen.sinceMs) < ROUNDING_MS,
+        (call) => isCall(seen, call) && !call.returned && call.called.atMs > seen.sinceMs - ROUNDING_MS,
       ),
+  }),
+
+  /** `allowed`: the right results, as JSON. */
+  'wrong-result': kind<ReturnedCall & { allowed: readonly string[] }>({
+    words: (seen) => ({
+      message: `${aCall(seen.method)} returned the wrong result`,
+      expected: seen.allowed.join(' or '),
+      actual: showReturn(seen),
+    }),
+    holdsIn: (seen, run) =>
+      (seen.result.endsWith('…') || !seen.allowed.includes(seen.result)) && returnsOf(seen, run).length > 0,
+  }),
+
+  'malformed-result': kind<ReturnedCall & { form: keyof typeof FORMS }>({
+    words: (seen) => {
+      const { words, hint }: Form = FORMS[seen.form];
+      const message = `${aCall(seen.method)} by ${seen.node} returned a malformed result`;
+      return { message, expected: words, actual: showReturn(seen), hint };
+    },
+    holdsIn: (seen, run) => returnsOf(seen, run).some(({ result }) => !FORMS[seen.form].fits(JSON.parse(result))),
+  }),
+
+  'returned-while-down': kind<NamedCall & { result?: string; down: readonly NodeName[] }>({
+    words: (seen) => {
+      const [last, ...others] = seen.down.toReversed();
+      const servers = others.length === 0 ? `${last} was` : `${others.toReversed().join(', ')} and ${last} were`;
+      return {
+        message: `${aCall(seen.method)} returned while ${servers} down`,
+        expected: `no result before ${others.length === 0 ? 'this server is' : 'these servers are'} up again`,
+        actual: showReturn(seen),
+      };
+    },
+    holdsIn: (seen, run) => {
+      const down = seen.down.flatMap((name) => idsOf(run, name));
+      return returnsOf(seen, run).some(({ returned }) => down.every((id) => !run.statusAt(id, returned.event).isUp));
+    },
+  }),
+
+  /** The last reply that the caller has got, if there is one, comes from a server that is cut off. */
+  'returned-without-majority': kind<NamedCall & { result?: string }>({
+    words: (seen) => ({
+      message: `${aCall(seen.method)} completed without a majority of the servers`,
+      expected: 'no result: a minority cannot commit, and the majority may have moved on without it',
+      actual: showReturn(seen),
+    }),
+    holdsIn: (seen, run) =>
+      returnsOf(seen, run).some((call) => {
+        const replies = rpcsOf(call, run).filter(
+          ({ returned = Number.POSITIVE_INFINITY }) => returned <= call.returned.event,
+        );
+        const last = replies.sort((a, b) => (a.returned ?? 0) - (b.returned ?? 0)).at(-1);
+        return last === undefined || run.statusAt(last.to, last.replied ?? last.sent).isCutOff;
+      }),
   }),
 };
