@@ -1,6 +1,7 @@
 import { progress } from '../../contract/replicated.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
+import { asJson, namedCall } from '../../testkit/lab-test/observations/calls.ts';
 import { deafen } from '../../testkit/servers/lose-answers.ts';
 import type { KvCluster } from './cluster.ts';
 
@@ -31,10 +32,18 @@ export async function appendUnanswered(
   const letHear = deafen(cluster, { from: [clerk.node], to: cluster.servers, text: 'x once y' });
   const append = clerk.append('k', 'x once y');
   const value = 'x start yx once y';
-  await cluster.until(progress, 'the append takes effect', async () => {
-    const found = await cluster.soon(reader.get('k'));
+  let found = '';
+  const isVisible = async () => {
+    found = await cluster.soon(reader.get('k'));
     return found.includes('x once y');
-  });
+  };
+  await cluster.until(progress, isVisible, (_, withinMs) => ({
+    kind: 'write-not-visible',
+    write: namedCall(clerk.node, 'append', ['k', 'x once y']),
+    text: 'x once y',
+    read: { ...namedCall(reader.node, 'get', ['k']), result: asJson(found) },
+    withinMs,
+  }));
   cluster.limit(clerk, []);
   letHear();
   return { clerk, append, value };

@@ -4,7 +4,12 @@ import type { ApplicationName } from '../../sdk/programs/applications/registry.t
 import type { Lab } from '../../testkit/lab-test/define-test.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
-import { type FaultCounts, faultMinimums, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
+import {
+  type FaultCounts,
+  faultMinimums,
+  type Minimum,
+  requireMinimum,
+} from '../../testkit/lab-test/require-minimum.ts';
 import { JOB_MS, type JobOptions, MapReduceCluster } from './cluster.ts';
 import { CourseTester } from './course-tester.ts';
 import { MAPREDUCE_ENTRY } from './entry.ts';
@@ -103,11 +108,17 @@ export function prepareJob(world: World, scenario: Omit<MapReduceScenario, 'run'
 }
 
 /** The least that the application's functions must have done for the output to be theirs. */
-function work({ tasks, output, job }: MapReduceCluster) {
+function work({ tasks, output, job }: MapReduceCluster): Minimum[] {
   const keys = new Set(tasks.callsOf('reduce').map(({ name }) => name));
   const texts = job.texts.length;
   return [
-    { what: 'files given to map', least: texts, count: texts - tasks.unmapped.length, owedTo: sequentialEquivalence },
+    {
+      what: 'files given to map',
+      least: texts,
+      count: texts - tasks.unmapped.length,
+      among: job.texts.map(({ name }) => name),
+      owedTo: sequentialEquivalence,
+    },
     { what: 'keys given to reduce', least: output.expected.length, count: keys.size, owedTo: sequentialEquivalence },
   ];
 }

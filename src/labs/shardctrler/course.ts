@@ -188,7 +188,12 @@ tests.add(SHARDCTRLER_COURSE, {
       await admin.join({ [20 + i]: ['x'] });
       cluster.crash(second);
       cluster.restart(first);
-      await cluster.until(leaderElection, `${server.spec.name} leads`, () => cluster.leader === server, ELECTION_MS);
+      await cluster.until(
+        leaderElection,
+        () => cluster.leader === server,
+        (since) => cluster.noLeader([server], since, [first]),
+        ELECTION_MS,
+      );
       await admin.reread(replicaAgreement, `on ${server.spec.name}`);
       cluster.restart(second);
     }

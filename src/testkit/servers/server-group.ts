@@ -8,6 +8,8 @@ import type { World } from '../../harness/world.ts';
 import type { RaftState } from '../../sdk/raft.ts';
 import { observingBeyondCourse } from '../lab-test/checks.ts';
 import { isWhole } from '../lab-test/is-whole.ts';
+import type { ShownRole } from '../lab-test/observations/elections.ts';
+import type { Observation } from '../lab-test/observations/observation.ts';
 import { AppliedLog } from './applied-log.ts';
 import { Cluster, idsOf } from './cluster.ts';
 import { GroupWatch } from './group-watch.ts';
@@ -15,6 +17,11 @@ import { GroupWatch } from './group-watch.ts';
 const POLL_MS = 20;
 /** Elections and retries fit in, and servers that give up waiting only after seconds. */
 const PATIENCE_MS = 30_000;
+
+export interface Moment {
+  event: number;
+  atMs: number;
+}
 
 export interface ServerGroupOptions {
   /** The log where the harness is the service; absent: the service is the submission's own. */
@@ -88,23 +95,32 @@ export class ServerGroup extends Cluster {
    * @throws PropertyViolated when nobody leads in time, or two lead in one term.
    */
   async electedLeader(patience = 1): Promise<SimNode> {
-    const sinceMs = this.world.nowMs;
+    const since = this.now;
     const { times, pauseMs } = this.asking;
     for (let time = 0; time < times * patience; time++) {
       await this.elapse(pauseMs(time));
       const leader = await this.askForLeader();
       if (leader !== undefined) return leader;
     }
-    const names = this.connected.map(({ spec }) => spec.name).join(', ');
-    return this.timeOut(
-      leaderElection,
-      {
-        message: 'no leader was elected',
-        expected: `one of ${names} becomes leader within ${Math.round((this.world.nowMs - sinceMs) / 1000)} s`,
-        actual: `none of them claims to be leader; terms: ${await this.describeTerms()}`,
-      },
-      () => this.electedLeader(patience),
-    );
+    await this.askConnected();
+    return this.timeOut(leaderElection, this.noLeader(this.connected, since), () => this.electedLeader(patience));
+  }
+
+  get now(): Moment {
+    return { event: this.world.event, atMs: this.world.nowMs };
+  }
+
+  /** The end of a wait for one of some servers to lead. @param others further servers whose roles matter. */
+  noLeader(among: readonly SimNode[], since: Moment, others: readonly SimNode[] = []): Observation {
+    const { watch, world } = this;
+    return {
+      kind: 'no-leader',
+      among: watch.shownRoles(among),
+      others: watch.shownRoles(others),
+      since: since.event,
+      withinMs: Math.round(world.nowMs - since.atMs),
+      wasElected: among.some((server) => (watch.leaders.get(server) ?? -1) > since.event),
+    };
   }
 
   /** The connected server that says that it leads, in the highest term if several do. */
@@ -115,11 +131,8 @@ export class ServerGroup extends Cluster {
       if (!state?.isLeader) continue;
       const other = leaders.get(state.term);
       if (other !== undefined) {
-        this.fail(electionSafety, {
-          message: `two leaders in term ${state.term}`,
-          expected: `one leader in term ${state.term}`,
-          actual: `both ${other.spec.name} and ${server.spec.name} claim to be leader`,
-        });
+        const [first, second] = [other.spec.name, server.spec.name];
+        this.fail(electionSafety, { kind: 'two-leaders', term: state.term, first, second });
       }
       leaders.set(state.term, server);
     }
@@ -138,40 +151,43 @@ export class ServerGroup extends Cluster {
     return result;
   }
 
-  protected async describeTerms(): Promise<string> {
-    const parts: string[] = [];
-    for (const server of this.connected)
-      parts.push(`${server.spec.name}: ${(await this.state(server))?.term ?? 'down'}`);
-    return parts.join(', ') || 'none connected';
+  /** Asks the connected servers in turn for their terms and roles. */
+  protected async askConnected(): Promise<ShownRole[]> {
+    const roles: ShownRole[] = [];
+    for (const server of this.connected) {
+      const state = await this.state(server);
+      roles.push({ node: server.spec.name, ...(state && { term: state.term, isLeader: state.isLeader }) });
+    }
+    return roles;
   }
 
   /**
    * Waits until something holds that has to come about.
    *
-   * @param what the condition as a clause: `server 1 leads`.
+   * @param unmet tells what is seen instead at the end of the wait.
    * @throws PropertyViolated when it does not come about in time.
    */
   async until(
     property: Rule,
-    what: string,
     holds: () => boolean | Promise<boolean>,
+    unmet: (since: Moment, withinMs: number) => Observation,
     withinMs = PATIENCE_MS,
   ): Promise<void> {
-    const deadlineMs = this.world.nowMs + withinMs;
+    const since = this.now;
     while (!(await holds())) {
-      if (this.world.nowMs >= deadlineMs) {
-        this.timeOut(
-          property,
-          {
-            message: `timed out waiting until ${what}`,
-            expected: `${what} within ${withinMs / 1000} s`,
-            actual: 'it did not happen',
-          },
-          () => this.until(property, what, holds, withinMs),
-        );
-      }
+      if (this.world.nowMs >= since.atMs + withinMs)
+        this.timeOut(property, unmet(since, withinMs), () => this.until(property, holds, unmet, withinMs));
       await this.elapse(POLL_MS);
     }
+  }
+
+  /** Waits until a server has saved a snapshot. */
+  untilSnapshot(property: Rule, { disk, spec }: SimNode): Promise<void> {
+    return this.until(
+      property,
+      () => disk.snapshot !== '',
+      () => ({ kind: 'no-snapshot', nodes: [spec.name], stateBytes: disk.stateSizeBytes }),
+    );
   }
 
   /** Ends servers at once. Nothing of them goes on, and their disks stay. */

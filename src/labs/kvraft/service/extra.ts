@@ -96,8 +96,8 @@ tests.add(KVRAFT, {
       await cluster.elapse(2 * ELECTION_MS);
       await cluster.until(
         progress,
-        'the other servers elect a leader',
         async () => (await cluster.electedLeader()) !== leader,
+        (since) => cluster.noLeader(cluster.others(leader), since, [leader]),
       );
 
       // No other entry ever takes the index of the request. The new term alone must tell the old leader that it has

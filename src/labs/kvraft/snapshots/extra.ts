@@ -85,10 +85,14 @@ tests.add(KVRAFT, {
     // Only the server that was cut off can call others from now on, so only it can be elected. First it needs all that
     // they have.
     cluster.heal();
-    await cluster.until(progress, `${late.spec.name} gets a snapshot`, () => late.disk.snapshot !== '');
+    await cluster.untilSnapshot(progress, late);
     await cluster.elapse(ELECTION_MS);
     cluster.mute(...others);
-    await cluster.until(progress, `${late.spec.name} leads`, async () => (await cluster.electedLeader()) === late);
+    await cluster.until(
+      progress,
+      async () => (await cluster.electedLeader()) === late,
+      (since) => cluster.noLeader([late], since, others),
+    );
     cluster.limit(clerk, [late]);
     await cluster.soon(append);
     await cluster.expectValue(clerk, 'k', value);
@@ -118,7 +122,7 @@ tests.add(KVRAFT, {
 
     // The old leader never sees what was committed at the index of its own entry.
     cluster.heal();
-    await cluster.until(progress, `${leader.spec.name} catches up`, () => leader.disk.snapshot !== '');
+    await cluster.untilSnapshot(progress, leader);
     cluster.limit(clerk, cluster.servers);
     await cluster.soon(append);
     await cluster.expectValue(clerk, 'k', 'x start yx once y');

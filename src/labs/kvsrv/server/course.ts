@@ -144,8 +144,6 @@ tests.add(KVSRV_COURSE, {
       await expectFound(cluster.soon(clerk.get('k')), { value: `${version} 0`, version: version + 1 }, judge);
     }
     expectPorcupine(cluster.history.operations());
-    requireMinimum([
-      { what: 'puts whose reply was lost (ErrMaybe)', least: 1, count: maybes, owedTo: maybeAfterRetry },
-    ]);
+    requireMinimum([{ what: 'puts that returned ErrMaybe', least: 1, count: maybes, owedTo: maybeAfterRetry }]);
   },
 });

@@ -6,6 +6,7 @@ import { GLOMERS } from './glomers.ts';
 import { JOBS } from './jobs.ts';
 import { KEY_VALUE } from './key-value.ts';
 import type { Kind, Words } from './kind.ts';
+import { LIMITS } from './limits.ts';
 import { LOGS } from './logs.ts';
 import { ROUNDING_MS } from './queries.ts';
 import { SHARDS } from './shards.ts';
@@ -16,6 +17,7 @@ export const KINDS = {
 
   ...ELECTIONS,
   ...LOGS,
+  ...LIMITS,
 
   ...KEY_VALUE,
 

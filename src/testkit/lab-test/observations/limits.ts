@@ -1,0 +1,125 @@
+// Amounts that are over or under a limit: of messages, of saved data, and of things that a lab demands.
+
+import { Disk } from '../../../harness/storage/disk.ts';
+import type { RecordedRun } from '../observed-run/recorded-run.ts';
+import { kind, type NodeName } from './kind.ts';
+import { callsOf, idsOf } from './queries.ts';
+
+/** What a node has saved last. */
+function diskOf(run: RecordedRun, id: number): Disk {
+  const { steps, texts } = run.record;
+  const saves = steps.flatMap(({ node, persists }) => (node === id && persists) || []);
+  const disk = new Disk();
+  disk.write(run.savedAt(id, Infinity), texts[saves.findLast((save) => save.snapshot !== undefined)?.snapshot ?? -1]);
+  return disk;
+}
+
+type SavedPart = 'state' | 'snapshot' | 'both';
+
+/** The most that a node can have saved. A text that the record has cut may have had any length. */
+function savedBytes(run: RecordedRun, name: NodeName, part: SavedPart): number {
+  const size = (text: string, bytes: number) => (text.endsWith('…') ? Infinity : bytes);
+  const sizes = idsOf(run, name).map((id) => {
+    const { state, stateSizeBytes, snapshot, snapshotSizeBytes } = diskOf(run, id);
+    return (
+      (part === 'snapshot' ? 0 : size(state, stateSizeBytes)) +
+      (part === 'state' ? 0 : size(snapshot, snapshotSizeBytes))
+    );
+  });
+  return Math.max(0, ...sizes);
+}
+
+/** Counts the snapshots that have certainly taken a server forward. After a restart, nobody sees where it begins. */
+function countInstalls({ record }: RecordedRun): number {
+  const reached = new Map<number, number>();
+  let count = 0;
+  for (const { node, isRestart, installs = [], applies = [] } of record.steps) {
+    if (isRestart) reached.set(node, Infinity);
+    const before = applies.reduce((most, { index }) => Math.max(most, index), reached.get(node) ?? 0);
+    if (installs.some(({ index }) => index > before)) count++;
+    reached.set(
+      node,
+      installs.reduce((most, { index }) => Math.max(most, index), before),
+    );
+  }
+  return count;
+}
+
+/** The different names with which the lab's glue has reported something. */
+function namesIn({ record }: RecordedRun, topic: string): string[] {
+  const sightings = record.steps.flatMap(({ observes = [] }) => observes.filter((each) => each.topic === topic));
+  return [...new Set(sightings.map(({ value }) => record.texts[value] ?? ''))];
+}
+
+/** The things of which a lab demands a least number, and how many of them a run certainly has. */
+const DEMANDED = {
+  'installed snapshots': countInstalls,
+  'puts that returned ErrMaybe': (run: RecordedRun) =>
+    callsOf(run).filter(({ method, result }) => method === 'put' && result === '"ErrMaybe"').length,
+  'files given to map': (run: RecordedRun, among: readonly string[]) => {
+    const mapped = namesIn(run, 'map-end');
+    return among.filter((path) => mapped.includes(JSON.stringify(path))).length;
+  },
+  'keys given to reduce': (run: RecordedRun) => namesIn(run, 'reduce-begin').length,
+};
+
+export type Demanded = keyof typeof DEMANDED;
+
+export const LIMITS = {
+  /** Of one node, or of several together. */
+  'saves-too-much': kind<{
+    nodes: NodeName[];
+    part: SavedPart;
+    bytes: number;
+    mostBytes: number;
+    maxRaftState?: number;
+  }>({
+    words: ({ nodes, part, bytes, mostBytes, maxRaftState }) => {
+      const owner = nodes.length === 1 ? nodes[0] : `the ${nodes.length} servers together`;
+      const messages = {
+        state: `the persisted Raft state of ${owner} is too large`,
+        snapshot: `the snapshots of ${owner} are too large`,
+        both: `the snapshots and Raft states of ${owner} are too large`,
+      };
+      if (maxRaftState !== undefined && maxRaftState < 0) {
+        return {
+          message: `${owner} took a snapshot although snapshots are turned off`,
+          expected: 'no snapshot, since maxRaftState is −1',
+          actual: `a snapshot of ${bytes} bytes`,
+        };
+      }
+      return {
+        message: messages[part],
+        expected: `at most ${mostBytes} bytes${maxRaftState === undefined ? '' : ` of Raft state: maxRaftState is ${maxRaftState}`}`,
+        actual: `${bytes} bytes`,
+      };
+    },
+    holdsIn: ({ nodes, part, bytes, mostBytes }, run) =>
+      bytes > mostBytes && nodes.reduce((sum, name) => sum + savedBytes(run, name, part), 0) >= bytes,
+  }),
+
+  /** `stateBytes` is the largest of their Raft states. */
+  'no-snapshot': kind<{ nodes: NodeName[]; stateBytes: number; maxRaftState?: number }>({
+    words: ({ nodes, stateBytes, maxRaftState }) => ({
+      message: nodes.length === 1 ? `${nodes[0]} has no saved snapshot` : 'no server has a saved snapshot',
+      expected:
+        maxRaftState === undefined
+          ? 'a saved snapshot and a trimmed log'
+          : `a snapshot once Raft’s state reaches maxRaftState, which is ${maxRaftState} bytes`,
+      actual: `no snapshot, and ${nodes.length === 1 ? '' : 'up to '}${stateBytes} bytes of Raft state`,
+    }),
+    holdsIn: ({ nodes, stateBytes }, run) =>
+      nodes.every((name) => idsOf(run, name).some((id) => diskOf(run, id).snapshot === '')) &&
+      nodes.some((name) => savedBytes(run, name, 'state') >= stateBytes),
+  }),
+
+  /** `among`: the names of the things that count, unless all do. */
+  'too-few': kind<{ what: Demanded; count: number; least: number; among?: readonly string[] }>({
+    words: ({ what, count, least }) => ({
+      message: `the test counted fewer ${what} than the lab requires`,
+      expected: `at least ${least} ${what}`,
+      actual: `${count}`,
+    }),
+    holdsIn: ({ what, count, least, among = [] }, run) => count < least && DEMANDED[what](run, among) <= count,
+  }),
+};
