@@ -100,7 +100,7 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
   const { kind, rootCause } = cause.failure;
   const quoted = withStep(codeIn(cause.failure));
   const code = codeParagraphs(quoted, { paint, columns, isFitted });
-  const seen = quoted.excerpts.filter((each) => !each.isGuess || hasRunLines([each]));
+  const seen = quoted.excerpts.filter((each) => each.certainty !== 'guess' || hasRunLines([each]));
   const facts = new Map(ownRows(cause));
   const [general, specific] = splitAdvice(facts.get('hint') ?? '');
   // General advice says nothing about this run, so it stands in only where nothing was seen. But a stricter test was

@@ -1,6 +1,7 @@
 import type { ChalkInstance } from 'chalk';
 import type { Paragraph } from '../base/fit-screen.ts';
 import { rowsOf, wrapText } from '../base/wrap-text.ts';
+import { certaintyWords } from '../testkit/lab-test/certainty.ts';
 import type { Excerpt, ExcerptLine } from '../testkit/lab-test/excerpt.ts';
 import type { FactTable, ProvedPlace } from '../testkit/lab-test/root-cause.ts';
 import { codeRows } from './code-rows.ts';
@@ -100,8 +101,9 @@ function tableParagraphs({ title, rows }: FactTable, order: number, columns: num
 }
 
 /** `raft.go:41, in vote (a guess)` */
-function excerptTitle({ file, line, function: name, isGuess }: Omit<Excerpt, 'context'>): string {
-  return `${file}:${line}${name === undefined ? '' : `, in ${name}`}${isGuess ? ' (a guess)' : ''}`;
+function excerptTitle(excerpt: Omit<Excerpt, 'context'>): string {
+  const doubt = certaintyWords('code', excerpt);
+  return `${excerpt.file}:${excerpt.line}${excerpt.function ? `, in ${excerpt.function}` : ''}${doubt && ` (${doubt})`}`;
 }
 
 /** Two excerpts of one function may overlap. The later one then ends where the earlier one's subjects begin. */
@@ -165,7 +167,8 @@ function paragraphsOf(
   const blank = isCompact ? paragraph('', LAST_START) : start === 0 ? paragraph('', ORDER.blank) : above('');
   const sentence = lead === undefined || isCompact ? undefined : above(`${lead}:`, blank);
   const name = paint.dim(excerptTitle(excerpt));
-  const usualTitle = isOfHeading && !titlesAll && !excerpt.isGuess ? sentence : above(name, sentence ?? blank, '  ');
+  const needsNoName = isOfHeading && !titlesAll && excerpt.certainty === 'proved';
+  const usualTitle = needsNoName ? sentence : above(name, sentence ?? blank, '  ');
   // A table leaves few rows, so the sentence then shares that of the title.
   const title = isCompact
     ? above(lead === undefined ? name : `${name}: ${lead.replace(/^[A-Z](?=[a-z]* )/, (first) => first.toLowerCase())}`)

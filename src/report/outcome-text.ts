@@ -71,7 +71,8 @@ export function placeIn(
   const fromRoot = (file: string) =>
     root === undefined ? file : shownPath(resolve(root.workingFolder, file), root.path);
   // A stack may also have the places of warnings, which prove nothing.
-  const proved = rootCause && [rootCause.place ?? [], rootCause.lines.filter(({ isGuess }) => !isGuess)].flat();
+  const proved =
+    rootCause && [rootCause.place ?? [], rootCause.lines.filter((each) => each.certainty === 'proved')].flat();
   return (proved ?? placesIn(frames))
     .map(({ file, line, column }) => ({ file: fromRoot(file).replaceAll(sep, '/'), line, ...(column && { column }) }))
     .find(({ file }) => !isAbsolute(file));

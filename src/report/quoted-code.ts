@@ -31,8 +31,10 @@ function excerptsIn({ kind, rootCause }: FailureReport): Excerpt[] {
   // A cause whose source has not been read has only single lines.
   return (
     rootCause.excerpts ??
-    rootCause.lines.flatMap(({ file, line, text, note, isGuess }) =>
-      isGuess ? [] : { file, line, lines: [{ line, text, isSubject: true, ...(note && { note }) }] },
+    rootCause.lines.flatMap(({ file, line, text, note, certainty }) =>
+      certainty === 'guess'
+        ? []
+        : { file, line, certainty, lines: [{ line, text, isSubject: true, ...(note && { note }) }] },
     )
   );
 }

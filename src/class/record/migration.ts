@@ -117,6 +117,13 @@ function migrateCause(cause: Stored | undefined): void {
   // Up to 0.10.0, a table had a heading, and the place could be a whole function, which proves nothing.
   delete objectIn(cause, 'table')?.heading;
   if (objectIn(cause, 'place')?.function !== undefined) delete cause?.place;
+  // Up to 0.11.0, only guesses were marked, and the place was all that was proved.
+  const place = objectIn(cause, 'place');
+  const told = ['stall', 'lastMoments'].flatMap((key) => listIn(cause, key)).flatMap((each) => listIn(each, 'lines'));
+  for (const code of [...listIn(cause, 'lines'), ...listIn(cause, 'excerpts'), ...told]) {
+    const isPlace = code.file === place?.file && code.line === place?.line;
+    code.certainty ??= code.isGuess ? 'guess' : isPlace ? 'proved' : 'seen';
+  }
 }
 
 function isObject(value: unknown): value is Stored {

@@ -7,15 +7,16 @@ import { decisionIn } from '../../failures/own-code/decision.ts';
 import { GUESSES_MAX, isSameLine, type Line } from '../../failures/slice/suspect.ts';
 import type { HistoryRow } from '../../failures/trail/history.ts';
 import { markedSteps } from '../../report/log/run-log.ts';
+import { certaintyWords } from '../../testkit/lab-test/certainty.ts';
 import { isFirstBoot, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { LastMoment } from '../../testkit/lab-test/root-cause.ts';
 import type { NameLine } from './format-quote.ts';
 import { headsOf } from './time-columns.ts';
 
-const MARKS: Readonly<Record<string, { sign: string; rank: Rank; legend?: string }>> = {
+const MARKS: Readonly<Record<string, { sign: string; rank: Rank }>> = {
   before: { sign: chalk.green('✓'), rank: 'change' },
-  origin: { sign: chalk.yellow('?'), rank: 'line', legend: '? a possible cause' },
-  mistake: { sign: chalk.red.bold('✗'), rank: 'verdict', legend: '✗ the mistake' },
+  origin: { sign: chalk.yellow('?'), rank: 'line' },
+  mistake: { sign: chalk.red.bold('✗'), rank: 'verdict' },
   consequence: { sign: chalk.red('→'), rank: 'change' },
 };
 const TEXT_CHARS_MAX = 240;
@@ -80,12 +81,17 @@ export function eventsOf(
     if (mark === undefined) row.rank = 'rest';
     return [row, { head: '      ', text: quote, paint: 'cyan', rank: rest.quoteRank ?? rest.rank, under: row }];
   });
-  const legend = [...new Set(all.flatMap(({ mark }) => mark?.legend ?? []))].join(', ');
+  const legend = [...new Set(all.flatMap((row) => legendOf(row, full)))].join(', ');
   const titled = (words: string) => `${words}${legend && ` (${legend})`}:`;
   const otherwise = titled(full.failure && !all.some(({ mark }) => mark) ? 'The last moments' : 'In the order of time');
   if (full.history === undefined || !options.hasSteps) return { title: otherwise, rows };
   const title = titled(`The history of ${shownLine(full.history.subject, 60)}${options.isWhole ? '' : ', in short'}`);
   return { title, rows, refersTo: { rows: ofHistory, otherwise } };
+}
+
+function legendOf({ mark, moment }: TimedRow, { explanation }: FullExplanation): string | [] {
+  const wrong = mark === MARKS.mistake && explanation.keyEvents.find(({ event }) => event === moment);
+  return wrong ? `✗ ${certaintyWords('step', wrong)}` : mark === MARKS.origin ? '? a possible cause' : [];
 }
 
 /** Adds the last moments to some rows, and sorts them. A row that tells the same gets the moment's rank and lines instead. */

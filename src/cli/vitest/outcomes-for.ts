@@ -8,6 +8,7 @@ import { reportText } from '../../report/formats/text.ts';
 import { type JudgedTest, judge } from '../../report/judgement.ts';
 import { placeIn } from '../../report/outcome-text.ts';
 import { placesIn } from '../../submission/places-in.ts';
+import { certaintyWords } from '../../testkit/lab-test/certainty.ts';
 import { raisedAt } from '../../testkit/lab-test/user-scenario.ts';
 import type { Frame, Outcome } from './messages.ts';
 
@@ -73,7 +74,9 @@ function framesOf(failure: FailureReport): Frame[] {
   ];
   const frames = [
     ...proved.flatMap((place) => (place === undefined ? [] : frameOf('', place))),
-    ...[...excerpts, ...lines].slice(0, proved.some(Boolean) ? 0 : 1).map((place) => frameOf('a guess', place)),
+    ...[...excerpts, ...lines]
+      .slice(0, proved.some(Boolean) ? 0 : 1)
+      .map((place) => frameOf(certaintyWords('code', place), place)),
     ...(scenario === undefined ? [] : [frameOf('', scenario)]),
   ];
   return uniqueBy(frames, ({ file, line }) => `${file}:${line}`);

@@ -17,8 +17,8 @@ export function withPause(cause: RootCause, remarks: readonly Remark[], quote: Q
   const { file, line, column } = paused;
   const isOther = (other: QuotedLine) => other.file !== file || other.line !== line;
   if (cause.place !== undefined) {
-    const proved = cause.lines.filter(({ isGuess }) => !isGuess);
-    const noted = { ...paused, note: 'one pause before this line fails the test' };
+    const proved = cause.lines.filter(({ certainty }) => certainty === 'proved');
+    const noted: QuotedLine = { ...paused, certainty: 'proved', note: 'one pause before this line fails the test' };
     const lines = proved.every(isOther) ? [...proved, noted] : proved.map((each) => (isOther(each) ? each : noted));
     return { ...cause, lines };
   }
@@ -29,7 +29,7 @@ export function withPause(cause: RootCause, remarks: readonly Remark[], quote: Q
     mistake: { step: heading, rule: hint },
     place: { file, line, column },
     lines: [
-      { ...paused, note: 'the same seed passes without the pause' },
+      { ...paused, certainty: 'proved', note: 'the same seed passes without the pause' },
       ...linesAround(line, (number) => quote({ ...site, line: number })).filter(isOther),
     ],
   };

@@ -1,6 +1,7 @@
 import { cutMiddle } from '../../base/cut-middle.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
+import type { Certainty } from '../../testkit/lab-test/certainty.ts';
 import type { Excerpt, ExcerptLine, ExpressionValue } from '../../testkit/lab-test/excerpt.ts';
 import type { SourceFiles } from '../own-code/source-files.ts';
 import type { Execution, Trace } from '../slice/trace.ts';
@@ -25,7 +26,8 @@ const BLOCK_COMMENT = /^[ \t]*\/\*(?:[^*]|\*(?!\/)){0,5000}\*\/[ \t]*\r?$/gm;
 
 /** Quotes a passage. Undefined if its file is not the student's. */
 export function excerptOf(
-  { lead, subjects, context, isOtherSide, isGuess }: Passage,
+  { lead, subjects, context, isOtherSide }: Passage,
+  certainty: Certainty,
   { files, trace, valuesAt }: { files: SourceFiles; trace: Trace | undefined; valuesAt: ValuesAt },
 ): Excerpt | undefined {
   const [{ file, line, execution: main }] = subjects;
@@ -79,7 +81,7 @@ export function excerptOf(
     lines,
     ...(context && { context: shownLine(context, SENTENCE_CHARS_MAX) }),
     ...(isOtherSide && { isOtherSide }),
-    ...(isGuess && { isGuess }),
+    certainty,
   };
 }
 

@@ -1,6 +1,6 @@
+import type { Certainty } from '../../testkit/lab-test/certainty.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import type { KeyEvent } from '../obligations/key-event.ts';
 import { describeStep, field } from '../record/describe-step.ts';
 
 /** At most this many steps are told that led to a key event, one by the other. */
@@ -16,7 +16,7 @@ const ELECTION_MAX = 4;
  * The events that led to a key event, and are worth telling: what caused it, one step after the other; the beginning of the operation
  * that it ends; and the election that it wins.
  */
-export function causesOf(run: RecordedRun, { event, isSupposed }: Pick<KeyEvent, 'event' | 'isSupposed'>): number[] {
+export function causesOf(run: RecordedRun, { event, certainty }: { event: number; certainty?: Certainty }): number[] {
   const step = run.step(event);
   if (step === undefined) return [];
   return [
@@ -24,7 +24,7 @@ export function causesOf(run: RecordedRun, { event, isSupposed }: Pick<KeyEvent,
     ...(step.returns ?? []).map(({ calledAt }) => calledAt),
     ...electionOf(run, step),
     // One wrong vote alone elects nobody.
-    ...(isSupposed ? votesBeside(run, step) : []),
+    ...(certainty === 'guess' ? votesBeside(run, step) : []),
   ];
 }
 

@@ -1,6 +1,7 @@
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { proofOf } from '../obligations/key-events.ts';
 import type { ToldFailure } from '../obligations/obligation.ts';
+import { namedIn } from '../obligations/obligation.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { findRepetitions } from '../record/repetitions.ts';
 import { fociOf } from '../trail/focus.ts';
@@ -30,7 +31,7 @@ export class Explanation extends ExplainedEvents<WholeTrail> {
 function diagnose(run: RecordedRun, failure: ToldFailure, code: ParsedCode | undefined): Diagnosis<WholeTrail> {
   // A run without a verdict accuses nobody.
   if (failure.cause === 'repeats')
-    return { isHang: true, keyEvents: failure.evidence, repetitions: [], followed: undefined };
+    return { isHang: true, keyEvents: namedIn(failure), repetitions: [], followed: undefined };
   const isHang = failure.kind === 'liveness';
   const repetitions = isHang ? findRepetitions(run) : [];
   const found = { repetition: repetitions[0], trail: trailOf(run, failure, code), code };

@@ -32,7 +32,7 @@ export function hintFromExplanation(explanation: Told, failure: RunFailure): str
 /** Does the hint name the wrong step? */
 export function hintNamesStep(explanation: Told, failure: RunFailure): boolean {
   const mistake = mistakeIn(explanation, failure);
-  return mistake !== undefined && (mistake.rule !== undefined || mistake.isSupposed || !failure.hint);
+  return mistake !== undefined && (mistake.rule !== undefined || mistake.certainty !== 'seen' || !failure.hint);
 }
 
 /** The rule that an explanation shows to be broken, and the step that breaks it, in words. */

@@ -1,5 +1,6 @@
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { changeOf } from '../obligations/raft/suspicions.ts';
+import { PROVABLE } from '../obligations/rules.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import { guardsOf } from '../slice/control-dependences.ts';
 import type { Sources } from '../slice/sources.ts';
@@ -12,21 +13,6 @@ const CALLS_MAX = 4;
 /** A function with more statements is no mere setter or wrapper. */
 const HELPER_STMTS_MAX = 6;
 
-/** The rules that a written value breaks. Under the others the write is right, and something is missing beside it. */
-const OF_VALUES: readonly KeyEvent['rule'][] = [
-  'term-grows',
-  'one-vote',
-  'match-sent',
-  'match-snapshot',
-  'count-replicas',
-  'more-than-half',
-  'own-term',
-  'follower-commit',
-  'truncate-on-conflict',
-  'leader-append-only',
-  'trim-at-index',
-];
-
 /**
  * The statement that has made the wrong value of a step, or has removed a file. Most wrong steps have none: the run does not
  * show which check has failed, or where a missing statement belongs.
@@ -34,14 +20,13 @@ const OF_VALUES: readonly KeyEvent['rule'][] = [
 export function placeOfStep({ trace, state }: Sources, wrong: KeyEvent): Execution | undefined {
   // A standalone program's wrong answer may come from any earlier step.
   const step = speaksMaelstrom(trace.run) ? undefined : trace.run.step(wrong.event);
-  if (step === undefined || wrong.unassigned) return undefined;
+  if (step === undefined || wrong.unassigned || !PROVABLE.includes(wrong.rule)) return undefined;
   if (wrong.effect === 'remove') {
     // The step may begin after the removal, with the answer to that request.
     const removals = trace.program.stmts.filter((stmt) => trace.program.effectsOf(stmt).includes('remove'));
     const removal = trace.lastBefore(endOf(step), removals);
     return removal && deciderOf(trace, removal);
   }
-  if (!OF_VALUES.includes(wrong.rule)) return undefined;
   const all = trace.executionsIn(step).filter(({ stmt }) => !stmt.func.isTopLevel);
   const write = lastWriteIn(trace, wrong);
   // The record has only the last writer of a log, which may have appended after another statement has truncated.

@@ -3,6 +3,7 @@ import { uniqueBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { withPause } from '../../execution/holds/pause-cause.ts';
 import { placesIn } from '../../submission/places-in.ts';
+import type { Certainty } from '../../testkit/lab-test/certainty.ts';
 import {
   type ProvedPlace,
   type QuotedLine,
@@ -45,7 +46,7 @@ export function rootCauseOf(
     return {
       keys: [keyOf(raised)],
       place: { file: raised.file, line: raised.line, column: raised.column },
-      lines: [raised],
+      lines: [{ ...raised, certainty: 'proved' }],
     };
   const quote = (places: readonly NotedPlace[]) => places.flatMap((place) => quoted(place, files) ?? []);
   const inFolder = (places: readonly NotedPlace[]) =>
@@ -89,8 +90,8 @@ export function rootCauseOf(
   const busiest = quote(isEndless ? placesIn(failure.stack).slice(0, 1) : []);
   const guesses = failure.race === undefined ? [...unproved, ...busiest, ...remarked] : [];
   const all = [
-    ...proved.map((each) => ({ ...guesses.find((guess) => keyOf(guess) === keyOf(each)), ...each })),
-    ...guesses.map((each) => ({ ...each, isGuess: true as const })),
+    ...proved.map((each) => having('proved', { ...guesses.find((guess) => keyOf(guess) === keyOf(each)), ...each })),
+    ...guesses.map((each) => having('guess', each)),
   ];
   const { steps = [] } = full?.explanation.run.record ?? {};
   const prints = steps.flatMap(({ prints = [], told }) => (told === 'output' ? [] : prints));
@@ -145,7 +146,11 @@ function stallFacts(
 export function buildCauseOf(places: readonly ErrorPlace[], files: SourceFiles): RootCause {
   const lines = places.flatMap(({ text, ...place }) => quoted({ ...place, note: text }, files) ?? []);
   const place = placeOf(lines[0]);
-  return { keys: lines.slice(0, 1).map(keyOf), ...(place && { place }), lines: lines.slice(0, LINES_MAX) };
+  return {
+    keys: lines.slice(0, 1).map(keyOf),
+    ...(place && { place }),
+    lines: lines.slice(0, LINES_MAX).map((each) => having('proved', each)),
+  };
 }
 
 /** Failures share a key only if they share a proof. A crash shares its key only with crashes at the same line. */
@@ -157,6 +162,10 @@ function keysOf(failure: RunFailure, rule?: RuleName, place?: ProvedPlace, own?:
     return [unsentFieldKey(unsentField)];
   if (place === undefined) return rule ? [`rule ${rule}`] : [];
   return [`rule ${rule ?? property} at ${keyOf(place)}`, keyOf(place)];
+}
+
+function having(certainty: Certainty, line: QuotedLine): QuotedLine {
+  return { ...line, certainty };
 }
 
 function keyOf({ file, line }: ProvedPlace): string {
@@ -176,5 +185,6 @@ function quoted({ file, line, column, note }: NotedPlace, files: SourceFiles): Q
     ...quoteLine(text, line),
     ...(column && { column }),
     ...(note && { note: shownLine(note) }),
+    certainty: 'seen',
   };
 }

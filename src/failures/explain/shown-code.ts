@@ -41,7 +41,7 @@ export function shownCode(
   const ofReport = { cause, mistake: cause.mistake?.step, place, excerpts, table: cause.table };
   if (full === undefined) return { ...ofReport, guesses: [] };
   // A table and its lines were seen, and need the room.
-  if (cause.table?.position === 0 && excerpts.length > 1 && !excerpts[0]?.isGuess && lines === undefined)
+  if (cause.table?.position === 0 && excerpts.length > 1 && excerpts[0]?.certainty !== 'guess' && lines === undefined)
     return { ...ofReport, guesses: [] };
   // Without a known mistake, a window has room for the second excerpt, too.
   const quoted = [...leadingLines(excerpts), ...subjectsIn(cause.mistake ? [] : excerpts.slice(1, 2))];
@@ -61,7 +61,8 @@ export function subjectsIn(excerpts: readonly Excerpt[]): Line[] {
  * another observation has pushed back.
  */
 export function leadingLines(excerpts: readonly Excerpt[]): Line[] {
-  const isLateGuess = (at: number) => at > 1 && excerpts[at]?.isGuess && !excerpts[at - 1]?.isGuess;
+  const isGuess = (at: number) => excerpts[at]?.certainty === 'guess';
+  const isLateGuess = (at: number) => at > 1 && isGuess(at) && !isGuess(at - 1);
   const isLeading = ({ lead }: Excerpt, at: number) => at === 0 || (lead === undefined && !isLateGuess(at));
   return subjectsIn(excerpts.slice(0, GUESSES_MAX).filter(isLeading));
 }

@@ -1,11 +1,12 @@
+import type { Certainty } from '../../testkit/lab-test/certainty.ts';
 import type { Evidence } from '../../testkit/lab-test/evidence.ts';
 import type { Focus } from '../slice/focus.ts';
 import type { RuleName } from './rules.ts';
 
 /** A step that is shown as proof of a failure. */
 export interface KeyEvent extends Evidence, Focus {
-  /** Is its role a supposition, because no checker has said so? */
-  isSupposed?: true;
+  /** A checker knows only what it has seen, even of the step that it calls the mistake. */
+  certainty: Certainty;
   /** The rule that the step breaks; absent: the run does not show which. */
   rule?: RuleName;
   /** Is it one of Raft's obligations that the step breaks? */

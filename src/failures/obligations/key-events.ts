@@ -19,7 +19,7 @@ import { longestPause } from '../trail/longest-pause.ts';
 import { touchesOf } from '../trail/touches.ts';
 import { namedReads, READ, type Trail } from '../trail/trail.ts';
 import type { KeyEvent } from './key-event.ts';
-import { asConsequence, consequence, firstOf, mistake, stepsOf, type ToldFailure } from './obligation.ts';
+import { asConsequence, consequence, firstOf, mistake, namedIn, stepsOf, type ToldFailure } from './obligation.ts';
 import { brokenInRaft, brokenOnTrail } from './proofs.ts';
 import { focusEvidence } from './raft/focus-evidence.ts';
 import { anyRule } from './raft/step-rules.ts';
@@ -54,7 +54,7 @@ export function proofOf(run: RecordedRun, failure: ToldFailure, found: Found): D
     if (run.step(event)?.node !== hold.node) continue;
     const known = keyEvents.get(event);
     const text = `${known === undefined ? run.name(hold.node) : `${known.text}, and`} ${describeHold(taken)}`;
-    keyEvents.set(event, { event, node: hold.node, role: 'before', ...known, text, isHold: true });
+    keyEvents.set(event, { event, node: hold.node, role: 'before', certainty: 'seen', ...known, text, isHold: true });
   }
   return { ...proof, keyEvents: inOrder([...keyEvents.values()]) };
 }
@@ -91,7 +91,7 @@ function withMistake(run: RecordedRun, failure: ToldFailure, { repetition, trail
   const isCurrent = ({ event, client }: KeyEvent) =>
     client === undefined || !isHang || event > (trail?.operation?.call ?? 0);
   const isHang = failure.kind === 'liveness';
-  const named = failure.evidence
+  const named = namedIn(failure)
     .filter((each) => isStep(each) && isCurrent(each))
     .map((each) => atItsMaker(each, trail));
   // Of a run that hangs, the checker knows only how it ended.
@@ -160,7 +160,9 @@ function merged(named: readonly KeyEvent[], found: readonly KeyEvent[]): readonl
 
 /** The key events once an earlier mistake is known, of which theirs is a consequence. */
 function withoutMistake(keyEvents: readonly KeyEvent[]): KeyEvent[] {
-  return keyEvents.map((keyEvent) => (keyEvent.role === 'mistake' ? { ...keyEvent, role: 'consequence' } : keyEvent));
+  return keyEvents.map((keyEvent) =>
+    keyEvent.role === 'mistake' ? { ...keyEvent, role: 'consequence', certainty: 'seen' } : keyEvent,
+  );
 }
 
 function inOrder(keyEvents: readonly KeyEvent[]): readonly KeyEvent[] {
@@ -192,7 +194,7 @@ function repeated(run: RecordedRun, { events }: Repetition): KeyEvent[] {
 function keyEvent(run: RecordedRun, event: number, role: KeyEvent['role']): KeyEvent {
   const step = run.step(event)!;
   const text = `${run.name(step.node)} ${describeStep(run, step).text}`;
-  return { event, node: step.node, role, text, isSupposed: true };
+  return { event, node: step.node, role, text, certainty: 'seen' };
 }
 
 /**

@@ -7,7 +7,7 @@ import type { FailureValues } from '../../testkit/lab-test/test-run.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import type { Focus } from '../slice/focus.ts';
 import type { KeyEvent } from './key-event.ts';
-import type { RuleName } from './rules.ts';
+import { PROVABLE, type RuleName } from './rules.ts';
 
 /** The part of a failure that its explanation needs. */
 export type ToldFailure = Pick<
@@ -50,13 +50,19 @@ export function firstBroken<Known extends Facts>(proof: Proof<Known>, facts: Kno
 
 /** @param what a clause without its subject, which is the node of the event. */
 export function mistake(run: RecordedRun, event: number, what: string, rule?: RuleName): KeyEvent {
-  return { ...seen(run, event, what), role: 'mistake', isSupposed: true, ...(rule === undefined ? {} : { rule }) };
+  const certainty = PROVABLE.includes(rule) ? 'proved' : 'guess';
+  return { ...seen(run, event, what), role: 'mistake', certainty, ...(rule && { rule }) };
+}
+
+/** The steps that a checker has named. */
+export function namedIn({ evidence }: Pick<ToldFailure, 'evidence'>): KeyEvent[] {
+  return evidence.map((each) => ({ ...each, certainty: 'seen' }));
 }
 
 /** A step that was right, and that the mistake contradicts. */
 export function seen(run: RecordedRun, event: number, what: string): KeyEvent {
   const { node } = known(run.record.steps[run.positionAt(event)], `step of event ${event}`);
-  return { event, node, role: 'before', text: `${run.name(node)} ${what}` };
+  return { event, node, role: 'before', certainty: 'seen', text: `${run.name(node)} ${what}` };
 }
 
 /** A step that follows from an earlier mistake. */
@@ -65,21 +71,21 @@ export function consequence(run: RecordedRun, event: number, what: string): KeyE
 }
 
 export function asConsequence({ event, node, text }: KeyEvent): KeyEvent {
-  return { event, node, text, role: 'consequence' };
+  return { event, node, text, role: 'consequence', certainty: 'seen' };
 }
 
 /** A step that looks wrong, although the run does not prove that the failure comes from it. */
 export function asCause({ rule: _, ...keyEvent }: KeyEvent): KeyEvent {
-  return { ...keyEvent, role: 'before', isCause: true };
+  return { ...keyEvent, role: 'before', certainty: 'guess', isCause: true };
 }
 
 export function asMistake(keyEvent: KeyEvent): KeyEvent {
-  return { ...keyEvent, role: 'mistake', isSupposed: true };
+  return { ...keyEvent, role: 'mistake', certainty: 'guess' };
 }
 
 /** A step in which something wrong was made, although the run does not prove the step wrong. */
 export function cause(run: RecordedRun, event: number, what: string, focus: Focus = {}): KeyEvent {
-  return { ...seen(run, event, what), isCause: true, ...focus };
+  return { ...asCause(seen(run, event, what)), ...focus };
 }
 
 /** The first answer that one of the items gives. */

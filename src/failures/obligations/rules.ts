@@ -104,3 +104,19 @@ export const RULES = {
 } as const;
 
 export type RuleName = keyof typeof RULES;
+
+/** The rules that a step breaks by what it writes or removes. Under the others something is missing, which is inferred. */
+export const PROVABLE: readonly (RuleName | undefined)[] = [
+  'keep-inputs',
+  'term-grows',
+  'one-vote',
+  'match-sent',
+  'match-snapshot',
+  'count-replicas',
+  'more-than-half',
+  'own-term',
+  'follower-commit',
+  'truncate-on-conflict',
+  'leader-append-only',
+  'trim-at-index',
+];

@@ -1,3 +1,5 @@
+import type { Certainty } from './certainty.ts';
+
 /** The value of an expression at the moment at which its line ran. */
 export interface ExpressionValue {
   expression: string;
@@ -45,8 +47,8 @@ export interface Excerpt {
   context?: string;
   /** Present if these lines are in conflict with an earlier excerpt. */
   isOtherSide?: true;
-  /** Present if these lines ran, but only a guess links them to the failure. */
-  isGuess?: true;
+  /** It is `proved` only if one of its subjects is. */
+  certainty: Certainty;
 }
 
 /** Only lines that have run have values to read. */

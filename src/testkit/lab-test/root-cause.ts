@@ -1,4 +1,5 @@
 import { shownText } from '../../base/shown-text.ts';
+import type { Certainty } from './certainty.ts';
 import type { Excerpt } from './excerpt.ts';
 
 const LINE_CHARS_MAX = 200;
@@ -12,8 +13,7 @@ export interface QuotedLine {
   text: string;
   /** Its outcome in the run, such as `yes` or `blocked since 3,210 ms`. */
   note?: string;
-  /** Present if the run does not prove that the line has a part in the failure. */
-  isGuess?: true;
+  certainty: Certainty;
 }
 
 /** The place in a heading, which the run proves. */

@@ -87,7 +87,7 @@ test('a mistake that no checker sees is found in what servers save and send', as
     const bug = patches.map(({ file, find, replace }) => ({ file, from: find, to: replace }));
     const { run, recorded } = await record(scenario, ...bug);
     const { keyEvents } = new Explanation(recorded, run.failure as RunFailure);
-    found[id] = keyEvents.find(({ role, isSupposed }) => role === 'mistake' && isSupposed)?.text;
+    found[id] = keyEvents.find(({ role, certainty }) => role === 'mistake' && certainty !== 'seen')?.text;
   }
   expect(found).toMatchInlineSnapshot(`
     {

@@ -10,7 +10,7 @@ import { reportText } from '../../../src/report/formats/text.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { documentOf, failure, part, run } from './nasty-document.ts';
 
-const at = (line) => [{ file: 'raft.go', line, column: 2, text: 'x++' }];
+const at = (line) => [{ file: 'raft.go', line, column: 2, text: 'x++', certainty: 'proved' }];
 const places = [];
 /** Each key has a line of its own. */
 function lineOf([key]) {
@@ -190,7 +190,7 @@ test.each([
   ['a line', { line: 7 }, /^raft\.go:7:1: error: it hangs$/m, /^::error file=raft\.go,line=7,.*::it hangs/],
   ['no place', undefined, /^error: it hangs$/m, /^::error title=/],
 ])('a heading and an annotation with %s take none from a guess or a warning', (_, place, heading, annotation) => {
-  const lines = [{ ...at(99)[0], isGuess: true }];
+  const lines = [{ ...at(99)[0], certainty: 'guess' }];
   const rootCause = { keys: [], lines, isExamined: true, place: place && { file: 'raft.go', column: 1, ...place } };
   const document = documentOf([
     part('2A', [failed('2A/a', [], { message: 'it hangs', stack: ['at g (raft.go:98)'], rootCause })]),
@@ -270,13 +270,20 @@ test('general advice gives way to a hint about the run, and a long value is cut 
   expect(textWith(9, { cause: 'cpu-limit' })).toContain('fact 9');
 });
 
-const IN_VOTE = { file: 'raft.go', line: 19, function: 'vote', lines: [{ line: 19, text: 'x++', isSubject: true }] };
+const IN_VOTE = {
+  file: 'raft.go',
+  line: 19,
+  function: 'vote',
+  certainty: 'proved',
+  lines: [{ line: 19, text: 'x++', isSubject: true }],
+};
 
 test.each([
   ['is from an earlier release', undefined, 'where raft.go:19'],
   ['has no room for code', [], 'where raft.go:19'],
   ['quotes the proved line', [IN_VOTE], 'code raft.go:19, in vote'],
-  ['quotes a guess', [{ ...IN_VOTE, isGuess: true }], 'code raft.go:19, in vote (a guess)'],
+  ['quotes what it has seen', [{ ...IN_VOTE, certainty: 'seen' }], 'code raft.go:19, in vote (may be correct)'],
+  ['quotes a guess', [{ ...IN_VOTE, certainty: 'guess' }], 'code raft.go:19, in vote (a guess)'],
 ])('a report that %s names the line', (_, excerpts, expected) => {
   const place = { file: 'raft.go', line: 19, column: 1 };
   const rows = failureRows(failure({ stack: [], rootCause: { keys: [], lines: [], place, excerpts } }));

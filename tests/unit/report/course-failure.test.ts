@@ -12,7 +12,7 @@ const PLAIN = new Chalk({ level: 0 });
 const ORIGINAL = '3B/TestAgree';
 const PORT = '3B/agree';
 
-const lineAt = (line: number) => ({ file: 'raft.go', line, column: 2, text: 'x++' });
+const lineAt = (line: number) => ({ file: 'raft.go', line, column: 2, text: 'x++', certainty: 'proved' });
 const showing = (facts: Partial<FailureReport['rootCause']>): Facts => ({
   rootCause: { keys: [], lines: [], ...facts },
 });
@@ -80,7 +80,7 @@ describe('the failure of the course’s test', () => {
 
 test('guesses and recent events are left to labs explain', () => {
   const lastMoments = [{ atMs: 5, who: '', text: 'crash server 1', lines: [] }];
-  const lines = [1, 2, 3].map((line) => ({ ...lineAt(line), isGuess: true as const }));
+  const lines = [1, 2, 3].map((line) => ({ ...lineAt(line), certainty: 'guess' as const }));
   const [cause] = causesWith({}, showing({ lines, lastMoments }));
   expect(causeText(cause, { paint: PLAIN })).not.toMatch(/x\+\+|crash server/);
 });

@@ -40,6 +40,7 @@ const PANIC = {
         file: 'raft.go',
         line: 380,
         function: 'replicate',
+        certainty: 'proved',
         lines: code(
           378,
           { text: 'if rf.role == leader {', hasRun: true, note: 'yes' },
@@ -57,6 +58,7 @@ const PANIC = {
         file: 'raft.go',
         line: 445,
         function: 'onReply',
+        certainty: 'seen',
         lines: code(
           444,
           { text: 'if !answer.OK {', hasRun: true, note: 'yes' },
@@ -83,7 +85,7 @@ test('a screen has the failure, its code with values, the last write, one verdic
       381 │ }
 
     rf.next[4] last changed 33 ms earlier:
-      raft.go:445, in onReply
+      raft.go:445, in onReply (may be correct)
       444 │ if !answer.OK {  → yes
       445 │   rf.next[peer] = backUp(answer)
           │   ───────────── becomes 0
@@ -105,7 +107,7 @@ test('a low window loses the lines around the subjects first', () => {
       381 │ }
 
     rf.next[4] last changed 33 ms earlier:
-      raft.go:445, in onReply
+      raft.go:445, in onReply (may be correct)
       445 │   rf.next[peer] = backUp(answer)
           │   ───────────── becomes 0
       on server 1 at 12,980 ms, after server 4’s reply {OK: false}
@@ -120,7 +122,7 @@ test('lines that are left out between two subjects get a mark', () => {
     text: 'act()',
     isSubject: true,
   });
-  const rootCause = { keys: [], lines: [], excerpts: [{ file: 'raft.go', line: 32, lines }] };
+  const rootCause = { keys: [], lines: [], excerpts: [{ certainty: 'seen', file: 'raft.go', line: 32, lines }] };
   const [, above, below] = /^ +(\d+) │.*\n \.\.\.\n +(\d+) │/m.exec(reportOn({ rootCause }));
   expect(below - above).toBeGreaterThan(1);
   expect(reportOn({ rootCause }).match(/│/g)).toHaveLength(lines.length - (below - above - 1));
@@ -130,7 +132,7 @@ test('lines that are left out between two subjects get a mark', () => {
 test.each([8, 12, 16, 24])('a statement and a hint are whole or absent in %i rows', (rows) => {
   const long = (name) => `${name}( ${'word '.repeat(60)})${name}`;
   const lines = code(1, long('around'), { text: long('main'), isSubject: true });
-  const rootCause = { keys: [], lines: [], excerpts: [{ file: 'raft.go', line: 2, lines }] };
+  const rootCause = { keys: [], lines: [], excerpts: [{ certainty: 'seen', file: 'raft.go', line: 2, lines }] };
   const report = reportOn({ rootCause, hint: long('advice') }, { rows });
   expect(report.match(/\w+(?=\( )/g)).toEqual(report.match(/(?<= \))\w+/g));
   if (rows === 24) expect(report).toContain(')advice');
@@ -236,7 +238,7 @@ test('a statement of several lines is shown whole or not at all, in a window of 
     'below :=',
     rest('  below'),
   );
-  const rootCause = { keys: [], lines: [], excerpts: [{ file: 'raft.go', line: 381, lines }] };
+  const rootCause = { keys: [], lines: [], excerpts: [{ certainty: 'seen', file: 'raft.go', line: 381, lines }] };
   const screens = Array.from({ length: 16 }, (_, at) => reportOn({ ...PANIC, rootCause }, { rows: 4 + at }));
   for (const word of ['above', 'own', 'below'])
     expect(new Set(screens.map((screen) => screen.split(word).length - 1)), word).toEqual(new Set([0, 2]));

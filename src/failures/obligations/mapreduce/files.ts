@@ -30,7 +30,7 @@ export const outputAppearsWhole: Obligation<Trail> = ({ run, failure }) => {
   const named = failure.evidence.find(({ role }) => role === 'mistake');
   const change = fileOperationsOf(run).find(({ event, isChange }) => isChange && event === named?.event);
   if (named === undefined || change === undefined) return undefined;
-  if (change.operation !== 'write') return [{ ...named, effect: 'remove' }];
+  if (change.operation !== 'write') return [{ ...named, certainty: 'proved', effect: 'remove' }];
   const opening = writesUpTo(change).find(({ node }) => node === change.node) ?? change;
   return [
     { ...mistake(run, opening.event, `writes ${change.name} in place`, 'write-and-rename'), effect: 'create' as const },

@@ -42,9 +42,8 @@ export const electionRules: Obligation = ({ run, failure }) => {
   // The checker has named both votes, in the same words.
   const named = failure.evidence.find((each) => each.role === 'mistake' && each.event === first?.event);
   const told = first && tell(run, first);
-  const isSame = named !== undefined && first?.rule === 'one-vote' && told?.at(-1)?.role === 'mistake';
-  const { isSupposed: _, ...focus } = told?.at(-1) ?? {};
-  return isSame ? [{ ...focus, ...named, rule: first.rule }] : told;
+  const wrong = told?.at(-1);
+  return named && first?.rule === 'one-vote' && wrong?.role === 'mistake' ? [{ ...wrong, ...named }] : told;
 };
 
 /** The steps that concern the entry which was applied too early, replaced or lost follow Figures 2 and 13. */

@@ -5,7 +5,7 @@ import { attemptsOf, showRequest } from '../../record/requests.ts';
 import type { Trail } from '../../trail/trail.ts';
 import { READ } from '../../trail/trail.ts';
 import type { Obligation } from '../obligation.ts';
-import { mistake, seen, stepsOf } from '../obligation.ts';
+import { mistake, namedIn, seen, stepsOf } from '../obligation.ts';
 
 /** A server that is behind answers no read from its own state. */
 export const readsThroughLog: Obligation<Trail> = ({ run, failure, answer, operation }) => {
@@ -15,7 +15,7 @@ export const readsThroughLog: Obligation<Trail> = ({ run, failure, answer, opera
   const wrong =
     isUnnamed && answer !== undefined
       ? mistake(run, replied, `answers ${showRequest(run, answer)}`)
-      : failure.evidence.find(({ event, role }) => event === replied && role === 'mistake');
+      : namedIn(failure).find(({ event, role }) => event === replied && role === 'mistake');
   const isBehind = groupOf(run, to).some((node) =>
     stepsOf(run, node, 0, replied).some(({ applies }) => (applies?.at(-1)?.index ?? 0) > run.appliedAt(to, replied)),
   );

@@ -9,6 +9,7 @@ import { type LogEntry, stateAt } from '../../../failures/record/saved-state.ts'
 import { isOfRaft } from '../../../failures/source/is-of-raft.ts';
 import { showPath, showValue } from '../../../harness/nodes/variables/value.ts';
 import { NO_PLACE } from '../../../report/place-text.ts';
+import { certaintyWords } from '../../../testkit/lab-test/certainty.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { showScenarioLine } from '../../../testkit/lab-test/user-scenario.ts';
@@ -120,11 +121,11 @@ const REPEATED_TAGS = {
 
 function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEvent; position: number }) {
   const { run, explanation, selected } = page;
-  const { event, role, text, isSupposed, isUnlinked } = keyEvent;
+  const { event, role, text, isUnlinked } = keyEvent;
   const step = run.step(event)!;
   const before = run.step(explanation.keyEvents[position - 1]?.event);
   const isRepeated = explanation.repetitions.length > 0 && explanation.keyEvents.length > 1;
-  const mistake = role === 'mistake' ? `${isSupposed ? 'probably ' : ''}the mistake` : '';
+  const mistake = role === 'mistake' ? certaintyWords('step', keyEvent) : '';
   const tag = isUnlinked ? 'perhaps unrelated' : isRepeated ? REPEATED_TAGS[role] : mistake;
   return (
     <li class={`key-event ${isUnlinked ? 'unlinked' : role}`}>

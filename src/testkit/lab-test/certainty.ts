@@ -1,0 +1,19 @@
+/**
+ * How much a run shows about a step or a line.
+ *
+ * - `proved`: it has done the wrong thing.
+ * - `seen`: it has done what is said of it, but that may be correct.
+ * - `guess`: only an inference links it to the failure.
+ */
+export const CERTAINTIES = ['proved', 'seen', 'guess'] as const;
+export type Certainty = (typeof CERTAINTIES)[number];
+
+const WORDS = {
+  step: { proved: 'the mistake', seen: 'what the test objects to', guess: 'a suspected mistake' },
+  code: { proved: '', seen: 'may be correct', guess: 'a guess' },
+} as const;
+
+/** The label that every view gives to a marked step, or to quoted code. Proved code needs none. */
+export function certaintyWords(subject: keyof typeof WORDS, { certainty }: { certainty: Certainty }): string {
+  return WORDS[subject][certainty];
+}
