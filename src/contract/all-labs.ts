@@ -31,7 +31,7 @@ export const noUncaughtError: Rule = ALL_LABS.rule({
   id: 'no-uncaught-error',
   name: 'no uncaught error',
   kind: 'safety',
-  sentence: 'a server’s code never throws and never rejects a promise that nobody handles',
+  sentence: 'a server’s code never ends with an error that nothing handles',
   source: {
     instructions: ['README.md#rules-for-all-labs', 'An uncaught exception or an unhandled rejection fails the test'],
   },

@@ -126,8 +126,3 @@ export function isMinorIn({ isMinor, subjectOf }: Rule, part: string): boolean {
 export function isAmong({ id, narrows }: Clause, ids: readonly string[] = []): boolean {
   return ids.includes(id) || (narrows !== undefined && isAmong(narrows, ids));
 }
-
-/** The source of a clause in a few words: `raft.md#rules; Raft §5.2`. */
-export function showSource({ source: { instructions, page, paper, course } }: Clause): string {
-  return [instructions?.[0], page, paper, course].filter(Boolean).join('; ');
-}

@@ -275,7 +275,7 @@ function testersPlaces({ stack, rootCause }: FailureReport): string {
 export function reachOf(cause: Cause): string | undefined {
   if (cause.severity === 'warning') return undefined;
   const tests = testsText(cause.outcomes.length);
-  return labelOf(cause) === 'note' ? `${tests} could not be judged` : `fails ${tests}${doubtOf(cause)}`;
+  return labelOf(cause) === 'note' ? `${tests} could not be judged` : `fails ${tests}`;
 }
 
 /** `3B/backup and 4 more tests; costs 8 points`. One of the course's tests has its bare name only if it fails by the course's verdict. */
@@ -291,13 +291,7 @@ function failsText(cause: Extract<Cause, { severity: 'error' }>): string {
   // The course's verdict has counted its runs.
   const some = passed > 0 && !isOfCourse ? ` (${failedSeeds.length} of ${passed + failedSeeds.length} runs)` : '';
   const more = outcomes.length > 1 ? ` and ${testsText(outcomes.length - 1, 'more ')}` : '';
-  return `${isOurs && shown.goName !== undefined ? ours : name}${failsWithHolds(shown) ? ' with pauses' : some}${more}${doubtOf(cause)}; ${costText(outcomes)}`;
-}
-
-/** The words after the tests of an error, if one fix may not mend all of them. */
-function doubtOf(cause: Cause): string {
-  const isDoubtful = cause.severity === 'error' && cause.isJoinedByGuess && cause.outcomes.length > 1;
-  return isDoubtful ? ', perhaps for different reasons' : '';
+  return `${isOurs && shown.goName !== undefined ? ours : name}${failsWithHolds(shown) ? ' with pauses' : some}${more}; ${costText(outcomes)}`;
 }
 
 function testsText(count: number, kind = ''): string {

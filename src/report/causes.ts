@@ -1,5 +1,6 @@
 import { known } from '../base/assert.ts';
 import { compareRanks } from '../base/compare-ranks.ts';
+import { groupsOf } from '../base/group-by.ts';
 import { NO_DATA_RACE } from '../testkit/lab-test/data-races.ts';
 import { signatureOf } from '../testkit/lab-test/signature.ts';
 import type { FailureReport, FindingReport, ReportDocument, TestReport } from './document.ts';
@@ -9,7 +10,7 @@ import { hasSameSymptom, knowsMore } from './same-symptom.ts';
 import { outcomesOf, type TestOutcome } from './test-outcome.ts';
 import { passesCourse } from './verdicts.ts';
 
-/** One mistake, with all that it has led to. */
+/** The failures in which one rule was seen broken in one way. One bug may give several causes, and several bugs one. */
 export type Cause = {
   /** The run that is shown. */
   run: TestReport;
@@ -22,8 +23,6 @@ export type Cause = {
       failsCourse: string[] | undefined;
       /** The failure of the course's own test, if `run` is another run that adds lines to it. */
       course?: Pick<Failed, 'run' | 'failure'> | undefined;
-      /** True if its failures have only their guesses in common, or only that they hang. */
-      isJoinedByGuess: boolean;
     }
   /** `tests` are the ids of the tests that have met it. */
   | { severity: 'warning'; failure: FindingReport; tests: string[] }
@@ -69,28 +68,16 @@ export function causesOf(document: ReportDocument): Cause[] {
     const others = group.map((each) => each.outcome).filter((each) => each !== outcome);
     const ofCourse = group.flatMap((each) => (each.failsCourse ? each.outcome.id : []));
     const failsCourse = ofCourse.length > 0 ? ofCourse : undefined;
-    const looksAlike = new Set(group.map((each) => likenessOf(each.failure, each.run))).size === 1;
-    // Hangs look alike whatever their causes are.
-    const isJoinedByGuess = keysOf(failure).length === 0 && (!looksAlike || failure.kind === 'liveness');
-    return {
-      severity: 'error',
-      run,
-      failure,
-      outcomes: [outcome, ...new Set(others)],
-      failsCourse,
-      course,
-      isJoinedByGuess,
-    };
+    return { severity: 'error', run, failure, outcomes: [outcome, ...new Set(others)], failsCourse, course };
   });
-  // Guesses prove nothing, so they hide only a warning about a property that the error has broken too.
-  const linksOf = ({ failure }: Member) => [
-    ...appearanceOf(failure),
-    ...keysOf(failure),
-    ...guessesOf(failure).map((key) => `${key} ${failure.property}`),
-  ];
-  const taken = new Set(failed.flatMap(linksOf));
+  const repeatsError = ({ failure }: Member) =>
+    failed.some(
+      (error) =>
+        likenessOf(error.failure, error.run) === likenessOf(failure) &&
+        [undefined, placeOf(error)].includes(placeOf({ failure })),
+    );
   const warnings = grouped(findingsOf(runs).map(({ finding, tests }) => ({ failure: finding, tests })))
-    .filter((group) => !group.flatMap(linksOf).some((link) => taken.has(link)))
+    .filter((group) => !group.some(repeatsError))
     .map((group): Cause => {
       const { failure } = clearestOf(group);
       const run = known(
@@ -125,21 +112,10 @@ function isOfHandout({ run }: Failed): boolean {
   return run.suite === 'handout';
 }
 
-/**
- * The failure of a run to fix first. That is the one of the course's tester, unless only the earlier one of a stricter check has a
- * proof, or both depend on the same lines: then the tester may have seen no more than its consequence.
- */
+/** The failure of a run to fix first: that of the course's tester, unless only the earlier one of a stricter check has a proof. */
 function leadOf({ failure, courseFailure }: TestReport): FailureReport | null {
-  if (failure === null || courseFailure === undefined) return failure;
-  const isSame = guessesOf(failure).some((key) => guessesOf(courseFailure).includes(key));
-  return isSame || (keysOf(courseFailure).length === 0 && keysOf(failure).length > 0) ? failure : courseFailure;
-}
-
-/** For an error whose runs nobody has examined: an examined error that ends in the same way. */
-export function lookAlikeOf({ severity, failure }: Cause, causes: readonly Cause[]): Cause | undefined {
-  if (severity !== 'error' || failure.rootCause?.isExamined || failure.rootCause?.place) return undefined;
-  const isAlike = (other: FailureReport) => other.rootCause?.isExamined && signatureOf(other) === signatureOf(failure);
-  return causes.find((cause) => cause.severity === 'error' && isAlike(cause.failure));
+  const hasProof = ({ rootCause }: FailureReport) => Boolean(rootCause?.keys.length);
+  return failure && courseFailure && (hasProof(courseFailure) || !hasProof(failure)) ? courseFailure : failure;
 }
 
 /** The sentence of a cause: the failure that was observed, whatever is known about its reasons. */
@@ -174,54 +150,38 @@ interface Member {
   failsCourse?: boolean;
 }
 
-/**
- * Joins what shares a proof, also through others, and keeps the order. Failures without one are listed together if they look
- * alike or have the same guesses, but never with one that has a proof: mending that need not mend them.
- */
+/** Joins equal observations, and keeps the order. Different proved places stay apart, and then so does a failure without one. */
 function grouped<Each extends Member>(all: readonly Each[]): Each[][] {
-  const keys = all.map(({ failure, run }) => [
-    ...appearanceOf(failure),
-    ...(keysOf(failure).length > 0 ? keysOf(failure) : [likenessOf(failure, run), ...guessesOf(failure)]),
-  ]);
-  const groupOf = all.map((_, place) => place);
-  for (const [place, own] of keys.entries()) {
-    const joined = new Set(
-      groupOf.filter((_, other) => other <= place && keys[other]?.some((key) => own.includes(key))),
-    );
-    const first = Math.min(...joined);
-    for (const [other, group] of groupOf.entries()) if (joined.has(group)) groupOf[other] = first;
-  }
-  return [...new Set(groupOf)].map((group) => all.filter((_, place) => groupOf[place] === group));
+  // A warning's key tells apart what has no rule of its own, such as two filters of a scenario.
+  const kindOf = ({ failure, run }: Member) => (!isRace(failure) && failure.key) || likenessOf(failure, run);
+  const places = new Map(
+    groupsOf(all, kindOf).map((alike) => [
+      kindOf(alike[0]),
+      new Set(alike.flatMap((each) => placeOf(each) ?? [])).size,
+    ]),
+  );
+  return groupsOf(all, (each) => `${kindOf(each)} ${places.get(kindOf(each)) === 1 ? '' : placeOf(each)}`);
 }
 
-/** One key for failures that a reader cannot tell apart, because they have the same words and the same stacks or table. */
-function appearanceOf({ property, message, stack, layer, rootCause }: FailureReport): string[] {
-  if (stack.length === 0) return rootCause?.table ? [JSON.stringify([message, rootCause.table])] : [];
-  const frames = stack.map((frame) => frame.replace(/^goroutine \d+/, ''));
-  return [JSON.stringify([property, message, frames, layer, rootCause?.mistake, rootCause?.place])];
+/** A race is about its variable, whichever lines have met there. */
+function placeOf({ failure }: Member): string | undefined {
+  const { place } = failure.rootCause ?? {};
+  return place && !isRace(failure) ? `${place.file}:${place.line}` : undefined;
 }
 
-function keysOf({ rootCause, key }: Member['failure']): string[] {
-  return [rootCause?.keys ?? [], key ?? []].flat();
+function isRace({ property }: FailureReport): boolean {
+  return property === NO_DATA_RACE;
 }
 
-/**
- * One key for all the lines on which a failure without a proof depends. One line alone is too little, and so are those of a
- * stall, because many bugs leave a client in the same loop.
- */
-function guessesOf({ rootCause }: Member['failure']): string[] {
-  const { keys = [], lines = [], stall } = rootCause ?? {};
-  if (keys.length > 0 || stall !== undefined || lines.length < 2) return [];
-  return [`guesses ${lines.map(({ file, line }) => `${file}:${line}`).sort()}`];
-}
-
-/** The compiler's output is one cause, however many labs it concerns. */
+/** Equal for failures with the same rule and observation. The compiler's output is one, however many labs it concerns. */
 export function likenessOf(failure: FailureReport, run?: TestReport): string {
+  const { kind, rule, observed, cause, actual, layer, rootCause } = failure;
+  if (kind === 'build') return actual;
+  if (isRace(failure)) return rootCause?.keys.at(-1) ?? signatureOf(failure);
   // In a run with another schedule, the stack of a broken property only tells where a goroutine happened to be held.
-  const isOfHold =
-    run?.strategy !== undefined && failure.kind !== 'crash' && !failure.cause && failure.property !== NO_DATA_RACE;
+  const isOfHold = run?.strategy !== undefined && kind !== 'crash' && !cause;
   const signature = signatureOf(isOfHold ? { ...failure, stack: '' } : failure);
-  return JSON.stringify([failure.kind === 'build' ? failure.actual : signature, failure.layer]);
+  return JSON.stringify([rule, (kind !== 'crash' && observed) || signature, layer]);
 }
 
 /** The simplest of those of which most is known. A failure of the course's tests stays ahead of ours. */

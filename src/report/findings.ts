@@ -13,7 +13,7 @@ export interface MetFinding {
 const FINDING_WORDS: Readonly<Record<FindingReason, string>> = {
   'further check': 'the course’s tests do not check this',
   'later part': 'a later part of the lab will check this',
-  advice: 'the course does not require this',
+  advice: 'the course does not require this in such a run',
   'data race': 'the course’s grading does not look for data races',
   'after Kill': 'the test can continue here, but this would abort the course’s tester',
   suspicion: 'labs cannot be sure that this is a bug, and it did no harm in this run',
@@ -24,10 +24,8 @@ const FINDING_WORDS: Readonly<Record<FindingReason, string>> = {
   waived: 'your course has made this rule a warning',
 };
 
-export function findingWords({ reason, conditions }: { reason: FindingReason; conditions?: string }): string {
-  // The broken rule may well be required without these faults.
-  const limit = reason === 'advice' && conditions !== undefined ? ' under this run’s unusual faults' : '';
-  return `${FINDING_WORDS[reason]}${limit}`;
+export function findingWords({ reason, rule }: { reason: FindingReason; rule?: string | null }): string {
+  return `${FINDING_WORDS[reason]}${reason === 'waived' && rule ? ` (${rule})` : ''}`;
 }
 
 /** One bug may break several rules. */

@@ -2,7 +2,7 @@ import { firstNames } from '../base/first-names.ts';
 import { groupBy } from '../base/group-by.ts';
 import { shownLine } from '../base/shown-text.ts';
 import type { Verdict } from '../verdict/points.ts';
-import { type Cause, labelOf, lookAlikeOf } from './causes.ts';
+import { type Cause, labelOf } from './causes.ts';
 import type { PartReport } from './document.ts';
 import { type CourseVerdict, failsWithHolds, type JudgedTest, judge } from './judgement.ts';
 
@@ -177,9 +177,9 @@ function foundText(parts: readonly PartReport[], ofCourse: readonly CourseTest[]
   const found = errors.filter(({ outcomes }) => outcomes.some(({ part }) => parts.some(({ id }) => id === part)));
   const hasCourseFailed = errors.some(({ failsCourse }) => failsCourse) || ofCourse.some(({ course }) => isRed(course));
   if (found.length === 0 || hasCourseFailed) return [];
-  const count = found.filter((cause) => !found.some((other) => other === lookAlikeOf(cause, causes))).length;
-  const bugs = count === 1 ? 'bug' : 'bugs';
-  if (ofCourse.length === 0) return [`labs found ${count} ${bugs} with its stricter tests`];
+  // One bug may break several rules.
+  const bugs = found.length === 1 ? '1 bug' : `${found.length} errors`;
+  if (ofCourse.length === 0) return [`labs found ${bugs} with its stricter tests`];
   // A port that fails by the course's own checks shows that the course's test can fail, too.
   const isMissed = ofCourse.every(
     ({ course, runs }) =>
@@ -189,5 +189,5 @@ function foundText(parts: readonly PartReport[], ofCourse: readonly CourseTest[]
       course.failingPorts.length === 0 &&
       !runs.some((run) => run.luck || failsWithHolds(run)),
   );
-  return [`labs found ${count} ${bugs}, which the course’s tests ${isMissed ? 'miss' : 'may find, too'}`];
+  return [`labs found ${bugs}, which the course’s tests ${isMissed ? 'miss' : 'may find, too'}`];
 }

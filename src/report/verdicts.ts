@@ -28,7 +28,7 @@ export function suiteCounts(runs: readonly TestReport[], year: number | undefine
       hasPassed,
     ),
     ...(scenarios.length > 0 && { scenarios: count(scenarios, hasPassed) }),
-    furtherFailures: ports.filter((test) => passes(test) && test.runs.some(({ failure }) => failure !== null)).length,
+    furtherFailures: ports.filter((test) => passes(test) && test.verdict === 'failed').length,
   };
 }
 

@@ -76,8 +76,7 @@ export function schedule(
     }
   }
 
-  // A later part builds on the earlier ones, so its failure must not keep their tests from running.
-  for (const stage of stages) for (const part of stage.isOpening ? parts.slice(0, 1) : parts) decide(stage, part);
+  for (const stage of stages) for (const part of parts) decide(stage, part);
   due.sort((a, b) => compareRanks(a.rank, b.rank));
   const isBeyondBudget = (each: PlannedRun) => !decided.has(each) || decided.get(each)?.run.skipReason === 'budget';
   const surplus = [...ended].flatMap(([planned, result]) =>

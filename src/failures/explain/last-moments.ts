@@ -42,7 +42,7 @@ export function lastMomentsOf(explanation: Explanation, failure: RunFailure, fou
   else if (message)
     moments.push(isDelayed(run, message, node) ? ofLateReply(run, message) : ofReply(run, message, step));
   if (step && write?.place)
-    moments.push(at(run, write.event, `writes ${write.text}${savingOf(run, write, until)}`, [write.place]));
+    moments.push(at(run, write.event, `${write.text}${savingOf(run, write, until)}`, [write.place]));
   if (step && original) moments.push(at(run, step.event, describeStep(run, step).text, linesIn(step.stack)));
   return moments.sort((a, b) => a.atMs - b.atMs);
 }

@@ -25,7 +25,8 @@ export function summarise(
   const [first, last] = [steps[0]?.event ?? 0, steps.at(-1)?.event ?? -1];
   const times = repetition?.events.filter((event) => event >= first && event <= last).length ?? 0;
   const leaders = steps.filter(({ role }) => role?.isLeader).length;
-  const elections = leaders > 0 ? 0 : steps.filter((step) => isCandidacy(run, step) && hasNoWinner(run, step)).length;
+  const candidacies = leaders > 0 ? [] : steps.filter((step) => isCandidacy(run, step));
+  const elections = candidacies.filter((step) => hasNoWinner(run, step)).length;
   const applied = steps.flatMap(({ applies = [] }) => applies.map(({ index }) => index));
   const parts = [
     ...many(leaders, 'leader elected', 'leaders elected'),
@@ -41,9 +42,11 @@ export function summarise(
   };
 }
 
-function isCandidacy(run: RecordedRun, { told, sends }: RecordedStep): boolean {
+/** A candidate may send its request again, but it begins a term only once. */
+function isCandidacy(run: RecordedRun, { node, event, sends }: RecordedStep): boolean {
+  const [before = 0, after = 0] = [event - 1, event].map((at) => run.statusAt(node, at).role?.term);
   const sent = run.record.messages[sends?.[0] ?? -1];
-  return told === 'timer' && sent !== undefined && nameOf(sent) === 'RequestVote';
+  return after > before && sent !== undefined && nameOf(sent) === 'RequestVote';
 }
 
 /** The winner may be elected only after the steps that are summed up. */

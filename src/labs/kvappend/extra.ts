@@ -45,7 +45,6 @@ tests.add(KVAPPEND, {
   isExtra: true,
   minimum: { operations: 3 * ODD_TEXTS.length },
   shortRuns: KVAPPEND_INPUTS,
-  opensPart: true,
   async run({ cluster }) {
     await firstOperations(cluster, APPENDS);
     const [writer, reader] = [cluster.newClerk(), cluster.newClerk()];

@@ -3,7 +3,7 @@ import { fitScreen } from '../../base/fit-screen.ts';
 import { rowsOf, wrapText } from '../../base/wrap-text.ts';
 import { asideLines } from '../asides.ts';
 import { causeHeading, causeText, reachOf } from '../cause-text.ts';
-import { type Cause, causesOf, lookAlikeOf } from '../causes.ts';
+import { type Cause, causesOf } from '../causes.ts';
 import { luckText } from '../closing-lines.ts';
 import type { PartReport, ReportDocument } from '../document.ts';
 import type { ReportFormat } from '../format.ts';
@@ -62,12 +62,8 @@ function laterCauses(causes: readonly Cause[], paint: ChalkInstance, columns: nu
   const errors = causes.filter(({ severity }) => severity === 'error').length;
   const shown = columns === undefined ? causes : causes.slice(0, errors + WARNINGS_MAX);
   const lines = shown.slice(1).map((cause, place) => {
-    const alike = lookAlikeOf(cause, causes);
-    const doubt = alike
-      ? `perhaps the same bug as ${alike === causes[0] ? 'the error shown in full' : `number ${causes.indexOf(alike) + 1}`}`
-      : [];
     const command = cause.run.realClock === undefined ? `labs explain ${place + 2}` : [];
-    const aside = [reachOf(cause) ?? [], doubt, command].flat().join('; ');
+    const aside = [reachOf(cause) ?? [], command].flat().join('; ');
     return causeHeading(cause, paint, columns, `(${aside})`);
   });
   const left = causes.length - shown.length;

@@ -18,7 +18,6 @@ export const SWARM_FACTS = {
   title: 'small workloads with a fault at every point, and random faults',
   property: linearizability,
   isExtra: true,
-  opensPart: true,
   faults: [
     'each message of an operation lost or delayed in turn, while other clients go on',
     'outages of minutes',

@@ -48,7 +48,6 @@ export function defineTest<LabScenario>(lab: Lab<LabScenario>, definition: Named
     ...(holdRuns !== undefined && { holdRuns }),
     ...(definition.alsoAbout && { alsoAbout: definition.alsoAbout }),
     ...(definition.isLong && { isLong: true }),
-    ...(definition.opensPart && { opensPart: true }),
     ...(definition.shortRuns && { shortRuns: definition.shortRuns }),
     ...(withHolds && { withHolds }),
     ...(limits && { limits }),

@@ -22,7 +22,7 @@ export function explainDeath(
           ...naming(stepsEnd),
           message: `a server’s code did not return within ${death.stepCpuMs / 1000} s of CPU time`,
           expected: 'each timer, RPC or call is handled in a few milliseconds',
-          actual: 'the code kept running until it was killed; virtual time stood still meanwhile',
+          actual: 'the code kept running until it was killed',
           hint: 'look for a loop that never awaits, or awaits something already settled: wait with setTimeout or a promise that an event resolves',
           remarks: describeBusy(busy, true),
           ...(busy.isInCall && longCall(death.stepCpuMs, where.stack !== '')),

@@ -64,7 +64,7 @@ export type ExplainingLimit = { memoryMb: number } | { timeS: number };
 
 /** The mistake behind a failure, as far as a repetition of its run shows it. */
 export interface RootCause {
-  /** Two failures have one cause if they share a key. Empty if nothing is known. */
+  /** Failures that share a key share a proof. Empty if nothing is known. */
   keys: string[];
   /** The wrong step in words, and the rule that it breaks; absent if no rule is known. */
   mistake?: { step: string; rule: string; readsUnsentField?: true };

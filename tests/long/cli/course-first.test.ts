@@ -18,7 +18,7 @@ const PASSES = 'the course’s tests: 2 of 2 pass, each in 4 of 4 runs';
 const PASSES_AFTER_DOUBT = 'the course’s tests: 2 of 2 pass, in 4 to 20 runs each';
 const ADDED_TEST = '\nfunc TestAdded(t *testing.T) { t.Fatal("not yet") }\n';
 const POLLS = 'for { time.Sleep(20 * time.Millisecond) }';
-const FOUND = /labs found \d bugs?, which the course’s tests/;
+const FOUND = /labs found (1 bug|\d+ errors), which the course’s tests/;
 
 /** Tests that edit nothing share a folder, and with it the builds. */
 const unchangedHandout = remembered(lockHandout);

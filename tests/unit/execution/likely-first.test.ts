@@ -26,14 +26,10 @@ test.each([
   expect(made({ machine, rules }).slice(0, 4)).toEqual(firstRuns(names));
 });
 
-test('without a handout, a terminal begins a service with its short runs, and stops if they fail', () => {
-  expect(made({}).slice(0, 5)).toEqual(firstRuns('swarm basic one-partition speed concurrent'));
-  expect(made({ runs: { 'swarm 1': runWith('failed') } })).toEqual(['swarm 1']);
-});
-
-test('the short runs of a service do not precede the tests of its Raft', () => {
-  const plan = planRuns({ course, parts: ['3A', '4B'], pattern: undefined, seed: 1, seeds: 1 });
-  expect(playAll(plan, TERMINAL, () => runWith('passed')).made[0].test.id).toBe('3A/initial-election');
+test('without a handout, a failing test of the course comes before a stricter one', () => {
+  const runs = made({ runs: { 'swarm 1': runWith('failed'), 'concurrent 1': runWith('failed') } });
+  expect(runs.slice(0, 4)).toEqual(firstRuns('basic one-partition speed concurrent'));
+  expect(runs).not.toContain('swarm 1');
 });
 
 test('a long test does not replace the error of a short one that has overtaken it', () => {

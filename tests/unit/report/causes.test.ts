@@ -1,12 +1,12 @@
 import { Chalk } from 'chalk';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { rootCauseOf } from '../../../src/failures/explain/root-cause-of.ts';
 import { SourceFiles } from '../../../src/failures/own-code/source-files.ts';
-import { causeRows, reachOf } from '../../../src/report/cause-text.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import { failureRows } from '../../../src/report/failure-rows.ts';
 import { github } from '../../../src/report/formats/github.ts';
 import { reportText } from '../../../src/report/formats/text.ts';
+import { NO_DATA_RACE } from '../../../src/testkit/lab-test/data-races.ts';
 import { folderWith } from '../../cli/labs.ts';
 import { documentOf, failure, part, run } from './nasty-document.ts';
 
@@ -19,32 +19,49 @@ function lineOf([key]) {
 }
 
 function failed(id, keys, facts = {}, { suite = 'course', courseStatus = 'failed' } = {}) {
-  const rootCause = keys.length > 0 && { rootCause: { keys, lines: lineOf(keys) } };
+  const rootCause = keys.length > 0 && { rootCause: { keys, lines: lineOf(keys), place: lineOf(keys)[0] } };
   return run({ id, status: 'failed', suite, courseStatus, failure: failure({ ...rootCause, ...facts }) });
 }
 
 function race(key, ...keys) {
-  return { ...failure({ rootCause: { keys, lines: lineOf(keys) } }), reason: 'data race', key };
+  return { ...failure({ property: NO_DATA_RACE, rootCause: { keys, lines: lineOf(keys) } }), reason: 'data race', key };
 }
 
 function testsOf(...parts) {
   return causesOf(documentOf(parts)).map((cause) => cause.tests ?? cause.outcomes.map(({ id }) => id));
 }
 
-test('failures are one cause if they share a key, also through a third one', () => {
-  const runs = [failed('2A/a', ['x']), failed('2A/b', ['y']), failed('2A/c', ['z']), failed('2A/d', ['y', 'x'])];
-  expect(testsOf(part('2A', runs))).toEqual([['2A/a', '2A/b', '2A/d'], ['2A/c']]);
+const seen = (rule, observed, facts = {}) => ({ rule, observed, ...facts });
+const placed = (line) => seen('r', 'o', { rootCause: { keys: [], lines: at(line), place: at(line)[0] } });
+const GUESSES = { rootCause: { keys: [], lines: [1, 2].map((line) => ({ ...at(line)[0], certainty: 'guess' })) } };
+
+test.each([
+  ['one rule and observation', [seen('r', 'o'), seen('r', 'o', { stack: ['at f (raft.go:1)'] })], '01'],
+  ['two rules', [seen('r', 'o'), seen('s', 'o')], '0 1'],
+  ['two observations', [seen('r', 'o'), seen('r', 'p')], '0 1'],
+  ['no observations', [seen('r'), seen('r', undefined, { cause: 'deadlock' }), seen('r')], '02 1'],
+  ['only their guesses in common', [seen('r', 'o', GUESSES), seen('s', 'p', GUESSES)], '0 1'],
+  ['one proved place', [placed(1), seen('r', 'o'), placed(1)], '012'],
+  ['two proved places', [placed(1), seen('r', 'o'), placed(2), placed(1)], '03 1 2'],
+])('failures with %s', (_, failures, groups) => {
+  const runs = failures.map((facts, number) => failed(`1/${number}`, [], facts));
+  const numbers = testsOf(part('1', runs)).map((ids) => ids.join('').replaceAll('1/', ''));
+  expect(numbers.join(' ')).toBe(groups);
 });
 
-test('failures without a proof are listed together if they look alike, and join no proved cause', () => {
-  const runs = [
-    failed('2A/a', ['x']),
-    failed('2A/b', ['y']),
-    failed('2A/c', []),
-    failed('2A/d', [], { property: 'p' }),
-    failed('2A/e', []),
-  ];
-  expect(testsOf(part('2A', runs))).toEqual([['2A/a'], ['2A/b'], ['2A/c', '2A/e'], ['2A/d']]);
+test.each([
+  ['repeats an error is left out', placed(1), 1],
+  ['has another place stays', placed(2), 2],
+  ['is about another rule stays', seen('s', 'o'), 2],
+])('a warning that %s', (_, facts, count) => {
+  const findings = [{ ...failure(facts), reason: 'advice', key: 'k' }];
+  expect(testsOf(part('1', [failed('1/a', [], placed(1)), run({ id: '1/b', findings })]))).toHaveLength(count);
+});
+
+test('the warning for a waived rule names that rule', () => {
+  const findings = [{ ...failure({ rule: 'raft.one-vote-per-term' }), reason: 'waived', key: 'k' }];
+  const text = reportText(documentOf([part('1', [run({ findings })])]), new Chalk({ level: 0 }));
+  expect(text).toContain('a warning (raft.one-vote-per-term)');
 });
 
 test('the line at which a goroutine was held does not tell failures apart, but that of a crash does', () => {
@@ -57,92 +74,10 @@ test('the line at which a goroutine was held does not tell failures apart, but t
   expect(testsOf(part('2A', runsOf('crash')))).toEqual([['2A/1'], ['2A/2']]);
 });
 
-describe('failures without a proof that have the same guesses', () => {
-  const guessing = (property, numbers, more = {}) => ({
-    property,
-    message: property,
-    rootCause: { keys: [], lines: numbers.flatMap(at), ...more },
-  });
-  const testsWith = (...facts) =>
-    testsOf(
-      part(
-        '1',
-        facts.map((each, place) => failed(`1/${place}`, [], each)),
-      ),
-    );
-
-  test('are one error, whatever their properties', () => {
-    expect(testsWith(guessing('p', [1, 2]), guessing('q', [1, 3]), guessing('r', [2, 1]))).toEqual([
-      ['1/0', '1/2'],
-      ['1/1'],
-    ]);
-  });
-
-  test('may have different reasons, unless they also look alike or share a proof', () => {
-    const wordsWith = (one, other) => {
-      const [cause] = causesOf(documentOf([part('1', [failed('1/a', [], one), failed('1/b', [], other)])]));
-      return [reachOf(cause), new Map(causeRows(cause)).get('fails').split(';')[0]];
-    };
-    expect(wordsWith(guessing('p', [1, 2]), guessing('q', [1, 2]))).toEqual([
-      'fails 2 tests, perhaps for different reasons',
-      '1/a and 1 more test, perhaps for different reasons',
-    ]);
-    const plain = ['fails 2 tests', '1/a and 1 more test'];
-    expect(wordsWith(guessing('p', [1, 2]), guessing('p', [1, 2]))).toEqual(plain);
-    expect(wordsWith(guessing('p', [1, 2], { keys: ['x'] }), guessing('q', [1, 2], { keys: ['x'] }))).toEqual(plain);
-  });
-
-  test('stay apart if that is a single line, or the place of a stall', () => {
-    expect(testsWith(guessing('p', [1]), guessing('q', [1]))).toHaveLength(2);
-    expect(testsWith(guessing('p', [1, 2], { stall: [] }), guessing('q', [1, 2], { stall: [] }))).toHaveLength(2);
-  });
-
-  test('have the heading of the earlier one in a run, and no warning repeats them', () => {
-    const both = { ...failed('1/a', [], guessing('early', [1, 2])), courseFailure: failure(guessing('late', [1, 2])) };
-    const findings = [{ ...failure(guessing('early', [1, 2])), reason: 'advice', key: 'k' }];
-    const causes = causesOf(documentOf([part('1', [both, run({ id: '1/b', findings })])]));
-    expect(causes.map(({ failure: { message } }) => message)).toEqual(['early']);
-  });
-
-  test('hide no warning about another property', () => {
-    const findings = [{ ...failure(guessing('q', [1, 2])), reason: 'advice', key: 'k' }];
-    const runs = [failed('1/a', [], guessing('p', [1, 2])), run({ id: '1/b', findings })];
-    expect(testsOf(part('1', runs))).toEqual([['1/a'], ['1/b']]);
-  });
-
-  test.each([
-    ['p', 'the same'],
-    ['q', 'perhaps the same'],
-  ])('with the properties p and %s are “%s” in an annotation', (property, words) => {
-    const runs = [failed('1/a', [], guessing('p', [1, 2])), failed('1/b', [], guessing(property, [1, 2]))];
-    expect(github.render(documentOf([part('1', runs)]), {})).toContain(`%0A${words}: 1/b\n`);
-  });
-});
-
 test('a further check gives no warning if its run goes on to fail for the same property', () => {
   const findings = ['p', 'q'].map((key) => ({ ...failure({ property: key }), reason: 'further check', key }));
   const causes = causesOf(documentOf([part('2', [{ ...failed('2/a', [], { property: 'p' }), findings }])]));
   expect(causes.map((cause) => `${cause.severity} ${cause.failure.property}`)).toEqual(['error p', 'warning q']);
-});
-
-test('a quoted line joins no failures', () => {
-  const told = (id, keys, mistake) => failed(id, keys, { rootCause: { keys, lines: at(99), mistake } });
-  expect(testsOf(part('2A', [told('2A/a', ['x'], 'votes twice'), told('2A/b', [])]))).toEqual([['2A/a'], ['2A/b']]);
-});
-
-const FIRST_STATEMENT = { stmt: { func: { file: 'raft.go' }, line: 1 } };
-
-test('a broken rule without a place does not join the same rule at a place, which may be another mistake', () => {
-  const files = new SourceFiles(folderWith({ 'raft.go': 'vote()\n' }));
-  const wrongStep = { role: 'mistake', rule: 'one-vote' };
-  const explanation = { keyEvents: [wrongStep], run: { record: {} } };
-  const runs = [undefined, FIRST_STATEMENT, undefined].map((stepPlace, place) =>
-    failed(
-      `2A/${place}`,
-      rootCauseOf({ kind: 'safety', stack: '' }, files, { stepPlace, wrongStep, explanation, stall: [] }).keys,
-    ),
-  );
-  expect(testsOf(part('2A', runs))).toEqual([['2A/0', '2A/2'], ['2A/1']]);
 });
 
 test('only a run whose statements were searched counts as examined', () => {
@@ -156,22 +91,6 @@ test('only a run whose statements were searched counts as examined', () => {
   ]);
 });
 
-test('a crash stays apart from another error with the same wrong step', () => {
-  const files = new SourceFiles(folderWith({ 'raft.go': 'truncate()\nsend()\n' }));
-  const keyEvents = [{ role: 'mistake', rule: 'truncate-on-conflict', text: 'removes index 5' }];
-  const full = {
-    stepPlace: FIRST_STATEMENT,
-    wrongStep: keyEvents[0],
-    stall: [],
-    explanation: { keyEvents, run: { record: {} } },
-  };
-  const crash = { kind: 'crash', thrown: 'panic', stack: `at send (${files.pathOf('raft.go')}:2)` };
-  const runs = [{ kind: 'safety', stack: '' }, crash, crash].map((each, place) =>
-    failed(`2A/${place}`, rootCauseOf(each, files, place < 2 ? full : undefined).keys),
-  );
-  expect(testsOf(part('2A', runs))).toEqual([['2A/0'], ['2A/1', '2A/2']]);
-});
-
 test('a wrong step replaces neither the heading nor the facts', () => {
   const rootCause = { keys: [], lines: [], mistake: 'server 1 votes twice', rule: 'vote once' };
   const facts = { message: 'two leaders were elected', expected: 'one leader', actual: 'servers 0 and 2', rootCause };
@@ -179,11 +98,6 @@ test('a wrong step replaces neither the heading nor the facts', () => {
   expect(text).toMatch(
     /^error: two leaders were elected\n +step +server 1 votes twice\n +expected +one leader\n +actual/m,
   );
-});
-
-test('hangs that only look alike may have different reasons', () => {
-  const runs = ['4B/a', '4B/b'].map((id) => failed(id, [], { kind: 'liveness', message: 'a clerk waits' }));
-  expect(causesOf(documentOf([part('4B', runs)]))).toMatchObject([{ isJoinedByGuess: true }]);
 });
 
 test.each([
@@ -242,16 +156,6 @@ test('a passing part with many warnings fits a screen, and says what it leaves o
   const text = reportText(documentOf([part('2A', [run({ findings })])]), new Chalk({ level: 0 }), { terminal });
   expect(text.split('\n').length).toBeLessThanOrEqual(24);
   expect(text).toContain('and 26 more warnings');
-});
-
-test('only an error that nobody has examined is said to resemble another one', () => {
-  const examined = (id, keys) => failed(id, keys, { rootCause: { keys, lines: [], isExamined: true } });
-  const resembles = (other) =>
-    reportText(documentOf([part('2A', [examined('2A/a', ['x']), other])]), new Chalk({ level: 0 })).includes(
-      'perhaps the same bug as the error shown in full',
-    );
-  const others = [failed('2A/b', []), examined('2A/b', ['y']), failed('2A/b', [], { property: 'p' })];
-  expect(others.map(resembles)).toEqual([true, false, false]);
 });
 
 test('general advice gives way to a hint about the run, and a long value is cut with a mark', () => {

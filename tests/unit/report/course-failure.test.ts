@@ -92,7 +92,7 @@ test('a report of an earlier release, which has no excerpts, still quotes its pr
 
 test('warnings with the same words and the same stacks are one', () => {
   const findings = [1, 1, 2].map((line, number) => ({
-    ...failure({ stack: [`goroutine ${number} writes it`, `at f (raft.go:${line})`] }),
+    ...failure({ property: 'no data race', stack: [`goroutine ${number} writes it`, `at f (raft.go:${line})`] }),
     reason: 'data race' as const,
     key: `race ${number}`,
   }));
