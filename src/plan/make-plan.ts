@@ -17,7 +17,7 @@ import { otherHandoutNotes } from './other-handouts.ts';
 import type { Plan, PlannedTest } from './plan.ts';
 import { pointToGoTest, unknownPackageNotes } from './point-to-go-test.ts';
 import { requiredParts } from './required-parts.ts';
-import { runsFor, runsOfOriginals, runsOfStandIns } from './runs-for.ts';
+import { runsFor, runsOfOriginals, runsOfStandIns, withOriginals } from './runs-for.ts';
 import { expandScenarioFiles, submittedNote } from './scenarios/names.ts';
 import { originsFor } from './scenarios/origins.ts';
 import { settingsFor } from './settings.ts';
@@ -120,7 +120,7 @@ function forTest({ tests, names, options }: Choice, setting: Setting): Selection
   const skipped = new Set(skipsStubs ? stubs.plannedRuns : []);
   const begun = runs.filter((each) => !skipped.has(each));
   return {
-    tests: plannedTests([...begun, ...runsOfOriginals(begun, setting)], setting),
+    tests: plannedTests(withOriginals(begun, runsOfOriginals(begun, setting), setting.workspace, names), setting),
     standIns: plannedTests(runsOfStandIns(begun, setting), setting),
     notBegun: skipsStubs ? stubs : ALL_BEGUN,
   };
@@ -140,7 +140,7 @@ function forCi({ tests, names, options }: Choice, setting: Setting): Selection {
       : gate.counts(id) || (scenario !== undefined && scenario.points === undefined);
   const planned = (all: PlannedRun[]) => plannedTests(all, setting, isRequired);
   return {
-    tests: planned([...runs, ...runsOfOriginals(required, setting)]),
+    tests: planned(withOriginals(runs, runsOfOriginals(required, setting), setting.workspace, names)),
     standIns: planned(runsOfStandIns(required, setting)),
     notes,
   };
@@ -161,7 +161,11 @@ function forPage({ tests, names }: Choice, setting: Setting): Selection {
   const isNamed = ({ id }: LabTest) => names.length > 0 && parts.has(partOf(id));
   const runs = [...named, ...runsFor(all, setting).filter(({ test }) => !taken.has(test) && !isNamed(test))];
   return {
-    tests: plannedTests([...runs, ...runsOfOriginals(runs, setting)], setting, isNamed),
+    tests: plannedTests(
+      withOriginals(runs, runsOfOriginals(runs, setting), setting.workspace, names),
+      setting,
+      isNamed,
+    ),
     standIns: plannedTests(runsOfStandIns(runs, setting), setting, isNamed),
   };
 }

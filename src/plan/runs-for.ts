@@ -1,4 +1,5 @@
 import { groupBy } from '../base/group-by.ts';
+import { namesOneTest, testsCalled } from '../config/names.ts';
 import { withCompanions } from '../execution/go-test/companions.ts';
 import { withHoldRuns } from '../execution/holds/hold-runs.ts';
 import type { PlanRequest } from '../execution/plan.ts';
@@ -9,9 +10,10 @@ import type { Course } from '../labs/courses/course.ts';
 import { testsOf } from '../labs/courses/course.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 import { isSearch, partOf } from '../testkit/lab-test/lab-test.ts';
-import type { PlannedRun } from '../verdict/planned-run.ts';
+import { isVaried, type PlannedRun } from '../verdict/planned-run.ts';
 import type { Plan } from './plan.ts';
 import { showsOneRun } from './settings.ts';
+import type { Workspace } from './workspace.ts';
 
 type Setting = Pick<Plan, 'workspace' | 'settings'>;
 
@@ -43,6 +45,31 @@ export function runsOfOriginals(
   const originals = originalsFor(new Set(chosen.map(({ test }) => test)), config.course, buildsPlugins);
   const runs = withCompanions(originals.flatMap((test) => graded.map((seed) => ({ test, seed }))));
   return setting.settings.searches ? withHoldRuns(runs, () => 1) : runs;
+}
+
+/**
+ * Adds the handout's tests to ours. A long test then runs twice, so our version does without the race detector, which would
+ * double its cost and changes no verdict. A test that was named by its id keeps the detector.
+ */
+export function withOriginals(
+  ours: readonly PlannedRun[],
+  originals: readonly PlannedRun[],
+  { config: { course } }: Workspace,
+  names: readonly string[],
+): PlannedRun[] {
+  const named = testsCalled(
+    course,
+    names.filter((name) => name.includes('/') && namesOneTest(course, name)),
+  );
+  const unwatched = new Set(
+    originals.flatMap(
+      ({ test }) => test.ports?.filter((port) => port.isLong && !port.isExtra && !named.includes(port)) ?? [],
+    ),
+  );
+  return [
+    ...ours.map((run) => (unwatched.has(run.test) && !isVaried(run) ? { ...run, seeksRaces: false } : run)),
+    ...originals,
+  ];
 }
 
 /** The further runs of the handout's tests that are needed if these ports do not build. */
