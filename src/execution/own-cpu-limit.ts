@@ -15,6 +15,7 @@ export function ownCpuLimit(cpuS: number): () => void {
   return () => {
     if (++events % CHECK_EVERY !== 0) return;
     const { user, system } = process.cpuUsage(start);
-    if (user + system > 1e6 * cpuS) throw new NodesDied(Promise.resolve({ kind: 'out-of-cpu-time', cpuS }));
+    if (user + system > 1e6 * cpuS)
+      throw new NodesDied(Promise.resolve({ kind: 'out-of-cpu-time', cpuS, isOfSimulator: true }));
   };
 }

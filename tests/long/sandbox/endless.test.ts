@@ -76,7 +76,7 @@ it('steps that are slow, each below the limit, are ended, in a sandbox or not', 
   const slow = { cpuS: 2, make: 'setInterval(() => { for (let i = 0; i < 1e8; i++); }, 1);' };
   expect(await verdictsOf({ slow }, { hosts: ['process', 'vm'] })).toMatchInlineSnapshot(`
     {
-      "slow": "timeout: runs end: the servers used more than 2 s of CPU time",
+      "slow": "timeout: runs end: the run used more than 2 s of CPU time",
     }
   `);
 });

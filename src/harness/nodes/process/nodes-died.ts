@@ -9,7 +9,8 @@ export type Death =
   /** The process did not answer, and was ended. */
   | { kind: 'stuck'; stepCpuMs: number }
   | { kind: 'out-of-memory' }
-  | { kind: 'out-of-cpu-time'; cpuS: number }
+  /** `isOfSimulator`: the nodes are within their limit, but the simulator has reached its own. */
+  | { kind: 'out-of-cpu-time'; cpuS: number; isOfSimulator?: true }
   | { kind: 'ended'; cause: (typeof END_CAUSES)[number]; description: string };
 
 /** The process with the nodes has died, by the submission's doing. */
