@@ -14,7 +14,7 @@ import type { ClassEntry } from '../record/journal-record.ts';
 import { ownerTest } from './clone-names.ts';
 import { findOwners, hasPath, type Owner } from './find-owners.ts';
 import { findSubmissions } from './find-submissions.ts';
-import type { FoundSubmission } from './found-submission.ts';
+import { type FoundSubmission, isArchiveOf } from './found-submission.ts';
 import { openPossibleDownloads } from './possible-downloads.ts';
 import { withTime } from './submission-time.ts';
 import { type TakenFiles, type TakeOptions, takeFiles } from './take-files.ts';
@@ -97,6 +97,8 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
     const places = [...staffPaths, ...owners.flatMap(({ path }) => path ?? [])];
     for (const { owner, source } of handIns) {
       if (owner.path && source && source.platform === undefined) source.clone = cloneAround(owner.path, places);
+      if (source && owner.attempts?.some(({ repository }) => isArchiveOf(source, repository)))
+        source.isFromGitHub = true;
     }
     const taken = await takeAll(
       handIns.flatMap(({ source }) => source ?? []),

@@ -3,7 +3,7 @@ import { basename, join, posix } from 'node:path';
 import { type Commit, SAME_CODE_MAX } from '../record/journal-record.ts';
 import type { ArchiveLabel } from './archive/archive-entry.ts';
 import { CodePaths } from './git/code-paths.ts';
-import { GitStore, hashOf } from './git/git-store.ts';
+import { ForeignRepository, GitStore, hashOf } from './git/git-store.ts';
 
 const HASH = /^([\da-f]{40}|[\da-f]{64})$/;
 const MODE = { tree: '40000', submodule: '160000' } as const;
@@ -74,8 +74,8 @@ function checkedOut(top: string, files: Files, onAbsent: Opened['onAbsentReposit
     if (isChanged) return { hash, timeMs, isChanged };
     const sameCode = withSameCode(store, head, code);
     return { hash, timeMs, ...(sameCode.length > 0 && { sameCode }) };
-  } catch {
-    return { hash: '' };
+  } catch (error) {
+    return { hash: '', ...(error instanceof ForeignRepository && { isForeign: true }) };
   }
 }
 

@@ -20,6 +20,8 @@ export interface FoundSubmission extends Person, Pick<PlatformName, 'order' | 'i
   isFromPossibleDownload?: boolean;
   /** The student's clone, if a roster's path leads into it. */
   clone?: string | undefined;
+  /** True if GitHub has made the archive (`isArchiveOf`). */
+  isFromGitHub?: boolean;
   /** The highest `order` in Gradescope's export, and the times of the student's submissions that are not active. */
   gradescope?: { exportOrder: number; otherTimes: readonly string[] };
 }
@@ -81,6 +83,12 @@ export function asSubmission(all: readonly Place[]): FoundSubmission {
 export function classroom50AssignmentOf({ shown, platform }: FoundSubmission): string | undefined {
   const download = basename(dirname(resolve(shown))).replace(/\.zip$/i, '');
   return platform === undefined ? DOWNLOAD_OF_CLASSROOM_50.exec(download)?.[1] : undefined;
+}
+
+/** True if a submission has the place of a repository's archive in the download of Classroom 50. */
+export function isArchiveOf(found: FoundSubmission, repository: string | undefined): boolean {
+  const assignment = classroom50AssignmentOf(found);
+  return assignment !== undefined && `${assignment}${found.id}`.toLowerCase() === repository?.toLowerCase();
 }
 
 /** True if a platform seems to have named the contents of a folder. `lab_2_2026_final.zip` only has the form of Canvas. */

@@ -9,7 +9,7 @@ import { SIGNS } from '../../submission/find-submission.ts';
 import type { Sign } from '../../submission/submission.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
-import { classroom50AssignmentOf, type FoundSubmission, type Upload } from './found-submission.ts';
+import type { FoundSubmission, Upload } from './found-submission.ts';
 import { readInSandbox } from './read-in-sandbox.ts';
 import { changedFiles, gradedFiles, type HandoutLayout, testFilesIn } from './student-files.ts';
 import { inOrder, storeFiles, unreadable } from './submission-files.ts';
@@ -50,7 +50,7 @@ export async function takeFiles(
   { codeFolder, entries, sandbox, layout, before = [] }: TakeOptions,
   scratch: string,
 ): Promise<TakenFiles> {
-  const { uploads, problem, platform, clone, isFromPossibleDownload } = found;
+  const { uploads, problem, platform, clone, isFromGitHub, isFromPossibleDownload } = found;
   if (problem !== undefined) return { question: problem };
   const joined = join(scratch, 'uploads');
   let path = joined;
@@ -63,7 +63,7 @@ export async function takeFiles(
       path,
       layout,
       clone,
-      isFromGitHub: classroom50AssignmentOf(found) !== undefined,
+      isFromGitHub,
       signs: [...SIGNS, ...configured],
       hasCanvasNumbers: platform === 'Canvas' && place === joined,
     };

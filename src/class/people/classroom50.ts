@@ -26,18 +26,18 @@ export const DOWNLOAD_OF_CLASSROOM_50 = /^(.+-.+-)submissions( ?\(\d+\)|-\d+)?$/
  */
 export function studentsOfClassroom50(table: Table, rows: readonly Listed[]): Listed[] {
   const cell = ({ row }: Listed, name: string): string => cellIn(table, row, name);
-  const repositoryIn = (row: Row): string | undefined => firstMatch(table, row, LINK_COLUMNS, REPOSITORY_IN_LINK);
-  const repositoryOf = ({ rows: own = [] }: Listed): string | undefined => own.map(repositoryIn).find(Boolean);
+  const repositoryOf = ({ rows: own = [] }: Listed): string | undefined =>
+    own.map((row) => repositoryIn(table, row)).find(Boolean);
   const timeOf = (each: Listed): number => Date.parse(cell(each, 'datetime')) || 0;
   const attempts = rows.filter((each) => /^(student)?$/i.test(cell(each, 'role'))).flatMap(membersIn);
   const students = groupsOf(attempts, ({ id }) => id).map((own) => {
     const newestFirst = own.toSorted((a, b) => timeOf(b) - timeOf(a));
     const all = newestFirst.map(({ row }) => row);
     // A student who has changed groups also has rows of the earlier repository.
-    const latest = all.map(repositoryIn).find(Boolean);
+    const latest = all.map((row) => repositoryIn(table, row)).find(Boolean);
     return {
       ...known(newestFirst[0], 'newest row'),
-      rows: all.filter((row) => (repositoryIn(row) ?? latest) === latest),
+      rows: all.filter((row) => (repositoryIn(table, row) ?? latest) === latest),
     };
   });
   const workOf = (each: Listed): Row | string =>
@@ -65,6 +65,11 @@ export function commitIn(table: Table, row: Row): string | undefined {
     firstMatch(table, row, ['commit'], /^([\da-f]{7,64})$/i) ??
     firstMatch(table, row, ['submission_tag', 'release'], COMMIT_IN_TAG);
   return hash?.toLowerCase();
+}
+
+/** The name of the repository to which a row links. */
+export function repositoryIn(table: Table, row: Row): string | undefined {
+  return firstMatch(table, row, LINK_COLUMNS, REPOSITORY_IN_LINK);
 }
 
 function firstMatch(table: Table, row: Row, columns: readonly string[], pattern: RegExp): string | undefined {

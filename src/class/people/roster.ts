@@ -3,7 +3,7 @@ import type { ClassEntry, StatedTime } from '../record/journal-record.ts';
 import type { TimeContext } from '../tables/read-time.ts';
 import { spanOf, statedTime } from '../tables/stated-time.ts';
 import { type Row, Table } from '../tables/table.ts';
-import { commitIn } from './classroom50.ts';
+import { commitIn, repositoryIn } from './classroom50.ts';
 import type { Person } from './keys.ts';
 import { PERSON_COLUMNS, peopleIn, requireEachOnce, rowsFor, type TermRows, valueIn } from './people-in-table.ts';
 import { platformDeadlines } from './platform-deadlines.ts';
@@ -13,6 +13,7 @@ export interface Attempt {
   time: StatedTime;
   /** It may be abbreviated; undefined if the table does not name the commit. */
   hash: string | undefined;
+  repository?: string | undefined;
 }
 
 /** A student of a roster. `student` has all other columns that are not empty. */
@@ -72,7 +73,9 @@ function attemptsIn(table: Table, rows: readonly Row[]): Attempt[] | undefined {
   if (table.kind !== 'table of Classroom 50' && table.kind !== 'table of GitHub Classroom') return undefined;
   return rows.flatMap((row) => {
     const text = valueIn(table, row, 'submitted_at');
-    return text === '' ? [] : [{ time: statedTime(text), hash: commitIn(table, row) }];
+    return text === ''
+      ? []
+      : [{ time: statedTime(text), hash: commitIn(table, row), repository: repositoryIn(table, row) }];
   });
 }
 

@@ -123,6 +123,7 @@ describe.skipIf(!HAS_SANDBOX)('a class on Classroom 50', () => {
     'ds-lab-submissions.zip': zips,
     ...below('ds-lab-submissions', zips),
     ...below('uploads', zips),
+    ...below('late-lab-submissions', { 'ann.zip': zips['ann.zip'], 'bo.zip': zips['bo.zip'] }),
     'scores.csv': [
       'username,datetime,submission_tag,submitted_by,review_url',
       ...repositories.flatMap(({ members, attempts, url }) =>
@@ -152,5 +153,10 @@ describe.skipIf(!HAS_SANDBOX)('a class on Classroom 50', () => {
   test('has no time for an archive that a student may have made', async () => {
     const scores = await scoresOf(new Desk(files), 'uploads --roster scores.csv');
     expect(Object.values(scores)).toEqual(Array(6).fill('incomplete'));
+  });
+
+  test('has no time for an archive in a folder that only looks like the download', async () => {
+    const scores = await scoresOf(new Desk(files), 'late-lab-submissions --roster scores.csv');
+    expect(scores).toMatchObject({ ann: 'incomplete', bo: 'incomplete' });
   });
 });

@@ -26,6 +26,10 @@ export function hashOf(type: ObjectType, content: Buffer, digits: number): strin
     .digest('hex');
 }
 
+export class ForeignRepository extends Error {
+  override name = 'ForeignRepository';
+}
+
 /**
  * The references and objects of a clone.
  * Git itself is never started, because a repository's config can make it run any program.
@@ -47,7 +51,12 @@ export class GitStore {
   constructor(git: string, onAbsent?: (repository: string) => void) {
     this.#onAbsent = onAbsent;
     this.#folders = this.include(git);
-    if (!this.#isOwn(git)) throw new Error(`${git} leads to the repository of another folder`);
+    if (!this.#isOwn(git)) {
+      const isDamaged = this.#folders.every((folder) => folder === git);
+      throw isDamaged
+        ? new Error(`${git} is no folder`)
+        : new ForeignRepository(`${git} leads to a repository that does not lead back`);
+    }
   }
 
   /**

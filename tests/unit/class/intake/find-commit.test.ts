@@ -22,6 +22,16 @@ function made(clone: string, words: readonly string[]): { path: string } {
   return { path: join(clone, '../other') };
 }
 
+function moved(clone: string): { path: string } {
+  const path = join(clone, '../moved');
+  renameSync(made(clone, ['worktree', 'add', '../other']).path, path);
+  return { path };
+}
+
+function separate(clone: string): { path: string } {
+  return made(clone, ['clone', '--separate-git-dir', '../store', '.', '../other']);
+}
+
 function packed(clone: string): { path: string } {
   execFileSync('tar', ['-cf', 'a.tar', 'clone'], { cwd: join(clone, '..') });
   return { path: join(clone, '../a.tar') };
@@ -81,6 +91,22 @@ test.each<[string, (clone: string) => unknown, string]>([
   ['compiled output that nothing imports', (clone) => void writeFiles(clone, { 'raft.js': '1' }), 'second dated'],
   ['new settings', (clone) => void writeFiles(clone, { 'tsconfig.json': '{}' }), 'second dated changed'],
   ['a worktree', (clone) => made(clone, ['worktree', 'add', '-b', 'due', '../other', 'HEAD~']), 'first dated'],
+  ['a moved worktree', moved, 'unreadable foreign'],
+  [
+    'a moved worktree that is repaired',
+    (clone) => [moved(clone), git(join(clone, '../moved'), ['worktree', 'repair'])][0],
+    'second dated',
+  ],
+  ['a separate repository', separate, 'unreadable foreign'],
+  [
+    'a separate repository with core.worktree',
+    (clone) => {
+      const { path } = separate(clone);
+      git(path, ['config', 'core.worktree', path]);
+      return { path };
+    },
+    'second dated',
+  ],
   ['a shared clone', (clone) => made(clone, ['clone', '--shared', '.', '../other']), 'second dated'],
   ['a shallow clone', (clone) => made(clone, ['clone', '--depth=1', `file://${clone}`, '../other']), 'second dated'],
   ['no .git', (clone) => rmSync(join(clone, '.git'), { recursive: true }), 'none'],
@@ -101,7 +127,7 @@ test.each<[string, (clone: string) => unknown, string]>([
   [
     'a .git that points to another clone',
     (clone) => ({ path: copyOf(clone, { '.git': `gitdir: ${clone}/.git` }) }),
-    'unreadable',
+    'unreadable foreign',
   ],
   [
     'a .git that points to another worktree',
@@ -109,12 +135,12 @@ test.each<[string, (clone: string) => unknown, string]>([
       const { path } = made(clone, ['worktree', 'add', '../other']);
       return { path: copyOf(clone, { '.git': readFileSync(join(path, '.git'), 'utf8') }) };
     },
-    'unreadable',
+    'unreadable foreign',
   ],
   [
     'a .git that takes its branches from another clone',
     (clone) => ({ path: copyOf(clone, { '.git/HEAD': 'ref: refs/heads/main', '.git/commondir': `${clone}/.git` }) }),
-    'unreadable',
+    'unreadable foreign',
   ],
   [
     'a submodule of the staff’s repository',
@@ -151,6 +177,7 @@ test.each<[string, (clone: string) => unknown, string]>([
       : {
           hash: { first, second }[which] ?? '',
           ...(facts.includes('dated') && { timeMs: Date.parse(which === 'first' ? FIRST : SECOND) }),
+          ...(facts.includes('foreign') && { isForeign: true }),
           ...(facts.includes('changed') && { isChanged: true }),
         },
   );
