@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import * as z from 'zod';
 import { LabsError, orError } from '../../base/errors.ts';
@@ -13,13 +13,30 @@ import { CONFIG_NAME } from '../../config/config-name.ts';
 import { parseJson } from '../../config/parse-json.ts';
 import { topOfCode } from '../../plan/scenarios/origins.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
+import { findPrograms } from '../../submission/glomers/find-programs.ts';
 import { orNothing } from '../../submission/or-nothing.ts';
 import { foldersAbove } from '../../submission/typescript/folders-above.ts';
 
-const places = z.object({ submission: z.string(), entries: z.record(z.string(), z.string()) }).partial();
+const ofStudents = z.object({ studentFiles: z.array(z.string()) }).partial();
+const places = ofStudents
+  .extend({
+    submission: z.string(),
+    entries: z.record(z.string(), z.string()),
+    handout: z.string(),
+    solution: z.string(),
+    assignments: z.record(z.string(), ofStudents),
+  })
+  .partial();
+
+interface StaffOptions {
+  config?: string | undefined;
+  roster?: string[] | undefined;
+  handout?: string | undefined;
+  solution?: string | undefined;
+}
 
 /** The options of a command that gives marks, with a config that no student has written. */
-export function withStaffConfig<Options extends { config?: string | undefined; roster?: string[] | undefined }>(
+export function withStaffConfig<Options extends StaffOptions>(
   options: Options,
   runs: readonly string[],
   paths: readonly string[] = [],
@@ -27,7 +44,12 @@ export function withStaffConfig<Options extends { config?: string | undefined; r
   if (options.config !== undefined) return options;
   // A later step reports a roster that cannot be read.
   const listed = options.roster?.flatMap((file) => orNothing(() => pathsInRoster(file)) ?? []) ?? [];
-  const config = staffConfig([...paths, ...listed], runs);
+  const config = staffConfig(
+    [...paths, ...listed],
+    runs,
+    process.cwd(),
+    [options.handout ?? [], options.solution ?? []].flat(),
+  );
   return config === undefined ? options : { ...options, config, isConfigFound: true };
 }
 
@@ -36,12 +58,14 @@ export function withStaffConfig<Options extends { config?: string | undefined; r
  *
  * @param submissions the places of the students' files.
  * @param runs the run folders, which have copies of these files.
+ * @param ofStaff the places of the staff's code.
  * @throws LabsError if a student may have written it.
  */
 export function staffConfig(
   submissions: readonly string[],
   runs: readonly string[],
   cwd: string = process.cwd(),
+  ofStaff: readonly string[] = [],
 ): string | undefined {
   const tops = submissions.map((place) => realPath(topOfCode(place)));
   const isCopy = (folder: string) =>
@@ -52,18 +76,47 @@ export function staffConfig(
   if (nearest === undefined && all[0] !== undefined) throw refusal(all[0], 'lies among the submitted files');
   if (nearest === undefined) return undefined;
   // The staff's solution and a student who is not graded this time look alike.
-  if (nearest !== realPath(packagePath()) && isWorkspace(nearest))
+  if (
+    nearest !== realPath(packagePath()) &&
+    isWorkspace(nearest, [...tops, ...ofStaff.map((place) => realPath(place))])
+  )
     throw refusal(nearest, 'lies beside code, and may be a student’s');
   return nearest === all[0] ? undefined : join(nearest, CONFIG_NAME);
 }
 
-/** True if a config's folder has the code of a lab, or the config says where that is. */
-function isWorkspace(folder: string): boolean {
+/**
+ * True if a config's folder has the code of a lab, or the config says where that is.
+ *
+ * @param named the places that the command names. Code in them says nothing about the folder around them.
+ */
+function isWorkspace(folder: string, named: readonly string[]): boolean {
   // A later step reports a config that cannot be read.
   const config = orError(() => parseJson(readJsonText('config', join(folder, CONFIG_NAME))));
-  const { submission = '.', entries = {} } = places.safeParse(config).data ?? {};
+  const { submission = '.', entries = {}, handout, solution, ...rest } = places.safeParse(config).data ?? {};
   const files = [...SIGNS.map(([file]) => file).filter((file) => file !== CONFIG_NAME), ...Object.values(entries)];
-  return ['.', submission].some((code) => files.some((file) => existsSync(resolve(folder, code, file))));
+  const globs = [rest, ...Object.values(rest.assignments ?? {})].flatMap(({ studentFiles = [] }) => studentFiles);
+  const all = [...named, ...[handout ?? [], solution ?? []].flat().map((place) => resolve(folder, place))];
+  const others = all.filter((place) => isOutside(place, folder));
+  return [...new Set([folder, resolve(folder, submission)])].some(
+    (code) =>
+      files.some((file) => existsSync(resolve(code, file))) ||
+      looseCodeIn(code, globs).some((path) => others.every((other) => isOutside(other, path))),
+  );
+}
+
+/** The places of code without fixed names: programs for Maelstrom, and a handout's files. A class lies deeper. */
+function looseCodeIn(folder: string, globs: readonly string[]): string[] {
+  const namesIn = (place: string) => orNothing(() => readdirSync(place)) ?? [];
+  const packages = [folder, ...namesIn(folder).map((name) => join(folder, name))].filter((place) => {
+    const names = namesIn(place);
+    return !names.includes('go.mod') && names.some((name) => /(?<!_test)\.go$/.test(name));
+  });
+  const ofGlobs = globs.flatMap((glob) => /^([\w.-]+(\/|$))+/.exec(glob)?.[0] ?? []).map((path) => join(folder, path));
+  return [
+    ...packages,
+    ...ofGlobs.filter((path) => existsSync(path)),
+    ...findPrograms(folder, 1).map(({ file }) => file),
+  ];
 }
 
 function refusal(folder: string, reason: string): LabsError {

@@ -37,7 +37,6 @@ export function regradeCommand(): Command {
     );
   return addGradeOptions(command).action(async (run: string, options: RegradeOptions) => {
     const { runRegrade } = await import('./run-regrade.ts');
-    const { withStaffConfig } = await import('../grade/staff-config.ts');
-    process.exitCode = await runRegrade(run, withStaffConfig(options, [run]));
+    process.exitCode = await runRegrade(run, options);
   });
 }

@@ -5,15 +5,16 @@ import { concludePlan } from '../grade/conclude-plan.ts';
 import { inTerm } from '../grade/conclude-run.ts';
 import { runPlan } from '../grade/run-plan.ts';
 import { planRegrade } from './plan-regrade.ts';
-import { regradeConfig } from './regrade-config.ts';
+import { regradeConfig, withTrustedConfig } from './regrade-config.ts';
 import type { RegradeOptions } from './regrade-options.ts';
 
 /**
  * `labs regrade` runs the selected submissions again. All others keep their results, and the old run is unchanged. In a
  * term, the new run takes the old one's place once it is complete. Returns the exit code.
  */
-export async function runRegrade(path: string, options: RegradeOptions): Promise<number> {
+export async function runRegrade(path: string, given: RegradeOptions): Promise<number> {
   const old = RunFolder.open(path);
+  const options = withTrustedConfig(old, given);
   const id = options.assignment ?? old.spec.assignment;
   const { config, warnings } = regradeConfig(old, options);
   const assignment = id === undefined ? undefined : findAssignment(config, id);

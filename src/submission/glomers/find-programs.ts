@@ -25,8 +25,8 @@ export const GO_MAIN = /^func main\(\)/m;
 const PROTOCOL = /in_reply_to|maelstrom|\b(init|echo|generate|broadcast|add|send|txn)_ok\b/i;
 
 /** All programs in a folder and below it. Nothing of them runs, and no link is followed. */
-export function findPrograms(folder: string): Program[] {
-  const sources = readSources(folder);
+export function findPrograms(folder: string, depthMax: number = DEPTH_MAX): Program[] {
+  const sources = readSources(folder, depthMax);
   return [...goPrograms(sources), ...scripts(sources)].filter(({ texts }) => texts.some((text) => PROTOCOL.test(text)));
 }
 
@@ -40,7 +40,7 @@ export function readSource(path: string): string {
   }
 }
 
-function readSources(top: string): Map<string, string> {
+function readSources(top: string, depthMax: number): Map<string, string> {
   const sources = new Map<string, string>();
   const folders = [{ folder: top, depth: 0 }];
   let seen = 0;
@@ -54,7 +54,7 @@ function readSources(top: string): Map<string, string> {
       const { name } = entry;
       const path = join(folder, name);
       if (OTHERS_FOLDER.test(name) || NO_PROGRAM.test(name)) continue;
-      if (entry.isDirectory() && depth < DEPTH_MAX) folders.push({ folder: path, depth: depth + 1 });
+      if (entry.isDirectory() && depth < depthMax) folders.push({ folder: path, depth: depth + 1 });
       const isCompiled = name.endsWith('.js') && has(name.replace(/js$/, 'ts'));
       if (name.endsWith('.go') || (SCRIPT.test(name) && !isCompiled)) sources.set(path, readSource(path));
     }

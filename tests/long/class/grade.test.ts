@@ -215,6 +215,14 @@ describe.skipIf(!HAS_SANDBOX)('labs grade', () => {
       }
     `);
   });
+
+  it('grades an appeal by the stored policy beside a config that may be a student’s', async () => {
+    const cwd = folderWith({ 'grading.config.json': '{"version":1,"course":"2020","seed":9}', 'raft.ts': '' });
+    const regrade = (...words: string[]) => labs(['regrade', join(home, 'run'), '--out', 'appeal', ...words], { cwd });
+    expect((await regrade('--only', '2A')).stderr).toContain('may be a student’s');
+    expect((await regrade('--students', 'correct-1')).exitCode).toBe(0);
+    expect(JSON.parse(read(cwd, 'appeal', 'run.json')).spec).toEqual(JSON.parse(read(home, 'run', 'run.json')).spec);
+  });
 });
 
 describe.skipIf(!HAS_SANDBOX)('a class with names and secrets', () => {

@@ -7,6 +7,7 @@ const CONFIG = 'grading.config.json';
 const workspace = (folder) => ({ [`${folder}/${CONFIG}`]: '{}', [`${folder}/src/raft.ts`]: '' });
 const CLASS = { ...workspace('class/ann'), ...workspace('class/bob'), ...workspace('run/code/1'), 'run/run.json': '' };
 const BELOW_STAFF = { ...CLASS, [CONFIG]: '{}' };
+const ECHO = "process.stdin.on('data', () => console.log('echo_ok'));";
 
 function chosen(files, cwd, submissions) {
   const home = folderWith(files);
@@ -43,6 +44,25 @@ test.each([
     'cy',
     [],
     'untrusted-config',
+  ],
+  ['in a folder of programs for Maelstrom', { [CONFIG]: '{}', 'echo/main.js': ECHO }, '.', [], 'untrusted-config'],
+  ['beside a class of such programs', { [CONFIG]: '{}', 'class/ann/echo.js': ECHO }, '.', [], 'nearest'],
+  ['beside such a submission', { [CONFIG]: '{}', 'ann/echo.js': ECHO }, '.', ['ann'], 'nearest'],
+  ['beside such a solution', { [CONFIG]: '{"solution":"mine"}', 'mine/echo.js': ECHO }, '.', [], 'nearest'],
+  ['in a folder of a handout’s student files', { [CONFIG]: '{}', 'kv/store.go': '' }, '.', [], 'untrusted-config'],
+  [
+    'in one where these lie deeper',
+    { [CONFIG]: '{"studentFiles":["a/kv/*.go"]}', 'a/kv/store.go': '' },
+    '.',
+    [],
+    'untrusted-config',
+  ],
+  [
+    'beside the handout',
+    { [CONFIG]: '{"handout":"lab","studentFiles":["*.go"]}', 'lab/store.go': '' },
+    '.',
+    [],
+    'nearest',
   ],
   ['in the submission', BELOW_STAFF, 'class/ann', ['class/ann'], 'above'],
   ['in the submission’s src', BELOW_STAFF, 'class/ann/src', ['class/ann/src'], 'above'],
