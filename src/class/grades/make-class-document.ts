@@ -1,6 +1,5 @@
 import { known } from '../../base/assert.ts';
 import { groupsOf } from '../../base/group-by.ts';
-import { withProgress } from '../../base/with-progress.ts';
 import { tokenOf } from '../../execution/token.ts';
 import { isDecided, roundPoints, VERDICTS } from '../../verdict/points.ts';
 import { passesFurtherSeed } from '../../verdict/referee.ts';
@@ -9,6 +8,7 @@ import { type GradeSpec, plannedRunOfSpec, specDigest } from '../record/grade-sp
 import type { ClassEntry } from '../record/journal-record.ts';
 import { testRunsOf } from '../record/referee-units.ts';
 import { UnitKeys } from '../record/units.ts';
+import { withProgress } from '../with-progress.ts';
 import type { ClassDocument, ClassSummary, RunIdentity, SubmissionGrade } from './class-document.ts';
 import { editedTestsIn } from './second-looks.ts';
 import { gradeSubmission } from './submission-grade.ts';
