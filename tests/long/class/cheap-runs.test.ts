@@ -44,7 +44,8 @@ test.skipIf(!hasGo())('a loop in Go that spins with the lock reaches the deadlin
   const src = changedReference({ 'raft/election.go': ['\tvotes := 1\n', '\tvotes := 1\nfor votes < 2 {\n}\n'] });
   const { status, failure, events } = await graderOf(src, '2B', 'basic-agree')();
   expect([status, failure?.message]).toEqual(['timeout', expect.stringContaining('a busy loop never yields')]);
-  expect(events).toBeLessThan(10_000);
+  // Each of three servers keeps its turns for eight seconds, because correct code may compute for so long.
+  expect(events).toBeLessThan(30_000);
 });
 
 test.skipIf(!hasGo())('an applier in Go that polls without a pause passes', async () => {
