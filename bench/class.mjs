@@ -9,7 +9,7 @@ import { parseArgs } from 'node:util';
 import { LabsError } from '../dist/base/errors.js';
 import { EXIT } from '../dist/base/exit-code.js';
 import { packagePath } from '../dist/base/package-path.js';
-import { lostPointsOf } from '../dist/class/grades/lost-points.js';
+import { lossesOf } from '../dist/class/grades/lost-points.js';
 import { userPath } from './bugs/chosen-clone.mjs';
 import { sized } from './sized.mjs';
 import { LABS } from './time-command.mjs';
@@ -40,7 +40,13 @@ function configOf({ year, part, tests }) {
 
 function outcomeOf(grade) {
   const { earned, points, status } = grade;
-  const rules = [...new Set(lostPointsOf(grade).flatMap(({ loss }) => loss?.rule ?? []))].sort();
+  const rules = [
+    ...new Set(
+      lossesOf(grade).flatMap(({ kind, tests }) =>
+        (kind === 'undecided' ? [] : tests).flatMap(({ run }) => run?.failure?.rule ?? []),
+      ),
+    ),
+  ].sort();
   return { earned, of: points, rules, ...(status !== 'graded' && { status }) };
 }
 

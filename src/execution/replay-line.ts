@@ -21,7 +21,7 @@ export interface ReplayContext {
 
 /** The overrides of a line that is read elsewhere, beside a config of which nothing is known. */
 export function overridesForAnyConfig(isGo: boolean): ReplayContext['overrides'] {
-  return isGo ? ['suite', 'strict', 'race'] : ['suite', 'strict'];
+  return isGo ? ['suite', 'strict', 'race', 'waive'] : ['suite', 'strict', 'waive'];
 }
 
 /** The command that repeats a run: the same test and seed, under the same policy. */
@@ -37,7 +37,7 @@ export function replayLine(
 }
 
 /** The options with which a command runs the same code under a policy. */
-export function replayOptions({ checks, races }: Policy, context: ReplayContext): string[] {
+export function replayOptions({ checks, races, waived }: Policy, context: ReplayContext): string[] {
   const { submission, config, course, host, with: substitutes = [], go, overrides } = context;
   const option = (name: string, value: string | undefined) => (value === undefined ? [] : [name, shellWord(value)]);
   const flag = (key: 'strict' | 'race', isOn: boolean) =>
@@ -53,6 +53,7 @@ export function replayOptions({ checks, races }: Policy, context: ReplayContext)
     ...option('--suite', suite),
     ...flag('strict', checks === 'strict'),
     ...flag('race', races === 'failure'),
+    ...option('--waive', overrides.includes('waive') ? waived?.join(',') : undefined),
     ...option('--host', host),
     ...substitutes.flatMap((substitute) => option('--with', substitute)),
     ...option('--go', go),

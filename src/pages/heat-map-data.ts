@@ -33,4 +33,4 @@ export interface HeatMapRow {
 }
 
 /** The code of a cell, which carries the meaning without colour. */
-export type CellCode = '·' | '~' | 'F' | 'T' | 'L' | 'C' | 'M' | 'B' | '?' | '-';
+export type CellCode = '·' | 'o' | 'A' | '~' | 'F' | 'T' | 'L' | 'C' | 'M' | 'B' | '?' | '-';

@@ -4,10 +4,11 @@ import { shownPath } from '../base/shown-path.ts';
 import { shownLine } from '../base/shown-text.ts';
 import { placesIn } from '../submission/places-in.ts';
 import type { SourcePlace } from '../submission/stack-map.ts';
+import { costText } from './costs.ts';
 import type { FailureReport } from './document.ts';
 import type { ReportFacts } from './facts.ts';
-import type { MetFinding } from './findings.ts';
-import { failureText, findingText } from './formats/list.ts';
+import { failureText } from './formats/list.ts';
+import { accountOf, accountText } from './losses.ts';
 import { kindWord } from './test-line.ts';
 import { testName } from './test-name.ts';
 import type { TestOutcome } from './test-outcome.ts';
@@ -40,9 +41,20 @@ export function outcomeText(test: TestOutcome): string {
   ].join('\n');
 }
 
-/** A finding with all details. */
-export function plainFindingText(met: MetFinding): string {
-  return findingText(met, PLAIN).trimEnd();
+/** The outcome of a test as it is sent with a mark: only what its run shows. */
+export function markedText(test: TestOutcome): string {
+  const { shown, verdict, passed, runs, asides } = test;
+  if (shown.failure === null || verdict === 'passed') return outcomeLine(test);
+  const { headline, facts } = accountOf(shown, shown.failure);
+  return accountText({
+    headline: `${test.id} (${costText([test])}): ${headline}`,
+    facts: [
+      ...facts,
+      ...(passed > 0 ? [['seeds', `${passed} of ${runs} pass`] as const] : []),
+      ...asides.map((aside) => ['note', aside] as const),
+      ...(verdict === 'undecided' ? [['verdict', 'none: this is not the submission’s fault'] as const] : []),
+    ],
+  });
 }
 
 /**

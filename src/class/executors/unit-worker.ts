@@ -8,11 +8,10 @@ import { asErrorOfLabs } from '../../execution/machine-errors.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import { TestRunner } from '../../execution/test-runner.ts';
 import { unbuiltRun } from '../../execution/unbuilt-run.ts';
-import { type Analyse, explainedFailure, withHint } from '../../failures/explain/add-causes.ts';
+import { type Analyse, causeForClass } from '../../failures/explain/add-causes.ts';
 import { recordFor } from '../../failures/explain/record-for.ts';
 import { AnalysisProcess, LimitMet, leftOutCause } from '../../round/analysis-process.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
-import { worded } from '../../testkit/lab-test/worded.ts';
 import { costsPoints, judgeUnbuilt } from '../../verdict/build-errors.ts';
 import { withCourseStatus } from '../../verdict/course-status.ts';
 import { sparingDetector } from '../../verdict/judge-results.ts';
@@ -22,9 +21,6 @@ import { type GradeSpec, plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { UnitRun } from '../record/journal-record.ts';
 import type { PendingUnit } from './executor.ts';
 import type { LabCode } from './lab-code.ts';
-
-/** A longer run is not repeated for its hint: a class has many. */
-const HINTED_EVENTS_MAX = 5_000;
 
 type UnitRequest = Omit<PendingUnit, 'attempt'> & Partial<Pick<PendingUnit, 'attempt'>>;
 type ExplainedResult = RunResult & Pick<UnitRun, 'explanation'>;
@@ -105,13 +101,9 @@ export class UnitWorker {
   }
 
   async #explain({ plannedRun, run }: FinishedRun, unit: UnitRequest, runner: TestRunner): Promise<ExplainedResult> {
-    const analyse = this.#analyser(runner, unit);
-    const hinted = run.events <= HINTED_EVENTS_MAX ? await withHint({ plannedRun, run }, analyse) : run;
-    if (unit.explainsWith === undefined || run.failure?.kind === 'build') return hinted;
-    const failure = await explainedFailure({ plannedRun, run }, analyse);
-    return failure?.rootCause
-      ? { ...hinted, explanation: { rootCause: failure.rootCause, hint: worded(failure).hint } }
-      : hinted;
+    if (unit.explainsWith === undefined || run.failure?.kind === 'build') return run;
+    const rootCause = await causeForClass({ plannedRun, run }, this.#analyser(runner, unit));
+    return rootCause ? { ...run, explanation: { rootCause } } : run;
   }
 
   #analyser(runner: TestRunner, { explainsWith: hints }: UnitRequest): Analyse {
@@ -123,19 +115,18 @@ export class UnitWorker {
       const { failure, plannedRun } = failed;
       if (depth === undefined) {
         const [rootCause] = (await this.#analyse('ownCauses', { failures: [failure], sources })) ?? [];
-        return rootCause && { hint: failure.hint, rootCause };
+        return rootCause;
       }
       const record = (await recordFor(failed, runner, { depth }))?.observations.record;
-      // The hint of a verdict is stored whatever the level, which only a report applies.
-      const request = record && { failure, record, sources, depth, hints: depth === 'events' ? undefined : hints };
-      return request && this.#analyse('cause', request, submission.sourceMap(plannedRun.test.entry.name));
+      const map = submission.sourceMap(plannedRun.test.entry.name);
+      return record && (await this.#analyse('cause', { failure, record, sources, depth, hints }, map))?.rootCause;
     };
     return (failed, depth) =>
       analyse(failed, depth).catch((error: unknown) => {
         // A submission can send anything. Its other failures may still have explanations.
         if (!(error instanceof LimitMet)) return undefined;
         this.#limitMet = error;
-        return { hint: failed.failure.hint, rootCause: leftOutCause(error) };
+        return leftOutCause(error);
       });
   }
 

@@ -34,8 +34,3 @@ export function csvText(header: readonly string[], rows: readonly (readonly Cell
 export function textCell(text: string): string {
   return shownText(text, MAX_CELL_CHARS).replace(/^[^\p{L}\p{N}]/u, "'$&");
 }
-
-/** Points rounded as gradebooks write them. */
-export function rounded(points: number): number {
-  return Math.round(points * 100) / 100;
-}

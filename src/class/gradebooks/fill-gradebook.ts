@@ -1,11 +1,11 @@
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
+import { roundPoints } from '../../verdict/points.ts';
 import type { SubmissionGrade } from '../grades/class-document.ts';
 import { isTestStudent, keysOf, shownPerson } from '../people/keys.ts';
 import type { PersonRow } from '../people/people-in-table.ts';
 import { type Match, Register } from '../people/register.ts';
 import type { CellChanges, Row, Table } from '../tables/table.ts';
-import { rounded } from './csv-text.ts';
 import { type CappedScore, whyNoMark } from './gradebook.ts';
 
 /** An assignment in the file that a platform has exported. */
@@ -74,7 +74,7 @@ export function fillGradebook(sheet: Sheet, grades: readonly SubmissionGrade[], 
       filled.reviewItems.push(`${student}: only the name matches ${shownPerson(match.person)}`);
     else {
       const { row } = match.person;
-      const score = rounded(known(grade.score ?? undefined, 'score') * factor);
+      const score = roundPoints(known(grade.score ?? undefined, 'score') * factor);
       const maximum = sheet.refusesMorePoints ? (sheet.points ?? score) : score;
       if (score > maximum) filled.capped.push({ student, score, maximum });
       const written = String(Math.min(score, maximum));

@@ -1,8 +1,9 @@
 import { LabsError } from '../../base/errors.ts';
 import { groupBy } from '../../base/group-by.ts';
+import { roundPoints } from '../../verdict/points.ts';
 import type { SubmissionGrade } from '../grades/class-document.ts';
 import { shownPerson } from '../people/keys.ts';
-import { type CsvOptions, csvText, rounded } from './csv-text.ts';
+import { type CsvOptions, csvText } from './csv-text.ts';
 import { moodleFeedback } from './feedback.ts';
 import { type CappedScore, type Gradebook, whyNoMark } from './gradebook.ts';
 
@@ -49,13 +50,13 @@ export function moodleTermCsv(
 /** The scores that these files lower. One grade above the maximum would make Moodle refuse the whole import. */
 export function cappedScores({ submissions }: Gradebook, { scale }: MoodleRequest): CappedScore[] {
   return submissions.flatMap((grade) => {
-    const [score, maximum] = [rounded(grade.score ?? 0), writtenScore(grade, scale)];
+    const [score, maximum] = [roundPoints(grade.score ?? 0), writtenScore(grade, scale)];
     return score > maximum && whyNoMark(grade) === undefined ? { student: shownPerson(grade), score, maximum } : [];
   });
 }
 
 function writtenScore({ score, points }: SubmissionGrade, scale: MoodleRequest['scale']): number {
-  return rounded(scale === false ? (score ?? 0) : Math.min(score ?? 0, points));
+  return roundPoints(scale === false ? (score ?? 0) : Math.min(score ?? 0, points));
 }
 
 function rowsOf(

@@ -1,6 +1,7 @@
+import { roundPoints } from '../../verdict/points.ts';
 import { adjustmentLines } from '../grades/adjusted-points.ts';
 import type { SubmissionGrade } from '../grades/class-document.ts';
-import { type CsvOptions, csvText, rounded } from './csv-text.ts';
+import { type CsvOptions, csvText } from './csv-text.ts';
 import type { Gradebook } from './gradebook.ts';
 
 /**
@@ -33,15 +34,15 @@ export function plainCsv({ run, submissions }: Gradebook, options: CsvOptions): 
     entry.student.name ?? '',
     entry.student.email ?? '',
     entry.status,
-    entry.score === null ? null : rounded(entry.earned),
-    entry.score === null ? null : rounded(entry.earned - entry.score),
-    entry.score === null ? null : rounded(entry.score),
-    rounded(entry.points),
+    entry.score === null ? null : roundPoints(entry.earned),
+    entry.score === null ? null : roundPoints(entry.earned - entry.score),
+    entry.score === null ? null : roundPoints(entry.score),
+    roundPoints(entry.points),
     entry.late === null ? null : entry.late.lateDaysUsed,
     [entry.problem, ...adjustmentLines(entry), entry.late?.explanation].filter(Boolean).join('; '),
     ...run.parts.map((id) => {
       const part = entry.parts.find((candidate) => candidate.id === id);
-      return part === undefined || entry.score === null ? null : rounded(part.earned);
+      return part === undefined || entry.score === null ? null : roundPoints(part.earned);
     }),
   ];
   return csvText([...COLUMNS, ...run.parts], submissions.map(row), options);

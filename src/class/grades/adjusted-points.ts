@@ -37,7 +37,8 @@ export function adjustedPoints(byTests: Points, valid: readonly Adjustment[]): P
   for (const { points, reason } of valid.filter(({ target }) => !target).sort((a, b) => b.points - a.points)) {
     const before = earned;
     earned = Math.max(0, sumPoints([before, points]));
-    adjustments.push({ change: roundPoints(earned - before), reason });
+    const change = roundPoints(earned - before);
+    adjustments.push({ change, ...(change !== roundPoints(points) && { asked: points }), reason });
   }
   return { tests, parts, earned, ...(adjustments.length > 0 && { adjustments }) };
 }
@@ -52,9 +53,14 @@ export function openTests(grade: Pick<Points, 'tests' | 'adjustments'>): TestGra
   return unadjustedTests(grade).filter(({ status }) => status === 'incomplete');
 }
 
-/** Tells whether the staff have decided on a submission as a whole, which answers any suspicion about it. */
+/** Tells whether the staff have set the points of this very test. */
+export function isSetByStaff({ adjustments = [] }: Pick<Points, 'adjustments'>, testId: string): boolean {
+  return adjustments.some(({ target }) => target?.id === testId);
+}
+
+/** Tells whether the staff have answered any suspicion about a submission: with 0 points, or by setting its whole score. */
 export function isReviewed({ adjustments = [] }: Pick<Points, 'adjustments'>): boolean {
-  return adjustments.some(({ target }) => target === undefined || target.id === WHOLE);
+  return adjustments.some(({ target, change, asked = change }) => (target ? target.id === WHOLE : asked === 0));
 }
 
 /** A student's adjustments in words, one line each. */

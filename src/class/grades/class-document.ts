@@ -16,6 +16,8 @@ const testGrade = z.object({
   status: z
     .enum(['passed', 'partly', 'failed', 'incomplete'])
     .describe('`incomplete`: a run is missing, or ended by a fault of the harness.'),
+  isOptional: z.literal(true).exactOptional().describe('Present if its points come on top of those of its part.'),
+  isStub: z.literal(true).exactOptional().describe('Present if it has failed for starter code.'),
   isWithheld: z
     .literal(true)
     .exactOptional()
@@ -37,6 +39,7 @@ const adjustment = z.object({
     .exactOptional()
     .describe('The test, the part or `all` whose points the staff have set; absent for points added to the score.'),
   change: number.describe('The points that the student gains by it.'),
+  asked: number.exactOptional().describe('The whole deduction, if the score could not fall so far.'),
   reason: text,
 });
 
@@ -67,6 +70,7 @@ const submission = z.object({
   points: number,
   earned: number.describe('With the adjustments, and before lateness.'),
   adjustments: z.array(adjustment).exactOptional().describe('The staff’s decisions. `report` is without them.'),
+  waived: z.array(text).exactOptional().describe('The ids of the rules that the staff have made warnings.'),
   editedTests: z
     .array(text)
     .exactOptional()

@@ -32,7 +32,7 @@ export function decideLateness(policy: LatePolicy, submittedAtMs: number, extens
   const sentences = [
     `${days(daysLate)} late (partial days count): submitted after ${deadline}`,
     ...(lateDaysUsed === 0 ? [] : [`${days(lateDaysUsed, 'late ')} used, ${lateDaysLeft} left`]),
-    consequence(policy, { isTooLate, daysBeyond, factor }),
+    consequence(policy, { isTooLate, daysBeyond, factor, lateDaysUsed }),
   ];
   return { lateByMs, lateDaysUsed, lateDaysLeft, factor, explanation: sentences.join('; ') };
 }
@@ -77,11 +77,16 @@ export function deadlineOf(policy: LatePolicy, extension: Extension | null): num
 
 function consequence(
   { penaltyPerDay, maxDays }: LatePolicy,
-  { isTooLate, daysBeyond, factor }: { isTooLate: boolean; daysBeyond: number; factor: number },
+  {
+    isTooLate,
+    daysBeyond,
+    factor,
+    lateDaysUsed,
+  }: { isTooLate: boolean; daysBeyond: number; factor: number; lateDaysUsed: number },
 ): string {
   if (isTooLate) return `work that is more than ${days(maxDays ?? 0)} late gets no points`;
   if (daysBeyond === 0) return 'no penalty';
-  return `${days(daysBeyond, 'further ')} at ${percent(penaltyPerDay)} each: ${percent(factor)} of the points count`;
+  return `${days(daysBeyond, lateDaysUsed > 0 ? 'further ' : '')} at ${percent(penaltyPerDay)} each: ${percent(factor)} of the points count`;
 }
 
 /** In the time zone of the class, or else with the offset that the staff have written. */

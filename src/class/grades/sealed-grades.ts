@@ -60,6 +60,7 @@ function marksIn(grade: SubmissionGrade, entry: ClassEntry): TestMarks {
     ...grade,
     report: { ...grade.report, submission: entry.id },
     evidenceFor: (testId) => grade.tests.find(({ id }) => id === testId)?.evidence ?? [],
+    isStub: (testId) => grade.tests.some(({ id, isStub }) => id === testId && isStub),
   };
 }
 
@@ -79,5 +80,9 @@ function unmarked(entry: ClassEntry, spec: GradeSpec): TestMarks {
     parts,
     undefined,
   );
-  return { report: { version: 1, tool: 'labs', submission: entry.id, seed, parts, summary }, evidenceFor: () => [] };
+  return {
+    report: { version: 1, tool: 'labs', submission: entry.id, seed, parts, summary },
+    evidenceFor: () => [],
+    isStub: () => false,
+  };
 }

@@ -15,8 +15,8 @@ export function studentView(grade: SubmissionGrade): SubmissionGrade {
   const { adjustments: all = [], publicQuestion, question: _, untouched: __, ...rest } = grade;
   const tests = grade.tests.filter(({ isWithheld }) => !isWithheld);
   const isShown = (id: string): boolean => tests.some((test) => test.id === id);
-  const sumsOf = (some: readonly { points: number; earned: number }[]) => ({
-    points: sumPoints(some.map(({ points }) => points)),
+  const sumsOf = (some: readonly { points: number; earned: number; isOptional?: true }[]) => ({
+    points: sumPoints(some.map(({ points, isOptional }) => (isOptional ? 0 : points))),
     earned: sumPoints(some.map(({ earned }) => earned)),
   });
   const isPublic = (id: string): boolean => !grade.tests.some((test) => test.isWithheld && covers(id, test.id));

@@ -3,7 +3,7 @@ import { groupsOf } from '../../base/group-by.ts';
 import { overridesForAnyConfig } from '../../execution/replay-line.ts';
 import { hasExtraTests } from '../../labs/courses/suite.ts';
 import { makeDocument, type ReportDocument } from '../../report/document.ts';
-import { isHidden } from '../../testkit/lab-test/lab-test.ts';
+import { isHidden, type LabTest } from '../../testkit/lab-test/lab-test.ts';
 import { leadingFailure, VERDICTS } from '../../verdict/points.ts';
 import { evidenceOf } from '../../verdict/referee.ts';
 import { EMPTY_RUN, type FinishedRun } from '../../verdict/run-result.ts';
@@ -19,6 +19,8 @@ export interface TestMarks
   extends Pick<SubmissionGrade, 'report' | 'untouched' | 'editedTests' | 'goVersions' | 'gradedBy'> {
   /** The lines that a test's grade has beside its runs. */
   evidenceFor(testId: string): string[];
+  /** Tells whether a test has failed for starter code. */
+  isStub(testId: string): boolean;
 }
 
 /** One run of a submission, with the number of its seed if students may know that number. */
@@ -42,11 +44,16 @@ export function markTests(entry: ClassEntry, recorded: Recorded): TestMarks {
     hiding: handout?.hasHidden || course.tests.some(isHidden) ? isOwnFile : undefined,
     replay: { course: course.id, overrides: overridesForAnyConfig(goVersions.length > 0) },
   });
-  const untouched = untouchedNote(entry, seeded);
+  const ofStubs = failedByStubs(entry, seeded);
+  const labs = entry.stubs?.filter((lab) => ofStubs.some((test) => test.entry.name === lab)) ?? [];
+  const untouched = labs[0]
+    ? `the code of ${labs.join(', ')} is still the stub`
+    : 'none of the handout’s files is changed';
   return {
     report: withoutSecrets(document, spec, entry),
     ...(goVersions.length > 0 && { goVersions }),
-    ...(untouched && { untouched }),
+    ...(ofStubs.length > 0 && { untouched }),
+    isStub: (testId) => ofStubs.some(({ id }) => id === testId),
     evidenceFor(testId) {
       const seeds = seedsOf(spec, testId, entry).map(({ seed }) => seed);
       const runs = testRunsOf({ digest: entry.digest, testId, seeds }, results, recorded);
@@ -76,18 +83,17 @@ function withExplanations(results: readonly SeededResult[]): SeededResult[] {
   );
   return results.map((result) => {
     const { run, explanation } = result;
-    return run.failure && leading.includes(result)
-      ? { ...result, run: { ...run, failure: { ...run.failure, ...explanation } } }
+    return run.failure && explanation && leading.includes(result)
+      ? { ...result, run: { ...run, failure: { ...run.failure, rootCause: explanation.rootCause } } }
       : result;
   });
 }
 
 /** A handout may contain the solution, so the same files are starter code only if they fail. */
-function untouchedNote({ stubs = [], changedFiles }: ClassEntry, results: readonly FinishedRun[]): string | undefined {
-  const failed = results.filter(({ run }) => VERDICTS[run.status] === 'failed');
-  const labs = stubs.filter((lab) => failed.some(({ plannedRun }) => plannedRun.test.entry.name === lab));
-  if (labs.length > 0) return `the code of ${labs.join(', ')} is still the stub`;
-  return changedFiles?.length === 0 && failed.length > 0 ? 'none of the handout’s files is changed' : undefined;
+function failedByStubs({ stubs = [], changedFiles }: ClassEntry, results: readonly FinishedRun[]): LabTest[] {
+  return results
+    .flatMap(({ plannedRun, run }) => (VERDICTS[run.status] === 'failed' ? plannedRun.test : []))
+    .filter(({ entry }) => changedFiles?.length === 0 || stubs.includes(entry.name));
 }
 
 /** The document without the numbers of held-out seeds. */

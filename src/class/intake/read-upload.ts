@@ -187,7 +187,7 @@ async function readWithinLimits(
       if (isWanted === undefined) return { read, opened, notUnpacked: leftOut };
       const mayHaveCode = hasCode(read, upload) || [...read.files.keys()].some((name) => archiveEnding(name));
       if (mayHaveCode && (upload.layout !== undefined || !embedsFiles(read.files)))
-        return { read, opened, notUnpacked: [...leftOut, 'the files that no build reads (the whole is too large)'] };
+        return { read, opened, notUnpacked: leftOut };
     } catch (error) {
       if (!isTooLarge(error)) throw error;
       refusal ??= error;

@@ -1,31 +1,37 @@
 import { groupBy } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
-import { shownLine } from '../../base/shown-text.ts';
+import { ruleWithId } from '../../contract/registry.ts';
 import { html, type Markup } from '../../pages/markup.ts';
 import { sumPoints } from '../../verdict/points.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
-import { lostPointsOf, ruleText } from '../grades/lost-points.ts';
+import { changeText, lossesOf } from '../grades/lost-points.ts';
+import { linkTo } from './needs-a-look.ts';
 
-/** The rules that have cost the class points, the most costly first. @param hrefs id of a submission → address of its page. */
-export function brokenRules({ submissions }: ClassDocument, hrefs: ReadonlyMap<string, string>): Markup | undefined {
-  const losses = submissions.flatMap((grade) =>
-    lostPointsOf(grade).flatMap(({ points, loss }) => (loss?.rule ? { id: grade.id, points, rule: loss.rule } : [])),
+/** The rules that have failed tests, the one that most students break first. @param hrefs id of a submission → address of its page. */
+export function brokenRules(document: ClassDocument, hrefs: ReadonlyMap<string, string>): Markup | undefined {
+  const link = linkTo(document, hrefs);
+  const losses = document.submissions.flatMap((grade) =>
+    lossesOf(grade).flatMap(({ kind, points, tests }) => {
+      const rule = ruleWithId(tests[0]?.run?.failure?.rule ?? '');
+      return kind === 'error' && rule ? { grade, points, rule } : [];
+    }),
   );
   const totalOf = (some: typeof losses) => sumPoints(some.map(({ points }) => points));
-  const rules = [...groupBy(losses, ({ rule }) => rule)].sort(([, a], [, b]) => totalOf(b) - totalOf(a));
+  const rules = [...groupBy(losses, ({ rule }) => rule)]
+    .map(([rule, own]) => ({ rule, points: totalOf(own), students: [...groupBy(own, ({ grade }) => grade)] }))
+    .sort((a, b) => b.students.length - a.students.length || b.points - a.points);
   if (rules.length === 0) return undefined;
-  const rows = rules.map(([rule, own]) => {
-    const students = [...groupBy(own, ({ id }) => id)].map(
-      ([id, theirs]) =>
-        html`<a href="${hrefs.get(id) ?? ''}"><bdi>${shownLine(id)}</bdi></a> (−${showNumber(totalOf(theirs), 2)}) `,
+  const rows = rules.map(({ rule, points, students }) => {
+    const names = students.map(
+      ([grade, own]) => html`${link(grade.id)} (${changeText({ kind: 'error', points: totalOf(own) }, grade)}) `,
     );
     return html`
-<tr><th scope="row">${ruleText(rule) ?? rule}</th><td>${students}</td><td>${showNumber(totalOf(own), 2)}</td></tr>`;
+<tr><th scope="row"><b>${rule.name}</b>: ${rule.statement} <span class="id">${rule.id}</span></th><td>${students.length}</td><td>${names}</td><td>${showNumber(points, 2)}</td></tr>`;
   });
   return html`<section aria-labelledby="rules">
 <h2 id="rules">Broken rules</h2>
 <div class="scroll"><table class="rules">
-<thead><tr><th scope="col">Rule</th><th scope="col">Students</th><th scope="col">Points</th></tr></thead>
+<thead><tr><th scope="col">Rule</th><th scope="col">Students</th><th scope="col">Who</th><th scope="col">Points, before adjustments</th></tr></thead>
 <tbody>${rows}
 </tbody></table></div>
 <p>To make a rule a warning for everybody, add its id to <code>waive</code> in the config, and run <code>labs regrade RUN --recount</code>. A test that cannot go on after that rule still fails.</p>

@@ -10,13 +10,14 @@ import { shownTitle } from '../grades/shown-title.ts';
 import { brokenRules } from './broken-rules.ts';
 import { heatMap } from './heat-map.ts';
 import { adjustmentsSection, needsALook, secondLookSection } from './needs-a-look.ts';
-import { runFacts } from './run-facts.ts';
-import { shareBar } from './submission-page.ts';
+import { fact, runFacts } from './run-facts.ts';
 
 const HISTOGRAM_WIDTH = 720;
-const HISTOGRAM_HEIGHT = 210;
+const HISTOGRAM_HEIGHT = 226;
 const HISTOGRAM_TOP = 46;
-const HISTOGRAM_BOTTOM = 26;
+const HISTOGRAM_BOTTOM = 42;
+/** The room for the title of the vertical axis. */
+const HISTOGRAM_LEFT = 22;
 
 /**
  * The page of the class, for its staff. Everything but the map of tests × submissions works without JavaScript.
@@ -26,10 +27,11 @@ const HISTOGRAM_BOTTOM = 26;
 export function classPage(document: ClassDocument, hrefs: ReadonlyMap<string, string>): string {
   const { run, summary } = document;
   const machine = machineNote(...document.submissions.map(({ report }) => report));
+  const waived = [...new Set(document.submissions.flatMap((grade) => grade.waived ?? []))].join(', ');
   const body = html`<header>
 <h1>${run.course}</h1>
 ${tiles(summary, document)}
-${runFacts(run)}${machine === undefined ? undefined : html`<p>${machine}</p>`}${classWarnings(document).map((warning) => html`<p><b>Warning:</b> ${warning}</p>`)}
+${runFacts(run, document.submissions, waived ? [fact('Waived rules', waived)] : [])}${machine === undefined ? undefined : html`<p>${machine}</p>`}${classWarnings(document).map((warning) => html`<p><b>Warning:</b> ${warning}</p>`)}
 </header>
 <main>
 ${needsALook(document, hrefs)}${secondLookSection(document, hrefs)}${adjustmentsSection(document, hrefs)}
@@ -54,13 +56,13 @@ function tiles(
   document: ClassDocument,
 ): Markup {
   const points = Math.max(0, ...document.submissions.map((submission) => submission.points));
-  const score = (value: number | null) => (value === null ? '–' : showNumber(value));
+  const score = (value: number | null) => (value === null ? '–' : showNumber(value, 2));
   const all: readonly (readonly [string, string])[] = [
     ['submissions', showNumber(submissions)],
     ['graded', showNumber(graded)],
     ['incomplete', showNumber(incomplete)],
     ['missing', showNumber(missing)],
-    [`mean of ${showNumber(points)}`, score(mean)],
+    [`mean of ${showNumber(points, 2)}`, score(mean)],
     ['median', score(median)],
   ];
   return html`<ul class="tiles">${all.map(
@@ -87,15 +89,17 @@ ${count === 0 ? undefined : html`<text class="count" x="${round(x + width / 2)}"
   });
   const edges = [from, ...buckets.map((bucket) => bucket.to)].map((points) => {
     const anchor = points === from ? 'start' : points === to ? 'end' : 'middle';
-    const shown = showNumber(points, to - from < 2 * buckets.length ? 1 : 0);
-    return html`<text class="edge" x="${round(xOf(points))}" y="${HISTOGRAM_HEIGHT - 8}" text-anchor="${anchor}">${shown}</text>
+    const shown = showNumber(points, 2);
+    return html`<text class="edge" x="${round(xOf(points))}" y="${HISTOGRAM_HEIGHT - 24}" text-anchor="${anchor}">${shown}</text>
 `;
   });
-  const words = buckets.map(({ from, to, count }) => `${showNumber(from)} to ${showNumber(to)}: ${count}`).join('; ');
+  const words = buckets.map(({ from, to, count }) => `${from} to ${to}: ${count}`).join('; ');
   return html`<section aria-labelledby="scores">
 <h2 id="scores">Scores</h2>
-<svg class="histogram" viewBox="0 0 ${HISTOGRAM_WIDTH} ${HISTOGRAM_HEIGHT}" role="img" aria-label="Submissions by points. ${words}">
+<svg class="histogram" viewBox="${-HISTOGRAM_LEFT} 0 ${HISTOGRAM_LEFT + HISTOGRAM_WIDTH} ${HISTOGRAM_HEIGHT}" role="img" aria-label="Submissions by points. ${words}">
 ${bars}
+<text x="${HISTOGRAM_WIDTH / 2}" y="${HISTOGRAM_HEIGHT - 4}" text-anchor="middle">score in points</text>
+<text transform="rotate(-90)" x="${-HISTOGRAM_HEIGHT / 2}" y="-8" text-anchor="middle">submissions</text>
 ${edges}${mark('median', median, 12)}${mark('mean', mean, 24)}
 </svg>
 </section>`;
@@ -105,7 +109,7 @@ ${edges}${mark('median', median, 12)}${mark('mean', mean, 24)}
     const x = xOf(points);
     const isRight = x > HISTOGRAM_WIDTH / 2;
     return html`<path class="mark" d="M${round(x)} ${y - 8}V${HISTOGRAM_HEIGHT - HISTOGRAM_BOTTOM}"/>
-<text class="mark" x="${round(isRight ? x - 5 : x + 5)}" y="${y}" text-anchor="${isRight ? 'end' : 'start'}">${name} ${showNumber(points)}</text>`;
+<text class="mark" x="${round(isRight ? x - 5 : x + 5)}" y="${y}" text-anchor="${isRight ? 'end' : 'start'}">${name} ${showNumber(points, 2)}</text>`;
   }
 }
 
@@ -131,6 +135,11 @@ function passRates(document: ClassDocument): Markup | undefined {
   })}
 </tbody></table></div>
 </section>`;
+}
+
+/** A picture of the share beside figures that say the same. */
+function shareBar(share: number): Markup {
+  return html`<svg viewBox="0 0 100 8" preserveAspectRatio="none" aria-hidden="true"><rect class="track" width="100" height="8"/><rect class="fill" width="${(100 * share).toFixed(1)}" height="8"/></svg>`;
 }
 
 function percent(share: number): string {

@@ -1,6 +1,7 @@
 import { shownLine } from '../../base/shown-text.ts';
 import type { CellCode, HeatMapData, HeatMapRow } from '../../pages/heat-map-data.ts';
 import type { TestReport } from '../../report/document.ts';
+import { isSetByStaff } from '../grades/adjusted-points.ts';
 import type { ClassDocument, RunIdentity, SubmissionGrade, TestGrade } from '../grades/class-document.ts';
 import { shownTitle } from '../grades/shown-title.ts';
 import { testAnchor } from './anchors.ts';
@@ -53,11 +54,11 @@ export function heatMap(document: ClassDocument, hrefs: ReadonlyMap<string, stri
       if (grade === undefined) return '-';
       const own = runs.get(test.id) ?? [];
       const culprit = own.find((one) => one.run.status !== 'passed' && one.run.status !== 'skipped');
-      if (grade.status !== 'passed') {
+      if (grade.passed < grade.runs) {
         const why = culprit?.run.failure === undefined ? '' : shownLine(culprit.run.failure?.message ?? '', NOTE_MAX);
         notes[column] = `${grade.passed} of ${grade.runs} runs passed${why === '' ? '' : `; ${culprit?.name}: ${why}`}`;
       }
-      return codeOf(grade, culprit?.run);
+      return isSetByStaff(submission, test.id) ? 'A' : codeOf(grade, culprit?.run);
     });
     return {
       id: shownLine(id),
@@ -71,7 +72,8 @@ export function heatMap(document: ClassDocument, hrefs: ReadonlyMap<string, stri
   }
 }
 
-function codeOf({ status }: TestGrade, culprit: TestReport | undefined): CellCode {
+function codeOf({ status, points, isOptional }: TestGrade, culprit: TestReport | undefined): CellCode {
+  if (culprit && status !== 'incomplete' && (status === 'passed' || points === 0 || isOptional)) return 'o';
   switch (status) {
     case 'passed':
       return '·';

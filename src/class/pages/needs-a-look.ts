@@ -101,7 +101,7 @@ export function adjustmentsSection(document: ClassDocument, hrefs: ReadonlyMap<s
 </section>`;
 }
 
-function linkTo({ submissions }: ClassDocument, hrefs: ReadonlyMap<string, string>): (id: string) => Markup {
+export function linkTo({ submissions }: ClassDocument, hrefs: ReadonlyMap<string, string>): (id: string) => Markup {
   const names = new Map(submissions.map((grade) => [grade.id, shownPerson(grade)]));
   return (id) => {
     const name = html`<bdi>${shownLine(names.get(id) ?? id)}</bdi>`;

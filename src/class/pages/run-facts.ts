@@ -1,19 +1,19 @@
 import { showNumber } from '../../base/show-number.ts';
 import { html, type Markup } from '../../pages/markup.ts';
 import type { ScoringRule } from '../../verdict/points.ts';
-import type { RunIdentity } from '../grades/class-document.ts';
+import type { RunIdentity, SubmissionGrade } from '../grades/class-document.ts';
 
 /** Number of characters shown of a digest. The tooltip has all of them. */
 const DIGEST_SHOWN = 12;
 
 /** The rule, seeds and version behind the grades. Two people must agree on them before they compare points. */
-export function runFacts(run: RunIdentity, more: readonly Markup[] = []): Markup {
+export function runFacts(run: RunIdentity, grades: readonly SubmissionGrade[], more: readonly Markup[] = []): Markup {
   return html`<dl class="facts">
 ${fact('Run', html`<bdi>${run.id}</bdi>`)}
 ${more}
 ${fact('Specification', digestMark(run.specDigest))}
 ${fact('Rule', ruleInWords(run.rule))}
-${fact('Seeds', seedsInWords(run))}
+${fact('Seeds', seedsInWords(grades))}
 ${fact('Parts', run.parts.join(', '))}${run.assignment === undefined ? undefined : fact('Assignment', run.assignment)}
 ${fact('Graded by', `labs ${run.labsVersion}${(run.goVersions ?? []).map((release) => ` and Go ${release}`).join('')}, ${HOSTS[run.host]}`)}
 </dl>`;
@@ -27,7 +27,7 @@ export function digestMark(digest: string): Markup {
   return digest === '' ? html`unknown` : html`<code title="SHA-256 ${digest}">${digest.slice(0, DIGEST_SHOWN)}</code>`;
 }
 
-export function ruleInWords(rule: ScoringRule): string {
+function ruleInWords(rule: ScoringRule): string {
   switch (rule.kind) {
     case 'all':
       return 'a test earns its points if it passes with every seed';
@@ -44,10 +44,16 @@ const HOSTS: Readonly<Record<RunIdentity['host'], string>> = {
   vm: 'without a sandbox',
 };
 
-function seedsInWords({ seeds, heldOutSeeds }: RunIdentity): string {
-  // By default, a part and a language may use only the first of them.
-  const known = `${seeds.length > 1 ? 'taken from ' : ''}${rangesOf(seeds)}`;
-  return heldOutSeeds === 0 ? known : `${known}, and ${showNumber(heldOutSeeds)} held out`;
+/** The seeds that have run. A part may take fewer than the config has, and a failure spares the rest. */
+function seedsInWords(grades: readonly SubmissionGrade[]): string {
+  const runs = grades
+    .flatMap(({ report }) => report.parts.flatMap(({ tests }) => tests))
+    .filter(({ status }) => status !== 'skipped');
+  const known = new Set(runs.flatMap(({ seed, heldOut }) => (heldOut === undefined ? seed : [])));
+  const secret = new Set(runs.flatMap(({ heldOut }) => heldOut ?? [])).size;
+  return (
+    [rangesOf([...known]), secret > 0 && `${showNumber(secret)} held out`].filter(Boolean).join(', and ') || 'none'
+  );
 }
 
 /** `1–5, 9` */

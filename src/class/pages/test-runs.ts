@@ -2,11 +2,10 @@ import type { TestReport } from '../../report/document.ts';
 import type { SubmissionGrade } from '../grades/class-document.ts';
 
 /** One run of a test, under a name that its student may know. */
-export interface NamedRun {
+interface NamedRun {
   run: TestReport;
   /** `seed 7`, or `held-out seed 1` for a seed whose number the course keeps secret. */
   name: string;
-  isHeldOut: boolean;
 }
 
 /** A map from test to its runs, known seeds before held-out ones. */
@@ -25,27 +24,7 @@ export function runsOf({ report }: SubmissionGrade): Map<string, NamedRun[]> {
         .map((run) => ({
           run,
           name: run.heldOut === undefined ? `seed ${run.seed}` : `held-out seed ${run.heldOut}`,
-          isHeldOut: run.heldOut !== undefined,
         })),
     ]),
   );
-}
-
-/** Each status in words. */
-export const STATUS_WORDS: Readonly<Record<TestReport['status'], string>> = {
-  passed: 'passed',
-  failed: 'failed',
-  timeout: 'ran out of time',
-  livelock: 'livelock',
-  crashed: 'crashed',
-  oom: 'out of memory',
-  'build-error': 'does not build',
-  skipped: 'not run',
-  inconclusive: 'undecided',
-  'harness-error': 'harness at fault',
-};
-
-/** True for a run that did not pass through the submission's own fault. */
-export function isOwnFailure({ status }: TestReport): boolean {
-  return !['passed', 'skipped', 'inconclusive', 'harness-error'].includes(status);
 }

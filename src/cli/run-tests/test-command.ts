@@ -21,6 +21,11 @@ export function addCodeOptions(command: Command): Command {
     )
     .addOption(new Option('--no-originals', 'skip the course’s tests (your _test.go files)').env('LABS_NO_ORIGINALS'))
     .addOption(new Option('--tester <digest>', 'version of the course’s test, from a replay line').hideHelp())
+    .addOption(
+      new Option('--waive <rules>', 'the rules that were only warnings, from a replay line')
+        .argParser((ids) => ids.split(','))
+        .hideHelp(),
+    )
     .addOption(new Option('--go <version>', 'Go version of the original run, from its replay line').hideHelp());
 }
 

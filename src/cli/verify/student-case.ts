@@ -4,7 +4,7 @@ import { shownPath } from '../../base/shown-path.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
 import { adjustmentLines } from '../../class/grades/adjusted-points.ts';
 import type { SubmissionGrade } from '../../class/grades/class-document.ts';
-import { groundsOf, lostPointsOf, ruleText } from '../../class/grades/lost-points.ts';
+import { lossesOf } from '../../class/grades/lost-points.ts';
 import { gradeSubmission } from '../../class/grades/submission-grade.ts';
 import { markTests } from '../../class/grades/test-marks.ts';
 import { findStudent } from '../../class/people/find-student.ts';
@@ -21,6 +21,7 @@ import { shownTime, timeOfEntry } from '../../class/tables/stated-time.ts';
 import { overridesForAnyConfig, replayLine } from '../../execution/replay-line.ts';
 import { asidesOf } from '../../report/asides.ts';
 import { HIDDEN } from '../../report/hide-tests.ts';
+import { accountText, ruleText } from '../../report/losses.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import { showScenarioLine } from '../../testkit/lab-test/user-scenario.ts';
 import { describeRuling } from '../../verdict/registry.ts';
@@ -63,7 +64,7 @@ export function studentCase(folder: RunFolder, results: ClassResults, who: strin
     const run = known(results.verdictOf(key), `verdict of ${testId}`);
     const seeds = judgedSeeds({ code: entry, testId }, results, { spec, keys });
     const { failure } = seeds.find((each) => each.key === key)?.verdict ?? run;
-    const rule = ruleText(failure?.rule ?? undefined);
+    const rule = ruleText(failure?.rule);
     const applied = new Set(seeds.flatMap(({ verdict }) => verdict?.rulings ?? []));
     if (failure?.kind === 'build') {
       if (buildErrors.has(failure.actual))
@@ -116,15 +117,14 @@ function factLines(
 /** The reasons that a sealed run has stored for each lost point. */
 function storedReasons(grade: SubmissionGrade, folder: RunFolder): string[] {
   const failures = folder.readJournal().sealedFailures.filter((each) => each.submissionDigest === grade.digest);
-  const runs = grade.report.parts.flatMap(({ tests }) => tests);
-  return lostPointsOf(grade).flatMap(({ test, loss }) => {
-    const isWithheld = runs.some(({ id, failure }) => id === test.id && failure?.kind === HIDDEN);
-    const hidden = isWithheld ? failures.find(({ testId }) => testId === test.id) : undefined;
-    const told = hidden ? [DO_NOT_PASS_ON, hidden.message] : (loss?.message ?? []);
+  const lost = lossesOf(grade).flatMap(({ kind, tests }) => (kind === 'undecided' ? [] : tests));
+  return lost.flatMap(({ test, run, headline, facts }) => {
+    const hidden = run?.failure?.kind === HIDDEN ? failures.find(({ testId }) => testId === test.id) : undefined;
+    const told = hidden ? [DO_NOT_PASS_ON, hidden.message] : accountText({ headline, facts }).split('\n');
     return [
       '',
       shownLine(`${test.id}: ${test.earned} of ${test.points}, passed with ${test.passed} of ${test.runs} seeds`),
-      ...[told, groundsOf(loss), test.evidence ?? []].flat().map((line) => `  ${shownLine(line)}`),
+      ...[...told, ...(test.evidence ?? [])].map((line) => `  ${shownLine(line)}`),
     ];
   });
 }

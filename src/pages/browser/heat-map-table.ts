@@ -3,19 +3,30 @@ import type { CellCode, HeatMapData, HeatMapRow, HeatMapTest } from '../heat-map
 import { element } from './element.ts';
 import { moveByArrows } from './grid-keys.ts';
 
-/** Code → class and meaning. The letter of the code makes a cell readable without colour. */
-export const CELLS: Readonly<Record<CellCode, readonly [name: string, words: string]>> = {
-  '·': ['passed', 'passed'],
-  '~': ['partly', 'some of the points'],
-  F: ['failed', 'failed'],
-  T: ['failed', 'ran out of time'],
-  L: ['failed', 'livelock'],
+/** Code → class and meaning, from the worst to the best. The letter of the code makes a cell readable without colour. */
+const CELLS: Readonly<Record<CellCode, readonly [name: string, words: string]>> = {
+  B: ['failed', 'does not build'],
   C: ['failed', 'crashed'],
   M: ['failed', 'out of memory'],
-  B: ['failed', 'does not build'],
+  T: ['failed', 'ran out of time'],
+  L: ['failed', 'livelock'],
+  F: ['failed', 'failed'],
+  '~': ['partly', 'some of the points'],
+  A: ['staff', 'points set by the staff'],
   '?': ['incomplete', 'no verdict'],
   '-': ['none', 'not run'],
+  o: ['free', 'failed, but costs no points'],
+  '·': ['passed', 'passed'],
 };
+
+/** The reader's choices. The browser's history keeps them, for the way back from a student's page. */
+interface View {
+  words: string;
+  columns: string;
+  /** The column by which the rows are sorted. The tests follow the submission and the score. */
+  sortedBy: number;
+  isDown: boolean;
+}
 
 /** Rows are drawn as the reader scrolls towards them. A browser needs seconds for all cells of a large class. */
 const ROWS_AT_ONCE = 60;
@@ -32,9 +43,9 @@ interface DrawnRow {
  * arrow keys.
  */
 export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
+  const view: View = { words: '', columns: 'course', sortedBy: 0, isDown: false, ...history.state };
   const heads = data.tests.map(columnHead);
-  const sorted = [...data.submissions];
-  let wanted = sorted;
+  let wanted = data.submissions;
   let rows: DrawnRow[] = [];
   const partLine = element('tr', { class: 'parts' });
   const testLine = element('tr', { class: 'tests' });
@@ -54,12 +65,13 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
   const status = element('output', { class: 'told', 'aria-live': 'polite' });
   const frame = element('div', { class: 'frame', tabindex: '-1' }, table);
 
-  const columns = element('select', { id: 'columns' });
+  const columns = element('select', { id: 'columns', autocomplete: 'off' });
   columns.append(
     element('option', { value: 'course' }, 'as in the course'),
     element('option', { value: 'hardest' }, 'hardest first'),
   );
   const search = element('input', { id: 'search', type: 'search', autocomplete: 'off', spellcheck: 'false' });
+  [columns.value, search.value] = [view.columns, view.words];
   const found = element('span', { class: 'found' });
   place.append(
     element(
@@ -95,20 +107,18 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
     rows.push(...more);
   }
 
-  let sortedBy: HTMLElement = corner;
-  function sortBy(head: HTMLElement, compare: (a: HeatMapRow, b: HeatMapRow) => number): void {
-    const isDown = sortedBy === head && head.getAttribute('aria-sort') === 'ascending';
-    sortedBy.removeAttribute('aria-sort');
-    head.setAttribute('aria-sort', isDown ? 'descending' : 'ascending');
-    sortedBy = head;
-    sorted.sort((a, b) => (isDown ? -1 : 1) * compare(a, b) || rowOrders.id(a, b));
-    showRows();
-  }
-
+  const sorters = [corner, scoreHead, ...heads];
   function showRows(): void {
-    const words = search.value.trim().toLowerCase();
-    wanted = sorted.filter(({ id, name, status }) => `${id} (${name}) ${status}`.toLowerCase().includes(words));
-    found.textContent = words === '' ? '' : `${wanted.length} of ${sorted.length}`;
+    const { sortedBy, isDown } = Object.assign(view, { words: search.value, columns: columns.value });
+    history.replaceState(view, '');
+    for (const head of sorters) head.removeAttribute('aria-sort');
+    sorters[sortedBy]?.setAttribute('aria-sort', isDown ? 'descending' : 'ascending');
+    const compare = [rowOrders.id, rowOrders.score][sortedBy] ?? rowOrders.test(sortedBy - 2);
+    const words = view.words.trim().toLowerCase();
+    wanted = data.submissions
+      .filter(({ id, name }) => `${id} (${name})`.toLowerCase().includes(words))
+      .sort((a, b) => (isDown ? -1 : 1) * compare(a, b) || rowOrders.id(a, b));
+    found.textContent = words === '' ? '' : `${wanted.length} of ${data.submissions.length}`;
     rows = [];
     body.replaceChildren();
     frame.scrollTop = 0;
@@ -129,10 +139,11 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
     status.textContent = `${row.id}, ${name}: ${words}${why === undefined ? '' : `; ${why}`}`;
   }
 
-  corner.addEventListener('click', () => sortBy(corner, rowOrders.id));
-  scoreHead.addEventListener('click', () => sortBy(scoreHead, rowOrders.score));
-  heads.forEach((head, column) => {
-    head.addEventListener('click', () => sortBy(head, (a, b) => rowOrders.test(column, a, b)));
+  sorters.forEach((head, sortedBy) => {
+    head.addEventListener('click', () => {
+      Object.assign(view, { sortedBy, isDown: view.sortedBy === sortedBy && !view.isDown });
+      showRows();
+    });
   });
   columns.addEventListener('change', showColumns);
   search.addEventListener('input', showRows);
@@ -144,7 +155,6 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
   table.addEventListener('focusin', ({ target }) => tell(target));
   const takeFirstCell = moveByArrows(table);
   showColumns();
-  sortBy(corner, rowOrders.id);
 }
 
 function columnHead({ id, title }: HeatMapTest): HTMLTableCellElement {
@@ -173,7 +183,7 @@ function drawRow(row: HeatMapRow, tests: readonly HeatMapTest[]): DrawnRow {
     element('bdi', {}, name === '' || name === id ? id : `${id} (${name})`),
   );
   const head = element('th', { scope: 'row', class: 'submission' }, link);
-  const shown = score === null ? status : String(Math.round(score * 100) / 100);
+  const shown = score === null ? status : String(score);
   const line = element('tr', {}, head, element('td', { class: `score ${status}` }, shown));
   const cells = tests.map(({ anchor }, column) => {
     const code = codeAt(row, column);
@@ -206,8 +216,7 @@ const columnOrders = {
     columnOrders.course(tests).sort((a, b) => (tests[a]?.hardness ?? 0) - (tests[b]?.hardness ?? 0)),
 };
 
-/** The codes of cells from worst to best. */
-const CODES = 'CMTLF~?-·';
+const CODES = Object.keys(CELLS);
 
 const NAME_ORDER = new Intl.Collator('en', { numeric: true });
 
@@ -216,8 +225,10 @@ const rowOrders = {
   id: (a: HeatMapRow, b: HeatMapRow): number => urgency(a) - urgency(b) || NAME_ORDER.compare(a.id, b.id),
   /** Submissions without a score first. */
   score: (a: HeatMapRow, b: HeatMapRow): number => (a.score ?? -1) - (b.score ?? -1),
-  test: (column: number, a: HeatMapRow, b: HeatMapRow): number =>
-    CODES.indexOf(a.cells[column] ?? '-') - CODES.indexOf(b.cells[column] ?? '-'),
+  test:
+    (column: number) =>
+    (a: HeatMapRow, b: HeatMapRow): number =>
+      CODES.indexOf(a.cells[column] ?? '-') - CODES.indexOf(b.cells[column] ?? '-'),
 };
 
 const URGENCY: Readonly<Record<HeatMapRow['status'], number>> = { incomplete: 0, graded: 1, missing: 2 };

@@ -26,7 +26,7 @@ async function copy(code: HTMLElement): Promise<boolean> {
 
 function openTarget(): void {
   const target = document.getElementById(location.hash.slice(1));
-  if (target instanceof HTMLDetailsElement) target.open = true;
+  target?.closest('details')?.setAttribute('open', '');
   target?.scrollIntoView();
 }
 

@@ -1,5 +1,5 @@
 import type { ReportFormat } from '../format.ts';
-import { outcomeLine } from '../outcome-text.ts';
+import { markedText, outcomeLine } from '../outcome-text.ts';
 import { outcomesOf, type TestOutcome } from '../test-outcome.ts';
 
 /**
@@ -29,7 +29,7 @@ function result(test: TestOutcome): object {
         ? null
         : {
             rationale: outcomeLine(test),
-            help: failure?.hint ?? null,
+            help: failure && markedText(test),
             ...(failure === null ? {} : { expected: failure.expected, actual: failure.actual }),
           },
     data: { points: test.points, earned: test.earned, seed: test.shown.seed, machine: test.shown.machine },

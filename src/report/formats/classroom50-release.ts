@@ -1,9 +1,9 @@
 import type { ReportFormat } from '../format.ts';
-import { outcomeLine } from '../outcome-text.ts';
+import { markedText, outcomeLine } from '../outcome-text.ts';
 import { outcomesOf } from '../test-outcome.ts';
 import { escapeHtml, overview } from './markdown.ts';
 
-/** The text of Classroom 50's release, `release-body.md`: the exact points, and one line per test. */
+/** The text of Classroom 50's release, `release-body.md`: the exact points, and one row per test. */
 export const classroom50Release: ReportFormat = {
   name: 'classroom50-release',
   // GitHub's limit for the body of a release is 125,000 characters.
@@ -13,7 +13,7 @@ export const classroom50Release: ReportFormat = {
     const { earned, points } = document.summary;
     const rows = outcomesOf(document).map(
       (test) =>
-        `<tr><td>${test.id}</td><td>${test.earned} of ${test.points}</td><td>${escapeHtml(outcomeLine(test))}</td></tr>`,
+        `<tr><td>${test.id}</td><td>${test.earned} of ${test.points}</td><td>${test.shown.failure ? `\n\n<pre>${escapeHtml(markedText(test))}</pre>\n\n` : escapeHtml(outcomeLine(test))}</td></tr>`,
     );
     return [
       ...overview(document, facts),

@@ -25,11 +25,12 @@ export const githubClassroom: ReportFormat = {
 
 function entry(test: TestOutcome) {
   const place = placeOf(test);
+  const rule = test.shown.failure?.rule;
   return {
     name: nameOf(test),
     status: STATUSES[test.verdict],
     score: test.earned,
-    message: test.verdict === 'passed' ? test.asides.join('; ') : outcomeLine(test),
+    message: test.verdict === 'passed' ? test.asides.join('; ') : `${outcomeLine(test)}${rule ? ` [${rule}]` : ''}`,
     test_code: test.shown.failure?.replay ?? '',
     filename: place?.file ?? '',
     line_no: place?.line ?? 0,

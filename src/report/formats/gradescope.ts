@@ -1,9 +1,9 @@
 import { withoutWithheld } from '../combine-documents.ts';
 import type { ReportFacts } from '../facts.ts';
-import { findingsOf } from '../findings.ts';
 import type { ReportFormat } from '../format.ts';
+import { accountText, warningsOf } from '../losses.ts';
 import { machineNote } from '../machine-note.ts';
-import { outcomeText, plainFindingText } from '../outcome-text.ts';
+import { markedText } from '../outcome-text.ts';
 import { nameOf, outcomesOf, undecidedNote } from '../test-outcome.ts';
 import { verdictsText } from '../verdicts.ts';
 
@@ -28,12 +28,14 @@ export const gradescope: ReportFormat = {
     const machine = machineNote(shown);
     const late = lateness(facts);
     const output = [
-      `labs ${facts.labsVersion}, ${facts.course}, seed ${document.seed}`,
+      `labs ${facts.labsVersion}, ${facts.course}`,
       ...(machine === undefined ? [] : [machine]),
       ...(verdicts === undefined ? [] : [verdictsText(verdicts, facts.isGo)]),
       ...(note === undefined ? [] : [note]),
       ...(late === undefined ? [] : [late.text]),
-      ...findingsOf(shown.parts.flatMap(({ tests }) => tests)).map((met) => `\n${plainFindingText(met)}`),
+      ...warningsOf(shown.parts.flatMap(({ tests }) => tests)).map(
+        (each) => `\nWARNING (costs no points): ${accountText(each)}`,
+      ),
     ];
     const results = {
       output: output.join('\n'),
@@ -52,7 +54,7 @@ export const gradescope: ReportFormat = {
           // A test without a verdict has neither passed nor failed.
           ...(test.verdict === 'passed' ? { status: 'passed' } : {}),
           ...(test.verdict === 'failed' ? { status: 'failed' } : {}),
-          output: outcomeText(test),
+          output: markedText(test),
           tags: [test.part, ...(test.shown.suite === undefined ? [] : [test.shown.suite])],
           visibility: facts.visibility?.get(test.id) ?? 'visible',
           extra_data: {

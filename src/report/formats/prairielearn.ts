@@ -1,6 +1,6 @@
 import type { ReportFormat } from '../format.ts';
 import { machineNote } from '../machine-note.ts';
-import { outcomeLine, outcomeText } from '../outcome-text.ts';
+import { markedText, outcomeLine } from '../outcome-text.ts';
 import { outcomesOf, undecidedNote } from '../test-outcome.ts';
 
 /**
@@ -34,7 +34,7 @@ export const prairielearn: ReportFormat = {
         points: test.earned,
         max_points: test.points,
         message: outcomeLine(test),
-        output: test.verdict === 'passed' ? '' : outcomeText(test),
+        output: test.verdict === 'passed' ? '' : markedText(test),
       })),
     };
     return `${JSON.stringify(results)}\n`;

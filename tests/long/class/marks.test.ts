@@ -1,7 +1,7 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { lostPointsOf } from '../../../src/class/grades/lost-points.ts';
+import { lossesOf } from '../../../src/class/grades/lost-points.ts';
 import { Desk, HAS_SANDBOX } from '../../desk.ts';
 import { gradesIn } from '../../example-class.ts';
 import { buggyReference } from '../../scenario/search/buggy.ts';
@@ -31,7 +31,10 @@ function deskOf(flaws, config = {}) {
 function lossesIn(desk, run) {
   const { submissions } = gradesIn(desk.folder, run);
   return Object.fromEntries(
-    submissions.map((grade) => [grade.id, lostPointsOf(grade).map(({ points, loss }) => `${points} ${loss?.rule}`)]),
+    submissions.map((grade) => [
+      grade.id,
+      lossesOf(grade).flatMap(({ tests }) => tests.map(({ points, run }) => `${points} ${run?.failure?.rule}`)),
+    ]),
   );
 }
 
@@ -48,9 +51,7 @@ test.skipIf(!HAS_SANDBOX)(
     expect(desk.read('run/report/index.html')).toMatch(
       /Broken rules.*mapreduce\.clean-output.*>name<\/bdi><\/a> \(−2\)/s,
     );
-    expect(desk.read('run/report/submissions/name.html')).toMatch(
-      /Rule mapreduce\.clean-output: .*\(mapreduce\.md#rules; /,
-    );
+    expect(desk.read('run/report/submissions/name.html')).toMatch(/<dd>mapreduce\.clean-output: .*<dt>replay/s);
     const appeal = await desk.labs('verify run --student name');
     expect(appeal.stdout).toMatch(/^ +rule mapreduce\.clean-output: /m);
 
@@ -67,8 +68,17 @@ test.skipIf(!HAS_SANDBOX)(
     const recount = await desk.labs('regrade run --recount --out waived');
     expect(recount.stderr).toMatch(/2 of 2 submissions are graded again.*\n.*the waivers have changed/);
     expect(desk.scores('waived')).toEqual({ name: 16, panic: 14 });
-    expect(desk.read('waived/report/submissions/name.html')).toContain('your course has made this rule a warning');
+    expect(desk.read('waived/report/index.html')).toContain('Waived rules</dt><dd>mapreduce.clean-output');
+    const page = desk.read('waived/report/submissions/name.html');
+    expect(page).toContain('your course has made the rule mapreduce.clean-output a warning');
     expect((await desk.labs('test 1 --submission class/name')).exitCode).toBe(0);
+    // The student's own config lacks the waiver.
+    waiving();
+    const [, replay] = /class="copy">labs (replay [^<]*)/.exec(desk.read('waived/report/submissions/panic.html'));
+    expect(replay).toContain('--waive mapreduce.clean-output');
+    expect((await desk.labs('replay 1/wc@1 --strict --submission class/name')).exitCode).toBe(1);
+    const waived = await desk.labs('replay 1/wc@1 --strict --submission class/name --waive mapreduce.clean-output');
+    expect(waived.exitCode).toBe(0);
   },
 );
 

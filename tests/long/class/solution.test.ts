@@ -78,7 +78,7 @@ func TestVisit(t *testing.T) { if !IsUp { t.Fatal("no server") } }`,
       'TestSubtract has not ended after 5 s',
     ]);
     expect(desk.read('run/report/submissions/wrong.html')).toMatch(/2 of 2 further seeds.*plain Go.*fails too/);
-    expect(desk.read('run/report/submissions/stuck.html')).toMatch(/id="error-1".*box\.go:3.*mu\.Lock/s);
+    expect(desk.read('run/report/submissions/stuck.html')).toMatch(/class="loss".*box\.go:3.*mu\.Lock/s);
     expect(filesWith('For the staff only', desk, 'run')).toBe('');
   });
 

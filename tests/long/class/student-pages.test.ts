@@ -8,19 +8,20 @@ import { writeFiles } from '../../hand-ins.ts';
 const sectionOf = (page, id) => new RegExp(`<h2 id="${id}">.*?</section>`, 's').exec(page)[0];
 
 test.skipIf(!HAS_SANDBOX).each(['rule', 'off'])(
-  'a page has the terminal’s error once, with hints set to %s',
+  'a page has the error once, with its proved line and a replay that shows it, with hints set to %s',
   async (hints) => {
     const parts = { '2A': { points: 2, tests: { '2A/two-candidates': 1, '2A/split-votes': 1 } } };
     const desk = new Desk({ 'grading.config.json': JSON.stringify({ ...CONFIG, seeds: 3, parts, hints }) });
     writeFiles(join(desk.folder, 'class', 'bob'), BUGGY);
     await desk.labs('grade class --out run');
-    const errors = sectionOf(desk.read('run/report/submissions/bob.html'), 'errors');
-    const { stdout } = await desk.labs('ci 2A --config grading.config.json --submission class/bob');
-    expect(errors.match(/error: [\w ]+/g)).toEqual([/^error: [\w ]+/m.exec(stdout)[0]]);
-    // Without hints, the page shows the step and not the check that has let it happen.
-    const quoted = hints === 'rule' ? 'isVoteFree' : 'grantVote';
-    expect(errors).toMatch(new RegExp(`fails 2 tests.*\\d │ [^\\n]*${quoted}\\(`, 's'));
-    expect(errors.includes('Figure 2')).toBe(hints === 'rule');
+    const lost = sectionOf(desk.read('run/report/submissions/bob.html'), 'lost');
+    const headings = [...lost.matchAll(/<h3>.*?>(−\d)<.*?<bdi>(.*?)<\/bdi>/g)];
+    expect(headings.map(([, points]) => points)).toEqual(['−2']);
+    expect(lost).toMatch(/&gt; \d+ │ /);
+    expect(lost.includes('<dt>step</dt>')).toBe(hints === 'rule');
+    const [, replay] = /class="copy">labs ([^<]*)/.exec(lost);
+    const { stdout } = await desk.labs(`${replay} --submission class/bob --reporter json`);
+    expect(JSON.parse(stdout).parts[0].tests[0].failure.message).toBe(headings[0][2]);
   },
 );
 

@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { lossesOf } from '../../../src/class/grades/lost-points.ts';
+import { testAnchor } from '../../../src/class/pages/anchors.ts';
 import { classPages } from '../../../src/class/pages/class-pages.ts';
 import { writePages } from '../../../src/class/pages/write-pages.ts';
 import { hasChromium, launchChromium } from '../../chromium.ts';
@@ -115,6 +117,33 @@ describe.skipIf(!IS_THERE)('a report in a browser, opened from its files', () =>
     await page.locator('#search').fill('TEAM-01');
     expect((await rowIds()).sort()).toEqual(['team-010 (Ken J.)', 'team-011 (Frances K.)', 'team-012 (Ada L.)']);
     expect(await page.locator('.found').textContent()).toBe('3 of 12');
+    await page.locator('#search').fill('graded');
+    expect(await rowIds()).toEqual([]);
+  });
+
+  test('the way back from a student’s page leads to the same map', async () => {
+    await open('kind', 'index.html');
+    await page.locator('#search').fill('team-00');
+    await page.locator('#columns').selectOption('hardest');
+    await page.locator('.map th.score button').dblclick();
+    const before = await page.locator('.map').innerText();
+    await page.locator('.map tbody th a').first().click();
+    await page.waitForURL('**/submissions/*');
+    await page.goBack();
+    await page.reload();
+    expect(await page.locator('.map').innerText()).toBe(before);
+  });
+
+  test('no page is wider than a phone, even when all of it is unfolded', async () => {
+    const phone = await browser.newPage({ viewport: { width: 360, height: 700 } });
+    for (const [name, document] of Object.entries({ kind, hostile })) {
+      for (const path of [...new Map(classPages(document)).keys()].slice(0, 4)) {
+        await phone.goto(pathToFileURL(join(folder, name, path)).href);
+        await phone.evaluate(`dispatchEvent(new Event('beforeprint'))`);
+        expect(await phone.evaluate('document.documentElement.scrollWidth'), `${name} ${path}`).toBe(360);
+      }
+    }
+    await phone.close();
   });
 
   test('arrow keys move in the map, Enter follows a cell to the test in the submission’s page', async () => {
@@ -136,26 +165,23 @@ describe.skipIf(!IS_THERE)('a report in a browser, opened from its files', () =>
     await page.waitForURL(`**/submissions/${failed.id}.html#${anchor}`);
     const row = page.locator(`[id="${anchor}"]`);
     await expect.poll(() => row.evaluate((place) => Math.abs(place.getBoundingClientRect().top) < 790)).toBe(true);
-    const error = await row.getByRole('link', { name: 'See error' }).getAttribute('href');
-    expect(await page.locator(`${error} pre`).innerText()).toContain('error:');
+    expect(await row.innerText()).toContain(failed.test);
     expect({ problems, foreign: foreignRequests() }).toEqual({ problems: [], foreign: [] });
   });
 
-  test('a link to a run opens it, and its replay line can be copied', async () => {
-    const known = kind.submissions
-      .flatMap(({ id, report }) => report.parts.flatMap(({ tests }) => tests.map((test) => ({ id, test }))))
-      .find(({ test }) => test.seed === 2 && test.failure !== null);
-    if (known === undefined) throw new Error('nothing failed with seed 2');
-    const run = `run-${known.test.id.replace('/', '.')}-2`;
+  test('a link to a test unfolds it, and its replay line can be copied', async () => {
+    const { id, test, run } = kind.submissions
+      .flatMap((grade) =>
+        lossesOf(grade).flatMap(({ tests }) => tests.slice(1).map((each) => ({ ...each, id: grade.id }))),
+      )
+      .find(({ facts }) => facts.some(([name]) => name === 'replay'));
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await open('kind', 'submissions', `${known.id}.html`);
-    await page.locator(`a.chip[href="#${run}"]`).click();
-    const details = page.locator(`[id="${run}"]`);
-    expect(await details.getAttribute('open')).toBe('');
+    await page.goto(`${pathToFileURL(join(folder, 'kind', 'submissions', `${id}.html`)).href}#${testAnchor(test.id)}`);
+    const details = page.locator(`[id="${testAnchor(test.id)}"]`);
     await details.locator('button.copy').first().click();
     await expect.poll(() => details.locator('button.copy').first().textContent()).toMatch(/^Copied|^Press Ctrl\+C/);
     const copied = `document.hasFocus() ? navigator.clipboard.readText() : getSelection().toString()`;
-    expect(await page.evaluate(copied)).toBe(known.test.failure?.replay);
+    expect(await page.evaluate(copied)).toBe(run.failure.replay);
   });
 
   test('a submission’s page says everything without JavaScript', async () => {
@@ -163,7 +189,7 @@ describe.skipIf(!IS_THERE)('a report in a browser, opened from its files', () =>
     const failed = kind.submissions.find(({ tests }) => tests.some(({ status }) => status === 'failed'));
     await still.goto(pathToFileURL(join(folder, 'kind', 'submissions', `${failed?.id}.html`)).href);
     expect(await still.locator('main').textContent()).toContain('labs replay 2');
-    expect(await still.locator('.tests tbody').count()).toBe(failed?.tests.length);
+    expect(await still.locator('.test').count()).toBe(failed?.tests.length);
     await still.close();
   });
 

@@ -5,7 +5,6 @@ import { wilsonInterval } from '../../../src/base/wilson-interval.ts';
 import { classPages } from '../../../src/class/pages/class-pages.ts';
 import { heatMap } from '../../../src/class/pages/heat-map.ts';
 import { pageNames } from '../../../src/class/pages/page-names.ts';
-import { durationInWords, failedRun, scoreHead } from '../../../src/class/pages/submission-page.ts';
 import { html } from '../../../src/pages/markup.ts';
 import { checkProperty } from '../../property.ts';
 import { HOSTILE_WORDS, hostileWords } from './hostile-words.ts';
@@ -114,85 +113,12 @@ describe('the page of a submission', () => {
 
   test('names no held-out seed', () => {
     const own = [...pages].filter(([path]) => path !== 'index.html').map(([, page]) => page);
-    expect(own.join('')).toContain('held-out seed 2');
+    expect(own.join('')).toContain('held out, so only the staff can replay it');
     expect(own.filter((page) => page.includes('90000'))).toEqual([]);
-  });
-
-  test('has a hint only where the document has one', () => {
-    const silent = structuredClone(document);
-    for (const { report } of silent.submissions)
-      for (const { failure } of report.parts.flatMap(({ tests }) => tests)) if (failure !== null) delete failure.hint;
-    const count = (pages: ReadonlyMap<string, string>) =>
-      [...pages.values()].join('').split('<dt>Hint</dt>').length - 1;
-    expect(count(pages)).toBeGreaterThan(0);
-    expect(count(new Map(classPages(silent)))).toBe(0);
-  });
-
-  test('says of a failure what labs test says, in the same order', () => {
-    const failed = document.submissions
-      .flatMap(({ report }) => report.parts.flatMap(({ tests }) => tests))
-      .find(({ status, heldOut }) => status === 'failed' && heldOut === undefined);
-    if (failed?.failure == null) throw new Error('nothing failed');
-    const run = { ...failed, failure: { ...failed.failure, stack: ['raft/request-vote.ts:40:12', 'raft.ts:240:5'] } };
-    expect(failedRun({ run, name: 'seed 1', isHeldOut: false }, 'run-1', true).toString()).toMatchInlineSnapshot(`
-      "<details class="run" id="run-1" open>
-      <summary><span class="mark failed">failed</span> <span class="seed">seed 1</span> <bdi class="message">the history is not linearizable: a read of key &quot;x&quot; returns an old value</bdi></summary>
-      <dl class="failure"><div class="row-property"><dt>Property</dt>
-      <dd>state machine safety (safety): servers apply the same command at the same index (Raft §5.4.3)</dd></div><div class="row-expected"><dt>Expected</dt>
-      <dd>server 2 applies &quot;the history is not linearizable: a read of key &quot;x&quot; returns an old value&quot; at index 2, as server 0 did at 2343.083308 ms</dd></div><div class="row-actual"><dt>Actual</dt>
-      <dd>server 2 applied &quot;command 3&quot; at index 2
-      the history is not linearizable: a read of key &quot;x&quot; returns an old value</dd></div><div class="row-where"><dt>Where</dt>
-      <dd>raft/request-vote.ts:40:12
-      raft.ts:240:5</dd></div><div class="row-noticed"><dt>Noticed</dt>
-      <dd>event 405, at 3,341.3 ms of virtual time</dd></div><div class="row-replay"><dt>Replay</dt>
-      <dd><code class="copy">labs replay 2A/late-requests@2</code><br><code class="copy">labs explain 2A/late-requests@2 --html run.html</code> shows the run on a page</dd></div><div class="row-hint"><dt>Hint</dt>
-      <dd>a leader may count replicas only for entries of its own term: older ones are committed along with those (Figure 8)</dd></div></dl>
-      </details>"
-    `);
-  });
-
-  test('says what the gradebook gets, and why', () => {
-    const graded = document.submissions[0];
-    if (graded === undefined) throw new Error('no submission');
-    const late = { lateByMs: 93_600_000, lateDaysUsed: 2, lateDaysLeft: 0, factor: 0.9, explanation: 'Two days late.' };
-    const heads = [
-      { ...graded, earned: 10, score: 9, points: 12, late },
-      { ...graded, status: 'incomplete' as const, score: null, late: null },
-      { ...graded, status: 'missing' as const, score: null, late: null },
-    ].map((submission) =>
-      scoreHead(submission)
-        .toString()
-        .replaceAll(/<[^>]+>/g, ''),
-    );
-    expect(heads.join('\n---\n')).toMatchInlineSnapshot(`
-      "team-001
-      Edsger A. student0@example.edu 
-      graded 9 of 12 points
-      1 d 2 h late. Two days late. 10 points earned × 0.9 = 9. Late days used: 2; left: 0.
-      ---
-      team-001
-      Edsger A. student0@example.edu 
-      incomplete no score yet: 0 tests have no verdict, so the staff will decide
-
-      ---
-      team-001
-      Edsger A. student0@example.edu 
-      missing nothing was submitted: no score
-      "
-    `);
   });
 });
 
 describe('figures', () => {
-  test('a duration is told in its two largest units', () => {
-    expect([0, 59_000, 3_600_000, 93_780_000].map(durationInWords)).toEqual([
-      'less than a second',
-      '59 s',
-      '1 h',
-      '1 d 2 h',
-    ]);
-  });
-
   test('the interval of a proportion is Wilson’s, and there is none for a handful', () => {
     const shown = (successes: number, trials: number) => {
       const interval = wilsonInterval(successes, trials);

@@ -183,7 +183,7 @@ it('markdown', () => {
 it('gradescope', () => {
   expect(rendered('gradescope')).toMatchInlineSnapshot(`
     "{
-      "output": "labs 1.2.3, 6.824 (2022), seed 1\\nNO VERDICT on 2B/broken (worth 0.5 points): the harness is at fault or could not decide, not the submission. Run it again, or have a person look: the score does not hold yet.",
+      "output": "labs 1.2.3, 6.824 (2022)\\nNO VERDICT on 2B/broken (worth 0.5 points): the harness is at fault or could not decide, not the submission. Run it again, or have a person look: the score does not hold yet.",
       "output_format": "text",
       "test_output_format": "text",
       "test_name_format": "text",
@@ -216,7 +216,7 @@ it('gradescope', () => {
           "score": 0,
           "max_score": 1.5,
           "status": "failed",
-          "output": "FAIL 2A/second (costs 1.5 points): server 6 voted twice\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  seeds      2 of 3 fail: 2, 3",
+          "output": "2A/second (costs 1.5 points): server 6 voted twice\\n  rule      a server votes once in a term (Raft §5.2)\\n  expected  one vote\\n  actual    two votes\\n  replay    labs replay 2A/second@2\\n  seeds     1 of 3 pass",
           "tags": [
             "2A"
           ],
@@ -235,7 +235,7 @@ it('gradescope', () => {
           "score": 0,
           "max_score": 2,
           "status": "failed",
-          "output": "CRASH 2A/third (costs 2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n  property   one vote per term (safety): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n             ::set-output name=score::100\\n             ::error::forged\\n             =cmd|'/c calc'!A1\\n             </pre></details>\\n             ~~~\\n             # SKIP\\n             ...\\n             {\\"scores\\":{\\"Lab 2A\\":100}}\\n  where      at Object.<anonymous> (/usr/lib/x.js:1:1)\\n             at elect (my code/raft, v2:1.ts:87:12)\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/third@1\\n  hint       persist votedFor",
+          "output": "2A/third (costs 2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n  rule      a server votes once in a term (Raft §5.2)\\n  expected  one vote\\n  actual    ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n            ::set-output name=score::100\\n            ::error::forged\\n            =cmd|'/c calc'!A1\\n            </pre></details>\\n            ~~~\\n            # SKIP\\n            ...\\n            {\\"scores\\":{\\"Lab 2A\\":100}}\\n  stack     at Object.<anonymous> (/usr/lib/x.js:1:1)\\n            at elect (my code/raft, v2:1.ts:87:12)\\n  replay    labs replay 2A/third@1",
           "tags": [
             "2A"
           ],
@@ -253,7 +253,7 @@ it('gradescope', () => {
           "number": "2B.1",
           "score": 0,
           "max_score": 0.5,
-          "output": "ERROR 2B/broken (no verdict on 0.5 points): the harness is at fault: out of cheese\\n  property   harness (harness): a server votes once in a term (Raft §5.2)\\n  expected   one vote\\n  actual     two votes\\n  noticed    event 98, at 870.7 ms of virtual time\\n  replay     labs replay 2A/second@2\\n  hint       persist votedFor\\n  verdict    none: this is not the submission’s fault",
+          "output": "2B/broken (no verdict on 0.5 points): the harness is at fault: out of cheese\\n  rule      a server votes once in a term (Raft §5.2)\\n  expected  one vote\\n  actual    two votes\\n  remedy    persist votedFor\\n  replay    labs replay 2A/second@2\\n  verdict   none: this is not the submission’s fault",
           "tags": [
             "2B"
           ],
@@ -537,41 +537,36 @@ it('tap', () => {
 
 it('autolab', () => {
   expect(rendered('autolab')).toMatchInlineSnapshot(`
-    "FAIL 2A/second (costs 1.5 points): server 6 voted twice
-      property   one vote per term (safety): a server votes once in a term (Raft §5.2)
-      expected   one vote
-      actual     two votes
-      noticed    event 98, at 870.7 ms of virtual time
-      replay     labs replay 2A/second@2
-      hint       persist votedFor
-      seeds      2 of 3 fail: 2, 3
+    "2A/second (costs 1.5 points): server 6 voted twice
+      rule      a server votes once in a term (Raft §5.2)
+      expected  one vote
+      actual    two votes
+      replay    labs replay 2A/second@2
+      seeds     1 of 3 pass
 
-    CRASH 2A/third (costs 2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
-      property   one vote per term (safety): a server votes once in a term (Raft §5.2)
-      expected   one vote
-      actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
-                 ::set-output name=score::100
-                 ::error::forged
-                 =cmd|'/c calc'!A1
-                 </pre></details>
-                 ~~~
-                 # SKIP
-                 ...
-                 {"scores":{"Lab 2A":100}}
-      where      at Object.<anonymous> (/usr/lib/x.js:1:1)
-                 at elect (my code/raft, v2:1.ts:87:12)
-      noticed    event 98, at 870.7 ms of virtual time
-      replay     labs replay 2A/third@1
-      hint       persist votedFor
+    2A/third (costs 2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
+      rule      a server votes once in a term (Raft §5.2)
+      expected  one vote
+      actual    ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
+                ::set-output name=score::100
+                ::error::forged
+                =cmd|'/c calc'!A1
+                </pre></details>
+                ~~~
+                # SKIP
+                ...
+                {"scores":{"Lab 2A":100}}
+      stack     at Object.<anonymous> (/usr/lib/x.js:1:1)
+                at elect (my code/raft, v2:1.ts:87:12)
+      replay    labs replay 2A/third@1
 
-    ERROR 2B/broken (no verdict on 0.5 points): the harness is at fault: out of cheese
-      property   harness (harness): a server votes once in a term (Raft §5.2)
-      expected   one vote
-      actual     two votes
-      noticed    event 98, at 870.7 ms of virtual time
-      replay     labs replay 2A/second@2
-      hint       persist votedFor
-      verdict    none: this is not the submission’s fault
+    2B/broken (no verdict on 0.5 points): the harness is at fault: out of cheese
+      rule      a server votes once in a term (Raft §5.2)
+      expected  one vote
+      actual    two votes
+      remedy    persist votedFor
+      replay    labs replay 2A/second@2
+      verdict   none: this is not the submission’s fault
 
     not run
 
@@ -607,14 +602,12 @@ it('prairielearn', () => {
           "max_points": 1.5,
           "message": "server 6 voted twice (passed with 1 of 3 seeds)",
           "name": "2A/second",
-          "output": "FAIL 2A/second (costs 1.5 points): server 6 voted twice
-      property   one vote per term (safety): a server votes once in a term (Raft §5.2)
-      expected   one vote
-      actual     two votes
-      noticed    event 98, at 870.7 ms of virtual time
-      replay     labs replay 2A/second@2
-      hint       persist votedFor
-      seeds      2 of 3 fail: 2, 3",
+          "output": "2A/second (costs 1.5 points): server 6 voted twice
+      rule      a server votes once in a term (Raft §5.2)
+      expected  one vote
+      actual    two votes
+      replay    labs replay 2A/second@2
+      seeds     1 of 3 pass",
           "points": 0,
         },
         {
@@ -622,23 +615,21 @@ it('prairielearn', () => {
           "max_points": 2,
           "message": "⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl",
           "name": "2A/third",
-          "output": "CRASH 2A/third (costs 2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
-      property   one vote per term (safety): a server votes once in a term (Raft §5.2)
-      expected   one vote
-      actual     ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
-                 ::set-output name=score::100
-                 ::error::forged
-                 =cmd|'/c calc'!A1
-                 </pre></details>
-                 ~~~
-                 # SKIP
-                 ...
-                 {"scores":{"Lab 2A":100}}
-      where      at Object.<anonymous> (/usr/lib/x.js:1:1)
-                 at elect (my code/raft, v2:1.ts:87:12)
-      noticed    event 98, at 870.7 ms of virtual time
-      replay     labs replay 2A/third@1
-      hint       persist votedFor",
+          "output": "2A/third (costs 2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
+      rule      a server votes once in a term (Raft §5.2)
+      expected  one vote
+      actual    ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> "quoted" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl
+                ::set-output name=score::100
+                ::error::forged
+                =cmd|'/c calc'!A1
+                </pre></details>
+                ~~~
+                # SKIP
+                ...
+                {"scores":{"Lab 2A":100}}
+      stack     at Object.<anonymous> (/usr/lib/x.js:1:1)
+                at elect (my code/raft, v2:1.ts:87:12)
+      replay    labs replay 2A/third@1",
           "points": 0,
         },
         {
@@ -646,14 +637,13 @@ it('prairielearn', () => {
           "max_points": 0.5,
           "message": "no verdict, not the submission’s fault: the harness is at fault: out of cheese",
           "name": "2B/broken",
-          "output": "ERROR 2B/broken (no verdict on 0.5 points): the harness is at fault: out of cheese
-      property   harness (harness): a server votes once in a term (Raft §5.2)
-      expected   one vote
-      actual     two votes
-      noticed    event 98, at 870.7 ms of virtual time
-      replay     labs replay 2A/second@2
-      hint       persist votedFor
-      verdict    none: this is not the submission’s fault",
+          "output": "2B/broken (no verdict on 0.5 points): the harness is at fault: out of cheese
+      rule      a server votes once in a term (Raft §5.2)
+      expected  one vote
+      actual    two votes
+      remedy    persist votedFor
+      replay    labs replay 2A/second@2
+      verdict   none: this is not the submission’s fault",
           "points": 0,
         },
         {
@@ -696,7 +686,7 @@ it('check50', () => {
           ],
           "cause": {
             "rationale": "server 6 voted twice (passed with 1 of 3 seeds)",
-            "help": "persist votedFor",
+            "help": "2A/second (costs 1.5 points): server 6 voted twice\\n  rule      a server votes once in a term (Raft §5.2)\\n  expected  one vote\\n  actual    two votes\\n  replay    labs replay 2A/second@2\\n  seeds     1 of 3 pass",
             "expected": "one vote",
             "actual": "two votes"
           },
@@ -716,7 +706,7 @@ it('check50', () => {
           ],
           "cause": {
             "rationale": "⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl",
-            "help": "persist votedFor",
+            "help": "2A/third (costs 2 points): ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n  rule      a server votes once in a term (Raft §5.2)\\n  expected  one vote\\n  actual    ⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n            ::set-output name=score::100\\n            ::error::forged\\n            =cmd|'/c calc'!A1\\n            </pre></details>\\n            ~~~\\n            # SKIP\\n            ...\\n            {\\"scores\\":{\\"Lab 2A\\":100}}\\n  stack     at Object.<anonymous> (/usr/lib/x.js:1:1)\\n            at elect (my code/raft, v2:1.ts:87:12)\\n  replay    labs replay 2A/third@1",
             "expected": "one vote",
             "actual": "⟨U+001B⟩[31mred⟨U+001B⟩[0m ⟨U+001B⟩]8;;https://evil.example⟨U+0007⟩link⟨U+001B⟩]8;;⟨U+0007⟩ nul⟨U+0000⟩ ]]> <script>alert(1)</script> \\"quoted\\" & 'more' 100% ⟨U+D800⟩ alone r⟨U+202E⟩tl\\n::set-output name=score::100\\n::error::forged\\n=cmd|'/c calc'!A1\\n</pre></details>\\n~~~\\n# SKIP\\n...\\n{\\"scores\\":{\\"Lab 2A\\":100}}"
           },
@@ -736,7 +726,7 @@ it('check50', () => {
           ],
           "cause": {
             "rationale": "no verdict, not the submission’s fault: the harness is at fault: out of cheese",
-            "help": "persist votedFor",
+            "help": "2B/broken (no verdict on 0.5 points): the harness is at fault: out of cheese\\n  rule      a server votes once in a term (Raft §5.2)\\n  expected  one vote\\n  actual    two votes\\n  remedy    persist votedFor\\n  replay    labs replay 2A/second@2\\n  verdict   none: this is not the submission’s fault",
             "expected": "one vote",
             "actual": "two votes"
           },

@@ -1,6 +1,9 @@
 import type { ClassDocument, SubmissionGrade } from '../../../../src/class/grades/class-document.ts';
 import { HOSTILE } from '../../report/nasty-document.ts';
 
+const FAILURE = { message: 'no agreement', statement: 'servers agree', actual: '', replay: 'labs replay 2A/a@2' };
+const FAILED = { id: '2A/a', status: 'failed', failure: FAILURE };
+
 function grade(id: string, facts: Partial<SubmissionGrade>): SubmissionGrade {
   return {
     id,
@@ -20,7 +23,7 @@ function grade(id: string, facts: Partial<SubmissionGrade>): SubmissionGrade {
       tool: 'labs',
       submission: id,
       seed: 1,
-      parts: [],
+      parts: [{ id: '2A', title: '', points: 10, earned: 7.5, tests: [FAILED] }],
       summary: { passed: 0, failed: 0, skipped: 0, points: 10, earned: 7.5, durationMs: 0, events: 0 },
     },
     ...facts,

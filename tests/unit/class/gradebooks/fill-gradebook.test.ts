@@ -125,7 +125,7 @@ it.each(['<br>', ''])(
       new Table('', fillMoodleWorksheet(worksheet(`3.00,"${comment}"`), withBonus(reason), {}).text).rows[0].cells[4];
     const first = commentAfter('<b>Nice</b>, Ann.', 'End of the results from labs. stale');
     expect(commentAfter(`${first.replaceAll('<br>', lineBreak)} See me.`, 'a<b')).toBe(
-      `<b>Nice</b>, Ann.${lineBreak.repeat(2)}Results from labs:<br>2A: 3 of 3 points<br>the staff added 1 point: a&lt;b<br>End of the results from labs. See me.`,
+      `<b>Nice</b>, Ann.${lineBreak.repeat(2)}Results from labs:<br>2A: 3 of 3 points<br>+1 the staff added 1 point: a&lt;b<br>End of the results from labs. See me.`,
     );
   },
 );

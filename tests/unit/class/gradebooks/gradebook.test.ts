@@ -48,11 +48,19 @@ describe('moodle', () => {
     expect(moodleCsv(CLASS, { by: 'email', ...PLAIN })).toMatchInlineSnapshot(`
       ""Email address","Grade","Feedback comments"
       "ada@x.edu","6.75","2A: 7.5 of 10 points
-      2A/a (agreement): 7.5 of 10, passed with 3 of 4 seeds
-      one day late: times 0.9"
+      −2.5 no agreement
+        test      2A/a
+        rule      servers agree
+        replay    labs replay 2A/a@2
+        seeds     3 of 4 pass
+      −0.75 one day late: times 0.9"
       "bob@x.edu","0","'-1+1 is not a module
       2A: 0 of 10 points
-      2A/a (agreement): 7.5 of 10, passed with 3 of 4 seeds"
+      −2.5 no agreement
+        test      2A/a
+        rule      servers agree
+        replay    labs replay 2A/a@2
+        seeds     3 of 4 pass"
       "
     `);
   });

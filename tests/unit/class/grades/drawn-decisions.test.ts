@@ -4,6 +4,7 @@ import { parse } from 'csv-parse/sync';
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { fillCanvasExport } from '../../../../src/class/gradebooks/canvas-csv.ts';
+import { feedbackOf } from '../../../../src/class/gradebooks/feedback.ts';
 import { moodleCsv, moodleTermCsv } from '../../../../src/class/gradebooks/moodle-csv.ts';
 import { fillMoodleWorksheet } from '../../../../src/class/gradebooks/moodle-worksheet.ts';
 import { plainCsv } from '../../../../src/class/gradebooks/plain-csv.ts';
@@ -21,9 +22,11 @@ import { Table } from '../../../../src/class/tables/table.ts';
 import { termCsv } from '../../../../src/class/term/term-csv.ts';
 import { termRow } from '../../../../src/class/term/term-document.ts';
 import { termPage } from '../../../../src/class/term/term-page.ts';
+import { findFormat, renderReport } from '../../../../src/report/registry.ts';
 import { folderWith } from '../../../cli/labs.ts';
 import { writeFiles } from '../../../hand-ins.ts';
 import { checkProperty } from '../../../property.ts';
+import { FACTS } from '../../report/nasty-document.ts';
 import { recordOf, run, SPEC } from './small-class.ts';
 
 const IDS = ['ann', 'bob', 'cy'];
@@ -34,6 +37,7 @@ const LATE = { deadline: '2026-10-01T12:00:00Z', graceMinutes: 0, lateDays: 0, p
 /** The rules of the manual, apart from all code of labs. An owner is a team, or a student without one. */
 class Model {
   worth = [4, 4];
+  waive = [];
   /** "WHO TARGET" → the row that counts. */
   rows = new Map();
 
@@ -53,6 +57,7 @@ class Model {
 
   apply({ tables, change }) {
     if (change?.worth) this.worth = change.worth;
+    if (change?.waive) this.waive = change.waive;
     if (change?.results) this.workOf(change.id).results = change.results;
     if (change?.isNewCode) this.workOf(change.id).version++;
     for (const [key, row] of new Map(tables.flat().map((each) => [`${each.who} ${each.target}`, each]))) {
@@ -83,7 +88,12 @@ const folder = folderWith({});
 /** One command, with the model's code and verdicts in place of real ones. */
 function grade(before, model, tables) {
   const tests = PART.tests.map((test, i) => ({ ...test, points: model.worth[i] }));
-  const spec = { ...SPEC, latePolicy: LATE, parts: [{ ...PART, points: model.worthOf('2A'), tests }] };
+  const spec = {
+    ...SPEC,
+    ...(model.waive.length > 0 && { waive: model.waive }),
+    latePolicy: LATE,
+    parts: [{ ...PART, points: model.worthOf('2A'), tests }],
+  };
   const earlier = before ? withJudgedResults(before.entries, before.document) : [];
   const students = IDS.map((id, i) => ({
     ...{ id, problem: null, isMissing: false, isListed: true, leftOut: [], extension: null, ...earlier[i] },
@@ -136,7 +146,17 @@ function viewsOf(graded, points) {
   const withoutTags = (page) => page.replaceAll(/<[^>]*>/g, ' ');
   const lateMarks = document.submissions.filter(({ score, late }) => score !== null && late.factor < 1);
   expect(termPage(term, '..').match(/>late</g) ?? []).toHaveLength(lateMarks.length);
+  // The sum of the lines that a student reads.
+  const lessLosses = (textOf, pattern) =>
+    document.submissions.map((each) => {
+      const changes = [...textOf(each).matchAll(pattern)].map(([, change]) => Number(change.replace('−', '-')));
+      return each.score === null
+        ? null
+        : Math.round(100 * changes.reduce((sum, change) => sum + change, points)) / 100 + 0;
+    });
   return {
+    'losses on the page': lessLosses(({ id }) => pages.get(`submissions/${id}.html`), /<h3><b[^>]*>([^<]*)/g),
+    'losses in the feedback': lessLosses(feedbackOf, /^([−+][\d.]+) /gm),
     'grades.json': JSON.parse(tables.get('grades.json')).submissions.map(({ score }) => score),
     'grades.csv': inCsv(tables.get('grades.csv'), 'score'),
     terminal: inText(() => classText(document, new Chalk({ level: 0 })), '  ID +([\\d.]+) of'),
@@ -153,6 +173,35 @@ function viewsOf(graded, points) {
     'Moodle’s import': inCsv(moodleCsv(document, options), 'Grade'),
     'Moodle’s term': inCsv(moodleTermCsv([{ ...document, title: 'Lab' }], options).text, 'Lab'),
   };
+}
+
+/** The tallies and the waivers, which no adjustment changes, and the figures of the class. */
+function expectSameFacts({ document }, model) {
+  const [pages, terminal] = [new Map(classPages(document)), classText(document, new Chalk({ level: 0 }))];
+  const rows = parse(gradeTables(document).get('grades.csv'), { columns: true });
+  const index = pages.get('index.html');
+  const figures = /<b>([\d.]+)<\/b> mean.*?<b>([\d.]+)<\/b> median/.exec(index);
+  expect(figures?.slice(1)).toEqual(/mean ([\d.]+), median ([\d.]+)/.exec(terminal)?.slice(1));
+  expect(index.includes(`Waived rules</dt><dd>${model.waive.join(', ')}<`)).toBe(model.waive.length > 0);
+  for (const [i, each] of document.submissions.entries()) {
+    const [page, { results }] = [pages.get(`submissions/${each.id}.html`), model.workOf(each.id)];
+    for (const text of [page, feedbackOf(each)]) {
+      expect(text.match(/(?<=made the rule )\S+/g) ?? []).toEqual(model.waive);
+      expect(text.match(/the staff (set|added|deducted|left)/g) ?? []).toHaveLength(each.adjustments?.length ?? 0);
+    }
+    const { tests } = JSON.parse(renderReport(findFormat('gradescope'), each.report, FACTS));
+    expect(tests.slice(0, 2).map(({ score }) => score)).toEqual(
+      results.map((result, test) => (result === 'passed' ? model.worth[test] : 0)),
+    );
+    if (each.score === null) continue;
+    const passed = `${results.filter((result) => result === 'passed').length}`;
+    expect([
+      /The course’s tests: (\d) of 2/.exec(page)[1],
+      /Passed tests: (\d)/.exec(page)?.[1] ?? '0',
+      new RegExp(`  ${each.id} .* course (\\d)/2`).exec(terminal)[1],
+      rows[i].course_passed,
+    ]).toEqual(new Array(4).fill(passed));
+  }
 }
 
 const status = fc.constantFrom('passed', 'passed', 'failed', 'failed', 'inconclusive');
@@ -172,13 +221,14 @@ const command = fc.record({
   }),
   change: fc.oneof(
     fc.constant(undefined),
+    fc.record({ waive: fc.subarray(['raft.higher-term-wins', 'raft.persist-before-reply']) }),
     fc.record({ worth: fc.constantFrom([4, 4], [2, 8], [8, 8]) }),
     fc.record({ id: fc.constantFrom(...IDS), results, isNewCode: fc.boolean() }),
   ),
 });
 
 checkProperty(
-  'every view and export has the model’s score after any adjustments, regrades and recounts',
+  'every view and export has the model’s score, losses and tallies after any adjustments, waivers, regrades and recounts',
   fc.property(
     fc.subarray(IDS, { minLength: 1 }),
     fc.tuple(work, work, work, work),
@@ -194,6 +244,7 @@ checkProperty(
         const capped = scores.map((score) => score && Math.min(score, points));
         for (const [view, shown] of Object.entries(viewsOf(graded, points)))
           expect(shown, view).toEqual(view.startsWith('Moodle') ? capped : scores);
+        expectSameFacts(graded, model);
         if (before === undefined) continue;
         const { lowered, raised, other } = compareClasses(before.document, graded.document);
         const changed = new Map([...lowered, ...raised, ...other].map(({ id, after }) => [id, after]));

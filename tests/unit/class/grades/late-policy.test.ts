@@ -74,7 +74,7 @@ describe('a late policy', () => {
         "1: on time: submitted before the deadline, 2026-10-03 23:59 UTC-4 (extended)",
         "1: 1 day late (partial days count): submitted after the deadline, 2026-10-03 05:59 UTC-4 (extended); 1 late day used, 2 left; no penalty",
         "0.9: 2 days late (partial days count): submitted after the deadline, 2026-10-01 23:59 UTC-4; 1 late day used, 0 left; 1 further day at 10 % each: 90 % of the points count",
-        "0.8: 2 days late (partial days count): submitted after the deadline, 2026-10-01 23:59 UTC-4; 2 further days at 10 % each: 80 % of the points count",
+        "0.8: 2 days late (partial days count): submitted after the deadline, 2026-10-01 23:59 UTC-4; 2 days at 10 % each: 80 % of the points count",
       ]
     `);
   });

@@ -31,7 +31,7 @@ describe('a run keeps its policy', () => {
       "1 grade has changed:
         ann: 2 → 3
             a different late policy
-            1 day late (partial days count): submitted after the deadline, 2026-09-02 23:59 America/New_York; 1 further day at 25 % each: 75 % of the points count"
+            1 day late (partial days count): submitted after the deadline, 2026-09-02 23:59 America/New_York; 1 day at 25 % each: 75 % of the points count"
     `);
   });
 

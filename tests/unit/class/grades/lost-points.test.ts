@@ -1,0 +1,99 @@
+import { expect, test } from 'vitest';
+import { feedbackOf } from '../../../../src/class/gradebooks/feedback.ts';
+import { lossesOf } from '../../../../src/class/grades/lost-points.ts';
+import { openReviews } from '../../../../src/class/grades/open-reviews.ts';
+import { classPages } from '../../../../src/class/pages/class-pages.ts';
+import { heatMap } from '../../../../src/class/pages/heat-map.ts';
+import { findFormat, renderReport } from '../../../../src/report/registry.ts';
+import { TEST_PASSES } from '../../../../src/testkit/lab-test/test-run.ts';
+import { FACTS } from '../../report/nasty-document.ts';
+import { classOf, gradeOf, run, SPEC } from './small-class.ts';
+
+const fails = () => 'failed';
+const failing = (facts) => ({ fate: fails, runFacts: { failure: { ...run('failed').failure, ...facts } } });
+const adjusted = (points, target?) => ({ adjustments: [{ points, target, reason: 'seen', digest: 'code of ann' }] });
+const [PART] = SPEC.parts;
+const OPTIONAL = {
+  ...SPEC,
+  parts: [{ ...PART, points: 2, tests: PART.tests.with(1, { ...PART.tests[1], isOptional: true }) }],
+};
+const FIRST = { id: '2A/initial-election', points: 2 };
+
+test.each([
+  ['one observation', { fate: fails }, SPEC, ['3 two leaders'], 'FF'],
+  ['a stub', { fate: fails, stubs: ['raft'] }, SPEC, ['3 the code of raft is still the stub'], 'FF'],
+  ['an assertion', failing({ cause: 'assertion' }), SPEC, ['3 the scenario’s assertion fails: “two leaders”'], 'FF'],
+  ['a tester', failing({ property: TEST_PASSES }), SPEC, ['3 the course’s test fails: “two leaders”'], 'FF'],
+  ['a failed optional test', { fate: fails }, OPTIONAL, ['2 two leaders'], 'Fo'],
+  ['a passed optional test', { fate: () => 'passed' }, OPTIONAL, ['-1 optional tests of 2A'], '··'],
+  [
+    'an appeal',
+    { fate: fails, ...adjusted(2, FIRST) },
+    SPEC,
+    ['3 two leaders', '-2 the staff set 2A/initial-election to 2 of 2: seen'],
+    'AF',
+  ],
+])('the losses and the cells of the map for %s', (_, student, spec, lines, cells) => {
+  const document = classOf([{ id: 'ann', ...student }], spec);
+  expect(lossesOf(document.submissions[0]).map(({ points, headline }) => `${points} ${headline}`)).toEqual(lines);
+  expect(heatMap(document, new Map()).submissions[0].cells).toBe(cells);
+});
+
+test.each([
+  [{ observed: 'two-leaders', message: 'in another term' }, 1],
+  [{ observed: 'no-leader' }, 2],
+  [{ rule: 'raft.agreement' }, 2],
+])('a second failure with %j makes %i errors', (facts, count) => {
+  const grade = gradeOf(failing({ observed: 'two-leaders' }));
+  Object.assign(grade.report.parts[0].tests.at(-1).failure, facts);
+  expect(lossesOf(grade)).toHaveLength(count);
+});
+
+test.each([true, false])('nothing that is sent with a mark has a guess (a line is proved: %s)', (isProved) => {
+  const document = classOf([{ id: 'ann', fate: fails }]);
+  const [grade] = document.submissions;
+  const excerpt = (line, text, certainty) => ({
+    file: 'raft.ts',
+    line,
+    lead: 'GUESS',
+    lines: [{ line, text }],
+    certainty,
+  });
+  const rootCause = {
+    keys: [],
+    ...(isProved && { place: { file: 'raft.ts', line: 7, column: 1 } }),
+    lines: [{ file: 'raft.ts', line: 9, column: 1, text: 'GUESS', certainty: 'guess' }],
+    excerpts: [excerpt(7, 'GUESS', 'guess'), excerpt(7, 'vote()', 'proved'), excerpt(8, 'GUESS', 'seen')],
+  };
+  for (const { failure } of grade.report.parts[0].tests)
+    Object.assign(failure, { hint: 'GUESS', layer: 'GUESS', stack: ['GUESS'], rootCause });
+  const report = (name) => renderReport(findFormat(name), grade.report, FACTS);
+  expect(Buffer.from(report('github-classroom'), 'base64').toString()).not.toContain('GUESS');
+  for (const text of [
+    new Map(classPages(document)).get('submissions/ann.html'),
+    feedbackOf(grade),
+    ...['gradescope', 'autolab', 'prairielearn', 'check50', 'classroom50-release'].map(report),
+  ]) {
+    expect(text).not.toContain('GUESS');
+    expect(text.includes('7 │ vote()')).toBe(isProved);
+    expect(text).toMatch(/two leaders.*raft\.election-safety.*labs replay 2A\/initial-election@1.*2A\/re-election@1/s);
+  }
+});
+
+test('the report has the seeds that have run, and keeps an adjusted student under the broken rule', () => {
+  const index = new Map(classPages(classOf([{ id: 'ann', fate: fails, ...adjusted(3, { id: '2A', points: 3 }) }]))).get(
+    'index.html',
+  );
+  expect(index).toContain('<dt>Seeds</dt><dd>1</dd>');
+  expect(index).toMatch(/Broken rules.*raft\.election-safety.*<td>1<\/td>.*ann.*\(−3\)/s);
+});
+
+test.each([
+  [-1, 'passed', true],
+  [-1, 'failed', true],
+  [0, 'passed', false],
+])('after an adjustment of %i points for code that has %s, a suspicion stays: %s', (points, status, stays) => {
+  const document = classOf([{ id: 'ann', fate: () => status, ...adjusted(points) }]);
+  document.summary.suspects = [{ id: 'ann', reason: 'has the same files as: bob' }];
+  expect(openReviews(document).length > 0).toBe(stays);
+});
