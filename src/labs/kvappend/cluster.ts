@@ -4,6 +4,8 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { OperationEvents } from '../../testkit/key-value/kv-evidence.ts';
 import { OneServer } from '../../testkit/key-value/one-server.ts';
+import { namedCall } from '../../testkit/lab-test/observations/calls.ts';
+import { cut } from '../../testkit/lab-test/observations/queries.ts';
 import { expectAppendsLinearizable } from './expect-linearizable.ts';
 
 /** A submission's clerk. Its results go into the history, which judges them. */
@@ -51,10 +53,10 @@ export class KvappendCluster extends OneServer {
     const output: unknown = input.op === 'put' ? undefined : JSON.parse(json);
     if (output !== undefined && typeof output !== 'string') {
       this.fail(oneAtATime, {
-        message: `the ${input.op} by ${node.spec.name} did not return a string`,
-        expected: `the value that ${JSON.stringify(input.key)} had, or '' if there was none`,
-        actual: json.slice(0, 200),
-        hint: 'get() and append() return a string; keep values in a Map, since a plain object has inherited keys such as __proto__',
+        kind: 'malformed-result',
+        ...namedCall(node, input.op, args),
+        result: cut(json),
+        form: 'string',
       });
     }
     const events: OperationEvents = { returned: { node, event: world.event }, answer: this.answers.takeLatest(node) };

@@ -3,7 +3,7 @@ import { type Scenario, type TestDefinition, TestList } from '../../testkit/verb
 import type { AppendClerk, KvappendCluster } from './cluster.ts';
 import { KVAPPEND, type KvappendScenario } from './lab.ts';
 import { APPEND_FACTOR, LARGE_BYTES, LEFT_OVER_BYTES, TWO_APPENDS_BYTES } from './limits.ts';
-import { crowdOfReaders, crowdOfWriters, expectGrowth, kilobytes, type MemoryWork, SMALL_BYTES } from './memory.ts';
+import { crowdOfReaders, crowdOfWriters, expectGrowth, type MemoryWork, SMALL_BYTES } from './memory.ts';
 
 /** The course's tests of the key/value server, in its order. */
 export const tests = new TestList();
@@ -115,7 +115,6 @@ tests.add(KVAPPEND, {
   goName: 'TestMemGet<part>',
   ...memoryTest({
     title: 'memory use get: the server keeps no copy of a value that a get returned',
-    after: `a value of ${kilobytes(LARGE_BYTES)} was read and then replaced`,
     growthBytesMax: LEFT_OVER_BYTES,
     isAtOnce: true,
     checksGets: true,
@@ -150,7 +149,6 @@ tests.add(KVAPPEND, {
   goName: 'TestMemPut<part>',
   ...memoryTest({
     title: 'memory use put: the server frees a value that a put has replaced',
-    after: `a value of ${kilobytes(LARGE_BYTES)} was replaced`,
     growthBytesMax: LEFT_OVER_BYTES,
     isAtOnce: true,
     async work(one, other) {
@@ -165,7 +163,6 @@ tests.add(KVAPPEND, {
   goName: 'TestMemAppend<part>',
   ...memoryTest({
     title: 'memory use append: the server keeps few copies of appended data',
-    after: `two appends of ${kilobytes(LARGE_BYTES)}`,
     growthBytesMax: TWO_APPENDS_BYTES,
     isAtOnce: true,
     async work(one, other) {
@@ -196,7 +193,6 @@ tests.add(KVAPPEND, {
   goName: 'TestMemManyAppends',
   ...memoryTest({
     title: 'memory use many appends: the server frees its replies to earlier appends',
-    after: `${MANY_APPENDS} appends of ${kilobytes(SMALL_BYTES)} by one client`,
     growthBytesMax: APPEND_FACTOR * MANY_APPENDS * SMALL_BYTES,
     async work(one) {
       for (let n = 0; n < MANY_APPENDS; n++) await one.append('k', String(n).padEnd(SMALL_BYTES, '.'));

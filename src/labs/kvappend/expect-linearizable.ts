@@ -1,14 +1,14 @@
 import { accept, type KvOutput, kvModel, type Model, reject } from 'porcupine-ts';
 import { known } from '../../base/assert.ts';
 import { checkLinearizable } from '../../checker/check-linearizable.ts';
-import { describeKv, type KvInput, type KvOperation } from '../../checker/kv-history.ts';
+import type { KvInput, KvOperation } from '../../checker/kv-history.ts';
 import { wrongRead } from '../../checker/wrong-read.ts';
 import { oneAtATime } from '../../contract/kvappend.ts';
-import { wordsOf } from '../../testkit/key-value/expect-linearizable.ts';
-import { endOf, type OperationEvents } from '../../testkit/key-value/kv-evidence.ts';
+import type { OperationEvents } from '../../testkit/key-value/kv-evidence.ts';
 import { DURING_RUN } from '../../testkit/lab-test/during-run.ts';
 import { evidence } from '../../testkit/lab-test/evidence.ts';
 import { Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { anomalyIn, showEnd, showOperation } from '../../testkit/lab-test/observations/anomalies.ts';
 
 /** People do not read more operations than this. */
 const SHOWN_MAX = 6;
@@ -18,7 +18,7 @@ const MODEL: Model<string, KvInput, KvOutput> = {
   name: 'kv with old values',
   init: kvModel.init,
   step(state, input, output) {
-    if (output !== undefined && output !== state) return reject(`the value is ${endOf(state)}`);
+    if (output !== undefined && output !== state) return reject(`the value is ${showEnd(state)}`);
     if (input.op === 'get') return accept(state);
     return accept(input.op === 'put' ? input.value : state + input.value);
   },
@@ -43,17 +43,18 @@ export function expectAppendsLinearizable(operations: readonly KvOperation[]): v
   const last = operations.findLast(({ input, output }) => input.key === key && output?.includes(wrong.output ?? ''));
   const later = last && wrongRead(operations, last);
   const proved = later?.kind === 'twice' ? later : own;
-  const unproved = hasOwnText
-    ? 'an append returned an old value that already contains the appended string'
-    : 'the history of the clients’ operations is not linearizable';
+  const anomaly = proved?.kind ?? (hasOwnText ? 'own-text' : 'no-order');
+  const all = new Set([...shown, proved?.write, proved?.read]);
   throw new PropertyViolated(oneAtATime, {
-    message: proved ? wordsOf(proved).message : unproved,
-    expected: 'a key’s value is that of its last put, followed by each later append exactly once',
-    actual: [
-      'the result of the last of these operations is impossible:',
-      ...shown.map((each) => `  ${describe(each)}`),
-    ].join('\n'),
-    evidence: [evidence('mistake', answer ?? returned, `answers the ${op} of ${wrong.clientId} with ${endOf(output)}`)],
+    ...anomalyIn(
+      operations.filter((operation) => all.has(operation)),
+      anomaly,
+      proved?.read.input.op,
+    ),
+    remarks: [{ text: `the first impossible result is that of ${showOperation(wrong)}` }],
+    evidence: [
+      evidence('mistake', answer ?? returned, `answers the ${op} of ${wrong.clientId} with ${showEnd(output)}`),
+    ],
   });
 }
 
@@ -71,9 +72,4 @@ function shortestIllegalPast(operations: readonly KvOperation[]): KvOperation[] 
     else legal = count;
   }
   return byReturn.slice(0, illegal);
-}
-
-function describe(operation: KvOperation): string {
-  const { input, output = '' } = operation;
-  return `${describeKv(operation)}${input.op === 'append' ? ` with ${endOf(output)}` : ''}`;
 }

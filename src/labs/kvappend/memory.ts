@@ -12,8 +12,6 @@ const AT_ONCE_MS = 10;
 
 /** Work of clerks, and the memory that a server may keep of it. */
 export interface MemoryWork {
-  /** The work, as the end of a sentence. */
-  after: string;
   /** A function is called after the work. */
   growthBytesMax: number | ((cluster: KvappendCluster) => number);
   /** Does the course's test measure right after the work? */
@@ -24,7 +22,7 @@ export interface MemoryWork {
 /** @throws PropertyViolated when the server keeps too much of the work. */
 export async function expectGrowth(
   cluster: KvappendCluster,
-  { after, growthBytesMax, isAtOnce, work }: MemoryWork,
+  { growthBytesMax, isAtOnce, work }: MemoryWork,
 ): Promise<void> {
   const [one, other] = [cluster.newClerk(), cluster.newClerk()];
   const weigh = async (afterMs: number) => {
@@ -42,14 +40,11 @@ export async function expectGrowth(
   await other.get('k');
   if (growth <= most) return;
   cluster.failOrWarn(memoryIsFreed, {
-    message: 'the server uses too much memory',
-    expected: `its memory grows by at most ${kilobytes(most)} after ${after}`,
-    actual: `it grew by ${kilobytes(growth)}`,
+    kind: 'server-grows',
+    node: cluster.server.spec.name,
+    growth,
+    most,
   });
-}
-
-export function kilobytes(bytes: number): string {
-  return `${Math.round(bytes / 1_000)} kB`;
 }
 
 /** Lets many new clerks make one call each. Their key is not in the history. */
@@ -59,13 +54,11 @@ async function sendCrowd(cluster: KvappendCluster, op: 'get' | 'put'): Promise<v
 }
 
 export const crowdOfWriters: MemoryWork = {
-  after: `${CLIENTS} clients have written one key`,
   growthBytesMax: WRITER_BYTES * CLIENTS,
   work: (_one, _other, cluster) => sendCrowd(cluster, 'put'),
 };
 
 export const crowdOfReaders: MemoryWork = {
-  after: `${CLIENTS} clients have read one key`,
   growthBytesMax: READER_BYTES * CLIENTS,
   work: (_one, _other, cluster) => sendCrowd(cluster, 'get'),
 };

@@ -49,7 +49,6 @@ function drawWork(draws: Draws): MemoryWork {
   const clients = draws.clients([1, 8]);
   const texts = new Texts(draws, { clients, largeShare: 0.05 });
   return {
-    after: 'the operations of this run',
     growthBytesMax: bytesNeeded,
     async work(one, other, cluster) {
       const workload = appendWorkload(() => cluster.newClerk(), draws, texts);

@@ -1,9 +1,8 @@
 import type { KvOutput } from 'porcupine-ts';
 import type { KvInput } from '../../checker/kv-history.ts';
-import { wrongRead } from '../../checker/wrong-read.ts';
 import { linearizability } from '../../contract/services.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { expectLinearizable, wordsOf } from '../../testkit/key-value/expect-linearizable.ts';
+import { expectLinearizable } from '../../testkit/key-value/expect-linearizable.ts';
 import { type ClerkRecords, KvClerk } from '../../testkit/key-value/kv-clerk.ts';
 import { ServiceGroup } from '../../testkit/key-value/service-group.ts';
 import type { FailureDetails } from '../../testkit/lab-test/failure.ts';
@@ -29,24 +28,12 @@ export class KvCluster extends ServiceGroup<KvClerk, KvInput, KvOutput> {
   async expectValue(clerk: KvClerk, key: string, expected: string): Promise<void> {
     const value = await this.soon(clerk.get(key));
     if (value === expected) return;
-    await this.blame([key], {
-      message: `the value of ${JSON.stringify(key)} is wrong`,
-      expected: JSON.stringify(expected),
-      actual: JSON.stringify(value),
-    });
+    await this.blame([key], clerk.wrongValue(key, value, expected));
   }
 
   /** @throws PropertyViolated when the history so far is not linearizable. */
   expectLinearizable(): void {
     expectLinearizable(this.history.operations(), [this.log]);
-  }
-
-  /** What the clients have seen, if the last get has returned a wrong value. */
-  describeLastGet(): string {
-    const operations = this.history.operations();
-    const get = operations.findLast(({ input, output }) => input.op === 'get' && output !== undefined);
-    const wrong = get && wrongRead(operations, get);
-    return wrong ? wordsOf(wrong).message : 'a get returned a wrong value';
   }
 
   /**

@@ -2,6 +2,7 @@ import { Burst } from '../../testkit/key-value/burst.ts';
 import { type BurstSize, keepBusy } from '../../testkit/key-value/keep-busy.ts';
 import { ELECTION_MS } from '../../testkit/key-value/service-group.ts';
 import { expectSizes } from '../../testkit/key-value/sizes.ts';
+import type { Observation } from '../../testkit/lab-test/observations/observation.ts';
 import type { KvCluster } from './cluster.ts';
 import { WorkloadClient } from './workload-client.ts';
 
@@ -32,8 +33,8 @@ export class GenericRun {
   readonly #cluster: KvCluster;
   readonly #options: GenericRunOptions;
   readonly #clients: readonly WorkloadClient[];
-  /** A client that found another value than it wrote. From then on the run only finds out what has happened. */
-  #victim: WorkloadClient | undefined;
+  /** A get that found another value than the key's client wrote. From then on the run only finds out what has happened. */
+  #wrongGet: Observation | undefined;
 
   constructor(cluster: KvCluster, options: GenericRunOptions) {
     this.#cluster = cluster;
@@ -53,22 +54,12 @@ export class GenericRun {
       // A value that is missing after the restart is in no snapshot and no log.
       for (const client of this.#clients) {
         const value = await this.#cluster.soon(reader.get(client.key));
-        if (!client.mayBeValue(value)) this.#victim = client;
+        this.#wrongGet = client.wrongValue(reader, value) ?? this.#wrongGet;
       }
-      if (this.#victim !== undefined) await this.#blameFor(this.#victim);
+      const keys = this.#clients.map(({ key }) => key);
+      if (this.#wrongGet !== undefined) await this.#cluster.blame(keys, this.#wrongGet);
       expectSizes(this.#cluster);
     }
-  }
-
-  #blameFor({ key }: WorkloadClient): Promise<never> {
-    return this.#cluster.blame(
-      this.#clients.map((client) => client.key),
-      {
-        message: `a client read something other than what it wrote to its own key ${JSON.stringify(key)}`,
-        expected: 'the strings that the client put and appended, in order: no other client writes this key',
-        actual: 'another value',
-      },
-    );
   }
 
   async #round(round: number): Promise<void> {
@@ -80,12 +71,12 @@ export class GenericRun {
     const burst = new Burst();
     const allDone = Promise.all(
       this.#clients.map(async (client) => {
-        if (!(await client.work(burst, { startsEmpty }))) this.#victim = client;
+        this.#wrongGet = (await client.work(burst, { startsEmpty })) ?? this.#wrongGet;
       }),
     );
     // An error of a client is thrown when the driver awaits all of them.
     allDone.catch(() => {});
-    const isOver = () => this.#victim !== undefined;
+    const isOver = () => this.#wrongGet !== undefined;
     const busy = { burst, isOver, ...(this.#options.burst === undefined ? {} : { size: this.#options.burst }) };
     if (partitions) {
       await keepBusy(cluster, { ...busy, forMs: PEACE_MS });

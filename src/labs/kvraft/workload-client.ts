@@ -1,6 +1,7 @@
 import type { RandomStream } from '../../base/random.ts';
 import type { Burst } from '../../testkit/key-value/burst.ts';
 import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
+import type { Observation } from '../../testkit/lab-test/observations/observation.ts';
 
 export interface WorkloadOptions {
   /** Do clients choose among as many keys as there are clients? Otherwise each client has a key of its own. */
@@ -27,34 +28,35 @@ export class WorkloadClient {
     this.#random = random;
   }
 
-  /** @returns false when the client found another value under its own key than it wrote. */
-  async work(burst: Burst, { startsEmpty = false } = {}): Promise<boolean> {
+  /** Ends early with what the client has seen, if it finds another value under its own key than it wrote. */
+  async work(burst: Burst, { startsEmpty = false } = {}): Promise<Observation | undefined> {
     const { hasRandomKeys } = this.#options;
     if (!hasRandomKeys) {
       this.#own = startsEmpty ? '' : this.#freshText();
       await this.clerk.put(this.key, this.#own);
     }
     while (await burst.turn()) {
-      if (hasRandomKeys) await this.#useRandomKey();
-      else if (!(await this.#useOwnKey())) return false;
+      const wrong = await (hasRandomKeys ? this.#useRandomKey() : this.#useOwnKey());
+      if (wrong !== undefined) return wrong;
     }
-    return true;
+    return undefined;
   }
 
-  /** May a get of the client's key return this? Nobody else writes under a key that belongs to one client. */
-  mayBeValue(value: string): boolean {
-    return this.#options.hasRandomKeys || value === this.#own;
+  /** Judges a get of the client's key. Nobody else writes under a key that belongs to one client. */
+  wrongValue(reader: KvClerk, value: string): Observation | undefined {
+    if (this.#options.hasRandomKeys || value === this.#own) return undefined;
+    return reader.wrongValue(this.key, value, this.#own);
   }
 
-  async #useOwnKey(): Promise<boolean> {
-    if (!this.#random.chance(0.5)) return this.mayBeValue(await this.clerk.get(this.key));
+  async #useOwnKey(): Promise<Observation | undefined> {
+    if (!this.#random.chance(0.5)) return this.wrongValue(this.clerk, await this.clerk.get(this.key));
     const text = this.#freshText();
     await this.clerk.append(this.key, text);
     this.#own += text;
-    return true;
+    return undefined;
   }
 
-  async #useRandomKey(): Promise<void> {
+  async #useRandomKey(): Promise<undefined> {
     const key = String(this.#random.int(0, this.#options.clients - 1));
     if (this.#random.chance(0.5)) await this.clerk.append(key, this.#freshText());
     else if (this.#random.chance(0.1)) await this.clerk.put(key, this.#freshText());

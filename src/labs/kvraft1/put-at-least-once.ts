@@ -1,4 +1,4 @@
-import { expectAnswer, expectFound } from '../../testkit/key-value/versioned/expect-answer.ts';
+import { expectFound, failPut } from '../../testkit/key-value/versioned/expect-answer.ts';
 import type { VersionedClerk } from '../../testkit/key-value/versioned/versioned-clerk.ts';
 import type { Kvraft1Cluster } from './cluster.ts';
 
@@ -29,11 +29,11 @@ export async function putAtLeastOnce(
     if (answer === 'OK') return { key, value, version: at + 1 };
     if (answer !== 'ErrNoKey' && at - version < VERSIONS_MAX) continue;
     cluster.expectLinearizable();
-    await expectAnswer(Promise.resolve(answer), 'OK', 'each put names the next version, and nobody else writes');
+    failPut(clerk, [key, value, at], answer, 'OK');
   }
 }
 
 /** @throws PropertyViolated unless a get returns the entry (Go: `CheckGet`). */
-export function expectEntry(cluster: Kvraft1Cluster, clerk: VersionedClerk, { key, ...found }: Entry): Promise<void> {
-  return expectFound(cluster.soon(clerk.get(key)), found, () => cluster.expectLinearizable());
+export function expectEntry(cluster: Kvraft1Cluster, clerk: VersionedClerk, entry: Entry): Promise<void> {
+  return expectFound(cluster, clerk, entry, () => cluster.expectLinearizable());
 }

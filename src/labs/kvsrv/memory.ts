@@ -25,9 +25,10 @@ export async function keptForCrowd(
   const succeeded = await wait(world.call(crowd, 'put', [clerks]));
   if (succeeded !== String(clerks)) {
     cluster.fail(everyCallReturns, {
-      message: 'a put failed although no other client writes',
-      expected: `${clerks} puts that return OK`,
-      actual: `${succeeded}`,
+      kind: 'crowd-refused',
+      node: crowd.spec.name,
+      puts: clerks,
+      succeeded: Number(succeeded),
     });
   }
   return (await countKept()) - before;
@@ -38,8 +39,10 @@ export function expectFewKept(cluster: KvsrvCluster, kept: number, perClerk = KE
   const most = Math.round(clerks * perClerk);
   if (kept <= most) return;
   cluster.failOrWarn(memoryless, {
-    message: 'the server keeps state for every client',
-    expected: `at most ${most} new entries in its tables after ${clerks} clients have written one key`,
-    actual: `${kept} new entries`,
+    kind: 'server-grows',
+    node: cluster.server.spec.name,
+    growth: kept,
+    most,
+    clerks,
   });
 }

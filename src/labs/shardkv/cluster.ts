@@ -222,13 +222,11 @@ export class ShardKvCluster extends Cluster {
 
   /** Waits for something that clients do and nothing hinders. @throws PropertyViolated when it takes too long. */
   soon<T>(promise: Promise<T>, property = shardProgress): Promise<T> {
-    const condition = 'its shard’s group and the controller each have a connected majority';
     return expectSoon(promise, {
       world: this.world,
       history: this.history,
       answers: this.#answers,
       property,
-      while: condition,
     });
   }
 

@@ -1,7 +1,7 @@
 import { shardsAreSpread } from '../../contract/sharding.ts';
 import { changesEnd, configChanges } from '../../contract/shardkv1.ts';
 import { key2shard, SHARDS, type ShardConfig } from '../../sdk/shardkv1.ts';
-import { expectFound } from '../../testkit/key-value/versioned/expect-answer.ts';
+import { failGet } from '../../testkit/key-value/versioned/expect-answer.ts';
 import type { VersionedClerk } from '../../testkit/key-value/versioned/versioned-clerk.ts';
 import { background } from '../../testkit/lab-test/background.ts';
 import { asFurtherCheck, beyondCourse } from '../../testkit/lab-test/checks.ts';
@@ -139,17 +139,18 @@ export class ShardTester {
     cluster.group(gid).crashAll();
     const gets = new Map(
       [...oneOfEach.values()].map(([key, value]) => {
-        const get = cluster.newClerk().get(key);
-        return [key, background(get.then((found) => ({ key, value, found })))];
+        const clerk = cluster.newClerk();
+        return [key, background(clerk.get(key).then((found) => ({ clerk, key, value, found })))];
       }),
     );
     while (gets.size > 0) {
       const get = await within(cluster.world, SILENCE_MS, Promise.race(gets.values()));
       if (get === undefined) return cluster.group(gid).restartAll();
-      const { key, value, found } = get;
+      const { clerk, key, value, found } = get;
       gets.delete(key);
       if (found.value === value) continue;
-      await expectFound(Promise.resolve(found), { value, version: 1 }, () => cluster.expectLinearizable());
+      cluster.expectLinearizable();
+      failGet(clerk, key, found, { value, version: 1 });
     }
     cluster.fail(shardsAreSpread, {
       message: 'gets were answered while their group was down',

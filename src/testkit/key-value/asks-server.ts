@@ -32,9 +32,9 @@ export class AsksServer implements Observer {
       return;
     }
     throw new PropertyViolated(serverHasTheData, {
-      message: `${node.spec.name} returned from ${method} without an RPC to the server`,
-      expected: 'an RPC for every operation',
-      actual: `${method} returned at once`,
+      kind: 'returned-without-rpc',
+      node: node.spec.name,
+      method,
       evidence: [
         evidence('mistake', { node, event: this.#clock.event }, `returns from ${method}, and has sent no RPC`),
       ],

@@ -21,11 +21,12 @@ export function expectPrompt(
   evidence?: readonly Evidence[],
 ): void {
   if (isPrompt(cluster, operations, startMs)) return;
-  const averageMs = (cluster.world.nowMs - startMs) / operations;
   cluster.failOrWarn(promptReplication, {
-    message: 'operations take too long',
-    expected: `at most ${OPERATION_MS.toFixed(1)} ms each, with ${operations} of them one after the other`,
-    actual: `${averageMs.toFixed(1)} ms each`,
+    kind: 'slow-operations',
+    count: operations,
+    sinceMs: startMs,
+    nowMs: cluster.world.nowMs,
+    mostMs: OPERATION_MS,
     ...(evidence && { evidence }),
   });
 }

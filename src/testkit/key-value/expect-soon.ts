@@ -3,6 +3,8 @@ import type { Rule } from '../../contract/contract.ts';
 import type { World } from '../../harness/world.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
 import { timedOut } from '../lab-test/hangs.ts';
+import type { Observation } from '../lab-test/observations/observation.ts';
+import { waitingCall } from '../lab-test/observations/waiting-call.ts';
 import { within } from '../lab-test/within.ts';
 import type { AnswerLog } from '../servers/answer-log.ts';
 import { awaitAnswer } from '../servers/await-answer.ts';
@@ -14,8 +16,6 @@ export interface Expectation {
   answers: AnswerLog;
   /** The property that does not hold when a client waits for too long. */
   property: Rule;
-  /** The condition under which operations complete; absent: a majority of the servers can talk. */
-  while?: string;
   /** A limit that the test itself sets. Absent: see {@link awaitAnswer}. */
   withinMs?: number;
 }
@@ -23,24 +23,24 @@ export interface Expectation {
 /** Waits for something that clients do and nothing hinders. @throws PropertyViolated when it takes too long. */
 export async function expectSoon<T>(promise: Promise<T>, expectation: Expectation): Promise<T> {
   const { world, withinMs } = expectation;
-  if (withinMs === undefined) return awaitAnswer(world, promise, (ms) => tooLate(expectation, `${ms / 1000} s`));
+  if (withinMs === undefined) return awaitAnswer(world, promise, (ms) => tooLate(expectation, ms));
   const done = promise.then((value) => ({ value }));
   const result = await within(world, withinMs, done);
   if (result !== undefined) return result.value;
-  throw timedOut(world, tooLate(expectation, `${withinMs / 1000} s`), () => expectSoon(promise, expectation));
+  throw timedOut(world, tooLate(expectation, withinMs), () => expectSoon(promise, expectation));
 }
 
-function tooLate(expectation: Expectation, limit: string): PropertyViolated {
-  const { world, history, answers, property } = expectation;
-  const condition = expectation.while ?? 'a majority of the servers can communicate';
-  const [first] = history.pending;
-  return new PropertyViolated(property, {
-    message: first === undefined ? 'the clients did not finish' : `${first.client} has been waiting for too long`,
-    expected: `every operation completes within ${limit} while ${condition}`,
-    evidence: first === undefined ? [] : answers.waitOf(first.client),
-    actual:
-      first === undefined
-        ? 'the clients are still busy'
-        : `${first.client} called ${first.input.op}(${JSON.stringify(first.input.key)}) at ${first.calledAtMs.toFixed(1)} ms and has no answer at ${world.nowMs.toFixed(1)} ms`,
-  });
+function tooLate({ world, history, answers, property }: Expectation, withinMs: number): PropertyViolated {
+  const client = history.pending[0]?.client;
+  const evidence = client === undefined ? [] : answers.waitOf(client);
+  return new PropertyViolated(property, { ...unfinished(world, client, withinMs), evidence });
+}
+
+/** The call of a client if it has taken up most of the time that the test has waited. Otherwise no single call is at fault. */
+export function unfinished(world: World, client: string | undefined, withinMs: number): Observation {
+  const waiting = world.pendingCalls.filter(
+    ({ node, sinceMs }) => node.spec.name === client && world.nowMs - sinceMs > withinMs / 2,
+  );
+  const nodes = waiting.map(({ node }) => node);
+  return waitingCall(world, nodes, withinMs) ?? { kind: 'clients-busy', withinMs };
 }

@@ -4,7 +4,9 @@ import { wholeValues } from '../../contract/services.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
-import { showReturned } from '../lab-test/show-returned.ts';
+import { asJson, namedCall } from '../lab-test/observations/calls.ts';
+import type { Observation } from '../lab-test/observations/observation.ts';
+import { cut } from '../lab-test/observations/queries.ts';
 import type { AnswerLog } from '../servers/answer-log.ts';
 import type { CommitCheck } from '../servers/commit-check.ts';
 import type { OperationEvents } from './kv-evidence.ts';
@@ -34,14 +36,20 @@ export class KvClerk {
     const value: unknown = JSON.parse(json);
     if (typeof value !== 'string') {
       throw new PropertyViolated(wholeValues, {
-        message: `a get by ${this.node.spec.name} did not return a string`,
-        expected: `the value of ${JSON.stringify(key)}, or '' if there is none`,
-        actual: `get(${JSON.stringify(key)}) returned ${showReturned(json)}`,
-        hint: 'keep values in a Map, since a plain object has inherited keys such as __proto__; the value of a missing key is the empty string',
+        kind: 'malformed-result',
+        ...namedCall(this.node, 'get', [key]),
+        result: cut(json),
+        form: 'string',
       });
     }
     this.#history.return(call, value, this.#world.nowMs, this.#takeEvents());
     return value;
+  }
+
+  /** The observation that a get of this clerk has returned another value than the expected one. */
+  wrongValue(key: string, value: string, expected: string): Observation {
+    const get = namedCall(this.node, 'get', [key]);
+    return { kind: 'wrong-result', ...get, result: asJson(value), allowed: [asJson(expected)] };
   }
 
   put(key: string, value: string): Promise<void> {

@@ -1,6 +1,7 @@
 import type { KvOperation } from '../../checker/kv-history.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
 import { type Evidence, evidence, type Sighting } from '../lab-test/evidence.ts';
+import { showEnd } from '../lab-test/observations/anomalies.ts';
 import type { Answer } from '../servers/answer-log.ts';
 import type { AppliedLog } from '../servers/applied-log.ts';
 
@@ -51,7 +52,7 @@ function answered(
   isTwice: boolean,
 ): Evidence {
   const role = isTwice ? 'consequence' : 'mistake';
-  const value = `${callOf(input)} with ${endOf(output)}`;
+  const value = `${callOf(input)} with ${showEnd(output)}`;
   if (answer === undefined) return evidence(role, returned, `returns from ${value}`);
   const applied = answer.applied === undefined ? '' : `, having applied up to index ${answer.applied}`;
   return evidence(role, answer, `answers ${returned.node.spec.name}’s ${value}${applied}`);
@@ -72,11 +73,4 @@ function copiesOf(text: string, logs: readonly AppliedLog[]): Evidence[] {
 function callOf(input: KvOperation['input']): string {
   const args = input.op === 'get' ? [input.key] : [input.key, input.value];
   return `${input.op}(${args.map((arg) => abbreviate(JSON.stringify(arg))).join(', ')})`;
-}
-
-const END_CHARS = 24;
-
-/** The end of a value tells what is missing. */
-export function endOf(value: string): string {
-  return value.length <= END_CHARS ? JSON.stringify(value) : `"…${JSON.stringify(value.slice(-END_CHARS)).slice(1)}`;
 }

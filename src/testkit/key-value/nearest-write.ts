@@ -4,13 +4,11 @@ import { showNumber } from '../../base/show-number.ts';
 /** The checker's sentence has all of a value up to this length. */
 const WHOLE_CHARS = 40;
 
-export type Comparison = Record<'expected' | 'actual', string>;
-
 /**
  * Compares a long value that was never written with the written text that begins most like it. Undefined if there is no such
  * text, or if both are short.
  */
-export function besideNearestWrite(value: string, written: readonly string[]): Comparison | undefined {
+export function besideNearestWrite(value: string, written: readonly string[]): string | undefined {
   const commonChars = (text: string) => {
     let same = 0;
     while (same < text.length && text[same] === value[same]) same++;
@@ -20,8 +18,6 @@ export function besideNearestWrite(value: string, written: readonly string[]): C
   const same = commonChars(nearest);
   if (same === 0 || Math.max(nearest.length, value.length) <= WHOLE_CHARS) return undefined;
   const [wanted, got] = quotedAroundDifference(nearest, value, WHOLE_CHARS);
-  return {
-    expected: `a value that was written, such as ${wanted} (${showNumber(nearest.length)} characters)`,
-    actual: `${got} (${showNumber(value.length)} characters), which differs from it at offset ${showNumber(same)}`,
-  };
+  const [wantedChars, gotChars, offset] = [nearest.length, value.length, same].map((count) => showNumber(count));
+  return `the value ${got} (${gotChars} characters) differs at offset ${offset} from ${wanted} (${wantedChars} characters), which was written`;
 }

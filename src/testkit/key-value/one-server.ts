@@ -42,7 +42,6 @@ export abstract class OneServer extends Cluster {
       history,
       answers: this.answers,
       property: everyCallReturns,
-      while: 'the server can be reached',
       ...(withinMs === undefined ? {} : { withinMs }),
     });
   }

@@ -3,6 +3,7 @@ import { background } from '../lab-test/background.ts';
 import type { FinalPhase } from '../lab-test/final-phase.ts';
 import { within } from '../lab-test/within.ts';
 import type { ServerGroup } from '../servers/server-group.ts';
+import { lastCall } from './last-call.ts';
 import { type AnyGroup, ELECTION_MS } from './service-group.ts';
 import { isTrimmed } from './sizes.ts';
 
@@ -44,9 +45,10 @@ export async function expectSnapshot(
   }
   if (!lacksSnapshot()) return;
   group.fail(snapshotsAreTaken, {
-    message: 'no server has saved a snapshot, although this test is about snapshots',
-    expected: `a snapshot once Raft’s state reaches maxRaftState, which is ${maxRaftState} bytes`,
-    actual: `no snapshot, and up to ${Math.max(...servers.map(({ disk }) => disk.stateSizeBytes))} bytes of Raft state`,
+    kind: 'no-snapshot',
+    nodes: servers.map(({ spec }) => spec.name),
+    stateBytes: Math.max(...servers.map(({ disk }) => disk.stateSizeBytes)),
+    maxRaftState,
   });
 }
 
@@ -60,12 +62,12 @@ export async function expectConsensus(group: AnyGroup, phase: FinalPhase): Promi
   if (group.log.isObserving || group.servers.length < 2) return;
   phase.stage('a client writes while no server reaches another');
   group.separate(...group.servers);
-  const write = background(group.create(group.newClerk(), 'without a majority', 'x').then(() => true));
+  const clerk = group.newClerk();
+  const write = background(group.create(clerk, 'without a majority', 'x').then(() => true));
   if (await within(group.world, SILENCE_MS, write)) {
     group.fail(noMinorityProgress, {
-      message: 'a put completed although no server could reach another',
-      expected: 'no reply: only a majority can commit',
-      actual: 'the put returned, and no server has ever applied an entry of its log',
+      kind: 'returned-without-majority',
+      ...lastCall(group, clerk),
     });
   }
 }

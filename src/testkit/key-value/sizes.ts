@@ -37,16 +37,22 @@ export function expectSizes({ world, maxRaftState, servers }: Servers & { world:
     if (!isAlive) continue;
     if (maxRaftState < 0 && disk.snapshot !== '') {
       failOrWarn(world, snapshotsOnlyWhenAsked, {
-        message: `${spec.name} took a snapshot although snapshots are turned off`,
-        expected: 'no snapshot, since maxRaftState is −1',
-        actual: `a snapshot of ${disk.snapshotSizeBytes} bytes`,
+        kind: 'saves-too-much',
+        nodes: [spec.name],
+        part: 'snapshot',
+        bytes: disk.snapshotSizeBytes,
+        mostBytes: 0,
+        maxRaftState,
       });
     }
     if (maxRaftState > 0 && disk.stateSizeBytes > limit) {
       failOrWarn(world, logIsTrimmed, {
-        message: `the persisted Raft state of ${spec.name} is too large`,
-        expected: `at most ${limit} bytes of Raft state: maxRaftState is ${maxRaftState}`,
-        actual: `${disk.stateSizeBytes} bytes`,
+        kind: 'saves-too-much',
+        nodes: [spec.name],
+        part: 'state',
+        bytes: disk.stateSizeBytes,
+        mostBytes: limit,
+        maxRaftState,
       });
     }
   }
@@ -60,9 +66,11 @@ export function expectSmallSnapshots({ world, servers }: { world: World; servers
   for (const { disk, spec } of servers) {
     if (disk.snapshotSizeBytes <= SNAPSHOT_BYTES) continue;
     failOrWarn(world, smallSnapshots, {
-      message: `the snapshots of ${spec.name} are too large`,
-      expected: `at most ${SNAPSHOT_BYTES} bytes for one key and one client`,
-      actual: `${disk.snapshotSizeBytes} bytes`,
+      kind: 'saves-too-much',
+      nodes: [spec.name],
+      part: 'snapshot',
+      bytes: disk.snapshotSizeBytes,
+      mostBytes: SNAPSHOT_BYTES,
     });
   }
 }

@@ -3,7 +3,7 @@ import { isRefuted, KINDS } from '../../../src/testkit/lab-test/observations/obs
 import { playExample } from './example.ts';
 
 const TOPICS = await Promise.all(
-  ['calls', 'elections', 'logs', 'limits', 'key-value', 'shards', 'jobs', 'glomers'].map(async (topic) => [
+  ['calls', 'elections', 'logs', 'limits', 'anomalies', 'key-value', 'shards', 'jobs', 'glomers'].map(async (topic) => [
     topic,
     (await import(`./examples/${topic}.ts`)).examples,
   ]),

@@ -35,7 +35,7 @@ test('a text that is there twice was applied twice', () => {
 test('a client’s texts must not change places', () => {
   expect(of('a2;a1;', ['a1;', 'a2;'])).toMatchInlineSnapshot(`
     {
-      "actual": "it comes before one of those",
+      "actual": "it comes before "a1;"",
       "expected": ""a2;" after everything that the same client appended earlier",
       "message": "a client’s appends are in the wrong order",
       "property": "linearizability",

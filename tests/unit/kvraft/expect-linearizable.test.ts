@@ -21,11 +21,10 @@ test('a history that one copy of the store could have made is fine', () => {
 test('an append that shows twice is told as such, with the operations that matter', () => {
   expect(oneAfterTheOther('append a;', 'append b;', 'get a;b;b;', 'get a;b;b;')).toMatchInlineSnapshot(`
     {
-      "actual": "append("k", "b;") by clerk 1 [1, 1.5] took effect more than once: get("k") → "a;b;b;" by clerk 2 [2, 2.5] shows it again
-    of 4 operations, these conflict:
-      clerk 0: append("k", "a;"), called at 0 ms, returned at 0.5 ms
-      clerk 1: append("k", "b;"), called at 1 ms, returned at 1.5 ms
-      clerk 2: get("k") → "a;b;b;", called at 2 ms, returned at 2.5 ms",
+      "actual": "clerk 0: append("k", "a;"), called at 0 ms, returned at 0.5 ms
+    clerk 1: append("k", "b;"), called at 1 ms, returned at 1.5 ms
+    clerk 2: get("k") → "a;b;b;", called at 2 ms, returned at 2.5 ms
+    append("k", "b;") by clerk 1 [1, 1.5] took effect more than once: get("k") → "a;b;b;" by clerk 2 [2, 2.5] shows it again",
       "expected": "each appended string appears in the value exactly once",
       "message": "an append took effect twice",
       "property": "exactly once",
@@ -97,14 +96,15 @@ test.each([
 
 test('gets that share no append are not said to disagree on an order', () => {
   expect(oneAfterTheOther('append a;', 'get a;', 'append b;', 'get b;')).toMatchObject({
-    actual: expect.stringMatching(/^two gets disagree on which write came first: /),
+    actual: expect.stringMatching(/^two gets disagree on which write came first: /m),
   });
 });
 
 test('a long value that was cut is shown beside the written one, around their first difference', () => {
   const found = oneAfterTheOther(`put ${'x'.repeat(5_000)}`, `get ${'x'.repeat(100)}`);
   expect(found).toMatchObject({
-    expected: `a value that was written, such as "…${'x'.repeat(40)}…" (5,000 characters)`,
-    actual: expect.stringMatching(/^"…x{13}" \(100 characters\), which differs from it at offset 100$/m),
+    actual: expect.stringContaining(
+      `the value "…${'x'.repeat(13)}" (100 characters) differs at offset 100 from "…${'x'.repeat(40)}…" (5,000 characters)`,
+    ),
   });
 });

@@ -1,6 +1,14 @@
 import { noMinorityProgress, progress } from '../../../contract/replicated.ts';
 import { exactlyOnce, freshReads } from '../../../contract/services.ts';
-import { background, beyondCourse, TestList, within } from '../../../testkit/verbs.ts';
+import {
+  background,
+  beyondCourse,
+  type KvClerk,
+  lastCall,
+  TestList,
+  unfinished,
+  within,
+} from '../../../testkit/verbs.ts';
 import type { KvCluster } from '../cluster.ts';
 import { expectAppends } from '../expect-appends.ts';
 import { genericTest } from '../generic-test.ts';
@@ -86,55 +94,49 @@ tests.add(KVRAFT, {
     await cluster.soon(inMajority.put('1', '14'));
     await cluster.expectValue(inMajority, '1', '14');
 
-    const latePut = watched(cluster.newClerk(minority).put('1', '15'));
-    const lateGet = watched(cluster.newClerk(minority).get('1'));
+    const latePut = watched(cluster.newClerk(minority), (clerk) => clerk.put('1', '15'));
+    const lateGet = watched(cluster.newClerk(minority), (clerk) => clerk.get('1'));
     await cluster.elapse(SILENCE_MS);
-    expectNoneDone(cluster, latePut.isDone(), lateGet.isDone());
+    expectNoneDone(cluster, latePut, lateGet);
     await cluster.expectValue(inMajority, '1', '14');
     await cluster.soon(inMajority.put('1', '16'));
     await cluster.expectValue(inMajority, '1', '16');
-    beyondCourse(cluster.world, 'further check', () => expectNoneDone(cluster, latePut.isDone(), lateGet.isDone()));
+    beyondCourse(cluster.world, 'further check', () => expectNoneDone(cluster, latePut, lateGet));
 
     cluster.heal();
     for (const clerk of cluster.clerks) cluster.limit(clerk, cluster.servers);
     await cluster.soon(latePut.promise, COMPLETION_MS);
     // The course's tester never waits for the get.
     if ((await within(cluster.world, COMPLETION_MS, lateGet.promise)) === undefined) {
-      cluster.failBeyondCourse('further check', progress, {
-        message: 'a get from the minority did not complete after the partition had healed',
-        expected: `an answer within ${COMPLETION_MS / 1000} s after that of the put`,
-        actual: 'its clerk is still waiting',
-      });
+      const waiting = unfinished(cluster.world, lateGet.clerk.node.spec.name, COMPLETION_MS);
+      cluster.failBeyondCourse('further check', progress, waiting);
     }
     await cluster.expectValue(everywhere, '1', '15');
   },
 });
 
-function expectNoneDone(cluster: KvCluster, isPutDone: boolean, isGetDone: boolean): void {
-  if (isGetDone) {
-    cluster.fail(freshReads, {
-      message: 'a get completed on servers that cannot reach a majority',
-      expected: 'no reply: the majority may have moved on without them',
-      actual: 'the leader from before the partition answered it',
-    });
-  }
-  if (isPutDone) {
-    cluster.fail(noMinorityProgress, {
-      message: 'a put completed on servers that cannot reach a majority',
-      expected: 'no reply: a minority cannot commit',
-      actual: 'the leader from before the partition acknowledged it',
-    });
-  }
+function expectNoneDone(cluster: KvCluster, put: Watched<unknown>, get: Watched<unknown>): void {
+  const done = [get, put].find(({ isDone }) => isDone());
+  if (done === undefined) return;
+  const rule = done === get ? freshReads : noMinorityProgress;
+  cluster.fail(rule, { kind: 'returned-without-majority', ...lastCall(cluster, done.clerk) });
 }
 
-function watched<T>(operation: Promise<T>): { promise: Promise<T>; isDone: () => boolean } {
+interface Watched<T> {
+  clerk: KvClerk;
+  promise: Promise<T>;
+  isDone: () => boolean;
+}
+
+function watched<T>(clerk: KvClerk, call: (clerk: KvClerk) => Promise<T>): Watched<T> {
+  const operation = call(clerk);
   let isDone = false;
   const promise = background(
     operation.finally(() => {
       isDone = true;
     }),
   );
-  return { promise, isDone: () => isDone };
+  return { clerk, promise, isDone: () => isDone };
 }
 
 tests.add(KVRAFT, {

@@ -2,6 +2,7 @@ import { progress } from '../../../contract/replicated.ts';
 import { durableWrites, exactlyOnce, freshReads, wholeValues } from '../../../contract/services.ts';
 import {
   APPENDS,
+  anomalyIn,
   background,
   ELECTION_MS,
   type KvClerk,
@@ -9,7 +10,7 @@ import {
   serviceInputs,
   serviceSwarm,
   TestList,
-  usualCauses,
+  withCauses,
   within,
 } from '../../../testkit/verbs.ts';
 import { KvCluster } from '../cluster.ts';
@@ -136,11 +137,7 @@ tests.add(KVRAFT, {
       const read = reader.get('k');
       const early = await within(cluster.world, ANSWER_MS, read);
       if (early !== undefined && early !== `new ${round}`) {
-        await cluster.blame(['k'], {
-          message: 'a deposed leader answered a get',
-          expected: JSON.stringify(`new ${round}`),
-          actual: JSON.stringify(early),
-        });
+        await cluster.blame(['k'], reader.wrongValue('k', early, `new ${round}`));
       }
       cluster.heal();
       cluster.limit(reader, cluster.servers);
@@ -192,11 +189,7 @@ tests.add(KVRAFT, {
       const read = reader.get('k');
       const early = await within(world, ANSWER_MS, read);
       if (early !== undefined && early !== `new ${round}`) {
-        await cluster.blame(['k'], {
-          message: 'a deposed leader answered a get',
-          expected: JSON.stringify(`new ${round}`),
-          actual: JSON.stringify(early),
-        });
+        await cluster.blame(['k'], reader.wrongValue('k', early, `new ${round}`));
       }
       cluster.heal();
       for (const each of [clerk, writer, reader]) cluster.limit(each, cluster.servers);
@@ -348,11 +341,8 @@ tests.add(KVRAFT, {
     for (let round = 0; round < LATE_COPIES_ROUNDS; round++) {
       const value = await cluster.soon(other.get(`put ${round}`));
       if (value === `x ${round} early y`) {
-        cluster.fail(exactlyOnce, {
-          message: 'a put took effect again, after a later put had overwritten it',
-          expected: JSON.stringify(`x ${round} late y`),
-          actual: JSON.stringify(value),
-        });
+        const operations = cluster.history.operations().filter(({ input }) => input.key === `put ${round}`);
+        cluster.fail(exactlyOnce, anomalyIn(operations, 'overwritten'));
       }
       await cluster.expectValue(other, `put ${round}`, `x ${round} late y`);
       await cluster.expectValue(other, `append ${round}`, `x ${round} early y`);
@@ -417,14 +407,8 @@ tests.add(KVRAFT, {
 });
 
 const SAME_TEXTS_ROUNDS = 3;
-const REPEATED = {
-  message: 'a client wrote the same string more than once',
-  hint: usualCauses('a duplicate is recognized by what it writes, not by client id and request number'),
-};
-const EMPTY = {
-  message: 'a put of the empty string did not replace the value',
-  hint: usualCauses('an empty string is taken for a missing value'),
-};
+const REPEATED = 'a duplicate is recognized by what it writes, not by client id and request number';
+const EMPTY = 'an empty string is taken for a missing value';
 
 tests.add(KVRAFT, {
   name: 'kvraft/service/same-texts',
@@ -438,13 +422,13 @@ tests.add(KVRAFT, {
     for (let round = 0; round < SAME_TEXTS_ROUNDS; round++) {
       const key = `k${round}`;
       for (let i = 0; i < 3; i++) await cluster.soon(one.append(key, 'x'));
-      await expectText(cluster, one, { key, text: 'xxx', otherwise: REPEATED });
+      await expectText(cluster, one, { key, text: 'xxx', causes: REPEATED });
       await cluster.soon(one.put(key, 'a'));
       await cluster.soon(other.put(key, 'b'));
       await cluster.soon(one.put(key, 'a'));
-      await expectText(cluster, other, { key, text: 'a', otherwise: REPEATED });
+      await expectText(cluster, other, { key, text: 'a', causes: REPEATED });
       await cluster.soon(one.put(key, ''));
-      await expectText(cluster, other, { key, text: '', otherwise: EMPTY });
+      await expectText(cluster, other, { key, text: '', causes: EMPTY });
     }
     // The final phase needs a value to read back: a server that has nothing would return empty ones, too.
     await cluster.soon(one.append('k0', 'x'));
@@ -454,15 +438,15 @@ tests.add(KVRAFT, {
 interface ExpectedText {
   key: string;
   text: string;
-  otherwise: { message: string; hint: string };
+  /** The usual causes of another text. */
+  causes: string;
 }
 
 /** Nothing fails in this test, so a text that is missing has not been lost. */
-async function expectText(cluster: KvCluster, clerk: KvClerk, { key, text, otherwise }: ExpectedText): Promise<void> {
+async function expectText(cluster: KvCluster, clerk: KvClerk, { key, text, causes }: ExpectedText): Promise<void> {
   const value = await cluster.soon(clerk.get(key));
   if (value === text) return;
-  const message = `${cluster.describeLastGet()}: ${otherwise.message}`;
-  cluster.fail(wholeValues, { ...otherwise, message, expected: JSON.stringify(text), actual: JSON.stringify(value) });
+  withCauses(new Map([[wholeValues, causes]]), () => cluster.fail(wholeValues, clerk.wrongValue(key, value, text)));
 }
 
 tests.add(KVRAFT, {

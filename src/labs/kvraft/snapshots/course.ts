@@ -42,6 +42,7 @@ async function lagAndCatchUp(cluster: KvCluster, { isLong }: { isLong: boolean }
   const [first, second, third] = cluster.servers as [SimNode, SimNode, SimNode];
   const textOf = (i: number) => String(i).padEnd(isLong ? VALUE_CHARS : 0, '.');
   const installed = cluster.log.installedBy(third);
+  const sinceMs = cluster.world.nowMs;
   const everywhere = cluster.newClerk();
   await cluster.soon(everywhere.put('a', 'A'));
   await cluster.expectValue(everywhere, 'a', 'A');
@@ -64,9 +65,9 @@ async function lagAndCatchUp(cluster: KvCluster, { isLong }: { isLong: boolean }
   await cluster.expectValue(withThird, String(PUTS - 1), textOf(PUTS - 1));
   if (isLong && cluster.log.isObserving && cluster.log.installedBy(third) === installed) {
     cluster.fail(catchUpBySnapshot, {
-      message: `${third.spec.name} needed a snapshot to catch up, but Raft never delivered one to its service`,
-      expected: 'a snapshot delivered to its service: the other servers have trimmed the entries that it lacks',
-      actual: 'entries only',
+      kind: 'no-snapshot-delivered',
+      node: third.spec.name,
+      sinceMs,
     });
   }
 

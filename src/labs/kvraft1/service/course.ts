@@ -1,6 +1,6 @@
 import { noMinorityProgress } from '../../../contract/replicated.ts';
 import { freshReads } from '../../../contract/services.ts';
-import { asFurtherCheck, background, ELECTION_MS, TestList, within } from '../../../testkit/verbs.ts';
+import { asFurtherCheck, background, ELECTION_MS, lastCall, TestList, within } from '../../../testkit/verbs.ts';
 import { genericTest } from '../generic-test.ts';
 import { KVRAFT1_COURSE } from '../lab.ts';
 import { COMPLETION_MS } from '../limits.ts';
@@ -65,9 +65,8 @@ tests.add(KVRAFT1_COURSE, {
     const early = await within(world, SILENCE_MS, Promise.race([latePut.then(() => 'put'), lateGet.then(() => 'get')]));
     if (early !== undefined) {
       cluster.fail(early === 'get' ? freshReads : noMinorityProgress, {
-        message: `a ${early} completed on servers that cannot reach a majority`,
-        expected: 'no reply: a minority cannot commit, and the majority may have moved on without it',
-        actual: 'the leader from before the partition answered it',
+        kind: 'returned-without-majority',
+        ...lastCall(cluster, early === 'get' ? reader : writer),
       });
     }
     await expectEntry(cluster, inMajority, second);

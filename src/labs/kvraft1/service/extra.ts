@@ -1,6 +1,14 @@
 import { knownOutcome, maybeAfterRetry } from '../../../contract/kvsrv.ts';
 import { durableWrites, freshReads, linearizability } from '../../../contract/services.ts';
-import { background, requireMinimum, serviceSwarm, TestList, VERSIONS, within } from '../../../testkit/verbs.ts';
+import {
+  background,
+  lastCall,
+  requireMinimum,
+  serviceSwarm,
+  TestList,
+  VERSIONS,
+  within,
+} from '../../../testkit/verbs.ts';
 import { Kvraft1Cluster } from '../cluster.ts';
 import { KVRAFT1 } from '../lab.ts';
 import { KVRAFT1_SEARCHES } from '../search.ts';
@@ -124,9 +132,9 @@ tests.add(KVRAFT1, {
     const early = await within(cluster.world, DOWN_MS, put);
     if (early !== undefined) {
       cluster.failOrWarn(early === 'ErrMaybe' ? knownOutcome : linearizability, {
-        message: 'a put returned while all servers were down',
-        expected: 'no result yet: the outcome of the put is unknown',
-        actual: early,
+        kind: 'returned-while-down',
+        ...lastCall(cluster, clerk),
+        down: cluster.servers.map(({ spec }) => spec.name),
       });
     }
     cluster.restartAll();

@@ -88,20 +88,20 @@ async function catchUpOnLongValues(cluster: Kvraft1Cluster, prefix = ''): Promis
   const withThird = cluster.newClerk([first, third]);
   await cluster.write(withThird, `${prefix}b`, 'B');
   for (let i = 0; i < PUTS; i++) {
-    await expectFound(cluster.soon(withThird.get(`${prefix}${i}`)), { value: textOf(i), version: 1 }, judge);
+    await expectFound(cluster, withThird, { key: `${prefix}${i}`, value: textOf(i), version: 1 }, judge);
   }
   const { log } = cluster;
   if (log.isObserving && log.installedBy(third) === 0) {
     cluster.fail(catchUpBySnapshot, {
-      message: `${third.spec.name} needed a snapshot to catch up, but Raft never delivered one to its service`,
-      expected: 'a snapshot delivered to its service: the other servers have trimmed the entries that it lacks',
-      actual: 'entries only',
+      kind: 'no-snapshot-delivered',
+      node: third.spec.name,
+      sinceMs: 0,
     });
   }
 
   cluster.heal();
   await cluster.write(everywhere, `${prefix}c`, 'C');
-  await expectFound(cluster.soon(everywhere.get(`${prefix}b`)), { value: 'B', version: 1 }, judge);
+  await expectFound(cluster, everywhere, { key: `${prefix}b`, value: 'B', version: 1 }, judge);
 }
 
 const SNAPSHOT_SIZE_PUTS = 400;

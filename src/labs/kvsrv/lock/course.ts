@@ -3,6 +3,7 @@ import { locksAreFree, mutualExclusion } from '../../../contract/lock.ts';
 import {
   asFurtherCheck,
   background,
+  lastCall,
   scenario,
   type TestDefinition,
   TestList,
@@ -10,7 +11,7 @@ import {
   within,
 } from '../../../testkit/verbs.ts';
 import { LOCK, LOCK_COURSE, type LockScenario } from './lab.ts';
-import type { LockCluster } from './lock-cluster.ts';
+import type { LockClient, LockCluster } from './lock-cluster.ts';
 import { takeOnce } from './take-once.ts';
 
 /** The course's tests of the lock, in its order. */
@@ -106,26 +107,27 @@ async function work(cluster: LockCluster, me: number, endMs: number): Promise<vo
   await asFurtherCheck(world, clerk.put(HOLDER, '', 0));
   while (world.nowMs < endMs) {
     await client.acquire('l');
-    await holdAlone(cluster, clerk, me);
+    await holdAlone(cluster, client, clerk, me);
     await client.release('l');
   }
 }
 
-async function holdAlone(cluster: LockCluster, clerk: VersionedClerk, me: number): Promise<void> {
+async function holdAlone(cluster: LockCluster, client: LockClient, clerk: VersionedClerk, me: number): Promise<void> {
   const { value, version } = await clerk.get(HOLDER);
-  const fail = (actual: string): never => {
+  const fail = (): never => {
     // A server that is at fault itself says nothing about the lock.
     cluster.expectLinearizable();
     return cluster.fail(version === 0 ? rightErrors : mutualExclusion, {
-      message: 'the holder of a lock cannot use the key that the lock protects',
-      expected: `${JSON.stringify(HOLDER)} is empty, and only the holder writes it`,
-      actual,
+      kind: 'protected-key-in-use',
+      ...lastCall(cluster, clerk),
+      holder: client.node.spec.name,
+      key: HOLDER,
     });
   };
-  if (version === 0 || value !== '') fail(`a get returned ${version === 0 ? 'ErrNoKey' : JSON.stringify(value)}`);
+  if (version === 0 || value !== '') fail();
   const put = async (text: string, over: number) => {
     const answer = await clerk.put(HOLDER, text, over);
-    if (answer !== 'OK' && answer !== 'ErrMaybe') fail(`a put returned ${answer}`);
+    if (answer !== 'OK' && answer !== 'ErrMaybe') fail();
   };
   await put(String(me), version);
   await cluster.elapse(HELD_MS);

@@ -6,21 +6,22 @@ import {
   rightErrors,
 } from '../../../contract/kvsrv.ts';
 import {
-  type AnswerCounts,
   beyondCourse,
+  callOf,
   expectAnswer,
   expectFound,
   expectPorcupine,
   expectPutsCounted,
-  type FailureDetails,
+  failPut,
+  miscounted,
   noAnswers,
   putNext,
   RacingClients,
   requireMinimum,
   scenario,
   TestList,
-  usualCauses,
 } from '../../../testkit/verbs.ts';
+import type { KvsrvCluster } from '../cluster.ts';
 import { KVSRV, KVSRV_COURSE } from '../lab.ts';
 import { PUTS_MS } from '../limits.ts';
 import { expectFewKept, keptForCrowd } from '../memory.ts';
@@ -38,12 +39,11 @@ tests.add(KVSRV_COURSE, {
   minimum: { operations: 5 },
   async run({ cluster }) {
     const clerk = cluster.newClerk();
-    const put = (key: string, version: number) => cluster.soon(clerk.put(key, 'first', version));
-    await expectAnswer(put('k', 0), 'OK', 'version 0 creates the key');
-    await expectFound(cluster.soon(clerk.get('k')), { value: 'first', version: 1 });
-    await expectAnswer(put('k', 0), 'ErrVersion', 'the put has version 0, but the key has version 1');
-    await expectAnswer(put('other', 1), 'ErrNoKey', 'there is no such key');
-    await expectFound(cluster.soon(clerk.get('other')), { value: '', version: 0 });
+    await expectAnswer(cluster, clerk, ['k', 'first', 0], 'OK');
+    await expectFound(cluster, clerk, { key: 'k', value: 'first', version: 1 });
+    await expectAnswer(cluster, clerk, ['k', 'first', 0], 'ErrVersion');
+    await expectAnswer(cluster, clerk, ['other', 'first', 1], 'ErrNoKey');
+    await expectFound(cluster, clerk, { key: 'other', value: '', version: 0 });
   },
 });
 
@@ -62,7 +62,7 @@ tests.add(KVSRV_COURSE, {
     await done;
     await expectPutsCounted(cluster, cluster.newClerk(), { key: 'k', counts, isExact: true });
     expectPorcupine(cluster.history.operations());
-    if (counts.ErrMaybe > 0) cluster.failBeyondCourse('further check', knownOutcome, needlessMaybes(counts));
+    expectNoMaybe(cluster);
   },
   withHolds: scenario(KVSRV, {
     minimum: { operations: 20 * CLIENTS },
@@ -77,26 +77,24 @@ tests.add(KVSRV_COURSE, {
         }
       });
       await cluster.soon(Promise.all(clients));
-      const { version } = await cluster.soon(cluster.newClerk().get('k'));
+      const reader = cluster.newClerk();
+      const { version } = await cluster.soon(reader.get('k'));
       // Nothing was lost, so every client knows what became of each of its puts.
-      if (counts.ErrMaybe > 0) cluster.failBeyondCourse('further check', knownOutcome, needlessMaybes(counts));
+      expectNoMaybe(cluster);
       if (version >= counts.OK && version <= counts.OK + counts.ErrMaybe) return;
-      cluster.fail(oneWriterPerVersion, {
-        message: 'a key’s version differs from the number of puts to it that succeeded',
-        expected: `version ${counts.OK}`,
-        actual: `version ${version}`,
-      });
+      cluster.fail(oneWriterPerVersion, miscounted(reader, { key: 'k', version, counts, isExact: false }));
     },
   }),
 });
 
-function needlessMaybes(counts: AnswerCounts): FailureDetails {
-  return {
-    message: 'a put returned ErrMaybe on a network that loses nothing',
-    expected: 'OK or ErrVersion, since no request had to be sent again',
-    actual: `ErrMaybe ${counts.ErrMaybe} times`,
-    hint: usualCauses('the clerk turns ErrVersion into ErrMaybe although it has sent this put only once'),
-  };
+function expectNoMaybe(cluster: KvsrvCluster): void {
+  const put = cluster.history.operations().find(({ output }) => output === 'ErrMaybe');
+  if (put === undefined) return;
+  cluster.failBeyondCourse('further check', knownOutcome, {
+    kind: 'needless-maybe',
+    ...callOf(put),
+    although: 'nothing-lost',
+  });
 }
 
 /** The test of 2025 allows 200 bytes for each client, and that of 2026 allows 10. An entry stands for 100 bytes. */
@@ -112,7 +110,7 @@ tests.add(KVSRV_COURSE, {
   isHistoryPartial: true,
   async run({ cluster }) {
     const { world } = cluster;
-    await expectAnswer(cluster.soon(cluster.newClerk().put('k', '', 1)), 'ErrNoKey', 'there is no such key');
+    await expectAnswer(cluster, cluster.newClerk(), ['k', '', 1], 'ErrNoKey');
     const kept = await keptForCrowd(cluster, (puts) => cluster.soon(puts, PUTS_MS));
     expectFewKept(cluster, kept, world.variation.year === 2025 ? ENTRIES_PER_CLERK_IN_2025 : undefined);
     beyondCourse(world, 'further check', () => expectFewKept(cluster, kept));
@@ -139,9 +137,10 @@ tests.add(KVSRV_COURSE, {
       for (; answer === 'ErrMaybe'; maybes++) answer = await put(++attempt);
       if (attempt > 0 && answer !== 'ErrVersion') {
         judge();
-        await expectAnswer(Promise.resolve(answer), 'ErrVersion', 'the put before it, with ErrMaybe, has taken effect');
+        // The put before it, with ErrMaybe, has taken effect.
+        failPut(clerk, ['k', `${version} ${attempt}`, version], answer, 'ErrVersion');
       }
-      await expectFound(cluster.soon(clerk.get('k')), { value: `${version} 0`, version: version + 1 }, judge);
+      await expectFound(cluster, clerk, { key: 'k', value: `${version} 0`, version: version + 1 }, judge);
     }
     expectPorcupine(cluster.history.operations());
     requireMinimum([{ what: 'puts that returned ErrMaybe', least: 1, count: maybes, owedTo: maybeAfterRetry }]);

@@ -7,10 +7,12 @@ import {
   firstOperations,
   known,
   ODD_TEXTS,
+  type Put,
   putNext,
   SWARM_FACTS,
   TestList,
   VERSIONS,
+  wrongAnswer,
 } from '../../../testkit/verbs.ts';
 import { KVSRV } from '../lab.ts';
 import { KVSRV_INPUTS, KVSRV_RUNS } from './short-runs.ts';
@@ -33,19 +35,15 @@ tests.add(KVSRV, {
     const [clerk, other] = [cluster.newClerk(), cluster.newClerk()];
     for (let round = 0; round < ROUNDS; round++) {
       const letAnswer = cluster.cut([cluster.server], [clerk.node]);
-      const put = clerk.put('k', `mine ${round}`, 2 * round);
+      const mine: Put = ['k', `mine ${round}`, 2 * round];
+      const put = clerk.put(...mine);
       await cluster.elapse(ARRIVAL_MS);
-      await expectFound(cluster.soon(other.get('k')), { value: `mine ${round}`, version: 2 * round + 1 });
+      await expectFound(cluster, other, { key: 'k', value: `mine ${round}`, version: 2 * round + 1 });
       // The next version is somebody else's, so the value does not tell the retry that its own put has worked.
       await cluster.soon(other.put('k', `other ${round}`, 2 * round + 1));
       letAnswer();
       const answer = await cluster.soon(put);
-      if (answer === 'ErrMaybe') continue;
-      cluster.fail(maybeAfterRetry, {
-        message: 'a put whose first reply was lost did not return ErrMaybe',
-        expected: 'ErrMaybe: the retry was rejected, and an earlier attempt may have been executed',
-        actual: answer,
-      });
+      if (answer !== 'ErrMaybe') cluster.fail(maybeAfterRetry, wrongAnswer(clerk, mine, answer, 'ErrMaybe'));
     }
   },
 });
@@ -92,12 +90,12 @@ tests.add(KVSRV, {
   async run({ cluster }) {
     const clerk = cluster.newClerk();
     const keys = asKeys(cluster.world, ODD_TEXTS);
-    for (const key of keys) await expectFound(cluster.soon(clerk.get(key)), { value: '', version: 0 });
+    for (const key of keys) await expectFound(cluster, clerk, { key, value: '', version: 0 });
     for (const [i, key] of keys.entries()) {
-      await expectAnswer(cluster.soon(clerk.put(key, valueUnder(i), 0)), 'OK', 'version 0 creates the key');
+      await expectAnswer(cluster, clerk, [key, valueUnder(i), 0], 'OK');
     }
     for (const [i, key] of keys.entries()) {
-      await expectFound(cluster.soon(clerk.get(key)), { value: valueUnder(i), version: 1 });
+      await expectFound(cluster, clerk, { key, value: valueUnder(i), version: 1 });
     }
   },
 });

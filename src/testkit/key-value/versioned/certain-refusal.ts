@@ -1,5 +1,6 @@
 import { knownOutcome } from '../../../contract/kvsrv.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
+import { namedCall } from '../../lab-test/observations/calls.ts';
 import type { Cluster } from '../../servers/cluster.ts';
 import type { VersionedClerk } from './versioned-clerk.ts';
 
@@ -21,11 +22,12 @@ export async function certainRefusal(cluster: VersionedService): Promise<void> {
       if (from === clerk.node && cluster.servers.includes(to)) requests++;
     },
   });
-  const answer = await cluster.soon(clerk.put(KEY, 'too late', 1));
+  const put = [KEY, 'too late', 1] as const;
+  const answer = await cluster.soon(clerk.put(...put));
   if (answer !== 'ErrMaybe' || requests > 1) return;
   cluster.failOrWarn(knownOutcome, {
-    message: 'a put returned ErrMaybe, although its clerk sent it only once',
-    expected: 'ErrVersion: no earlier request can have taken effect',
-    actual: answer,
+    kind: 'needless-maybe',
+    ...namedCall(clerk.node, 'put', put),
+    although: 'sent-once',
   });
 }

@@ -2,37 +2,68 @@ import type { PutAnswer, VersionedValue } from 'porcupine-ts';
 import { oneWriterPerVersion, rightErrors } from '../../../contract/kvsrv.ts';
 import { wholeValues } from '../../../contract/services.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
+import { asJson, namedCall } from '../../lab-test/observations/calls.ts';
+import type { Observation } from '../../lab-test/observations/observation.ts';
+import { resultOf } from '../last-call.ts';
+import { besideNearestWrite } from '../nearest-write.ts';
+import type { VersionedClerk } from './versioned-clerk.ts';
+
+interface Service {
+  soon<T>(promise: Promise<T>): Promise<T>;
+}
+
+export type Put = Parameters<VersionedClerk['put']>;
+
+export function wrongAnswer(
+  { node }: VersionedClerk,
+  put: Put,
+  answer: PutAnswer,
+  ...allowed: PutAnswer[]
+): Observation {
+  return { kind: 'wrong-result', ...namedCall(node, 'put', put), result: asJson(answer), allowed: allowed.map(asJson) };
+}
+
+/** Fails because a put that nobody competes with has got another answer. */
+export function failPut(clerk: VersionedClerk, put: Put, answer: PutAnswer, expected: PutAnswer): never {
+  const rule = answer === 'OK' ? oneWriterPerVersion : rightErrors;
+  throw new PropertyViolated(rule, wrongAnswer(clerk, put, answer, expected));
+}
 
 /** @throws PropertyViolated when a put that nobody competes with gets another answer. */
-export async function expectAnswer(put: Promise<PutAnswer>, expected: PutAnswer, why: string): Promise<void> {
-  const answer = await put;
-  if (answer === expected) return;
-  throw new PropertyViolated(answer === 'OK' ? oneWriterPerVersion : rightErrors, {
-    message: 'a put returned the wrong result',
-    expected: `${expected}: ${why}`,
-    actual: answer,
+export async function expectAnswer(
+  service: Service,
+  clerk: VersionedClerk,
+  put: Put,
+  expected: PutAnswer,
+): Promise<void> {
+  const answer = await service.soon(clerk.put(...put));
+  if (answer !== expected) failPut(clerk, put, answer, expected);
+}
+
+/** Fails because a get has returned something else than was put. */
+export function failGet({ node }: VersionedClerk, key: string, found: VersionedValue, expected: VersionedValue): never {
+  const difference = found.value === expected.value ? undefined : besideNearestWrite(found.value, [expected.value]);
+  throw new PropertyViolated(wholeValues, {
+    kind: 'wrong-result',
+    ...namedCall(node, 'get', [key]),
+    result: resultOf(found),
+    allowed: [resultOf(expected)],
+    ...(difference && { remarks: [{ text: difference }] }),
   });
 }
 
 /**
  * @param judge finds out more about what is wrong, and throws then.
- * @throws PropertyViolated when a get returns something else.
+ * @throws PropertyViolated when a get of the key returns something else.
  */
 export async function expectFound(
-  get: Promise<VersionedValue>,
-  expected: VersionedValue,
+  service: Service,
+  clerk: VersionedClerk,
+  { key, ...expected }: VersionedValue & { key: string },
   judge?: () => void,
 ): Promise<void> {
-  const found = await get;
+  const found = await service.soon(clerk.get(key));
   if (found.value === expected.value && found.version === expected.version) return;
   judge?.();
-  throw new PropertyViolated(wholeValues, {
-    message: 'a get returned something other than what was put',
-    expected: show(expected),
-    actual: show(found),
-  });
-}
-
-function show({ value, version }: VersionedValue): string {
-  return version === 0 ? 'no such key' : `${JSON.stringify(value)} in version ${version}`;
+  failGet(clerk, key, found, expected);
 }

@@ -21,5 +21,6 @@ export function expectPorcupine(operations: readonly VersionedOperation[]): void
       const version = versions.get(idOf(input.key, output.value)) ?? output.version;
       return { ...operation, output: { ...output, version } };
     }),
+    operations,
   );
 }

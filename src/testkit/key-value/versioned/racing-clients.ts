@@ -1,8 +1,12 @@
+import type { Rule } from '../../../contract/contract.ts';
 import { oneWriterPerVersion, rightErrors } from '../../../contract/kvsrv.ts';
 import { durableWrites } from '../../../contract/services.ts';
 import { background } from '../../lab-test/background.ts';
+import { asJson, namedCall } from '../../lab-test/observations/calls.ts';
+import type { Observation } from '../../lab-test/observations/observation.ts';
 import { within } from '../../lab-test/within.ts';
 import type { Cluster } from '../../servers/cluster.ts';
+import { type Put, wrongAnswer } from './expect-answer.ts';
 import { type AnswerCounts, noAnswers } from './put-next.ts';
 import type { VersionedClerk } from './versioned-clerk.ts';
 
@@ -78,11 +82,16 @@ export class RacingClients {
       const key = random.pick(this.#keys);
       for (let isRefused = true; isRefused; ) {
         const startMs = world.nowMs;
-        const answer = await service.soon(clerk.put(key, `${name} ${puts++}`, versions.get(key) ?? 0));
-        if (answer === 'ErrNoKey') this.#failMissing('put', key);
+        const put: Put = [key, `${name} ${puts++}`, versions.get(key) ?? 0];
+        const answer = await service.soon(clerk.put(...put));
+        if (answer === 'ErrNoKey')
+          this.#fail(rightErrors, wrongAnswer(clerk, put, answer, 'OK', 'ErrVersion', 'ErrMaybe'));
         this.counts[answer]++;
         const { version } = await service.soon(clerk.get(key));
-        if (version === 0) this.#failMissing('get', key);
+        if (version === 0) {
+          const get = { ...namedCall(clerk.node, 'get', [key]), result: asJson({ err: 'ErrNoKey' }) };
+          this.#fail(durableWrites, { kind: 'wrong-result', ...get, allowed: [asJson({ err: 'OK' })] });
+        }
         versions.set(key, version);
         isRefused = answer === 'ErrVersion';
         await this.#pause(startMs);
@@ -106,13 +115,9 @@ export class RacingClients {
     }
   }
 
-  #failMissing(op: 'put' | 'get', key: string): never {
+  #fail(rule: Rule, seen: Observation): never {
     this.#service.expectLinearizable();
-    return this.#service.fail(op === 'put' ? rightErrors : durableWrites, {
-      message: `a ${op} did not find a key that its client had put`,
-      expected: `${JSON.stringify(key)} exists from its first put with version 0 on`,
-      actual: 'ErrNoKey',
-    });
+    return this.#service.fail(rule, seen);
   }
 }
 
@@ -130,9 +135,12 @@ export async function expectPutsCounted(
   const most = counts.OK + counts.ErrMaybe;
   if (version > 0 && (isExact ? version === counts.OK : version <= most)) return;
   service.expectLinearizable();
-  service.fail(oneWriterPerVersion, {
-    message: 'a key’s version differs from the number of puts to it that succeeded',
-    expected: isExact ? `version ${counts.OK}, since the network loses nothing` : `a version from 1 to ${most}`,
-    actual: `version ${version}, after ${counts.OK} puts that returned OK and ${counts.ErrMaybe} that returned ErrMaybe`,
-  });
+  service.fail(oneWriterPerVersion, miscounted(clerk, { key, version, counts, isExact }));
+}
+
+export function miscounted(
+  { node }: VersionedClerk,
+  { counts, ...found }: { key: string; version: number; counts: AnswerCounts; isExact: boolean },
+): Observation {
+  return { kind: 'miscounted-version', node: node.spec.name, ...found, succeeded: counts.OK, inDoubt: counts.ErrMaybe };
 }

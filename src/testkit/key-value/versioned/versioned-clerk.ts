@@ -7,7 +7,8 @@ import type { GetResult } from '../../../sdk/kvsrv.ts';
 import { background } from '../../lab-test/background.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
 import { isWhole } from '../../lab-test/is-whole.ts';
-import { showReturned } from '../../lab-test/show-returned.ts';
+import { namedCall } from '../../lab-test/observations/calls.ts';
+import { cut } from '../../lab-test/observations/queries.ts';
 import type { AnswerLog } from '../../servers/answer-log.ts';
 import type { CommitCheck } from '../../servers/commit-check.ts';
 import type { OperationEvents } from '../kv-evidence.ts';
@@ -79,12 +80,10 @@ export class VersionedClerk {
     const output = read(JSON.parse(json));
     if (output === undefined) {
       throw new PropertyViolated(wholeValues, {
-        message: `a ${input.op} by ${this.node.spec.name} returned a malformed result`,
-        expected:
-          input.op === 'get'
-            ? "{ value, version, err: 'OK' } with a version from 1 on, or err: 'ErrNoKey'"
-            : `one of ${PUT_ANSWERS.join(', ')}`,
-        actual: `${input.op}(${args.map((arg) => JSON.stringify(arg)).join(', ')}) returned ${showReturned(json)}`,
+        kind: 'malformed-result',
+        ...namedCall(this.node, input.op, args),
+        result: cut(json),
+        form: input.op === 'get' ? 'versioned value' : 'put answer',
       });
     }
     const events: OperationEvents = {

@@ -34,13 +34,18 @@ export function isCall({ method, args }: Omit<NamedCall, 'node'>, call: Call): b
   return call.method === method && isSameText(call.args, args);
 }
 
+/** JSON that has been cut cannot be parsed. */
+export function isCut(json: string): boolean {
+  return json.endsWith('…');
+}
+
 /** Tells whether a recorded result is the one that a check names. */
 export function isResult(result: string, recorded: string): boolean {
-  if (isSameText(result, recorded)) return true;
+  if (isSameText(result, recorded) || isCut(recorded)) return true;
   const whole: unknown = JSON.parse(recorded);
   if (!result.startsWith('{')) return isSameText(result, asJson(whole));
   // The fields of a cut object cannot be compared, and their order is free.
-  return result.endsWith('…') || hasPart(whole, JSON.parse(result));
+  return isCut(result) || hasPart(whole, JSON.parse(result));
 }
 
 function hasPart(whole: unknown, part: unknown): boolean {
@@ -48,7 +53,7 @@ function hasPart(whole: unknown, part: unknown): boolean {
   return Object.entries(part).every(([name, field]) => hasPart(fieldsOf(whole)[name], field));
 }
 
-function fieldsOf(value: unknown): Record<string, unknown> {
+export function fieldsOf(value: unknown): Record<string, unknown> {
   return Object(value);
 }
 
@@ -112,7 +117,10 @@ export const CALLS = {
   'call-waits': kind<NamedCall & { sinceMs: number; nowMs: number; withinMs: number }>({
     words: ({ node, sinceMs, nowMs, withinMs, ...call }) => ({
       message: `${node} has been waiting for too long`,
-      expected: `the call returns within ${seconds(withinMs)}`,
+      expected:
+        seconds(nowMs - sinceMs) === seconds(withinMs)
+          ? `the call returns within ${seconds(withinMs)}`
+          : `the call returns before the test has waited ${seconds(withinMs)}`,
       actual: `${node} called ${showCall(call)} at ${sinceMs.toFixed(1)} ms and has no answer at ${nowMs.toFixed(1)} ms`,
     }),
     // A busy node takes a call later than it is made, and one that has just been made has no step yet.
@@ -131,7 +139,7 @@ export const CALLS = {
       actual: showReturn(seen),
     }),
     holdsIn: (seen, run) =>
-      (seen.result.endsWith('…') || !seen.allowed.includes(seen.result)) && returnsOf(seen, run).length > 0,
+      (isCut(seen.result) || !seen.allowed.includes(seen.result)) && returnsOf(seen, run).length > 0,
   }),
 
   'malformed-result': kind<ReturnedCall & { form: keyof typeof FORMS }>({
@@ -140,7 +148,8 @@ export const CALLS = {
       const message = `${aCall(seen.method)} by ${seen.node} returned a malformed result`;
       return { message, expected: words, actual: showReturn(seen), hint };
     },
-    holdsIn: (seen, run) => returnsOf(seen, run).some(({ result }) => !FORMS[seen.form].fits(JSON.parse(result))),
+    holdsIn: (seen, run) =>
+      returnsOf(seen, run).some(({ result }) => isCut(result) || !FORMS[seen.form].fits(JSON.parse(result))),
   }),
 
   'returned-while-down': kind<NamedCall & { result?: string; down: readonly NodeName[] }>({
@@ -162,7 +171,7 @@ export const CALLS = {
   /** The last reply that the caller has got, if there is one, comes from a server that is cut off. */
   'returned-without-majority': kind<NamedCall & { result?: string }>({
     words: (seen) => ({
-      message: `${aCall(seen.method)} completed without a majority of the servers`,
+      message: `${aCall(seen.method)} completed on servers that cannot reach a majority`,
       expected: 'no result: a minority cannot commit, and the majority may have moved on without it',
       actual: showReturn(seen),
     }),

@@ -1,5 +1,6 @@
 import { RecordedRun } from '../observed-run/recorded-run.ts';
 import type { RecordedMessage, RunRecord } from '../observed-run/run-record.ts';
+import { ANOMALIES } from './anomalies.ts';
 import { CALLS } from './calls.ts';
 import { ELECTIONS } from './elections.ts';
 import { GLOMERS } from './glomers.ts';
@@ -19,6 +20,7 @@ export const KINDS = {
   ...LOGS,
   ...LIMITS,
 
+  ...ANOMALIES,
   ...KEY_VALUE,
 
   ...SHARDS,
