@@ -1,5 +1,5 @@
 import { evidence, type Sighting } from '../../testkit/lab-test/evidence.ts';
-import type { WordedDetails } from '../../testkit/lab-test/failure.ts';
+import type { FailureDetails } from '../../testkit/lab-test/failure.ts';
 import type { CommandLog } from './command-log.ts';
 
 /** The index that `start()` returned for a command, and the step in which it did. */
@@ -17,16 +17,17 @@ export function misplacedCommand(
   log: CommandLog,
   command: string,
   { promises, appliedBefore }: { promises: readonly StartPromise[]; appliedBefore: number },
-): Partial<WordedDetails> | undefined {
+): FailureDetails | undefined {
   const [first] = promises;
   for (let index = appliedBefore + 1; first !== undefined && index <= log.lastIndex; index++) {
     if (log.commandAt(index) !== command) continue;
     if (promises.some((promise) => promise.index === index)) return undefined;
     const returns = `returns index ${first.index} for ${command}, which is applied at index ${index}`;
     return {
+      kind: 'misplaced-command',
+      ...log.entryAt(index),
+      promised: first.index,
       cause: 'ignored-value',
-      actual: `the leader accepted it for index ${first.index}, but it was applied at index ${index}`,
-      hint: 'start() returns the index of the new entry, and the ApplyMsg of that entry carries the same index',
       evidence: first.returned === undefined ? [] : [evidence('consequence', first.returned, returns)],
     };
   }

@@ -35,9 +35,12 @@ export async function expectLeaderStays(
     if (!isSettled || leader === undefined || candidate === undefined || drawsHolds(world.variation)) return;
     if (elections < ELECTIONS) continue;
     group.failBeyondCourse(narrower ?? 'further check', termStability, {
-      message: 'new elections keep starting, although the leader’s RPCs reach its followers',
-      expected: `${leader.spec.name} stays leader of term ${term}`,
-      actual: `${candidate.spec.name} is in term ${watch.termOf(candidate)}: that is the third election since ${(sinceMs / 1_000).toFixed(1)} s`,
+      kind: 'term-changes',
+      leader: leader.spec.name,
+      term,
+      now: watch.shownRoles(group.connected),
+      sinceMs,
+      changes: ELECTIONS,
     });
   }
 }

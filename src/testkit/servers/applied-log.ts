@@ -1,10 +1,13 @@
+import { known } from '../../base/assert.ts';
 import { applyOrder, stateMachineSafety } from '../../contract/raft.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
 import type { SnapshotSighting } from '../../sdk/programs/observe-raft.ts';
 import { type Clock, type Evidence, evidence, type Sighting } from '../lab-test/evidence.ts';
-import { PropertyViolated, usualCauses } from '../lab-test/failure.ts';
+import { PropertyViolated } from '../lab-test/failure.ts';
+import type { Observation } from '../lab-test/observations/observation.ts';
+import { cut } from '../lab-test/observations/queries.ts';
 
 /** The command that a group has agreed on at an index: the first that any server applied there. */
 interface Chosen {
@@ -16,6 +19,8 @@ interface Chosen {
 
 /** The progress of one server. */
 interface Applied {
+  /** The first entry that the server has applied since it started or installed a snapshot. */
+  first: number | undefined;
   /** The last index that the server may have applied; undefined when nobody saw how far its snapshot goes. */
   last: readonly number[] | undefined;
   atMs: number;
@@ -66,6 +71,24 @@ export class AppliedLog implements Observer {
   /** The command that was applied at an index, as JSON; undefined when none was. */
   commandAt(index: number): string | undefined {
     return this.#chosen[index]?.command;
+  }
+
+  /** The servers that have started. */
+  get servers(): SimNode[] {
+    return [...this.#applied.keys()];
+  }
+
+  /** For an observation: the first time that any server applied an index, which one must have done. */
+  entryAt(index: number): { node: string; index: number; command: string } {
+    const { node, command } = known(this.#chosen[index], `entry at index ${index}`);
+    return { node: node.spec.name, index, command: cut(command) };
+  }
+
+  /** The end of a wait for a server to get as far as an index. */
+  behind(server: SimNode, index: number, withinMs?: number): Observation {
+    const reached = this.isInDoubt(server) ? undefined : this.progressOf(server)?.index;
+    const ahead = this.#chosen[index]?.node.spec.name;
+    return { kind: 'server-behind', node: server.spec.name, index, ahead, reached, withinMs };
   }
 
   /** The first time that any server applied an index, as evidence that it should not have. */
@@ -126,18 +149,22 @@ export class AppliedLog implements Observer {
   }
 
   onApply(node: SimNode, index: number, command: string): void {
-    const before = this.#applied.get(node)?.last;
+    const applied = this.#applied.get(node);
+    const before = applied?.last;
     if (before !== undefined && !before.includes(index - 1)) {
       const isRepeat = index <= Math.max(...before) && this.#chosen[index]?.command === command;
       if (isRepeat && (this.skipsOldCommands || !this.mindsRepeats)) return;
       throw new PropertyViolated(applyOrder, {
-        message: `${node.spec.name} did not apply the log in order: it ${whatIsWrong(index, Math.max(...before))}`,
-        expected: `${node.spec.name} applies index ${before.map((last) => last + 1).join(' or ')} next`,
-        actual: `${node.spec.name} applied ${command} at index ${index}${index === 2 && this.#chosen[1] === undefined ? ABOUT_NO_OPS : ''}`,
+        kind: 'applied-out-of-order',
+        node: node.spec.name,
+        index,
+        command: cut(command),
+        last: before,
+        isRepeat: index >= (applied?.first ?? Infinity) && index <= Math.max(...before),
         evidence: this.#outOfOrder(node, Math.max(...before), `applies index ${index}`),
       });
     }
-    this.#advance(node, [index]);
+    this.#advance(node, [index], applied?.first ?? index);
     this.agree(node, index, command);
   }
 
@@ -147,12 +174,10 @@ export class AppliedLog implements Observer {
     if (index < least) {
       if (!this.mindsRepeats) return;
       throw new PropertyViolated(applyOrder, {
-        message: `${node.spec.name} went back to an older snapshot`,
-        expected: `no snapshot older than index ${least}, which ${node.spec.name} has applied`,
-        actual: `${node.spec.name} delivered a snapshot that ends at index ${index}`,
-        hint: usualCauses(
-          'an InstallSnapshot is accepted although it does not go beyond what the server has applied (Raft §7); a snapshot is delivered after later entries, or one that the service made itself is handed back to it',
-        ),
+        kind: 'older-snapshot',
+        node: node.spec.name,
+        index,
+        reached: least,
         evidence: this.#outOfOrder(node, least, `applies a snapshot that ends at index ${index}`),
       });
     }
@@ -172,13 +197,12 @@ export class AppliedLog implements Observer {
     if (chosen === undefined) {
       this.#chosen[index] = { command, node, atMs: this.#clock.nowMs, event: this.#clock.event };
     } else if (chosen.command !== command) {
-      // It may well be the same entry, whose command was lost in a message or on a disk.
-      const lacking = [chosen, { node, command }].find((each) => each.command === 'null')?.node;
-      const reason = lacking ? `${lacking.spec.name} applied no command there` : 'a committed entry was replaced';
       throw new PropertyViolated(stateMachineSafety, {
-        message: `servers disagree about index ${index}: ${reason}`,
-        expected: `${node.spec.name} applies ${chosen.command} at index ${index}, as ${chosen.node.spec.name} did at ${chosen.atMs.toFixed(1)} ms`,
-        actual: `${node.spec.name} applied ${command} at index ${index}`,
+        kind: 'applied-differently',
+        index,
+        first: { node: chosen.node.spec.name, command: cut(chosen.command) },
+        firstAtMs: chosen.atMs,
+        second: { node: node.spec.name, command: cut(command) },
         evidence: [
           evidence('before', chosen, `applies ${abbreviate(chosen.command)} at index ${index}`),
           evidence('consequence', this.#now(node), `applies ${abbreviate(command)} at index ${index}`),
@@ -187,13 +211,14 @@ export class AppliedLog implements Observer {
     }
   }
 
-  #advance(node: SimNode, last: readonly number[] | undefined): void {
+  #advance(node: SimNode, last: readonly number[] | undefined, first?: number): void {
     const { nowMs, event } = this.#clock;
     let applied = this.#applied.get(node);
     if (applied === undefined) {
-      applied = { last, atMs: nowMs, events: [] };
+      applied = { first, last, atMs: nowMs, events: [] };
       this.#applied.set(node, applied);
     }
+    applied.first = first;
     applied.last = last;
     applied.atMs = nowMs;
     const [index] = last ?? [];
@@ -213,14 +238,4 @@ export class AppliedLog implements Observer {
   #now(node: SimNode): Sighting {
     return { node, event: this.#clock.event };
   }
-}
-
-/** Said when nobody has applied anything at the first index. */
-const ABOUT_NO_OPS =
-  ': the first command has index 1, also when a new leader has appended an entry of its own (a no-op) before it';
-
-function whatIsWrong(index: number, lastApplied: number): string {
-  if (index === 0) return 'applied index 0, but the first entry is at index 1';
-  if (index <= lastApplied) return `applied index ${index} a second time`;
-  return `skipped ${index === lastApplied + 2 ? `index ${index - 1}` : `indices ${lastApplied + 1} to ${index - 1}`}`;
 }

@@ -3,6 +3,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import { type Clock, evidence } from '../lab-test/evidence.ts';
 import { PropertyViolated } from '../lab-test/failure.ts';
+import { cut } from '../lab-test/observations/queries.ts';
 import type { AppliedLog } from './applied-log.ts';
 
 /**
@@ -40,14 +41,16 @@ export class CommitCheck implements Observer {
     // The harness sees only a Raft that is in the lab's own module.
     if (before === 0 || this.#entries > before) return;
     throw new PropertyViolated(commitBeforeReply, {
-      message: `${node.spec.name} was told that its ${method} succeeded before it was committed`,
-      expected: 'no reply before its log entry has been applied',
-      actual: `nothing has been applied anywhere since ${method}(${args.slice(1, -1)}) was called`,
+      kind: 'returned-uncommitted',
+      node: node.spec.name,
+      method,
+      args: cut(args),
+      groups: this.#logs.map(({ servers }) => servers.map(({ spec }) => spec.name)),
       evidence: [
         evidence(
           'mistake',
           { node, event: this.#clock.event },
-          `returns from ${method}, although no server has applied anything since the call`,
+          `returns from ${method}, although no new entry has been applied since the call`,
         ),
       ],
     });

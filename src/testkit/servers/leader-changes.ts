@@ -85,11 +85,7 @@ export class LeaderChanges {
       const applied = () => group.log.progressOf(server)?.index;
       const before = applied();
       if (await group.watch.until(() => behind() !== server || applied() !== before, PROGRESS_MS)) continue;
-      group.fail(serversKeepUp, {
-        message: `${server.spec.name} has stopped applying entries`,
-        expected: `${server.spec.name} applies up to index ${index}, as ${leader.spec.name} has`,
-        actual: `${server.spec.name} has applied nothing${group.log.isInDoubt(server) ? '' : ` after index ${before}`} for ${PROGRESS_MS / 1000} s`,
-      });
+      group.fail(serversKeepUp, group.log.behind(server, index, PROGRESS_MS));
     }
   }
 }

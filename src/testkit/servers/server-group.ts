@@ -8,7 +8,6 @@ import type { World } from '../../harness/world.ts';
 import type { RaftState } from '../../sdk/raft.ts';
 import { observingBeyondCourse } from '../lab-test/checks.ts';
 import { isWhole } from '../lab-test/is-whole.ts';
-import type { ShownRole } from '../lab-test/observations/elections.ts';
 import type { Observation } from '../lab-test/observations/observation.ts';
 import { AppliedLog } from './applied-log.ts';
 import { Cluster, idsOf } from './cluster.ts';
@@ -102,7 +101,8 @@ export class ServerGroup extends Cluster {
       const leader = await this.askForLeader();
       if (leader !== undefined) return leader;
     }
-    await this.askConnected();
+    // The failing run shows each server's term.
+    await this.askForTerms();
     return this.timeOut(leaderElection, this.noLeader(this.connected, since), () => this.electedLeader(patience));
   }
 
@@ -121,6 +121,12 @@ export class ServerGroup extends Cluster {
       withinMs: Math.round(world.nowMs - since.atMs),
       wasElected: among.some((server) => (watch.leaders.get(server) ?? -1) > since.event),
     };
+  }
+
+  /** The end of a wait for a server to adopt the higher term of another one. */
+  termBehind(server: SimNode, ahead: SimNode, withinMs: number): Observation {
+    const inTerm = (each: SimNode) => ({ node: each.spec.name, term: this.watch.termOf(each) });
+    return { kind: 'term-behind', ...inTerm(server), ahead: inTerm(ahead), since: this.world.event, withinMs };
   }
 
   /** The connected server that says that it leads, in the highest term if several do. */
@@ -151,14 +157,14 @@ export class ServerGroup extends Cluster {
     return result;
   }
 
-  /** Asks the connected servers in turn for their terms and roles. */
-  protected async askConnected(): Promise<ShownRole[]> {
-    const roles: ShownRole[] = [];
+  /** Asks the connected servers in turn. Those that are down are left out. */
+  protected async askForTerms(): Promise<{ node: string; term: number }[]> {
+    const terms = [];
     for (const server of this.connected) {
       const state = await this.state(server);
-      roles.push({ node: server.spec.name, ...(state && { term: state.term, isLeader: state.isLeader }) });
+      if (state !== undefined) terms.push({ node: server.spec.name, term: state.term });
     }
-    return roles;
+    return terms;
   }
 
   /**

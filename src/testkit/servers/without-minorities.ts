@@ -32,6 +32,11 @@ export async function askWithoutMinorities<Question>(
   let replies = 0;
   let repliesAmongServers = 0;
   const servers = groups.flatMap((group) => group.servers);
+  const silence = {
+    kind: 'not-replicated',
+    servers: servers.map(({ spec }) => spec.name),
+    since: world.event,
+  } as const;
   world.observers.add({
     onReply({ from, to }) {
       if (from === client && servers.includes(to)) replies++;
@@ -49,19 +54,11 @@ export async function askWithoutMinorities<Question>(
     for (const question of turn === 0 ? questions : [random.pick(questions)]) await ask(question, present);
     faults.inject({ kind: 'partition', groups: [reached] });
     if (client === undefined || replies > 0) continue;
-    cluster.fail(replication, {
-      message: `${client.spec.name} returned an answer that no server gave it`,
-      expected: 'a new clerk knows nothing but what the servers tell it',
-      actual: 'no server has replied to the clerk',
-    });
+    cluster.fail(replication, { ...silence, client: client.spec.name });
   }
   // The harness sees no entries of a Raft outside the lab's own module, but it sees its messages.
   if (repliesAmongServers > 0 || groups.some((group) => group.log.lastIndex > 0 || group.servers.length < 3)) return;
-  cluster.fail(replication, {
-    message: 'the servers reply without going through the log',
-    expected: 'the servers agree on every change, and apply it from their log',
-    actual: 'no server has applied an entry, and none contacted another while the new client was served',
-  });
+  cluster.fail(replication, silence);
 }
 
 /** Divides a group into the largest possible minorities. The leader is in the first one. */

@@ -35,7 +35,7 @@ test('two mistakes are two entries, and the one to fix first comes last', async 
     2C  Raft: persistence   0 of 2 points
       ✗ our stricter tests: 0 of 1 pass, after one run
 
-    raft/leader.ts:126:3: error: servers disagree about index 2: a committed entry was replaced (fails 1 test; labs explain 2)
+    raft/leader.ts:126:3: error: servers disagree about index 2: different commands were applied there (fails 1 test; labs explain 2)
 
     mapreduce/run-reduce.ts:14:9: error: worker 1 crashed: Error: not written yet
 

@@ -54,7 +54,7 @@ test('Ctrl-C ends the search for a smaller run, and the smallest one so far is t
   const submission = ['--course', '2022', '--submission', buggyReference(commitsOldTerms)];
   const { exitCode, stdout, stderr } = await interrupted([...args, ...submission], cwd, 'small.json');
   expect(withoutNotes(stderr)).toBe('');
-  expect(stdout).toContain('→ servers disagree about index 2: a committed entry was replaced');
+  expect(stdout).toContain('→ servers disagree about index 2: different commands were applied there');
   expect(stdout).toMatch(/^found in \d+ runs; see it with$/m);
   expect(exitCode).toBe(1);
   const file = JSON.parse(readFileSync(join(cwd, 'small.json'), 'utf8'));

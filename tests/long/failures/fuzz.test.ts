@@ -15,7 +15,9 @@ test('a bug is found once, kept, and looked at first the next time, whatever the
   const [cwd, other] = [folderWith({}), folderWith({})];
   const first = await search(cwd, '2');
   expect(withoutNotes(first.stderr)).toBe('');
-  expect(first.stdout).toMatch(/^FAIL {2}2C\/.*: servers disagree about index \d+: a committed entry was replaced$/m);
+  expect(first.stdout).toMatch(
+    /^FAIL {2}2C\/.*: servers disagree about index \d+: different commands were applied there$/m,
+  );
   expect(first.exitCode).toBe(1);
   expect((await search(other, '1')).corpus).toBe(first.corpus);
 

@@ -15,7 +15,7 @@ test('Figure 8 shrinks to its partitions, and the file shows the same failure', 
   const shrunk = await labs(['shrink', '2C/figure-8-commit@1', '--runs', '60', ...options], { cwd });
   expect(withoutNotes(shrunk.stderr)).toBe('');
   expect(shrunk.exitCode).toBe(1);
-  expect(shrunk.stdout).toContain('→ servers disagree about index 2: a committed entry was replaced');
+  expect(shrunk.stdout).toContain('→ servers disagree about index 2: different commands were applied there');
   expect(numbered(shrunk.stdout).length).toBeLessThanOrEqual(5);
   expect(numbered(shrunk.stdout)[0]).toMatch(/^ {2}1\. partition \{server \d, server \d\} \| .* at [\d,.]+ ms$/);
 

@@ -115,7 +115,7 @@ test('a service that is too slow shows the sleep of a typical operation', async 
 
 test('a leader whose service the test has stopped is not said to apply nothing', async () => {
   const { failure, text } = await stallOf('R62');
-  expect(failure.message).toMatch(/^server \d stopped accepting entries/);
+  expect(failure.message).toMatch(/^server \d does not catch up/);
   expect(text).toMatchInlineSnapshot(`
     "server 1 has not brought server 0 up to date since 1,735 ms: AppendEntries to server 0 got {term: 1, success: false, xLen: 3} (13,684 times)
     server 0 rejects AppendEntries {term: 1, leaderId: 1, prevLogIndex: 3, prevLogTerm: 1, entries: [… 7], leaderCommit: 10}
@@ -130,7 +130,8 @@ test('an index from start() that is not the applied one is reported with the sta
     AGREEMENT,
     inFile('raft.ts')('index: server.log.lastIndex,', 'index: server.log.lastIndex + 1,'),
   );
-  expect(failure.actual).toContain('the leader accepted it for index 2, but it was applied at index 1');
+  expect(failure.expected).toContain('is applied at index 2');
+  expect(failure.actual).toContain('applied it at index 1');
   expect(text).toMatchInlineSnapshot(`
     "server 2 returns the index that the test waits for from start()
       raft.ts: return { index: server.log.lastIndex + 1, term, isLeader };

@@ -55,7 +55,7 @@ const BUGS: readonly PlantedBug[] = [
     },
     at: 'raft/election/many-elections',
     property: 'election safety',
-    message: 'two leaders were elected in term 2',
+    message: 'two servers claim to be leader in term 2',
   },
   {
     bug: 'does not persist a term that it hears of',
@@ -110,7 +110,7 @@ const BUGS: readonly PlantedBug[] = [
     },
     at: 'raft/persistence/figure-8-commit',
     property: 'state machine safety',
-    message: 'servers disagree about index 2: a committed entry was replaced',
+    message: 'servers disagree about index 2: different commands were applied there',
   },
   {
     bug: 'votes for candidates with an older log',
@@ -121,7 +121,7 @@ const BUGS: readonly PlantedBug[] = [
     },
     at: 'raft/log/fail-agree',
     property: 'state machine safety',
-    message: 'servers disagree about index 2: a committed entry was replaced',
+    message: 'servers disagree about index 2: different commands were applied there',
   },
   {
     bug: 'returns nothing from start',

@@ -67,7 +67,7 @@ test('a server with a snapshot goes on behind what it covers', () => {
     {
       "actual": "server 0 applied "a" at index 1",
       "expected": "server 0 applies index 4 next",
-      "message": "server 0 did not apply the log in order: it applied index 1 a second time",
+      "message": "server 0 did not apply the log in order: it applied index 1 after it had got to index 3",
       "property": "apply order",
     }
   `);

@@ -77,7 +77,7 @@ test('servers must not disagree about an index, not even across a restart', () =
     {
       "actual": "server 2 applied "B" at index 2",
       "expected": "server 2 applies "b" at index 2, as server 0 did at 0.0 ms",
-      "message": "servers disagree about index 2: a committed entry was replaced",
+      "message": "servers disagree about index 2: different commands were applied there",
       "property": "state machine safety",
     }
   `);
@@ -155,7 +155,7 @@ test('a server that restarts begins behind the snapshot on its disk', () => {
 
   events.restart(0);
   expect(verdict(() => events.apply(0, 1, 'a'))).toMatchObject({
-    message: 'server 0 did not apply the log in order: it applied index 1 a second time',
+    message: 'server 0 did not apply the log in order: it applied index 1 after it had got to index 2',
   });
 });
 

@@ -34,9 +34,9 @@ test('a change that returns before anything new was applied has not been committ
   events.apply(1, 1, 'a');
   expect(returns('put')).toMatchInlineSnapshot(`
     {
-      "actual": "nothing has been applied anywhere since put("k","v") was called",
+      "actual": "no new entry has been applied anywhere since put("k","v") was called",
       "expected": "no reply before its log entry has been applied",
-      "message": "server 2 was told that its put succeeded before it was committed",
+      "message": "a put of server 2 returned before it was committed",
       "property": "commit before reply",
     }
   `);

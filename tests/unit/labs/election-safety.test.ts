@@ -26,9 +26,9 @@ test('two servers must not lead in one term', () => {
   events.nowMs = 900;
   expect(verdict(() => events.role(2, 4, true))).toMatchInlineSnapshot(`
     {
-      "actual": "server 2 also became leader in term 4",
-      "expected": "no leader in term 4 but server 0, elected at 812.5 ms",
-      "message": "two leaders were elected in term 4",
+      "actual": "server 0 has claimed it, and then server 2",
+      "expected": "at most one leader in term 4",
+      "message": "two servers claim to be leader in term 4",
       "property": "election safety",
     }
   `);

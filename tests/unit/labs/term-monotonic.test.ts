@@ -20,7 +20,7 @@ test('a server that runs must not go back', () => {
   expect(verdict(() => events.role(0, 4))).toMatchInlineSnapshot(`
     {
       "actual": "it reports term 4",
-      "expected": "a term of at least 5, which server 0 was in",
+      "expected": "a term of at least 5, which server 0 had shown before",
       "message": "server 0 went back from term 5 to term 4",
       "property": "term monotonicity",
     }
@@ -51,7 +51,7 @@ test('otherwise, it may forget none that it has sent in a request', () => {
   expect(verdict(() => events.role(0, 4))).toMatchInlineSnapshot(`
     {
       "actual": "it reports term 4 after a restart",
-      "expected": "a term of at least 5, which server 0 had told others about",
+      "expected": "a term of at least 5, which server 0 had shown before",
       "message": "server 0 went back from term 5 to term 4",
       "property": "term monotonicity",
     }

@@ -28,14 +28,6 @@ export async function expectCaughtUp(
     const behind = cluster.connected.find((server) => appliedBy(server) < index);
     if (behind === undefined) return;
     if (world.nowMs < deadlineMs) continue;
-    cluster.timeOut(
-      catchUp,
-      {
-        message: `${behind.spec.name} does not catch up with its leader unless a new command arrives`,
-        expected: `${behind.spec.name} applies up to index ${index}, as ${leader.spec.name} has, within ${withinMs / 1000} s`,
-        actual: `${behind.spec.name} has applied up to index ${appliedBy(behind)}`,
-      },
-      () => expectCaughtUp(cluster, { withinMs }),
-    );
+    cluster.timeOut(catchUp, log.behind(behind, index, withinMs), () => expectCaughtUp(cluster, { withinMs }));
   }
 }

@@ -37,8 +37,8 @@ export async function expectSnapshot(cluster: RaftCluster, phase: FinalPhase): P
   const isTrimmed = servers.some(({ disk }) => disk.state !== '' && disk.stateSizeBytes < STATE_LIMIT_BYTES);
   if (isSaved() || isTrimmed) return;
   cluster.fail(logCompaction, {
-    message: 'no server has taken a snapshot, so the test could not try what it is about',
-    expected: `a saved snapshot and a trimmed log: the service has called snapshot() every ${SNAPSHOT_INTERVAL} entries`,
-    actual: `neither, after ${cluster.log.lastIndex} entries`,
+    kind: 'no-snapshot',
+    nodes: servers.map(({ spec }) => spec.name),
+    stateBytes: Math.max(...servers.map(({ disk }) => disk.stateSizeBytes)),
   });
 }

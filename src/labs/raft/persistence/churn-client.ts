@@ -6,15 +6,10 @@ const LOOK_AFTER_MS = [10, 20, 50, 100, 200];
 /** The pause between two commands. A longer log takes more time, because it is written at every change. */
 const PAUSE_MS = [20, 60] as const;
 
-interface SeenCommand {
-  index: number;
-  command: string;
-  atMs: number;
-}
-
 /** Proposes one command after the other to every server, and remembers those that it saw committed. */
 export class ChurnClient {
-  readonly seen: SeenCommand[] = [];
+  /** Their indices. */
+  readonly seen: number[] = [];
   readonly #cluster: RaftCluster;
   readonly #random: RandomStream;
   /** The pause while nobody leads, different for each client. */
@@ -52,11 +47,11 @@ export class ChurnClient {
 
   /** Watches whether a command is committed, for a limited time: its leader may lose its place. */
   async #watch(index: number, command: string): Promise<void> {
-    const { log, world } = this.#cluster;
+    const { log } = this.#cluster;
     for (const pauseMs of LOOK_AFTER_MS) {
       await this.#cluster.elapse(pauseMs);
       const found = log.commandAt(index);
-      if (found === JSON.stringify(command)) this.seen.push({ index, command, atMs: world.nowMs });
+      if (found === JSON.stringify(command)) this.seen.push(index);
       if (found !== undefined) return;
     }
   }

@@ -2,6 +2,7 @@ import { commitNeedsMajority } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
+import { cut } from '../../../testkit/lab-test/observations/queries.ts';
 import type { RaftCluster } from '../cluster.ts';
 
 /**
@@ -42,9 +43,12 @@ export class CommitReach implements Observer {
     const reached = servers.filter(({ id }) => id === origin.id || this.#clocks[id]![origin.id]! > origin.event);
     if (2 * reached.length > servers.length) return;
     this.#cluster.fail(commitNeedsMajority, {
-      message: `${node.spec.name} applied index ${index}, which cannot have reached a majority`,
-      expected: `the entry is on more than half of the ${servers.length} servers before it is committed`,
-      actual: `since start() was called, messages can have carried it only to ${reached.map(({ spec }) => spec.name).join(', ')}`,
+      kind: 'applied-too-early',
+      node: node.spec.name,
+      index,
+      command: cut(command),
+      size: servers.length,
+      despite: reached.map(({ spec }) => spec.name),
       evidence: this.#cluster.log.firstApplied(index),
     });
   }

@@ -1,6 +1,7 @@
 import { agreement, startContract } from '../../../contract/raft.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
+import { cut } from '../../../testkit/lab-test/observations/queries.ts';
 import type { Draws } from '../../../testkit/search/draws.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { CommitReach } from './commit-reach.ts';
@@ -17,8 +18,8 @@ export class Workload implements Observer {
   readonly #draws: Draws;
   readonly #oddShare: number;
   readonly #reach: CommitReach;
-  /** A command that is unique in the run, as JSON → the leader that accepted it, and the index that it returned. */
-  readonly #promised = new Map<string, { leader: SimNode; index: number }>();
+  /** A command that is unique in the run, as JSON → the index that the leader has returned for it. */
+  readonly #promised = new Map<string, number>();
   /** Server → the last command that it has accepted. */
   readonly #accepted = new Map<SimNode, { index: number; term: unknown }>();
   #commands = 0;
@@ -67,7 +68,7 @@ export class Workload implements Observer {
     if (method !== 'start' || !args.includes('#')) return;
     const { isLeader, index, term } = (JSON.parse(value) ?? {}) as Record<string, unknown>;
     if (isLeader !== true || typeof index !== 'number') return;
-    this.#promised.set(args.slice(1, -1), { leader: node, index });
+    this.#promised.set(args.slice(1, -1), index);
     this.#accepted.set(node, { index, term });
   }
 
@@ -84,21 +85,24 @@ export class Workload implements Observer {
     await watch.until(isOver, withinMs);
     if (isOver()) return;
     cluster.fail(agreement, {
-      message: `${leader.spec.name} does not commit a command that it has accepted, unless a new one arrives`,
-      expected: `without faults, a leader that stays commits index ${last.index} within ${withinMs / 1000} s`,
-      actual: `${leader.spec.name} still leads term ${last.term}, and no server has applied more than index ${log.lastIndex}`,
-      hint: 'a leader sends entries again until the followers have them, also after a call has failed (Raft §5.3)',
+      kind: 'not-committed',
+      node: leader.spec.name,
+      term: watch.termOf(leader),
+      index: last.index,
+      reached: log.lastIndex,
+      withinMs,
     });
   }
 
   onApply(node: SimNode, index: number, command: string): void {
     const promised = this.#promised.get(command);
-    if (promised === undefined || promised.index === index) return;
-    const shown = command.slice(0, command.lastIndexOf('#') + 1);
+    if (promised === undefined || promised === index) return;
     this.#cluster.fail(startContract, {
-      message: 'a command was applied at another index than start() had returned for it',
-      expected: `${shown}" is applied at index ${promised.index} or never, as ${promised.leader.spec.name} has promised`,
-      actual: `${node.spec.name} applied it at index ${index}`,
+      kind: 'misplaced-command',
+      node: node.spec.name,
+      index,
+      command: cut(command),
+      promised,
     });
   }
 }

@@ -104,11 +104,7 @@ tests.add(RAFT, {
       cluster.restartAll();
       const after = await cluster.agree();
       if (after <= before) {
-        cluster.fail(leaderCompleteness, {
-          message: `committed entries were lost in a restart: a new command got index ${after}, which was already used`,
-          expected: `an index after ${before} once all servers have restarted`,
-          actual: `index ${after}`,
-        });
+        cluster.fail(leaderCompleteness, { kind: 'wrong-index', index: after, wanted: before + 1, orLater: true });
       }
     }
   },

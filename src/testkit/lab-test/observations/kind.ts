@@ -28,3 +28,10 @@ export type NodeName = string;
 export function seconds(ms: number): string {
   return `${Number((ms / 1000).toFixed(1))} s`;
 }
+
+export const USUAL_CAUSES = 'Usual causes: ';
+
+/** The hint of a failure whose run does not show its cause. */
+export function usualCauses(causes: string | undefined): string {
+  return causes === undefined ? '' : `${USUAL_CAUSES}${causes}`;
+}

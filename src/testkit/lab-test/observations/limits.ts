@@ -2,7 +2,7 @@
 
 import { Disk } from '../../../harness/storage/disk.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
-import { kind, type NodeName } from './kind.ts';
+import { kind, type NodeName, type Words } from './kind.ts';
 import { callsOf, idsOf } from './queries.ts';
 
 /** What a node has saved last. */
@@ -65,7 +65,71 @@ const DEMANDED = {
 
 export type Demanded = keyof typeof DEMANDED;
 
+/** The traffic after an event, in RPCs that have arrived unless it says otherwise. */
+type Traffic = { since: number; count: number; most: number } & (
+  | { measure: 'first election' | 'idle second' }
+  | { measure: 'commands'; commands: number }
+  | { measure: 'bytes'; commands: number; commandBytes: number }
+  /** Equal requests count once. */
+  | { measure: 'catch-up'; node: NodeName }
+);
+
+function trafficWords(seen: Traffic): Words {
+  const { count, most } = seen;
+  const actual = `${count}`;
+  switch (seen.measure) {
+    case 'first election':
+      return {
+        message: `${count === 0 ? 'no' : 'too many'} RPCs to elect the first leader`,
+        expected: `between 1 and ${most}`,
+        actual,
+      };
+    case 'idle second':
+      return {
+        message: 'too many RPCs while the cluster is idle',
+        expected: `at most ${most} in an idle second`,
+        actual,
+      };
+    case 'commands':
+      return { message: `too many RPCs for ${seen.commands} commands`, expected: `at most ${most}`, actual };
+    case 'catch-up':
+      return {
+        message: `${seen.node} took too many RPCs to catch up`,
+        expected: `at most ${most} different requests to it`,
+        actual,
+      };
+    case 'bytes':
+      return {
+        message: 'the servers sent too many bytes',
+        expected: `at most ${most} bytes for ${seen.commands} commands of ${seen.commandBytes} bytes`,
+        actual: `${count} bytes, which is ${(count / (seen.commands * seen.commandBytes)).toFixed(1)} times the size of the commands`,
+      };
+  }
+}
+
+/** The most that the record allows. */
+function measureTraffic(seen: Traffic, run: RecordedRun): number {
+  const { messages, texts } = run.record;
+  const arrivals = messages.filter(({ arrived = 0 }) => arrived > seen.since);
+  if (seen.measure === 'catch-up')
+    return new Set(arrivals.filter(({ to }) => run.name(to) === seen.node).map(({ args }) => args)).size;
+  if (seen.measure !== 'bytes') return arrivals.length;
+  const size = (event: number | undefined, id = -1) => {
+    const text = ((event ?? 0) > seen.since && texts[id]) || '';
+    return text.endsWith('…') ? Infinity : Buffer.byteLength(text);
+  };
+  return messages.reduce((sum, { sent, args, replied, value }) => sum + size(sent, args) + size(replied, value), 0);
+}
+
 export const LIMITS = {
+  'wrong-traffic': kind<Traffic>({
+    words: trafficWords,
+    holdsIn: (seen, run) =>
+      seen.count === 0
+        ? measureTraffic(seen, run) === 0
+        : seen.count > seen.most && measureTraffic(seen, run) >= seen.count,
+  }),
+
   /** Of one node, or of several together. */
   'saves-too-much': kind<{
     nodes: NodeName[];

@@ -10,14 +10,18 @@ import type { Kind, Words } from './kind.ts';
 import { LIMITS } from './limits.ts';
 import { LOGS } from './logs.ts';
 import { ROUNDING_MS } from './queries.ts';
+import { REPLICATION } from './replication.ts';
 import { SHARDS } from './shards.ts';
+import { VOTES } from './votes.ts';
 
 /** The closed list of what a check can report. Reports and run folders have these names. */
 export const KINDS = {
   ...CALLS,
 
   ...ELECTIONS,
+  ...VOTES,
   ...LOGS,
+  ...REPLICATION,
   ...LIMITS,
 
   ...ANOMALIES,

@@ -22,7 +22,8 @@ export function recordedFault(
   };
 }
 
-function isCutOff(server: SimNode, world: World, servers: readonly SimNode[]): boolean {
+/** Tells whether a server can talk with no majority of its group. */
+export function isCutOff(server: SimNode, world: World, servers: readonly SimNode[]): boolean {
   const group = servers.filter((other) => groupName(other) === groupName(server));
   const reached = group.filter((other) => other === server || (isOpen(server, other) && isOpen(other, server)));
   return reached.length * 2 <= group.length;

@@ -155,6 +155,7 @@ export class RunRecorder implements Observer {
 
   onPersist({ id }: SimNode, state: string, snapshot: string | undefined): void {
     const save = this.#texts.saveOf(id, state);
+    if (this.#effects.replies !== undefined) save.isAfterReply = true;
     // The hand-outs since 2023 save the snapshot again with every state.
     const isNew = snapshot !== undefined && snapshot !== (this.#snapshots.get(id) ?? '');
     if (isNew) this.#snapshots.set(id, snapshot);

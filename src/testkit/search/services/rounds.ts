@@ -120,13 +120,9 @@ export async function expectKeptUp(group: ServerGroup, commit: () => Promise<unk
     const index = log.lastIndex;
     const behind = () => servers.find((server) => !log.mayHaveApplied(server, index));
     await watch.until(() => behind() === undefined, ms);
-    const name = behind()?.spec.name;
-    if (name === undefined) return;
+    const server = behind();
+    if (server === undefined) return;
     if (attempt < attempts) continue;
-    group.fail(serversKeepUp, {
-      message: `${name} does not catch up with the committed log entries`,
-      expected: `without faults, every server applies a committed entry within ${ms / 1000} s`,
-      actual: `${name} has not applied index ${index}; that is the last of ${attempts} entries that some server missed`,
-    });
+    group.fail(serversKeepUp, log.behind(server, index, ms));
   }
 }

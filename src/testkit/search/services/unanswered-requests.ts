@@ -1,5 +1,6 @@
 import { submissionsReturn } from '../../../contract/rsm.ts';
 import { evidence } from '../../lab-test/evidence.ts';
+import { cut } from '../../lab-test/observations/queries.ts';
 import { OpenRequests } from '../../lab-test/open-requests.ts';
 import { within } from '../../lab-test/within.ts';
 import type { ServerGroup } from '../../servers/server-group.ts';
@@ -30,9 +31,13 @@ export class UnansweredRequests {
     if (first === undefined) return;
     const [{ from, to, method, deliveredAtMs }, event] = first;
     group.fail(submissionsReturn, {
-      message: `a request is still blocked at ${to.spec.name}`,
-      expected: `the handler returns within ${PATIENCE_MS / 1000} s after the server has caught up with the leader`,
-      actual: `${method} from ${from.spec.name} arrived at ${deliveredAtMs.toFixed(1)} ms, and has no reply`,
+      kind: 'request-blocked',
+      node: to.spec.name,
+      from: from.spec.name,
+      method: cut(method),
+      arrived: event,
+      atMs: deliveredAtMs,
+      withinMs: PATIENCE_MS,
       evidence: [
         evidence('mistake', { node: to, event }, `gets ${method} from ${from.spec.name}, and does not answer`),
       ],

@@ -62,11 +62,13 @@ export class ElectedByMajority implements Observer {
     // The server's own vote is one of them.
     const count = votes.length + 1;
     if (count > this.#size / 2) return;
-    const voters = [...votes.map((vote) => vote.node.spec.name), `${node.spec.name} itself`].join(' and ');
     throw new PropertyViolated(leaderNeedsMajority, {
-      message: `${node.spec.name} became leader of term ${term} with ${count} of ${this.#size} votes`,
-      expected: `votes from a majority of the servers, all cast in term ${term}`,
-      actual: `only ${voters} voted for ${node.spec.name} in that term`,
+      kind: 'too-few-votes',
+      node: node.spec.name,
+      term,
+      size: this.#size,
+      voters: votes.map((vote) => vote.node.spec.name),
+      isExact: this.#isFigure2 === true,
       evidence: [
         ...votes.map((vote) => evidence('before', vote, `votes for ${node.spec.name} in term ${term}`)),
         evidence('mistake', { node, event: this.#clock.event }, `becomes leader in term ${term}`),

@@ -28,9 +28,9 @@ export class OneSender implements Observer {
     this.#first.set(term, first);
     if (first.node === own.node) return;
     throw new PropertyViolated(onlyLeadersSend, {
-      message: `two servers act as the leader of term ${term}`,
-      expected: `only the leader of term ${term} sends entries, heartbeats and snapshots with that term`,
-      actual: `${first.node.spec.name} and ${own.node.spec.name} both do`,
+      kind: 'two-senders',
+      term,
+      senders: [first, own].map(({ node, event }) => ({ node: node.spec.name, event })),
       evidence: [
         evidence('before', first, `sends a leader’s request with term ${term}`),
         evidence('consequence', own, `sends a leader’s request with term ${term}, too`),

@@ -5,6 +5,7 @@ import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../harness/observer.ts';
 import { type Clock, evidence } from '../../lab-test/evidence.ts';
 import { PropertyViolated } from '../../lab-test/failure.ts';
+import { showUnsaved, type Unsaved } from '../../lab-test/observations/votes.ts';
 import type { ElectionSafety } from './election-safety.ts';
 import { asAppendRequest, isSuccess, snapshotIndex } from './figure-2.ts';
 import { Doubts } from './learned/doubts.ts';
@@ -149,7 +150,7 @@ export class PersistBeforeReply implements Observer {
       const compacted = this.#namesSnapshots ? server.snapshotIndex : (this.#entries?.compacted ?? 0);
       const covered = Math.max(compacted, server.lastApplied);
       const unsaved = entriesOf(append).find(({ index, key }) => index > covered && !server.hasPersisted(key));
-      if (unsaved !== undefined) throw this.#unsavedEntry(rpc.to, unsaved.key, unsaved.index)();
+      if (unsaved !== undefined) throw this.#violation(rpc.to, unsaved.key, { index: unsaved.index })();
     }
     this.#checkLearnedEntries(rpc, value);
   }
@@ -162,12 +163,7 @@ export class PersistBeforeReply implements Observer {
     const fact = voteKey(term, candidateId);
     const election = this.#elections.electionOf(rpc.from, term) ?? Number.POSITIVE_INFINITY;
     if (server.hasPersisted(fact) || election <= server.persistedIn) return;
-    const violation = this.#violation(
-      rpc.to,
-      fact,
-      `its vote for candidate ${candidateId} in term ${term}`,
-      'granted the vote',
-    );
+    const violation = this.#violation(rpc.to, fact, { term, candidateId });
     this.#votesInDoubt.add(this.#reader.grantIn(rpc, vote, value), () => {
       throw violation();
     });
@@ -185,7 +181,7 @@ export class PersistBeforeReply implements Observer {
       if (place === undefined || place.index <= covered) continue;
       const key = entryKey(place.index, place.term);
       if (server.hasPersisted(key) || server.hasPersisted(text)) continue;
-      const violation = this.#unsavedEntry(rpc.to, key, place.index);
+      const violation = this.#violation(rpc.to, key, { index: place.index });
       this.#entriesInDoubt.add(
         () => learned.isSuccess(reply),
         () => {
@@ -201,19 +197,18 @@ export class PersistBeforeReply implements Observer {
     return this.#usesFigure2 || !this.#group?.includes(to) ? undefined : this.#entries;
   }
 
-  #unsavedEntry(node: SimNode, fact: string, index: number): () => PropertyViolated {
-    return this.#violation(node, fact, `the entry at index ${index}`, 'acknowledged the entry');
-  }
-
   /** @returns what makes the violation by the present reply. Most replies turn out to be refusals, and need none. */
-  #violation(node: SimNode, fact: string, what: string, did: string): () => PropertyViolated {
+  #violation(node: SimNode, fact: string, unsaved: Unsaved): () => PropertyViolated {
+    const what = showUnsaved(unsaved);
     const heardIn = known(this.#of(node).knownSince.get(fact), `event in which ${node.spec.name} learned ${what}`);
     const { event } = this.#clock;
     return () =>
       new PropertyViolated(persistBeforeReply, {
-        message: `${node.spec.name} replied before it persisted ${what}`,
-        expected: `${node.spec.name} persists the change before it replies`,
-        actual: `${node.spec.name} ${did}, but its persisted state has not changed since the request arrived`,
+        kind: 'unsaved-reply',
+        node: node.spec.name,
+        unsaved,
+        heard: heardIn,
+        replied: event,
         evidence: [
           ...(heardIn < event ? [evidence('before', { node, event: heardIn }, `hears of ${what}`)] : []),
           evidence('mistake', { node, event }, `replies, and has not persisted ${what}`),

@@ -49,12 +49,14 @@ export class TermMonotonic implements Observer {
     // The first answer may be older than this incarnation's messages, if it had to wait for a held event loop.
     const told = terms.toldBeforeBoot ?? terms.told;
     terms.toldBeforeBoot = undefined;
-    const [least, where] = terms.current > 0 ? [terms.current, 'was in'] : [told, 'had told others about'];
+    const least = terms.current > 0 ? terms.current : told;
     if (term < least) {
       throw new PropertyViolated(termMonotonic, {
-        message: `${node.spec.name} went back from term ${least} to term ${term}`,
-        expected: `a term of at least ${least}, which ${node.spec.name} ${where}`,
-        actual: `it reports term ${term}${terms.current > 0 ? '' : ' after a restart'}`,
+        kind: 'term-went-back',
+        node: node.spec.name,
+        term,
+        from: least,
+        isAfterRestart: terms.current === 0 && node.isRestarted,
         evidence: [
           evidence('before', { node, event: terms.event }, `is in term ${least}`),
           evidence('mistake', { node, event: this.#clock.event }, `is in term ${term}`),

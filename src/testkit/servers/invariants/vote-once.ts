@@ -40,9 +40,13 @@ export class VoteOnce implements Observer {
     if (earlier.candidateId === request.candidateId) return;
     const { term } = request;
     throw new PropertyViolated(voteOnce, {
-      message: `${node.spec.name} is a candidate in term ${term}, in which it has already voted for another server`,
-      expected: `a later term: ${node.spec.name} has voted for candidate ${earlier.candidateId} in term ${term}`,
-      actual: `${node.spec.name} asks for votes in term ${term}, so it has voted for itself too`,
+      kind: 'two-votes',
+      node: node.spec.name,
+      term,
+      first: { candidateId: earlier.candidateId, event: earlier.event },
+      second: { candidateId: request.candidateId, event: this.#clock.event },
+      isCandidacy: true,
+      isAfterRestart: earlier.incarnation !== node.incarnation,
       evidence: [
         evidence(
           'before',
@@ -76,11 +80,14 @@ export class VoteOnce implements Observer {
       other.event <= vote.event ? [other, vote] : [vote, other];
     votes.set(term, earlier);
     if (earlier.candidateId === candidateId || isLate) return;
-    const isAfterRestart = earlier.incarnation !== incarnation;
     throw new PropertyViolated(voteOnce, {
-      message: `${voter.spec.name} voted for two candidates in term ${term}`,
-      expected: `no vote for candidate ${candidateId}: ${voter.spec.name} has voted for candidate ${earlier.candidateId} in term ${term}`,
-      actual: `${voter.spec.name} granted its vote to candidate ${candidateId} too${isAfterRestart ? ', after a restart' : ''}`,
+      kind: 'two-votes',
+      node: voter.spec.name,
+      term,
+      first: { candidateId: earlier.candidateId, event: earlier.event },
+      second: { candidateId, event },
+      isCandidacy: false,
+      isAfterRestart: earlier.incarnation !== incarnation,
       evidence: [
         evidence(
           'before',

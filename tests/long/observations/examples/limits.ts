@@ -1,3 +1,17 @@
 import type { Examples } from '../example.ts';
 
-export const examples: Examples = {};
+export const examples: Examples = {
+  'wrong-traffic': {
+    test: 'raft/log/count',
+    patches: [{ file: 'raft/leader.ts', find: 'HEARTBEAT_INTERVAL_MS = 100', replace: 'HEARTBEAT_INTERVAL_MS = 20' }],
+  },
+  'saves-too-much': {
+    test: 'raft/snapshots/snapshot-basic',
+    patches: [{ file: 'raft.ts', find: '  log.discardThrough(index, log.termAt(index));\n', replace: '' }],
+  },
+  'no-snapshot': { bug: 'R35', test: 'kvraft/snapshots/request-overtaken-by-snapshot' },
+  'too-few': {
+    test: 'kvsrv/unreliable-net',
+    patches: [{ file: 'kvsrv/clerk.ts', find: "? 'ErrMaybe' :", replace: "? 'OK' :" }],
+  },
+};

@@ -1,6 +1,6 @@
 import { catchUp } from '../../../../contract/raft.ts';
 import type { SimNode } from '../../../../harness/nodes/sim-node.ts';
-import { background, loseAnswersTo, usualCauses } from '../../../../testkit/verbs.ts';
+import { background, loseAnswersTo } from '../../../../testkit/verbs.ts';
 import type { RaftCluster } from '../../cluster.ts';
 import { PATIENTLY } from '../../final-phases/expect-caught-up.ts';
 import { agreeUntilDue } from '../../snapshots/snapshot-rounds.ts';
@@ -49,14 +49,7 @@ export async function entriesBeforeSnapshot(cluster: RaftCluster, stages: Stages
     start(cluster.freshCommand());
     const isOver = await watch.until(() => has(follower, due + 1) || isDeposed(), PATIENTLY.withinMs);
     if (!isOver && has(other, due + 1)) {
-      cluster.fail(catchUp, {
-        message: `${follower.spec.name} stopped accepting entries once its snapshot was newer than the leader’s`,
-        expected: `${follower.spec.name} applies index ${due + 1}, as ${other.spec.name} has`,
-        actual: `it did not within ${PATIENTLY.withinMs / 1000} s`,
-        hint: usualCauses(
-          'a follower rejects an AppendEntries whose prevLogIndex falls within its snapshot, instead of skipping the entries that the snapshot covers or telling the leader where its log begins (Raft §7)',
-        ),
-      });
+      cluster.fail(catchUp, log.behind(follower, due + 1, PATIENTLY.withinMs));
     }
     release();
     await cluster.agree(PATIENTLY);

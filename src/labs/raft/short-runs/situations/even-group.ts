@@ -1,4 +1,3 @@
-import { commitNeedsMajority } from '../../../../contract/raft.ts';
 import type { RaftCluster } from '../../cluster.ts';
 import type { Features } from '../../features.ts';
 import { PATIENTLY } from '../../final-phases/expect-caught-up.ts';
@@ -22,8 +21,7 @@ export async function evenGroup(cluster: RaftCluster, stages: Stages, { hasComma
   await cluster.elapse(10);
   const ledBefore = leadsRest();
   await cluster.elapse(SPLIT_MS);
-  if (started?.isLeader)
-    cluster.expectNotApplied(commitNeedsMajority, started.index, 'although only two of four servers can have it');
+  if (started?.isLeader) cluster.expectNotApplied(started.index);
   cluster.partition(rest);
   if (!ledBefore) await cluster.expectNoLeader();
 

@@ -1,4 +1,3 @@
-import { commitNeedsMajority } from '../../../../contract/raft.ts';
 import type { RaftCluster } from '../../cluster.ts';
 import { PATIENTLY } from '../../final-phases/expect-caught-up.ts';
 import { agreeUntilDue } from '../../snapshots/snapshot-rounds.ts';
@@ -20,7 +19,7 @@ export async function firstEntryAlone(cluster: RaftCluster, stages: Stages): Pro
   await cluster.elapse(ALONE_MS);
   // The others are a majority, and their new leader may commit a no-op at that index.
   if (started?.isLeader && cluster.log.commandAt(started.index) === JSON.stringify(command)) {
-    cluster.expectNotApplied(commitNeedsMajority, started.index, 'although only the leader can have it');
+    cluster.expectNotApplied(started.index);
   }
   await cluster.agree(PATIENTLY);
   cluster.connect(leader);

@@ -1,5 +1,5 @@
 import { heartbeatsDoNotWait, termStability } from '../../../../contract/raft.ts';
-import { HEARTBEATS_HINT, type RaftCluster } from '../../cluster.ts';
+import type { RaftCluster } from '../../cluster.ts';
 import { PATIENTLY } from '../../final-phases/expect-caught-up.ts';
 import type { Stages } from '../situation-runs.ts';
 
@@ -18,6 +18,7 @@ export async function lateAnswers(cluster: RaftCluster, stages: Stages): Promise
     const leader = await cluster.electedLeader();
     const follower = cluster.random.pick(cluster.others(leader));
     const term = cluster.watch.roleOf(follower)?.term;
+    const sinceMs = cluster.world.nowMs;
     cluster.changeLinks({ latencyMs: [lateMs, lateMs] }, [follower], [leader]);
     await cluster.start(leader);
     const hasStood = await cluster.watch.until(() => cluster.watch.roleOf(follower)?.term !== term, lateMs);
@@ -25,10 +26,13 @@ export async function lateAnswers(cluster: RaftCluster, stages: Stages): Promise
     if (!hasStood) return;
     if (round === ROUNDS) {
       cluster.failBeyondCourse(heartbeatsDoNotWait, termStability, {
-        message: `an election began while the leader was waiting for a slow reply from ${follower.spec.name}`,
-        expected: `heartbeats from ${leader.spec.name} keep ${follower.spec.name} in term ${term}`,
-        actual: `${follower.spec.name} moved to a later term`,
-        hint: HEARTBEATS_HINT,
+        kind: 'term-changes',
+        leader: leader.spec.name,
+        term: term ?? 0,
+        now: cluster.watch.shownRoles(cluster.servers),
+        sinceMs,
+        changes: 1,
+        slow: follower.spec.name,
       });
     }
     await cluster.elapse(lateMs);

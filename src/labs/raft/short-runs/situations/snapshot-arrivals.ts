@@ -81,9 +81,11 @@ export async function snapshotBringsTerm(cluster: RaftCluster, stages: Stages): 
   const state = await cluster.state(follower);
   if (!hasSnapshot || !started?.isLeader || state === undefined || state.term >= started.term) return;
   cluster.fail(termMonotonic, {
-    message: `${follower.spec.name} installed a snapshot without adopting the sender’s term`,
-    expected: `term ${started.term}, in which ${leader.spec.name} is leader`,
-    actual: `term ${state.term}`,
-    hint: 'InstallSnapshot carries a term like every RPC: adopt a higher one, and become a follower (Figure 2, All Servers)',
+    kind: 'term-behind',
+    node: follower.spec.name,
+    term: state.term,
+    ahead: { node: leader.spec.name, term: started.term },
+    since: cluster.world.event,
+    hasInstalled: true,
   });
 }

@@ -1,6 +1,5 @@
 import { electionRestriction } from '../../../../contract/raft.ts';
 import { type Evidence, evidence } from '../../../../testkit/lab-test/evidence.ts';
-import { usualCauses } from '../../../../testkit/lab-test/failure.ts';
 import type { RaftCluster } from '../../cluster.ts';
 import { PATIENTLY } from '../../final-phases/expect-caught-up.ts';
 import { SNAPSHOT_INTERVAL } from '../../snapshot-service.ts';
@@ -53,12 +52,11 @@ export async function voteAfterInstall(cluster: RaftCluster, stages: Stages): Pr
   const grant = replies.find(({ isGrant }) => isGrant());
   if (grant === undefined || log.mayHaveApplied(stale, index)) return;
   cluster.failOrWarn(electionRestriction, {
-    message: `${voter.spec.name} voted for a candidate that lacks entries of its snapshot`,
-    expected: `no vote: ${voter.spec.name} has applied index ${index}, and ${stale.spec.name} cannot have that entry`,
-    actual: `${voter.spec.name} granted its vote to ${stale.spec.name}`,
-    hint: usualCauses(
-      'InstallSnapshot keeps the entries after the snapshot, although the log conflicts with it (Figure 13, receiver rules 6 and 7); the snapshot’s last index and term are not used when the log is empty',
-    ),
+    kind: 'vote-for-stale-log',
+    node: voter.spec.name,
+    candidate: stale.spec.name,
+    index,
+    granted: grant.sighting.event,
     evidence: [grant.sighting],
   });
 }
