@@ -1,4 +1,6 @@
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { writePatched } from '../../../src/submission/source-patch.ts';
 import { labs } from '../../cli/in-process.ts';
 import { handout2026 } from '../../go/handout-2026.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -19,3 +21,23 @@ test.skipIf(!hasGo())('the course’s own test is told what its clients saw', as
   const { stdout } = await labs(['explain', '4B/TestBasic4B@1v9', '--course', '2026'], { cwd });
   expect(stdout).toMatch(/The history of key ".*", in which a get returned a value that no put has written:/);
 });
+
+const MERGES = 'func merge(s Store, key string, value Versioned) { maps.Copy(s, Store{key: value}) }';
+
+test.skipIf(!hasGo()).each(['TestUnreliable4B', 'unreliable'])(
+  'a change by maps.Copy has its line in %s',
+  async (name) => {
+    const cwd = handout2026();
+    writePatched(join(cwd, 'src', 'kvsrv1'), [
+      { file: 'store.go', find: 'package kvsrv\n', replace: 'package kvsrv\nimport "maps"' },
+      { file: 'store.go', find: '// Put replaces the value', replace: `${MERGES} //` },
+      {
+        file: 'store.go',
+        find: 's[args.Key] = Versioned{args.Value, args.Version + 1}',
+        replace: 'merge(s, args.Key, Versioned{args.Value, args.Version + 1 + args.Version/3})',
+      },
+    ]);
+    const { stdout } = await labs(['explain', `4B/${name}@1`, '--course', '2026'], { cwd });
+    expect(stdout).toMatch(/ → \{Value: .*\} \[store\.go:21\]$/m);
+  },
+);

@@ -7,7 +7,7 @@ import (
 )
 
 // Functions of Go's library that change their receiver or their first argument.
-var writing = regexp.MustCompile(`^(delete|clear|copy|close|Ints|Strings|Slice(Stable)?|Reverse|Fix|Decode|` +
+var writing = regexp.MustCompile(`^(delete|clear|copy|close|Copy|DeleteFunc|Ints|Strings|Slice(Stable)?|Reverse|Fix|Decode|` +
 	`(Store|Add|Swap|CompareAndSwap|Push|Pop|Sort|Insert|Remove|Write)\w*)$`)
 
 // A target is something that a statement may write to, other than a local variable.
