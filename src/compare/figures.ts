@@ -30,6 +30,11 @@ export function countText(value: number): string {
   });
 }
 
+/** An average over a few requests has only two digits that mean something. */
+export function messagesText(count: number): string {
+  return countText(Number(count.toPrecision(2)));
+}
+
 export function shareText(value: number | null): string {
   return value === null ? '–' : `${countText(value * 100)} %`;
 }

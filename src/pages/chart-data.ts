@@ -10,8 +10,8 @@ export interface Chart {
   kind: 'bars' | 'lines';
   x: ChartAxis;
   y: ChartAxis;
-  /** Labels of the y axis, only for bars. */
-  labels?: readonly string[];
+  /** Labels of the y axis, only for bars, each as its lines. */
+  labels?: readonly string[][];
   series: readonly ChartSeries[];
 }
 
@@ -30,8 +30,8 @@ export interface ChartSeries {
    * connected.
    */
   values: readonly (number | null)[] | readonly ChartPoint[];
-  /** For bars: the text beside each bar. */
-  texts?: readonly string[];
+  /** Each value with its unit, as the terminal has it. */
+  texts: readonly string[];
 }
 
 export interface ChartPoint {

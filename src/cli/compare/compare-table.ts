@@ -6,6 +6,7 @@ import {
   countText,
   lessonsOf,
   limitText,
+  messagesText,
   notesOf,
   promiseText,
   settingText,
@@ -82,7 +83,7 @@ export function tableRow(
   const id = markedName(result);
   const { readMs, writeMs, throughputPerS, availability, recoveredAfterMs } = result;
   const { read, write, idlePerS } = result.costs ?? {};
-  const [ofRead, ofWrite, idle] = [read, write, idlePerS].map((cost) => (cost ? roughText(cost.messages) : '–'));
+  const [ofRead, ofWrite, idle] = [read, write, idlePerS].map((cost) => (cost ? messagesText(cost.messages) : '–'));
   const costs = hasFault
     ? [shareText(availability), timeText(recoveredAfterMs)]
     : [`${ofRead} / ${ofWrite}`, `${idle}`];
@@ -110,11 +111,6 @@ function ranAsPlanned({ setting }: ComparedSystem, { topology, durationMs }: Run
 
 function markedName({ id, isOwn }: Pick<ComparedSystem, 'id' | 'isOwn'>): string {
   return isOwn ? `${id} *` : id;
-}
-
-/** An average over a few requests has only two digits that mean something. */
-function roughText(count: number): string {
-  return countText(Number(count.toPrecision(2)));
 }
 
 /** The rows of a system's runs with different values. */

@@ -1,12 +1,17 @@
+import { wrapText } from '../../base/wrap-text.ts';
 import type { Chart, ChartAxis } from '../../pages/chart-data.ts';
 import { html } from '../../pages/markup.ts';
 import type { ComparedSystem } from '../comparison.ts';
-import { countText, shareText, timeText } from '../figures.ts';
+import { messagesText, shareText, timeText } from '../figures.ts';
 import type { Figure } from './compare-page.ts';
 import { CHAIN_WIDTH, drawChain } from './draw-chain.ts';
+import { namesOf } from './names-of.ts';
 
 /** Share of answered requests above which a fault has hardly held a system up. */
 const UNTOUCHED_SHARE = 0.9;
+
+/** A longer label would leave a phone no room for the bars. */
+const LABEL_CHARS = 18;
 
 type Value = (result: ComparedSystem) => number | null | undefined;
 
@@ -14,7 +19,7 @@ type Value = (result: ComparedSystem) => number | null | undefined;
 type Unit = ChartAxis & { text(value: number): string };
 
 const TIME: Unit = { title: 'ms', scale: 'logarithmic', text: timeText };
-const MESSAGES: Unit = { title: 'messages', scale: 'logarithmic', text: countText };
+const MESSAGES: Unit = { title: 'messages', scale: 'logarithmic', text: messagesText };
 const PERCENT: Unit = { title: '% of the requests', scale: 'linear', text: (percent) => shareText(percent / 100) };
 
 /** The figures of a comparison, the most telling first. A chart needs at least two systems to compare. */
@@ -23,7 +28,13 @@ export function comparisonFigures(results: readonly ComparedSystem[]): Figure[] 
     const shown = results.filter((result) => Object.values(series).some((value) => (value(result) ?? null) !== null));
     if (shown.length < 2) return undefined;
     return {
-      ...{ id, kind: 'bars', labels: shown.map(nameOf), x, y: { title: '', scale: 'labels' } },
+      ...{
+        id,
+        kind: 'bars',
+        labels: namesOf(shown).map((name) => wrapText('', name, LABEL_CHARS).split('\n')),
+        x,
+        y: { title: '', scale: 'labels' },
+      },
       series: Object.entries(series).map(([name, value], colour) => {
         const values = shown.map((result) => value(result) ?? null);
         return { name, colour, values, texts: values.map((each) => (each === null ? '' : text(each))) };
@@ -62,10 +73,6 @@ export function comparisonFigures(results: readonly ComparedSystem[]): Figure[] 
     ...results.flatMap(chainFigure),
     ...charts.flatMap(({ chart, ...words }) => (chart ? { ...words, chart } : [])),
   ];
-}
-
-function nameOf({ id, isOwn }: ComparedSystem): string {
-  return isOwn ? `${id} (your code)` : id;
 }
 
 function chainFigure({ id, chain }: ComparedSystem): Figure[] {

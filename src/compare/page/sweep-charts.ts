@@ -1,23 +1,30 @@
 import type { Chart } from '../../pages/chart-data.ts';
+import { countText, timeText } from '../figures.ts';
 import type { SweepId, SweepPoint, SweptSystem } from '../sweep.ts';
 import type { Figure } from './compare-page.ts';
+import { namesOf } from './names-of.ts';
 
 const ANSWERS = { title: 'answers per second', scale: 'logarithmic' } as const;
 
 type Value = (point: SweepPoint) => number | undefined;
 
 export function sweepCharts(sweep: SweepId, systems: readonly SweptSystem[]): Figure[] {
+  const names = namesOf(systems);
   const lines = (chart: Pick<Chart, 'id' | 'x' | 'y'>, xOf: Value, yOf: Value): Chart => ({
     ...chart,
     kind: 'lines',
-    series: systems.map(({ id, unit, points }, colour) => ({
-      name: sweep === 'load' ? id : `${id}, ${unit}`,
-      colour,
-      values: points.flatMap((point) => {
+    series: systems.map(({ unit, points }, colour) => {
+      const values = points.flatMap((point) => {
         const [x, y] = [xOf(point), yOf(point)];
         return x && y ? { x, y } : [];
-      }),
-    })),
+      });
+      const texts = values.map(({ x, y }) =>
+        sweep === 'load'
+          ? `${timeText(y)} at ${countText(x)} requests per second`
+          : `${countText(y)} answers per second with ${x} ${unit}`,
+      );
+      return { name: `${names[colour]}${sweep === 'load' ? '' : `, ${unit}`}`, colour, values, texts };
+    }),
   });
   if (sweep === 'nodes') {
     const x = { title: 'size (servers, machines or groups)', scale: 'linear' } as const;

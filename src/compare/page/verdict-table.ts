@@ -1,6 +1,16 @@
 import { html, type Markup } from '../../pages/markup.ts';
 import type { ComparedSystem } from '../comparison.ts';
-import { countText, lessonsOf, limitText, notesOf, promiseText, settingText, shareText, timeText } from '../figures.ts';
+import {
+  countText,
+  lessonsOf,
+  limitText,
+  messagesText,
+  notesOf,
+  promiseText,
+  settingText,
+  shareText,
+  timeText,
+} from '../figures.ts';
 import type { Latencies } from '../measurements.ts';
 import type { SweptSystem } from '../sweep.ts';
 import type { Traffic } from '../traffic-meter.ts';
@@ -69,7 +79,7 @@ ${notes(row).length === 0 ? undefined : html`<tr class="reason ${row.verdict}"><
 
 function traffic(cost: Traffic | null | undefined): readonly [string, string] {
   if (!cost) return ['–', ''];
-  return [countText(cost.messages), `${countText(cost.bytes)} bytes\n${countText(cost.diskWrites)} disk writes`];
+  return [messagesText(cost.messages), `${countText(cost.bytes)} bytes\n${countText(cost.diskWrites)} disk writes`];
 }
 
 function latencies(times: Latencies | null): Cell {

@@ -37,7 +37,8 @@ const TEXT_REM = 4.5;
 /** Draws a chart, and redraws it whenever the page changes between light and dark. */
 export function drawChart(canvas: HTMLCanvasElement, chart: Chart): void {
   if (chart.labels !== undefined) {
-    const heightRem = AXIS_REM + chart.labels.length * (chart.series.length + 0.5) * BAR_REM;
+    const rows = Math.max(chart.series.length, ...chart.labels.map(({ length }) => length));
+    const heightRem = AXIS_REM + chart.labels.length * (rows + 0.5) * BAR_REM;
     canvas.parentElement?.style.setProperty('height', `${heightRem}rem`);
   }
   let drawn = draw(canvas, chart);
@@ -63,7 +64,13 @@ function draw(canvas: HTMLCanvasElement, { kind, x, y, labels, series }: Chart):
           position: 'bottom',
           labels: { color: colour('--ink'), usePointStyle: kind === 'lines', boxWidth: 12, boxHeight: 12 },
         },
-        tooltip: { callbacks: { label: ({ dataset, parsed }) => tooltipOf(String(dataset.label), parsed, kind) } },
+        tooltip: {
+          callbacks: {
+            title: ([item]) => labels?.[item?.dataIndex ?? 0]?.join(' ') ?? '',
+            label: ({ dataset, datasetIndex, dataIndex }) =>
+              `${dataset.label}: ${series[datasetIndex]?.texts[dataIndex] || '–'}`,
+          },
+        },
       },
     },
     plugins: kind === 'bars' ? [textsPlugin(series)] : [],
@@ -138,12 +145,6 @@ function rounded(number: number): string {
   return String(Number(number.toPrecision(4)));
 }
 
-function tooltipOf(name: string, { x, y }: { x: number | null; y: number | null }, kind: Chart['kind']): string {
-  return kind === 'bars'
-    ? `${name}: ${shortNumber(x ?? 0)}`
-    : `${name}: ${shortNumber(y ?? 0)} at ${shortNumber(x ?? 0)}`;
-}
-
 /** Writes its value beside each bar, because nobody can point at a projected chart. */
 function textsPlugin(series: readonly ChartSeries[]): Plugin {
   return {
@@ -151,7 +152,7 @@ function textsPlugin(series: readonly ChartSeries[]): Plugin {
     afterDatasetsDraw(chart) {
       const { ctx, chartArea } = chart;
       const { size = 16, family } = ChartJs.defaults.font;
-      const bars = series.flatMap(({ texts = [] }, place) =>
+      const bars = series.flatMap(({ texts }, place) =>
         chart.isDatasetVisible(place)
           ? chart.getDatasetMeta(place).data.map((bar, i) => ({ bar, text: texts[i] ?? '' }))
           : [],
