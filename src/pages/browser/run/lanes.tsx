@@ -5,7 +5,7 @@ import { type Geometry, geometryFor } from './geometry.ts';
 import { LaneNames } from './lane-names.tsx';
 import type { PageState } from './page-state.ts';
 import { PRINTS_SHOWN, RowView } from './row-view.tsx';
-import { useWidth } from './use-width.ts';
+import { isPrinting, useWidth } from './use-width.ts';
 
 /** Rows so far outside of the window are there already when somebody scrolls. */
 const MARGIN_PX = 400;
@@ -55,8 +55,10 @@ export function Lanes({ page }: { page: PageState }) {
     });
   }, [wanted, width > 0, isIdle && height, isIdle && width]);
 
-  const first = Math.max(0, firstBelow(tops, view.top) - 1);
-  const last = firstBelow(tops, view.bottom);
+  // On paper all rows are there, one below the other, so that a page ends between two of them.
+  const isPaper = isPrinting.value;
+  const first = isPaper ? 0 : Math.max(0, firstBelow(tops, view.top) - 1);
+  const last = isPaper ? rows.length : firstBelow(tops, view.bottom);
   return (
     <section
       class={`lanes ${geometry.isNarrow ? 'narrow' : ''}`}
@@ -65,13 +67,13 @@ export function Lanes({ page }: { page: PageState }) {
       style={{ '--time': `${geometry.timeWidth}px`, '--lanes': `${geometry.width}px` }}
     >
       <LaneNames page={page} geometry={geometry} />
-      <div class="rows" ref={body} style={{ height: `${tops.at(-1)}px` }}>
+      <div class="rows" ref={body} style={{ minHeight: `${tops.at(-1)}px` }}>
         {rows.slice(first, last).map((row, place) => (
           <RowView
             key={row.kind === 'fold' ? row.id : row.moment}
             page={page}
             row={row}
-            top={tops[first + place]!}
+            top={isPaper ? 0 : tops[first + place]!}
             height={heightOf(row, geometry, page)}
             geometry={geometry}
           />
