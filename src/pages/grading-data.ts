@@ -31,8 +31,8 @@ export interface StudentView {
   points: number;
   /** Lateness, and the reason why the code was not read or built. */
   notes: readonly string[];
-  /** For each test that has failed, its first run that did. */
-  failures: readonly { test: string; seed: string; message: string }[];
+  /** For each test that has failed, its first run that did. An unconfirmed one waits for its repeat. */
+  failures: readonly { test: string; seed: string; message: string; isConfirmed: boolean }[];
 }
 
 export interface GradedRun {

@@ -9,10 +9,14 @@ import type { RunPageData } from './run-page-data.ts';
 export interface StudentState {
   folder: FolderView;
   parts: readonly PartView[];
+  /** Of the parts that are watched. */
+  score: Score;
   status: Status;
   /** Each test is a field, so that only the tests that change are sent. */
   [test: `test ${string}`]: TestView;
 }
+
+export type Score = Record<'earned' | 'points', string>;
 
 export interface FolderView {
   name: string;
@@ -26,6 +30,7 @@ export interface PartView {
   title: string;
   /** Ids of the part's tests, without those of the handout that have a port. */
   tests: readonly string[];
+  score: Score;
   /** The course's verdict, and then what labs has found beyond it. Each is there as soon as it is known. */
   verdicts: readonly VerdictLine[];
   /** Does the part run again when its code changes? */
@@ -49,7 +54,6 @@ export interface TestView {
   /** True if the test fails, although the course's tester would pass it. */
   isFurtherFailure: boolean;
   points: number;
-  earned: number;
   seeds: readonly SeedView[];
   /** The verdict on the test together with `own`. */
   state: SeedView['state'];
@@ -100,8 +104,8 @@ export interface Status {
   causes: readonly CauseView[];
   /** Are failed runs still to be repeated for their causes? */
   seeksCauses: boolean;
-  /** The place to start in the first lab that is still a stub, in words. */
-  start: string | undefined;
+  /** What `labs test` says about the first lab that is still a stub. */
+  notBegun: { notes: readonly string[]; next: readonly { command: string; purpose: string }[] } | undefined;
 }
 
 /** One mistake, with all that it has led to. */
@@ -142,6 +146,14 @@ export interface RunRequest extends RunName {
   code?: 'reference' | 'earlier' | undefined;
 }
 
+/** A run that is open. The first tab is the run itself, and the others answer a "what if". */
+export interface Tab {
+  label: string;
+  request: RunRequest;
+  /** Of a shrunk run: what has become smaller, and the command that finds the same run. */
+  shrunk?: { text: string; command: string | undefined };
+}
+
 export interface FaultView {
   position: number;
   atMs: number;
@@ -152,7 +164,7 @@ export interface FaultView {
 export interface RunView {
   /** Path of the run's page; undefined when its process was ended, which leaves no record. */
   page: string | undefined;
-  /** The command that repeats the run; undefined for one with other code or other conditions. */
+  /** The command that repeats the run; undefined for one with other code, or with changes that no token names. */
   replay: string | undefined;
   state: Verdict;
   failure: { message: string; actual: string; hint: string; stack: Problem['details'] } | undefined;
@@ -180,7 +192,7 @@ export interface StudentActions {
   run(request: RunRequest): RunView;
   /** Null: the runs are the same. */
   compare(requests: readonly [RunRequest, RunRequest]): Divergence | null;
-  shrink(request: RunRequest): RunRequest;
+  shrink(request: RunRequest): Omit<Tab, 'label'>;
   /** @param request its prints are written as for `--print`. */
   print(request: { run: RunRequest; prints: readonly string[] }): PrintedView;
   locals(request: RunRequest): RunPageData['quoted'] | undefined;

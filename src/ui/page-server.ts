@@ -78,7 +78,7 @@ export class PageServer {
     if (path === 'events') return this.#stream.add(response);
     if (path === 'page.js') return send(response, 200, 'text/javascript', pageAsset(`${this.#site.name}.js`));
     if (path === 'page.css') return send(response, 200, 'text/css', pageAsset(`${this.#site.name}.css`));
-    const page = path === '' ? outerPage(this.#site.title) : this.#site.page(path);
+    const page = path === '' ? outerPage(this.#site.title) : await this.#site.page(path, whileOpen(response));
     if (page === undefined) send(response, 404, 'text/plain', 'There is no such page.\n');
     else send(response, 200, 'text/html', page);
   }
@@ -87,9 +87,8 @@ export class PageServer {
     const { actions } = this.#site;
     const act = Object.hasOwn(actions, name) ? actions[name] : undefined;
     if (act === undefined) throw new LabsError('bad-request', `the web server of labs has no endpoint '${name}'`);
-    const waiting = new AbortController();
-    response.on('close', () => waiting.abort());
-    const answer = await act(await readJson(request), waiting.signal);
+    const signal = whileOpen(response);
+    const answer = await act(await readJson(request), signal);
     send(response, 200, 'application/json', JSON.stringify(answer ?? null));
   }
 
@@ -102,6 +101,12 @@ export class PageServer {
     if (headers.origin !== undefined) return headers.origin === `http://${headers.host}`;
     return method === 'GET' || site === 'same-origin';
   }
+}
+
+function whileOpen(response: ServerResponse): AbortSignal {
+  const waiting = new AbortController();
+  response.on('close', () => waiting.abort());
+  return waiting.signal;
 }
 
 function outerPage(title: string): string {

@@ -15,7 +15,7 @@ export interface Site {
   /** Everything that the page shows. Only the fields that have changed are sent again. */
   state(): object;
   /** The HTML of a page that is shown in a frame; undefined when there is none at this path. */
-  page(path: string): string | undefined;
+  page(path: string, signal: AbortSignal): string | undefined | Promise<string | undefined>;
   close(): void | Promise<void>;
 }
 

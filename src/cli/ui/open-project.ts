@@ -4,7 +4,7 @@ import { untestedGoNote } from '../../execution/seeking-races.ts';
 import { KeptExplanations } from '../../failures/explain/kept-explanations.ts';
 import { allowsCache } from '../../plan/allows-cache.ts';
 import { makePlan } from '../../plan/make-plan.ts';
-import { whereToStart } from '../../plan/not-begun.ts';
+import { notBegun } from '../../plan/not-begun.ts';
 import type { CodeOptions } from '../../plan/options.ts';
 import { runsOf } from '../../plan/plan.ts';
 import { replayContext } from '../../plan/replay-context.ts';
@@ -46,11 +46,11 @@ export function openProject(names: readonly string[], options: ProjectOptions): 
     editor,
     replay: replayContext(code, workspace),
     notes: untestedGoNote(workspace.submission.goVersion, runsOf(plan)),
-    whereToStart: (lab) =>
-      code.with !== undefined || named.some(({ test }) => test.entry === lab)
-        ? undefined
-        : whereToStart(lab, workspace.submission),
-    isStub: (test) => code.with === undefined && workspace.submission.partStubOf?.(test) !== undefined,
+    notBegun(lab) {
+      const ofLab = (tests: typeof plan.tests) => runsOf({ tests: tests.filter(({ test }) => test.entry === lab) });
+      const runs = ofLab(named);
+      return notBegun(runs.length > 0 ? runs : ofLab(plan.tests), runs.length > 0 ? names : [], options, workspace);
+    },
     onReport: lastRunKeeper(workspace.submission.folder, code),
     explainerOf: (submission) =>
       explainerFor(

@@ -2,9 +2,9 @@ import { render } from 'preact';
 import { useState } from 'preact/hooks';
 import { showNumber } from '../../base/show-number.ts';
 import type { StudentView } from '../grading-data.ts';
-import { Overview } from './grading/overview.tsx';
+import { Overview, unconfirmedText } from './grading/overview.tsx';
 import { type GradingServer, Student } from './grading/student.tsx';
-import { OFFLINE, Server } from './live/server.ts';
+import { Server } from './live/server.ts';
 import { useAddress } from './live/use-address.ts';
 import { useKeys } from './live/use-keys.ts';
 import { counted } from './run/format.ts';
@@ -20,7 +20,9 @@ function App({ server }: { server: GradingServer }) {
   const students = state?.overview?.students.flatMap((key) => state[`student ${key}`] ?? []) ?? [];
   const listed = students.filter(
     ({ label, status, failures }) =>
-      `${label} ${status}`.toLowerCase().includes(filter.toLowerCase()) || failures.some(({ test }) => test === filter),
+      label.toLowerCase().includes(filter.toLowerCase()) ||
+      status === filter ||
+      failures.some(({ test }) => test === filter),
   );
   if (isByScore) listed.sort((a, b) => (a.score ?? -1) - (b.score ?? -1));
   const open = students.find(({ key }) => key === address);
@@ -29,7 +31,6 @@ function App({ server }: { server: GradingServer }) {
   useKeys({ ...keys, '/': () => document.querySelector('input')?.focus() });
   if (!state?.overview) return <p class="message">{state?.error}</p>;
   const { course, run, unfinished } = state.overview;
-  const problem = server.isOffline.value ? OFFLINE : state.error;
   return (
     <div class={`class ${open === undefined ? '' : 'is-open'}`}>
       <div class="side">
@@ -44,9 +45,9 @@ function App({ server }: { server: GradingServer }) {
           {unfinished === 0 ? null : (
             <progress aria-label="Graded" max={students.length} value={students.length - unfinished} />
           )}
-          {problem === null ? null : (
+          {state.error === null ? null : (
             <p class="warning" role="alert">
-              {problem}
+              {state.error}
             </p>
           )}
           <div class="tools">
@@ -88,7 +89,11 @@ function Line({
   return (
     <a href={`#${key}`} aria-current={isOpen}>
       <bdi>{label}</bdi>
-      {failures.length === 0 ? null : <small>{failures.length} failed</small>}
+      {failures.length === 0 ? null : (
+        <small>
+          {failures.length} failed{unconfirmedText(failures)}
+        </small>
+      )}
       {score === null ? (
         <span class={`status ${status}`}>{status}</span>
       ) : (

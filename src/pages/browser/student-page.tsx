@@ -1,10 +1,10 @@
 import { render } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { useKeys } from './live/use-keys.ts';
 import { Help } from './student/help.tsx';
 import { Home } from './student/home.tsx';
 import { listKeys, pageKeys } from './student/keys.ts';
-import { StudentPage } from './student/page.ts';
+import { focusRun, StudentPage } from './student/page.ts';
 import { RunPane } from './student/run-pane.tsx';
 import { Sidebar } from './student/sidebar.tsx';
 
@@ -15,7 +15,7 @@ function App({ page }: { page: StudentPage }) {
 }
 
 function Connected({ page }: { page: StudentPage }) {
-  useKeys({ ...pageKeys(page), ...listKeys(page) });
+  useKeys({ ...pageKeys(page), ...listKeys() });
   const plannedRun = page.plannedRun.value;
   const test = page.test(plannedRun?.test);
   page.server.useAnswer('focus', plannedRun ?? null);
@@ -24,6 +24,11 @@ function Connected({ page }: { page: StudentPage }) {
   useEffect(() => {
     document.title = title;
   }, [title]);
+  const hasDialog = page.isHelping.value || page.isAsking.value;
+  useLayoutEffect(() => {
+    // The element that had the focus has gone with its dialog.
+    if (!hasDialog && !document.activeElement?.closest('.side')) focusRun();
+  }, [hasDialog]);
   return (
     <div class={`ui ${test === undefined ? '' : page.isWide.value ? 'is-open is-wide' : 'is-open'}`}>
       <Sidebar page={page} />

@@ -7,7 +7,7 @@ import { RunFolder } from '../../class/run/run-folder.ts';
 import type { GradedRun, GradingActions, GradingState } from '../../pages/grading-data.ts';
 import { LruCache } from '../lru-cache.ts';
 import { type Action, action, type Site } from '../site.ts';
-import { type GradedClass, gradingState, readGradedClass } from './graded-class.ts';
+import { type GradedClass, gradingState, readGradedClass, runSoFar } from './graded-class.ts';
 import { type SandboxedRun, sandboxedRun } from './sandboxed-run.ts';
 
 const PAUSE_MS_MIN = 500;
@@ -48,17 +48,17 @@ export function classSite(path: string, allowWeaker: boolean): Site {
 
   async function failedRun({ key, test }: { key: string; test: string }, signal: AbortSignal): Promise<GradedRun> {
     folder.requireOpen('its runs cannot be repeated');
-    const entries = graded?.results.entries.filter(({ id }) => graded?.keys.get(id) === key) ?? [];
+    const now = graded;
+    const entries = now?.results.entries.filter(({ id }) => now.keys.get(id) === key) ?? [];
+    const units = unitsOf((now?.folder ?? folder).spec, entries).filter(({ testId }) => testId === test);
     const unit =
-      graded &&
-      unitsOf(graded.folder.spec, entries).find(
-        (each) => each.testId === test && graded?.results.verdictOf(each.key)?.failure,
-      );
-    if (graded === undefined || unit === undefined)
+      units.find((each) => now?.results.verdictOf(each.key)?.failure) ??
+      units.find((each) => now && runSoFar(now.results, each.key)?.failure);
+    if (now === undefined || unit === undefined)
       throw new LabsError('nothing-to-show', `this student has no failed run of '${test}'`);
     const page = `run/${unit.key}`;
     const { isAsGraded, note } =
-      runs.get(page) ?? runs.set(page, await sandboxedRun(graded, unit, { allowWeaker, signal }));
+      runs.get(page) ?? runs.set(page, await sandboxedRun(now, unit, { allowWeaker, signal }));
     return { page, isAsGraded, note };
   }
 

@@ -14,7 +14,7 @@ import { type Analyses, AnalysisProcess, LimitMet } from '../../round/analysis-p
 import type { StackMap } from '../../submission/stack-map.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import { shownFailure } from '../../testkit/lab-test/test-run.ts';
-import type { GradedClass } from './graded-class.ts';
+import { type GradedClass, runSoFar } from './graded-class.ts';
 
 /** A run whose messages are larger together is not recorded. */
 const BYTES_MAX = 100_000_000;
@@ -39,7 +39,7 @@ export async function sandboxedRun(
 ): Promise<SandboxedRun> {
   const { spec } = folder;
   const { limits } = spec;
-  const graded = results.verdictOf(unit.key);
+  const graded = runSoFar(results, unit.key);
   if ((graded?.bytes ?? 0) > BYTES_MAX)
     throw new LabsError('nothing-to-show', 'the messages of this run are too large to draw');
   if (graded?.realClock !== undefined)

@@ -3,6 +3,7 @@ import type { ReplayContext } from '../../execution/replay-line.ts';
 import type { ResultCache } from '../../execution/result-cache.ts';
 import type { ScheduleRules } from '../../execution/schedule/rules.ts';
 import type { Explainer } from '../../failures/explain/explainer.ts';
+import type { NotBegun } from '../../plan/not-begun.ts';
 import type { Cause } from '../../report/causes.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import type { BuildErrors } from '../../round/stand-ins.ts';
@@ -31,10 +32,8 @@ export interface Project {
   replay: ReplayContext;
   /** Sentences about what this machine turns off. */
   notes?: readonly string[];
-  /** The place to start in a lab that is still a stub, in words; undefined for any other, and for one that was named. */
-  whereToStart?(lab: LabEntry): string | undefined;
-  /** Is the first function for a test's part still empty? */
-  isStub?(test: LabTest): boolean;
+  /** The runs of a lab that `labs test` would leave out now, because their code is still the stub. */
+  notBegun(lab: LabEntry): NotBegun;
   /** Hears what the page shows, once that is a failure or the end of all runs. */
   onReport?(document: ReportDocument, causes: readonly Cause[]): void;
   /** Makes an explainer that shares its work with the other commands. */

@@ -6,13 +6,21 @@ import type { Search } from '../../execution/search/search.ts';
 import type { Variation } from '../../harness/variation.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import type { Problem, RunName } from '../../pages/student-data.ts';
+import type { NotBegun } from '../../plan/not-begun.ts';
 import { type BuildErrors, noPortResult, standsInFor } from '../../round/stand-ins.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { concernsOneLab } from '../../verdict/build-errors.ts';
 import { isLuckTrial, type PlannedRun } from '../../verdict/planned-run.ts';
 import { VERDICTS } from '../../verdict/points.ts';
-import { type FinishedRun, isPending, LIMITS, type RunResult, skippedResult } from '../../verdict/run-result.ts';
+import {
+  type FinishedRun,
+  isPending,
+  LIMITS,
+  type RunResult,
+  type SkipReason,
+  skippedResult,
+} from '../../verdict/run-result.ts';
 import { LruCache } from '../lru-cache.ts';
 import type { LabBuild } from './lab-build.ts';
 
@@ -28,10 +36,8 @@ export interface Lab {
   problem?: Problem | 'absent' | undefined;
   /** The error behind the problem. */
   error?: unknown;
-  /** Present if the lab is absent because it is still a stub: the place to start, in words. */
-  start?: string | undefined;
-  /** The parts that are still as the hand-out has them, although the lab is begun. */
-  notBegun?: ReadonlySet<string>;
+  /** The runs whose code is still the stub. If that is the whole lab, it is absent. */
+  notBegun?: NotBegun | undefined;
   /** Has a file been saved since the last build began? */
   isStale: boolean;
 }
@@ -66,8 +72,8 @@ export interface Slot {
   run?: RunResult;
   code?: string;
   work?: number;
-  /** True if the scheduler leaves the run out. */
-  isSkipped?: boolean;
+  /** Present if the scheduler leaves the run out. */
+  skipReason?: SkipReason | undefined;
 }
 
 /**
@@ -122,7 +128,9 @@ export class ResultGrid {
     }
   }
 
-  addSeeds(row: Row, count: number): void {
+  addSeeds(test: string, count: number): void {
+    const row = this.find(test);
+    if (row === undefined) return;
     const first = Math.max(...[...row.plannedRuns, ...row.slots].map(({ seed }) => seed)) + 1;
     for (let seed = first; seed < first + count; seed++) this.add({ row, seed, isExtra: true });
   }
@@ -185,7 +193,7 @@ export class ResultGrid {
       const needed = [...(lab.entry.observesRaft ? earlier(RAFT_ENTRY).slice(0, 2) : []), ...earlier(lab.entry)];
       const [lacking] = needed.find(([other]) => !passing.has(other)) ?? [];
       if (this.#chosen.has(part)) continue;
-      if (lab.notBegun?.has(part)) waits.set(part, 'not begun');
+      if (lab.notBegun?.plannedRuns.some(({ test }) => partOf(test.id) === part)) waits.set(part, 'not begun');
       else if (lacking !== undefined) waits.set(part, `after ${lacking}`);
     }
     return waits;
@@ -195,10 +203,7 @@ export class ResultGrid {
   activeRows(): Row[] {
     const waits = this.waits();
     const isDue = (row: Row) =>
-      this.watched.has(row.part) &&
-      !waits.has(row.part) &&
-      row.ourLab?.start === undefined &&
-      row.ourLab?.problem !== 'absent';
+      this.watched.has(row.part) && !waits.has(row.part) && !isStub(row.ourLab) && row.ourLab?.problem !== 'absent';
     const rows = this.rows.filter((row) => row.test.id === this.focus?.test || isDue(row));
     const rankOf = (row: Row) => 2 * this.labs.indexOf(row.ourLab ?? row.lab) + Number(!comesFirst(row));
     const ranks = new Map(rows.map((row) => [row, rankOf(row)]));
@@ -211,7 +216,7 @@ export class ResultGrid {
     const inView =
       rows.find(({ test }) => test.id === this.focus?.test)?.slots.filter(({ seed }) => seed === this.focus?.seed) ??
       [];
-    const unplanned = rows.flatMap((row) => row.unplanned.filter(({ isSkipped }) => !isSkipped));
+    const unplanned = rows.flatMap((row) => row.unplanned.filter(({ skipReason }) => !skipReason));
     const all = [
       ...inView,
       ...unplanned.filter((slot) => hasFailed(slot) || slot.run === undefined),
@@ -228,7 +233,7 @@ export class ResultGrid {
       ([planned, result]): FinishedRun => ({ ...result, ...resultOf(this.#slotOf(planned), planned) }),
     );
     const slots = new Set([...results.keys()].map((planned) => this.#slotOf(planned)));
-    const others = rows.flatMap((row) => row.slots.filter((slot) => !slots.has(slot) && !slot.isSkipped));
+    const others = rows.flatMap((row) => row.slots.filter((slot) => !slots.has(slot) && !slot.skipReason));
     return [
       ...scheduled,
       ...this.unported(this.activeRows()),
@@ -254,10 +259,11 @@ export class ResultGrid {
     for (const row of rows) {
       const scheduled = (byTest.get(row.test) ?? []).flatMap(([planned, { run }], place) => {
         const slot = this.#slotOf(planned);
-        slot.isSkipped = run.status === 'skipped' && !isPending(run);
+        slot.skipReason = isPending(run) ? undefined : run.skipReason;
         return isLuckTrial(planned) || (run.skipReason === 'budget' && place > 0 && !isCurrent(slot)) ? [] : slot;
       });
-      for (const slot of row.unplanned) slot.isSkipped = hasReachedLimit(row) && !isCurrent(slot);
+      for (const slot of row.unplanned)
+        slot.skipReason = hasReachedLimit(row) && !isCurrent(slot) ? 'limit' : undefined;
       // A run of today's code that the page has shown keeps its square.
       const slots = [...scheduled, ...row.unplanned, ...row.slots.filter(isCurrent)];
       row.slots = uniqueBy(slots, ({ seed }) => seed);
@@ -288,6 +294,10 @@ export class ResultGrid {
     row.slots = plannedRuns.map((each) => this.#slotOf(each));
     return row;
   }
+}
+
+export function isStub(lab: Lab | undefined): boolean {
+  return lab?.notBegun !== undefined && lab.notBegun.plannedRuns.length > 0 && !lab.notBegun.hasStopped;
 }
 
 /** Is it a test of the handout that is built before our tests? */

@@ -27,15 +27,17 @@ export function studentSite(open: () => Project): Site {
   let tester = new Tester(open());
   let queries = new RunQueries(tester);
   let configProblems: Problem[] = [];
+  /** All that the student has chosen, so that it holds for a new config, too. */
+  const choices: (() => unknown)[] = [];
   let watcher: FSWatcher | undefined;
   const { folder, config } = tester.project;
 
   function reopen(onChange: () => void): void {
     try {
       const next = new Tester(open()).on('change', onChange);
-      next.grid.focus = tester.grid.focus;
       tester.close();
       [tester, queries, configProblems] = [next, new RunQueries(next), []];
+      for (const choose of choices) choose();
     } catch (error) {
       configProblems = [problemOf(error, tester.project)];
     }
@@ -46,6 +48,7 @@ export function studentSite(open: () => Project): Site {
   function steering<Request>(form: z.ZodType<Request>, steer: (request: Request) => unknown): Action {
     return action(form, (request) => {
       steer(request);
+      choices.push(() => steer(request));
       tester.update();
     });
   }
@@ -60,7 +63,7 @@ export function studentSite(open: () => Project): Site {
         tester.grid.watch(part, isOn),
       ),
       pause: steering(z.boolean(), (isPaused) => (tester.isPaused = isPaused)),
-      moreSeeds: steering(z.string(), (test) => tester.grid.addSeeds(queries.rowOf(test), MORE_SEEDS)),
+      moreSeeds: steering(z.string(), (test) => tester.grid.addSeeds(test, MORE_SEEDS)),
       run: action(RUN, (request, signal) => queries.view(request, signal)),
       compare: action(z.tuple([RUN, RUN]), (requests, signal) => queries.compare(requests, signal)),
       shrink: action(RUN, (request, signal) => queries.shrink(request, signal)),
@@ -79,7 +82,7 @@ export function studentSite(open: () => Project): Site {
       watcher.once('ready', () => tester.update());
     },
     state: () => studentState(tester, configProblems),
-    page: (path) => queries.page(path),
+    page: (path, signal) => queries.page(path, signal),
     async close() {
       tester.close();
       await watcher?.close();

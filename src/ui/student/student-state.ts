@@ -1,12 +1,15 @@
 import { basename, dirname } from 'node:path';
+import { groupBy } from '../../base/group-by.ts';
 import { findReference } from '../../base/reference-path.ts';
-import type { Problem, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
+import { showNumber } from '../../base/show-number.ts';
+import type { Problem, Score, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
+import type { PartReport } from '../../report/document.ts';
 import { plannedName } from '../../report/test-name.ts';
-import { VERDICTS } from '../../verdict/points.ts';
+import { sumPoints, VERDICTS } from '../../verdict/points.ts';
 import { searchedRuns } from './idle-search.ts';
-import { hasFailed, isCurrent, type Row, type Slot } from './result-grid.ts';
+import { hasFailed, isCurrent, isStub, type Row, type Slot } from './result-grid.ts';
 import { untraced } from './seek-causes.ts';
-import { earnedPoints, rowStates, studentCauses, studentVerdicts } from './student-verdicts.ts';
+import { lastReport, rowState, studentCauses, studentVerdicts } from './student-verdicts.ts';
 import type { Tester } from './tester.ts';
 
 /** Everything that the student's page shows. @param problems besides those of the labs. */
@@ -16,33 +19,43 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
   const waits = grid.waits();
   const active = grid.activeRows();
   const verdicts = studentVerdicts(tester);
+  const report = lastReport(grid.rows, tester);
   const parts = config.course.parts.flatMap(({ id, title }) => {
     const rows = grid.rows.filter(({ part }) => part === id);
     if (rows.length === 0) return [];
     const reason = rows.every((row) => row.ourLab || row.lab.problem === 'absent')
-      ? rows[0]?.lab.start === undefined
-        ? 'no code yet'
-        : 'not begun'
+      ? rows.some(({ lab }) => isStub(lab))
+        ? 'not begun'
+        : 'no code yet'
       : waits.get(id);
     // A test of the handout shares the row of its port, and the course's tests come first.
     const listed = rows.filter((row) => !rows.some(({ own }) => own === row));
     const tests = listed.toSorted((a, b) => Number(a.test.isExtra) - Number(b.test.isExtra)).map(({ test }) => test.id);
-    return [{ id, title, tests, verdicts: verdicts.get(id) ?? [], isWatched: grid.watched.has(id), waits: reason }];
+    const score = scoreOf(report.parts.filter((part) => part.id === id));
+    return [
+      { id, title, tests, score, verdicts: verdicts.get(id) ?? [], isWatched: grid.watched.has(id), waits: reason },
+    ];
   });
-  const stateOf = rowStates(tester);
-  const earned = earnedPoints(tester);
+  const runs = groupBy(
+    report.parts.flatMap(({ tests }) => tests),
+    ({ id }) => id,
+  );
   const hasReference = findReference('labs') !== undefined;
   return {
     folder: { name: nameOf(project.folder), course: config.title, language, hasReference },
     parts,
+    score: scoreOf(report.parts.filter(({ id }) => grid.watched.has(id))),
     status: statusOf(tester, active, problems),
     ...Object.fromEntries(
-      grid.rows.map((row) => [
-        `test ${row.test.id}`,
-        { ...testView(row, tester), state: stateOf(row), earned: earned.get(row.test.id) ?? 0 },
-      ]),
+      grid.rows.map((row) => [`test ${row.test.id}`, { ...testView(row, tester), state: rowState(row, runs) }]),
     ),
   };
+}
+
+/** The points as the terminal rounds them. */
+function scoreOf(parts: readonly PartReport[]): Score {
+  const sum = (key: keyof Score) => showNumber(sumPoints(parts.map((part) => part[key])));
+  return { earned: sum('earned'), points: sum('points') };
 }
 
 /** The name by which a student knows the folder. Every hand-out has a `src`. */
@@ -62,7 +75,7 @@ function statusOf(tester: Tester, rows: readonly Row[], others: readonly Problem
   const problems = [...new Set(told.map(({ lab }) => lab))].flatMap(({ problem }) =>
     typeof problem === 'object' ? [problem] : [],
   );
-  const stub = grid.rows.find(({ lab }) => lab.start !== undefined);
+  const stub = grid.rows.find(({ lab, part }) => isStub(lab) && grid.watched.has(part))?.lab.notBegun;
   return {
     building: (building ?? rows.find(({ lab }) => lab.isStale)?.lab)?.entry.name,
     done,
@@ -73,15 +86,12 @@ function statusOf(tester: Tester, rows: readonly Row[], others: readonly Problem
     change,
     isPaused,
     seeksCauses: untraced(grid).length > 0,
-    ...studentCauses(rows, tester.project, unported),
-    start: stub && `Lab ${stub.part} (${stub.lab.entry.name}) is not begun: ${stub.lab.start}.`,
+    ...studentCauses(rows, tester),
+    notBegun: stub && { notes: stub.notes, next: stub.next },
   };
 }
 
-function testView(
-  row: Row,
-  { project: { config }, running, grid, building }: Tester,
-): Omit<TestView, 'state' | 'earned'> {
+function testView(row: Row, { project: { config }, running, grid, building }: Tester): Omit<TestView, 'state'> {
   const { test, part, lab, slots } = row;
   const points = config.parts[part]?.tests[test.id] ?? 0;
   const isOld = (slot: Slot) => slot.run !== undefined && (!isCurrent(slot) || lab.isStale || lab === building);
@@ -91,7 +101,7 @@ function testView(
     return {
       seed,
       ...(variation && { hasHolds: true }),
-      state: slot.isSkipped && !isCurrent(slot) ? 'skipped' : last,
+      state: slot.skipReason && !isCurrent(slot) ? 'skipped' : last,
       isOld: isOld(slot),
       isRunning: running.has(slot),
     };

@@ -1,11 +1,10 @@
 import { basename, resolve } from 'node:path';
-import { groupBy } from '../../base/group-by.ts';
 import { hasExtraTests } from '../../labs/courses/suite.ts';
 import type { CauseView, Status, TestView } from '../../pages/student-data.ts';
 import { asideLines } from '../../report/asides.ts';
 import { causeRows, reachOf } from '../../report/cause-text.ts';
 import { type Cause, causesOf, labelOf, sentenceOf } from '../../report/causes.ts';
-import { makeDocument, type ReportDocument } from '../../report/document.ts';
+import { makeDocument, type ReportDocument, type TestReport } from '../../report/document.ts';
 import { gradedPart } from '../../report/graded-part.ts';
 import { judge } from '../../report/judgement.ts';
 import { codeIn, codeText } from '../../report/quoted-code.ts';
@@ -22,21 +21,17 @@ import type { Tester } from './tester.ts';
 const CODE_COLUMNS = 88;
 
 /** The notes and the causes of some tests, as `labs test` would report them. They stay after a save, until there are newer ones. */
-export function studentCauses(
-  rows: readonly Row[],
-  project: Project,
-  unported: readonly FinishedRun[],
-): Pick<Status, 'notes' | 'causes' | 'next'> {
-  const slots = slotsOf(rows).filter((slot) =>
-    slot.isSkipped ? isCurrent(slot) : slot.run !== undefined || !slot.isExtra,
-  );
-  const document = documentOf([...unported, ...slots.map(lastResultOf)], project);
+export function studentCauses(rows: readonly Row[], tester: Tester): Pick<Status, 'notes' | 'causes' | 'next'> {
+  const { grid, project } = tester;
+  const built = rows.filter((row) => row.lab.problem === undefined || grid.unported([row]).length > 0);
+  const document = lastReport(built, tester);
   const found = causesOf(document);
-  const hasEnded = slots.length > 0 && slots.every(({ run }) => run !== undefined);
+  const runs = document.parts.flatMap(({ tests }) => tests);
+  const hasEnded = runs.length > 0 && !runs.some(isPending);
   if (found.length > 0 || hasEnded) project.onReport?.(document, found);
   const causes = found.map((cause) => viewOf(cause, project.editor));
   return {
-    notes: [...(project.notes ?? []), ...asideLines(document.parts.flatMap(({ tests }) => tests))],
+    notes: [...(project.notes ?? []), ...asideLines(runs)],
     causes,
     next: causes.find(({ label }) => label === 'error')?.plannedRun,
   };
@@ -54,42 +49,39 @@ export function studentVerdicts({ grid, building, project }: Tester): Map<string
   const isAwaited = ({ plannedRun, run }: FinishedRun) => !isPending(run) || !isFurtherSearch(plannedRun);
   const document = documentOf(results.filter(isAwaited), project);
   const causes = causesOf(document);
-  return new Map(document.parts.map((part) => [part.id, verdictLines([part], causes)]));
-}
-
-/** The verdict of each row, from the last runs of its test and of that test's original. */
-export function rowStates({ grid, project }: Tester): (row: Row) => TestView['state'] {
-  const unported = grid.unported(grid.rows);
-  const isUnported = (row: Row) => unported.some(({ plannedRun }) => plannedRun.test === row.test);
-  const slots = grid.rows.flatMap((row) => (isUnported(row) ? [] : row.slots));
-  const { parts } = documentOf(
-    [...unported, ...slots.filter((slot) => !slot.isSkipped || isCurrent(slot)).map(lastResultOf)],
-    project,
+  // Nor is it in the tally of `labs test`. The bugs that it finds are among the causes.
+  const isTallied = ({ id }: TestReport) => !grid.find(id)?.test.isSearch;
+  return new Map(
+    document.parts.map((part) => [part.id, verdictLines([{ ...part, tests: part.tests.filter(isTallied) }], causes)]),
   );
-  const runs = groupBy(
-    parts.flatMap(({ tests }) => tests),
-    ({ id }) => id,
-  );
-  return (row) => {
-    const tests = [row, row.own ?? []].flat().flatMap(({ test }) => runs.get(test.id) ?? []);
-    const { verdict = 'skipped', isPending = false } = judge({ parts: [{ tests }] }).tests[0] ?? {};
-    return isPending && (verdict === 'passed' || verdict === 'skipped') ? 'open' : verdict;
-  };
 }
 
-/** Test id → the points that its last runs earn. Further seeds do not count. */
-export function earnedPoints({ grid, project }: Tester): Map<string, number> {
-  const slots = grid.rows.flatMap((row) => row.slots.filter(({ isExtra }) => !isExtra));
-  const { parts } = documentOf(slots.map(lastResultOf), project);
-  return new Map(parts.flatMap(({ tests }) => tests.map(({ id, earned }) => [id, earned])));
+/** The report of the last runs of some rows. Their states, their points and the costs of their errors all come from it. */
+export function lastReport(rows: readonly Row[], { grid, project }: Tester): ReportDocument {
+  const results = rows.flatMap((row) => {
+    const unported = grid.unported([row]);
+    return unported.length > 0 ? unported : row.slots.flatMap(lastResultOf);
+  });
+  return documentOf(results, project);
 }
 
-function lastResultOf(slot: Slot): FinishedRun {
-  return slot.run ? { plannedRun: plannedRunOf(slot), run: slot.run } : skippedResult(plannedRunOf(slot), 'pending');
+/** The verdict on a row's test together with its original. @param runs those of {@link lastReport}, by their tests. */
+export function rowState(row: Row, runs: ReadonlyMap<string, readonly TestReport[]>): TestView['state'] {
+  const rows = [row, row.own ?? []].flat();
+  const tests = rows.flatMap(({ test }) => runs.get(test.id) ?? []);
+  const { verdict = 'skipped', isPending = false } = judge({ parts: [{ tests }] }).tests[0] ?? {};
+  const isOpen =
+    isPending || rows.some(({ slots }) => slots.some((slot) => slot.isExtra && !slot.run && !slot.skipReason));
+  return isOpen && (verdict === 'passed' || verdict === 'skipped') ? 'open' : verdict;
 }
 
-function slotsOf(rows: readonly Row[]): Slot[] {
-  return rows.flatMap(({ lab, slots }) => (lab.problem === undefined ? slots : []));
+/** A further seed counts as one that the scheduler has added, and only once it has run. */
+function lastResultOf(slot: Slot): FinishedRun[] {
+  const { run, isExtra, skipReason, row } = slot;
+  const plannedRun = { ...plannedRunOf(slot), ...(isExtra && { isAdded: true as const }) };
+  if (run !== undefined && row.lab.problem !== 'absent' && (!skipReason || isCurrent(slot)))
+    return [{ plannedRun, run }];
+  return isExtra ? [] : [skippedResult(plannedRun, skipReason ?? 'pending')];
 }
 
 function documentOf(results: readonly FinishedRun[], { config, replay }: Project): ReportDocument {
@@ -113,8 +105,8 @@ function viewOf(cause: Cause, editor: string): CauseView {
     sentence: sentenceOf(cause),
     place: place && `${basename(place.file)}:${place.line}`,
     code: codeText(code, CODE_COLUMNS),
-    lines: excerpts.map(({ file, line }) => ({
-      place: `${basename(file)}:${line}`,
+    lines: excerpts.map(({ file, line, isGuess }) => ({
+      place: `${basename(file)}:${line}${isGuess ? ' (a guess)' : ''}`,
       link: `${editorLink(editor, resolve(file))}:${line}`,
     })),
     rows: causeRows(cause),

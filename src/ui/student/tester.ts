@@ -10,7 +10,7 @@ import { nextSearchSlot, noteSearched } from './idle-search.ts';
 import { type LabBuild, labBuild } from './lab-build.ts';
 import { problemOf } from './problem.ts';
 import type { Project } from './project.ts';
-import { comesFirst, type Lab, plannedRunOf, ResultGrid, type Row, type Slot } from './result-grid.ts';
+import { comesFirst, isStub, type Lab, plannedRunOf, ResultGrid, type Row, type Slot } from './result-grid.ts';
 import { firstUntraced, seekCauses, untraced } from './seek-causes.ts';
 
 /** Time for which somebody waits until a run of the board ends by itself. Then that run is stopped, and repeated later. */
@@ -169,12 +169,10 @@ export class Tester extends EventEmitter {
   #noteStubs(): void {
     for (const lab of this.grid.labs) {
       try {
-        lab.start = this.project.whereToStart?.(lab.entry);
-        const stubs = this.grid.rows.filter((row) => row.lab === lab && this.project.isStub?.(row.test));
-        lab.notBegun = new Set(stubs.map(({ part }) => part));
+        lab.notBegun = this.project.notBegun(lab.entry);
       } catch {
         // The build tells of a file that cannot be read.
-        lab.start = undefined;
+        lab.notBegun = undefined;
       }
     }
   }
@@ -184,7 +182,7 @@ export class Tester extends EventEmitter {
     this.building = lab;
     lab.isStale = false;
     try {
-      if (lab.start !== undefined) throw new LabsError('no-entry', lab.start);
+      if (isStub(lab)) throw new LabsError('no-entry', `${lab.entry.name} is not begun`);
       const submission = await this.project.load(test, undefined, this.#untilSave.signal);
       const build = labBuild(submission, this.project.cacheFor(submission));
       // Code that is out of date already must not become the code "before the change".
@@ -201,7 +199,11 @@ export class Tester extends EventEmitter {
 
   #noteError(lab: Lab, error: unknown): void {
     lab.error = error;
-    lab.problem = error instanceof LabsError && error.code === 'no-entry' ? 'absent' : problemOf(error, this.project);
+    // Code is missed if it has been there, or if the student has named its part.
+    const isNamed = this.grid.rows.some((row) => row.lab === lab && this.project.parts?.includes(row.part));
+    const isMissed = !isStub(lab) && (lab.build !== undefined || isNamed);
+    const isAbsent = error instanceof LabsError && error.code === 'no-entry' && !isMissed;
+    lab.problem = isAbsent ? 'absent' : problemOf(error, this.project);
   }
 
   #adopt(lab: Lab, build: LabBuild, change: Change | undefined): void {

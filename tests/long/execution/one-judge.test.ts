@@ -102,7 +102,8 @@ async function inPage(cwd: string, id: string, seed: number) {
     while (shown().seeds[0]?.state === 'open') await once(tester, 'change');
     const onBoard = shown().seeds[0]?.state;
     const { state } = await new RunQueries(tester).view({ test: id, seed }, new AbortController().signal);
-    return { verdicts: [onBoard, state, shown().seeds[0]?.state], cost: POINTS - shown().earned };
+    const cost = POINTS - Number(studentState(tester, []).score.earned);
+    return { verdicts: [onBoard, state, shown().seeds[0]?.state], cost };
   } finally {
     tester.close();
   }

@@ -57,7 +57,16 @@ describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
 
   test('the page follows the journal, and lists who has what and what needs a look', async () => {
     await page.getByText('150 students, 149 not graded yet').waitFor();
-    appendFileSync(journalPath, unwritten);
+    // A failure is in the journal long before its repeat.
+    const end = unwritten.indexOf('\n', unwritten.indexOf('"status":"failed"')) + 1;
+    appendFileSync(journalPath, unwritten.slice(0, end));
+    await page.getByRole('button', { name: /^2A\S+ \d+ students? \(unconfirmed\)$/ }).waitFor();
+    expect(await page.getByRole('main').innerText()).not.toContain('median score');
+    await students().filter({ hasText: 'unconfirmed' }).first().click();
+    await page.locator('iframe.drawn').waitFor();
+    expect(await page.locator('.warning').count()).toBe(0);
+    await page.keyboard.press('Escape');
+    appendFileSync(journalPath, unwritten.slice(end));
     await page.getByText('150 students, all runs are over').waitFor();
     expect(await students().count()).toBe(150);
     const tree = await page.locator('body').ariaSnapshot();

@@ -33,7 +33,7 @@ describe.skipIf(!hasChromium('prints in labs ui'))('prints in labs ui', () => {
   const print = async (expressions: string) => {
     await run().locator('.code .line', { hasText: 'if (voteGranted)' }).click();
     // Letters such as n and w are keys of the page, too.
-    await run().getByRole('textbox', { name: 'Expressions to print' }).pressSequentially(expressions);
+    await ui.page.keyboard.type(expressions);
     await ui.page.keyboard.press('Enter');
   };
 
@@ -56,5 +56,31 @@ describe.skipIf(!hasChromium('prints in labs ui'))('prints in labs ui', () => {
     await bar().getByText("cannot print 'f('").waitFor();
     await bar().getByRole('button', { name: 'Remove the print' }).click();
     await bar().waitFor({ state: 'detached' });
+  });
+
+  test('in a narrow window, the keys alone add a print, and its lines are in view', async () => {
+    await ui.page.setViewportSize({ width: 700, height: 800 });
+    await run().getByRole('button', { name: 'Story' }).click();
+    for (const key of ['e', 'p', 'Enter', '7', 'Enter']) await ui.page.keyboard.press(key);
+    await bar().getByText('This is the same run').waitFor();
+    const inView = async () => {
+      const boxes = await Promise.all((await log().locator('.print').all()).map((line) => line.boundingBox()));
+      return boxes.some((box) => box !== null && box.y > 0 && box.y < 700);
+    };
+    await expect.poll(inView, PATIENT).toBe(true);
+    await ui.page.setViewportSize({ width: 1280, height: 800 });
+  });
+
+  test('after many prints, the run can still be compared with that of the earlier code', async () => {
+    changeFiles(cwd, { 'raft/request-vote.ts': ['lastLogIndex > server', 'lastLogIndex - 1 > server'] });
+    await ui.page.getByRole('region', { name: 'The first difference' }).waitFor();
+    for (const number of ['101', '102', '103', '104']) {
+      await run().getByRole('button', { name: 'Story' }).click();
+      await ui.page.keyboard.press('e');
+      await print(number);
+      await log().getByText(`${number} = ${number}`).first().waitFor();
+    }
+    await ui.page.keyboard.press('c');
+    await expect.poll(() => ui.page.locator('iframe.drawn').count(), PATIENT).toBe(2);
   });
 });

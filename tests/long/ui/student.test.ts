@@ -54,9 +54,13 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
 
   test('the smallest run that fails becomes a tab, and the back button leaves the run', async () => {
     await page.keyboard.press('n');
+    await page.keyboard.press('c');
+    await page.getByText('There is nothing to compare with yet').waitFor();
     await button('What if').click();
     await button('Smallest run that fails').click();
     await button('smallest: failed').waitFor();
+    await page.getByText(/^The smallest run has seed \d+, 3 servers, .* The whole run has seed 1, /).waitFor();
+    expect(await button('Copy command').getAttribute('title')).toMatch(/^labs shrink 2A\/initial-election@1v\d+/);
     await button('What if').click();
     await page.goBack();
     await button('See where it goes wrong').waitFor();
@@ -109,6 +113,19 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
     await expectSoundLayout(page);
   });
 
+  test.each(['?', 'w'])('the run keeps the keyboard after %s and Escape', async (key) => {
+    const moment = () => run().locator('.grip .when').innerText();
+    const dialog = page.locator('.help[open], .what-if:focus-within');
+    const before = await moment();
+    await page.keyboard.press(key);
+    await dialog.waitFor();
+    await page.keyboard.press('Escape');
+    await page.locator('.help, .what-if').waitFor({ state: 'detached' });
+    await page.keyboard.press('ArrowUp');
+    await expect.poll(moment, PATIENT).not.toBe(before);
+    await page.keyboard.press('e');
+  });
+
   test('labs explain takes the failure that the page shows', async () => {
     const { stdout, exitCode } = await labs(['explain', '--var', 'commitIndex'], { cwd: folder });
     expect([exitCode, stdout]).toEqual([1, expect.stringContaining('commitIndex')]);
@@ -135,6 +152,7 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
     await button('now: failed').click();
     await page.getByRole('group', { name: 'Leave out' }).getByRole('button').last().click();
     await button(/^without “.*”: (no verdict|passed)/).waitFor();
+    expect(await button('Copy command').getAttribute('title')).toMatch(/@1v\d+~without\.\d+/);
     await button('now: failed').click();
     await button(/^reference$/).click();
     await button('the reference: passed').waitFor();
@@ -157,11 +175,16 @@ describe.skipIf(!hasChromium('a day of a student'))('a day of a student', () => 
     await page.getByText('2 of 102 runs').waitFor();
   });
 
-  test('a changed config counts without a restart', async () => {
+  test('a changed config counts without a restart, and the student’s choices stay', async () => {
     await button('Close the run').click();
+    await page.getByRole('switch', { name: 'Run 2A after' }).click();
+    await page.getByRole('switch', { name: 'Run 2A after', checked: false }).waitFor();
     writeFileSync(join(folder, 'grading.config.json'), '{ "version": 1, "course": "2022", "titel": "Fall" }');
     expect(await page.getByRole('alert').innerText()).toContain('titel');
     edit('grading.config.json', 'titel', 'title');
     await page.getByText('Fall · TypeScript').waitFor();
+    expect(await button('Pause').getAttribute('aria-pressed')).toBe('true');
+    expect(await page.getByRole('switch', { name: 'Run 2A after' }).isChecked()).toBe(false);
+    expect(await page.locator('.test', { hasText: 'figure-8-commit' }).locator('.square').count()).toBe(101);
   });
 });

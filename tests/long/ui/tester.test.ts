@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { openProject } from '../../../src/cli/ui/open-project.ts';
@@ -11,7 +11,7 @@ import { ResultGrid } from '../../../src/ui/student/result-grid.ts';
 import { studentState } from '../../../src/ui/student/student-state.ts';
 import { Tester } from '../../../src/ui/student/tester.ts';
 import { EMPTY_RUN } from '../../../src/verdict/run-result.ts';
-import { folderWith, IDLE_RAFT, raftModule } from '../../cli/labs.ts';
+import { folderWith, IDLE_RAFT, labs, raftModule } from '../../cli/labs.ts';
 import { buggyReference, votesTwice } from '../../scenario/search/buggy.ts';
 
 const OPTIONS = { submission: buggyReference(), course: '2022', seeds: '2', jobs: '1', editor: 'zed' };
@@ -93,6 +93,64 @@ describe('after a save', () => {
     );
     expect(await save(correct)).toMatchObject({ problems: [], done: 4 });
   });
+
+  test('a lab whose file is gone is an error', async () => {
+    const entry = join(tester.project.folder, 'raft.ts');
+    renameSync(entry, `${entry}.old`);
+    expect((await save(correct)).problems).toMatchObject([{ message: expect.stringContaining('raft') }]);
+    renameSync(`${entry}.old`, entry);
+    expect(await save(correct)).toMatchObject({ problems: [], done: 4 });
+  });
+});
+
+describe('the page and the terminal', () => {
+  async function settled(tester: Tester) {
+    tester.update();
+    for (;;) {
+      const state = studentState(tester, []);
+      const { building, done, total, seeksCauses } = state.status;
+      if (building === undefined && done === total && !seeksCauses) return state;
+      await once(tester, 'change');
+    }
+  }
+
+  test('have the same tallies and points, although only the page searches', async ({ onTestFinished }) => {
+    const submission = buggyReference(votesTwice);
+    const tester = new Tester(openProject(['2A'], { ...OPTIONS, seeds: undefined, submission }));
+    onTestFinished(() => tester.close());
+    const { stdout } = await labs(['test', '2A', '--course', '2022'], { cwd: submission });
+    const { parts, score } = await settled(tester);
+    const { tests, verdicts } = parts.find(({ id }) => id === '2A')!;
+    const tallies = (text: string) => text.match(/tests: \d+ of \d+ pass/g);
+    expect(tests).toContain('2A/search');
+    expect(tallies(verdicts.flatMap(({ text, details }) => [text, ...details]).join('\n'))).toEqual(tallies(stdout));
+    expect(tallies(stdout)).toHaveLength(2);
+    expect(stdout).toContain(`${score.earned} of ${score.points} points`);
+  });
+
+  test('take no points for a seed that was added on the page', async ({ onTestFinished }) => {
+    const tester = new Tester(openProject(['2A/initial-election'], { ...OPTIONS, seeds: '1' }));
+    onTestFinished(() => tester.close());
+    const { score } = await settled(tester);
+    const row = tester.grid.find('2A/initial-election')!;
+    tester.grid.addSeeds(row.test.id, 1);
+    tester.grid.note(row.slots[1]!, row.lab.build!, unbuiltRun('any failure'));
+    const state = studentState(tester, []);
+    expect([state.score, score.earned]).toEqual([score, '2']);
+    expect(state.status.causes[0]?.rows.join()).not.toMatch(/costs \d/);
+  });
+
+  test('say the same about a named part that is not begun', async ({ onTestFinished }) => {
+    const submission = join(folderWith({}), 'labs');
+    await labs(['init', submission, '--course', '2022']);
+    const tester = new Tester(openProject(['2B'], { ...OPTIONS, submission }));
+    onTestFinished(() => tester.close());
+    const { parts, status } = await settled(tester);
+    expect(parts.find(({ id }) => id === '2B')?.waits).toBe('not begun');
+    expect(status).toMatchObject({ total: 0, causes: [], problems: [] });
+    expect(status.notBegun?.notes).toEqual([expect.stringMatching(/^Lab 2B \(raft\) is not begun: start in /)]);
+    expect(status.notBegun?.next[0]?.command).toMatch(/^labs help raft/);
+  });
 });
 
 test('another test’s failure gets its cause while one test is stuck', async ({ onTestFinished }) => {
@@ -123,7 +181,7 @@ test('a part that is not begun stays off until the student switches it on', () =
   const grid = new ResultGrid(openProject([], OPTIONS).plannedRunsAfter(new Map()), undefined);
   const row = grid.find('2A/re-election')!;
   row.slots[0]!.run = PASSED;
-  row.lab.notBegun = new Set(['2B']);
+  row.lab.notBegun = { plannedRuns: grid.find('2B/backup')!.plannedRuns, notes: [], next: [], hasStopped: true };
   expect(grid.waits().get('2B')).toBe('not begun');
   grid.watch('2B', true);
   expect(grid.waits().has('2B')).toBe(false);

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../base/group-by.ts';
 import { showNumber } from '../../../base/show-number.ts';
 import type { ClassOverview, StudentView } from '../../grading-data.ts';
 import { counted } from '../run/format.ts';
@@ -10,19 +11,27 @@ interface Props {
   onTest(test: string): void;
 }
 
-export function Overview({ overview: { concerns, median }, students, test: chosen, onTest }: Props) {
+export function Overview({ overview: { concerns, median, unfinished }, students, test: chosen, onTest }: Props) {
   const labels = new Map(students.map(({ key, label }) => [key, label]));
-  const counts = new Map<string, number>();
-  for (const { test } of students.flatMap(({ failures }) => failures)) counts.set(test, (counts.get(test) ?? 0) + 1);
+  const byTest = groupBy(
+    students.flatMap(({ failures }) => failures),
+    ({ test }) => test,
+  );
   return (
     <main class="summary">
-      <p>
-        {median === null ? '' : `The median score is ${showNumber(median, 2)}. `}
-        <a href="index.html" target="_blank" rel="noopener">
-          The report of the class
-        </a>{' '}
-        shows every score and the result of every test.
-      </p>
+      {unfinished > 0 ? (
+        <p>
+          The median and the report come when all runs are over. A failure counts once it is confirmed by another run.
+        </p>
+      ) : (
+        <p>
+          {median === null ? '' : `The median score is ${showNumber(median, 2)}. `}
+          <a href="index.html" target="_blank" rel="noopener">
+            The report of the class
+          </a>{' '}
+          shows every score and the result of every test.
+        </p>
+      )}
       <h2>Reviews and remarks</h2>
       {concerns.length === 0 ? <p>Nothing so far.</p> : null}
       <ul aria-label="Reviews and remarks">
@@ -37,19 +46,25 @@ export function Overview({ overview: { concerns, median }, students, test: chose
         ))}
       </ul>
       <h2>Tests that fail</h2>
-      <p>{counts.size === 0 ? 'None so far.' : 'Choose a test to list the students who fail it.'}</p>
-      {[...counts]
-        .sort(([, a], [, b]) => b - a)
-        .map(([test, count]) => (
+      <p>{byTest.size === 0 ? 'None so far.' : 'Choose a test to list the students who fail it.'}</p>
+      {[...byTest]
+        .sort(([, a], [, b]) => b.length - a.length)
+        .map(([test, failures]) => (
           <button
             key={test}
             type="button"
             aria-pressed={test === chosen}
             onClick={() => onTest(test === chosen ? '' : test)}
           >
-            <code>{test}</code> {counted(count, 'student')}
+            <code>{test}</code> {counted(failures.length, 'student')}
+            {unconfirmedText(failures)}
           </button>
         ))}
     </main>
   );
+}
+
+export function unconfirmedText(failures: StudentView['failures']): string {
+  const { length } = failures.filter(({ isConfirmed }) => !isConfirmed);
+  return length === 0 ? '' : ` (${length === failures.length ? '' : `${length} `}unconfirmed)`;
 }

@@ -4,6 +4,7 @@ import { RunFrame } from '../live/run-frame.tsx';
 import type { Server } from '../live/server.ts';
 import type { Keys } from '../live/use-keys.ts';
 import { capital } from '../run/format.ts';
+import { unconfirmedText } from './overview.tsx';
 
 export type GradingServer = Server<GradingState, GradingActions>;
 
@@ -36,7 +37,7 @@ export function Student({ server, student: { key, label, status, notes, failures
         <h2>
           <bdi>{label}</bdi>
         </h2>
-        <a href={`submissions/${key}`} target="_blank" rel="noopener">
+        <a href={`submissions/${key}`} hidden={status === 'waiting'} target="_blank" rel="noopener">
           The student’s report
         </a>
       </div>
@@ -56,6 +57,7 @@ export function Student({ server, student: { key, label, status, notes, failures
               onClick={() => choose(each.test)}
             >
               <code>{each.test}</code> {each.seed}
+              {unconfirmedText([each])}
             </button>
           ))}
         </nav>

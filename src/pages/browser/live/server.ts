@@ -1,4 +1,4 @@
-import { batch, signal } from '@preact/signals';
+import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
 
 type RequestOf<Action> = Action extends (request: infer Request) => unknown ? Request : never;
@@ -13,31 +13,36 @@ export interface Asked<Request, Answer> {
   error: string | undefined;
 }
 
-export const OFFLINE = 'labs ui has stopped. Start it again in the terminal.';
+const OFFLINE = 'labs ui has stopped. Start it again in the terminal. If it prints another address, open that one.';
+const RETRY_MS = 1_000;
 
-/** The page's end of the connection to `labs ui`. */
+/** The page's end of the connection to `labs ui`. While there is none, a notice stands above the whole page. */
 export class Server<State, Actions> {
   /** Undefined until the first message. */
   readonly state = signal<State | undefined>(undefined);
-  readonly isOffline = signal(false);
   readonly #connections = signal(0);
+  readonly #notice = Object.assign(document.createElement('p'), { id: 'offline', role: 'alert', textContent: OFFLINE });
 
   constructor() {
+    this.#connect();
+  }
+
+  #connect(): void {
     const source = new EventSource('events');
     let known = {};
     source.onopen = () => {
       known = {};
       this.#connections.value++;
+      this.#notice.remove();
     };
     source.onerror = () => {
-      this.isOffline.value = true;
+      if (!this.#notice.isConnected) document.body.prepend(this.#notice);
+      // A browser gives up for good once another server has answered on this port.
+      if (source.readyState === source.CLOSED) setTimeout(() => this.#connect(), RETRY_MS);
     };
     source.onmessage = ({ data }) => {
       known = { ...known, ...JSON.parse(data) };
-      batch(() => {
-        this.state.value = known as State;
-        this.isOffline.value = false;
-      });
+      this.state.value = known as State;
     };
   }
 
@@ -48,7 +53,7 @@ export class Server<State, Actions> {
     signal: AbortSignal | null = null,
   ): Promise<AnswerOf<Actions[Name]>> {
     const response = await fetch(name, { method: 'POST', body: JSON.stringify(request), signal }).catch(() => {
-      throw new Error(OFFLINE);
+      throw new Error('labs ui does not answer.');
     });
     if (!response.ok) throw new Error(await response.text());
     return response.json();

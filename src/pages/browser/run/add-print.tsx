@@ -6,7 +6,7 @@ interface Props {
   onPrint(print: { place: string; expressions: string }): void;
 }
 
-/** The field under a line that was clicked. It leaves the focus alone, so that the keys still step through the line's events. */
+/** The field under a line that was clicked. The arrow keys still step through the line's events. */
 export function AddPrint({ place, onPrint }: Props) {
   const field = useRef<HTMLInputElement>(null);
   const submit = (event: Event) => {
@@ -23,6 +23,7 @@ export function AddPrint({ place, onPrint }: Props) {
         autocomplete="off"
         autocapitalize="off"
         spellcheck={false}
+        onKeyDown={({ key }) => key === 'Escape' && field.current?.blur()}
       />
       <button type="submit">Print</button>
     </form>

@@ -40,6 +40,7 @@ export function Answer({ page, code, step }: CodeProps) {
     return decision === undefined ? null : (
       <section class="answer" aria-label="The statement that decided">
         {toListing}
+        {page.decisionIn(step)?.isGuess && <p class="faint">A guess</p>}
         {quoted}
       </section>
     );

@@ -3,7 +3,8 @@ import type { PageState } from './page-state.ts';
 /** Moves through the run with the keys that the panel names. */
 export function onKey(page: PageState, event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey || !(event.target instanceof Element)) return;
-  if (event.target.matches('input, select, textarea')) return;
+  const isStepping = event.target.matches('.add-print input') && ['ArrowUp', 'ArrowDown'].includes(event.key);
+  if (event.target.matches('input, select, textarea') && !isStepping) return;
   // The space bar presses a button that has the focus.
   if (event.key === ' ' && event.target.matches('button, summary')) return;
   if (event.key === 'Enter' && event.target.matches('a, summary, button:not(.step)')) return;
@@ -43,6 +44,11 @@ function actionFor(page: PageState, key: string): (() => void) | undefined {
       return () => page.moveToFault(-1);
     case 'e':
       return go(page.firstMoment);
+    case 'p':
+      return () => {
+        page.select(page.selected.value);
+        focusWhenDrawn('.code .marked', '.code .ran');
+      };
     case '+':
     case '=':
       return () => page.zoom(0.5);
@@ -64,4 +70,9 @@ function actionFor(page: PageState, key: string): (() => void) | undefined {
     default:
       return undefined;
   }
+}
+
+/** Moves the focus to the first of these elements that is there once the present changes have been drawn. */
+export function focusWhenDrawn(...selectors: string[]): void {
+  queueMicrotask(() => selectors.flatMap((each) => document.querySelector<HTMLElement>(each) ?? [])[0]?.focus());
 }

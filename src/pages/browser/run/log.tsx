@@ -16,10 +16,11 @@ export function Log({ page }: { page: PageState }) {
   const nearest = entries.findLastIndex(({ moment }) => moment <= selected);
   const [from, to] = [Math.max(0, nearest - around), nearest + around];
   useLayoutEffect(() => {
-    const line = list.current?.querySelectorAll('.entry')[nearest - from];
+    const line = list.current?.querySelectorAll('.entry')[Math.max(0, nearest - from)];
     const [own, box] = [line?.getBoundingClientRect(), list.current?.getBoundingClientRect()];
-    if (own && box && (own.top < box.top || own.bottom > box.bottom))
-      list.current?.scrollBy(0, own.top - box.top - box.height / 2);
+    // In a narrow window, the list may be below the fold, or behind the panel.
+    if (own && box && (own.top < box.top || own.bottom > Math.min(box.bottom, innerHeight * 0.8)))
+      line?.scrollIntoView({ block: 'center' });
   }, [entries, selected]);
   const more = (count: number, side: string) =>
     count <= 0 ? null : (

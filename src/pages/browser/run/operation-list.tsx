@@ -1,3 +1,4 @@
+import { quotedAroundDifference } from '../../../base/around-difference.ts';
 import { nameOf, shorten, showValue } from '../../../failures/record/describe-step.ts';
 import type { Operation } from '../../../failures/record/operations.ts';
 import { keyOf } from '../../../failures/record/writes.ts';
@@ -6,6 +7,7 @@ import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-re
 import type { PageState } from './page-state.ts';
 
 const SHOWN = 8;
+const RESULT_CHARS = 30;
 const REQUESTS_MAX = 6;
 
 /** The operations around a step, a bar for each from its call to its return: those on the same key, or the tasks of workers. */
@@ -23,6 +25,10 @@ export function OperationList({ page, step }: { page: PageState; step: RecordedS
   if (shown.length === 0) return null;
   const { order } = page.data;
   const isOrdered = shown.some(({ call }) => order.includes(call));
+  // Appended values differ in one place. Each read shows where it parts from the last one that matters, and that from the one before.
+  const reads = shown.filter(({ value }) => typeof run.value(value) === 'string');
+  const main = reads.findLast((each) => page.isKeyEvent(each)) ?? reads.at(-1);
+  const counterpartOf = (each: Operation) => (each === main ? reads[reads.indexOf(each) - 1] : main);
   // Between calls and returns nothing happens to an operation: their order counts.
   const moments = shown.flatMap(({ call, end = Number.POSITIVE_INFINITY }) => [call, end]).sort((a, b) => a - b);
   return (
@@ -54,7 +60,7 @@ export function OperationList({ page, step }: { page: PageState; step: RecordedS
                 </span>
                 <span class="does">
                   {isOrdered ? <Place order={order} operation={operation} all={all} /> : null}
-                  {describe(run, operation)}
+                  {describe(run, operation, counterpartOf(operation))}
                 </span>
               </button>
             </li>
@@ -118,14 +124,17 @@ export function Requests({ page, step }: { page: PageState; step: RecordedStep }
   );
 }
 
-function describe(run: RecordedRun, { method, args, value, end }: Operation): string {
+function describe(run: RecordedRun, { method, args, value, end }: Operation, counterpart?: Operation): string {
   const given = run.value(args);
   if (typeof given === 'string') return `${method} ${given}${end === undefined ? ' …' : ''}`;
   const [, written] = asList(given);
   const call = written === undefined ? method : `${method}(${shorten(written, 18)})`;
   if (end === undefined) return `${call} …`;
   const result = run.value(value);
-  return result === null ? call : `${call} → ${shorten(result, 22)}`;
+  const other = counterpart && run.value(counterpart.value);
+  if (typeof result === 'string' && typeof other === 'string')
+    return `${call} → ${quotedAroundDifference(result, other, RESULT_CHARS)[0]}`;
+  return result === null ? call : `${call} → ${shorten(result, RESULT_CHARS)}`;
 }
 
 function asList(value: Json): readonly Json[] {

@@ -7,6 +7,7 @@ import { OUTCOME } from '../../../harness/nodes/variables/line-log.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { AddPrint } from './add-print.tsx';
 import { counted } from './format.ts';
+import { focusWhenDrawn } from './keys.ts';
 import { type CodeProps, Coloured, Place } from './source-line.tsx';
 import { trailOfLine } from './trail.ts';
 
@@ -106,7 +107,10 @@ function Listing({ page, code, of: { name, file, firstLine, lastLine }, ran, mar
               class={`line ${look} ${marked !== undefined && there.includes(marked) ? 'marked' : ''}`}
               disabled={there.length === 0}
               title={isUnreached ? 'No server runs this line in this run' : ''}
-              onClick={() => page.follow(trailOfLine(code, file, line))}
+              onClick={() => {
+                page.follow(trailOfLine(code, file, line));
+                focusWhenDrawn('.add-print input');
+              }}
             >
               <i>{line}</i>
               <Coloured text={text.startsWith(margin) ? text.slice(margin.length) : text} /> <Outcomes ran={own} />

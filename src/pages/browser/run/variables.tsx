@@ -185,7 +185,6 @@ function Servers({ page, code, event, title, isOpen }: ServersProps) {
       <summary>{title}</summary>
       <table>
         <tr>
-          <td />
           {servers.map((node) => (
             <th key={node} class={run.statusAt(node, event).isUp ? '' : 'faint'}>
               {shortName(run.name(node))}
@@ -193,21 +192,27 @@ function Servers({ page, code, event, title, isOpen }: ServersProps) {
           ))}
         </tr>
         {[...paths].map(([name, path]) => (
-          <tr key={name}>
-            <th>{name}</th>
-            {roots.map((root, place) => {
-              const variable = variableAt(root, path);
-              return (
-                <td key={place}>
-                  {variable === undefined ? null : (
-                    <button type="button" title={ASK} onClick={() => page.showWriter(path, variable.writer)}>
-                      {briefly(variable)}
-                    </button>
-                  )}
-                </td>
-              );
-            })}
-          </tr>
+          <tbody key={name}>
+            <tr>
+              <th colSpan={servers.length} scope="rowgroup">
+                {name}
+              </th>
+            </tr>
+            <tr>
+              {roots.map((root, place) => {
+                const variable = variableAt(root, path);
+                return (
+                  <td key={place}>
+                    {variable === undefined ? null : (
+                      <button type="button" title={ASK} onClick={() => page.showWriter(path, variable.writer)}>
+                        {briefly(variable)}
+                      </button>
+                    )}
+                  </td>
+                );
+              })}
+            </tr>
+          </tbody>
         ))}
       </table>
     </details>

@@ -1,11 +1,12 @@
 import type { ComponentChild } from 'preact';
 import { useRef, useState } from 'preact/hooks';
+import type { PrintedView } from '../../student-data.ts';
 import type { RunControl } from '../run/run-control.ts';
 import { keyOf, type StudentPage } from './page.ts';
 
 export interface AddedPrints {
-  /** Path of the page of the run with the prints; undefined while there is none. */
-  path: string | undefined;
+  /** The run with the prints; undefined while there is none. */
+  answer: PrintedView | undefined;
   /** The list of the prints, with what is known of their run. */
   bar: ComponentChild;
   /** Lets the lines of a run that has been drawn take prints. */
@@ -25,7 +26,7 @@ export function useAddedPrints({ server, shown: { request } }: StudentPage, buil
     setAdded({ key, byPlace: new Map([...byPlace].filter(([each]) => each !== place)) });
   const isAmiss = error !== undefined || answer?.isSame === false;
   return {
-    path: answer?.page,
+    answer,
     bar: prints.length > 0 && (
       <section class={`added-prints ${isAmiss ? 'warning' : ''}`} aria-label="Added prints">
         {[...byPlace].map(([place, print]) => (

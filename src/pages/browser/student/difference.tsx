@@ -1,8 +1,8 @@
 import type { Divergence } from '../../../failures/diff/divergence.ts';
 import { DETAIL } from '../../../failures/explain/explained-events.ts';
+import type { Tab } from '../../student-data.ts';
 import { counted, formatMoment } from '../run/format.ts';
 import type { PageState } from '../run/page-state.ts';
-import type { Tab } from './page.ts';
 
 /** The sentence that names the first event in which two runs differ. */
 export function Difference({

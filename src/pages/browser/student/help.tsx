@@ -30,6 +30,7 @@ const KEYS: readonly [title: string, keys: readonly [key: string, what: string][
       ['← →', 'its cause, its effect'],
       ['e', 'the decisive event'],
       ['l f', 'the next leader, the next fault'],
+      ['p', 'your code, to add a print'],
       ['space', 'play'],
     ],
   ],

@@ -18,11 +18,19 @@ export function Home({ page }: { page: StudentPage }) {
 
 function NoFailure({ page }: { page: StudentPage }) {
   const [title, text] = wordsFor(page);
+  const { total, building, notBegun, causes } = page.state.status;
   return (
     <main class="home quiet">
       <h2>{title}</h2>
       <p>{text}</p>
-      <Causes page={page} causes={page.state.status.causes} />
+      {total === 0 &&
+        building === undefined &&
+        notBegun?.next.map(({ command, purpose }) => (
+          <p key={command}>
+            <code>{command}</code> {purpose}.
+          </p>
+        ))}
+      <Causes page={page} causes={causes} />
     </main>
   );
 }
@@ -30,7 +38,7 @@ function NoFailure({ page }: { page: StudentPage }) {
 function wordsFor(page: StudentPage): [title: string, text: string] {
   const { state } = page;
   const tests = page.tests.flatMap((test) => page.versionsOf(test));
-  const { done, total, building, start } = state.status;
+  const { done, total, building, notBegun } = state.status;
   if (building !== undefined && done === 0)
     return [
       `Building ${building}`,
@@ -38,7 +46,7 @@ function wordsFor(page: StudentPage): [title: string, text: string] {
     ];
   if (done < total || building !== undefined)
     return ['Nothing has failed so far', 'Each square is a run. You can open any of them.'];
-  if (total === 0 && start !== undefined) return ['Nothing to test yet', start];
+  if (total === 0 && notBegun !== undefined) return ['Nothing to test yet', notBegun.notes.join(' ')];
   if (total === 0) return ['Nothing runs', 'Enable a part for which you have code.'];
   if (tests.some(({ seeds }) => seeds.some((seed) => seed.state === 'undecided' && !seed.isOld))) {
     return ['Some runs have no verdict', 'Open a brown square to see why.'];

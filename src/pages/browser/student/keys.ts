@@ -1,5 +1,5 @@
 import type { Keys } from '../live/use-keys.ts';
-import { type StudentPage, toggle } from './page.ts';
+import { focusRun, type StudentPage, toggle } from './page.ts';
 
 /** The keys that work everywhere, also inside a run. */
 export function pageKeys(page: StudentPage): Keys {
@@ -14,7 +14,8 @@ export function pageKeys(page: StudentPage): Keys {
     b: () => toggle(page.isWide),
     t() {
       page.isWide.value = false;
-      requestAnimationFrame(() => moveInList(0, 0));
+      // A narrow window has room for the list or for the run.
+      requestAnimationFrame(() => (isListInView() ? moveInList(0, 0) : page.open(undefined)));
     },
     Escape() {
       if (page.beside !== undefined) page.compare();
@@ -28,15 +29,20 @@ export function pageKeys(page: StudentPage): Keys {
 }
 
 /** The keys that a run has its own use for. */
-export function listKeys(page: StudentPage): Keys {
-  if (page.isWide.value && page.plannedRun.value !== undefined) return {};
+export function listKeys(): Keys {
+  const move = (tests: number, seeds: number) => () =>
+    document.activeElement?.closest('.pane') || !isListInView() ? focusRun() : moveInList(tests, seeds);
   return {
-    ArrowDown: () => moveInList(1, 0),
-    ArrowUp: () => moveInList(-1, 0),
-    ArrowLeft: () => moveInList(0, -1),
-    ArrowRight: () => moveInList(0, 1),
+    ArrowDown: move(1, 0),
+    ArrowUp: move(-1, 0),
+    ArrowLeft: move(0, -1),
+    ArrowRight: move(0, 1),
     '/': () => document.querySelector<HTMLElement>('.filter')?.focus(),
   };
+}
+
+function isListInView(): boolean {
+  return Boolean(document.querySelector('.side')?.clientWidth);
 }
 
 /** Moves the focus through the squares, so that a screen reader follows. */

@@ -1,13 +1,7 @@
 import { batch, signal } from '@preact/signals';
 import { known } from '../../../base/assert.ts';
-import type { RunName, RunRequest, StudentActions, StudentState, TestView } from '../../student-data.ts';
+import type { RunName, RunRequest, StudentActions, StudentState, Tab, TestView } from '../../student-data.ts';
 import { Server } from '../live/server.ts';
-
-/** A run that is open. The first tab is the run itself, and the others answer a "what if". */
-export interface Tab {
-  label: string;
-  request: RunRequest;
-}
 
 /** Everything that the student has chosen on the page. */
 export class StudentPage {
@@ -18,6 +12,8 @@ export class StudentPage {
   readonly #shown = signal<RunRequest | undefined>(undefined);
   readonly #beside = signal<RunRequest | undefined>(undefined);
   readonly isAsking = signal(false);
+  /** Has the student asked for a comparison that cannot be made? */
+  readonly isRefused = signal(false);
   readonly isHelping = signal(false);
   /** Is the list of tests hidden, so that the run has all the room? */
   readonly isWide = signal(false);
@@ -75,10 +71,17 @@ export class StudentPage {
     return isSame(first?.request, this.shown.request) ? second : first;
   }
 
+  /** The reason why no comparison can begin. */
+  get obstacle(): string | undefined {
+    if (this.test(this.plannedRun.value?.test)?.build === undefined)
+      return 'Runs can be compared once your code builds.';
+    return this.counterpart ? undefined : 'There is nothing to compare with yet. Edit your code, or vary the run.';
+  }
+
   /** Opens a run, or goes back to the list of failures. The browser's back button undoes it. */
   open(plannedRun: RunRequest | undefined): void {
     this.wantsFocus = !isSame(plannedRun, this.plannedRun.value);
-    if (!this.wantsFocus) document.querySelector('iframe')?.focus();
+    if (!this.wantsFocus) focusRun();
     else history.pushState(null, '', plannedRun === undefined ? '#' : `#${plannedRun.test}@${plannedRun.seed}`);
     this.#followAddress();
     if (plannedRun?.variation?.checks === 'course')
@@ -98,8 +101,8 @@ export class StudentPage {
   }
 
   openSeed(by: 1 | -1): void {
-    const plannedRun = this.plannedRun.value;
-    if (plannedRun !== undefined) this.open({ ...plannedRun, seed: Math.max(0, plannedRun.seed + by) });
+    const { test, seed } = this.shown.request;
+    this.open({ test, seed: Math.max(0, seed + by) });
   }
 
   /** Shows a tab, and adds it if it is new. */
@@ -114,8 +117,9 @@ export class StudentPage {
   /** Puts a run beside the one in view. Without an argument, it begins or ends the usual comparison. */
   compare(tab = this.beside === undefined ? this.counterpart : undefined): void {
     this.isAsking.value = false;
-    this.#beside.value = tab?.request;
-    document.querySelector('iframe')?.focus();
+    this.isRefused.value = this.beside === undefined && this.obstacle !== undefined;
+    if (!this.isRefused.value) this.#beside.value = tab?.request;
+    focusRun();
   }
 
   #tabOf(request: RunRequest | undefined): Tab | undefined {
@@ -129,8 +133,14 @@ export class StudentPage {
     batch(() => {
       this.plannedRun.value = plannedRun;
       this.#asked.value = [];
+      this.isRefused.value = false;
     });
   }
+}
+
+/** Gives the keys to the run in view, if there is one. */
+export function focusRun(): void {
+  document.querySelector<HTMLIFrameElement>('iframe.drawn')?.contentWindow?.focus();
 }
 
 export function keyOf({ test, seed, code, variation = {} }: RunRequest): string {

@@ -1,15 +1,14 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { RunName, RunView } from '../../student-data.ts';
+import type { RunView, Tab } from '../../student-data.ts';
 import { titleBeside } from '../run/format.ts';
-import { isSame, keyOf, type StudentPage, type Tab, toggle } from './page.ts';
+import { isSame, keyOf, type StudentPage, toggle } from './page.ts';
 import { STATE_WORDS } from './test-row.tsx';
 
 const COPIED_MS = 1_200;
 
 interface BarProps {
   page: StudentPage;
-  plannedRun: RunName;
   title: string;
   /** Undefined until the server has told it. */
   replay: string | undefined;
@@ -17,7 +16,8 @@ interface BarProps {
 }
 
 /** The name of the run in view, and what can be done with it. */
-export function RunBar({ page, plannedRun: { test, seed }, title, replay, children }: BarProps) {
+export function RunBar({ page, title, replay, children }: BarProps) {
+  const { test, seed } = page.shown.request;
   const hasHolds = page.test(test)?.seeds.find((each) => each.seed === seed)?.hasHolds;
   return (
     <div class="bar">
@@ -80,7 +80,7 @@ export function Tabs({ page, views }: { page: StudentPage; views: Readonly<Recor
   // In the order of time, as the panes of a comparison.
   const isEarlier = ({ request }: Tab) => Number(request.code === 'earlier');
   return (
-    <nav class="tabs" aria-label="Runs">
+    <nav class={page.tabs.some(({ request }) => request.variation) ? 'tabs varied' : 'tabs'} aria-label="Runs">
       {page.tabs
         .toSorted((a, b) => isEarlier(b) - isEarlier(a))
         .map((tab) => {

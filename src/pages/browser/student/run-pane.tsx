@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { RunName, RunRequest, RunView, TestView } from '../../student-data.ts';
+import type { RunName, RunRequest, RunView, Tab, TestView } from '../../student-data.ts';
 import { RunFrame } from '../live/run-frame.tsx';
 import type { Asked } from '../live/server.ts';
 import { asSentences, capital } from '../run/format.ts';
@@ -7,7 +7,7 @@ import type { RunControl } from '../run/run-control.ts';
 import { useAddedPrints } from './added-prints.tsx';
 import { Difference, moveTogether } from './difference.tsx';
 import { pageKeys } from './keys.ts';
-import { isSame, keyOf, type StudentPage, type Tab } from './page.ts';
+import { isSame, keyOf, type StudentPage } from './page.ts';
 import { RunBar, Tabs } from './run-bar.tsx';
 import { isBusy, Linked, Problems } from './status.tsx';
 import { WhatIf } from './what-if.tsx';
@@ -35,7 +35,7 @@ export function RunPane({
   for (const { answer, last } of [own, theirs]) if (answer && last) views[keyOf(last.request)] = answer;
 
   const prints = useAddedPrints(page, build);
-  const [ownRun, setOwnRun] = useDrawn(own.answer);
+  const [ownRun, setOwnRun] = useDrawn(prints.answer?.isAligned ? prints.answer : own.answer);
   const locals = server.useAnswer('locals', isLost && ownRun ? shown.request : undefined, build).answer;
   useEffect(() => {
     if (ownRun !== undefined && locals !== undefined) ownRun.page.locals.value = locals;
@@ -57,7 +57,7 @@ export function RunPane({
   const { caveat, failure } = own.answer ?? {};
   return (
     <main class="pane">
-      <RunBar page={page} plannedRun={plannedRun} title={title} replay={views[keyOf(plannedRun)]?.replay}>
+      <RunBar page={page} title={title} replay={own.answer?.replay ?? shown.shrunk?.command}>
         <Tabs page={page} views={{ ...views }} />
       </RunBar>
       {build === undefined ? <Problems problems={status.problems} /> : null}
@@ -69,11 +69,19 @@ export function RunPane({
         {other && divergence !== undefined ? (
           <Difference divergence={divergence} tabs={[other, shown]} isCompared={beside !== undefined} />
         ) : null}
-        {caveat === undefined ? null : <p class="warning">{caveat}</p>}
+        {shown.shrunk && <p class="divergence brief">{shown.shrunk.text}</p>}
+        {[caveat, page.isRefused.value && page.obstacle].map(
+          (text) =>
+            text && (
+              <p key={text} class="warning">
+                {text}
+              </p>
+            ),
+        )}
       </div>
       {prints.bar}
       <div class={`stage ${beside === undefined ? '' : 'two'}`}>
-        <Run page={page} tab={shown} asked={own} printed={prints.path} onDrawn={onDrawn} />
+        <Run page={page} tab={shown} asked={own} printed={prints.answer?.page} onDrawn={onDrawn} />
         {beside === undefined ? null : <Run page={page} tab={beside} asked={theirs} onDrawn={setTheirRun} />}
       </div>
       {failure !== undefined && beside === undefined ? <Advice {...failure} /> : null}
@@ -98,7 +106,7 @@ function Advice({ hint, stack }: NonNullable<RunView['failure']>) {
 }
 
 /** The frame of a run, from the moment when it has been drawn until it is removed. */
-function useDrawn(view: RunView | undefined): [RunControl | undefined, (run: RunControl) => void] {
+function useDrawn(view: Pick<RunView, 'page'> | undefined): [RunControl | undefined, (run: RunControl) => void] {
   const [run, setRun] = useState<RunControl>();
   return [run?.path === view?.page && !run?.window.closed ? run : undefined, setRun];
 }

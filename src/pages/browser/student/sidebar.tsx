@@ -1,5 +1,4 @@
 import { useState } from 'preact/hooks';
-import { showNumber } from '../../../base/show-number.ts';
 import type { PartView, TestView } from '../../student-data.ts';
 import { capital } from '../run/format.ts';
 import { moveInList } from './keys.ts';
@@ -76,10 +75,9 @@ export function Sidebar({ page }: { page: StudentPage }) {
 function Score({ page }: { page: StudentPage }) {
   const {
     folder,
-    parts,
+    score,
     status: { done, total },
   } = page.state;
-  const tests = parts.flatMap((part) => (part.isWatched ? testsOf(page, part) : []));
   return (
     <div class="top">
       <div class="who">
@@ -89,7 +87,7 @@ function Score({ page }: { page: StudentPage }) {
         </p>
       </div>
       <p class="score" title="Points of the enabled parts">
-        <b>{sumOf(tests, 'earned')}</b> / {sumOf(tests, 'points')} <span class="hidden">points</span>
+        <b>{score.earned}</b> / {score.points} <span class="hidden">points</span>
       </p>
       <progress aria-label="Runs" max={Math.max(1, total)} value={done} class={done === total ? 'done' : ''} />
     </div>
@@ -104,9 +102,9 @@ interface PartProps {
 }
 
 function Part({ page, part, isListed, isSearched }: PartProps) {
-  const { id, title, isWatched, waits } = part;
+  const { id, title, isWatched, waits, score } = part;
   const [choice, choose] = useState<boolean>();
-  const tests = testsOf(page, part);
+  const tests = part.tests.flatMap((test) => page.test(test) ?? []);
   const plannedRun = page.plannedRun.value;
   const isAwake = isWatched && waits === undefined;
   const isOpen = isSearched || (choice ?? (isAwake || (plannedRun?.test.startsWith(`${id}/`) ?? false)));
@@ -132,7 +130,7 @@ function Part({ page, part, isListed, isSearched }: PartProps) {
           <i />
         </button>
         <small>
-          {hasRun ? sumOf(tests, 'earned') : '–'}/{sumOf(tests, 'points')} <span class="hidden">points</span>
+          {hasRun ? score.earned : '–'}/{score.points} <span class="hidden">points</span>
         </small>
       </div>
       <div class="verdicts" aria-live="polite">
@@ -153,16 +151,5 @@ function Part({ page, part, isListed, isSearched }: PartProps) {
         </ul>
       ) : null}
     </section>
-  );
-}
-
-function testsOf(page: StudentPage, { tests }: PartView): TestView[] {
-  return tests.flatMap((id) => page.test(id) ?? []);
-}
-
-function sumOf(tests: readonly TestView[], field: 'earned' | 'points'): string {
-  return showNumber(
-    tests.reduce((sum, test) => sum + test[field], 0),
-    2,
   );
 }

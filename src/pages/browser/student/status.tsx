@@ -1,5 +1,4 @@
 import type { Change, Problem, Status } from '../../student-data.ts';
-import { OFFLINE } from '../live/server.ts';
 import { capital, counted } from '../run/format.ts';
 import type { StudentPage } from './page.ts';
 
@@ -7,18 +6,15 @@ import type { StudentPage } from './page.ts';
 export function StatusLine({ page }: { page: StudentPage }) {
   const { status } = page.state;
   const { change, done, total, searched } = status;
-  const isOffline = page.server.isOffline.value;
   return (
-    <div class={`doing ${isOffline ? 'offline' : isBusy(status) ? 'busy' : ''}`}>
+    <div class={`doing ${isBusy(status) ? 'busy' : ''}`}>
       <p>
         <i />
         {/* A screen reader tells every change of a status, so the count stands outside. */}
-        <span role="status">{isOffline ? OFFLINE : describeWork(status)}</span>
-        {done < total && !isOffline ? ` · ${done} of ${total} runs` : ''}
+        <span role="status">{describeWork(status)}</span>
+        {done < total ? ` · ${done} of ${total} runs` : ''}
       </p>
-      {searched === 0 || isOffline ? null : (
-        <p class="change">Search: {counted(searched, 'more run')} since the last change</p>
-      )}
+      {searched === 0 ? null : <p class="change">Search: {counted(searched, 'more run')} since the last change</p>}
       {change === undefined ? null : (
         <p class="change" title={change.file}>
           <b>{change.file}</b> <span>{describeChange(change, status)}</span>

@@ -21,7 +21,7 @@ export function WhatIf({ page, views, build }: Props) {
   const smallest = page.server.useAnswer('shrink', large, build);
   useEffect(() => {
     if (smallest.answer === undefined) return;
-    page.show({ label: 'smallest', request: smallest.answer });
+    page.show({ label: 'smallest', ...smallest.answer });
     setLarge(undefined);
   }, [smallest.answer]);
   const box = useRef<HTMLElement>(null);
