@@ -10,6 +10,7 @@ const isInstalled = (part: string) => existsSync(join(import.meta.dirname, part,
 const TOOLS: Readonly<Record<string, () => boolean>> = {
   Go: () => runs('go', 'version'),
   'Chromium (CHROMIUM_PATH names it)': () => existsSync(process.env.CHROMIUM_PATH ?? '/usr/bin/chromium'),
+  'Firefox (FIREFOX_PATH names it)': () => existsSync(process.env.FIREFOX_PATH ?? '/usr/bin/firefox-esr'),
   'bubblewrap that may make namespaces': () => runs('bwrap', '--unshare-all', '--ro-bind', '/', '/', 'true'),
   ...Object.fromEntries(['redis-server', 'make', 'zsh', 'fish'].map((name) => [name, () => runs(name, '--version')])),
   'the rights of root': () => process.getuid?.() === 0,

@@ -29,11 +29,9 @@ const FLAWS = `(() => {
 })()`;
 
 /** The flaws of a page and of its frames. */
-export async function flawsOf(page: Page): Promise<string[]> {
-  const inFrames = page
-    .frames()
-    .flatMap((frame) => [frame.evaluate<string[]>(FLAWS), frame.evaluate<string[]>(faintTexts('#page'))]);
-  return (await Promise.all(inFrames)).flat();
+export async function flawsOf(page: { frames(): { evaluate(script: string): Promise<unknown> }[] }): Promise<string[]> {
+  const inFrames = page.frames().flatMap((frame) => [frame.evaluate(FLAWS), frame.evaluate(faintTexts('#page'))]);
+  return (await Promise.all(inFrames)).flat().map(String);
 }
 
 /** Looks at the page in three widths, dark and light. Every control must have a name for a screen reader. */
