@@ -34,7 +34,7 @@ export interface Observer {
   /** The node's process ended by itself. */
   onExit?(node: SimNode, code: number): void;
   /** A call of the node's own API has returned. */
-  onReturn?(node: SimNode, method: string, args: string, value: string): void;
+  onReturn?(node: SimNode, method: string, args: string, value: string, callId: number): void;
   /** All effects of a step have been carried out. @param told the event that the node was given. */
   onStepEnd?(node: SimNode, told: NodeEvent): void;
   /** A fault has been injected: one of `faults/registry.ts`. @param isRepair Does the fault only end others? */

@@ -136,14 +136,9 @@ export class SubmitLoad implements ReplicatedLoad {
 
   #failBlocked(): never {
     const [first] = this.#waiting;
-    const seconds = PATIENCE_MS / 1000;
     return this.#cluster.fail(submissionsReturn, {
-      message: first
-        ? `a request is still blocked at ${first.node.spec.name}`
-        : 'no server completed a submitted request',
-      expected: `without faults, the leader executes a request and all earlier calls return within ${seconds} s`,
-      actual: first ? `submit() was called at ${first.atMs.toFixed(1)} ms, and has not returned` : 'none returns OK',
-      evidence: first ? [evidence('before', first, 'is about to get a request, which never returns')] : [],
+      ...this.#cluster.blocked(PATIENCE_MS),
+      evidence: first ? [evidence('before', first, 'is about to get a request, which has not returned')] : [],
     });
   }
 }

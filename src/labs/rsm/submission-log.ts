@@ -43,14 +43,15 @@ export class SubmissionLog {
   check(): void {
     const byValue = [...this.#sums].sort((a, b) => a.value - b.value);
     for (const [i, { value }] of byValue.entries()) {
-      if (value === byValue[i + 1]?.value) this.#failTwice(value);
+      if (value === byValue[i + 1]?.value)
+        throw new PropertyViolated(ownResult, { kind: 'impossible-sum', sum: value });
     }
     const highest = byValue.at(-1)?.value ?? 0;
     if (highest > this.#submitted) {
       throw new PropertyViolated(ownResult, {
-        message: 'a request was executed more than once',
-        expected: `a sum of at most ${this.#submitted}, which is the number of requests`,
-        actual: `the sum ${highest}`,
+        kind: 'impossible-sum',
+        sum: highest,
+        requests: this.#submitted,
       });
     }
     const byReturn = [...this.#sums].sort((a, b) => a.returned - b.returned);
@@ -62,18 +63,10 @@ export class SubmissionLog {
       }
       if (value > before) continue;
       throw new PropertyViolated(durableWrites, {
-        message: 'a sum lacks an acknowledged request',
-        expected: `a sum above ${before}, which had been returned before the request was submitted`,
-        actual: `the sum ${value}`,
+        kind: 'impossible-sum',
+        sum: value,
+        earlier: before,
       });
     }
-  }
-
-  #failTwice(value: number): never {
-    throw new PropertyViolated(ownResult, {
-      message: 'two requests to increment the counter returned the same value',
-      expected: 'each increments the counter, so their results differ',
-      actual: `both returned ${value}`,
-    });
   }
 }

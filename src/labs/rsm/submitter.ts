@@ -2,8 +2,9 @@ import { ownResult, replicasAgree, submissionsReturn } from '../../contract/rsm.
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { CounterRequest } from '../../sdk/programs/rsm.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { asJson, namedCall } from '../../testkit/lab-test/observations/calls.ts';
 import { awaitAnswer } from '../../testkit/servers/await-answer.ts';
-import type { RsmCluster } from './cluster.ts';
+import { countsAt, type RsmCluster } from './cluster.ts';
 
 /** No further server is asked after this time. */
 const GIVE_UP_MS = 10_000;
@@ -44,11 +45,7 @@ export class Submitter {
   }
 
   failRefused(): never {
-    return this.#cluster.fail(submissionsReturn, {
-      message: 'no server completed a submitted request',
-      expected: `one of the connected servers does within ${GIVE_UP_MS / 1000} s`,
-      actual: 'none returns OK',
-    });
+    return this.#cluster.fail(submissionsReturn, this.#cluster.noSuccess(GIVE_UP_MS));
   }
 
   /** @throws PropertyViolated unless the next increment returns this sum. */
@@ -57,9 +54,10 @@ export class Submitter {
     if (sum === expected) return;
     this.#cluster.submissions.check();
     this.#cluster.fail(ownResult, {
-      message: 'an increment returned the wrong sum',
-      expected: `${expected}: a request is executed once, and while the leader stays, a rejected one is not executed`,
-      actual: `${sum}`,
+      kind: 'wrong-result',
+      ...namedCall(this.leader, 'submit', ['inc']),
+      result: asJson({ err: 'OK', value: sum }),
+      allowed: [asJson({ err: 'OK', value: expected })],
     });
   }
 
@@ -82,9 +80,11 @@ export class Submitter {
       await cluster.elapse(pauseMs);
     }
     cluster.fail(replicasAgree, {
-      message: 'the replicas have not executed the same requests',
-      expected: `the replicated counter is ${count} on ${least === servers.length ? 'every server' : `${least} servers`}`,
-      actual: servers.map(({ spec }, i) => `${spec.name}: ${counts[i] ?? 'down'}`).join(', '),
+      kind: 'wrong-counters',
+      counts: countsAt(servers, counts),
+      due: count,
+      repeated: 0,
+      least,
     });
   }
 
@@ -94,12 +94,7 @@ export class Submitter {
     const call = cluster.submitAt(server, request, (result) => {
       sum = result;
     });
-    const late = (withinMs: number) =>
-      new PropertyViolated(submissionsReturn, {
-        message: 'no server completed a submitted request',
-        expected: `submit() returns within ${withinMs / 1000} s at a server that is connected`,
-        actual: `it is still blocked at ${server.spec.name}`,
-      });
+    const late = (withinMs: number) => new PropertyViolated(submissionsReturn, cluster.blocked(withinMs, [server]));
     return (await awaitAnswer(cluster.world, call, late)) ? sum : undefined;
   }
 }

@@ -1,8 +1,12 @@
 import { known } from '../../base/assert.ts';
 import { exactlyOnce, exactPlacement, immutableHistory, membership, queryBeyond } from '../../contract/shardctrler.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { answerOf } from '../../testkit/lab-test/observations/config-values.ts';
 import {
+  expectCounted,
+  expectFresh,
   expectGroups,
   expectLeastMoves,
   expectNewConfig,
@@ -10,7 +14,7 @@ import {
   expectSame,
   expectSpread,
 } from './config-checks.ts';
-import { configText, type Groups, gidsOf } from './config-rules.ts';
+import type { Groups } from './config-rules.ts';
 import type { CtrlerClerk } from './ctrler-clerk.ts';
 
 /**
@@ -41,9 +45,10 @@ export class Admin {
     const config = await this.clerk.query(-1);
     if (config.num !== 0) {
       throw new PropertyViolated(membership, {
-        message: 'the first configuration is not numbered 0',
-        expected: 'num 0 before the first join',
-        actual: configText(config),
+        kind: 'wrong-config',
+        config: answerOf(config),
+        asked: -1,
+        demands: [{ num: 0 }],
         subject: config.num,
       });
     }
@@ -81,9 +86,9 @@ export class Admin {
     const before = this.latest;
     await this.clerk.move(shard, gid);
     const after = await this.clerk.query(-1);
-    expectNewConfig(before, after, { shard, gid });
+    expectNewConfig(before, after);
     const expected = { num: before.num + 1, shards: before.shards.with(shard, gid), groups: before.groups };
-    expectSame(exactPlacement, after, expected, `after shard ${shard} was moved to group ${gid}`);
+    expectSame(exactPlacement, after, expected, { asked: -1, after: { op: 'move', shard, gid } });
     this.history.push(after);
     return after;
   }
@@ -92,45 +97,45 @@ export class Admin {
   async review(changes: number, groups: Groups): Promise<void> {
     const first = this.latest.num;
     const latest = await this.clerk.query(-1);
-    if (latest.num !== first + changes) {
-      throw new PropertyViolated(exactlyOnce, {
-        message: `${changes} joins and leaves created ${latest.num - first} configurations`,
-        expected: `configuration ${first + changes} at the end`,
-        actual: `configuration ${latest.num}, with groups ${gidsOf(latest.groups).join(', ') || 'none'}`,
-      });
-    }
+    expectCounted(this.latest, latest, changes);
     for (let num = first + 1; num <= latest.num; num++) {
       const config = await this.clerk.query(num);
       this.#add(config);
     }
-    expectSame(immutableHistory, latest, this.latest, 'when asked for by its number');
+    expectSame(immutableHistory, latest, this.latest, { asked: -1 });
     expectGroups(this.latest, groups, this.clerk.world);
   }
 
   /** Reads every configuration again, by its number. */
-  async reread(property: typeof immutableHistory, where: string): Promise<void> {
-    for (const config of this.history) expectSame(property, await this.clerk.query(config.num), config, where);
+  async reread(property: typeof immutableHistory, down?: SimNode): Promise<void> {
+    for (const config of this.history)
+      expectSame(property, await this.clerk.query(config.num), config, { asked: config.num, down });
+  }
+
+  /** No request that arrives again has changed anything. */
+  async expectUnchanged(): Promise<void> {
+    const latest = await this.clerk.query(-1);
+    expectFresh(this.latest, latest);
+    expectSame(exactlyOnce, latest, this.latest, { asked: -1 });
   }
 
   /** Asks for a configuration that there is not yet: the latest one is the answer. The course's tester never asks. */
   async askBeyond(): Promise<void> {
     const { num } = this.latest;
     const beyond = await this.clerk.query(num + 1);
-    expectSame(queryBeyond, beyond, this.latest, `when asked for number ${num + 1}, which does not exist yet`);
+    expectSame(queryBeyond, beyond, this.latest, { asked: num + 1 });
   }
 
   async #rebalanced(groups: Groups): Promise<Config> {
     const config = await this.clerk.query(-1);
     expectGroups(config, groups, this.clerk.world);
-    this.#add(
-      config,
-      `after one join or leave, the configuration number went from ${this.latest.num} to ${config.num}`,
-    );
+    expectCounted(this.latest, config, 1, config.num);
+    this.#add(config);
     return config;
   }
 
-  #add(config: Config, wrongNumber?: string): void {
-    expectRebalanced(this.latest, config, this.clerk.world, wrongNumber);
+  #add(config: Config): void {
+    expectRebalanced(this.latest, config, this.clerk.world);
     this.#checkMoves?.(() => expectLeastMoves(this.latest, config));
     this.history.push(config);
   }

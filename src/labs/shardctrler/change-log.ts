@@ -11,8 +11,9 @@ import type { World } from '../../harness/world.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
 import type { Evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { expectGroups, expectLeastMoves, expectRebalanced, goingOnIn } from './config-checks.ts';
-import { configText, type Groups, gidsOf, groupsText, movedShards } from './config-rules.ts';
+import { answerOf, type SeenChange } from '../../testkit/lab-test/observations/config-values.ts';
+import { expectGroups, expectLeastMoves, expectNumber, expectRebalanced, goingOnIn } from './config-checks.ts';
+import { type Groups, gidsOf, groupsText, movedShards } from './config-rules.ts';
 
 export type Change =
   | { op: 'join'; groups: Groups }
@@ -28,7 +29,7 @@ interface Call {
 }
 
 type ChangeCall = Call & { change: Change };
-type QueryCall = Call & { num: number; asked: number; evidence: Evidence[] };
+type QueryCall = Call & { num: number; config: Config; asked: number; evidence: Evidence[] };
 
 /**
  * The concurrent calls of a controller's clerks. The numbered configurations show the order in which the changes took
@@ -60,13 +61,15 @@ export class ChangeLog {
   /** @returns what to call with the answer. */
   onQuery(asked: number): (config: Config, evidence: Evidence[]) => void {
     const called = this.#clock++;
-    return ({ num }, evidence) => {
-      this.#queries.push({ asked, num, evidence, called, returned: this.#clock++ });
+    return (config, evidence) => {
+      const { num } = config;
+      this.#queries.push({ asked, num, config, evidence, called, returned: this.#clock++ });
       if (asked < 0 || num <= asked) return;
       throw new PropertyViolated(immutableHistory, {
-        message: 'a query returned a later configuration than it asked for',
-        expected: `configuration ${asked}`,
-        actual: `configuration ${num}`,
+        kind: 'wrong-config',
+        config: answerOf(config),
+        asked,
+        demands: [{ num: asked }],
         evidence,
       });
     };
@@ -85,75 +88,82 @@ export class ChangeLog {
       if (before === undefined) continue;
       const isRegrouped = groupsText(before.groups) !== groupsText(after.groups);
       if (!isRegrouped && movedShards(before, after) === 0) unchanged.push(after);
-      else this.#causeOf(before, after).num = num;
+      else this.#causeOf(before, after, configs).num = num;
       if (!isRegrouped) continue;
       expectRebalanced(before, after, world);
       goingOnIn(world, () => expectLeastMoves(before, after));
     }
     this.#expectAllDone(configs, unchanged);
-    this.#expectInTime(configs.length - 1);
+    this.#expectInTime(configs);
   }
 
-  #causeOf(before: Config, after: Config): ChangeCall {
+  #causeOf(before: Config, after: Config, configs: readonly Config[]): ChangeCall {
     const fitting = this.#changes.filter(({ change }) => leadsTo(change, before, after));
     const cause = fitting.find(({ num }) => num === undefined);
     if (cause !== undefined) return cause;
     const repeated = fitting.at(-1);
-    if (repeated !== undefined) {
+    if (repeated?.num !== undefined) {
+      expectNumbers(configs);
       throw new PropertyViolated(exactlyOnce, {
-        message: `${describe(repeated.change)} took effect twice`,
-        expected: `only configuration ${repeated.num} comes from it`,
-        actual: `configuration ${after.num} does, too: ${configText(after)}`,
+        kind: 'misapplied-change',
+        change: seen(repeated.change),
+        config: answerOf(after),
+        alsoNum: repeated.num,
         subject: after.num,
       });
     }
     const isRegrouped = groupsText(before.groups) !== groupsText(after.groups);
     const open = this.#changes.filter(({ num, change }) => num === undefined && (change.op !== 'move') === isRegrouped);
-    const next = open.slice(0, 3).map(({ change }) => describe(change));
     throw new PropertyViolated(isRegrouped ? membership : exactPlacement, {
-      message: `no requested join, leave or move turns configuration ${before.num} into configuration ${after.num}`,
-      expected: `${configText(before)}${next.length === 0 ? ' stays' : `, changed by ${next.join(' or ')}`}`,
-      actual: configText(after),
+      kind: 'unrequested-change',
+      before: answerOf(before),
+      config: answerOf(after),
+      open: open.slice(0, 3).map(({ change }) => seen(change)),
       subject: after.num,
     });
   }
 
   /** A move of a shard that is there already may make a configuration that equals the one before. */
   #expectAllDone(configs: readonly Config[], unchanged: readonly Config[]): void {
+    const latest = answerOf(known(configs.at(-1), 'latest configuration'));
     const idle = this.#changes.filter(({ num }) => num === undefined);
     for (const call of idle) {
       const { change } = call;
       const meanwhile = configs.slice(this.#latestBefore(call));
       if (change.op === 'move' && meanwhile.some(({ shards }) => shards[change.shard] === change.gid)) continue;
+      expectNumbers(configs);
       throw new PropertyViolated(exactlyOnce, {
-        message: `${describe(change)} returned, but had no effect`,
-        expected: 'a configuration with this change',
-        actual: `none up to the latest one, ${configText(known(configs.at(-1), 'latest configuration'))}`,
+        kind: 'misapplied-change',
+        change: seen(change),
+        config: latest,
       });
     }
     const [surplus] = unchanged.slice(idle.length);
     if (surplus === undefined) return;
+    expectNumbers(configs);
     throw new PropertyViolated(exactlyOnce, {
-      message: `${this.changes} joins, leaves and moves created ${configs.length - 1} configurations`,
-      expected: 'one configuration for each of them',
-      actual: `configuration ${surplus.num} equals the one before: ${configText(surplus)}`,
+      kind: 'wrong-config-count',
+      ops: ['join', 'leave', 'move'],
+      changes: this.changes,
+      fromNum: 0,
+      config: latest,
       subject: surplus.num,
     });
   }
 
-  #expectInTime(latest: number): void {
+  #expectInTime(configs: readonly Config[]): void {
+    const latest = configs.length - 1;
     for (const query of this.#queries) {
       const { asked, num, evidence } = query;
       const existing = this.#latestBefore(query);
       const least = asked < 0 ? existing : Math.min(asked, existing);
       if (num >= least && num <= latest) continue;
+      const answer = { config: answerOf(query.config), asked };
+      const cause = this.#changes.find((call) => call.num === existing && call.returned < query.called);
       throw new PropertyViolated(asked < 0 ? freshQueries : asked > existing ? queryBeyond : immutableHistory, {
-        message: `query(${asked}) returned ${num < least ? 'a stale configuration' : 'a configuration that was lost later'}`,
-        expected:
-          num < least
-            ? `configuration ${least}${asked === least ? '' : ' or a later one'}, which existed before the call`
-            : `at most configuration ${latest}, which is the latest one at the end`,
-        actual: `configuration ${num}`,
+        ...(num < least
+          ? { kind: 'stale-config', ...answer, leastNum: least, after: cause && seen(cause.change) }
+          : { kind: 'wrong-config', ...answer, demands: [{ mostNum: latest }] }),
         evidence,
       });
     }
@@ -161,9 +171,10 @@ export class ChangeLog {
       const existing = this.#latestBefore(call);
       if (call.num === undefined || call.num > existing) continue;
       throw new PropertyViolated(exactlyOnce, {
-        message: `${describe(call.change)} took effect before an operation that preceded it`,
-        expected: `it comes after configuration ${existing}, whose call had returned before`,
-        actual: `it is in configuration ${call.num}`,
+        kind: 'misapplied-change',
+        change: seen(call.change),
+        config: answerOf(known(configs[call.num], 'configuration of a change')),
+        existingNum: existing,
       });
     }
   }
@@ -186,8 +197,11 @@ function leadsTo(change: Change, before: Config, after: Config): boolean {
   return change.gids.every((gid) => gid in before.groups) && hasGroups(Object.fromEntries(staying));
 }
 
-function describe(change: Change): string {
-  if (change.op === 'move') return `the move of shard ${change.shard} to group ${change.gid}`;
-  const gids = change.op === 'join' ? gidsOf(change.groups) : change.gids;
-  return `the ${change.op} of ${gids.length === 1 ? 'group' : 'groups'} ${gids.join(', ')}`;
+/** A wrong answer to a query by number must not be taken for a change that is lost or repeated. */
+function expectNumbers(configs: readonly Config[]): void {
+  for (const [num, config] of configs.entries()) expectNumber(config, num);
+}
+
+function seen(change: Change): SeenChange {
+  return change.op === 'join' ? { op: 'join', gids: gidsOf(change.groups) } : change;
 }

@@ -1,9 +1,19 @@
 import type { Rule } from '../../contract/contract.ts';
-import { balance, everyShardServed, exactlyOnce, membership, minimalTransfer } from '../../contract/shardctrler.ts';
+import {
+  balance,
+  everyShardServed,
+  exactlyOnce,
+  freshQueries,
+  immutableHistory,
+  membership,
+  minimalTransfer,
+} from '../../contract/shardctrler.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
 import { goingOn } from '../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { answerOf, keptText, type SeenChange, wholeOf } from '../../testkit/lab-test/observations/config-values.ts';
 import {
   configText,
   type Groups,
@@ -22,9 +32,9 @@ import {
 export function expectGroups(config: Config, groups: Groups, world?: World): void {
   if (groupsText(config.groups) !== groupsText(groups)) {
     throw new PropertyViolated(membership, {
-      message: `configuration ${config.num} has the wrong groups`,
-      expected: groupsText(groups),
-      actual: groupsText(config.groups),
+      kind: 'wrong-config',
+      config: answerOf(config),
+      demands: [{ groups: keptText(groupsText(groups)) }],
       subject: config.num,
     });
   }
@@ -32,23 +42,52 @@ export function expectGroups(config: Config, groups: Groups, world?: World): voi
 }
 
 /**
- * Checks a configuration that a join or leave made from the one before.
+ * Checks a configuration that a join or leave made from the one before, and that a query has asked for by its number.
  *
- * @param wrongNumber the message if its number is not the next one. The default fits a query by number.
  * @throws PropertyViolated when it is not balanced.
  */
-export function expectRebalanced(before: Config, after: Config, world?: World, wrongNumber?: string): void {
-  if (after.num !== before.num + 1) {
-    throw new PropertyViolated(exactlyOnce, {
-      message: wrongNumber ?? `a query for the configuration after number ${before.num} returned number ${after.num}`,
-      expected: `configuration ${before.num + 1}`,
-      actual: configText(after),
-      subject: after.num,
-    });
-  }
+export function expectRebalanced(before: Config, after: Config, world?: World): void {
+  expectNumber(after, before.num + 1);
   goingOnIn(world, () => expectServed(after));
   expectSpread(after);
   goingOnIn(world, () => expectBalanced(after));
+}
+
+/** @throws PropertyViolated unless the answer to a query for an existing configuration has that number. */
+export function expectNumber(config: Config, asked: number): void {
+  if (config.num === asked) return;
+  throw new PropertyViolated(immutableHistory, {
+    kind: 'wrong-config',
+    config: answerOf(config),
+    demands: [{ num: asked }],
+    subject: config.num,
+  });
+}
+
+/** @throws PropertyViolated if the latest configuration is older than the answer to an earlier query. */
+export function expectFresh(before: Config, latest: Config): void {
+  if (latest.num >= before.num) return;
+  throw new PropertyViolated(freshQueries, {
+    kind: 'stale-config',
+    config: answerOf(latest),
+    asked: -1,
+    leastNum: before.num,
+    subject: latest.num,
+  });
+}
+
+/** @throws PropertyViolated unless each of so many joins and leaves has made one configuration. */
+export function expectCounted(before: Config, latest: Config, changes: number, subject?: number): void {
+  if (latest.num === before.num + changes) return;
+  expectFresh(before, latest);
+  throw new PropertyViolated(exactlyOnce, {
+    kind: 'wrong-config-count',
+    ops: ['join', 'leave'],
+    changes,
+    fromNum: before.num,
+    config: answerOf(latest),
+    ...(subject !== undefined && { subject }),
+  });
 }
 
 /**
@@ -64,21 +103,23 @@ export function expectBalanced(after: Config): void {
   const counts = shardsPerGroup(after);
   if (counts.length > 0 && Math.max(...counts) - Math.min(...counts) > 1) {
     throw new PropertyViolated(balance, {
-      message: `configuration ${after.num} is not balanced`,
-      expected: 'the groups’ numbers of shards differ by at most one',
-      actual: `the shards’ gids are [${after.shards.join(' ')}], and the groups are ${gidsOf(after.groups).join(', ')}`,
+      kind: 'unbalanced-config',
+      config: answerOf(after),
       subject: after.num,
     });
   }
 }
 
 /** @throws PropertyViolated unless the move of a shard to another group has raised the configuration's number. */
-export function expectNewConfig(before: Config, after: Config, { shard, gid }: { shard: number; gid: number }): void {
+export function expectNewConfig(before: Config, after: Config): void {
   if (after.num > before.num) return;
+  expectFresh(before, after);
   throw new PropertyViolated(exactlyOnce, {
-    message: `moving shard ${shard} from group ${before.shards[shard]} to group ${gid} created no new configuration`,
-    expected: `configuration ${before.num + 1}`,
-    actual: configText(after),
+    kind: 'wrong-config-count',
+    ops: ['move'],
+    changes: 1,
+    fromNum: before.num,
+    config: answerOf(after),
     subject: before.num + 1,
   });
 }
@@ -90,21 +131,32 @@ export function expectLeastMoves(before: Config, after: Config): void {
   // Fewer moves leave the groups unbalanced, which breaks another rule.
   if (moved > least) {
     throw new PropertyViolated(minimalTransfer, {
-      message: `configuration ${after.num} moves more shards than it has to`,
-      expected: `only ${least} of the ${before.shards.length} shards move, now that the groups are ${gidsOf(after.groups).join(', ') || 'none'}`,
-      actual: `${moved} moved: the shards’ gids went from [${before.shards.join(' ')}] to [${after.shards.join(' ')}]`,
+      kind: 'needless-moves',
+      before: answerOf(before),
+      config: answerOf(after),
+      moved,
+      most: least,
       subject: after.num,
     });
   }
 }
 
+/** The argument of a query, a change that has returned before it, and a server that is down. */
+export interface Circumstances {
+  asked?: number;
+  after?: SeenChange;
+  down?: SimNode | undefined;
+}
+
 /** @throws PropertyViolated for the given property unless both are the same configuration. */
-export function expectSame(property: Rule, config: Config, expected: Config, where: string): void {
+export function expectSame(property: Rule, config: Config, expected: Config, { down, ...query }: Circumstances): void {
   if (configText(config) === configText(expected)) return;
   throw new PropertyViolated(property, {
-    message: `a query did not return the expected configuration ${expected.num} ${where}`,
-    expected: configText(expected),
-    actual: configText(config),
+    kind: 'wrong-config',
+    config: answerOf(config),
+    demands: [wholeOf(expected)],
+    down: down?.spec.name,
+    ...query,
     subject: expected.num,
   });
 }
@@ -118,12 +170,10 @@ export function goingOnIn(world: World | undefined, check: () => void): void {
 function expectServed(config: Config): void {
   const misplaced = misplacedShards(config);
   if (misplaced.length === 0) return;
-  const gids = gidsOf(config.groups);
   throw new PropertyViolated(everyShardServed, {
-    message: `configuration ${config.num} assigns shards to groups that are not in it`,
-    expected:
-      gids.length > 0 ? `every shard at one of the groups ${gids.join(', ')}` : 'no groups, and every shard at gid 0',
-    actual: `the shards’ gids are [${config.shards.join(' ')}]; wrongly assigned shards: ${misplaced.join(', ')}`,
+    kind: 'misplaced-shards',
+    config: answerOf(config),
+    misplaced,
     subject: config.num,
   });
 }

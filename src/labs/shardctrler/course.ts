@@ -48,16 +48,16 @@ tests.add(SHARDCTRLER_COURSE, {
 
     for (const server of cluster.servers) {
       cluster.crash(server);
-      await admin.reread(immutableHistory, `while ${server.spec.name} is down`);
+      await admin.reread(immutableHistory, server);
       cluster.restart(server);
     }
 
     cluster.crashAll();
     await cluster.elapse(1_000);
     cluster.restartAll();
-    await admin.reread(immutableHistory, 'after a restart of all servers');
+    await admin.reread(immutableHistory);
     await admin.join({ 3: ['j', 'k', 'l'] });
-    await admin.reread(immutableHistory, 'after one more join');
+    await admin.reread(immutableHistory);
   },
 });
 
@@ -184,7 +184,7 @@ tests.add(SHARDCTRLER_COURSE, {
       const [first, second] = cluster.others(server) as [SimNode, SimNode];
       // Only this server of the two that run at the end has the last change, so only it can be elected.
       cluster.crash(first);
-      await admin.reread(replicaAgreement, `while ${first.spec.name} is down`);
+      await admin.reread(replicaAgreement, first);
       await admin.join({ [20 + i]: ['x'] });
       cluster.crash(second);
       cluster.restart(first);
@@ -194,7 +194,7 @@ tests.add(SHARDCTRLER_COURSE, {
         (since) => cluster.noLeader([server], since, [first]),
         ELECTION_MS,
       );
-      await admin.reread(replicaAgreement, `on ${server.spec.name}`);
+      await admin.reread(replicaAgreement, second);
       cluster.restart(second);
     }
   },

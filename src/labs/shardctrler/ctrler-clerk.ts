@@ -5,6 +5,7 @@ import type { World } from '../../harness/world.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
 import { type Evidence, evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { namedCall } from '../../testkit/lab-test/observations/calls.ts';
 import { showReturned } from '../../testkit/lab-test/show-returned.ts';
 import type { AnswerLog } from '../../testkit/servers/answer-log.ts';
 import { awaitAnswer } from '../../testkit/servers/await-answer.ts';
@@ -68,11 +69,14 @@ export class CtrlerClerk {
   }
 
   async #call(method: string, ...args: unknown[]): Promise<string> {
+    const sinceMs = this.world.nowMs;
     const late = (withinMs: number) =>
       new PropertyViolated(administration, {
-        message: `${method}(${args.map((arg) => JSON.stringify(arg)).join(', ')}) did not complete`,
-        expected: `an answer within ${withinMs / 1000} s`,
-        actual: `${this.node.spec.name} is still waiting for one`,
+        kind: 'call-waits',
+        ...namedCall(this.node, method, args),
+        sinceMs,
+        nowMs: this.world.nowMs,
+        withinMs,
         evidence: this.#answers.waitOf(this.node.spec.name),
       });
     const json = await awaitAnswer(this.world, this.world.call(this.node, method, args), late);

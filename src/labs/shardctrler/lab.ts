@@ -83,7 +83,7 @@ function prepareGroup(world: World, scenario: Omit<ShardCtrlerScenario, 'run'>) 
   const tester = new Tester(cluster, admin.clerk);
   const administer = async (change: ShardCtrlerScenario['run'], phase: FinalPhase) => {
     await change({ cluster, admin, phase });
-    await admin.reread(immutableHistory, 'at the end of the test');
+    await admin.reread(immutableHistory);
     requireMinimum([
       { what: 'configurations', least: scenario.minimum.configs, count: admin.history.length - 1 },
       ...faultMinimums(cluster.faults, scenario.minimum.faults),

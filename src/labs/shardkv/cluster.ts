@@ -9,6 +9,8 @@ import type { Config } from '../../sdk/shardctrler.ts';
 import { expectSoon } from '../../testkit/key-value/expect-soon.ts';
 import { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
 import { observingBeyondCourse } from '../../testkit/lab-test/checks.ts';
+import { asJson, namedCall } from '../../testkit/lab-test/observations/calls.ts';
+import type { Observation } from '../../testkit/lab-test/observations/observation.ts';
 import { AnswerLog } from '../../testkit/servers/answer-log.ts';
 import { Cluster } from '../../testkit/servers/cluster.ts';
 import { CommitCheck } from '../../testkit/servers/commit-check.ts';
@@ -45,6 +47,18 @@ export interface ShardKvClusterOptions {
   /** The number of groups, and of servers in each; absent: three. */
   groups?: number;
   servers?: number;
+}
+
+/** A get that has returned. */
+interface Read {
+  clerk: KvClerk;
+  key: string;
+  value: string;
+}
+
+/** Gets a key, and tells who has read what. */
+export async function read(clerk: KvClerk, key: string): Promise<Read> {
+  return { clerk, key, value: await clerk.get(key) };
 }
 
 /** The controller, three groups of key/value servers, and their clerks (Go: `shardkv/config.go`). */
@@ -213,6 +227,12 @@ export class ShardKvCluster extends Cluster {
     const clerk = this.mainClerk();
     const keys = new Set(this.history.operations().map(({ input }) => input.key));
     for (const key of keys) await this.soon(clerk.get(key));
+  }
+
+  /** The observation that a clerk's get has returned a value while some servers were down. */
+  answeredWithout(down: readonly SimNode[], { clerk, key, value }: Read): Observation {
+    const call = namedCall(clerk.node, 'get', [key]);
+    return { kind: 'returned-while-down', ...call, result: asJson(value), down: down.map(({ spec }) => spec.name) };
   }
 
   /** The size of the disks of all groups. */

@@ -39,6 +39,7 @@ tests.add(SHARDKV_COURSE, {
 /** One group is down. The keys of the other group are there, and nobody else answers for the rest. */
 async function askAll(cluster: ShardKvCluster, known: KnownKeys): Promise<void> {
   cluster.group(101).crashAll();
+  const afterEvent = cluster.world.event;
   const answered: string[] = [];
   const waiting = new Map(
     known.keys.map((key) => [
@@ -60,9 +61,12 @@ async function askAll(cluster: ShardKvCluster, known: KnownKeys): Promise<void> 
   cluster.expectLinearizable();
   if (answered.length !== STATIC_KEYS / 2) {
     cluster.fail(answered.length < STATIC_KEYS / 2 ? shardProgress : shardsAreSpread, {
-      message: `${answered.length} of ${STATIC_KEYS} gets were answered while one of two groups was down`,
-      expected: `new clerks get ${STATIC_KEYS / 2} answers, each within ${NEXT_ANSWER_MS / 1000} s after the one before`,
-      actual: `the keys with an answer: ${answered.toSorted().join(', ') || 'none'}`,
+      kind: 'gets-while-down',
+      gid: 101,
+      afterEvent,
+      gets: STATIC_KEYS,
+      answered,
+      due: { answers: STATIC_KEYS / 2, pauseMs: NEXT_ANSWER_MS },
     });
   }
   cluster.group(101).restartAll();
@@ -423,9 +427,11 @@ tests.add(SHARDKV_COURSE, {
     const stored = cluster.storedBytes;
     if (stored > STORED_MAX_BYTES) {
       cluster.failOrWarn(shardDeletion, {
-        message: 'groups keep shards that they no longer own',
-        expected: `at most ${STORED_MAX_BYTES} bytes in all snapshots and Raft states: ${DELETION_KEYS} keys of ${VALUE_BYTES} bytes on three replicas, plus an allowance for overhead`,
-        actual: `${stored} bytes`,
+        kind: 'saves-too-much',
+        nodes: cluster.servers.map(({ spec }) => spec.name),
+        part: 'both',
+        bytes: stored,
+        mostBytes: STORED_MAX_BYTES,
       });
     }
     await known.check();

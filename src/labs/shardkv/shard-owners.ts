@@ -76,21 +76,21 @@ export class ShardOwners implements Observer {
     const [gid, ...others] = activity.repliers;
     const [key] = JSON.parse(args) as unknown[];
     if (activity.isMixed || gid === undefined || others.length > 0 || activity.firstRequestMs === undefined) return;
-    this.#onServed(clerk, key2shard(String(key)), gid, activity.firstRequestMs);
+    this.#onServed(key2shard(String(key)), gid, activity.firstRequestMs);
   }
 
-  #onServed(clerk: SimNode, shard: number, gid: number, requestedMs: number): void {
+  #onServed(shard: number, gid: number, requestedMs: number): void {
     const stints = this.#stints.get(shard) ?? [];
     this.#stints.set(shard, stints);
     const last = stints.at(-1);
     if (last?.gid === gid || (last !== undefined && requestedMs <= last.sinceMs)) return;
     stints.push({ gid, sinceMs: this.#now() });
     if (stints.length <= this.#changes) return;
-    const owners = stints.map((stint) => `group ${stint.gid} by ${stint.sinceMs.toFixed(1)} ms`);
     throw new PropertyViolated(shardsAreSpread, {
-      message: `two groups serve shard ${shard} at the same time`,
-      expected: `at most ${this.#changes} successive owners, since the controller was asked for ${this.#changes} configurations`,
-      actual: `${clerk.spec.name} was served by group ${gid}; the shard's owners were ${owners.join(', ')}`,
+      kind: 'too-many-owners',
+      shard,
+      changes: this.#changes,
+      owners: [...stints],
     });
   }
 

@@ -1,9 +1,11 @@
+import { known } from '../../base/assert.ts';
 import { shardsAreSpread } from '../../contract/sharding.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
 import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
+import { cut } from '../../testkit/lab-test/observations/queries.ts';
 import type { Gid, ShardKvCluster } from './cluster.ts';
 
 /**
@@ -14,7 +16,7 @@ export class ShardingPremise implements Observer {
   readonly #cluster: ShardKvCluster;
   readonly #groupOf = new Map<SimNode, Gid>();
   /** The groups that have replied to a clerk since the reading began. */
-  readonly #repliers = new Set<number | undefined>();
+  readonly #repliers = new Set<number>();
   #haveGroupsTalked = false;
 
   constructor(cluster: ShardKvCluster) {
@@ -42,24 +44,26 @@ export class ShardingPremise implements Observer {
     const [first] = keys;
     if (first === undefined || cluster.joined.size < 2) return;
     const { shards } = await cluster.config();
-    const ownerOf = (key: string) => shards[key2shard(key)];
+    const ownerOf = (key: string) => known(shards[key2shard(key)], 'owner of a shard');
     const stray = keys.find((key) => !this.#repliers.has(ownerOf(key)));
     if (stray !== undefined) await this.#expectServed(stray, ownerOf(stray), phase);
     const other = [...cluster.joined].find((gid) => gid !== ownerOf(first));
     if (!this.#haveGroupsTalked && other !== undefined) await this.#expectToMove(first, other, phase);
   }
 
-  async #expectServed(key: string, owner: number | undefined, phase: FinalPhase): Promise<void> {
+  async #expectServed(key: string, owner: number, phase: FinalPhase): Promise<void> {
     const cluster = this.#cluster;
     phase.stage(`a new client reads key '${key}' from group ${owner}, which has its shard`);
     await cluster.migrate();
-    await cluster.soon(cluster.newClerk().get(key));
+    const clerk = cluster.newClerk();
+    await cluster.soon(clerk.get(key));
     cluster.expectLinearizable();
     if (this.#repliers.has(owner)) return;
     cluster.fail(shardsAreSpread, {
-      message: `a get of key '${key}' was answered without the group that has its shard`,
-      expected: `an answer from group ${owner}, which has shard ${key2shard(key)} in the latest configuration`,
-      actual: `no server of group ${owner} has replied to the clerk`,
+      kind: 'owner-not-asked',
+      clerk: clerk.node.spec.name,
+      key: cut(key),
+      gid: owner,
     });
   }
 
@@ -72,9 +76,8 @@ export class ShardingPremise implements Observer {
     await this.#expectServed(key, gid, phase);
     if (this.#haveGroupsTalked) return;
     cluster.fail(shardsAreSpread, {
-      message: 'no shard was ever handed over',
-      expected: `group ${gid} gets shard ${key2shard(key)} from its previous owner`,
-      actual: 'no group has answered a request of another one',
+      kind: 'no-handover',
+      gid,
     });
   }
 }

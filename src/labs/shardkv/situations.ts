@@ -7,7 +7,7 @@ import { background } from '../../testkit/lab-test/background.ts';
 import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';
 import { within } from '../../testkit/lab-test/within.ts';
-import type { Gid, ShardKvCluster } from './cluster.ts';
+import { type Gid, read, type ShardKvCluster } from './cluster.ts';
 import { KnownKeys } from './known-keys.ts';
 import { SHARDKV } from './lab.ts';
 import { moveOddTexts } from './move-odd-texts.ts';
@@ -30,19 +30,14 @@ async function askEachHalf(cluster: ShardKvCluster): Promise<void> {
   const served = known.in(await cluster.shardsOf(100));
   const waiting = known.in(await cluster.shardsOf(101));
   cluster.group(101).crashAll();
-  const gets = waiting.map((key) => ({ key, value: cluster.newClerk().get(key) }));
+  const gets = waiting.map((key) => read(cluster.newClerk(), key));
   await Promise.all(served.map((key) => cluster.soon(cluster.newClerk().get(key))));
-  for (const { key, value } of gets) {
-    const early = await within(cluster.world, SILENCE_MS / waiting.length, value);
-    if (early === undefined) continue;
-    cluster.fail(shardsAreSpread, {
-      message: `a get of key ${key} was answered while its group was down`,
-      expected: `no answer before group 101, which has shard ${key2shard(key)}, is up again`,
-      actual: JSON.stringify(early),
-    });
+  for (const get of gets) {
+    const early = await within(cluster.world, SILENCE_MS / waiting.length, get);
+    if (early !== undefined) cluster.fail(shardsAreSpread, cluster.answeredWithout(cluster.group(101).servers, early));
   }
   cluster.group(101).restartAll();
-  await cluster.soon(Promise.all(gets.map(({ value }) => value)));
+  await cluster.soon(Promise.all(gets));
 }
 
 const KEY = '5';

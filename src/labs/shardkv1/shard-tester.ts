@@ -1,3 +1,4 @@
+import { known } from '../../base/assert.ts';
 import { shardsAreSpread } from '../../contract/sharding.ts';
 import { changesEnd, configChanges } from '../../contract/shardkv1.ts';
 import { key2shard, SHARDS, type ShardConfig } from '../../sdk/shardkv1.ts';
@@ -6,9 +7,10 @@ import type { VersionedClerk } from '../../testkit/key-value/versioned/versioned
 import { background } from '../../testkit/lab-test/background.ts';
 import { asFurtherCheck, beyondCourse } from '../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { outlineOf } from '../../testkit/lab-test/observations/config-values.ts';
 import { within } from '../../testkit/lab-test/within.ts';
 import { awaitAnswer } from '../../testkit/servers/await-answer.ts';
-import { type KnownValues, type Shardkv1Cluster, slowChange } from './cluster.ts';
+import type { KnownValues, Shardkv1Cluster } from './cluster.ts';
 import { FIRST_GID } from './configs.ts';
 import type { Controller } from './controller.ts';
 
@@ -58,8 +60,19 @@ export class ShardTester {
     return this.cluster.expectAll(values, this.clerk);
   }
 
+  /** @returns what counts the clerk's gets from now on. No other clerk may be at work. */
+  countGets(): () => { clerk: string; afterEvent: number; count: number } {
+    const { history, world } = this.cluster;
+    const [before, afterEvent] = [history.completed, world.event];
+    return () => ({ clerk: this.clerk.node.spec.name, afterEvent, count: history.completed - before });
+  }
+
   readonly wait: Wait = (call) =>
-    awaitAnswer(this.cluster.world, call, (limit) => new PropertyViolated(changesEnd, slowChange(limit)));
+    awaitAnswer(
+      this.cluster.world,
+      call,
+      (withinMs) => new PropertyViolated(changesEnd, this.cluster.slowChange(withinMs)),
+    );
 
   newGid(): number {
     return ++this.#lastGid;
@@ -85,11 +98,11 @@ export class ShardTester {
   }
 
   async join(controller: Controller, gid: number, wait = this.wait): Promise<void> {
-    if (!(await this.tryJoin(controller, gid, wait))) this.failMembership(gid, 'joined');
+    if (!(await this.tryJoin(controller, gid, wait))) this.failMembership(controller, gid);
   }
 
   async leave(controller: Controller, gid: number, wait = this.wait): Promise<void> {
-    if (!(await this.tryLeave(controller, gid, wait))) this.failMembership(gid, 'left');
+    if (!(await this.tryLeave(controller, gid, wait))) this.failMembership(controller, gid);
   }
 
   /** Lets new groups join one by one. The original ignores a join that has failed, and starts no further group. */
@@ -104,26 +117,29 @@ export class ShardTester {
   async leaveAll(controller: Controller, gids: readonly number[]): Promise<void> {
     for (const gid of gids) {
       if (await this.tryLeave(controller, gid)) continue;
-      return beyondCourse(this.cluster.world, 'further check', () => this.failMembership(gid, 'left'));
+      return beyondCourse(this.cluster.world, 'further check', () => this.failMembership(controller, gid));
     }
   }
 
-  failMembership(gid: number, change: 'joined' | 'left'): never {
+  /** The controller's last query does not show that a group has joined, or has left. */
+  failMembership({ latest }: Controller, gid: number): never {
+    const config = known(latest, 'answer to a query');
     return this.cluster.fail(configChanges, {
-      message: 'a query did not return the configuration that the controller was told to store',
-      expected: `group ${gid} has ${change === 'joined' ? 'shards' : 'no shards'}, since it has ${change}`,
-      actual: `it has ${change === 'joined' ? 'none' : 'some'}`,
+      kind: 'wrong-config',
+      config: outlineOf(config),
+      after: { op: 'changeConfigTo' },
+      demands: [{ member: { gid, hasShards: !isMember(config, gid) } }],
     });
   }
 
   /** @throws PropertyViolated unless the current configuration has this number. */
   async expectNumber(controller: Controller, expected: number): Promise<void> {
-    const { num } = await this.wait(controller.query());
-    if (num === expected) return;
+    const config = await this.wait(controller.query());
+    if (config.num === expected) return;
     this.cluster.fail(configChanges, {
-      message: 'a query did not return the configuration that the controller was told to store',
-      expected: `configuration ${expected}`,
-      actual: `configuration ${num}`,
+      kind: 'wrong-config',
+      config: outlineOf(config),
+      demands: [{ num: expected }],
     });
   }
 
@@ -137,6 +153,7 @@ export class ShardTester {
     const { cluster } = this;
     const oneOfEach = new Map([...this.values].map((entry) => [key2shard(entry[0]), entry]));
     cluster.group(gid).crashAll();
+    const afterEvent = cluster.world.event;
     const gets = new Map(
       [...oneOfEach.values()].map(([key, value]) => {
         const clerk = cluster.newClerk();
@@ -152,10 +169,13 @@ export class ShardTester {
       cluster.expectLinearizable();
       failGet(clerk, key, found, { value, version: 1 });
     }
+    const answered = [...oneOfEach.values()].map(([key]) => key);
     cluster.fail(shardsAreSpread, {
-      message: 'gets were answered while their group was down',
-      expected: `no answer for the shards of group ${gid} before it is up again`,
-      actual: 'the values of all shards',
+      kind: 'gets-while-down',
+      gid,
+      afterEvent,
+      gets: answered.length,
+      answered,
     });
   }
 }

@@ -35,7 +35,7 @@ describe('a port fails what its original fails', () => {
       '5A/progress-join',
       'gets that always take 50 ms',
       shardGroup("Get: handler('get'),", `Get: async (args: object) => { ${sleep(50)} return handler('get')(args); },`),
-      'gets for unaffected shards take too long while other shards are migrating',
+      'the gets of clerk 1 take too long',
     ],
     [
       '5A/many-join-leave-reliable',
@@ -47,7 +47,7 @@ describe('a port fails what its original fails', () => {
       '4A/leader-partition',
       'a leader that gives its requests up after a second',
       rsm(SUBMIT, `await Promise.race([${SUBMIT.slice(6)}, new Promise<undefined>((end) => setTimeout(end, 1_000))])`),
-      'all requests at a partitioned leader returned before the partition healed',
+      expect.stringMatching(/^all requests at server \d returned before the partition healed$/),
     ],
     [
       '4A/leader-partition',
@@ -56,16 +56,16 @@ describe('a port fails what its original fails', () => {
         '      return result === undefined ?',
         `if (result === undefined) ${sleep(1_500)} return result === undefined ?`,
       ),
-      'requests at a deposed leader are still blocked',
+      expect.stringMatching(/^server \d has been waiting for too long$/),
     ],
     [
       '4A/basic',
       'a leader that rejects a request and executes it',
       rsm('return result === undefined ?', 'return result === undefined || result.value === 3 ?'),
-      'an increment returned the wrong sum',
+      'submit() returned the wrong result',
     ],
   ])('%s: %s', async (id, _, patch, message) => {
-    expect((await asCourse(id, [patch])).failure?.message).toBe(message);
+    expect((await asCourse(id, [patch])).failure?.message).toEqual(message);
   });
 });
 

@@ -51,7 +51,7 @@ test.each([
   ],
   [
     'shardkv1/concurrent',
-    'keeps retrying a group that has left',
+    'its last RPC went to a server that is down',
     { file: 'shardkv1/controller.ts', find: 'return finished >= (step as Move).num;', replace: 'return false;' },
   ],
   [

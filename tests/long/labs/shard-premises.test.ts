@@ -3,6 +3,7 @@ import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
 import { definedTest, definedTests } from '../../../src/labs/registry.ts';
 import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
 import { runReference } from '../../scenario/services/run-scenario.ts';
+import { ONLY_STORES_CONFIGS, STAYS_AT_FIRST_CONFIG } from './unsharded.ts';
 
 type Patches = LabBug['patches'];
 
@@ -30,28 +31,6 @@ test('a controller that leaves all shards with one group fails every test', asyn
   };
   expect(await failingControllerTests([patch])).toHaveLength(definedTests('shardctrler').length);
 });
-
-const STAYS_AT_FIRST_CONFIG: Patches = [
-  { file: 'shardkv/clerk.ts', find: 'ctrler.query(-1)', replace: 'ctrler.query(1)' },
-  {
-    file: 'shardkv/reconfiguration.ts',
-    find: 'if (!this.replica.isLeader() ||',
-    replace: 'if (this.machine.configNum > 0 || !this.replica.isLeader() ||',
-  },
-];
-
-const ONLY_STORES_CONFIGS: Patches = [
-  {
-    file: 'shardkv1/controller.ts',
-    find: 'await Promise.all(moving.map((shard) => move(shard, before, next)));',
-    replace: '',
-  },
-  {
-    file: 'shardkv1/clerk.ts',
-    find: 'config.groups[config.shards[key2shard(args.key)]!]!',
-    replace: "['server-1-0', 'server-1-1', 'server-1-2']",
-  },
-];
 
 test.each([
   ['shardkv/snapshot', STAYS_AT_FIRST_CONFIG],

@@ -120,7 +120,7 @@ func (rf *Raft) unusedTicker() {`,
       'kvraft1/rsm/rsm.go': ['if !isLeader {\n\t\trsm.mu.Unlock()', 'if false && !isLeader {\nrsm.mu.Unlock()'],
     },
     token: '4A/swarm@1',
-    message: /^a request is still blocked at server \d$/,
+    message: /^server \d has been waiting for too long$/,
   },
   {
     name: 'waiter-after-start',
@@ -140,7 +140,7 @@ func (rf *Raft) unusedTicker() {`,
     changes: { 'shardkv1/shardctrler/shardctrler.go': ['if sck.Query().Num >= num {', 'if false {'] },
     token: '5C/search@1013',
     options: { seeds: '5' },
-    message: /keeps retrying a group that has left/,
+    message: /its last RPC went to a server that is down/,
   },
 ];
 

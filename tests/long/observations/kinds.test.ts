@@ -3,10 +3,19 @@ import { isRefuted, KINDS } from '../../../src/testkit/lab-test/observations/obs
 import { playExample } from './example.ts';
 
 const TOPICS = await Promise.all(
-  ['calls', 'elections', 'logs', 'limits', 'anomalies', 'key-value', 'shards', 'jobs', 'glomers'].map(async (topic) => [
-    topic,
-    (await import(`./examples/${topic}.ts`)).examples,
-  ]),
+  [
+    'calls',
+    'elections',
+    'logs',
+    'limits',
+    'anomalies',
+    'key-value',
+    'counter',
+    'configurations',
+    'shards',
+    'jobs',
+    'glomers',
+  ].map(async (topic) => [topic, (await import(`./examples/${topic}.ts`)).examples]),
 );
 
 test('every kind of observation has an example', () => {

@@ -30,5 +30,5 @@ test('sums that no order of the requests explains are told apart', () => {
     message: 'two requests to increment the counter returned the same value',
   });
   expect(oneAfterTheOther(1, undefined, 3, 2)).toMatchObject({ message: 'a sum lacks an acknowledged request' });
-  expect(oneAfterTheOther(1, 3)).toMatchObject({ message: 'a request was executed more than once' });
+  expect(oneAfterTheOther(1, 3)).toMatchObject({ message: 'an increment returned a sum above the number of requests' });
 });

@@ -40,7 +40,9 @@ test('a move of a shard that is there already makes at most one configuration', 
   const log = inTurn(joinOne, joinTwo, move);
   expect(message(log, ...both)).toBe('legal');
   expect(message(log, ...both, '2222211111')).toBe('legal');
-  expect(message(log, ...both, '2222211111', '2222211111')).toBe('3 joins, leaves and moves created 4 configurations');
+  expect(message(log, ...both, '2222211111', '2222211111')).toBe(
+    'after 3 joins, leaves and moves, the configuration number went from 0 to 4',
+  );
 });
 
 test('any other change makes exactly its own configuration', () => {

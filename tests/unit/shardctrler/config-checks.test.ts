@@ -77,21 +77,21 @@ test('a group that keeps too much is told apart from one that was moved without 
   ).toMatchInlineSnapshot(`
     {
       "actual": "4 moved: the shards’ gids went from [1 1 1 1 1 2 2 2 2 2] to [3 1 1 1 3 2 2 2 3 1]",
-      "expected": "only 3 of the 10 shards move, now that the groups are 1, 2, 3",
+      "expected": "only 3 shards move, now that the groups are 1, 2, 3",
       "message": "configuration 3 moves more shards than it has to",
       "property": "minimal transfer",
     }
   `);
 });
 
-test('a change makes exactly one configuration', () => {
+test('a query by number returns that configuration', () => {
   const before = config(1, [1], [1, 1, 1, 1, 1, 1, 1, 1, 1, 1]);
   expect(verdict(() => expectRebalanced(before, { ...before, num: 3 }))).toMatchInlineSnapshot(`
     {
       "actual": "{ num 3, shards [1 1 1 1 1 1 1 1 1 1], groups {"1":["server of 1"]} }",
       "expected": "configuration 2",
-      "message": "a query for the configuration after number 1 returned number 3",
-      "property": "exactly once",
+      "message": "a query returned a configuration with the wrong number",
+      "property": "immutable history",
     }
   `);
 });
@@ -112,8 +112,8 @@ test('groups are compared with their servers', () => {
   const joined = config(1, [1], [1, 1, 1, 1, 1, 1, 1, 1, 1, 1]);
   expect(verdict(() => expectGroups(joined, { 1: ['x', 'y'] }))).toMatchInlineSnapshot(`
     {
-      "actual": "{"1":["server of 1"]}",
-      "expected": "{"1":["x","y"]}",
+      "actual": "{ num 1, shards [1 1 1 1 1 1 1 1 1 1], groups {"1":["server of 1"]} }",
+      "expected": "the groups {"1":["x","y"]}",
       "message": "configuration 1 has the wrong groups",
       "property": "membership",
     }
@@ -136,6 +136,18 @@ test('a number that jumps after a join is not reported as a query by number', as
   await expect(admin.join(after.groups)).rejects.toThrow(
     'after one join or leave, the configuration number went from 0 to 3',
   );
+});
+
+test('an empty answer to a query is not taken for a change that was lost or repeated', async () => {
+  const [empty, first] = [config(0, [], Array(10).fill(0)), config(1, [1], Array(10).fill(1))];
+  const reviewWith = (...answers: Config[]) => {
+    const admin = new Admin({ query: async () => answers.shift() });
+    admin.history.push(first);
+    return admin.review(1, first.groups).catch(({ rule }) => rule.id);
+  };
+  expect(await reviewWith(empty)).toBe('shardctrler.fresh-queries');
+  expect(await reviewWith({ ...first, num: 2 }, empty)).toBe('shardctrler.immutable-history');
+  expect(await reviewWith(first)).toBe('shardctrler.exactly-once');
 });
 
 test('too few moves break the balance, and are not called too many', () => {

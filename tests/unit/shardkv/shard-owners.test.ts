@@ -54,9 +54,9 @@ test('a shard cannot have had more owners than there were configurations', () =>
   get(CLERK, SECOND);
   expect(verdict(() => get(OTHER_CLERK, FIRST))).toMatchInlineSnapshot(`
     {
-      "actual": "server 3 was served by group 100; the shard's owners were group 100 by 20.0 ms, group 101 by 40.0 ms, group 100 by 60.0 ms",
+      "actual": "the shard’s owners were group 100 by 20.0 ms, group 101 by 40.0 ms, group 100 by 60.0 ms",
       "expected": "at most 2 successive owners, since the controller was asked for 2 configurations",
-      "message": "two groups serve shard 8 at the same time",
+      "message": "shard 8 was served by more successive groups than there are configurations",
       "property": "shards are spread",
     }
   `);

@@ -50,9 +50,12 @@ function expectTrimmed(cluster: RsmCluster): void {
   for (const { disk, spec } of cluster.servers) {
     if (disk.stateSizeBytes <= STATE_FACTOR * MAX_RAFT_STATE) continue;
     cluster.failOrWarn(logIsTrimmed, {
-      message: `the persisted Raft state of ${spec.name} is too large`,
-      expected: `at most ${STATE_FACTOR * MAX_RAFT_STATE} bytes of Raft state: maxRaftState is ${MAX_RAFT_STATE}`,
-      actual: `${disk.stateSizeBytes} bytes`,
+      kind: 'saves-too-much',
+      nodes: [spec.name],
+      part: 'state',
+      bytes: disk.stateSizeBytes,
+      mostBytes: STATE_FACTOR * MAX_RAFT_STATE,
+      maxRaftState: MAX_RAFT_STATE,
     });
   }
 }

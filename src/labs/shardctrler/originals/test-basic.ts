@@ -31,7 +31,7 @@ async function history(tester: Tester): Promise<void> {
   for (const server of cluster.servers) {
     cluster.crash(server);
     for (const config of kept) {
-      await tester.checkSame(immutableHistory, config.num, config, `while ${server.spec.name} is down`);
+      await tester.checkSame(immutableHistory, config.num, config, server);
     }
     cluster.restart(server);
   }
@@ -46,10 +46,10 @@ async function moves(tester: Tester): Promise<void> {
     await tester.clerk.move(shard, gid);
     if (before.shards[shard] === gid) continue;
     const after = await tester.query();
-    if (tester.isJudged) expectNewConfig(before, after, { shard, gid });
+    if (tester.isJudged) expectNewConfig(before, after);
   }
   const last = await tester.query();
-  if (tester.isJudged) expectSame(exactPlacement, last, { ...last, shards }, 'after every shard was moved');
+  if (tester.isJudged) expectSame(exactPlacement, last, { ...last, shards }, { asked: -1 });
   await tester.leave([503]);
   await tester.leave([504]);
 }

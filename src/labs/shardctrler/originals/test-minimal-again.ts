@@ -2,6 +2,7 @@ import { minimalTransfer } from '../../../contract/shardctrler.ts';
 import { type Config, SHARDS } from '../../../sdk/shardctrler.ts';
 import { goingOn } from '../../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
+import { answerOf } from '../../../testkit/lab-test/observations/config-values.ts';
 import { movedShards } from '../config-rules.ts';
 import type { Tester } from './tester.ts';
 
@@ -27,9 +28,12 @@ function expectOnlyMovesOf(gid: number, before: Config, after: Config): void {
   const moved = movedShards(before, after);
   if (moved <= MOVES_MAX && after.shards.every(staysOrIsOwn)) return;
   throw new PropertyViolated(minimalTransfer, {
-    message: `configuration ${after.num} moves more shards than it has to`,
-    expected: `at most ${MOVES_MAX} shards move, and each of them to or from group ${gid}`,
-    actual: `${moved} moved: the shards’ gids went from [${before.shards.join(' ')}] to [${after.shards.join(' ')}]`,
+    kind: 'needless-moves',
+    before: answerOf(before),
+    config: answerOf(after),
+    moved,
+    most: MOVES_MAX,
+    gid,
     subject: after.num,
   });
 }

@@ -47,13 +47,12 @@ async function sameConfig(tester: Tester): Promise<void> {
   const leader =
     (await cluster.askForLeader()) ??
     cluster.fail(leaderElection, {
-      message: 'no server claims to be leader, although a query has just been answered',
-      expected: 'getState() of one server says that it leads',
-      actual: 'none does',
+      kind: 'answer-without-leader',
+      servers: cluster.connected.map(({ spec }) => spec.name),
     });
   const config = await tester.query();
   cluster.crash(leader);
-  await tester.checkSame(replicaAgreement, -1, config, `after the leader, ${leader.spec.name}, had crashed`);
+  await tester.checkSame(replicaAgreement, -1, config, leader);
   cluster.restart(leader);
 }
 

@@ -1,4 +1,5 @@
 import type { Rule } from '../../../contract/contract.ts';
+import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { Config } from '../../../sdk/shardctrler.ts';
 import { goingOn } from '../../../testkit/lab-test/checks.ts';
 import type { CtrlerCluster } from '../cluster.ts';
@@ -73,9 +74,9 @@ export class Tester {
   }
 
   /** Expects that a query returns this configuration (Go: `check_same_config`). */
-  async checkSame(property: Rule, num: number, expected: Config, where: string): Promise<void> {
+  async checkSame(property: Rule, num: number, expected: Config, down: SimNode): Promise<void> {
     const config = await this.query(num);
-    if (this.isJudged) expectSame(property, config, expected, where);
+    if (this.isJudged) expectSame(property, config, expected, { asked: num, down });
   }
 
   /** Lets ten new clerks work at the same time. */

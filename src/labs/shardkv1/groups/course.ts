@@ -2,7 +2,7 @@ import { durableWrites, linearizability } from '../../../contract/services.ts';
 import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../../contract/sharding.ts';
 import { configChanges } from '../../../contract/shardkv1.ts';
 import { key2shard, type ShardConfig } from '../../../sdk/shardkv1.ts';
-import { scenario, type TestDefinition, TestList, within } from '../../../testkit/verbs.ts';
+import { outlineOf, scenario, type TestDefinition, TestList, within } from '../../../testkit/verbs.ts';
 import type { KnownValues, Shardkv1Cluster } from '../cluster.ts';
 import { FIRST_GID, firstConfig, nextConfig } from '../configs.ts';
 import type { Controller } from '../controller.ts';
@@ -30,13 +30,14 @@ tests.add(SHARDKV1_COURSE, {
 });
 
 async function expectFirstConfig(cluster: Shardkv1Cluster, controller: Controller): Promise<void> {
-  const { num, shards, groups } = await cluster.changed(controller.query());
+  const config = await cluster.changed(controller.query());
+  const { num, shards, groups } = config;
   const gids = Object.keys(groups).join(', ');
   if (num === 1 && shards.every((gid) => gid === FIRST_GID) && gids === String(FIRST_GID)) return;
   cluster.fail(configChanges, {
-    message: 'a query did not return the initial configuration that the controller had stored',
-    expected: `number 1, with all shards at its only group, ${FIRST_GID}`,
-    actual: `number ${num}, with the shards at ${shards.join(', ')}, and ${gids === '' ? 'no groups' : `the groups ${gids}`}`,
+    kind: 'wrong-config',
+    config: outlineOf(config),
+    demands: [outlineOf(firstConfig([]))],
   });
 }
 
@@ -95,16 +96,12 @@ tests.add(SHARDKV1_COURSE, {
   minimum: { operations: (1 + READS) * KEYS },
   async run({ cluster, controller }) {
     const tester = await ShardTester.withValues(cluster, VALUE_BYTES);
-    const before = cluster.snapshotBytes;
+    const mostBytes = cluster.snapshots.bytes + SLACK_BYTES;
     await tester.join(controller, 2);
     for (let read = 0; read < READS; read++) await tester.expectValues();
-    const after = cluster.snapshotBytes;
-    if (after <= before + SLACK_BYTES) return;
-    cluster.failOrWarn(shardDeletion, {
-      message: 'a group keeps shards that it no longer owns',
-      expected: `snapshots of at most ${before + SLACK_BYTES} bytes in both groups together: about as much as the one group had before half of its shards moved`,
-      actual: `${after} bytes`,
-    });
+    const after = cluster.snapshots;
+    if (after.bytes <= mostBytes) return;
+    cluster.failOrWarn(shardDeletion, { kind: 'saves-too-much', ...after, part: 'snapshot', mostBytes });
   },
 });
 
@@ -123,7 +120,7 @@ tests.add(SHARDKV1_COURSE, {
     await tester.expectValues();
 
     await tester.wait(controller.leave(1));
-    if (isMember(await tester.wait(controller.query()), 1)) tester.failMembership(1, 'left');
+    if (isMember(await tester.wait(controller.query()), 1)) tester.failMembership(controller, 1);
     cluster.group(1).crashAll();
     await tester.expectValues();
 
@@ -217,12 +214,14 @@ tests.add(SHARDKV1_COURSE, {
     const { shards } = await tester.wait(controller.query());
     const running = new Set<number | undefined>(gids.slice(2));
     const served = new Map([...tester.values].filter(([key]) => running.has(shards[key2shard(key)])));
+    const countGets = tester.countGets();
     const gets = tester.expectValues(served).then(() => true);
     if (await within(cluster.world, GETS_MS, gets)) return;
     cluster.failOrWarn(unaffectedShards, {
-      message: 'gets at running groups take too long while other groups are down',
-      expected: `${served.size} gets within ${GETS_MS / 1000} s`,
-      actual: 'some have not returned',
+      kind: 'too-few-gets',
+      ...countGets(),
+      least: served.size,
+      withinMs: GETS_MS,
     });
   },
 });
@@ -282,13 +281,19 @@ async function expectEnoughGets(tester: ShardTester, values: KnownValues): Promi
     }
     return gets;
   };
+  const countGets = tester.countGets();
   const gets = await within(world, 2 * PROGRESS_GETS_MS, read());
   if (gets !== undefined && gets >= GETS_MIN) return;
-  cluster.failOrWarn(unaffectedShards, {
-    message: 'gets for unaffected shards take too long while other shards are migrating',
-    expected: `at least ${GETS_MIN} gets in ${PROGRESS_GETS_MS / 1_000} s`,
-    actual: gets === undefined ? `they have not finished after ${(2 * PROGRESS_GETS_MS) / 1_000} s` : `${gets} gets`,
-  });
+  const counted = countGets();
+  // The round of gets that is in progress has to finish, too.
+  const limit =
+    gets === undefined
+      ? {
+          least: Math.max(GETS_MIN, counted.count + values.size - (counted.count % values.size)),
+          withinMs: 2 * PROGRESS_GETS_MS,
+        }
+      : { least: GETS_MIN, withinMs: PROGRESS_GETS_MS };
+  cluster.failOrWarn(unaffectedShards, { kind: 'too-few-gets', ...counted, ...limit });
 }
 
 const WORK_MS = 20_000;

@@ -1,5 +1,5 @@
 import { changesEnd, changeWaitsForGroups, controllerFailure } from '../../../contract/shardkv1.ts';
-import { background, scenario, situation, TestList, usualCauses, within } from '../../../testkit/verbs.ts';
+import { background, scenario, situation, TestList, within } from '../../../testkit/verbs.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
 import { SHARDKV1, SHARDKV1_COURSE } from '../lab.ts';
 import { RESUME_MS } from '../limits.ts';
@@ -10,8 +10,6 @@ import { OUTAGE_RUNS, RECOVERY_RUNS } from '../short-runs/series.ts';
 /** The course's tests of a controller that fails, in its order. */
 export const tests = new TestList();
 
-const SLOW_CAUSES =
-  'the controller or its clerk pauses for too long between attempts or steps; an election takes more than a second; the controller gives up a group that does not answer';
 const JOIN_LEAVE_KEYS = 60;
 /** A change whose groups all answer takes far less. */
 const HANGING_MS = 3_000;
@@ -39,10 +37,8 @@ tests.add(SHARDKV1_COURSE, {
       )
         return;
       cluster.fail(changesEnd, {
-        message: 'a configuration change took too long',
-        actual: 'the controller is still working on it',
-        expected: `it finishes within ${RESUME_MS / 1000} s after group ${gid} has restarted, with its election and a pause of 0.2 s`,
-        hint: usualCauses(SLOW_CAUSES),
+        ...cluster.slowChange(RESUME_MS),
+        restarted: gid,
       });
     };
     const { num } = await tester.wait(controller.query());
@@ -60,11 +56,7 @@ tests.add(SHARDKV1_COURSE, {
         leaving.then(() => true),
       )
     ) {
-      cluster.fail(changeWaitsForGroups, {
-        message: 'a configuration change finished while group 2, which had to receive shards, was down',
-        expected: 'the controller waits for the group',
-        actual: 'changeConfigTo returned',
-      });
+      cluster.failUnawaited(2);
     }
     await expectPrompt(leaving, 2);
     await tester.expectValues();
@@ -106,13 +98,7 @@ async function changeWhileDown<T>(
 ): Promise<T> {
   cluster.group(gid).crashAll();
   const changing = background(change());
-  if ((await within(cluster.world, HANGING_MS, changing)) !== undefined) {
-    cluster.fail(changeWaitsForGroups, {
-      message: `a configuration change finished while group ${gid}, which had to give up shards, was down`,
-      expected: 'the controller waits for the group',
-      actual: 'changeConfigTo returned',
-    });
-  }
+  if ((await within(cluster.world, HANGING_MS, changing)) !== undefined) cluster.failUnawaited(gid);
   cluster.group(gid).restartAll();
   return cluster.changed(changing);
 }

@@ -1,7 +1,6 @@
 import { known } from '../../../base/assert.ts';
 import type { RandomStream } from '../../../base/random.ts';
 import { shardDeletion, unaffectedShards } from '../../../contract/sharding.ts';
-import { changeWaitsForGroups } from '../../../contract/shardkv1.ts';
 import { key2shard, type ShardConfig } from '../../../sdk/shardkv1.ts';
 import { background } from '../../../testkit/lab-test/background.ts';
 import { within } from '../../../testkit/lab-test/within.ts';
@@ -9,8 +8,9 @@ import type { Shardkv1Cluster } from '../cluster.ts';
 import type { ConfigLog } from './config-log.ts';
 import type { Controllers } from './controllers.ts';
 
+const PHRASE = 'a value that nobody reads ';
 /** A value that nobody reads is in no cache of replies. It is long enough for a snapshot at every limit of the search. */
-const UNREAD = 'a value that nobody reads '.repeat(50);
+const UNREAD = PHRASE.repeat(50);
 /** The old owner takes snapshots for so many writes. It may delete a shard in the background. */
 const FORGETTING = { writes: 20, pauseMs: 100 };
 /** A controller has frozen the shard by then. */
@@ -63,19 +63,9 @@ export async function expectCleanMove({ cluster, configs, controllers, random, g
   if (isDown) {
     await cluster.elapse(FREEZE_MS);
     if ((await within(cluster.world, SERVED_MS, clerk.overwrite(staying, 'second'))) === undefined) {
-      cluster.fail(unaffectedShards, {
-        message: `group ${from} does not serve a shard that it keeps while another of its shards waits to migrate`,
-        expected: `a get and a put of ${JSON.stringify(staying)} within ${SERVED_MS / 1000} s, although group ${to} is down`,
-        actual: 'the clerk is still waiting',
-      });
+      cluster.fail(unaffectedShards, cluster.waitingClerk(SERVED_MS, [clerk.node]));
     }
-    if (hasReturned) {
-      cluster.fail(changeWaitsForGroups, {
-        message: `a configuration change finished while group ${to}, which had to get a shard, was down`,
-        expected: 'the controller waits for the group',
-        actual: 'changeConfigTo returned',
-      });
-    }
+    if (hasReturned) cluster.failUnawaited(to);
     cluster.group(to).restartAll();
   }
   await cluster.changed(change);
@@ -84,9 +74,13 @@ export async function expectCleanMove({ cluster, configs, controllers, random, g
   for (let write = 0; isKept(); write++) {
     if (write === FORGETTING.writes) {
       cluster.failOrWarn(shardDeletion, {
-        message: `group ${from} keeps shard ${key2shard(leaving)}, which it no longer owns`,
-        expected: `no value of the shard in the snapshots that the group takes after configuration ${next.num}`,
-        actual: `the value of ${JSON.stringify(leaving)} is still there after ${write} more puts`,
+        kind: 'shard-kept',
+        gid: from,
+        shard: key2shard(leaving),
+        num: next.num,
+        key: leaving,
+        text: PHRASE,
+        puts: write,
       });
       break;
     }

@@ -4,6 +4,8 @@ import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { ShardConfig } from '../../../sdk/shardkv1.ts';
 import { evidence } from '../../../testkit/lab-test/evidence.ts';
 import type { FailureDetails } from '../../../testkit/lab-test/failure.ts';
+import { outlineOf } from '../../../testkit/lab-test/observations/config-values.ts';
+import type { Observation } from '../../../testkit/lab-test/observations/observation.ts';
 import type { ServerGroup } from '../../../testkit/servers/server-group.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
 import { FIRST_GID, firstConfig } from '../configs.ts';
@@ -19,7 +21,7 @@ export class ConfigLog {
   readonly #cluster: Shardkv1Cluster;
   readonly #shutsDown: boolean;
   readonly #proposed: ShardConfig[];
-  readonly #made = new Map<number, ShardConfig>();
+  readonly #made = new Map<number, { config: ShardConfig; to: string; atMs: number }>();
   readonly #departed = new Set<number>();
 
   constructor(cluster: Shardkv1Cluster, shutsDown: boolean) {
@@ -41,21 +43,35 @@ export class ConfigLog {
   /** @throws PropertyViolated for a configuration that is stale, was never proposed, or differs from one with its number. */
   async query(controller: Controller): Promise<ShardConfig> {
     const before = this.latest;
+    const wasQueried = this.#made.has(before.num);
     const answer = await controller.query();
+    const told = { to: controller.node.spec.name, atMs: this.#cluster.world.nowMs };
     const made = this.#made.get(answer.num);
-    const possible = made === undefined ? this.#proposed.filter(({ num }) => num === answer.num) : [made];
+    const possible = made === undefined ? this.#proposed.filter(({ num }) => num === answer.num) : [made.config];
     const config = possible.find((each) => describe(each) === describe(answer));
     if (config === undefined || config.num < before.num) {
-      const isStale = answer.num < before.num;
-      const wrong = made === undefined ? 'one that nobody proposed' : 'a second one with the same number';
+      const seen = outlineOf(answer);
+      const observation = (): Observation => {
+        if (answer.num < before.num && wasQueried) return { kind: 'stale-config', config: seen, leastNum: before.num };
+        if (made === undefined) {
+          return {
+            kind: 'wrong-config',
+            config: seen,
+            demands: (possible.length === 0 ? [before] : possible).map(outlineOf),
+          };
+        }
+        return {
+          kind: 'two-configs',
+          first: { ...made, config: outlineOf(made.config) },
+          second: { ...told, config: seen },
+        };
+      };
       return this.#cluster.fail(oneConfigPerNumber, {
-        message: `a query for the configuration returned ${isStale ? 'an older one than before' : wrong}`,
-        expected: (isStale || possible.length === 0 ? [before] : possible).map(describe).join(', or '),
-        actual: `${controller.node.spec.name} got ${describe(answer)}`,
+        ...observation(),
         evidence: this.#evidenceOf(controller, answer),
       });
     }
-    this.#made.set(config.num, config);
+    if (made === undefined) this.#made.set(config.num, { config, ...told });
     if (config.num > this.latest.num) this.latest = config;
     return config;
   }
@@ -74,9 +90,10 @@ export class ConfigLog {
   expectMade(controller: Controller, proposed: ShardConfig, current: ShardConfig): void {
     if (describe(current) === describe(proposed)) return;
     this.#cluster.fail(configChanges, {
-      message: 'changeConfigTo() returned, but its configuration is not the current one',
-      expected: `${describe(proposed)}, since no other controller was at work`,
-      actual: describe(current),
+      kind: 'wrong-config',
+      config: outlineOf(current),
+      after: { op: 'changeConfigTo' },
+      demands: [outlineOf(proposed)],
       evidence: this.#evidenceOf(controller, current),
     });
   }
@@ -90,7 +107,7 @@ export class ConfigLog {
   onReturn(proposed: ShardConfig, current: ShardConfig): void {
     if (!this.#shutsDown || current !== proposed) return;
     const needed = this.#proposed.filter((config) => config === current || config.num > current.num).flatMap(gidsOf);
-    for (const gid of gidsOf(known(this.#made.get(current.num - 1), 'configuration before a change'))) {
+    for (const gid of gidsOf(known(this.#made.get(current.num - 1), 'configuration before a change').config)) {
       if (needed.includes(gid) || this.#departed.has(gid)) continue;
       this.#departed.add(gid);
       this.#cluster.group(gid).crashAll();

@@ -8,6 +8,7 @@ import { situation } from '../../../testkit/fault-points/situation.ts';
 import { certainRefusal } from '../../../testkit/key-value/versioned/certain-refusal.ts';
 import { background } from '../../../testkit/lab-test/background.ts';
 import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
+import { outlineOf } from '../../../testkit/lab-test/observations/config-values.ts';
 import { type KnownValues, keysOf, type Shardkv1Cluster } from '../cluster.ts';
 import { FIRST_GID, nextConfig } from '../configs.ts';
 import type { Controller } from '../controller.ts';
@@ -89,15 +90,19 @@ async function expectUndelayedGets(cluster: Shardkv1Cluster, changes: Changes): 
       await controller.assign(config);
     }
   };
+  const afterEvent = cluster.world.event;
   const changing = background(change());
   const gets = await getUntil(endMs);
   await cluster.changed(changing);
   const least = Math.floor((calmGets * CHANGES_MS * LEAST_SHARE) / CALM_MS);
   if (gets >= least) return;
   cluster.failOrWarn(unaffectedShards, {
-    message: 'gets for unaffected shards wait for shards that are migrating',
-    expected: `at least ${least} gets in ${CHANGES_MS / 1_000} s, half as many as while the configuration did not change`,
-    actual: `${gets} gets`,
+    kind: 'too-few-gets',
+    clerk: clerk.node.spec.name,
+    afterEvent,
+    count: gets,
+    least,
+    withinMs: CHANGES_MS,
   });
 }
 
@@ -180,12 +185,12 @@ async function changeConcurrently(cluster: Shardkv1Cluster, { controller, gids, 
     }
   });
   await cluster.changed(Promise.all(work), MOST_WORK_MS + 60_000);
-  const { num } = await cluster.changed(controller.query());
-  if (num - first + 1 < CONTROLLERS) {
+  const config = await cluster.changed(controller.query());
+  if (config.num - first + 1 < CONTROLLERS) {
     cluster.fail(changesEnd, {
-      message: 'concurrent controllers block all configuration changes',
-      expected: `at least ${CONTROLLERS} configurations by ${CONTROLLERS} controllers in ${MOST_WORK_MS / 1_000} s`,
-      actual: `${num - first + 1}: a change that one of them started is never completed, and blocks the following ones`,
+      kind: 'wrong-config',
+      config: outlineOf(config),
+      demands: [{ leastNum: first + CONTROLLERS - 1 }],
     });
   }
 }

@@ -10,19 +10,14 @@ import { Changes } from './changes.ts';
 export function stalledMove(run: PointRun): SmallWorkload {
   const changes = new Changes(run);
   const clients = new StoreClients(changes.store, run);
-  const waits = (key: string) => (withinMs: number) =>
-    new PropertyViolated(unaffectedShards, {
-      message: 'a shard that does not move is unavailable while another one does',
-      expected: `the key ${JSON.stringify(key)} is read and written within ${withinMs / 1000} s, since its shard stays where it is`,
-      actual: 'the clerk is still waiting',
-    });
+  const waits = (withinMs: number) => new PropertyViolated(unaffectedShards, changes.cluster.waitingClerk(withinMs));
   return {
     ...clients.workload,
     async setUp() {
       await clients.open();
       await clients.writeAll();
       const finishMove = await changes.beginMove(clients.key);
-      for (const key of clients.otherKeys) await awaitAnswer(run.world, clients.write(key), waits(key));
+      for (const key of clients.otherKeys) await awaitAnswer(run.world, clients.write(key), waits);
       await finishMove();
     },
     act: () => changes.cluster.elapse(0),

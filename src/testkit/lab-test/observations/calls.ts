@@ -111,6 +111,21 @@ const FORMS = {
     words: 'one of OK, ErrNoKey, ErrVersion, ErrMaybe',
     fits: (result) => ['OK', 'ErrNoKey', 'ErrVersion', 'ErrMaybe'].some((answer) => answer === result),
   },
+  sum: {
+    words: "{ err: 'OK', value: the sum }, or { err: 'ErrWrongLeader' }",
+    fits: (result) => fieldsOf(result).err === 'OK' && isWhole(fieldsOf(result).value),
+  },
+  'no sum': {
+    words: "{ err: 'OK', value: null }, or { err: 'ErrWrongLeader' }",
+    fits: (result) => fieldsOf(result).err === 'OK' && fieldsOf(result).value === null,
+  },
+  configuration: {
+    words: '{ num, shards, groups }, as passed to changeConfigTo() or initConfig()',
+    fits: (result) => {
+      const { num, shards, groups } = fieldsOf(result);
+      return isWhole(num) && Array.isArray(shards) && typeof groups === 'object';
+    },
+  },
 } satisfies Record<string, Form>;
 
 export const CALLS = {

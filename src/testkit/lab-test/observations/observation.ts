@@ -2,6 +2,8 @@ import { RecordedRun } from '../observed-run/recorded-run.ts';
 import type { RecordedMessage, RunRecord } from '../observed-run/run-record.ts';
 import { ANOMALIES } from './anomalies.ts';
 import { CALLS } from './calls.ts';
+import { CONFIGURATIONS } from './configurations.ts';
+import { COUNTER } from './counter.ts';
 import { ELECTIONS } from './elections.ts';
 import { GLOMERS } from './glomers.ts';
 import { JOBS } from './jobs.ts';
@@ -27,6 +29,9 @@ export const KINDS = {
   ...ANOMALIES,
   ...KEY_VALUE,
 
+  ...COUNTER,
+
+  ...CONFIGURATIONS,
   ...SHARDS,
 
   ...JOBS,

@@ -56,8 +56,8 @@ export class RunRecorder implements Observer {
   readonly #bySender = new Map<string, number>();
   readonly #timers = new Map<string, number>();
   readonly #snapshots = new Map<number, string>();
-  /** {@link callKey} → events of the calls that have not returned. */
-  readonly #calls = new Map<string, number[]>();
+  /** Call id → the event of that call. */
+  readonly #calls = new Map<number, number>();
 
   readonly options: Partial<RunOptions> = {
     notesPlaces: true,
@@ -174,8 +174,8 @@ export class RunRecorder implements Observer {
     this.#effects.role = { term, isLeader };
   }
 
-  onReturn(node: SimNode, method: string, args: string, value: string): void {
-    const calledAt = this.#calls.get(callKey(node, method, args))?.shift() ?? this.#event;
+  onReturn(_node: SimNode, method: string, _args: string, value: string, callId: number): void {
+    const calledAt = this.#calls.get(callId) ?? this.#event;
     this.#note('returns', { method, value: this.#textOf(value), calledAt });
   }
 
@@ -253,10 +253,7 @@ export class RunRecorder implements Observer {
     }
     if (kind === EVENT.call) {
       step.call = { method, args: this.#textOf(json) };
-      // A call that has returned at once was taken for one that began in this step, too.
-      if (step.returns?.some((returned) => returned.calledAt === step.event && returned.method === method)) return;
-      const key = callKey(node, method, json);
-      this.#calls.set(key, [...(this.#calls.get(key) ?? []), step.event]);
+      this.#calls.set(id, step.event);
     }
     if (kind === EVENT.reply) {
       const place = this.#bySender.get(`${node.id} ${node.incarnation} ${id}`);
@@ -296,10 +293,6 @@ export function rounded(ms: number): number {
 
 function kindOf({ spec }: SimNode): 'server' | 'client' {
   return /(clerk|client|wallet)$/i.test(spec.program) ? 'client' : 'server';
-}
-
-function callKey({ id, incarnation }: SimNode, method: string, args: string): string {
-  return `${id} ${incarnation} ${method} ${args}`;
 }
 
 function senderKey({ from, fromIncarnation, senderRpcId }: Rpc): string {
