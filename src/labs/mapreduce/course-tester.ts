@@ -7,8 +7,11 @@ import {
   sequentialEquivalence,
 } from '../../contract/mapreduce.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { Sought } from '../../testkit/lab-test/observations/job-output.ts';
+import { TESTERS_FILES } from '../../testkit/lab-test/observations/output-files.ts';
 import { within } from '../../testkit/lab-test/within.ts';
 import { JOB_MS, type MapReduceCluster } from './cluster.ts';
+import { errorExit } from './process-log.ts';
 
 /** The script's limit for a program in the handouts of 2024 and 2025. */
 const SHORT_LIMIT_MS = 45_000;
@@ -27,8 +30,6 @@ export class CourseTester {
   readonly year: number;
   readonly isScript: boolean;
   readonly #limitMs: number;
-  /** The moment at which the tester has stopped waiting, as a clause. */
-  #when = '';
   #isLate = false;
 
   constructor(cluster: MapReduceCluster) {
@@ -40,39 +41,34 @@ export class CourseTester {
   }
 
   /** @returns false if the script's time is over first. */
-  async #wait(when: string, promise: Promise<unknown>): Promise<boolean> {
+  async #wait(promise: Promise<unknown>): Promise<boolean> {
     const { world } = this.cluster;
     const done = promise.then(() => true);
     this.#isLate = !(await within(world, Math.max(0, this.#limitMs - world.nowMs), done));
-    this.#when = this.#isLate ? `after ${this.#limitMs / 1000} s` : when;
     if (this.#isLate && !this.isScript) this.#failLate();
     return !this.#isLate;
   }
 
   untilEnded(process: SimNode): Promise<boolean> {
-    return this.#wait(`when ${process.spec.name} exited`, this.cluster.processes.ended(process));
+    return this.#wait(this.cluster.processes.ended(process));
   }
 
   untilFirstExit(): Promise<boolean> {
-    return this.#wait('when the first process exited', this.cluster.processes.firstExit());
+    return this.#wait(this.cluster.processes.firstExit());
   }
 
   async untilCoordinatorEnds(): Promise<void> {
     const { cluster } = this;
     await this.untilEnded(cluster.coordinator);
-    const exitCode = cluster.processes.endingOf(cluster.coordinator)?.exitCode;
-    if (this.isScript || !exitCode) return;
-    cluster.failOrWarn(processesExit, {
-      message: 'the coordinator exited with an error',
-      expected: 'exit code 0',
-      actual: `exit code ${exitCode}`,
-    });
+    const ending = cluster.processes.endingOf(cluster.coordinator);
+    if (this.isScript || !ending?.exitCode) return;
+    cluster.failOrWarn(processesExit, { kind: 'error-exit', ...errorExit(ending) });
   }
 
   async untilAllEnd(): Promise<void> {
     const { processes, workers } = this.cluster;
     await this.untilCoordinatorEnds();
-    await this.#wait('when all processes had exited', Promise.all(workers.map((worker) => processes.ended(worker))));
+    await this.#wait(Promise.all(workers.map((worker) => processes.ended(worker))));
   }
 
   /** Starts two workers. The script waits for the second one, which it runs in the foreground. */
@@ -86,17 +82,19 @@ export class CourseTester {
 
   /** The keys of the lines in all files `mr-out*`. */
   keys(): string[] {
-    return this.#linesOf(/^mr-out/).map((line) => line.split(' ', 1).join(''));
+    return this.#linesOf('mr-out*').map((line) => line.split(' ', 1).join(''));
   }
 
   /** The output that the tester compares. The Go tests read ten names only, and keep empty lines. */
   lines(): string[] {
-    return this.isScript ? this.#linesOf(/^mr-out/).filter((line) => line !== '') : this.#linesOf(/^mr-out-\d$/);
+    return this.isScript
+      ? this.#linesOf('mr-out*').filter((line) => line !== '')
+      : this.#linesOf('mr-out-0 to mr-out-9');
   }
 
-  #linesOf(pattern: RegExp): string[] {
+  #linesOf(names: keyof typeof TESTERS_FILES): string[] {
     const { files } = this.cluster;
-    const texts = files.names().flatMap((name) => (pattern.test(name) && files.read(name)) || []);
+    const texts = files.names().flatMap((name) => (TESTERS_FILES[names].test(name) && files.read(name)) || []);
     return texts.flatMap((text) => text.replace(/\n$/, '').split('\n')).sort();
   }
 
@@ -106,27 +104,23 @@ export class CourseTester {
     const lines = this.lines();
     if (lines.join('\n') === output.expected.join('\n')) return;
     const names = this.isScript ? 'mr-out*' : 'mr-out-0 to mr-out-9';
-    this.fail(`the ${output.expected.length} lines of a sequential run in the files ${names}`, `${lines.length} lines`);
+    this.fail(names, { for: 'lines', lines: output.expected.length }, lines.length);
   }
 
   /** Fails for an output that is not there, or not right. It returns if only other files are in the way, and that is waived. */
-  fail(expected: string, actual: string): void {
+  fail(files: keyof typeof TESTERS_FILES, sought: Sought, found: number): void {
     const { cluster } = this;
     const { isComplete } = cluster.output;
     if (this.#isLate && !isComplete) this.#failLate();
     const unfinished = cluster.coordinator.isAlive ? exitWhenFinished : sequentialEquivalence;
-    const details = { message: `the course’s tester did not find the job’s output ${this.#when}`, expected, actual };
+    const details = { kind: 'output-not-found', moment: cluster.moment, files, sought, found } as const;
     if (!isComplete) this.cluster.fail(unfinished, details);
     cluster.failOrWarn(cleanOutput, details);
   }
 
   #failLate(): void {
-    const { coordinator, workers, output } = this.cluster;
-    const running = [coordinator, ...workers].filter(({ isAlive }) => isAlive).map(({ spec }) => spec.name);
-    this.cluster.failOrWarn(output.isComplete ? processesExit : jobCompletion, {
-      message: 'the MapReduce job did not finish within the time limit',
-      expected: `the job ends within ${this.#limitMs / 1000} s`,
-      actual: `still running: ${running.join(', ')}`,
-    });
+    const { cluster } = this;
+    const rule = cluster.output.isComplete ? processesExit : jobCompletion;
+    cluster.failOrWarn(rule, { kind: 'job-late', ...cluster.state, withinMs: this.#limitMs });
   }
 }

@@ -8,10 +8,11 @@ import {
   runOnce,
   sequentialEquivalence,
 } from '../../contract/mapreduce.ts';
-import { beyondCourse, known, scenario, TestList } from '../../testkit/verbs.ts';
+import { known, scenario, TestList } from '../../testkit/verbs.ts';
 import type { MapReduceCluster } from './cluster.ts';
 import { MAPREDUCE, MAPREDUCE_COURSE } from './lab.ts';
 import { expectParallelMaps, expectParallelReduces } from './parallelism.ts';
+import { seenTask } from './task-log.ts';
 
 /** The course's tests of MapReduce, in its order. */
 export const tests = new TestList();
@@ -90,14 +91,10 @@ tests.add(MAPREDUCE_COURSE, {
     if (tester.isScript && isInTime) await tester.runTwoWorkers();
     // The course's application has the one key 'a', and writes the number of map calls after it.
     const lines = tester.keys().filter((key) => key === 'a').length;
-    if (lines !== 1) tester.fail('one line for each key', `${lines} lines for the key 'a'`);
+    if (lines !== 1) tester.fail('mr-out*', { for: 'key', key: 'a' }, lines);
     const [maps, files] = [cluster.tasks.callsOf('map').length, cluster.job.texts.length];
     if (maps === files) return;
-    cluster.failOrWarn(runOnce, {
-      message: `the map function was called ${maps} times`,
-      expected: `one call for each of the ${files} files`,
-      actual: `${maps} calls`,
-    });
+    cluster.failOrWarn(runOnce, { kind: 'map-count', calls: maps, files, event: cluster.world.event });
   },
 });
 
@@ -114,34 +111,19 @@ tests.add(MAPREDUCE_COURSE, {
     // The script compares the output only with itself, so a job that it has to kill passes.
     if (!(await tester.untilFirstExit())) return;
     const before = tester.lines();
-    const first = (await cluster.firstExit()).process.spec.name;
-    beyondCourse(cluster.world, 'further check', () => expectNoTaskRunning(cluster, first));
+    const node = (await cluster.firstExit()).process.spec.name;
+    const exit = { kind: 'early-exit', node, moment: cluster.moment } as const;
+    const [running] = cluster.tasks.running;
+    if (running !== undefined)
+      cluster.failBeyondCourse('further check', exitWhenFinished, { ...exit, running: seenTask(running) });
     if (!isScript && !cluster.files.names().some((name) => /^mr-out-\d$/.test(name))) {
-      tester.fail('at least one of the files mr-out-0 to mr-out-9', 'none');
+      tester.fail('mr-out-0 to mr-out-9', { for: 'file' }, 0);
     }
     await tester.untilAllEnd();
-    if (tester.lines().join('\n') !== before.join('\n')) failChanged(cluster, first);
+    if (tester.lines().join('\n') !== before.join('\n'))
+      cluster.fail(exitWhenFinished, { ...exit, changedBy: cluster.world.event });
   },
 });
-
-function expectNoTaskRunning(cluster: MapReduceCluster, first: string): void {
-  const [running] = cluster.tasks.running;
-  if (running !== undefined) {
-    cluster.fail(exitWhenFinished, {
-      message: `${first} exited while a ${running.kind} task was running`,
-      expected: 'all tasks are finished when the first process exits',
-      actual: `${running.worker.spec.name} was still in its ${running.kind} function for '${running.name}'`,
-    });
-  }
-}
-
-function failChanged(cluster: MapReduceCluster, first: string): never {
-  return cluster.fail(exitWhenFinished, {
-    message: `output changed after ${first}, the first process to exit, had exited`,
-    expected: 'the output is complete when the first process exits',
-    actual: 'the files named mr-out* were different later',
-  });
-}
 
 tests.add(MAPREDUCE_COURSE, {
   name: 'mapreduce/crash',

@@ -36,11 +36,6 @@ export class LoneWorkers implements Observer {
   /** @throws PropertyViolated if a worker has done the job on its own. */
   expectNone(): void {
     if (this.#first === undefined) return;
-    throw new PropertyViolated(parallelMaps, {
-      message: `${this.#first.spec.name} did the whole job on its own`,
-      expected: 'the coordinator hands out tasks, and workers report them',
-      actual: `it mapped all ${this.#files} files and began to reduce, without a message in between`,
-      hint: 'make each input file a map task of its own, so that several workers can share the job',
-    });
+    throw new PropertyViolated(parallelMaps, { kind: 'lone-worker', node: this.#first.spec.name, files: this.#files });
   }
 }

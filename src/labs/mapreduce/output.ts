@@ -3,21 +3,9 @@ import { oneReducePerKey } from '../../contract/mapreduce.ts';
 import type { SharedFolder } from '../../harness/storage/file-operation.ts';
 import type { Evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
-
-/**
- * The names that solutions give their output, and that the course's tester accepts. Some number reduce tasks on from the
- * map tasks, or below zero, and some call their output a text.
- */
-const OUTPUT_NAME = /^mr-out-(0|-?[1-9]\d*)(\.txt)?$/;
-
-export function isOutputName(name: string): boolean {
-  return OUTPUT_NAME.test(name);
-}
-
-/** A wrong name, such as `mr-out0`, that still leaves no doubt about what the file is. */
-function isNumberedOutput(name: string): boolean {
-  return /^mr-out[-_.]*\d+(\.\w+)?$/.test(name) && !name.endsWith('.tmp');
-}
+import type { Difference, Moment } from '../../testkit/lab-test/observations/job-state.ts';
+import { keyOf, outputsAmong, sortedLinesOf } from '../../testkit/lab-test/observations/output-files.ts';
+import { cut } from '../../testkit/lab-test/observations/queries.ts';
 
 /** A job's output, as the Go script reads it: `sort mr-out* | grep .` */
 export class JobOutput {
@@ -55,48 +43,51 @@ export class JobOutput {
     return this.#judged.isComplete;
   }
 
+  /** Its examples are the lines of one key, so that a missing line stands beside the wrong one that has taken its place. */
+  get difference(): Difference {
+    const { missing, extra, key } = this.#compare();
+    const counted = (lines: readonly string[]) => {
+      const example = lines.find((line) => line.split(/\s/, 1)[0] === key) ?? lines[0];
+      return example === undefined ? undefined : { count: lines.length, example: cut(example) };
+    };
+    return { lines: this.expected.length, missing: counted(missing), wrong: counted(extra) };
+  }
+
   /**
-   * @param when a clause for the message: `when the coordinator exited`.
    * @param property the property that does not hold if the output is not that of a sequential run.
    * @throws PropertyViolated unless the output is complete and right.
    */
-  expectRight(when: string, property: Rule): void {
+  expectRight(moment: Moment, property: Rule): void {
     if (this.isComplete) return;
-    this.#expectKeysApart(when);
-    const { missing, extra } = this.#difference();
-    const key = keyOf(missing[0] ?? extra[0] ?? '');
+    this.#expectKeysApart(moment);
+    const { key } = this.#compare();
     throw new PropertyViolated(property, {
-      message: `${when}, the job’s output files had missing or wrong lines`,
-      expected: `the ${this.expected.length} lines that a sequential run writes`,
-      actual: [describe(missing, 'missing', key), describe(extra, 'wrong', key)]
-        .filter((text) => text !== '')
-        .join('; '),
+      kind: 'wrong-output',
+      moment,
+      output: this.difference,
       subject: key,
       evidence: this.#witness(key),
     });
   }
 
-  /** Wrong names break a rule of their own, so the content of such files is judged if there is no other output. */
   get #names(): string[] {
-    const names = this.#files.names();
-    return names.filter(names.some(isOutputName) ? isOutputName : isNumberedOutput);
+    return outputsAmong(this.#files.names());
   }
 
-  #expectKeysApart(when: string): void {
+  #expectKeysApart(moment: Moment): void {
     const seen = new Map<string, string>();
     for (const [name, lines] of this.read()) {
       for (const line of lines) {
         const key = keyOf(line);
-        const other = seen.get(key);
-        if (other !== undefined) {
-          const count = lines.filter((each) => keyOf(each) === key).length;
+        const first = seen.get(key);
+        if (first !== undefined) {
           throw new PropertyViolated(oneReducePerKey, {
-            message: `the key '${key}' was in the output twice ${when}`,
-            expected: `one line for '${key}' in one of the output files`,
-            actual:
-              other === name
-                ? `${count === 2 ? 'two' : count} lines in ${name}`
-                : `a line in ${other} and another in ${name}`,
+            kind: 'key-twice',
+            moment,
+            key: cut(key),
+            first,
+            second: name,
+            count: lines.filter((each) => keyOf(each) === key).length,
             subject: key,
             evidence: this.#witness(key),
           });
@@ -106,32 +97,11 @@ export class JobOutput {
     }
   }
 
-  #difference(): { missing: string[]; extra: string[] } {
+  #compare(): { missing: string[]; extra: string[]; key: string } {
     const found = new Set([...this.read().values()].flat());
     const missing = this.expected.filter((line) => !found.has(line));
     const wanted = new Set(this.expected);
-    return { missing, extra: [...found].filter((line) => !wanted.has(line)) };
+    const extra = [...found].filter((line) => !wanted.has(line));
+    return { missing, extra, key: keyOf(missing[0] ?? extra[0] ?? '') };
   }
-}
-
-function keyOf(line: string): string {
-  return line.slice(0, line.indexOf(' '));
-}
-
-const SHOWN_CHARS = 60;
-
-/** The example is the line of the key, so that a missing line stands beside the wrong one that has taken its place. */
-function describe(lines: readonly string[], what: string, key: string): string {
-  const example = lines.find((line) => line.split(/\s/, 1)[0] === key) ?? lines[0];
-  if (example === undefined) return '';
-  const shown = `'${example.slice(0, SHOWN_CHARS)}'`;
-  return lines.length === 1 ? `1 line is ${what}: ${shown}` : `${lines.length} lines are ${what}: ${shown}, …`;
-}
-
-/** The lines of an output, without the empty ones. */
-export function sortedLinesOf(text: string): string[] {
-  return text
-    .split('\n')
-    .filter((line) => line !== '')
-    .sort();
 }

@@ -1,6 +1,7 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import type { World } from '../../harness/world.ts';
+import type { ErrorExit } from '../../testkit/lab-test/observations/jobs.ts';
 
 /** The end of a process. */
 export interface Ending {
@@ -8,6 +9,11 @@ export interface Ending {
   atMs: number;
   /** Undefined when the process was killed. */
   exitCode: number | undefined;
+}
+
+/** An ending with an exit code, for an observation. */
+export function errorExit({ process, atMs, exitCode = 0 }: Ending): ErrorExit {
+  return { node: process.spec.name, atMs, exitCode, lastWords: process.lastWords?.message ?? '' };
 }
 
 /** Records when and how every process of a job ended. */

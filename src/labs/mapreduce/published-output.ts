@@ -5,7 +5,9 @@ import { type FileRequest, parseFileOperation, type SharedFolder } from '../../h
 import type { World } from '../../harness/world.ts';
 import { evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { isOutputName, sortedLinesOf } from './output.ts';
+import { type FileChange, showChange } from '../../testkit/lab-test/observations/job-output.ts';
+import { isOutputName, sortedLinesOf } from '../../testkit/lab-test/observations/output-files.ts';
+import { cut } from '../../testkit/lab-test/observations/queries.ts';
 
 interface Publication {
   worker: SimNode;
@@ -44,7 +46,7 @@ export class PublishedOutput implements Observer {
     const lines = sortedLinesOf(text);
     const before = this.#publications.get(name);
     if (before !== undefined && before.lines.join('\n') !== lines.join('\n')) {
-      this.#fail(name, before, worker, `replaced ${name} by renaming a file of ${lines.length} lines`);
+      this.#fail(name, before, worker, { does: 'replace', lines: lines.length });
     }
     this.#publications.set(name, { worker, atMs: this.#world.nowMs, event: this.#world.event, lines });
   }
@@ -53,20 +55,23 @@ export class PublishedOutput implements Observer {
     const before = this.#publications.get(first);
     if (before === undefined) return;
     // Whoever opened the file earlier may write the same into it: that changes nothing.
-    if (operation === 'write' && at === undefined)
-      this.#fail(first, before, worker, `began to write ${first} from its beginning`);
-    if (operation === 'remove') this.#fail(first, before, worker, `removed ${first}`);
-    if (operation === 'rename' && second !== first) this.#fail(first, before, worker, `renamed ${first} to ${second}`);
+    if ((operation === 'write' && at === undefined) || operation === 'remove')
+      this.#fail(first, before, worker, { does: operation });
+    if (operation === 'rename' && second !== first)
+      this.#fail(first, before, worker, { does: operation, to: cut(second) });
   }
 
-  #fail(name: string, { worker, atMs, event, lines }: Publication, node: SimNode, did: string): never {
+  #fail(name: string, { worker, atMs, event, lines }: Publication, node: SimNode, change: FileChange): never {
     throw new PropertyViolated(stableOutput, {
-      message: `the output file ${name} changed after a worker had completed it`,
-      expected: `${name} stays as ${worker.spec.name} completed it at ${Math.round(atMs)} ms, with its ${lines.length} lines`,
-      actual: `${node.spec.name} ${did}`,
+      kind: 'file-changed',
+      name,
+      completed: { node: worker.spec.name, event, atMs, lines: lines.length },
+      node: node.spec.name,
+      change,
+      event: this.#world.event,
       evidence: [
         evidence('before', { node: worker, event }, `published ${name}`),
-        evidence('mistake', { node, event: this.#world.event }, did),
+        evidence('mistake', { node, event: this.#world.event }, showChange(name, change)),
       ],
     });
   }

@@ -4,7 +4,7 @@ import { reExecution } from '../../contract/mapreduce.ts';
 import { isOfLiveness } from '../../testkit/lab-test/hangs.ts';
 import type { MapReduceCluster } from './cluster.ts';
 import { REASSIGNED_MS } from './limits.ts';
-import type { TaskCall } from './task-log.ts';
+import { seenTask, type TaskCall } from './task-log.ts';
 
 type Steps = (context: { cluster: MapReduceCluster }) => Promise<void>;
 
@@ -35,14 +35,12 @@ function isReassigned({ tasks }: MapReduceCluster, { kind, name, worker }: TaskC
   return tasks.callsOf(kind, name).some((call) => call.worker !== worker);
 }
 
-function failNotReassigned(cluster: MapReduceCluster, { kind, name, worker, beginMs }: TaskCall): never {
-  const isGivenBack = cluster.tasks.callsOf(kind, name).length > 1;
+function failNotReassigned(cluster: MapReduceCluster, call: TaskCall): never {
   return cluster.fail(reExecution, {
-    message: `the ${kind} task of an unresponsive worker was not reassigned`,
-    expected: `within ${REASSIGNED_MS / 1000} s another worker starts '${name}'`,
-    actual: `only ${worker.spec.name} had it, since ${Math.round(beginMs)} ms${isGivenBack ? ', and was given it again' : ''}`,
-    ...(isGivenBack && {
-      hint: 'reassign a timed-out task to a different worker: a worker that runs several tasks at once may get its stuck task back',
-    }),
+    kind: 'not-reassigned',
+    stalled: seenTask(call),
+    withinMs: REASSIGNED_MS,
+    isGivenBack: cluster.tasks.callsOf(call.kind, call.name).length > 1,
+    moment: cluster.moment,
   });
 }

@@ -9,6 +9,8 @@ import type { TaskKind } from '../../sdk/programs/worker.ts';
 import { beyondCourse, type CheckKind, goingOn } from '../../testkit/lab-test/checks.ts';
 import { type Evidence, evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import type { Task } from '../../testkit/lab-test/observations/job-state.ts';
+import { cut } from '../../testkit/lab-test/observations/queries.ts';
 
 /** The lab's time for a task. The coordinator reassigns it after that. */
 export const TASK_TIMEOUT_MS = 10_000;
@@ -24,17 +26,14 @@ export interface TaskCall {
   event: number;
   /** The number of workers, this one included, that were in a call of this kind when it began. */
   workersBusy: number;
-  /** `lost` means that the worker ended before the call did. */
-  state: 'running' | 'finished' | 'lost';
+  state: Task['state'];
   endMs: number | undefined;
 }
 
-/** The state of a call, as a clause that follows its worker. */
-export const CALL_STATES: Readonly<Record<TaskCall['state'], string>> = {
-  running: 'is still working on it',
-  finished: 'finished it',
-  lost: 'crashed or exited before finishing it',
-};
+/** A call for an observation. */
+export function seenTask({ worker, kind, name, beginMs, state }: TaskCall): Task {
+  return { node: worker.spec.name, task: kind, name: cut(name), beginMs, state };
+}
 
 /**
  * Records every call of map and reduce in a job. No reduce may begin before all files have been mapped. Where nothing
@@ -179,9 +178,11 @@ export class TaskLog implements Observer {
   #requireMaps(worker: SimNode, key: string): void {
     if (this.#unmapped.size === 0) return;
     throw new PropertyViolated(reduceAfterMaps, {
-      message: `${worker.spec.name} reduced the key '${key}' before all files were mapped`,
-      expected: 'the first reduce begins when every file has been mapped',
-      actual: `not mapped yet: ${this.unmapped.join(', ')}`,
+      kind: 'early-reduce',
+      node: worker.spec.name,
+      key: cut(key),
+      unmapped: this.unmapped,
+      event: this.#world.event,
       evidence: [
         ...this.lastBegun('map', known(this.unmapped[0], 'file that is not mapped')),
         evidence('consequence', { node: worker, event: this.#world.event }, `begins to reduce '${key}'`),
@@ -194,9 +195,10 @@ export class TaskLog implements Observer {
     if (first === undefined || this.excused.has(worker)) return;
     const what = `${kind} of '${name}'`;
     throw new PropertyViolated(runOnce, {
-      message: `the ${kind} function was called a second time for '${name}'`,
-      expected: `only one ${what}: ${first.worker.spec.name} began it at ${Math.round(first.beginMs)} ms, and ${CALL_STATES[first.state]}`,
-      actual: `${worker.spec.name} started it again`,
+      kind: 'task-repeated',
+      first: seenTask(first),
+      node: worker.spec.name,
+      moment: { event: this.#world.event, atMs: this.#world.nowMs },
       evidence: [
         evidence('before', { node: first.worker, event: first.event }, `begins the ${what}`),
         evidence('consequence', { node: worker, event: this.#world.event }, `begins the ${what} again`),

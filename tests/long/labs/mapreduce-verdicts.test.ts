@@ -193,7 +193,7 @@ test('a failure tells the whole explanation', async () => {
   const runs = await runLab({ 'idle.push(task)': '{}' }, ['mapreduce/straggler']);
   const { message, expected, actual, hint } = runs['mapreduce/straggler']?.failure ?? {};
   expect([message, expected, actual, hint].join('\n')).toMatchInlineSnapshot(`
-    "the map task of an unresponsive worker was not reassigned
+    "a stalled map task was not reassigned
     within 20 s another worker starts 'a-winter-in-the-observatory.txt'
     only worker 0 had it, since 1017 ms
     Usual causes: a task is not reassigned ten seconds after it was assigned; a finished task is not reported, or its report is not counted; idle workers exit while another worker’s task may still fail"
@@ -221,7 +221,7 @@ test.each(['mapreduce/late-map', 'mapreduce/late-report'])(
   async (id) => {
     expect((await runLab(PINGS, [id]))[id]?.failure).toMatchObject({
       rule: reExecution.id,
-      message: 'the map task of an unresponsive worker was not reassigned',
+      message: 'a stalled map task was not reassigned',
     });
   },
 );
@@ -272,5 +272,5 @@ test('a worker that does the whole job on its own fails even where its output is
       for (let id = 0; id < reply.nReduce; id++) await reduce(env, { ...reply, task: { id } });`,
   };
   for (const { failure } of Object.values(await runLab(changes, ['mapreduce/wc', 'mapreduce/partition'], 1, {})))
-    expect(failure?.message).toMatch(/^worker \d did the whole job on its own$/);
+    expect(failure?.message).toMatch(/^worker \d worked through the job on its own$/);
 });

@@ -1,5 +1,5 @@
-import { isOutputName } from '../../../labs/mapreduce/output.ts';
 import { placesIn } from '../../../submission/places-in.ts';
+import { isOutputName } from '../../../testkit/lab-test/observations/output-files.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { TextId } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { type FileOperation, fileOperationsOf, showFileOperation, writesUpTo } from '../../record/file-operations.ts';

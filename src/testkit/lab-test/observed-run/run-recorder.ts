@@ -233,7 +233,8 @@ export class RunRecorder implements Observer {
     const step: RecordedStep = { event, atMs: rounded(atMs), node, told: TOLD[told.kind], ...this.#effects };
     this.#effects = {};
     this.#addCause(step, told);
-    const { timers, requests } = timersAndRequests(effects);
+    const { timers, requests, ends } = unobservedIn(effects);
+    if (ends[0] !== undefined) step.ends = ends[0];
     for (const timer of timers) this.#timers.set(`${node} ${timer}`, event);
     if (requests.length > 0) {
       step.requests = requests.map(({ operation, args }) => ({ operation, args: this.#textOf(args) }));
@@ -300,10 +301,11 @@ function senderKey({ from, fromIncarnation, senderRpcId }: Rpc): string {
 }
 
 /**
- * The effects that no observer may ask for: a world without devices refuses requests because nobody observes them, and timers
- * are the scheduler's own matter.
+ * The effects that no observer may ask for: a world without devices refuses requests and exits because nobody observes them,
+ * and timers are the scheduler's own matter.
  */
-function timersAndRequests(effects: string): { timers: number[]; requests: { operation: string; args: string }[] } {
+function unobservedIn(effects: string) {
+  const ends: NonNullable<RecordedStep['ends']>[] = [];
   const timers: number[] = [];
   const requests: { operation: string; args: string }[] = [];
   const pass = () => true;
@@ -318,9 +320,9 @@ function timersAndRequests(effects: string): { timers: number[]; requests: { ope
     role: pass,
     observe: pass,
     news: pass,
-    exit: pass,
+    exit: (code) => ends.push(code) > 0,
     log: pass,
-    error: pass,
+    error: () => ends.push('error') > 0,
     setTimer: (timerId) => timers.push(timerId) > 0,
     // Of a system call, only the report of its device is recorded.
     request: (_requestId, operation, args) =>
@@ -332,5 +334,5 @@ function timersAndRequests(effects: string): { timers: number[]; requests: { ope
     // The rest of the node's effects cannot be read. The run's failure says so.
     if (!(error instanceof ProtocolViolation)) throw error;
   }
-  return { timers, requests };
+  return { timers, requests, ends };
 }
