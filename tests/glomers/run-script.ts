@@ -1,12 +1,14 @@
 import { join } from 'node:path';
+import { expect } from 'vitest';
 import { VmHost } from '../../src/harness/nodes/vm-host.ts';
 import { bundleSubmission } from '../../src/submission/typescript/bundle.ts';
 import type { LabTest } from '../../src/testkit/lab-test/lab-test.ts';
-import { runTest } from '../../src/testkit/lab-test/run-test.ts';
+import { isRefuted } from '../../src/testkit/lab-test/observations/observation.ts';
+import { observedRun } from '../../src/testkit/lab-test/observed-run/observed-run.ts';
 import type { TestRun } from '../../src/testkit/lab-test/test-run.ts';
 import { folderWith } from '../cli/labs.ts';
 
-/** Runs a test with a program that is one file of JavaScript. */
+/** Runs a test with a program that is one file of JavaScript. The record of the run must bear its failure out. */
 export async function runScript(script: string, labTest: LabTest): Promise<TestRun> {
   const root = folderWith({ 'main.js': script });
   const { code } = await bundleSubmission({
@@ -16,5 +18,7 @@ export async function runScript(script: string, labTest: LabTest): Promise<TestR
     replacements: {},
   });
   const host = new VmHost({ code, fileName: 'main.js' });
-  return runTest(labTest, { seed: 1, host }).finally(() => host.close());
+  const { run, observations } = await observedRun(labTest, 'events', () => ({ seed: 1, host }));
+  if (run.failure) expect(isRefuted(run.failure, observations.record), run.failure.message).toBe(false);
+  return run;
 }

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { known } from '../../src/base/assert.ts';
 import { RandomStream } from '../../src/base/random.ts';
-import { parseMessage, writeExactly } from '../../src/labs/glomers/message.ts';
 import { makeServices, type Service } from '../../src/labs/glomers/services.ts';
 import { neighboursIn } from '../../src/labs/glomers/topologies.ts';
+import { parseMessage, writeExactly } from '../../src/testkit/lab-test/observed-run/maelstrom-message.ts';
 
 const service = (name: string): Service => known(makeServices(new RandomStream(1, 'test')).get(name), name);
 const reads = (store: Service, client: string): number[] =>

@@ -1,6 +1,6 @@
 import { firstNames } from '../../base/first-names.ts';
-import { type Message, parseMessage } from '../../labs/glomers/message.ts';
-import { formatBody, typeOf } from '../../labs/glomers/words.ts';
+import { formatBody, typeOf } from '../../testkit/lab-test/observations/maelstrom-words.ts';
+import { type Message, parseMessage } from '../../testkit/lab-test/observed-run/maelstrom-message.ts';
 import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 

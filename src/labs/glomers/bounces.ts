@@ -3,8 +3,8 @@ import type { Rpc } from '../../harness/network/rpc.ts';
 import type { World } from '../../harness/world.ts';
 import { evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import type { Message } from './message.ts';
-import { formatBody, typeOf } from './words.ts';
+import { formatBody, typeOf } from '../../testkit/lab-test/observations/maelstrom-words.ts';
+import type { Message } from '../../testkit/lab-test/observed-run/maelstrom-message.ts';
 
 const BOUNCES_MAX = 1_000;
 
@@ -37,10 +37,11 @@ export class Bounces {
     this.#counts.set(line, count);
     if (count < BOUNCES_MAX) return;
     throw new PropertyViolated(wellFormed, {
-      message: `${rpc.to.spec.name} and ${dest} keep replying to each other’s replies`,
-      expected: 'no reply to a message that has in_reply_to',
-      actual: `${count} replies in a row, the last one ${formatBody(body)}`,
-      hint: 'a message with in_reply_to is a reply: pass it to the code that waits for it, or ignore it',
+      kind: 'reply-loop',
+      node: rpc.to.spec.name,
+      other: dest,
+      count,
+      last: formatBody(body),
       evidence: [evidence('mistake', { event, node: rpc.to }, `answers ${typeOf(body)} with ${typeOf(body)}`)],
     });
   }

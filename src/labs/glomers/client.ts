@@ -1,8 +1,8 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
+import { type Body, DEFINITE_ERRORS } from '../../testkit/lab-test/observed-run/maelstrom-message.ts';
 import { within } from '../../testkit/lab-test/within.ts';
 import type { Exchange } from './exchange.ts';
-import { type Body, DEFINITE_ERRORS } from './message.ts';
 import { expectForm, type ReplyForms } from './reply-form.ts';
 import type { Router } from './router.ts';
 
@@ -38,7 +38,17 @@ export class Client {
     const client = (this.#name ??= `c${router.clients.size}`);
     const id = ++this.#lastId;
     const { nowMs: callAt, event: takenIn } = world;
-    const exchange: Exchange = { client, node, request, reply: {}, status: 'open', callAt, returnAt: callAt, takenIn };
+    const exchange: Exchange = {
+      client,
+      id,
+      node,
+      request,
+      reply: {},
+      status: 'open',
+      callAt,
+      returnAt: callAt,
+      takenIn,
+    };
     history.push(exchange);
     const replied = new Promise<void>((resolve) => {
       router.clients.set(client, (reply) => {

@@ -5,13 +5,13 @@ import { background } from '../../testkit/lab-test/background.ts';
 import { defineTest } from '../../testkit/lab-test/define-test.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { LabTest, PreparedTest, TestFacts } from '../../testkit/lab-test/lab-test.ts';
+import { formatCost } from '../../testkit/lab-test/observations/maelstrom-words.ts';
 import { Client } from './client.ts';
 import { expectAnswers, expectEachTypeAnswered } from './expect-answers.ts';
 import type { Flags } from './flags.ts';
 import { isHealed, partitionNodes } from './partitions.ts';
 import { Router } from './router.ts';
 import { type Demands, readSettings, type Settings } from './settings.ts';
-import { formatCost } from './targets.ts';
 import type { Scene, Workload, WorkloadRun } from './workload.ts';
 import { WORKLOADS, type WorkloadName } from './workloads/registry.ts';
 

@@ -1,11 +1,14 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { type Evidence, evidence } from '../../testkit/lab-test/evidence.ts';
-import type { Body } from './message.ts';
-import { formatBody } from './words.ts';
+import { formatBody, typeOf } from '../../testkit/lab-test/observations/maelstrom-words.ts';
+import type { SeenExchange } from '../../testkit/lab-test/observations/seen-exchange.ts';
+import type { Body } from '../../testkit/lab-test/observed-run/maelstrom-message.ts';
 
 /** A request of a client, and what came of it. */
 export interface Exchange {
   readonly client: string;
+  /** The request's `msg_id`. */
+  readonly id: number;
   readonly node: SimNode;
   readonly request: Body;
   /** Empty while there is none. */
@@ -18,6 +21,20 @@ export interface Exchange {
   /** The events in which the node took the request, and replied. */
   takenIn: number;
   repliedIn?: number;
+}
+
+/** An exchange for an observation. */
+export function seen({ client, id, node, request, reply, callAt, returnAt, repliedIn }: Exchange): SeenExchange {
+  const asked = {
+    client,
+    id,
+    node: node.spec.name,
+    type: typeOf(request),
+    request: formatBody(request),
+    callAt,
+    returnAt,
+  };
+  return repliedIn === undefined ? asked : { ...asked, reply: { body: formatBody(reply), event: repliedIn } };
 }
 
 /** The requests of one type that succeeded. */

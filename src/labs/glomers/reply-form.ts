@@ -1,47 +1,39 @@
 import { wellFormed } from '../../contract/glomers.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { type Exchange, shown } from './exchange.ts';
-import { type Body, ENVELOPE, isInteger } from './message.ts';
-import { formatBody, formatValue, typeOf } from './words.ts';
-
-/** The values that a field of a reply may have. */
-export interface FieldForm {
-  /** In words: `a list`. */
-  is: string;
-  fits(value: unknown, request: Body): boolean;
-}
+import type { ReplyFlaw } from '../../testkit/lab-test/observations/glomers.ts';
+import { formatValue } from '../../testkit/lab-test/observations/maelstrom-words.ts';
+import { FORMS, type ReplyForm } from '../../testkit/lab-test/observations/reply-forms.ts';
+import { ENVELOPE, isInteger } from '../../testkit/lab-test/observed-run/maelstrom-message.ts';
+import { type Exchange, seen, shown } from './exchange.ts';
 
 /** Type of a request → the fields of its reply. The reply to any other request may have any fields. */
-export type ReplyForms = Readonly<Record<string, Readonly<Record<string, FieldForm>>>>;
-
-export const ANYTHING: FieldForm = { is: 'any value', fits: () => true };
-export const INTEGER: FieldForm = { is: 'a whole number', fits: Number.isInteger };
-/** Go writes a slice to which nothing was appended as null, and Maelstrom takes that. */
-export const LIST: FieldForm = { is: 'a list', fits: (value) => value === null || Array.isArray(value) };
+export type ReplyForms = Readonly<Record<string, ReplyForm>>;
 
 /** @throws PropertyViolated for a reply that Maelstrom's client would refuse. */
 export function expectForm(exchange: Exchange, forms: ReplyForms): void {
-  const { node, request, reply } = exchange;
+  const { request, reply } = exchange;
   const form = forms[String(request.type)];
-  const fields = Object.entries(form ?? {});
-  const refuse = (problem: string, hint?: string): never => {
-    const wanted = fields.map(([name, { is }]) => `${name} (${is}) and `).join('');
-    throw new PropertyViolated(wellFormed, {
-      message: `the reply of ${node.spec.name} to ${typeOf(request)} ${problem}`,
-      expected: `${request.type}_ok with ${wanted}no other field but in_reply_to and msg_id`,
-      actual: formatBody(reply),
-      hint,
-      evidence: [shown('mistake', exchange)],
-    });
+  const refuse = (flaw: ReplyFlaw): never => {
+    throw malformedReply(exchange, form ?? {}, flaw);
   };
-  if (reply.type !== `${request.type}_ok`) refuse('has the wrong type', `set the type to ${request.type}_ok`);
-  for (const [name, { is, fits }] of fields) {
-    if (!(name in reply)) refuse(`lacks the field ${name}`, 'send empty values, too; in Go, omitempty leaves them out');
-    if (!fits(reply[name], request)) refuse(`has a wrong field ${name}`, `${name} must be ${is}`);
+  if (reply.type !== `${request.type}_ok`) refuse({ flaw: 'type' });
+  if (form === undefined) return;
+  for (const [field, name] of Object.entries(form)) {
+    if (!(field in reply)) refuse({ flaw: 'absent', field });
+    if (!FORMS[name].fits(reply[field], request)) refuse({ flaw: 'wrong', field });
   }
-  if (form !== undefined && reply.msg_id !== undefined && !isInteger(reply.msg_id)) {
-    refuse('has a wrong field msg_id', `msg_id must be an integer or absent, but is ${formatValue(reply.msg_id)}`);
-  }
-  const extra = form && Object.keys(reply).find((name) => !ENVELOPE.includes(name) && !Object.hasOwn(form, name));
-  if (extra !== undefined) refuse(`has an unexpected field: ${formatValue(extra)}`);
+  if (reply.msg_id !== undefined && !isInteger(reply.msg_id)) refuse({ flaw: 'id', id: formatValue(reply.msg_id) });
+  const extra = Object.keys(reply).find((name) => !ENVELOPE.includes(name) && !Object.hasOwn(form, name));
+  if (extra !== undefined) refuse({ flaw: 'unexpected', field: formatValue(extra) });
+}
+
+export function malformedReply(exchange: Exchange, form: ReplyForm, flaw: ReplyFlaw): PropertyViolated {
+  const evidence = [shown('mistake', exchange)];
+  return new PropertyViolated(wellFormed, {
+    kind: 'malformed-reply',
+    exchange: seen(exchange),
+    form,
+    ...flaw,
+    evidence,
+  });
 }

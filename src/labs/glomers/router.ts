@@ -9,15 +9,15 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { evidence, type Sighting } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { type OutputFlaw, wordsOfFlaw } from '../../testkit/lab-test/observations/glomers.ts';
+import { formatValue, typeOf } from '../../testkit/lab-test/observations/maelstrom-words.ts';
+import { type Body, type Message, writeExactly } from '../../testkit/lab-test/observed-run/maelstrom-message.ts';
+import { PIPE_MS } from '../../testkit/lab-test/observed-run/recorded-exchanges.ts';
 import { Bounces } from './bounces.ts';
-import { type Body, type Message, writeExactly } from './message.ts';
-import { type Malformed, NO_LINE_END, readMessage } from './read-message.ts';
+import { readMessage } from './read-message.ts';
 import { makeServices, type Service } from './services.ts';
 import type { Settings } from './settings.ts';
-import { formatTime, formatValue, typeOf } from './words.ts';
 
-/** Time that a line takes from one process to another when the network takes none. */
-const PIPE_MS = [0.05, 0.5] as const;
 /** Limit of the lines between nodes that are kept to explain a loss. */
 const KEPT_CHARS_MAX = 40_000_000;
 const LOGGED_CHARS_MAX = 10_000;
@@ -98,40 +98,35 @@ export class Router {
   expectLineEnded(node: SimNode, beforeMs: number): void {
     const begun = this.#unended.get(node);
     if (begun === undefined || begun.atMs > beforeMs) return;
-    const actual = `output at ${formatTime(begun.atMs)}, and no newline until ${formatTime(this.#world.nowMs)}`;
-    throw this.#malformed(node, { ...NO_LINE_END, actual }, begun.event);
+    throw this.#malformed(node, { flaw: 'unended', sinceMs: begun.atMs, nowMs: this.#world.nowMs }, begun.event);
   }
 
   #route(node: SimNode, written: unknown): void {
     this.#unended.delete(node);
     const text = typeof written === 'string' ? written : '';
     const message = readMessage(text);
-    if ('what' in message) throw this.#malformed(node, message);
+    if ('flaw' in message) throw this.#malformed(node, message);
     const { src, dest, body } = message;
     // The receiver gets an id of the network's in place of the sender's.
     const line = message.id === undefined ? text : writeExactly({ src, dest, body });
     const [other, service, client] = [this.#byName.get(dest), this.#services.get(dest), this.clients.get(dest)];
     this.#log(node.spec.name, 'sends', text);
     // A node may pass a request on under the name of its client.
-    if (!this.#exists(src)) throw this.#unknownName(node, 'from a sender', `${typeOf(body)} from ${formatValue(src)}`);
+    if (!this.#exists(src)) throw this.#unknownName(node, 'sender', body, src);
     if (service !== undefined || client !== undefined) this.#log(dest, 'gets', line);
     if (other !== undefined) this.#send(node, other, message, line);
     else if (service !== undefined) this.#ask(node, service, message);
     else if (client !== undefined) client(body, node);
-    else throw this.#unknownName(node, 'to a receiver', `${typeOf(body)} to ${formatValue(dest)}`);
+    else throw this.#unknownName(node, 'receiver', body, dest);
   }
 
   #exists(name: string): boolean {
     return this.#byName.has(name) || this.clients.has(name) || this.#services.has(name);
   }
 
-  #unknownName(node: SimNode, role: string, actual: string): PropertyViolated {
-    return this.#malformed(node, {
-      what: `a message ${role} that does not exist`,
-      expected: `a node (${formatValue(this.#settings.nodes)}), a client, or one of ${[...this.#services.keys()].join(', ')}`,
-      actual,
-      hint: 'take the names of the nodes from node_id and node_ids in the init message',
-    });
+  #unknownName(node: SimNode, flaw: 'sender' | 'receiver', body: Body, name: string): PropertyViolated {
+    const names = { nodes: this.#settings.nodes, services: [...this.#services.keys()] };
+    return this.#malformed(node, { flaw, type: typeOf(body), name: formatValue(name), ...names });
   }
 
   #send(node: SimNode, to: SimNode, message: Message, line: string): void {
@@ -186,11 +181,13 @@ export class Router {
     if (this.#settings.logs[moment]) this.#world.log(name, moment, shownLine(line, LOGGED_CHARS_MAX));
   }
 
-  #malformed(node: SimNode, { what, ...details }: Malformed, event = this.#world.event): PropertyViolated {
+  #malformed(node: SimNode, flaw: OutputFlaw, event = this.#world.event): PropertyViolated {
     return new PropertyViolated(wellFormed, {
-      message: `${node.spec.name} wrote invalid output: ${what}`,
-      ...details,
-      evidence: [evidence('mistake', { event, node }, `writes ${what}`)],
+      kind: 'invalid-output',
+      node: node.spec.name,
+      event,
+      ...flaw,
+      evidence: [evidence('mistake', { event, node }, `writes ${wordsOfFlaw(flaw).message}`)],
     });
   }
 }

@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../base/random.ts';
-import { type Body, ERROR, identityOf, writeExactly } from './message.ts';
+import { type Body, ERROR, identityOf, writeExactly } from '../../testkit/lab-test/observed-run/maelstrom-message.ts';
 
 /** A part of the network that the harness plays itself. Partitions never cut a service off. Each reply is a new object. */
 export type Service = (request: Body, client: string) => Body;

@@ -4,15 +4,15 @@ import { suggest } from '../../base/suggest.ts';
 import type { Level } from '../../checker/level.ts';
 import { strictSerializability } from '../../checker/levels/strict-serializability.ts';
 import { LEVELS } from '../../checker/registry.ts';
+import type { Figures } from '../../testkit/lab-test/observations/maelstrom-words.ts';
 import { FLAGS, type Flag, type FlagHelp, type Flags } from './flags.ts';
-import type { Targets } from './targets.ts';
 import { TOPOLOGIES } from './topologies.ts';
 
 /** Demands of a challenge for which Maelstrom has no flag. */
 export interface Demands {
   /** Is there one partition, which lasts until the last request? Then no later request repairs what it has lost. */
   hasLastingPartition?: boolean;
-  targets?: Targets;
+  targets?: Figures;
   /** Must the writes of transactions reach every node? */
   isReplicated?: boolean;
 }

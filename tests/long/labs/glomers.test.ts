@@ -33,7 +33,9 @@ describe.skipIf(!hasGo())('Gossip Glomers in Go', () => {
     const flags = '-w broadcast --node-count 5 --time-limit 20 --rate 10 –-nemesis partition'.split(' ');
     const run = await labs(['maelstrom', 'test', '--bin', bin, '--reporter', 'json', ...flags], { cwd });
     const failure = reportedRuns(run).find(({ failure }) => failure !== null)?.failure;
-    expect(JSON.stringify(failure)).toMatch(/message \d+ was lost on its way to n\d, and n\d sent it only once/);
+    expect(JSON.stringify(failure)).toMatch(
+      /n\d sent n\d only one message with \d+ in it: .*, which was lost in a partition/,
+    );
     expect(run.exitCode).toBe(1);
 
     const replay = failure?.replay.replaceAll("'", '').split(' ').slice(2) ?? [];

@@ -1,9 +1,8 @@
 import { eventualCounter } from '../../../checker/files/workloads/eventual-counter.ts';
 import { rightSum } from '../../../contract/glomers.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
-import { type Exchange, shownClash, succeeded } from '../exchange.ts';
+import { type Exchange, seen, shownClash, succeeded } from '../exchange.ts';
 import { expectAnswers } from '../expect-answers.ts';
-import { INTEGER } from '../reply-form.ts';
 import { RECOVERY_MS, type Scene, type Workload } from '../workload.ts';
 import { findAnomaly } from './find-anomaly.ts';
 
@@ -13,7 +12,7 @@ export const pnCounter: Workload = counter({ leastDelta: -5, addShare: 1 / 2 });
 function counter({ leastDelta, addShare }: { leastDelta: number; addShare: number }): Workload {
   return {
     property: rightSum,
-    forms: { add: {}, read: { value: INTEGER } },
+    forms: { add: {}, read: { value: 'integer' } },
     begin: (scene) => ({
       operate(client) {
         const delta = scene.random.int(leastDelta, 4);
@@ -30,15 +29,15 @@ function counter({ leastDelta, addShare }: { leastDelta: number; addShare: numbe
 }
 
 /** The sums that the counter may have: an addition without a reply may count or not. */
-function formatSums(history: readonly Exchange[]): string {
+function possibleSums(history: readonly Exchange[]): { least: number; most: number } {
   const adds = history.filter(({ request, status }) => request.type === 'add' && status !== 'refused');
-  const [least, most] = [Math.min, Math.max].map((pick) =>
+  const [least = 0, most = 0] = [Math.min, Math.max].map((pick) =>
     adds.reduce(
       (sum, { request: { delta }, status }) => sum + (status === 'ok' ? Number(delta) : pick(Number(delta), 0)),
       0,
     ),
   );
-  return least === most ? `${least}` : `a sum from ${least} to ${most}`;
+  return { least, most };
 }
 
 function expectSum({ history, router }: Scene, reads: readonly Exchange[]): void {
@@ -47,14 +46,14 @@ function expectSum({ history, router }: Scene, reads: readonly Exchange[]): void
   const wrong = reads.find((read) => !isRight(read));
   if (wrong === undefined) return;
   const right = reads.find(isRight);
-  const behind = router.usedServices.has('seq-kv')
-    ? 'a read from seq-kv may be stale, however long you wait: only writing a new value brings a node up to date'
-    : 'messages are lost during a partition: resend your counts periodically, and merge them so that a stale count never wins';
   throw new PropertyViolated(rightSum, {
-    message: right === undefined ? 'no node reads the sum of the additions' : 'the nodes end with different counters',
-    expected: `every node reads ${formatSums(history)}, ${RECOVERY_MS / 1_000} s after the last addition`,
-    actual: reads.map(({ node, reply }) => `${node.spec.name} reads ${reply.value}`).join(', '),
-    hint: right === undefined && !router.sent?.some(({ isLost }) => isLost) ? undefined : behind,
+    kind: 'wrong-sum',
+    reads: reads.map((read) => ({ exchange: seen(read), value: Number(read.reply.value) })),
+    ...possibleSums(history),
+    afterMs: RECOVERY_MS,
+    isAnyRight: right !== undefined,
+    hasLosses: router.sent?.some(({ isLost }) => isLost) === true,
+    usesSeqKv: router.usedServices.has('seq-kv'),
     evidence: shownClash([...succeeded(history, 'add').slice(-1), ...(right === undefined ? [] : [right]), wrong]),
   });
 }

@@ -2,7 +2,7 @@ import type { Verdict } from '../../../checker/verdict.ts';
 import type { Rule } from '../../../contract/contract.ts';
 import { DURING_RUN } from '../../../testkit/lab-test/during-run.ts';
 import { Inconclusive, PropertyViolated } from '../../../testkit/lab-test/failure.ts';
-import { type Exchange, shownClash } from '../exchange.ts';
+import { type Exchange, seen, shownClash } from '../exchange.ts';
 
 /** People do not read more requests than this. */
 const WITNESS_MAX = 8;
@@ -11,7 +11,8 @@ const WITNESS_MAX = 8;
 export function expectLegal(
   verdict: Verdict,
   exchanges: readonly Exchange[],
-  { property, message, expected }: { property: Rule; message: string; expected: string },
+  property: Rule,
+  about: { level: string } | { key: number },
 ): void {
   if (verdict.outcome === 'ok') return;
   if (verdict.outcome === 'unknown') throw new Inconclusive(DURING_RUN.hardHistory, property, verdict.reason);
@@ -19,12 +20,14 @@ export function expectLegal(
   // A stale read alone proves nothing: the witness has the write that it missed.
   const isAlone = culprits.length === 1 && witness.length <= WITNESS_MAX;
   const shown = isAlone ? [...witness.filter((place) => place !== culprits[0]), ...culprits] : culprits;
-  const evidence = shownClash(shown.flatMap((place) => exchanges[place] ?? []));
+  const at = (places: readonly number[]) => places.flatMap((place) => exchanges[place] ?? []);
   throw new PropertyViolated(property, {
-    message: `${message} (anomaly: ${verdict.anomaly})`,
-    expected,
-    actual: `${verdict.reason}\nin brackets: the times of a request and its reply, in ms`,
-    evidence,
+    kind: 'illegal-replies',
+    ...about,
+    anomaly: verdict.anomaly,
+    reason: verdict.reason,
+    exchanges: at([...new Set([...culprits, ...witness])].slice(0, WITNESS_MAX)).map(seen),
+    evidence: shownClash(at(shown)),
   });
 }
 

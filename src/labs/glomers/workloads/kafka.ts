@@ -1,10 +1,7 @@
-import { oneLog, wellFormed } from '../../../contract/glomers.ts';
-import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
+import { oneLog } from '../../../contract/glomers.ts';
 import type { Client } from '../client.ts';
-import { type Exchange, shownClash, succeeded } from '../exchange.ts';
-import { isObject } from '../message.ts';
-import { type FieldForm, INTEGER } from '../reply-form.ts';
-import { formatBody } from '../words.ts';
+import { type Exchange, succeeded } from '../exchange.ts';
+import { malformedReply } from '../reply-form.ts';
 import { RECOVERY_STEPS_MS, type Workload } from '../workload.ts';
 import { KeyPool } from './key-pool.ts';
 import { Logs, type Offsets, polledIn } from './logs.ts';
@@ -14,25 +11,13 @@ const ASSIGN_SHARE = 1 / 8;
 /** Keys in one of the final polls. */
 const FINAL_KEYS = 8;
 
-function byKey(is: string, fits: (value: unknown) => boolean): FieldForm {
-  return {
-    is: `an object with ${is} for each key`,
-    fits: (value) => value === null || (isObject(value) && Object.values(value).every(fits)),
-  };
-}
-
-function arePairs(list: unknown): boolean {
-  const isPair = (pair: unknown) => Array.isArray(pair) && pair.length === 2 && Number.isInteger(pair[0]);
-  return list === null || (Array.isArray(list) && list.every(isPair));
-}
-
 export const kafka: Workload = {
   property: oneLog,
   forms: {
-    send: { offset: INTEGER },
-    poll: { msgs: byKey('a list of pairs of offset and message', arePairs) },
+    send: { offset: 'integer' },
+    poll: { msgs: 'logs' },
     commit_offsets: {},
-    list_committed_offsets: { offsets: byKey('an offset', Number.isInteger) },
+    list_committed_offsets: { offsets: 'offsets' },
   },
   begin(scene) {
     const { world, history, random, settings } = scene;
@@ -90,13 +75,7 @@ function expectSomeOffsets(history: readonly Exchange[]): void {
   const lists = succeeded(history, 'list_committed_offsets');
   const last = lists.at(-1);
   if (last === undefined || lists.some(({ reply }) => reply.offsets !== null)) return;
-  throw new PropertyViolated(wellFormed, {
-    message: 'every reply to list_committed_offsets has null as its offsets',
-    expected: 'an object, which may be empty',
-    actual: formatBody(last.reply),
-    hint: 'in Go, a nil map is encoded as null in JSON: use map[string]int{}',
-    evidence: shownClash([last]),
-  });
+  throw malformedReply(last, {}, { flaw: 'always null', field: 'offsets' });
 }
 
 /** Polls, and moves the position behind the messages. Returns the last offset of each key; undefined: nothing came. */

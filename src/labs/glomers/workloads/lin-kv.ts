@@ -1,9 +1,9 @@
 import { casRegisterModel } from 'porcupine-ts';
 import { checkLinearizable } from '../../../checker/check-linearizable.ts';
 import { linearizableKeys } from '../../../contract/glomers.ts';
+import { LEAST_TIMEOUT_MS } from '../../../testkit/lab-test/observed-run/recorded-exchanges.ts';
 import type { Exchange } from '../exchange.ts';
 import { mentionsKey } from '../expect-answers.ts';
-import { ANYTHING } from '../reply-form.ts';
 import type { Workload } from '../workload.ts';
 import { expectLegal, timesOf } from './expect-legal.ts';
 
@@ -12,13 +12,13 @@ const REQUESTS_PER_KEY = 30;
 
 export const linKv: Workload = {
   property: linearizableKeys,
-  forms: { read: { value: ANYTHING }, write: {}, cas: {} },
+  forms: { read: { value: 'anything' }, write: {}, cas: {} },
   begin: ({ history, random, settings }) => ({
     operate(client) {
       const key = Math.floor(history.length / REQUESTS_PER_KEY);
       const [from, to] = [random.int(0, 4), random.int(0, 4)];
       const change = random.chance(1 / 3) ? { type: 'write', key, value: to } : { type: 'cas', key, from, to };
-      const timeoutMs = Math.max(10 * settings.latencyMs, 1_000);
+      const timeoutMs = Math.max(10 * settings.latencyMs, LEAST_TIMEOUT_MS);
       return client.request(random.chance(0.5) ? { type: 'read', key } : change, timeoutMs);
     },
     judge() {
@@ -37,9 +37,6 @@ function judgeKey(all: readonly Exchange[]): void {
     const output = op === 'read' ? { value } : { swapped: status === 'ok' };
     return { clientId: Number(client.slice(1)), input, ...timesOf(exchange), ...(status === 'open' ? {} : { output }) };
   });
-  expectLegal(checkLinearizable(casRegisterModel<number | null>(null), operations), exchanges, {
-    property: linearizableKeys,
-    message: `the replies for key ${all[0]?.request.key} are not linearizable`,
-    expected: 'some sequential order of the requests explains all replies',
-  });
+  const verdict = checkLinearizable(casRegisterModel<number | null>(null), operations);
+  expectLegal(verdict, exchanges, linearizableKeys, { key: Number(all[0]?.request.key) });
 }

@@ -1,8 +1,9 @@
 import { oneLog } from '../../../contract/glomers.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
-import { type Exchange, shownClash, succeeded } from '../exchange.ts';
-import { identityOf } from '../message.ts';
-import { formatTime, formatValue } from '../words.ts';
+import { formatValue } from '../../../testkit/lab-test/observations/maelstrom-words.ts';
+import type { LogFlaw } from '../../../testkit/lab-test/observations/wrong-replies.ts';
+import { identityOf } from '../../../testkit/lab-test/observed-run/maelstrom-message.ts';
+import { type Exchange, seen, shownClash, succeeded } from '../exchange.ts';
 
 export type Offsets = Record<string, number>;
 
@@ -49,17 +50,9 @@ export class Logs {
       const name = nameOf(entry);
       const log = this.#logs.get(entry.key) ?? new Map<number, Entry>();
       const [atOffset = entry, ofMessage = entry] = [log.get(entry.offset), places.get(name)];
-      if (!sent.has(name))
-        throw clash('a poll returned a message that was never accepted', 'only messages that clients have sent', [
-          entry,
-        ]);
-      if (atOffset.msg !== entry.msg)
-        throw clash('two messages have the same offset', 'each offset of a key has only one message', [
-          atOffset,
-          entry,
-        ]);
-      if (ofMessage.offset !== entry.offset)
-        throw clash('a message has two offsets', 'each message has only one offset', [ofMessage, entry]);
+      if (!sent.has(name)) throw clash({ flaw: 'invented' }, [entry]);
+      if (atOffset.msg !== entry.msg) throw clash({ flaw: 'same offset' }, [atOffset, entry]);
+      if (ofMessage.offset !== entry.offset) throw clash({ flaw: 'two offsets' }, [ofMessage, entry]);
       this.#logs.set(entry.key, log.set(entry.offset, atOffset));
       places.set(name, ofMessage);
     }
@@ -72,7 +65,7 @@ export class Logs {
       const sender = `${entry.exchange.client} ${entry.key}`;
       const last = lastSent.get(sender);
       if (last !== undefined && last.offset > entry.offset) {
-        throw clash('a later message of a client got a lower offset', 'growing offsets', [last, entry]);
+        throw clash({ flaw: 'lower offset' }, [last, entry]);
       }
       lastSent.set(sender, entry);
     }
@@ -96,13 +89,12 @@ export class Logs {
   /** @throws PropertyViolated for a confirmed message that no poll has returned. */
   expectAllSeen(): void {
     const [lost] = this.#unseen();
-    if (lost !== undefined)
-      throw clash('no poll ever returned an acknowledged message', 'a poll eventually returns it', [lost]);
+    if (lost !== undefined) throw clash({ flaw: 'never polled' }, [lost]);
   }
 
   #unseen(): Entry[] {
-    const seen = new Set(this.#polled.map(nameOf));
-    return this.#confirmed.filter((entry) => !seen.has(nameOf(entry)));
+    const polled = new Set(this.#polled.map(nameOf));
+    return this.#confirmed.filter((entry) => !polled.has(nameOf(entry)));
   }
 
   #expectNoGap(poll: Exchange, committed: ReadonlyMap<string, number>): void {
@@ -110,11 +102,10 @@ export class Logs {
     for (const entry of polledIn(poll)) {
       const { key, offset } = entry;
       const from = next[key] ?? 0;
-      const expected = `the poll continues with the first message at offset ${from} or later`;
-      if (offset < from) throw clash('a poll went back to an earlier offset', expected, [entry]);
+      if (offset < from) throw clash({ flaw: 'went back', from }, [entry]);
       // A log may forget its beginning, as far as that is committed.
       const skipped = this.#between(key, from === 0 ? (committed.get(key) ?? -1) : from - 1, offset);
-      if (skipped !== undefined) throw clash('a poll skipped a message', expected, [skipped, entry]);
+      if (skipped !== undefined) throw clash({ flaw: 'skipped', from }, [skipped, entry]);
       next[key] = offset + 1;
     }
   }
@@ -122,14 +113,8 @@ export class Logs {
   #expectCommitted(list: Exchange, committed: ReadonlyMap<string, number>): void {
     for (const [key, offset] of Object.entries((list.reply.offsets ?? {}) as Offsets)) {
       const skipped = this.#between(key, committed.get(key) ?? -1, offset);
-      if (skipped === undefined) continue;
-      throw new PropertyViolated(oneLog, {
-        message: 'an offset is listed as committed, but no client committed it',
-        expected: `list_committed_offsets returns at most ${skipped.offset} for key ${key}: no client has committed the message at that offset`,
-        actual: `${list.node.spec.name} returns offset ${offset}`,
-        hint: 'store each key’s committed offset separately from its latest offset: only commit_offsets may advance it',
-        evidence: shownClash([skipped.exchange, list]),
-      });
+      if (skipped !== undefined)
+        throw clash({ flaw: 'uncommitted' }, [skipped, { key, offset, msg: null, exchange: list }]);
     }
   }
 
@@ -143,11 +128,16 @@ function nameOf({ key, msg }: Pick<Entry, 'key' | 'msg'>): string {
   return `${key} ${identityOf(msg)}`;
 }
 
-function clash(message: string, expected: string, entries: readonly Entry[]): PropertyViolated {
-  const lines = entries.map(({ key, offset, msg, exchange: { node, request, returnAt } }) => {
-    const place = `message ${formatValue(msg)} at offset ${offset} of key ${key}`;
-    return `${node.spec.name} answered a ${request.type} at ${formatTime(returnAt)} with ${place}`;
+function clash(flaw: LogFlaw, entries: readonly Entry[]): PropertyViolated {
+  return new PropertyViolated(oneLog, {
+    kind: 'log-clash',
+    ...flaw,
+    entries: entries.map(({ key, offset, msg, exchange }) => ({
+      key,
+      offset,
+      msg: formatValue(msg),
+      exchange: seen(exchange),
+    })),
+    evidence: shownClash(entries.map(({ exchange }) => exchange)),
   });
-  const evidence = shownClash(entries.map(({ exchange }) => exchange));
-  return new PropertyViolated(oneLog, { message, expected, actual: lines.join('\n'), evidence });
 }

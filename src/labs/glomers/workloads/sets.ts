@@ -4,14 +4,14 @@ import { eventualSet } from '../../../checker/files/workloads/eventual-set.ts';
 import { nothingInvented, reachesAll } from '../../../contract/glomers.ts';
 import { goingOn } from '../../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
+import type { Figures } from '../../../testkit/lab-test/observations/maelstrom-words.ts';
+import { formatFigures, formatTime, formatValue } from '../../../testkit/lab-test/observations/maelstrom-words.ts';
 import type { Client } from '../client.ts';
-import { type Exchange, inOrder, shown, shownClash, succeeded } from '../exchange.ts';
+import { type Exchange, inOrder, seen, shown, shownClash, succeeded } from '../exchange.ts';
 import { expectAnswers } from '../expect-answers.ts';
 import { expectNoFlood } from '../expect-no-flood.ts';
-import { LIST } from '../reply-form.ts';
-import { expectTargets, formatFigures, type Measured, meets, TARGETS, type Targets } from '../targets.ts';
+import { expectTargets, type Measured, meets, TARGETS } from '../targets.ts';
 import { neighboursIn } from '../topologies.ts';
-import { formatTime, formatValue } from '../words.ts';
 import { RECOVERY_MS, RECOVERY_STEPS_MS, type Scene, type Workload, type WorkloadRun } from '../workload.ts';
 import { findAnomaly } from './find-anomaly.ts';
 import { lostValue } from './lost-value.ts';
@@ -19,13 +19,13 @@ import { lostValue } from './lost-value.ts';
 /** The names that a workload has for the request that adds, for its value, and for the list in a read. */
 interface Names {
   add: string;
-  value: string;
+  value: 'message' | 'element';
   list: string;
 }
 
 export const broadcast: Workload = {
   property: reachesAll,
-  forms: { topology: {}, broadcast: {}, read: { messages: LIST } },
+  forms: { topology: {}, broadcast: {}, read: { messages: 'list' } },
   begin(scene) {
     const greeting = { type: 'topology', topology: neighboursIn(scene.settings.topology, scene.settings.nodes) };
     return Object.assign(new GrowingSet(scene, { add: 'broadcast', value: 'message', list: 'messages' }), { greeting });
@@ -34,7 +34,7 @@ export const broadcast: Workload = {
 
 export const gSet: Workload = {
   property: reachesAll,
-  forms: { add: {}, read: { value: LIST } },
+  forms: { add: {}, read: { value: 'list' } },
   begin: (scene) => new GrowingSet(scene, { add: 'add', value: 'element', list: 'value' }),
 };
 
@@ -53,7 +53,7 @@ interface Spread {
 class GrowingSet implements WorkloadRun {
   readonly #scene: Scene;
   readonly #names: Names;
-  readonly #targets: Targets | undefined;
+  readonly #targets: Figures | undefined;
   #added = 0;
   /** The next operations, true for an addition. Exactly half of them add, so that a short run has steady figures. */
   #turns: boolean[] = [];
@@ -85,9 +85,10 @@ class GrowingSet implements WorkloadRun {
     if (found?.anomaly !== 'phantom') return found?.element;
     const read = known(found.witness[0], 'read of an invented value');
     throw new PropertyViolated(nothingInvented, {
-      message: `${read.node.spec.name} answered a read with a value that no client has sent`,
-      expected: `numbers from 0 to ${this.#added - 1}`,
-      actual: formatValue(this.#valuesIn(read).find((value) => asValue(value) === found.element)),
+      kind: 'invented-value',
+      read: seen(read),
+      value: formatValue(this.#valuesIn(read).find((value) => asValue(value) === found.element)),
+      added: this.#added,
       evidence: shownClash([read]),
     });
   }
@@ -97,12 +98,13 @@ class GrowingSet implements WorkloadRun {
     // Maelstrom counts the messages of 10 s of silence after 20 s of requests. Shorter tests keep that proportion.
     const silenceMs = Math.min(RECOVERY_MS, settings.timeLimitMs / 2);
     await (settings.targets === undefined ? world.sleep(silenceMs) : this.#keepReading(clients, silenceMs));
-    const messagesPerOp = router.serverMessages / operations;
+    const cost = { messages: router.serverMessages, operations, event: world.event };
     const spreads = (await this.#expectEverywhere(clients)).sort((a, b) => latencyMsOf(a) - latencyMsOf(b));
     const [median, slowest] = [spreads[spreads.length >> 1], spreads.at(-1)];
     if (median === undefined || slowest === undefined) return;
     this.#figures = {
-      messagesPerOp,
+      cost,
+      messagesPerOp: cost.messages / operations,
       medianMs: latencyMsOf(median),
       maximumMs: latencyMsOf(slowest),
       latenciesMs: spreads.map(latencyMsOf),
@@ -151,8 +153,7 @@ class GrowingSet implements WorkloadRun {
       const lost = spreads.filter(({ lastMiss }) => lastMiss !== undefined && reads.includes(lastMiss));
       const { value, add } = known(lost[0], 'way of a lost value');
       throw lostValue(router, {
-        name: `${this.#names.value} ${value}`,
-        numbers: [value],
+        lost: { field: this.#names.value, value: Number(value) },
         add,
         misses: reads.filter((read) => !this.#valuesIn(read).includes(value)),
         others: lost.length - 1,

@@ -1,11 +1,10 @@
 import type { Access, Operation, Value } from '../../../checker/history.ts';
 import { isolated } from '../../../contract/glomers.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
+import { isNothing } from '../../../testkit/lab-test/observed-run/maelstrom-message.ts';
 import type { Client } from '../client.ts';
-import { type Exchange, shownClash, succeeded } from '../exchange.ts';
+import { type Exchange, seen, shownClash, succeeded } from '../exchange.ts';
 import { expectAnswers } from '../expect-answers.ts';
-import type { FieldForm } from '../reply-form.ts';
-import { formatBody } from '../words.ts';
 import { RECOVERY_STEPS_MS, type Scene, type Workload } from '../workload.ts';
 import { expectLegal, timesOf } from './expect-legal.ts';
 import { KeyPool } from './key-pool.ts';
@@ -20,7 +19,7 @@ export const txnListAppend: Workload = transactions('append');
 function transactions(write: Write): Workload {
   return {
     property: isolated,
-    forms: { txn: { txn: stepsForm(write) } },
+    forms: { txn: { txn: write === 'w' ? 'register steps' : 'list steps' } },
     begin(scene) {
       const { history, random, settings } = scene;
       const pool = new KeyPool(scene);
@@ -31,10 +30,8 @@ function transactions(write: Write): Workload {
         judge() {
           for (const exchange of succeeded(history, 'txn')) expectOwnWrites(exchange);
           const operations = history.map((exchange) => operationOf(exchange, write));
-          for (const level of settings.levels) {
-            const words = { message: `the transactions violate ${level.title}`, expected: level.promise };
-            expectLegal(level.check(operations), history, { property: isolated, ...words });
-          }
+          for (const level of settings.levels)
+            expectLegal(level.check(operations), history, isolated, { level: level.id });
         },
         async finish(clients) {
           if (!settings.isReplicated) return;
@@ -47,34 +44,8 @@ function transactions(write: Write): Workload {
   };
 }
 
-function stepsForm(write: Write): FieldForm {
-  const isPlain = (value: unknown) => typeof value !== 'object';
-  const isRead = (value: unknown) =>
-    value === null || (write === 'w' ? isPlain(value) : Array.isArray(value) && value.every(isPlain));
-  const isAnswer = (step: unknown, [kind, key, value]: Step) =>
-    Array.isArray(step) &&
-    step.length === 3 &&
-    step[0] === kind &&
-    step[1] === key &&
-    (kind === 'r' ? isRead(step[2]) : step[2] === value);
-  return {
-    is: `the steps of the request, in which each read has got null or ${write === 'w' ? 'one value that is no list' : 'a list'}`,
-    fits(steps, request) {
-      const asked = request.txn as Step[];
-      return (
-        Array.isArray(steps) && steps.length === asked.length && asked.every((step, at) => isAnswer(steps[at], step))
-      );
-    },
-  };
-}
-
 function stepsOf({ status, request, reply }: Exchange): readonly Step[] {
   return (status === 'ok' ? reply : request).txn as Step[];
-}
-
-/** Many programs answer 0 or -1 for a key without a value. Clients write neither, and Maelstrom's checker does not mind. */
-function isNothing(value: Step[2]): boolean {
-  return value === null || value === 0 || value === -1;
 }
 
 function operationOf(exchange: Exchange, write: Write): Operation {
@@ -95,10 +66,10 @@ function expectOwnWrites(exchange: Exchange): void {
     if (kind !== 'r') written.set(key, value);
     if (kind !== 'r' || !written.has(key) || !isNothing(value)) continue;
     throw new PropertyViolated(isolated, {
-      message: 'a transaction does not see its own write',
-      expected: `the read of key ${key} shows ${written.get(key)}`,
-      actual: formatBody(exchange.reply),
-      hint: 'if you buffer writes until the end of a transaction, its reads must check the buffer first',
+      kind: 'unseen-write',
+      exchange: seen(exchange),
+      key,
+      written: String(written.get(key)),
       evidence: shownClash([exchange]),
     });
   }
@@ -126,7 +97,7 @@ async function expectReplicated({ world, router, history }: Scene, clients: read
       .filter(({ misses }) => misses.length > 0);
     if (lost === undefined) return;
     if (step < RECOVERY_STEPS_MS.length - 1) continue;
-    const { key, value } = lost;
-    throw lostValue(router, { ...lost, name: `a write of key ${key}`, numbers: [key, value], others: others.length });
+    const { key, value, add, misses } = lost;
+    throw lostValue(router, { lost: { key, value: Number(value) }, add, misses, others: others.length });
   }
 }

@@ -1,16 +1,15 @@
 import { idGenerator } from '../../../checker/files/workloads/unique-ids.ts';
 import { distinctIds } from '../../../contract/glomers.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
-import { type Exchange, shownClash } from '../exchange.ts';
-import { identityOf, LONG_NUMBER } from '../message.ts';
-import { ANYTHING } from '../reply-form.ts';
-import { formatTime, formatValue } from '../words.ts';
+import { formatValue } from '../../../testkit/lab-test/observations/maelstrom-words.ts';
+import { identityOf, LONG_NUMBER } from '../../../testkit/lab-test/observed-run/maelstrom-message.ts';
+import { type Exchange, seen, shownClash } from '../exchange.ts';
 import type { Workload } from '../workload.ts';
 import { findAnomaly } from './find-anomaly.ts';
 
 export const uniqueIds: Workload = {
   property: distinctIds,
-  forms: { generate: { id: ANYTHING } },
+  forms: { generate: { id: 'anything' } },
   begin: ({ history }) => ({
     operate: (client) => client.request({ type: 'generate' }),
     judge() {
@@ -23,15 +22,12 @@ export const uniqueIds: Workload = {
 
 function givenTwice(first: Exchange, second: Exchange): PropertyViolated {
   const { id } = first.reply;
-  const [one, other] = [first, second].map(({ node, returnAt }) => `by ${node.spec.name} at ${formatTime(returnAt)}`);
-  const isLong = typeof id === 'string' && id.startsWith(LONG_NUMBER);
   return new PropertyViolated(distinctIds, {
-    message: first.node === second.node ? 'a node generated the same id twice' : 'two nodes generated the same id',
-    expected: 'a new id for every request',
-    actual: `${formatValue(id)} was generated ${one}, and ${other}`,
-    hint: isLong
-      ? 'send long ids as strings: a number beyond 53 bits loses its last digits in JavaScript, and in the Go library’s Reply'
-      : undefined,
+    kind: 'same-id',
+    first: seen(first),
+    second: seen(second),
+    id: formatValue(id),
+    isLong: typeof id === 'string' && id.startsWith(LONG_NUMBER),
     evidence: shownClash([first, second]),
   });
 }

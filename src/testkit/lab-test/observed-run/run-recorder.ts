@@ -233,7 +233,7 @@ export class RunRecorder implements Observer {
     const step: RecordedStep = { event, atMs: rounded(atMs), node, told: TOLD[told.kind], ...this.#effects };
     this.#effects = {};
     this.#addCause(step, told);
-    const { timers, requests, ends } = unobservedIn(effects);
+    const { timers, requests, ends } = unobservedIn(effects, notes);
     if (ends[0] !== undefined) step.ends = ends[0];
     for (const timer of timers) this.#timers.set(`${node} ${timer}`, event);
     if (requests.length > 0) {
@@ -304,7 +304,7 @@ function senderKey({ from, fromIncarnation, senderRpcId }: Rpc): string {
  * The effects that no observer may ask for: a world without devices refuses requests and exits because nobody observes them,
  * and timers are the scheduler's own matter.
  */
-function unobservedIn(effects: string) {
+function unobservedIn(effects: string, notes: string) {
   const ends: NonNullable<RecordedStep['ends']>[] = [];
   const timers: number[] = [];
   const requests: { operation: string; args: string }[] = [];
@@ -329,7 +329,7 @@ function unobservedIn(effects: string) {
       /^(os|socket)\./.test(operation) || requests.push({ operation, args }) > 0,
   };
   try {
-    readEffects(effects, sink);
+    readEffects(effects, sink, notes);
   } catch (error) {
     // The rest of the node's effects cannot be read. The run's failure says so.
     if (!(error instanceof ProtocolViolation)) throw error;

@@ -1,7 +1,7 @@
-import { firstNames } from '../../base/first-names.ts';
-import { showNumber } from '../../base/show-number.ts';
-import { shownLine } from '../../base/shown-text.ts';
-import { type Body, ENVELOPE, isObject, LONG_NUMBER } from './message.ts';
+import { firstNames } from '../../../base/first-names.ts';
+import { showNumber } from '../../../base/show-number.ts';
+import { shownLine } from '../../../base/shown-text.ts';
+import { type Body, ENVELOPE, isObject, LONG_NUMBER } from '../observed-run/maelstrom-message.ts';
 
 const ITEMS_MAX = 4;
 const TEXT_CHARS_MAX = 60;
@@ -33,4 +33,19 @@ export function formatValue(value: unknown, separator = ', '): string {
 
 export function formatTime(ms: number): string {
   return `${showNumber(ms, 0)} ms`;
+}
+
+/** Figures of a broadcast, or the limits below which they must stay. */
+export interface Figures {
+  messagesPerOp: number;
+  medianMs: number;
+  maximumMs: number;
+}
+
+export function formatFigures({ messagesPerOp, medianMs, maximumMs }: Figures): string {
+  return `${formatCost(messagesPerOp)}, median latency ${formatTime(medianMs)}, maximum ${formatTime(maximumMs)}`;
+}
+
+export function formatCost(messagesPerOp: number): string {
+  return `${showNumber(messagesPerOp)} messages per operation`;
 }

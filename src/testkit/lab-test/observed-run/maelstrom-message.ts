@@ -91,3 +91,8 @@ export function identityOf(value: unknown): string {
 export function isObject(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
+
+/** Many programs answer 0 or -1 for a key without a value. Clients write neither, and Maelstrom's checker does not mind. */
+export function isNothing(value: unknown): boolean {
+  return value === null || value === 0 || value === -1;
+}
