@@ -3,6 +3,7 @@ import type { Ran } from '../../../failures/own-code/code-of-run.ts';
 import { decisionFor } from '../../../failures/own-code/decision.ts';
 import type { Statement } from '../../../failures/own-code/own-code.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
+import { certaintyWords } from '../../../testkit/lab-test/certainty.ts';
 import { type CodeProps, Coloured, Place } from './source-line.tsx';
 import { Outcomes } from './statements.tsx';
 import { trailOfVariable } from './trail.ts';
@@ -40,7 +41,7 @@ export function Answer({ page, code, step }: CodeProps) {
     return decision === undefined ? null : (
       <section class="answer" aria-label="The statement that decided">
         {toListing}
-        {page.decisionIn(step)?.isGuess && <p class="faint">A guess</p>}
+        {page.decisionIn(step)?.isGuess && <p class="faint">{certaintyWords('code', { certainty: 'guess' })}</p>}
         {quoted}
       </section>
     );
