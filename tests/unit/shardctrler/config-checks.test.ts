@@ -77,7 +77,7 @@ test('a group that keeps too much is told apart from one that was moved without 
   ).toMatchInlineSnapshot(`
     {
       "actual": "4 moved: the shards’ gids went from [1 1 1 1 1 2 2 2 2 2] to [3 1 1 1 3 2 2 2 3 1]",
-      "expected": "only 3 shards move, now that the groups are 1, 2, 3",
+      "expected": "only 3 of the shards move, now that the groups are 1, 2, 3",
       "message": "configuration 3 moves more shards than it has to",
       "property": "minimal transfer",
     }

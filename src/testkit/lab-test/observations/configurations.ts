@@ -167,7 +167,7 @@ export const CONFIGURATIONS = {
       message: `configuration ${num} moves more shards than it has to`,
       expected:
         gid === undefined
-          ? `only ${most} shards move, now that the groups are ${gids || 'none'}`
+          ? `${most === 0 ? 'no shard moves' : `only ${most} of the shards ${most === 1 ? 'moves' : 'move'}`}, now that the groups are ${gids || 'none'}`
           : `at most ${most} shards move, and each of them to or from group ${gid}`,
       actual: `${moved} moved: the shards’ gids went from [${before.shards ?? 'all 0'}] to [${shards ?? 'all 0'}]`,
     }),
