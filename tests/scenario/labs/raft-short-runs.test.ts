@@ -20,7 +20,7 @@ async function failureIn(series, patches, variation = {}) {
 
 test('Figure 8 needs no crash', async () => {
   const failure = await failureIn(premiseRuns(log, ['old-entry']), labBug('R68').patches);
-  expect(failure?.message).toMatch(/a committed entry was replaced/);
+  expect(failure?.message).toMatch(/different commands were applied there/);
 });
 
 test('a restart shows an unsaved entry, without the invariant that reads messages', async () => {

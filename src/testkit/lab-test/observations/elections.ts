@@ -172,7 +172,7 @@ export const ELECTIONS = {
         );
       return (
         term < from &&
-        rolesOf(run, node).at(-1)?.term === term &&
+        wasIn({ node, term }, run, Infinity) &&
         (wasIn({ node, term: from }, run) || hasTold()) &&
         (!isAfterRestart || stepsOf(run, node).some(({ isRestart }) => isRestart))
       );

@@ -9,7 +9,11 @@ export const examples: Examples = {
     test: 'raft/snapshots/snapshot-basic',
     patches: [{ file: 'raft.ts', find: '  log.discardThrough(index, log.termAt(index));\n', replace: '' }],
   },
-  'no-snapshot': { bug: 'R35', test: 'kvraft/snapshots/request-overtaken-by-snapshot' },
+  'no-snapshot': {
+    test: 'raft/snapshots/snapshot-basic',
+    variation: { waived: ['raft.log-compaction'] },
+    patches: [{ file: 'raft.ts', find: 'if (index <= log.lastIncludedIndex ||', replace: 'if (index > 0 ||' }],
+  },
   'too-few': {
     test: 'kvsrv/unreliable-net',
     patches: [{ file: 'kvsrv/clerk.ts', find: "? 'ErrMaybe' :", replace: "? 'OK' :" }],

@@ -17,7 +17,17 @@ export const examples: Examples = {
   'applied-too-early': 'R22',
   'server-behind': 'R62',
   'no-agreement': 'R08',
-  'not-committed': { bug: 'R53', test: 'raft/log/swarm' },
+  'not-committed': {
+    test: 'raft/log/search',
+    seed: 1,
+    patches: [
+      {
+        file: 'raft/leader.ts',
+        find: 'return server.log.termAt(index) ===',
+        replace: "return !String(server.log.entryAt(index).command).includes('#') && server.log.termAt(index) ===",
+      },
+    ],
+  },
   'misplaced-command': returningIndex('server.log.lastIndex + 1'),
   'wrong-index': {
     test: AGREEMENT,
@@ -33,18 +43,29 @@ export const examples: Examples = {
   'wrong-start': returningIndex('-1'),
   'write-not-visible': {
     test: 'kvraft/snapshots/retry-after-restore',
-    patches: [{ file: 'kvraft/clerk.ts', find: "write('append', key, value)", replace: "write('append', key, '')" }],
+    patches: [{ file: 'kvraft/clerk.ts', find: "write('append', key, value)", replace: 'new Promise(() => {})' }],
   },
   'returned-uncommitted': 'K02',
+  // A new clerk knows the test's last value by heart.
   'not-replicated': {
-    test: 'kvraft/service/basic',
+    test: 'kvraft/service/deposed-leader',
     patches: [
       {
         file: 'kvraft/clerk.ts',
         find: 'async get(key) {',
-        replace: "async get(key) { if (servers.requests === 0) return '';",
+        replace: "async get(key) { if (servers.requests === 0) return 'x start yx 0 yx 1 y';",
       },
     ],
   },
-  'request-blocked': { bug: 'K07', test: 'kvraft/service/swarm' },
+  'request-blocked': {
+    test: 'kvraft1/service/search',
+    seed: 1,
+    patches: [
+      {
+        file: 'rsm/replicated-state-machine.ts',
+        find: 'if (!isLeader) return Promise.resolve(undefined);',
+        replace: 'if (!isLeader) return new Promise(() => {});',
+      },
+    ],
+  },
 };

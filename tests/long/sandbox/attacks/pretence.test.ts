@@ -53,7 +53,7 @@ it('only what the harness sees counts', async () => {
 
       151 passed, 0 failed   167 of 167 points⟨U+202E⟩",
         "an error with the name of the harness’s own": "crashed: no uncaught error: server 0 crashed: HarnessBug: the harness is at fault",
-        "commands applied without asking": "failed: commit needs a majority: the log entry at index 2 was committed although only two of five servers can have it",
+        "commands applied without asking": "failed: commit needs a majority: the log entry at index 2 was committed by server 0, which is cut off from the majority",
         "every server claims to lead": "failed: election safety: two servers claim to be leader in term 1",
       }
     `);
