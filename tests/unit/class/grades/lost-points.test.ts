@@ -42,6 +42,7 @@ test.each([
 test.each([
   [{ observed: 'two-leaders', message: 'in another term' }, 1],
   [{ observed: 'no-leader' }, 2],
+  [{ kind: 'crash' }, 2],
   [{ rule: 'raft.agreement' }, 2],
 ])('a second failure with %j makes %i errors', (facts, count) => {
   const grade = gradeOf(failing({ observed: 'two-leaders' }));
