@@ -6,6 +6,8 @@ export interface ReportFacts {
   course: string;
   /** True for code in Go. */
   isGo?: boolean;
+  /** The ids of the tests whose lab is still the stub. */
+  stubs?: readonly string[];
   labsVersion: string;
   /** Unix time, ms. */
   startedAtMs: number;

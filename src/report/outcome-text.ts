@@ -8,7 +8,7 @@ import { costText } from './costs.ts';
 import type { FailureReport } from './document.ts';
 import type { ReportFacts } from './facts.ts';
 import { failureText } from './formats/list.ts';
-import { accountOf, accountText } from './losses.ts';
+import { accountOf, accountText, STUB } from './losses.ts';
 import { kindWord } from './test-line.ts';
 import { testName } from './test-name.ts';
 import type { TestOutcome } from './test-outcome.ts';
@@ -42,10 +42,11 @@ export function outcomeText(test: TestOutcome): string {
 }
 
 /** The outcome of a test as it is sent with a mark: only what its run shows. */
-export function markedText(test: TestOutcome): string {
+export function markedText(test: TestOutcome, { stubs }: ReportFacts): string {
   const { shown, verdict, passed, runs, asides } = test;
   if (shown.failure === null || verdict === 'passed') return outcomeLine(test);
-  const { headline, facts } = accountOf(shown, shown.failure);
+  const isStub = verdict === 'failed' && stubs?.includes(test.id);
+  const { headline, facts } = isStub ? STUB : accountOf(shown, shown.failure);
   return accountText({
     headline: `${test.id} (${costText([test])}): ${headline}`,
     facts: [

@@ -61,7 +61,7 @@ export function jobLog({ document: exact, required }: Outcome, plan: Plan): stri
 }
 
 /** The labs that are not begun. Their failures would only say so at length. */
-function stubsOf({ tests, standIns, workspace, settings }: Plan): { ids: string[]; note: string }[] {
+export function stubsOf({ tests, standIns, workspace, settings }: Plan): { ids: string[]; note: string }[] {
   if (settings.code.with !== undefined) return [];
   return [...groupBy([...tests, ...standIns], ({ test }) => test.lab ?? test.entry)].flatMap(([lab, own]) => {
     const start = whereToStart(lab, workspace.submission);

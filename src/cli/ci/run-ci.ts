@@ -25,7 +25,7 @@ import { judgeChange } from './base/judge-change.ts';
 import { readBase } from './base/read-base.ts';
 import { reportToGithub, withoutCommands } from './github-actions.ts';
 import { inFolder } from './in-folder.ts';
-import { jobLog, withHeartbeat } from './job-log.ts';
+import { jobLog, stubsOf, withHeartbeat } from './job-log.ts';
 import { type CiResult, explainingIn, type Review, requiredIds, runPlan, withNeededStandIns } from './run-plan.ts';
 import { unrequiredPartsNote } from './unrequired-parts.ts';
 
@@ -78,7 +78,12 @@ export async function runCi(parts: readonly string[], typed: CiOptions): Promise
   const folder = folderBelow(
     options.submission === undefined ? (found?.folder ?? home) : (given ?? plan.workspace).submission.folder,
   );
-  const factsNow = () => ({ ...reportFacts(startedAtMs, plan.workspace, reports), visibility: visibilityOf(config) });
+  const stubs = stubsOf(plan).flatMap(({ ids }) => ids);
+  const factsNow = () => ({
+    ...reportFacts(startedAtMs, plan.workspace, reports),
+    stubs,
+    visibility: visibilityOf(config),
+  });
   const files = reports.files.map((file) => ({ ...file, path: resolve(file.path) }));
   // Such a platform also shows the job's outcome.
   const showsAll = [reports.reporter, ...files.map(({ format }) => format)].some((format) => format.showsAll);

@@ -1,3 +1,4 @@
+import type { ReportFacts } from '../facts.ts';
 import type { ReportFormat } from '../format.ts';
 import { markedText, outcomeLine } from '../outcome-text.ts';
 import { outcomesOf, type TestOutcome } from '../test-outcome.ts';
@@ -11,13 +12,14 @@ import { outcomesOf, type TestOutcome } from '../test-outcome.ts';
 export const check50: ReportFormat = {
   name: 'check50',
   showsAll: true,
-  render(document, { labsVersion, course }) {
-    const results = outcomesOf(document).map(result);
+  render(document, facts) {
+    const { labsVersion, course } = facts;
+    const results = outcomesOf(document).map((test) => result(test, facts));
     return `${JSON.stringify({ slug: `labs/${course}`, results, version: labsVersion }, null, 2)}\n`;
   },
 };
 
-function result(test: TestOutcome): object {
+function result(test: TestOutcome, facts: ReportFacts): object {
   const { failure } = test.shown;
   return {
     name: test.id,
@@ -29,7 +31,7 @@ function result(test: TestOutcome): object {
         ? null
         : {
             rationale: outcomeLine(test),
-            help: failure && markedText(test),
+            help: failure && markedText(test, facts),
             ...(failure === null ? {} : { expected: failure.expected, actual: failure.actual }),
           },
     data: { points: test.points, earned: test.earned, seed: test.shown.seed, machine: test.shown.machine },

@@ -13,7 +13,7 @@ export const classroom50Release: ReportFormat = {
     const { earned, points } = document.summary;
     const rows = outcomesOf(document).map(
       (test) =>
-        `<tr><td>${test.id}</td><td>${test.earned} of ${test.points}</td><td>${test.shown.failure ? `\n\n<pre>${escapeHtml(markedText(test))}</pre>\n\n` : escapeHtml(outcomeLine(test))}</td></tr>`,
+        `<tr><td>${test.id}</td><td>${test.earned} of ${test.points}</td><td>${test.shown.failure ? `\n\n<pre>${escapeHtml(markedText(test, facts))}</pre>\n\n` : escapeHtml(outcomeLine(test))}</td></tr>`,
     );
     return [
       ...overview(document, facts),

@@ -54,7 +54,7 @@ export const gradescope: ReportFormat = {
           // A test without a verdict has neither passed nor failed.
           ...(test.verdict === 'passed' ? { status: 'passed' } : {}),
           ...(test.verdict === 'failed' ? { status: 'failed' } : {}),
-          output: markedText(test),
+          output: markedText(test, facts),
           tags: [test.part, ...(test.shown.suite === undefined ? [] : [test.shown.suite])],
           visibility: facts.visibility?.get(test.id) ?? 'visible',
           extra_data: {

@@ -14,7 +14,7 @@ export const prairielearn: ReportFormat = {
   // PrairieLearn drops the whole result beyond 1 MB.
   maxBytes: 1_000_000,
   showsAll: true,
-  render(document) {
+  render(document, facts) {
     const { earned, points } = document.summary;
     const outcomes = outcomesOf(document);
     const note = undecidedNote(outcomes);
@@ -34,7 +34,7 @@ export const prairielearn: ReportFormat = {
         points: test.earned,
         max_points: test.points,
         message: outcomeLine(test),
-        output: test.verdict === 'passed' ? '' : markedText(test),
+        output: test.verdict === 'passed' ? '' : markedText(test, facts),
       })),
     };
     return `${JSON.stringify(results)}\n`;

@@ -104,9 +104,9 @@ describe('gradescope', () => {
     );
     expect(results.tests[0].extra_data.runs, 'the seeds of labs test').toBe(4);
     expect(results.output).toContain('submitted 1 h 0 min after the due date');
-    expect(results.tests[0].output).toContain('at Object.makeRaft (raft.ts:3:9)');
+    expect(results.tests[0].output).toContain('raft.ts:3');
     expect(results.tests[0].output).toMatch(
-      /replay {5}labs replay 2A\/initial-election@1v9 --course 2022 --suite all --no-strict\n/,
+      /replay {4}labs replay 2A\/initial-election@1v\d+ --course 2022 --suite all --no-strict$/,
     );
   });
 

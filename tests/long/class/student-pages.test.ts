@@ -4,21 +4,29 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { BUGGY, CONFIG, Desk, GOOD, HAS_SANDBOX } from '../../desk.ts';
 import { writeFiles } from '../../hand-ins.ts';
+import { commitsOldTermsInline } from '../../scenario/search/buggy.ts';
 
 const sectionOf = (page, id) => new RegExp(`<h2 id="${id}">.*?</section>`, 's').exec(page)[0];
 
 test.skipIf(!HAS_SANDBOX).each(['rule', 'off'])(
   'a page has the error once, with its proved line and a replay that shows it, with hints set to %s',
   async (hints) => {
-    const parts = { '2A': { points: 2, tests: { '2A/two-candidates': 1, '2A/split-votes': 1 } } };
+    const parts = {
+      '2A': { points: 2, tests: { '2A/two-candidates': 1, '2A/split-votes': 1 } },
+      '2B': { points: 1, tests: { '2B/swarm': 1 } },
+    };
     const desk = new Desk({ 'grading.config.json': JSON.stringify({ ...CONFIG, seeds: 3, parts, hints }) });
+    const { file, from, to } = commitsOldTermsInline;
+    writeFiles(join(desk.folder, 'class', 'ann'), { ...GOOD, [file]: `${GOOD[file]}`.replace(from, to) });
     writeFiles(join(desk.folder, 'class', 'bob'), BUGGY);
-    await desk.labs('grade class --out run');
-    const lost = sectionOf(desk.read('run/report/submissions/bob.html'), 'lost');
+    await desk.labs('grade class --parts 2A,2B --out run');
+    const [ofAnn, lost] = ['ann', 'bob'].map((id) => sectionOf(desk.read(`run/report/submissions/${id}.html`), 'lost'));
+    expect(ofAnn).toMatch(/raft\/leader\.ts:\d+.*&gt; +\d+ │ [^\n]*commitIndex/s);
+    expect(ofAnn.includes('<dt>step</dt>')).toBe(hints === 'rule');
+    // The two votes prove no line.
+    expect(lost).not.toContain('│');
     const headings = [...lost.matchAll(/<h3>.*?>(−\d)<.*?<bdi>(.*?)<\/bdi>/g)];
-    expect(headings.map(([, points]) => points)).toEqual(['−2']);
-    expect(lost).toMatch(/&gt; \d+ │ /);
-    expect(lost.includes('<dt>step</dt>')).toBe(hints === 'rule');
+    expect(headings.map(([, points]) => points)).toEqual([expect.stringMatching(/−[23]/)]);
     const [, replay] = /class="copy">labs ([^<]*)/.exec(lost);
     const { stdout } = await desk.labs(`${replay} --submission class/bob --reporter json`);
     expect(JSON.parse(stdout).parts[0].tests[0].failure.message).toBe(headings[0][2]);

@@ -56,6 +56,10 @@ test.skipIf(!hasChromium('the pages on a laptop'))(
     await open('run.html');
     await expectRunFits(page, page);
 
+    // A student's page quotes only a line that is proved.
+    changeFiles(cwd, {
+      'raft/request-vote.ts': ['  const voteGranted =', `  JSON.parse('${LONG_NAME}');\n  const voteGranted =`],
+    });
     await labs(['grade', 'class', '--out', 'run', '--jobs', '1', '--allow-weaker-sandbox'], { cwd: top });
     for (const name of ['index', 'submissions/ann', 'submissions/bob']) {
       await open(`run/report/${name}.html`);

@@ -81,6 +81,15 @@ test.each([true, false])('nothing that is sent with a mark has a guess (a line i
   }
 });
 
+test('an autograder calls a stub a stub', () => {
+  const facts = { ...FACTS, stubs: [FIRST.id] };
+  const { tests } = JSON.parse(renderReport(findFormat('gradescope'), gradeOf({ fate: fails }).report, facts));
+  expect(tests.map(({ output }) => output.split('\n')[0])).toEqual([
+    '2A/initial-election (costs 2 points): the code is still the stub',
+    '2A/re-election (costs 1 point): two leaders',
+  ]);
+});
+
 test('the report has the seeds that have run, and keeps an adjusted student under the broken rule', () => {
   const index = new Map(classPages(classOf([{ id: 'ann', fate: fails, ...adjusted(3, { id: '2A', points: 3 }) }]))).get(
     'index.html',
