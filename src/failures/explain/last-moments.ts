@@ -41,8 +41,10 @@ export function lastMomentsOf(explanation: Explanation, failure: RunFailure, fou
   if (original?.lastCall && !step) moments.push(ofCall(run, original.lastCall, linesIn));
   else if (message)
     moments.push(isDelayed(run, message, node) ? ofLateReply(run, message) : ofReply(run, message, step));
-  if (step && write?.place)
-    moments.push(at(run, write.event, `${write.text}${savingOf(run, write, until)}`, [write.place]));
+  if (step && write?.place) {
+    const text = `${write.hasVerb ? '' : 'writes '}${write.text}${savingOf(run, write, until)}`;
+    moments.push(at(run, write.event, text, [write.place]));
+  }
   if (step && original) moments.push(at(run, step.event, describeStep(run, step).text, linesIn(step.stack)));
   return moments.sort((a, b) => a.atMs - b.atMs);
 }

@@ -65,6 +65,7 @@ export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory
       nodes: [...new Set(change.replicas.map(({ step }) => step.node))],
       text: entry && write ? `${describeEntry(run, entry, write)}: ${text}` : text,
       place: statement && { file: statement.file, line: statement.line },
+      hasVerb: change.isRestore || Boolean(entry && write),
       site: change.site,
       isLoss: change === turn && !again,
       ...(short.has(change) && { isInShort: true }),

@@ -16,6 +16,8 @@ export interface HistoryRow {
   nodes: readonly number[];
   /** A clause without its subject, which is the node. */
   text: string;
+  /** True if the text of a change has more than the variable and its values. */
+  hasVerb?: boolean;
   /** The line that has made the change. */
   place?: { file: string; line: number } | undefined;
   site?: number;
