@@ -99,10 +99,10 @@ export function isUnmapped(run: RecordedRun, name: string, event: number): boole
   return callsFor(run, { task: 'map', name }).every(({ ended }) => (ended?.event ?? event) >= event);
 }
 
-/** The lines of some files at an event; undefined if the record leaves them in doubt. */
-export function linesAt(run: RecordedRun, event: number, choose = outputsAmong): string[] | undefined {
+/** The lines of the output at an event; undefined if the record leaves them in doubt. */
+export function linesAt(run: RecordedRun, event: number): string[] | undefined {
   const files = filesAt(run, event);
-  const texts = choose([...files.keys()]).map((name) => files.get(name));
+  const texts = outputsAmong([...files.keys()]).map((name) => files.get(name));
   return texts.includes(undefined) ? undefined : sortedLinesOf(texts.join('\n'));
 }
 

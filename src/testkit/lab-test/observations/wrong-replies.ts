@@ -52,11 +52,13 @@ function isEntry(run: RecordedRun, { key, offset, msg, exchange }: LogEntry): bo
 function isClash(run: RecordedRun, seen: LogFlaw, first: LogEntry, last: LogEntry): boolean {
   const { key, offset, msg, exchange } = last;
   switch (seen.flaw) {
-    case 'invented':
-      return requestsOf(run, 'send').every(
-        ({ request, replies }) =>
-          request.key !== key || formatValue(request.msg) !== msg || replies.some(({ body }) => body.type === 'error'),
+    case 'invented': {
+      const accepted = requestsOf(run, 'send').filter(
+        ({ request, replies }) => request.key === key && !replies.some(({ body }) => body.type === 'error'),
       );
+      const sent = new Set(accepted.map(({ request }) => request.msg));
+      return pairsIn(findExchange(run, exchange)?.reply, key).some(([at, each]) => at === offset && !sent.has(each));
+    }
     case 'same offset':
       return first.offset === offset && first.msg !== msg;
     case 'two offsets':
