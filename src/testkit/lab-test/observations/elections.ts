@@ -164,6 +164,7 @@ export const ELECTIONS = {
     }),
     holdsIn: ({ node, term, from, isAfterRestart }, run) => {
       const ids = idsOf(run, node);
+      const roles = rolesOf(run, node);
       const hasTold = () =>
         run.record.messages.some(
           (message) =>
@@ -172,7 +173,7 @@ export const ELECTIONS = {
         );
       return (
         term < from &&
-        wasIn({ node, term }, run, Infinity) &&
+        roles.some((role) => role.term === term && role.event === roles.at(-1)?.event) &&
         (wasIn({ node, term: from }, run) || hasTold()) &&
         (!isAfterRestart || stepsOf(run, node).some(({ isRestart }) => isRestart))
       );
