@@ -88,7 +88,7 @@ function Line({
 }) {
   return (
     <a href={`#${key}`} aria-current={isOpen}>
-      <bdi>{label}</bdi>
+      <bdi class="one-line">{label}</bdi>
       {failures.length === 0 ? null : (
         <small>
           {failures.length} failed{unconfirmedText(failures)}

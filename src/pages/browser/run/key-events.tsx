@@ -159,7 +159,7 @@ function ServiceFigure({ code, step }: { code: CodeOfRun; step: RecordedStep }) 
   return (
     <span class="figure">
       {own.slice(0, CHANGES_MAX).map(({ path, before = 'none', after = '' }) => (
-        <span key={showPath(path)} class="change">
+        <span key={showPath(path)} class="change one-line">
           {showValue(showPath(path.slice(-2)), 16)} <del>{endOf(before)}</del> → <ins>{endOf(after)}</ins>
         </span>
       ))}
@@ -193,12 +193,12 @@ function Figure({ page: { run }, step, named }: { page: PageState; step: Recorde
   return (
     <span class="figure">
       {shown.map(({ name, before, after }) => (
-        <span key={name} class="change">
+        <span key={name} class="change one-line">
           {name} <del>{before}</del> → <ins>{after}</ins>
         </span>
       ))}
       {vote === undefined ? null : (
-        <span class="change">
+        <span class="change one-line">
           {vote.name} <b>{vote.after}</b>, as before
         </span>
       )}

@@ -49,7 +49,7 @@ export function OperationList({ page, step }: { page: PageState; step: RecordedS
           return (
             <li key={`${node} ${call}`} class={page.isKeyEvent(operation) ? 'shown' : ''}>
               <button type="button" onClick={() => page.select(operation.end ?? call)}>
-                <span class="who">{run.name(node)}</span>
+                <span class="faint one-line">{run.name(node)}</span>
                 <span class="track">
                   <i
                     style={{
@@ -111,7 +111,7 @@ export function Requests({ page, step }: { page: PageState; step: RecordedStep }
         {sent.slice(-REQUESTS_MAX).map((request, place) => (
           <li key={place}>
             <button type="button" onClick={() => page.select(request.arrived ?? request.sent)}>
-              <span class="who">{run.name(request.to)}</span>
+              <span class="faint one-line">{run.name(request.to)}</span>
               <span class="does">
                 {nameOf(request)} → {request.value === undefined ? 'no reply' : showValue(run.value(request.value))}
               </span>

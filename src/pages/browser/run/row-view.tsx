@@ -88,7 +88,7 @@ function Faults({ page, row, top, height, geometry }: Props<FaultRow>) {
         <FaultMarks faults={row.faults} geometry={geometry} />
       </svg>
       <span class="text alone">
-        <span class="what">{faultWords(page.run, row.faults)}</span>
+        <span class="what one-line">{faultWords(page.run, row.faults)}</span>
       </span>
     </button>
   );
@@ -125,7 +125,7 @@ function Step({ page, row, top, height, geometry }: Props<StepRow>) {
         )}
       </svg>
       <span class="text alone">
-        <span class="what">
+        <span class="what one-line">
           <b>{name}</b> {noted ? <samp>{noted}</samp> : null}{' '}
           {keyEvent === undefined ? text : withoutName(keyEvent, name)}
         </span>

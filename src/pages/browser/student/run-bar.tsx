@@ -30,7 +30,7 @@ export function RunBar({ page, title, replay, children }: BarProps) {
       >
         ←
       </button>
-      <h2>{test}</h2>
+      <h2 class="one-line">{test}</h2>
       <span class="stepper">
         <button type="button" aria-label="The previous seed" disabled={seed === 0} onClick={() => page.openSeed(-1)}>
           ‹
@@ -42,7 +42,7 @@ export function RunBar({ page, title, replay, children }: BarProps) {
         </button>
       </span>
       {children}
-      <span class="subject" title={title}>
+      <span class="subject one-line" title={title}>
         {titleBeside(test, title)}
       </span>
       <span class="acts">

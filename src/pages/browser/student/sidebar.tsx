@@ -58,7 +58,7 @@ export function Sidebar({ page }: { page: StudentPage }) {
         {parts.map((part) => (
           <Part key={part.id} page={page} part={part} isListed={isListed} isSearched={filter !== ''} />
         ))}
-        {page.tests.some(isListed) ? null : <p class="nothing">No test matches.</p>}
+        {page.tests.some(isListed) ? null : <p class="message">No test matches.</p>}
       </nav>
       <footer class="foot">
         <button type="button" onClick={() => toggle(page.isHelping)}>
@@ -114,7 +114,7 @@ function Part({ page, part, isListed, isSearched }: PartProps) {
     <section class={`part ${isAwake ? '' : 'asleep'}`}>
       <div class="part-head">
         <h2>
-          <button type="button" class="fold" aria-expanded={isOpen} onClick={() => choose(!isOpen)}>
+          <button type="button" class="fold one-line" aria-expanded={isOpen} onClick={() => choose(!isOpen)}>
             <b>{id}</b> {title.replace(/^[^:]+: /, '')}
             {waits === undefined ? '' : ` · ${waits}`}
           </button>

@@ -17,7 +17,7 @@ export function StatusLine({ page }: { page: StudentPage }) {
       {searched === 0 ? null : <p class="change">Search: {counted(searched, 'more run')} since the last change</p>}
       {change === undefined ? null : (
         <p class="change" title={change.file}>
-          <b>{change.file}</b> <span>{describeChange(change, status)}</span>
+          <b class="one-line">{change.file}</b> <span>{describeChange(change, status)}</span>
         </p>
       )}
     </div>

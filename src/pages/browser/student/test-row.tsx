@@ -38,7 +38,7 @@ export function TestRow({ page, test }: { page: StudentPage; test: TestView }) {
         onClick={() => page.open({ test: first.test, seed: first.seed })}
       >
         <i class={`dot ${state} ${seeds.some(({ isOld }) => isOld) ? 'old' : ''}`} />
-        <span>{name}</span>
+        <span class="one-line">{name}</span>
         {isExtra || isOurs ? <em>{isExtra ? ofExtra : isFurtherFailure ? 'stricter check' : 'our version'}</em> : null}
       </button>
       <span class="squares">
