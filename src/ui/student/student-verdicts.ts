@@ -9,7 +9,6 @@ import { gradedPart } from '../../report/graded-part.ts';
 import { judge } from '../../report/judgement.ts';
 import { codeIn, codeText } from '../../report/quoted-code.ts';
 import { type VerdictLine, verdictLines } from '../../report/verdict-lines.ts';
-import { certaintyWords } from '../../testkit/lab-test/certainty.ts';
 import { isFurtherSearch } from '../../verdict/planned-run.ts';
 import type { FinishedRun } from '../../verdict/run-result.ts';
 import { isPending, skippedResult } from '../../verdict/run-result.ts';
@@ -106,8 +105,8 @@ function viewOf(cause: Cause, editor: string): CauseView {
     sentence: sentenceOf(cause),
     place: place && `${basename(place.file)}:${place.line}`,
     code: codeText(code, CODE_COLUMNS),
-    lines: excerpts.map(({ file, line, certainty }) => ({
-      place: [`${basename(file)}:${line}`, certaintyWords('code', { certainty })].filter(Boolean).join(', '),
+    lines: excerpts.map(({ file, line }) => ({
+      place: `${basename(file)}:${line}`,
       link: `${editorLink(editor, resolve(file))}:${line}`,
     })),
     rows: causeRows(cause),
