@@ -21,7 +21,7 @@ async function outcomeOf(labTest: LabTest, broken: [Check, Rule][], variation: V
     const play = async (checks: Check[]) => {
       for (const [check, rule] of broken.filter(([each]) => checks.includes(each))) {
         const fail = () => {
-          throw new PropertyViolated(rule, { message: '', expected: '', actual: '' });
+          throw new PropertyViolated(rule, { kind: 'assertion', message: '', expected: '', actual: '' });
         };
         if (check === 'ours') beyondCourse(world, 'further check', fail);
         else if (check === 'ending') fail();

@@ -1,28 +1,37 @@
 import { describe, expect, test } from 'vitest';
 import { isRefuted, KINDS } from '../../../src/testkit/lab-test/observations/observation.ts';
 import { playExample } from './example.ts';
+import { examples as anomalies } from './examples/anomalies.ts';
+import { examples as calls } from './examples/calls.ts';
+import { examples as configurations } from './examples/configurations.ts';
+import { examples as counter } from './examples/counter.ts';
+import { examples as elections } from './examples/elections.ts';
+import { examples as glomers } from './examples/glomers.ts';
+import { examples as jobs } from './examples/jobs.ts';
+import { examples as keyValue } from './examples/key-value.ts';
+import { examples as limits } from './examples/limits.ts';
+import { examples as logs } from './examples/logs.ts';
+import { examples as shards } from './examples/shards.ts';
 
-const TOPICS = await Promise.all(
-  [
-    'calls',
-    'elections',
-    'logs',
-    'limits',
-    'anomalies',
-    'key-value',
-    'counter',
-    'configurations',
-    'shards',
-    'jobs',
-    'glomers',
-  ].map(async (topic) => [topic, (await import(`./examples/${topic}.ts`)).examples]),
-);
+const TOPICS = Object.entries({
+  anomalies,
+  calls,
+  configurations,
+  counter,
+  elections,
+  glomers,
+  jobs,
+  keyValue,
+  limits,
+  logs,
+  shards,
+});
 
 test('every kind of observation has an example', () => {
   expect(TOPICS.flatMap(([, examples]) => Object.keys(examples)).sort()).toEqual(Object.keys(KINDS).sort());
 });
 
-describe.each(TOPICS.filter(([, examples]) => Object.keys(examples).length > 0))('%s', (_, examples) => {
+describe.each(TOPICS)('%s', (_, examples) => {
   test.each(Object.entries(examples))(
     'the verifier of %s accepts the faulty run, and refutes the same claim about the correct one',
     async (kind, example) => {

@@ -40,11 +40,17 @@ test('what the driver throws otherwise is the harness’s own fault', async () =
 });
 
 const hangs = async () => {
-  throw new PropertyViolated(progress, { message: 'get(k) hangs', expected: 'a reply', actual: 'none' });
+  throw new PropertyViolated(progress, {
+    kind: 'assertion',
+    message: 'get(k) hangs',
+    expected: 'a reply',
+    actual: 'none',
+  });
 };
 const nothingLeft = () => new Promise<void>(() => {});
 const findsALoss = () => {
   throw new PropertyViolated(linearizability, {
+    kind: 'assertion',
     message: 'a write is lost',
     expected: 'it lasts',
     actual: 'it is gone',

@@ -50,6 +50,7 @@ export function defineTests(shard: Shard): void {
       const { folder, faults } = planted(bug, folderOf(bug.solution));
       const full = await explanationIn(folder, bug);
       reportedLines.set(bug, linesOf(full));
+      expect(full?.isRefuted ?? false).toBe(false);
       await expect(storedText(full, { folder, faults })).toMatchFileSnapshot(
         packagePath('tests', 'fixtures', 'explanations', `${name.toLowerCase()}.txt`),
       );
