@@ -34,6 +34,6 @@ export function brokenRules(document: ClassDocument, hrefs: ReadonlyMap<string, 
 <thead><tr><th scope="col">Rule</th><th scope="col">Students</th><th scope="col">Who</th><th scope="col">Points, before adjustments</th></tr></thead>
 <tbody>${rows}
 </tbody></table></div>
-<p>To make a rule a warning for everybody, add its id to <code>waive</code> in the config, and run <code>labs regrade RUN --recount</code>. A test that cannot go on after that rule still fails.</p>
+<p>To make a rule a warning for everybody, add its id to <code>waive</code> in the config, and run <code>labs regrade RUN --recount</code>. A test that cannot continue after that rule still fails.</p>
 </section>`;
 }
