@@ -99,6 +99,20 @@ describe.skipIf(!hasChromium('the pages of runs'))('the page of a run', () => {
     expect(noticed).toEqual([]);
   });
 
+  test('has room on a small laptop for the values that were read', async () => {
+    await open(await explainedRun('K01'));
+    await page.setViewportSize({ width: 1000, height: 800 });
+    const cells = await page.locator('.operations .does').evaluateAll((all) =>
+      all.map((each) => ({
+        text: each.textContent,
+        isWhole: each.scrollWidth <= each.clientWidth + 1 && each.getBoundingClientRect().right <= 1000,
+      })),
+    );
+    await page.setViewportSize({ width: 1440, height: 900 });
+    expect(cells.filter(({ text }) => /get → "/i.test(text)).length).toBeGreaterThan(0);
+    expect(cells.filter(({ isWhole }) => !isWhole)).toEqual([]);
+  });
+
   test('has names and roles for those who do not see it, and enough contrast by day and night', async () => {
     await open(await explainedRun('R01'));
     expect(await page.getByRole('slider', { name: 'Moment of the run' }).count()).toBe(1);
