@@ -1,6 +1,7 @@
 import { known } from '../../base/assert.ts';
 import { groupsOf } from '../../base/group-by.ts';
 import { tokenOf } from '../../execution/token.ts';
+import { withProgress } from '../../report/with-progress.ts';
 import { isDecided, roundPoints, VERDICTS } from '../../verdict/points.ts';
 import { passesFurtherSeed } from '../../verdict/referee.ts';
 import type { ClassResults } from '../record/class-results.ts';
@@ -8,7 +9,6 @@ import { type GradeSpec, plannedRunOfSpec, specDigest } from '../record/grade-sp
 import type { ClassEntry } from '../record/journal-record.ts';
 import { testRunsOf } from '../record/referee-units.ts';
 import { UnitKeys } from '../record/units.ts';
-import { withProgress } from '../with-progress.ts';
 import type { ClassDocument, ClassSummary, RunIdentity, SubmissionGrade } from './class-document.ts';
 import { editedTestsIn } from './second-looks.ts';
 import { gradeSubmission } from './submission-grade.ts';

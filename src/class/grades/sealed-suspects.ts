@@ -1,5 +1,4 @@
 import { groupBy } from '../../base/group-by.ts';
-import { type StoredCopy, storedCopy } from '../record/migration.ts';
 import type { ClassSummary } from './class-document.ts';
 import { type Graded, othersAmong } from './copies.ts';
 import { resemblances } from './suspects.ts';
@@ -48,4 +47,20 @@ function setsOfCopies(stored: Suspects): Copies[] {
     sets = [...sets.filter((set) => !linked.includes(set)), { ...copy, ids }];
   }
   return sets;
+}
+
+/** A sealed run has its copies only as sentences. */
+interface StoredCopy {
+  /** The words before the names. */
+  likeness: string;
+  /** False if only the runs are the same. */
+  isOfFiles: boolean;
+  names(this: void, id: string): boolean;
+}
+
+/** Undefined for any other suspicion. */
+function storedCopy(reason: string): StoredCopy | undefined {
+  const [, likeness, ids] = /^(has the same files as|behaves in \d+ runs? exactly like): (.*)$/s.exec(reason) ?? [];
+  if (likeness === undefined || ids?.includes(' (an earlier upload)')) return undefined;
+  return { likeness, isOfFiles: likeness.startsWith('has'), names: (id) => `, ${ids}, `.includes(`, ${id}, `) };
 }

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { withProgress } from '../../report/with-progress.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
 import type { Places, Submission } from '../../submission/submission.ts';
 import { changedModules, hiddenSourceNotes } from '../../submission/typescript/hidden-sources.ts';
@@ -7,7 +8,6 @@ import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { labsOfSpec } from '../record/units.ts';
-import { withProgress } from '../with-progress.ts';
 import { codeDigest } from './code-digest.ts';
 import { IGNORED_FOLDERS } from './submission-files.ts';
 

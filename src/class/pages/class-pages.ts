@@ -1,5 +1,5 @@
+import { withProgress } from '../../report/with-progress.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
-import { withProgress } from '../with-progress.ts';
 import { classPage } from './class-page.ts';
 import { pageNames } from './page-names.ts';
 import { submissionPage } from './submission-page.ts';

@@ -47,22 +47,6 @@ export function storedFailure(record: unknown): StoredFailure | undefined {
   return { submissionDigest: String(record.submissionDigest), testId: String(record.testId), message };
 }
 
-/** A sealed run has its copies only as sentences. */
-export interface StoredCopy {
-  /** The words before the names. */
-  likeness: string;
-  /** False if only the runs are the same. */
-  isOfFiles: boolean;
-  names(this: void, id: string): boolean;
-}
-
-/** Undefined for any other suspicion. */
-export function storedCopy(reason: string): StoredCopy | undefined {
-  const [, likeness, ids] = /^(has the same files as|behaves in \d+ runs? exactly like): (.*)$/s.exec(reason) ?? [];
-  if (likeness === undefined || ids?.includes(' (an earlier upload)')) return undefined;
-  return { likeness, isOfFiles: likeness.startsWith('has'), names: (id) => `, ${ids}, `.includes(`, ${id}, `) };
-}
-
 function migratedEntries(entries: readonly StoredEntry[]): ClassEntry[] {
   // Format 1 does not say who is in a roster. Only a roster could give a time or a missing student, though.
   const hadRoster = entries.some(({ isMissing, submittedAtMs }) => isMissing || submittedAtMs !== null);

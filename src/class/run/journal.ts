@@ -4,9 +4,9 @@ import { type FileHandle, open } from 'node:fs/promises';
 import { keepGarbageSmall } from '../../base/engine-options.ts';
 import { LabsError } from '../../base/errors.ts';
 import { readInputLines } from '../../base/read-input.ts';
+import { withProgress } from '../../report/with-progress.ts';
 import { checkRecord, type JournalRecord } from '../record/journal-record.ts';
 import { migratedRecord, type StoredFailure, storedFailure } from '../record/migration.ts';
-import { withProgress } from '../with-progress.ts';
 
 /** A line of a journal. */
 interface JournalLine {

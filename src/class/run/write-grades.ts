@@ -1,13 +1,13 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { withProgress } from '../../report/with-progress.ts';
 import { classCsv } from '../grades/class-csv.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
 import { GRADES_NAME } from '../grades/read-class-document.ts';
 import { classPages } from '../pages/class-pages.ts';
 import { writePages } from '../pages/write-pages.ts';
 import type { GradesRecord } from '../record/journal-record.ts';
-import { withProgress } from '../with-progress.ts';
 import type { RunFolder } from './run-folder.ts';
 
 /** The folder of the pages, inside a run's folder. */

@@ -36,13 +36,14 @@ export function withDiagnostics(
   const trouble = [...standstills, ...locked].find(({ node }) => excuseOf(node) === undefined);
   if (trouble !== undefined && (failure.kind === 'liveness' || failure.kind === 'crash')) {
     const { node, message, actual, hint, stack, loop } = trouble;
-    const effect = failure.kind === 'liveness' ? `\nas a result, ${failure.message}; ${failure.actual}` : '';
+    const effect = failure.kind === 'liveness' ? `\nmeanwhile, ${failure.message}; ${failure.actual}` : '';
     return {
       ...failure,
       ...(failure.kind === 'crash' && NO_DEADLOCK),
       // Verdicts read the cause, so a short wait changes only the words.
       ...(trouble.kind === 'standstill' && { cause: 'deadlock' }),
       stuck: { node: node.id, how: message, ...(loop && { loop }) },
+      observed: 'stuck',
       message: `${node.spec.name} is stuck: ${message}`,
       expected: 'no goroutine stays blocked',
       actual: `${actual}${effect}`,
@@ -68,7 +69,7 @@ export function withDiagnostics(
   if (first === ignored || !first.hint) return withRemark(failure, { text });
   // A program that has got work done may well live with what it was warned of.
   if (commits > 0 || isService || failure.stack !== '')
-    return withRemark(failure, { text: `${text}\nthis warning may be unrelated to the failure; ${first.hint}` });
+    return withRemark(failure, { text, hint: `The warning may be unrelated to the failure: ${first.hint}` });
   const hint = `A possible cause is the warning: ${first.hint}`;
   return withRemark(failure, { text, hint, stack: first.stack, isLikelyCause: true });
 }

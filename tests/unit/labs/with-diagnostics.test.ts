@@ -13,10 +13,10 @@ import { worded } from '../../../src/testkit/lab-test/worded.ts';
 const FAILURE = { kind: 'liveness', actual: 'no answer', hint: 'its own hint', stack: '' } as RunFailure;
 const WARNINGS = [{ ...describeWarning('labgob error: lower-case field gid of machine in RPC'), node: {} as SimNode }];
 
-test('a warning of a program that has applied commands takes neither the place nor the hint', () => {
+test('a warning of a program that has applied commands takes no place, and its advice follows the hint', () => {
   const { actual, hint, stack } = worded(withDiagnostics(FAILURE, WARNINGS, { commits: 30 }));
-  expect({ hint, stack }).toEqual({ hint: 'its own hint', stack: '' });
-  expect(actual).toMatch(/may be unrelated.*capitalize the field gid of the struct machine/);
+  expect({ actual, stack }).toEqual({ actual: `no answer\n${WARNINGS[0].message}`, stack: '' });
+  expect(hint).toMatch(/^its own hint\nThe warning may be unrelated.*capitalize the field gid of the struct machine/);
 });
 
 test('a warning of a program that has got nothing done is a possible cause, beside the hint', () => {

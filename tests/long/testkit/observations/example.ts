@@ -1,10 +1,10 @@
-import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
-import { known } from '../../../src/base/assert.ts';
-import type { Variation } from '../../../src/harness/variation.ts';
-import { definedTest, TESTS } from '../../../src/labs/registry.ts';
-import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
-import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
-import { observeReference } from '../../scenario/services/run-scenario.ts';
+import { LAB_BUGS } from '../../../../reference/planted-bugs/labs/index.ts';
+import { known } from '../../../../src/base/assert.ts';
+import type { Variation } from '../../../../src/harness/variation.ts';
+import { definedTest, TESTS } from '../../../../src/labs/registry.ts';
+import type { LabBug } from '../../../../src/selfcheck/planted-bug.ts';
+import type { LabTest } from '../../../../src/testkit/lab-test/lab-test.ts';
+import { observeReference } from '../../../scenario/services/run-scenario.ts';
 
 /** A change of the reference with which a check makes some observation: a planted bug in its own test, or any other. */
 export type Example =

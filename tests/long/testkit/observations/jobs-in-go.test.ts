@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { definedTest } from '../../../src/labs/registry.ts';
-import { findSubmission } from '../../../src/submission/find-submission.ts';
-import { readBundle } from '../../../src/submission/read-bundle.ts';
-import { isRefuted } from '../../../src/testkit/lab-test/observations/observation.ts';
-import { changedReference } from '../../go/changed-reference.ts';
-import { hasGo } from '../../go/has-go.ts';
-import { observeWhole } from '../../play-whole.ts';
+import { definedTest } from '../../../../src/labs/registry.ts';
+import { findSubmission } from '../../../../src/submission/find-submission.ts';
+import { readBundle } from '../../../../src/submission/read-bundle.ts';
+import { isRefuted } from '../../../../src/testkit/lab-test/observations/observation.ts';
+import { changedReference } from '../../../go/changed-reference.ts';
+import { hasGo } from '../../../go/has-go.ts';
+import { observeWhole } from '../../../play-whole.ts';
 
 /** What the checks see of a changed worker in some tests, each with the record of its run. */
 async function seenWith(changes: readonly [string, string, ...string[]], names: readonly string[]) {

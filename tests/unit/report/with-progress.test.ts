@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { withProgress } from '../../../src/class/with-progress.ts';
+import { withProgress } from '../../../src/report/with-progress.ts';
 
 test.each([
   [100, []],

@@ -1,4 +1,4 @@
-import { ONLY_STORES_CONFIGS, STAYS_AT_FIRST_CONFIG } from '../../labs/unsharded.ts';
+import { ONLY_STORES_CONFIGS, STAYS_AT_FIRST_CONFIG } from '../../../labs/unsharded.ts';
 import type { Examples } from '../example.ts';
 
 const SLOW_GETS = [

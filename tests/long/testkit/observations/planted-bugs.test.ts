@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { LAB_BUGS } from '../../../reference/planted-bugs/labs/index.ts';
-import { isRefuted } from '../../../src/testkit/lab-test/observations/observation.ts';
+import { LAB_BUGS } from '../../../../reference/planted-bugs/labs/index.ts';
+import { isRefuted } from '../../../../src/testkit/lab-test/observations/observation.ts';
 import { playExample } from './example.ts';
 
 test.each(LAB_BUGS.filter(({ control }) => control === undefined).map(({ id, part }) => [id, part]))(

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { isRefuted, KINDS } from '../../../src/testkit/lab-test/observations/observation.ts';
+import { isRefuted, KINDS } from '../../../../src/testkit/lab-test/observations/observation.ts';
 import { playExample } from './example.ts';
 import { examples as anomalies } from './examples/anomalies.ts';
 import { examples as calls } from './examples/calls.ts';
