@@ -13,7 +13,7 @@ test.skipIf(!hasChromium('the run of a cause'))(
     const browser = await launchChromium();
     const { page, close } = await openUi(
       browser,
-      startLabs(['ui', '2C/persist-2', '--course', '2022', '--seeds', '1', '--no-open'], { cwd }),
+      startLabs(['ui', '2C/persist-2', '--course', '2022', '--seeds', '1', '--strict', '--no-open'], { cwd }),
     );
     onTestFinished(() => close().finally(() => browser.close()));
     await page.getByRole('region', { name: 'Further errors and warnings' }).waitFor();
