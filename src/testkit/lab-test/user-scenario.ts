@@ -1,3 +1,4 @@
+import type { LabPart, LabRule, TestOptions } from '../../sdk/lab.ts';
 import type { ScenarioOptions } from '../../sdk/scenario.ts';
 import type { QuotedLine } from './root-cause.ts';
 
@@ -14,11 +15,23 @@ export interface ScenarioScript {
   digest: string;
 }
 
-/** A call of `scenario()`. */
+/** A call of `defineLab()`, without its functions. */
+export interface DeclaredLab {
+  name: string;
+  title: string;
+  nodes: Record<string, { make: string; methods: string[]; count: number }>;
+  clerk?: { make: string; methods: string[] } | undefined;
+  model?: { isPerKey: boolean } | undefined;
+  rules: Record<string, Omit<LabRule<unknown>, 'invariant'> & { hasInvariant: boolean }>;
+  parts: Record<string, LabPart<Record<string, unknown>>>;
+  limits: { testMs?: number | undefined };
+}
+
+/** A call of `scenario()`, or a test of a lecturer's lab. */
 export interface DeclaredScenario {
   /** `raft/log/deposed-leader`. */
   name: string;
-  options: ScenarioOptions;
+  options: ScenarioOptions & TestOptions<Record<string, unknown>>;
   at: ScenarioLine;
   /** Present if the config names its file. */
   points?: number;
@@ -30,12 +43,12 @@ export interface DeclaredScenario {
 export interface ScenarioFile {
   script: ScenarioScript;
   scenarios: readonly DeclaredScenario[];
+  /** Present if the script defines a lab, also by an import. All its scenarios are then tests of that lab. */
+  lab?: DeclaredLab | undefined;
 }
 
 /** A test that a student or the staff has written. */
-export interface UserScenario extends DeclaredScenario {
-  script: ScenarioScript;
-}
+export interface UserScenario extends DeclaredScenario, Pick<ScenarioFile, 'script' | 'lab'> {}
 
 /** The line of a failure that the scenario itself has raised. Such a failure points to no line of the solution. */
 export function raisedAt(failure: { cause?: string | undefined; scenario?: ScenarioLine }): ScenarioLine | undefined {
