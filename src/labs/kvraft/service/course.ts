@@ -132,8 +132,10 @@ function watched<T>(clerk: KvClerk, call: (clerk: KvClerk) => Promise<T>): Watch
   const operation = call(clerk);
   let isDone = false;
   const promise = background(
-    operation.finally(() => {
+    // A malformed result is not in the history, and fails the test when the promise is awaited.
+    operation.then((result) => {
       isDone = true;
+      return result;
     }),
   );
   return { clerk, promise, isDone: () => isDone };
