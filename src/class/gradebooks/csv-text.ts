@@ -2,7 +2,7 @@ import { stringify } from 'csv-stringify/sync';
 import { shownText } from '../../base/shown-text.ts';
 
 /** Longest text in a cell. Excel's limit is 32,767 characters. */
-const MAX_CELL_CHARS = 8_000;
+export const MAX_CELL_CHARS = 8_000;
 
 /** Null is an empty cell, which is not a zero. */
 export type Cell = string | number | null;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { feedbackOf } from '../../../../src/class/gradebooks/feedback.ts';
+import { feedbackOf, moodleFeedback } from '../../../../src/class/gradebooks/feedback.ts';
 import { lossesOf } from '../../../../src/class/grades/lost-points.ts';
 import { openReviews } from '../../../../src/class/grades/open-reviews.ts';
 import { classPages } from '../../../../src/class/pages/class-pages.ts';
@@ -79,6 +79,20 @@ test.each([true, false])('nothing that is sent with a mark has a guess (a line i
     expect(text.includes('7 │ vote()')).toBe(isProved);
     expect(text).toMatch(/two leaders.*raft\.election-safety.*labs replay 2A\/initial-election@1.*2A\/re-election@1/s);
   }
+});
+
+test('feedback that is too long for Moodle loses details, and keeps all its losses', () => {
+  const grade = gradeOf({ ...failing({ expected: 'x'.repeat(9_000) }), ...adjusted(1) });
+  expect(moodleFeedback(grade)).toMatch(/\n−3 two leaders\n.*labs replay.*\n\+1 [^\n]*seen$/s);
+});
+
+test.each([
+  [0.8, '? late'],
+  [1, '0 late'],
+])('without a score, lateness with the factor %f is listed as "%s"', (factor, line) => {
+  const late = { lateByMs: 1, lateDaysUsed: 0, lateDaysLeft: 0, factor, explanation: 'late' };
+  const grade = { ...gradeOf({ fate: () => 'passed' }), late, score: null };
+  expect(feedbackOf(grade).split('\n').at(-1)).toBe(line);
 });
 
 test('an autograder calls a stub a stub', () => {
