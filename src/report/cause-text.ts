@@ -55,7 +55,7 @@ const ROW_ORDERS: Readonly<Record<string, number>> = {
 };
 /** A rule that is proved broken says more than a second excerpt. */
 const RULE_ORDER = 2;
-/** The heading has the essence of these rows, so a small window prefers the code of a wrong step. */
+/** The heading has the essence of these rows, so a small window prefers the code of a wrong step or of a key's history. */
 const OBSERVED = ['expected', 'actual', 'details'];
 /** If a table shows the call that has failed, a window has better uses for these rows. */
 const TOLD_BY_TABLE = ['expected', 'actual', 'where'];
@@ -126,14 +126,14 @@ export function causeParagraphs(cause: Cause, style: CauseStyle, isFitted: boole
   const most = kind === 'build' ? BUILD_LINES_MAX : cause.failure.cause === 'cpu-limit' ? BUSY_LINES_MAX : 0;
   const besideTable = quoted.table && HINT_ORDERS[quoted.place && quoted.table.position === 0 ? 'step' : 'advice'];
   const hintOrder = quoted.mistake === undefined ? besideTable : RULE_ORDER;
+  const prefersCode = quoted.mistake !== undefined || (quoted.table !== undefined && kind === 'safety');
   const rows = [...facts].flatMap(([name, text]) => {
     const lines = text
       .split('\n')
       .filter(
         (line) => line !== '' && !said.some((each) => each && (line.endsWith(each) || each.endsWith(`: ${line}`))),
       );
-    const isBehindStep = quoted.mistake !== undefined && OBSERVED.includes(name);
-    const order = name === 'hint' ? hintOrder : isBehindStep ? LAST_START : undefined;
+    const order = name === 'hint' ? hintOrder : prefersCode && OBSERVED.includes(name) ? LAST_START : undefined;
     return rowParagraphs(name, lines, { paint, linesMax: Math.max(linesMax, most), order });
   });
   return [

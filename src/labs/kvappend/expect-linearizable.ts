@@ -51,7 +51,7 @@ export function expectAppendsLinearizable(operations: readonly KvOperation[]): v
       anomaly,
       proved?.read.input.op,
     ),
-    remarks: [{ text: `the first impossible result is that of ${showOperation(wrong)}` }],
+    remarks: [{ text: `the first impossible result is that of ${showOperation(wrong)}`, isSummary: true }],
     evidence: [
       evidence('mistake', answer ?? returned, `answers the ${op} of ${wrong.clientId} with ${showEnd(output)}`),
     ],

@@ -58,7 +58,7 @@ export function expectLinearizable(operations: readonly KvOperation[], logs: rea
       operations.filter((operation) => shown.has(operation)),
       anomaly,
     ),
-    remarks: [{ text: nearest ?? verdict.reason }],
+    remarks: [{ text: nearest ?? verdict.reason, isSummary: true }],
     evidence: kvEvidence(culprits, { logs, isTwice: anomaly === 'twice' || anomaly === 'twice-or-late' }),
   });
 }

@@ -27,10 +27,12 @@ export function worded<Failure extends RunFailure>(failure: Failure): Failure {
     ]
       .filter(Boolean)
       .join('\n');
+  const textsOf = (isSummary: Remark['isSummary']) =>
+    remarks.flatMap((remark) => (remark.isSummary === isSummary ? remark.text : []));
   return {
     ...(unsentField !== undefined && { cause: 'unsent-field' }),
     ...rest,
-    actual: [failure.actual, ...remarks.map(({ text }) => text)].join('\n'),
+    actual: [...textsOf(true), failure.actual, ...textsOf(undefined)].join('\n'),
     hint: around(failure.hint, 'hint'),
     stack: around(failure.stack, 'stack'),
     ...(failure.rootCause?.isRefuted && refuted(failure)),
@@ -44,7 +46,12 @@ function refuted({ property }: RunFailure): Pick<RunFailure, 'message' | 'expect
 
 /** A failure for a view that has the record of its run. */
 export function verified(failure: RunFailure, record: RunRecord | undefined): RunFailure {
-  return record && isRefuted(failure, record) ? { ...failure, ...refuted(failure) } : failure;
+  try {
+    return record && isRefuted(failure, record) ? { ...failure, ...refuted(failure) } : failure;
+  } catch {
+    // A submission can send anything, and a record that cannot be read refutes nothing.
+    return failure;
+  }
 }
 
 export function withRemark<Failure extends RunFailure>(failure: Failure, remark: Remark): Failure {

@@ -21,10 +21,10 @@ test('a history that one copy of the store could have made is fine', () => {
 test('an append that shows twice is told as such, with the operations that matter', () => {
   expect(oneAfterTheOther('append a;', 'append b;', 'get a;b;b;', 'get a;b;b;')).toMatchInlineSnapshot(`
     {
-      "actual": "clerk 0: append("k", "a;"), called at 0 ms, returned at 0.5 ms
+      "actual": "append("k", "b;") by clerk 1 [1, 1.5] took effect more than once: get("k") → "a;b;b;" by clerk 2 [2, 2.5] shows it again
+    clerk 0: append("k", "a;"), called at 0 ms, returned at 0.5 ms
     clerk 1: append("k", "b;"), called at 1 ms, returned at 1.5 ms
-    clerk 2: get("k") → "a;b;b;", called at 2 ms, returned at 2.5 ms
-    append("k", "b;") by clerk 1 [1, 1.5] took effect more than once: get("k") → "a;b;b;" by clerk 2 [2, 2.5] shows it again",
+    clerk 2: get("k") → "a;b;b;", called at 2 ms, returned at 2.5 ms",
       "expected": "each appended string appears in the value exactly once",
       "message": "an append took effect twice",
       "property": "exactly once",

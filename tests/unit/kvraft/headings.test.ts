@@ -62,7 +62,7 @@ test('with lost, doubled and stale operations, the history proves the heading', 
     const found = verdict(() => expectLinearizable(history));
     if (found === 'legal') return;
     met.add(found.message);
-    const sentence = found.actual.split('\n').at(-1);
+    const sentence = found.actual.split('\n')[0];
     const gets = history.filter(({ output }) => output !== undefined);
     const named = gets.filter(({ clientId }) => sentence.includes(`by client ${clientId} `));
     const isProved = (found.property === 'linearizability' ? gets : named).some((get) =>

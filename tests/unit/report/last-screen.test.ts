@@ -243,3 +243,20 @@ test('a statement of several lines is shown whole or not at all, in a window of 
   for (const word of ['above', 'own', 'below'])
     expect(new Set(screens.map((screen) => screen.split(word).length - 1)), word).toEqual(new Set([0, 2]));
 });
+
+test('beside the history of a key, the code gets its rows before the observation does', () => {
+  const texts = Array.from({ length: 3 }, (_, at) => `statement${at}()`);
+  const lines = code(22, ...texts.slice(0, -1), { text: texts.at(-1), isSubject: true });
+  const rows = Array.from({ length: 4 }, (_, event) => ({ event, who: 'server', text: 'writes' }));
+  const rootCause = {
+    keys: [],
+    lines: [],
+    table: { title: 'The history of key "k"', rows, position: 0 },
+    excerpts: [{ file: 'kv.go', line: 24, certainty: 'seen', lines }],
+  };
+  const facts = { kind: 'safety', property: 'linearizability', expected: 'an order', actual: 'none', rootCause };
+  const screens = Array.from({ length: 16 }, (_, more) => reportOn(facts, { rows: 9 + more }));
+  const withObservation = screens.filter((screen) => screen.includes('an order'));
+  expect(withObservation.length).toBeGreaterThan(0);
+  for (const screen of withObservation) expect(screen).toContain('statement0()');
+});

@@ -62,7 +62,7 @@ export function expectVersionsLinearizable(operations: readonly VersionedOperati
   withCauses(new Map(isEither ? [[property, `${STALE_GET}; ${property.hint}`]] : []), () => {
     throw new PropertyViolated(property, {
       ...anomalyIn(shown, anomaly, operations[verdict.culprits.at(-1) ?? -1]?.input.op),
-      remarks: [{ text: nearest ?? verdict.reason }],
+      remarks: [{ text: nearest ?? verdict.reason, isSummary: true }],
       evidence: versionedEvidence(operations, verdict.culprits, isEither),
     });
   });
