@@ -3,21 +3,18 @@ import { Deployment } from '../compare/deployment.ts';
 import type { DeployedLectureSystem, LectureSystem } from '../compare/system.ts';
 import { threeRegions } from '../compare/topologies/three-regions.ts';
 import type { Topology } from '../compare/topology.ts';
-import { FaultInjector } from '../harness/faults/injector.ts';
 import type { SimNode } from '../harness/nodes/sim-node.ts';
 import { type Bundle, VmHost } from '../harness/nodes/vm-host.ts';
 import { World } from '../harness/world.ts';
 import type { Outcome, Step } from '../sdk/baseline.ts';
 import type { SourcePatch } from '../submission/source-patch.ts';
 import type { RunRecorder } from '../testkit/lab-test/observed-run/run-recorder.ts';
+import { Cluster } from '../testkit/servers/cluster.ts';
 
 /** A system on a topology, with clients that a script directs step by step. */
-export class Stage {
-  readonly world: World;
+export class Stage extends Cluster {
   readonly deployment: Deployment;
   readonly system: DeployedLectureSystem;
-  /** Injects any fault of `src/harness/faults`. The usual ones have functions of their own here. */
-  readonly faults: FaultInjector;
   /** The nodes that the question speaks of, with the names that it gives them, in the order of their lanes. */
   readonly names = new Map<SimNode, string>();
   readonly notes: { event: number; atMs: number; text: string }[] = [];
@@ -27,8 +24,7 @@ export class Stage {
   #requests = 0;
 
   constructor(world: World, deployment: Deployment, system: DeployedLectureSystem) {
-    this.world = world;
-    this.faults = new FaultInjector(world);
+    super(world);
     this.deployment = deployment;
     this.system = system;
     this.begin();
@@ -74,39 +70,9 @@ export class Stage {
     return client;
   }
 
-  sleep(ms: number): Promise<void> {
-    return this.world.sleep(ms);
-  }
-
-  /** Stops nodes. They keep what they have stored. */
-  crash(...nodes: readonly SimNode[]): void {
-    for (const { id: node } of nodes) this.faults.inject({ kind: 'crash', node });
-  }
-
-  restart(...nodes: readonly SimNode[]): void {
-    for (const { id: node } of nodes) this.faults.inject({ kind: 'restart', node });
-  }
-
-  /** Cuts nodes off from all others. They still reach each other. */
-  cutOff(...nodes: readonly SimNode[]): void {
-    const inside = nodes.map(({ id }) => id);
-    const outside = this.#ids().filter((id) => !inside.includes(id));
-    this.faults.inject({ kind: 'partition', groups: [inside, outside] });
-  }
-
-  /** Lets all nodes reach each other again. */
-  heal(): void {
-    this.faults.inject({ kind: 'partition', groups: [this.#ids()] });
-  }
-
   /** Gives messages from one node to another a latency, in ms. Replies the other way keep theirs. */
   delay(from: SimNode, to: SimNode, latencyMs: number): void {
-    const change = { latencyMs: [latencyMs, latencyMs] as const };
-    this.faults.inject({ kind: 'link-quality', from: [from.id], to: [to.id], change });
-  }
-
-  #ids(): number[] {
-    return this.world.nodes.map(({ id }) => id);
+    this.changeLinks({ latencyMs: [latencyMs, latencyMs] }, from, to);
   }
 
   /** Calls a function of a node's own API. @returns its result, or undefined when the node has stopped. */

@@ -24,7 +24,7 @@ export const bank: Workload = {
     const accounts = Array.from({ length: ACCOUNTS }, (_, i) => account(i));
     return {
       next(id) {
-        const chosen = random.shuffled(accounts);
+        const chosen = random.shuffle(accounts);
         if (random.chance(AUDIT_SHARE)) {
           return { id, steps: chosen.slice(0, AUDITED).map((key) => ({ op: 'read', key })) };
         }

@@ -22,7 +22,7 @@ export const pairs: Workload = {
     return {
       next(id) {
         const pair = 2 * random.int(0, PAIRS - 1);
-        const [one, other] = random.shuffled([`account ${pair}`, `account ${pair + 1}`]) as [string, string];
+        const [one, other] = random.shuffle([`account ${pair}`, `account ${pair + 1}`]) as [string, string];
         const read = (key: string) => ({ op: 'read', key }) as const;
         const add = (key: string) => ({ op: 'add', key, amount: random.int(-10, 10) }) as const;
         if (random.chance(0.5)) return { id, steps: [read(one), add(other)] };

@@ -25,7 +25,7 @@ export async function partitionNodes(world: World, faults: FaultInjector, settin
     pauseMs = drawMs()
   ) {
     await world.sleep(pauseMs);
-    const nodes = random.shuffled(world.nodes.map(({ id }) => id));
+    const nodes = random.shuffle(world.nodes.map(({ id }) => id));
     const isRing = !hasLastingPartition && nodes.length >= RING_NODES_MIN && random.chance(1 / 4);
     const { begin, end } = isRing ? ring(nodes) : split(nodes, random);
     for (const fault of begin) faults.inject(fault);

@@ -24,7 +24,7 @@ export class KvappendCluster extends OneServer {
     super(world, { program: 'kvappend', isReliable });
   }
 
-  newClerk(): AppendClerk {
+  clerk(): AppendClerk {
     const node = this.addClient('clerk', 'kvappendClerk');
     this.answers.add(node);
     return {

@@ -44,13 +44,13 @@ function eachClient(
   clients: number,
   work: (clerk: AppendClerk, client: number) => Promise<void>,
 ): Promise<unknown> {
-  return Promise.all(Array.from({ length: clients }, (_, client) => work(cluster.newClerk(), client)));
+  return Promise.all(Array.from({ length: clients }, (_, client) => work(cluster.clerk(), client)));
 }
 
 /** In each round, new clients empty a key each, and then append to it and get it (Go: `GenericTest`). */
 async function useOwnKeys(cluster: KvappendCluster, clients: number): Promise<void> {
   const { world, random } = cluster;
-  const reader = cluster.newClerk();
+  const reader = cluster.clerk();
   for (let round = 0; round < ROUNDS; round++) {
     const endMs = world.nowMs + ROUND_MS;
     await eachClient(cluster, clients, async (clerk, client) => {
@@ -67,7 +67,7 @@ async function useOwnKeys(cluster: KvappendCluster, clients: number): Promise<vo
 async function appendToOneKey(cluster: KvappendCluster, clients: number): Promise<void> {
   const APPENDS = 10;
   const textsOf = (client: number) => Array.from({ length: APPENDS }, (_, n) => `x ${client} ${n} y`);
-  const reader = cluster.newClerk();
+  const reader = cluster.clerk();
   await reader.put('k', '');
   await eachClient(cluster, clients, async (clerk, client) => {
     for (const text of textsOf(client)) await clerk.append('k', text);

@@ -20,12 +20,12 @@ tests.add(KVAPPEND, {
   alsoAbout: [memoryIsFreed],
   shortRuns: KVAPPEND_RUNS,
   async run({ cluster }) {
-    const [clerk, other] = [cluster.newClerk(), cluster.newClerk()];
+    const [clerk, other] = [cluster.clerk(), cluster.clerk()];
     for (const first of WRITES) {
       for (const second of WRITES) {
-        const letAnswer = cluster.cut([cluster.server], [clerk.node]);
+        const letAnswer = cluster.drop({ from: cluster.server, to: clerk.node }).stop;
         const overtake = async () => {
-          await cluster.elapse(ARRIVAL_MS);
+          await cluster.sleep(ARRIVAL_MS);
           await other.get('k');
           await other[second]('k', `(${second} after ${first})`);
           letAnswer();
@@ -47,7 +47,7 @@ tests.add(KVAPPEND, {
   shortRuns: KVAPPEND_INPUTS,
   async run({ cluster }) {
     await firstOperations(cluster, APPENDS);
-    const [writer, reader] = [cluster.newClerk(), cluster.newClerk()];
+    const [writer, reader] = [cluster.clerk(), cluster.clerk()];
     const keys = asKeys(cluster.world, ODD_TEXTS);
     for (const [i, key] of keys.entries()) {
       const text = known(ODD_TEXTS[i], 'odd text');

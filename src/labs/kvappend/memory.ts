@@ -24,9 +24,9 @@ export async function expectGrowth(
   cluster: KvappendCluster,
   { growthBytesMax, isAtOnce, work }: MemoryWork,
 ): Promise<void> {
-  const [one, other] = [cluster.newClerk(), cluster.newClerk()];
+  const [one, other] = [cluster.clerk(), cluster.clerk()];
   const weigh = async (afterMs: number) => {
-    await cluster.elapse(afterMs);
+    await cluster.sleep(afterMs);
     return Number(await cluster.world.call(cluster.server, 'weighKept', []));
   };
   // Tables of types and the like are made by the first call of each kind, and do not count.

@@ -51,7 +51,7 @@ function drawWork(draws: Draws): MemoryWork {
   return {
     growthBytesMax: bytesNeeded,
     async work(one, other, cluster) {
-      const workload = appendWorkload(() => cluster.newClerk(), draws, texts);
+      const workload = appendWorkload(() => cluster.clerk(), draws, texts);
       await searchOneServer(cluster, draws, {
         workload,
         clients,
@@ -67,7 +67,7 @@ function drawWork(draws: Draws): MemoryWork {
         await random.pick([one, other])[random.pick(['get', 'put', 'append'] as const)](key, texts.value());
       }
       // The history tells the size of the last value by this get.
-      await cluster.newClerk().get(key);
+      await cluster.clerk().get(key);
     },
   };
 }

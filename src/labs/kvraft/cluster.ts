@@ -43,7 +43,7 @@ export class KvCluster extends ServiceGroup<KvClerk, KvInput, KvOutput> {
    * tells a stale read from a lost write.
    */
   async blame(keys: readonly string[], details: FailureDetails): Promise<never> {
-    const clerk = this.newClerk();
+    const clerk = this.clerk();
     const readAgain = async () => {
       await clerk.put('afterwards', `at ${this.world.nowMs}`);
       for (const key of keys) await clerk.get(key);

@@ -43,12 +43,12 @@ export class GenericRun {
     const clients = cluster.world.variation.clients ?? options.clients;
     this.#clients = Array.from({ length: clients }, (_, id) => {
       const random = cluster.world.stream(`client ${id}`);
-      return new WorkloadClient(id, cluster.newClerk(), { clients, hasRandomKeys }, random);
+      return new WorkloadClient(id, cluster.clerk(), { clients, hasRandomKeys }, random);
     });
   }
 
   async run(): Promise<void> {
-    const reader = this.#cluster.newClerk();
+    const reader = this.#cluster.clerk();
     for (let round = 0; round < ROUNDS; round++) {
       await this.#round(round);
       // A value that is missing after the restart is in no snapshot and no log.
@@ -65,7 +65,7 @@ export class GenericRun {
   async #round(round: number): Promise<void> {
     const cluster = this.#cluster;
     const { partitions, restarts, restartsUnderLoad, keepsClerks } = this.#options;
-    if (round > 0 && !keepsClerks) for (const client of this.#clients) client.clerk = cluster.newClerk();
+    if (round > 0 && !keepsClerks) for (const client of this.#clients) client.clerk = cluster.clerk();
     // The course begins every round with an empty value. One round tests that, and the others keep all values unique.
     const startsEmpty = !keepsClerks && round === ROUNDS - 1;
     const burst = new Burst();
@@ -83,7 +83,7 @@ export class GenericRun {
       await keepBusy(cluster, { ...busy, forMs: ROUND_MS, disturb: () => this.#split() });
       burst.end();
       cluster.heal();
-      await cluster.elapse(ELECTION_MS);
+      await cluster.sleep(ELECTION_MS);
     } else {
       await keepBusy(cluster, {
         ...busy,
@@ -93,7 +93,7 @@ export class GenericRun {
       if (restarts) {
         // The course's clients never pause, so each has an operation under way when the servers crash.
         burst.start(Number.POSITIVE_INFINITY);
-        await cluster.elapse(cluster.random.between(...LAST_BURST_MS));
+        await cluster.sleep(cluster.random.between(...LAST_BURST_MS));
       }
     }
     burst.end();
@@ -111,13 +111,13 @@ export class GenericRun {
   /** Restarts the leader, which has most to forget, half of the time, and else any server. */
   async #restartOne(): Promise<void> {
     const { random, servers } = this.#cluster;
-    this.#cluster.restart(random.chance(0.5) ? await this.#cluster.electedLeader() : random.pick(servers));
+    this.#cluster.restart(random.chance(0.5) ? await this.#cluster.leader() : random.pick(servers));
   }
 
   async #restartAll(): Promise<void> {
     const cluster = this.#cluster;
     cluster.crashAll();
-    await cluster.elapse(ELECTION_MS);
+    await cluster.sleep(ELECTION_MS);
     cluster.restartAll();
   }
 }

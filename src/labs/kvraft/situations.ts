@@ -16,11 +16,11 @@ const passersBy = situation(KVRAFT, {
   async run({ cluster }) {
     const texts = Array.from({ length: PASSERS_BY }, (_, client) => `x guest ${client} y`);
     for (const text of texts) {
-      const clerk = cluster.newClerk();
+      const clerk = cluster.clerk();
       await cluster.soon(clerk.append('guests', text));
       cluster.world.stop(clerk.node);
     }
-    expectAppends('guests', await cluster.soon(cluster.newClerk().get('guests')), [texts]);
+    expectAppends('guests', await cluster.soon(cluster.clerk().get('guests')), [texts]);
   },
 });
 

@@ -26,8 +26,8 @@ export async function appendUnanswered(
   cluster: KvCluster,
   working: readonly SimNode[] = cluster.servers,
 ): Promise<UnansweredAppend> {
-  const reader = cluster.newClerk(working);
-  const clerk = cluster.newClerk(working);
+  const reader = cluster.clerk(working);
+  const clerk = cluster.clerk(working);
   await cluster.soon(clerk.put('k', 'x start y'));
   const letHear = deafen(cluster, { from: [clerk.node], to: cluster.servers, text: 'x once y' });
   const append = clerk.append('k', 'x once y');

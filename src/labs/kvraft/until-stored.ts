@@ -8,6 +8,6 @@ const POLL_MS = 5;
 export async function untilStored(cluster: KvCluster, { disk }: SimNode): Promise<void> {
   const before = disk.writes;
   for (let waitedMs = 0; disk.writes === before && waitedMs < ARRIVAL_MS_MAX; waitedMs += POLL_MS) {
-    await cluster.elapse(POLL_MS);
+    await cluster.sleep(POLL_MS);
   }
 }

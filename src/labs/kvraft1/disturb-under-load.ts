@@ -21,8 +21,8 @@ const ROUND_MS = 2_500;
 /** Partitions or crashes the servers while clients wait for answers. */
 export async function disturbUnderLoad(cluster: Kvraft1Cluster, options: Disturbances): Promise<void> {
   const { crashes = false, partitions = false, keys = 1 } = options;
-  const clerks = Array.from({ length: cluster.world.variation.clients ?? options.clients }, () => cluster.newClerk());
-  const reader = cluster.newClerk();
+  const clerks = Array.from({ length: cluster.world.variation.clients ?? options.clients }, () => cluster.clerk());
+  const reader = cluster.clerk();
   for (let round = 0; round < ROUNDS; round++) {
     const burst = new Burst();
     const clients = clerks.map((clerk, client) => work({ cluster, clerk, burst, keys, name: `${client} ${round}` }));
@@ -33,9 +33,9 @@ export async function disturbUnderLoad(cluster: Kvraft1Cluster, options: Disturb
     if (crashes) {
       // Operations are under way, and go on when the servers are back.
       burst.start(clerks.length);
-      await cluster.elapse(cluster.random.between(0, 20));
+      await cluster.sleep(cluster.random.between(0, 20));
       cluster.crashAll();
-      await cluster.elapse(ELECTION_MS);
+      await cluster.sleep(ELECTION_MS);
       cluster.restartAll();
     }
     await keepBusy(cluster, disturbed);

@@ -14,7 +14,7 @@ export class KvsrvCluster extends OneServer {
     watchMaybes(world, [this.server]);
   }
 
-  newClerk(): VersionedClerk {
+  clerk(): VersionedClerk {
     return new VersionedClerk(this.world, this.addClient('clerk', 'kvsrvClerk'), {
       history: this.history,
       answers: this.answers,

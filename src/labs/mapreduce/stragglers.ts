@@ -10,7 +10,7 @@ type Steps = (context: { cluster: MapReduceCluster }) => Promise<void>;
 
 export async function untilReassigned(cluster: MapReduceCluster, call: TaskCall): Promise<void> {
   const patienceMs = call.beginMs + REASSIGNED_MS - cluster.world.nowMs;
-  await Promise.race([cluster.tasks.until(() => isReassigned(cluster, call)), cluster.elapse(patienceMs)]);
+  await Promise.race([cluster.tasks.until(() => isReassigned(cluster, call)), cluster.sleep(patienceMs)]);
   if (!isReassigned(cluster, call)) failNotReassigned(cluster, call);
 }
 

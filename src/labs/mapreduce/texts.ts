@@ -61,7 +61,7 @@ function writeText(title: string, length = TEXT_CHARS): string {
 }
 
 function someOf(words: readonly string[], random: RandomStream): string[] {
-  return random.shuffled(words).slice(0, Math.ceil((words.length * 2) / 3));
+  return random.shuffle(words).slice(0, Math.ceil((words.length * 2) / 3));
 }
 
 function sentence(diction: Diction): string {

@@ -43,9 +43,9 @@ async function changeLeaders(cluster: RaftCluster, { hasCommands, crashes }: Fea
   const { servers, watch, world } = cluster;
   const propose = () => {
     if (!hasCommands) return;
-    for (const server of servers.filter((each) => watch.leads(each))) void cluster.start(server);
+    for (const server of servers.filter((each) => watch.leads(each))) void cluster.submit(server);
   };
-  await cluster.electedLeader();
+  await cluster.leader();
   if (hasCommands) await cluster.agree();
   const changes = drawsHolds(world.variation) ? LEADER_CHANGES.withHolds : LEADER_CHANGES.usual;
   await new LeaderChanges(cluster, cluster.random, crashes).run(changes, propose);

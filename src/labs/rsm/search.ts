@@ -88,7 +88,7 @@ export class SubmitLoad implements ReplicatedLoad {
       this.calls.add(outcome);
       const deposed = cluster.watch.until(() => cluster.watch.elections > elections, PATIENCE_MS).then(() => false);
       if (await Promise.race([outcome, deposed])) return;
-      await cluster.elapse(RETRY_MS);
+      await cluster.sleep(RETRY_MS);
     }
     this.#failBlocked();
   }

@@ -26,7 +26,7 @@ export class Submitter {
   async trySubmit(request: CounterRequest, among = this.#cluster.servers): Promise<number | undefined> {
     const cluster = this.#cluster;
     const { world, servers } = cluster;
-    for (const endMs = world.nowMs + GIVE_UP_MS; world.nowMs < endMs; await cluster.elapse(RETRY_MS)) {
+    for (const endMs = world.nowMs + GIVE_UP_MS; world.nowMs < endMs; await cluster.sleep(RETRY_MS)) {
       const first = servers.indexOf(this.leader);
       for (const server of [...servers.slice(first), ...servers.slice(0, first)]) {
         if (!server.isAlive || !cluster.isConnected(server) || !among.includes(server)) continue;
@@ -77,7 +77,7 @@ export class Submitter {
     for (let poll = 0, pauseMs = 10; poll < POLLS; poll++, pauseMs *= pauseMs < 1_000 ? 2 : 1) {
       counts = await Promise.all(servers.map((server) => world.call(server, 'count', [])));
       if (counts.filter((each) => each === String(count)).length >= least) return;
-      await cluster.elapse(pauseMs);
+      await cluster.sleep(pauseMs);
     }
     cluster.fail(replicasAgree, {
       kind: 'wrong-counters',

@@ -24,8 +24,8 @@ export class CtrlerCluster extends ServerGroup {
   }
 
   /** A clerk that knows all servers, in random order. */
-  newClerk(name = `clerk ${this.#clerks++}`): CtrlerClerk {
-    const options: ShardCtrlerClerkOptions = { servers: idsOf(this.random.shuffled(this.servers)) };
+  clerk(name = `clerk ${this.#clerks++}`): CtrlerClerk {
+    const options: ShardCtrlerClerkOptions = { servers: idsOf(this.random.shuffle(this.servers)) };
     const node = this.world.addNode({ name, program: 'shardctrlerClerk', options, isClient: true });
     this.world.boot(node);
     return new CtrlerClerk(this.world, node, { commits: this.#commits, answers: this.#answers });

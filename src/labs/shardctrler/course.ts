@@ -53,7 +53,7 @@ tests.add(SHARDCTRLER_COURSE, {
     }
 
     cluster.crashAll();
-    await cluster.elapse(1_000);
+    await cluster.sleep(1_000);
     cluster.restartAll();
     await admin.reread(immutableHistory);
     await admin.join({ 3: ['j', 'k', 'l'] });
@@ -190,7 +190,7 @@ tests.add(SHARDCTRLER_COURSE, {
       cluster.restart(first);
       await cluster.until(
         leaderElection,
-        () => cluster.leader === server,
+        () => cluster.shownLeader === server,
         (since) => cluster.noLeader([server], since, [first]),
         ELECTION_MS,
       );

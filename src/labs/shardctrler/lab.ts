@@ -78,7 +78,7 @@ export const SHARDCTRLER_COURSE: Lab<CourseScenario> = {
 function prepareGroup(world: World, scenario: Omit<ShardCtrlerScenario, 'run'>) {
   const cluster = new CtrlerCluster(world, SERVERS);
   const further = (check: () => void) => beyondCourse(world, 'further check', check);
-  const admin = new Admin(cluster.newClerk(), scenario.countsMoves ? further : undefined);
+  const admin = new Admin(cluster.clerk(), scenario.countsMoves ? further : undefined);
   world.network.isReliable = !scenario.isUnreliable;
   const tester = new Tester(cluster, admin.clerk);
   const administer = async (change: ShardCtrlerScenario['run'], phase: FinalPhase) => {
@@ -90,7 +90,7 @@ function prepareGroup(world: World, scenario: Omit<ShardCtrlerScenario, 'run'>) 
     ]);
   };
   const end = async (phase: FinalPhase) => {
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     await askWithoutMinorities(cluster, phase, {
       groups: [cluster],
       client: clerk.node,

@@ -47,7 +47,7 @@ export class Administrators implements Workload<CtrlerClerk>, ReplicatedLoad {
     this.#cluster = cluster;
     this.#draws = draws;
     this.#seen = new ConfigHistory(() => world.nowMs);
-    this.#absent = random.shuffled(GIDS).slice(0, random.pick([2, 4, 7, GIDS.length]));
+    this.#absent = random.shuffle(GIDS).slice(0, random.pick([2, 4, 7, GIDS.length]));
     this.#mix = ['join', 'leave', ...draws.some(['join', 'leave', 'move', 'move', 'query', 'query'] as const)];
     this.#atOnce = random.pick([1, 3, GIDS.length]);
     this.#nameChars = random.chance(0.3) ? draws.quantity('chars', [20, 300]) : 0;
@@ -56,7 +56,7 @@ export class Administrators implements Workload<CtrlerClerk>, ReplicatedLoad {
   }
 
   newClient(): CtrlerClerk {
-    return this.#cluster.newClerk();
+    return this.#cluster.clerk();
   }
 
   async operate(clerk: CtrlerClerk): Promise<((reader: CtrlerClerk) => Promise<unknown>) | undefined> {
@@ -94,7 +94,7 @@ export class Administrators implements Workload<CtrlerClerk>, ReplicatedLoad {
     const configs = this.#configs;
     await this.pool.with(async (clerk) => {
       const latest = await this.#query(clerk, -1);
-      const again = random.shuffled([...configs.keys()]).slice(0, 4);
+      const again = random.shuffle([...configs.keys()]).slice(0, 4);
       for (const num of again) await this.#query(clerk, num);
       // A controller may claim any number of configurations.
       const last = Math.min(latest.num, 2 * CHANGES_MAX);

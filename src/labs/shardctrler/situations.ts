@@ -31,7 +31,7 @@ const oneByOne = situation(SHARDCTRLER, {
     const gids = [1, 2, 3, 4, 5, 6, 7];
     // With so few groups every join must move shards: 5, 3, 2, 2, 1 and 1 of them.
     for (const gid of gids) await admin.join({ [gid]: [`${gid}a`, `${gid}b`, `${gid}c`] });
-    for (const gid of cluster.random.shuffled(gids)) await admin.leave(gid);
+    for (const gid of cluster.random.shuffle(gids)) await admin.leave(gid);
   },
 });
 
@@ -44,7 +44,7 @@ const severalAtOnce = situation(SHARDCTRLER, {
     await admin.join({ 13: ['13a', '13b'], 14: ['14a', '14b'], 15: ['15a', '15b'] });
     // Lower numbers than before: the two that have two shards need not be the first ones.
     await admin.join({ 1: ['1a', '1b'], 2: ['2a', '2b'], 3: ['3a', '3b'] });
-    const gids = cluster.random.shuffled([1, 2, 3, 11, 12, 13, 14, 15]);
+    const gids = cluster.random.shuffle([1, 2, 3, 11, 12, 13, 14, 15]);
     for (const count of [2, 4, 2]) await admin.leave(...gids.splice(0, count));
   },
 });
@@ -66,7 +66,7 @@ export const longHistory: ShortRuns = situation(SHARDCTRLER, {
   async run({ cluster, admin, phase }) {
     const groups: Groups = { ...(await admin.join({ 1: ['1a'], 2: ['2a'], 3: ['3a'] })).groups };
     const changes = phase.draw('operations', CHANGES);
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     for (let change = 0; change < changes; change++) {
       const gid = cluster.random.pick(GIDS);
       if (gid in groups) {

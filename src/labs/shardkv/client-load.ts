@@ -43,17 +43,17 @@ export class ClientLoad {
 
   async #until(condition: () => boolean): Promise<void> {
     const wait = async () => {
-      while (!condition()) await this.#cluster.elapse(POLL_MS);
+      while (!condition()) await this.#cluster.sleep(POLL_MS);
     };
     await this.#cluster.soon(wait());
   }
 
   async #run(client: number, pauseMs: number, step: Step): Promise<void> {
-    const clerk = this.#cluster.newClerk();
+    const clerk = this.#cluster.clerk();
     for (let n = 0; !this.#isStopped; n++) {
       await step(clerk, client, n);
       if (n === 0) this.#busy++;
-      await this.#cluster.elapse(pauseMs);
+      await this.#cluster.sleep(pauseMs);
     }
   }
 }

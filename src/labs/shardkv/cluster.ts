@@ -106,8 +106,8 @@ export class ShardKvCluster extends Cluster {
       new ShardOwners({ now: () => world.nowMs, history: this.history, groups: servers }),
     );
     for (const observer of [this.#commits, this.#answers, this.#passages, this.#owners]) world.observers.add(observer);
-    this.#admin = this.ctrlers.newClerk('admin');
-    this.#firstClerk = options.hasMainClerk ? this.newClerk() : undefined;
+    this.#admin = this.ctrlers.clerk('admin');
+    this.#firstClerk = options.hasMainClerk ? this.clerk() : undefined;
   }
 
   group(gid: Gid): ServerGroup {
@@ -119,13 +119,13 @@ export class ShardKvCluster extends Cluster {
     return [...this.groups.values()].flatMap(({ servers }) => servers);
   }
 
-  newClerk(): KvClerk {
+  clerk(): KvClerk {
     const node = this.world.addNode({
       name: `clerk ${this.#clerks++}`,
       program: 'shardkvClerk',
       isClient: true,
       options: {
-        ctrlers: this.random.shuffled(this.ctrlers.ids),
+        ctrlers: this.random.shuffle(this.ctrlers.ids),
         directory: this.#directory,
       } satisfies ShardKVClerkOptions,
     });
@@ -139,7 +139,7 @@ export class ShardKvCluster extends Cluster {
 
   /** The clerk of the test itself: a new one, unless the cluster `hasMainClerk`. */
   mainClerk(): KvClerk {
-    return this.#firstClerk ?? this.newClerk();
+    return this.#firstClerk ?? this.clerk();
   }
 
   /** Lets groups join, all in one configuration (Go: `joinm`). */
@@ -173,7 +173,7 @@ export class ShardKvCluster extends Cluster {
 
   /** Gives shards time to reach their new groups, where nothing else shows that they have. */
   migrate(): Promise<void> {
-    return this.elapse(MIGRATION_MS);
+    return this.sleep(MIGRATION_MS);
   }
 
   /**
@@ -201,7 +201,7 @@ export class ShardKvCluster extends Cluster {
       hasActed = true;
     };
     this.#passages.atNext(isIt, actOnce);
-    await this.elapse(PASSAGE_MS);
+    await this.sleep(PASSAGE_MS);
     actOnce();
   }
 

@@ -46,7 +46,7 @@ async function askAll(cluster: ShardKvCluster, known: KnownKeys): Promise<void> 
       key,
       background(
         cluster
-          .newClerk()
+          .clerk()
           .get(key)
           .then(() => key),
       ),
@@ -93,7 +93,7 @@ tests.add(SHARDKV_COURSE, {
     await cluster.leave(100);
     await known.checkAndAppend();
 
-    await cluster.elapse(1_000);
+    await cluster.sleep(1_000);
     expectSizes(cluster);
     cluster.group(100).crashAll();
     await known.check();
@@ -124,9 +124,9 @@ tests.add(SHARDKV_COURSE, {
     await cluster.leave(101);
     await cluster.join(100);
     await known.checkAndAppend();
-    await cluster.elapse(1_000);
+    await cluster.sleep(1_000);
     await known.check();
-    await cluster.elapse(1_000);
+    await cluster.sleep(1_000);
     expectSizes(cluster);
 
     for (const group of cluster.groups.values()) group.crashAll();
@@ -162,7 +162,7 @@ tests.add(SHARDKV_COURSE, {
     await known.checkAndAppend();
     ofEachGroup((group) => group.restart(group.servers[0]!));
     await known.checkAndAppend();
-    await cluster.elapse(2_000);
+    await cluster.sleep(2_000);
 
     ofEachGroup((group) => group.crash(group.servers[1]!));
     await cluster.join(100);
@@ -192,27 +192,27 @@ tests.add(SHARDKV_COURSE, {
     await new KnownKeys(cluster, CLIENTS).put(5);
     const load = new ClientLoad(cluster, { clients: CLIENTS, pauseMs: 10 }, appendToOwnKey);
 
-    await cluster.elapse(150);
+    await cluster.sleep(150);
     await cluster.join(101);
-    await cluster.elapse(500);
+    await cluster.sleep(500);
     await cluster.join(102);
-    await cluster.elapse(500);
+    await cluster.sleep(500);
     await cluster.leave(100);
 
     for (const [gid, group] of cluster.groups) {
       group.crashAll();
-      if (gid !== 102) await cluster.elapse(100);
+      if (gid !== 102) await cluster.sleep(100);
     }
     await cluster.leave(102);
-    await cluster.elapse(100);
+    await cluster.sleep(100);
     for (const group of cluster.groups.values()) group.restartAll();
-    await cluster.elapse(100);
+    await cluster.sleep(100);
 
     await cluster.join(100);
     await cluster.leave(101);
-    await cluster.elapse(500);
+    await cluster.sleep(500);
     await cluster.join(101);
-    await cluster.elapse(1_000);
+    await cluster.sleep(1_000);
     await load.stop(0);
     await cluster.readAll();
   },
@@ -237,22 +237,22 @@ tests.add(SHARDKV_COURSE, {
 
     await cluster.leave(100);
     await cluster.leave(102);
-    await cluster.elapse(stormMs);
+    await cluster.sleep(stormMs);
     await cluster.join(100);
     await cluster.join(102);
     await cluster.leave(101);
-    await cluster.elapse(stormMs);
+    await cluster.sleep(stormMs);
     await cluster.join(101);
     await cluster.leave(100);
     await cluster.leave(102);
-    await cluster.elapse(stormMs);
+    await cluster.sleep(stormMs);
 
     cluster.group(101).crashAll();
     cluster.group(102).crashAll();
-    await cluster.elapse(1_000);
+    await cluster.sleep(1_000);
     cluster.group(101).restartAll();
     cluster.group(102).restartAll();
-    await cluster.elapse(2_000);
+    await cluster.sleep(2_000);
     await load.stop(0);
     await cluster.readAll();
   },
@@ -280,15 +280,15 @@ tests.add(SHARDKV_COURSE, {
     while (cluster.world.nowMs < endMs) {
       await cluster.join(102);
       await cluster.join(101);
-      await cluster.elapse(cluster.random.int(0, 899));
+      await cluster.sleep(cluster.random.int(0, 899));
       for (const group of cluster.groups.values()) group.crashAll();
       for (const group of cluster.groups.values()) group.restartAll();
-      await cluster.elapse(cluster.random.int(0, 899));
+      await cluster.sleep(cluster.random.int(0, 899));
       await cluster.leave(101);
       await cluster.leave(102);
-      await cluster.elapse(cluster.random.int(0, 899));
+      await cluster.sleep(cluster.random.int(0, 899));
     }
-    await cluster.elapse(2_000);
+    await cluster.sleep(2_000);
     await load.stop(0);
     await cluster.readAll();
   },
@@ -344,18 +344,18 @@ tests.add(SHARDKV_COURSE, {
 
 /** Makes six configurations while clients go on. Every group gets shards, loses them, and gets some again. */
 async function changeOnTheWay(cluster: ShardKvCluster): Promise<void> {
-  await cluster.elapse(150);
+  await cluster.sleep(150);
   await cluster.join(101);
-  await cluster.elapse(500);
+  await cluster.sleep(500);
   await cluster.join(102);
-  await cluster.elapse(500);
+  await cluster.sleep(500);
   await cluster.leave(100);
-  await cluster.elapse(500);
+  await cluster.sleep(500);
   await cluster.leave(101);
-  await cluster.elapse(500);
+  await cluster.sleep(500);
   await cluster.join(101);
   await cluster.join(100);
-  await cluster.elapse(2_000);
+  await cluster.sleep(2_000);
 }
 
 tests.add(SHARDKV_COURSE, {
@@ -408,19 +408,19 @@ tests.add(SHARDKV_COURSE, {
       await cluster.join(101);
       await cluster.leave(100);
       await cluster.join(102);
-      await cluster.elapse(3_000);
+      await cluster.sleep(3_000);
       await known.check(hot);
       await cluster.leave(101);
       await cluster.join(100);
       await cluster.leave(102);
-      await cluster.elapse(3_000);
+      await cluster.sleep(3_000);
       await known.check(hot);
     }
 
     await cluster.join(101);
     await cluster.join(102);
     for (let pause = 0; pause < 3; pause++) {
-      await cluster.elapse(1_000);
+      await cluster.sleep(1_000);
       await known.check(hot);
     }
 
@@ -458,14 +458,14 @@ tests.add(SHARDKV_COURSE, {
     await cluster.join(101);
     const shards = await cluster.shardsOf(101);
     const owned = known.in(shards);
-    await cluster.elapse(1_000);
+    await cluster.sleep(1_000);
     // The course's test takes the numbers of the shards for keys, so these puts do not wait for all of the shards.
     await known.put(3, [...shards].map(String));
 
     // Group 101 gets the other shards too, which can never arrive. Its own shards must not wait for them.
     cluster.group(100).crashAll();
     await cluster.leave(100);
-    await cluster.elapse(1_000);
+    await cluster.sleep(1_000);
     return known.checkAndReplace(owned, unaffectedShards);
   },
 });
@@ -485,7 +485,7 @@ tests.add(SHARDKV_COURSE, {
   minimum: { operations: PARTIAL_KEYS + 9, faults: { crash: 3 } },
   async run({ cluster }) {
     await cluster.join(100, 101, 102);
-    await cluster.elapse(1_000);
+    await cluster.sleep(1_000);
     const known = new KnownKeys(cluster, PARTIAL_KEYS);
     await known.put(3);
     const arriving = known.in(await cluster.shardsOf(102));
@@ -493,7 +493,7 @@ tests.add(SHARDKV_COURSE, {
     // Group 101 gets all shards. Those of group 102 arrive, and those of group 100 never do.
     cluster.group(100).crashAll();
     await cluster.leave(100, 102);
-    await cluster.elapse(1_000);
+    await cluster.sleep(1_000);
     return known.checkAndReplace(arriving, unaffectedShards);
   },
 });

@@ -41,12 +41,12 @@ tests.add(SHARDKV, {
     // Shards that pass through the group that is down wait for it, while the others go on one by one.
     cluster.group(100).crashAll();
     await cluster.join(100);
-    await cluster.elapse(300);
+    await cluster.sleep(300);
     await cluster.leave(101, 102);
-    await cluster.elapse(300);
+    await cluster.sleep(300);
     await cluster.join(101);
     await cluster.leave(100);
-    await cluster.elapse(1_000);
+    await cluster.sleep(1_000);
     cluster.group(100).restartAll();
     await known.checkAndAppend();
   },
@@ -73,7 +73,7 @@ tests.add(SHARDKV, {
     );
     const present = new Set<Gid>([100]);
     for (let change = 0; change < CHANGES; change++) {
-      await cluster.elapse(cluster.random.int(150, 300));
+      await cluster.sleep(cluster.random.int(150, 300));
       const gid = cluster.random.pick(GIDS);
       if (!present.has(gid)) {
         await cluster.join(gid);
@@ -109,7 +109,7 @@ tests.add(SHARDKV, {
     const LATE_MS = [450, 450] as const;
     const { world } = cluster;
     await cluster.join(100, 101);
-    const [writer, reader] = [cluster.newClerk(), cluster.newClerk()];
+    const [writer, reader] = [cluster.clerk(), cluster.clerk()];
     await cluster.move(key2shard(KEY), 100);
     await cluster.soon(writer.put(KEY, 'first'));
 
@@ -120,7 +120,7 @@ tests.add(SHARDKV, {
       await cluster.soon(reader.get(KEY));
       cluster.changeLinks({ latencyMs: LATE_MS }, taker, giver);
       await cluster.move(key2shard(KEY), to);
-      await cluster.elapse(CONFIG_MS);
+      await cluster.sleep(CONFIG_MS);
       const write = writer.put(KEY, `round ${round}`);
       await within(world, ARRIVAL_MS, write);
       const read = reader.get(KEY);
@@ -188,11 +188,11 @@ tests.add(SHARDKV, {
       // A group that pushes shards does not hear that one has arrived; one that pulls them asks in vain. Each direction
       // is lost in half of the rounds.
       const [from, to] = round < CROSSING_HANDOVERS_ROUNDS / 2 ? [taker, giver] : [giver, taker];
-      const letHear = cluster.cut(cluster.group(from).servers, cluster.group(to).servers);
+      const letHear = cluster.drop({ from: cluster.group(from).servers, to: cluster.group(to).servers }).stop;
       await cluster.move(given, taker);
-      await cluster.elapse(HANDOVER_MS);
+      await cluster.sleep(HANDOVER_MS);
       await cluster.move(returned, giver);
-      await cluster.elapse(HANDOVER_MS);
+      await cluster.sleep(HANDOVER_MS);
       letHear();
       await known.checkAndAppend();
     }
@@ -232,25 +232,25 @@ tests.add(SHARDKV, {
       const disturbed = cluster.disturbPassage(
         (from, to) => from === first && to === second,
         () => {
-          letHear = cluster.cut(second.servers, first.servers);
+          letHear = cluster.drop({ from: second.servers, to: first.servers }).stop;
         },
       );
       await cluster.move(shard, 101);
       await disturbed;
-      await cluster.elapse(HANDOVER_MS);
+      await cluster.sleep(HANDOVER_MS);
 
       // The shard comes back, and the first group cannot ask about the first departure.
-      const letAsk = cluster.cut(first.servers, second.servers);
+      const letAsk = cluster.drop({ from: first.servers, to: second.servers }).stop;
       letHear();
       await cluster.move(shard, 100);
-      await cluster.elapse(HANDOVER_MS);
+      await cluster.sleep(HANDOVER_MS);
 
       // Now it leaves for a group that is down. Only the first group has the data when the old confirmation comes.
       third.crashAll();
       await cluster.move(shard, 102);
-      await cluster.elapse(HANDOVER_MS);
+      await cluster.sleep(HANDOVER_MS);
       letAsk();
-      await cluster.elapse(HANDOVER_MS);
+      await cluster.sleep(HANDOVER_MS);
       third.restartAll();
       await known.check();
     }
@@ -286,7 +286,7 @@ tests.add(SHARDKV, {
       await cluster.leave(from);
       await known.checkAndAppend();
     }
-    await cluster.elapse(LATE_MS[1]);
+    await cluster.sleep(LATE_MS[1]);
     await known.check();
   },
 });
@@ -327,17 +327,17 @@ tests.add(SHARDKV, {
       cluster.changeLinks(late, giver, taker);
       const lateMs = world.nowMs + OUTDATED_COPY_LATE_MS;
       await cluster.move(shard, 101);
-      await cluster.elapse(HANDOVER_MS);
+      await cluster.sleep(HANDOVER_MS);
       cluster.changeLinks(IN_TIME, giver, taker);
       await known.checkAndAppend();
       await cluster.move(shard, 100);
       await known.checkAndAppend();
 
       // The taker waits for the shard once more when the copy arrives.
-      await cluster.elapse(Math.max(0, lateMs - HANDOVER_MS - world.nowMs));
-      const letThrough = cluster.cut(giver, taker);
+      await cluster.sleep(Math.max(0, lateMs - HANDOVER_MS - world.nowMs));
+      const letThrough = cluster.drop({ from: giver, to: taker }).stop;
       await cluster.move(shard, 101);
-      await cluster.elapse(3 * HANDOVER_MS);
+      await cluster.sleep(3 * HANDOVER_MS);
       letThrough();
       await known.check();
     }
@@ -374,7 +374,7 @@ tests.add(SHARDKV, {
       );
       await load.untilBusy();
       for (const shard of shards) await cluster.move(shard, 101);
-      await cluster.elapse(1_000);
+      await cluster.sleep(1_000);
       cluster.group(101).restartAll();
       for (const shard of shards) await cluster.move(shard, 100);
       await load.stop();
@@ -401,12 +401,12 @@ tests.add(SHARDKV, {
     const keys = known.in(moving);
 
     // The old owner applies the appends, but its replies do not get through: the clients try again.
-    const clerks = keys.map(() => cluster.newClerk());
+    const clerks = keys.map(() => cluster.clerk());
     await Promise.all(clerks.map((clerk, i) => cluster.soon(clerk.get(keys[i]!))));
     const nodes = clerks.map(({ node }) => node);
-    const letHear = cluster.cut(cluster.group(100).servers, nodes);
+    const letHear = cluster.drop({ from: cluster.group(100).servers, to: nodes }).stop;
     const appends = background(Promise.all(clerks.map((clerk, i) => clerk.append(keys[i]!, `x retried ${i} y`))));
-    await cluster.elapse(50);
+    await cluster.sleep(50);
 
     // The new owner restarts after it has got half of the shards, and again after the others.
     const shards = keys.map(key2shard);
@@ -419,7 +419,7 @@ tests.add(SHARDKV, {
     await cluster.readAll();
 
     async function restart(): Promise<void> {
-      await cluster.elapse(500);
+      await cluster.sleep(500);
       cluster.group(101).crashAll();
       cluster.group(101).restartAll();
     }
@@ -447,15 +447,15 @@ tests.add(SHARDKV, {
   async run({ cluster }) {
     await cluster.join(100);
     const group = cluster.group(100);
-    const reader = cluster.newClerk();
-    const clerks = Array.from({ length: RESTORE_CLIENTS }, () => cluster.newClerk());
+    const reader = cluster.clerk();
+    const clerks = Array.from({ length: RESTORE_CLIENTS }, () => cluster.clerk());
     for (const [i, clerk] of clerks.entries()) await cluster.soon(clerk.put(String(i), 'x first y'));
 
     const nodes = clerks.map(({ node }) => node);
     const letHear = deafen(cluster, { from: nodes, to: group.servers, text: 'x once y' });
     const appends = background(Promise.all(clerks.map((clerk, i) => clerk.append(String(i), 'x once y'))));
     for (const i of clerks.keys()) {
-      while (!(await cluster.soon(reader.get(String(i)))).includes('x once y')) await cluster.elapse(20);
+      while (!(await cluster.soon(reader.get(String(i)))).includes('x once y')) await cluster.sleep(20);
     }
     for (const clerk of clerks) group.limit(clerk, []);
     letHear();

@@ -7,7 +7,7 @@ const KEYS = ODD_TEXTS.filter((text) => /^($|[ -~])/.test(text));
 /** Reads odd keys before they exist, and again after a write, a handover and a restart. `from` must be the only group. */
 export async function moveOddTexts(cluster: ShardKvCluster, { from, to }: { from: Gid; to: Gid }): Promise<void> {
   const keys = asKeys(cluster.world, KEYS);
-  const clerk = cluster.newClerk();
+  const clerk = cluster.clerk();
   const read = async (): Promise<void> => {
     for (const key of keys) await cluster.soon(clerk.get(key));
     cluster.expectLinearizable();

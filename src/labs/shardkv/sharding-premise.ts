@@ -55,7 +55,7 @@ export class ShardingPremise implements Observer {
     const cluster = this.#cluster;
     phase.stage(`a new client reads key '${key}' from group ${owner}, which has its shard`);
     await cluster.migrate();
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     await cluster.soon(clerk.get(key));
     cluster.expectLinearizable();
     if (this.#repliers.has(owner)) return;
@@ -70,7 +70,7 @@ export class ShardingPremise implements Observer {
   async #expectToMove(key: string, gid: Gid, phase: FinalPhase): Promise<void> {
     const cluster = this.#cluster;
     phase.stage(`key '${key}' is written, and its shard moves to group ${gid}`);
-    await cluster.soon(cluster.newClerk().append(key, 'x moving y'));
+    await cluster.soon(cluster.clerk().append(key, 'x moving y'));
     if (!(gid in (await cluster.config()).groups)) await cluster.join(gid);
     await cluster.move(key2shard(key), gid);
     await this.#expectServed(key, gid, phase);

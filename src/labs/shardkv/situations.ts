@@ -26,12 +26,12 @@ async function askEachHalf(cluster: ShardKvCluster): Promise<void> {
   const known = new KnownKeys(cluster, KEYS);
   await known.put(20);
   await known.check();
-  await cluster.elapse(SETTLING_MS);
+  await cluster.sleep(SETTLING_MS);
   const served = known.in(await cluster.shardsOf(100));
   const waiting = known.in(await cluster.shardsOf(101));
   cluster.group(101).crashAll();
-  const gets = waiting.map((key) => read(cluster.newClerk(), key));
-  await Promise.all(served.map((key) => cluster.soon(cluster.newClerk().get(key))));
+  const gets = waiting.map((key) => read(cluster.clerk(), key));
+  await Promise.all(served.map((key) => cluster.soon(cluster.clerk().get(key))));
   for (const get of gets) {
     const early = await within(cluster.world, SILENCE_MS / waiting.length, get);
     if (early !== undefined) cluster.fail(shardsAreSpread, cluster.answeredWithout(cluster.group(101).servers, early));
@@ -54,8 +54,8 @@ async function writeBehindConfig(cluster: ShardKvCluster): Promise<void> {
   const CLIENTS = 8;
   await cluster.join(100, 101);
   await cluster.move(key2shard(KEY), 100);
-  await cluster.soon(cluster.newClerk().put(KEY, 'first'));
-  const clerks = Array.from({ length: CLIENTS }, () => cluster.newClerk());
+  await cluster.soon(cluster.clerk().put(KEY, 'first'));
+  const clerks = Array.from({ length: CLIENTS }, () => cluster.clerk());
   // These gets also let each clerk find the owner's leader.
   const readBack = async () => {
     await cluster.soon(Promise.all(clerks.map((clerk) => clerk.get(KEY))));
@@ -68,10 +68,10 @@ async function writeBehindConfig(cluster: ShardKvCluster): Promise<void> {
     await cluster.move(key2shard(KEY), to);
     const appends: Promise<unknown>[] = [];
     for (const [client, clerk] of clerks.entries()) {
-      await cluster.elapse((CONFIG_MS + tripMs) / CLIENTS);
+      await cluster.sleep((CONFIG_MS + tripMs) / CLIENTS);
       appends.push(background(clerk.append(KEY, `x ${client} ${round} y`)));
     }
-    await cluster.elapse(2 * tripMs);
+    await cluster.sleep(2 * tripMs);
     cluster.group(from).changeLinks({ latencyMs: undefined });
     await cluster.soon(Promise.all(appends));
     await readBack();
@@ -82,7 +82,7 @@ const VALUE_CHARS = [1, 5_000] as const;
 
 async function moveTexts(cluster: ShardKvCluster, phase: FinalPhase): Promise<void> {
   await cluster.join(100);
-  const clerk = cluster.newClerk();
+  const clerk = cluster.clerk();
   const nextText = phase.deck(EVERYDAY_TEXTS);
   for (const key of EVERYDAY_TEXTS) {
     await cluster.soon(clerk.put(key, nextText().padEnd(phase.draw('chars', VALUE_CHARS), '.')));

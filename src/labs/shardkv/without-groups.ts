@@ -13,7 +13,7 @@ const PAUSE_MS = [700, 1_500] as const;
 export async function withoutGroups(cluster: ShardKvCluster, phase: FinalPhase): Promise<void> {
   await cluster.join(...GIDS);
   const known = new KnownKeys(cluster, KEYS);
-  const pause = () => cluster.elapse(phase.draw('pauseMs', PAUSE_MS));
+  const pause = () => cluster.sleep(phase.draw('pauseMs', PAUSE_MS));
   const handOver = async (from: readonly Gid[], to: Gid, meanwhile: () => void) => {
     await known.put(5);
     await cluster.leave(...from);

@@ -42,7 +42,7 @@ export class ShardTester {
 
   constructor(cluster: Shardkv1Cluster) {
     this.cluster = cluster;
-    this.clerk = cluster.newClerk();
+    this.clerk = cluster.clerk();
   }
 
   /** A tester whose clerk has put the keys and read them (Go: `SpreadPuts`). */
@@ -84,7 +84,7 @@ export class ShardTester {
     await wait(controller.join(gid));
     if (!isMember(await wait(controller.query()), gid)) return false;
     this.cluster.joined.add(gid);
-    await this.cluster.elapse(BETWEEN_CHANGES_MS);
+    await this.cluster.sleep(BETWEEN_CHANGES_MS);
     return true;
   }
 
@@ -93,7 +93,7 @@ export class ShardTester {
     await wait(controller.leave(gid));
     if (isMember(await wait(controller.query()), gid)) return false;
     this.cluster.exit(gid);
-    await this.cluster.elapse(BETWEEN_CHANGES_MS);
+    await this.cluster.sleep(BETWEEN_CHANGES_MS);
     return true;
   }
 
@@ -156,7 +156,7 @@ export class ShardTester {
     const afterEvent = cluster.world.event;
     const gets = new Map(
       [...oneOfEach.values()].map(([key, value]) => {
-        const clerk = cluster.newClerk();
+        const clerk = cluster.clerk();
         return [key, background(clerk.get(key).then((found) => ({ clerk, key, value, found })))];
       }),
     );

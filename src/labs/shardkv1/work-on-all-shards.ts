@@ -14,7 +14,7 @@ export async function workOnAllShards(
   /** They lie in all shards. */
   const KEYS = Array.from({ length: 24 }, (_, i) => `k${i}`);
   let isOver = false;
-  const clerks = Array.from({ length: cluster.world.variation.clients ?? clients }, () => cluster.newClerk());
+  const clerks = Array.from({ length: cluster.world.variation.clients ?? clients }, () => cluster.clerk());
   const work = background(workUntil(cluster, clerks, { keys: KEYS, isOver: () => isOver, pauseMs: [0, 200] }));
   await happen();
   isOver = true;
@@ -32,10 +32,10 @@ export async function joinAndLeave(
     cluster.start(gid);
     onStart?.(gid);
     await cluster.expectConfig(controller, await cluster.changed(controller.join(gid)));
-    await cluster.elapse(BETWEEN_MS);
+    await cluster.sleep(BETWEEN_MS);
   }
   for (const gid of gids) {
     await cluster.expectConfig(controller, await cluster.changed(controller.leave(gid)));
-    await cluster.elapse(BETWEEN_MS);
+    await cluster.sleep(BETWEEN_MS);
   }
 }

@@ -88,7 +88,7 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
     topology: threeRegions,
     async play(stage) {
       nameParties(stage, { majority: [0, 1, 2], minority: [3, 4] });
-      stage.cutOff(stage.node('peer 3'), stage.node('peer 4'));
+      stage.partition([stage.node('peer 3'), stage.node('peer 4')]);
       await blocks(stage, 30);
       const longer = known((await chainOf(stage, 0)).hashes.at(-1), 'block in the chain');
       await noteHeights(stage, { majority: 0, minority: 3 });
@@ -125,7 +125,7 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
       nameParties(stage, { majority: [0, 1, 2], minority: [3, 4] });
       const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
       const payment = await y.signs('Z');
-      stage.cutOff(stage.node('peer 3'), stage.node('peer 4'), stage.node('Y'));
+      stage.partition([stage.node('peer 3'), stage.node('peer 4'), stage.node('Y')]);
       await y.sends(payment, 3);
       await blocks(stage, 20);
       await noteHeights(stage, { majority: 0, minority: 3 });
@@ -160,7 +160,7 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
       const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
       const [toZ, toQ] = [await y.signs('Z'), await y.signs('Q')];
       // Z's client reaches only the lonely peer.
-      stage.cutOff(stage.node('peer 4'), stage.node('Z'));
+      stage.partition([stage.node('peer 4'), stage.node('Z')]);
       await Promise.all([y.sends(toQ, 0), z.sends(toZ, 4)]);
       let isShipped = false;
       for (let look = 0; look < 18; look++) {
@@ -228,7 +228,7 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
       await y.sends(await y.signs('Z'));
       await blocks(stage, 10);
       const { blocks: chain } = await chainOf(stage, 0);
-      stage.cutOff(newcomer);
+      stage.partition([newcomer]);
       stage.restart(newcomer);
       for (const block of chain.slice(1)) {
         const transactions = block.transactions.filter(({ inputs }) => inputs.length === 0);

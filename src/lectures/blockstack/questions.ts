@@ -256,7 +256,7 @@ export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
     topology: threeRegions,
     async play(stage) {
       const cut = ['mallory', 'name server 2', 'atlas 2', 'peer 3', 'peer 4'].map((name) => stage.node(name));
-      stage.cutOff(...cut);
+      stage.partition(cut);
       await Promise.all([ask(stage, 'alice', 'register', 'rtm'), ask(stage, 'mallory', 'register', 'rtm')]);
       await ownersOf(stage, 'rtm');
       stage.heal();

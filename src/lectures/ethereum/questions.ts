@@ -447,7 +447,7 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
     async play(stage) {
       const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
       const board = await z.deploys('Billboard');
-      stage.cutOff(stage.node('peer 0'), stage.node('Y'));
+      stage.partition([stage.node('peer 0'), stage.node('Y')]);
       let told = 'no: the wallet never reports a success';
       void y.calls(board, 'write', ['Eat at Y’s'], { value: 5, gasLimit: 300_000 }).then(({ error }) => {
         if (error === null) told = 'yes: Y is told so, and then the text is gone';

@@ -18,7 +18,7 @@ function replicasOf({ system }: Stage): [primary: SimNode, ...backups: SimNode[]
 
 /** Lets nodes crash, and with them all messages that they have just sent. */
 function crashWithMessages(stage: Stage, ...nodes: readonly SimNode[]): void {
-  stage.cutOff(...nodes);
+  stage.partition(nodes);
   stage.crash(...nodes);
 }
 
@@ -371,7 +371,7 @@ export const FARM_QUESTIONS: readonly Question[] = [
       nameReplicas(stage, { TC: writer, client: stranded });
       await stage.write(writer, KEY, 'old');
       stage.begin();
-      stage.cutOff(stranded, replicasOf(stage)[0]);
+      stage.partition([stranded, replicasOf(stage)[0]]);
       await stage.sleep(100);
       await stage.write(writer, KEY, 'new');
       const reading = stage.read(stranded, KEY).then((seen) => seen[KEY]);

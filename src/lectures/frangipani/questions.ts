@@ -416,7 +416,7 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
       await stage.call(ws2, 'read', '/x');
       await stage.call(ws1, 'read', '/x');
       stage.begin();
-      stage.cutOff(ws1);
+      stage.partition([ws1]);
       await stage.call(ws2, 'write', '/x', 'new');
       stage.heal();
       return `WS1 reads the ${(await stage.call<string>(ws1, 'read', '/x')) ?? 'no such file'} content`;

@@ -135,7 +135,7 @@ export const GFS_QUESTIONS: readonly Question[] = [
       nameParties(stage, { C1: c1, C2: c2 });
       await stage.call(c1, 'append', FILE, 'a');
       stage.begin();
-      stage.faults.inject({ kind: 'cut', from: [primary.id], to: [secondary.id], isCut: true });
+      stage.drop({ from: primary, to: secondary });
       await stage.call(c1, 'append', FILE, 'b');
       return (await recordsAt(stage, c2)).includes('b') ? 'yes: C2 sees b' : 'no: C2 misses b';
     },
@@ -157,7 +157,7 @@ export const GFS_QUESTIONS: readonly Question[] = [
       nameParties(stage, { C1: c1 });
       await stage.call(c1, 'append', FILE, 'a');
       stage.begin();
-      stage.faults.inject({ kind: 'cut', from: [primary.id], to: [secondary.id], isCut: true });
+      stage.drop({ from: primary, to: secondary });
       await stage.call(c1, 'append', FILE, 'b');
       await stage.call(c1, 'open', FILE);
       const found = told(await stage.call<string[]>(c1, 'read', FILE));

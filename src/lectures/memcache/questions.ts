@@ -151,7 +151,7 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
       const { one, two } = await storeV1(stage);
       await valueOfK(stage, two);
       stage.begin();
-      stage.faults.inject({ kind: 'crash-point', node: one.id, after: 'send', skip: 0 });
+      stage.crashAfter(one, 'send');
       void stage.call(one, 'request', { id: 'unfinished', steps: [{ op: 'write', key: 'k', value: 'v2' }] });
       await stage.sleep(10);
       if ((await valueOfK(stage, two)) === 'v2') return 'for some milliseconds';
@@ -308,7 +308,7 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
     topology: threeRegions,
     async play(stage) {
       const { one, two } = await storeV1(stage);
-      stage.faults.inject({ kind: 'crash-point', node: one.id, after: 'send', skip: 1 });
+      stage.crashAfter(one, 'send', { skip: 1 });
       void stage.call(one, 'request', { id: 'unfinished', steps: [{ op: 'read', key: 'k' }] });
       await stage.sleep(10);
       const startMs = stage.world.nowMs;

@@ -151,7 +151,7 @@ export const PBFT_QUESTIONS: readonly Question[] = [
       await stage.sleep(10);
       const second = stage.write(C2, 'x', 'B');
       await stage.sleep(10);
-      stage.cutOff(R3);
+      stage.partition([R3]);
       await stage.sleep(SUSPECTED_MS);
       for (const from of others) lose(stage, from, others, false);
       await Promise.all([first, second]);
@@ -181,9 +181,9 @@ export const PBFT_QUESTIONS: readonly Question[] = [
       const { R0, R1, last: R3, C1 } = castOf(stage);
       stage.leaveOut(/^(pre|commit|reply|request|view-change|asks|in view|y =)|executed$/);
       await corrupt(stage, R1, 'empty new view');
-      stage.cutOff(R3);
+      stage.partition([R3]);
       await stage.write(C1, 'x', '1');
-      stage.cutOff(R0, R3);
+      stage.partition([R0, R3]);
       const next = stage.write(C1, 'y', '2');
       await stage.sleep(SUSPECTED_MS);
       stage.heal();

@@ -16,7 +16,7 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
       const group = new Group(stage);
       group.partition(['S1'], ['S2']);
       await group.timeOut('S1', 'S2');
-      await group.start('S1', 'S2');
+      await group.submit('S1', 'S2');
       const views = [await group.view('S1'), await group.view('S2')];
       const working = views.filter(({ executed }) => executed.length > 0).length;
       return working === 0
@@ -41,7 +41,7 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.crash('S4', 'S5');
-      await group.start('S1');
+      await group.submit('S1');
       await stage.sleep(HEARTBEATS_MS);
       return (await group.view('S1')).executed.length > 0
         ? 'yes: three of five are enough'
@@ -92,9 +92,9 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.partition(['S1', 'S2'], ['S3', 'S4', 'S5']);
-      await group.start('S1');
+      await group.submit('S1');
       await group.elect('S3');
-      await group.start('S3');
+      await group.submit('S3');
       stage.heal();
       await stage.sleep(HEARTBEATS_MS);
       const [s2, s3] = [await group.view('S2'), await group.view('S3')];
@@ -146,7 +146,7 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
       void group.timeOut('S2');
       await stage.sleep(0.1);
       // S2’s request has left. Nothing later of S2 reaches S1.
-      group.lose('S2', 'S1');
+      group.drop({ from: 'S2', to: 'S1' });
       await stage.sleep(20);
       const leaders = await group.leaders();
       return leaders.length === 1 ? `no: ${leaders} leads now` : `yes: ${leaders.join(' and ')} both lead`;
@@ -246,9 +246,9 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
       await stage.sleep(50);
       stage.begin();
       const { term } = await group.view(leader);
-      group.lose(leader, follower);
+      const dropped = group.drop({ from: leader, to: follower });
       await stage.sleep(100);
-      group.lose(leader, follower, false);
+      dropped.stop();
       await stage.sleep(HEARTBEATS_MS);
       return (await group.view(leader)).term === term
         ? 'nothing happens: the next heartbeat is in time'
@@ -300,7 +300,7 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
       const group = await Group.ledByS1(stage);
       group.partition(['S1', 'S2'], ['S3', 'S4', 'S5']);
       await group.elect('S3');
-      await group.start('S1', 'S3');
+      await group.submit('S1', 'S3');
       return (await group.view('S1')).executed.length === 0
         ? 'no: the command stays in its log, uncommitted'
         : 'yes: two leaders execute different commands';

@@ -68,7 +68,7 @@ export class Group {
   }
 
   /** Gives each of these servers a command, which only a leader takes, and waits for its replication. */
-  start(...servers: string[]): Promise<void> {
+  submit(...servers: string[]): Promise<void> {
     return this.#tell(servers, 'start');
   }
 
@@ -94,19 +94,15 @@ export class Group {
 
   /** Nodes of one side reach each other, and none of another side. Links of other nodes stay as they are. */
   partition(...sides: string[][]): void {
-    this.#stage.faults.inject({
-      kind: 'partition',
-      groups: sides.map((side) => this.#nodes(side).map(({ id }) => id)),
-    });
+    this.#stage.separate(...sides.map((side) => this.#nodes(side)));
   }
 
   delay(from: string, to: string, latencyMs: number): void {
     this.#stage.delay(this.#stage.node(from), this.#stage.node(to), latencyMs);
   }
 
-  /** Loses the messages in one direction, or lets them through again. */
-  lose(from: string, to: string, isCut = true): void {
-    this.#stage.faults.inject({ kind: 'cut', from: [this.#stage.node(from).id], to: [this.#stage.node(to).id], isCut });
+  drop(way: { from: string; to: string }): { stop(): void } {
+    return this.#stage.drop({ from: this.#stage.node(way.from), to: this.#stage.node(way.to) });
   }
 
   async #tell(servers: readonly string[], method: string): Promise<void> {

@@ -16,7 +16,7 @@ export const LAB_QUESTIONS: readonly Question[] = [
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.delay('S2', 'S1', 300);
-      await group.start('S1');
+      await group.submit('S1');
       return (await group.view('S1')).executed.length > 0
         ? 'at once, with the reply of S3'
         : 'not before the slow S2 has answered';
@@ -70,7 +70,7 @@ export const LAB_QUESTIONS: readonly Question[] = [
       group.delay('S2', 'S1', 90);
       await group.timeOut('S1');
       await group.elect('S3');
-      group.lose('S1', 'S2');
+      group.drop({ from: 'S1', to: 'S2' });
       await group.timeOut('S1');
       await stage.sleep(20);
       const leaders = await group.leaders();
@@ -98,9 +98,9 @@ export const LAB_QUESTIONS: readonly Question[] = [
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.partition(['S1'], ['S2', 'S3']);
-      await group.start('S1');
+      await group.submit('S1');
       await group.elect('S2');
-      await group.start('S2');
+      await group.submit('S2');
       stage.heal();
       await stage.sleep(HEARTBEATS_MS);
       const [term] = (await group.view('S1')).executed;
@@ -129,9 +129,9 @@ export const LAB_QUESTIONS: readonly Question[] = [
       const group = await Group.ledByS1(stage);
       const link = { kind: 'link-quality', from: [stage.node('S1').id], to: [stage.node('S2').id] } as const;
       stage.faults.inject({ ...link, change: { duplicateProbability: 1, duplicateDelayMs: [50, 50] } });
-      await group.start('S1');
+      await group.submit('S1');
       stage.faults.inject({ ...link, change: { duplicateProbability: 0 } });
-      await group.start('S1');
+      await group.submit('S1');
       await stage.sleep(20);
       return (await group.view('S2')).log.length === 2
         ? 'S2 keeps both entries'
@@ -158,9 +158,9 @@ export const LAB_QUESTIONS: readonly Question[] = [
       const group = await Group.ledByS1(stage);
       group.crash('S3');
       group.delay('S2', 'S1', 30);
-      await group.start('S1');
-      group.lose('S1', 'S2');
-      await group.start('S1');
+      await group.submit('S1');
+      group.drop({ from: 'S1', to: 'S2' });
+      await group.submit('S1');
       const [{ executed }, { log }] = [await group.view('S1'), await group.view('S2')];
       return executed.length > log.length
         ? 'S1 commits entry 2, which nobody else has'

@@ -162,7 +162,7 @@ export const LINEARIZABILITY_QUESTIONS: readonly Question[] = [
     topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
-      group.lose('S1', 'C1');
+      group.drop({ from: 'S1', to: 'C1' });
       await group.ask('C1', 'append', 'S1', 'x', 'a');
       await stage.sleep(HEARTBEATS_MS);
       group.crash('S1');
@@ -211,7 +211,7 @@ export const LINEARIZABILITY_QUESTIONS: readonly Question[] = [
     topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
-      group.lose('S1', 'C1');
+      group.drop({ from: 'S1', to: 'C1' });
       await group.ask('C1', 'append', 'S1', 'x', 'a');
       await stage.sleep(HEARTBEATS_MS);
       await group.restart('S1', 'S2', 'S3');

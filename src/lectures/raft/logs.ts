@@ -39,7 +39,7 @@ export const LOG_QUESTIONS: readonly Question[] = [
     async play(stage) {
       const group = new Group(stage);
       await group.elect('S3');
-      await group.start('S3');
+      await group.submit('S3');
       return `S2 has ${(await group.view('S2')).log.join(' ')}, and the leader ${(await group.view('S3')).log.join(' ')}`;
     },
     answer: 'S2 has 3 3 5 6, and the leader 3 3 5 6',
@@ -63,7 +63,7 @@ export const LOG_QUESTIONS: readonly Question[] = [
     async play(stage) {
       const group = new Group(stage);
       await group.timeOut('S1');
-      await group.start('S1');
+      await group.submit('S1');
       const [{ isLeader }, { log }] = [await group.view('S1'), await group.view('S2')];
       return `S1 ${isLeader ? 'wins' : 'loses'}, and the entry of term 8 ${log.includes(8) ? 'stays' : 'is overwritten'}`;
     },
@@ -113,7 +113,7 @@ export const LOG_QUESTIONS: readonly Question[] = [
       const group = new Group(stage);
       group.crash('S1');
       await group.timeOut('S3');
-      await group.start('S3');
+      await group.submit('S3');
       const { log } = await group.view('S2');
       return `${(await group.view('S3')).isLeader ? 'yes' : 'no'}, and entry 2 of S2 ${log[1] === 1 ? 'stays' : 'is overwritten'}`;
     },
@@ -205,7 +205,7 @@ export const LOG_QUESTIONS: readonly Question[] = [
       group.crash('S1');
       stage.heal();
       await group.elect('S5');
-      await group.start('S5');
+      await group.submit('S5');
       const [, second] = (await group.view('S5')).executed;
       return `as entry 2, S1 executes ${first === undefined ? 'nothing' : `that of term ${first}`}, and S5 that of term ${second}`;
     },
@@ -230,7 +230,7 @@ export const LOG_QUESTIONS: readonly Question[] = [
       const group = new Group(stage);
       group.partition(['S1', 'S2', 'S3'], ['S4', 'S5']);
       await group.elect('S1');
-      await group.start('S1');
+      await group.submit('S1');
       stage.begin();
       group.crash('S1');
       stage.heal();

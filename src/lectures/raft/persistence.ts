@@ -17,12 +17,12 @@ export const PERSISTENCE_QUESTIONS: readonly Question[] = [
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.partition(['S1', 'S2'], ['S3']);
-      await group.start('S1');
+      await group.submit('S1');
       group.crash('S1');
       await group.restart('S2');
       stage.heal();
       await group.timeOut('S3');
-      await group.start('S3');
+      await group.submit('S3');
       const [{ isLeader }, { log }] = [await group.view('S3'), await group.view('S2')];
       return `S3 ${isLeader ? 'wins' : 'loses'}, and the committed entry ${log[0] === 1 ? 'stays' : 'is lost'}`;
     },
@@ -77,7 +77,7 @@ export const PERSISTENCE_QUESTIONS: readonly Question[] = [
       await group.elect('S3');
       group.partition(['S1', 'S2'], ['S3']);
       await group.restart('S2');
-      await group.start('S1');
+      await group.submit('S1');
       return (await group.view('S1')).executed.length > 0
         ? 'S2 obeys, and the deposed S1 commits an entry that S3 lacks'
         : 'S2 refuses, and S1 commits nothing';
@@ -100,12 +100,12 @@ export const PERSISTENCE_QUESTIONS: readonly Question[] = [
     topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
-      await group.start('S1');
+      await group.submit('S1');
       group.partition(['S1'], ['S2', 'S3']);
-      await group.start('S1');
+      await group.submit('S1');
       await group.restart('S1');
       await group.elect('S2');
-      await group.start('S2');
+      await group.submit('S2');
       stage.heal();
       await stage.sleep(HEARTBEATS_MS);
       const [own, leaders] = [

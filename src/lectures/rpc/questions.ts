@@ -358,7 +358,7 @@ export const RPC_QUESTIONS: readonly Question[] = [
       const [server] = stage.system.servers as [SimNode];
       const [client, reader] = stage.system.clients as [SimNode, SimNode];
       stage.name({ client, server: stage.system.servers, reader });
-      stage.faults.inject({ kind: 'crash-point', node: server.id, after: 'persist', skip: 0 });
+      stage.crashAfter(server, 'persist');
       const appending = stage.request(client, { op: 'append', key: 'list', value: 'record' });
       await stage.sleep(100);
       stage.restart(server);
@@ -393,7 +393,7 @@ export const RPC_QUESTIONS: readonly Question[] = [
       stage.name({ client, server, reader });
       const appending = stage.request(client, { op: 'append', key: 'list', value: 'record' });
       await stage.sleep(0.001);
-      stage.cutOff(client);
+      stage.partition([client]);
       await stage.sleep(1);
       // These writes fill the log.
       for (const size of [60_000, 60_000, 1]) await stage.write(other, 'x', '.'.repeat(size));

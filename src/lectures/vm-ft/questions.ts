@@ -142,7 +142,7 @@ export const VM_FT_QUESTIONS: readonly Question[] = [
       const { primary, backup, one, two } = machinesOf(stage);
       await stage.write(one, 'x', '10');
       stage.begin();
-      stage.faults.inject({ kind: 'cut', from: [primary.id], to: [backup.id], isCut: true });
+      stage.drop({ from: primary, to: backup });
       const request = { id: 'last', steps: [{ op: 'write', key: 'x', value: '11' }] };
       const isTold = await endsWithin(stage, 100, stage.call(one, 'request', request));
       stage.crash(primary, one);
@@ -163,7 +163,7 @@ export const VM_FT_QUESTIONS: readonly Question[] = [
     topology: rack,
     async play(stage) {
       const { primary, one, two } = machinesOf(stage);
-      stage.faults.inject({ kind: 'cut', from: [primary.id], to: [one.id], isCut: true });
+      stage.drop({ from: primary, to: one });
       const appending = stage.request(one, { op: 'append', key: 'list', value: 'record' });
       await stage.sleep(5);
       stage.crash(primary);

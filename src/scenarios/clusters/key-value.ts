@@ -16,23 +16,23 @@ type NewClerk<Client> = (context: Context) => Client;
 
 export function kvraft(driver: Driver, options: ServiceGroupOptions): Setup<Parts['kvraft/service']> {
   const cluster = new KvCluster(driver.world, options);
-  return replicated(driver, cluster, (context) => plainClerk(context, cluster, cluster.newClerk()));
+  return replicated(driver, cluster, (context) => plainClerk(context, cluster, cluster.clerk()));
 }
 
 export function kvraft1(driver: Driver, options: ServiceGroupOptions): Setup<Parts['kvraft1/service']> {
   const cluster = new Kvraft1Cluster(driver.world, options);
-  return replicated(driver, cluster, (context) => versionedClerk(context, cluster, cluster.newClerk()));
+  return replicated(driver, cluster, (context) => versionedClerk(context, cluster, cluster.clerk()));
 }
 
 export function kvsrv(driver: Driver, shape: Shape): Setup<Parts['kvsrv']> {
   const cluster = new KvsrvCluster(driver.world, shape);
-  return single(driver, cluster, (context) => versionedClerk(context, cluster, cluster.newClerk()));
+  return single(driver, cluster, (context) => versionedClerk(context, cluster, cluster.clerk()));
 }
 
 export function kvappend(driver: Driver, shape: Shape): Setup<Parts['kvappend']> {
   const cluster = new KvappendCluster(driver.world, shape);
   return single(driver, cluster, (context) => {
-    const { node } = cluster.newClerk();
+    const { node } = cluster.clerk();
     return plainClerk(context, cluster, {
       node,
       get: (key) => cluster.performWithoutLimit(node, { op: 'get', key }),
@@ -74,7 +74,7 @@ export function historyChecks(
   const { faults, cluster } = context;
   return {
     context,
-    probe: () => service.soon(service.newClerk().get('probe')),
+    probe: () => service.soon(service.clerk().get('probe')),
     judge: () => service.expectLinearizable(),
     stats: () => ({
       peers: faults.groups.flat().length,

@@ -104,7 +104,7 @@ function randomVerbs(world: World): Random {
     },
     shuffle(items) {
       expectValue(Array.isArray(items), 'an array', items);
-      return stream.shuffled(items);
+      return stream.shuffle(items);
     },
   };
 }

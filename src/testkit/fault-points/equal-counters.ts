@@ -33,29 +33,29 @@ interface FreshLeaders {
  */
 export async function electFreshLeaders(group: ServerGroup, sender?: SimNode): Promise<FreshLeaders | undefined> {
   const replace = async (leader: SimNode) => {
-    await group.watch.until(() => (group.leader ?? leader) !== leader, ELECTION_MS);
-    return group.leader === leader ? undefined : group.leader;
+    await group.watch.until(() => (group.shownLeader ?? leader) !== leader, ELECTION_MS);
+    return group.shownLeader === leader ? undefined : group.shownLeader;
   };
-  const first = group.leader;
+  const first = group.shownLeader;
   if (first === undefined) return undefined;
   group.restart(...group.others(first));
-  await group.elapse(2 * HEARTBEAT_MS);
+  await group.sleep(2 * HEARTBEAT_MS);
   group.mute(first);
   const stale = await replace(first);
   group.heal();
   if (stale === undefined) return undefined;
   const others = group.others(stale);
   const unheard = group.world.nodes.filter((node) => node !== sender && !group.servers.includes(node));
-  const cuts = [group.cut(unheard, [stale]), group.cut([stale], others)];
+  const cuts = [group.drop({ from: unheard, to: stale }).stop, group.drop({ from: stale, to: others }).stop];
   // All of them arrive together later, so the stale leader applies the other entry before it looks at its role again.
-  for (const other of others) group.delay('request', other, stale);
+  for (const other of others) group.hold({ kind: 'request', from: other, to: stale });
   group.restart(first);
   const successor = await replace(stale);
-  if (sender && successor) cuts.push(group.cut([sender], [successor]));
+  if (sender && successor) cuts.push(group.drop({ from: sender, to: successor }).stop);
   const reconnect = async () => {
     group.mute(stale);
     for (const end of cuts) end();
-    group.deliverDelayed();
+    group.release();
     await group.watch.until(() => !group.watch.leads(stale), 2 * HEARTBEAT_MS);
     group.heal();
   };

@@ -7,7 +7,7 @@ export async function firstOperations<Clerk extends Reader>(
   cluster: Store<Clerk>['cluster'],
   operations: Operations<Clerk>,
 ): Promise<void> {
-  for (const operate of operations.basics(cluster.newClerk(), cluster.newClerk())) {
+  for (const operate of operations.basics(cluster.clerk(), cluster.clerk())) {
     await cluster.soon(operate());
     cluster.expectLinearizable();
   }

@@ -35,9 +35,9 @@ const overtakenStep: PointFault<LaterHandover> = {
     const ends = { callers: idsOf(senders), callees: idsOf(group?.servers ?? [server]) };
     for (const direction of ['request', 'reply'] as const) {
       cluster.faults.inject({ kind: 'intercept', action: 'delay', direction, ...ends, count: DELAYED_MAX });
-      await cluster.elapse(SETTLING_MS);
+      await cluster.sleep(SETTLING_MS);
       await deliverOldRequests();
-      cluster.deliverDelayed();
+      cluster.release();
     }
   },
 };

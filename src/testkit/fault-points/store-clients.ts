@@ -96,7 +96,7 @@ export class StoreClients<Clerk extends Reader> {
 
   /** Lends a clerk that has no operation in progress. */
   async with<T>(use: (clerk: Clerk) => Promise<T>): Promise<T> {
-    const clerk = this.#idle.pop() ?? this.#store.cluster.newClerk();
+    const clerk = this.#idle.pop() ?? this.#store.cluster.clerk();
     const result = await use(clerk);
     this.#idle.push(clerk);
     return result;
@@ -112,7 +112,7 @@ export class StoreClients<Clerk extends Reader> {
 
   /** Lets a new clerk read the key. It does nothing more until the key is read back. */
   async addSleeper(): Promise<void> {
-    const clerk = this.#store.cluster.newClerk();
+    const clerk = this.#store.cluster.clerk();
     await this.#store.cluster.soon(clerk.get(this.key));
     this.#sleepers.push(clerk);
   }

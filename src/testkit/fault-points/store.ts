@@ -10,7 +10,7 @@ export interface Store<Clerk extends Reader> {
   cluster: Cluster & {
     readonly history: { readonly completed: number };
     readonly maxRaftState?: number;
-    newClerk(): Clerk;
+    clerk(): Clerk;
     soon<T>(promise: Promise<T>): Promise<T>;
     expectLinearizable(): void;
   };

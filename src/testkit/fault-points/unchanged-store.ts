@@ -27,7 +27,7 @@ export function unchangedStore<Clerk extends Reader>(makeStore: (run: PointRun) 
       const all = { maxRaftState: cluster.maxRaftState ?? -1, servers: groups().flatMap(({ servers }) => servers) };
       for (let look = 0; look < TRIMMING.looks && !isTrimmed(all); look++) {
         await goOn?.();
-        await cluster.elapse(TRIMMING.pauseMs);
+        await cluster.sleep(TRIMMING.pauseMs);
       }
       expectSizes({ ...all, world: run.world });
     };
@@ -46,11 +46,11 @@ export function unchangedStore<Clerk extends Reader>(makeStore: (run: PointRun) 
       const finishMove = await shards.beginMove(clients.key);
       const [enough, endMs] = [entries() + FILLING.entries, run.world.nowMs + RETRYING_MS];
       run.calls.add(put());
-      while (entries() < enough && run.world.nowMs < endMs) await cluster.elapse(TRIMMING.pauseMs);
+      while (entries() < enough && run.world.nowMs < endMs) await cluster.sleep(TRIMMING.pauseMs);
       await expectTrimmed();
       await finishMove();
     };
-    return { ...clients.workload, setUp, act: () => cluster.elapse(0) };
+    return { ...clients.workload, setUp, act: () => cluster.sleep(0) };
   };
   return atEveryPoint({ what: 'a clerk repeats one get', property: logIsTrimmed, workload, faults: [], runs: 0 });
 }

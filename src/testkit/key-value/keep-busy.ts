@@ -31,18 +31,18 @@ export async function keepBusy(cluster: ServerGroup, busy: Busy): Promise<void> 
   while (world.nowMs < endMs && !isOver()) {
     burst.start(size.operations);
     if (disturb !== undefined && world.nowMs >= nextFaultMs) {
-      await cluster.elapse(random.between(0, UNDER_WAY_MS));
+      await cluster.sleep(random.between(0, UNDER_WAY_MS));
       await disturb();
       nextFaultMs = world.nowMs + CALM_MS + random.int(0, 199);
     }
-    await cluster.elapse(random.between(0.5, 1.5) * size.everyMs);
+    await cluster.sleep(random.between(0.5, 1.5) * size.everyMs);
   }
 }
 
 /** Splits the servers into two parts of any size. */
 export function splitAtRandom(cluster: ServerGroup): void {
   const { random, servers } = cluster;
-  const shuffled = random.shuffled(servers);
+  const shuffled = random.shuffle(servers);
   const size = random.int(1, servers.length - 1);
   cluster.partition(shuffled.slice(0, size), shuffled.slice(size));
 }

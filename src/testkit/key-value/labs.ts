@@ -39,7 +39,7 @@ const FILLER_CHARS = 500;
 
 interface ReadableServer extends OneServer {
   readonly history: OneServer['history'] & { operations(): readonly { input: { key: string } }[] };
-  newClerk(): Reader;
+  clerk(): Reader;
 }
 
 /** A key/value server on one machine. The whole history must be linearizable at the end of a test. */
@@ -64,7 +64,7 @@ export function oneServerLab<Cluster extends ReadableServer>(
           phase.stage('a new client reads the acknowledged writes');
           if (!world.network.isReliable)
             cluster.faults.inject({ kind: 'network-mode', isReliable: true, isReorderingReplies: false });
-          const reader = cluster.newClerk();
+          const reader = cluster.clerk();
           for (const key of new Set(cluster.history.operations().map(({ input }) => input.key)))
             await cluster.soon(reader.get(key));
           cluster.expectLinearizable();
@@ -104,7 +104,7 @@ export function serviceLab<Group extends AnyGroup>(
           let filler: Reader | undefined;
           let fillers = 0;
           await expectSnapshot(cluster, phase, () => {
-            filler ??= cluster.newClerk();
+            filler ??= cluster.clerk();
             return cluster.soon(cluster.create(filler, `padding ${++fillers}`, 'x'.repeat(FILLER_CHARS)));
           });
           await expectConsensus(cluster, phase);

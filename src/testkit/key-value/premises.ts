@@ -19,7 +19,7 @@ const SILENCE_MS = 1_000;
  * at a deposed leader until another client writes.
  */
 export function settle(group: ServerGroup): Promise<void> {
-  return group.elapse(2 * ELECTION_MS);
+  return group.sleep(2 * ELECTION_MS);
 }
 
 /**
@@ -41,7 +41,7 @@ export async function expectSnapshot(
   for (let entry = 0; entry < FILLERS_MAX && lacksSnapshot() && isTrimmed(group); entry++) await write();
   for (let entry = 0; entry < TRIMMING.entries && lacksSnapshot(); entry++) {
     await write();
-    await group.elapse(TRIMMING.pauseMs);
+    await group.sleep(TRIMMING.pauseMs);
   }
   if (!lacksSnapshot()) return;
   group.fail(snapshotsAreTaken, {
@@ -62,7 +62,7 @@ export async function expectConsensus(group: AnyGroup, phase: FinalPhase): Promi
   if (group.log.isObserving || group.servers.length < 2) return;
   phase.stage('a client writes while no server reaches another');
   group.separate(...group.servers);
-  const clerk = group.newClerk();
+  const clerk = group.clerk();
   const write = background(group.create(clerk, 'without a majority', 'x').then(() => true));
   if (await within(group.world, SILENCE_MS, write)) {
     group.fail(noMinorityProgress, {

@@ -20,12 +20,12 @@ export const AROUND_CONFIRMATION = {
 
 async function readAroundConfirmation(cluster: AnyGroup): Promise<void> {
   const { world } = cluster;
-  const [writer, other] = [cluster.newClerk(), cluster.newClerk()];
-  const readers = READS_MS.map((atMs) => ({ clerk: cluster.newClerk(), atMs }));
+  const [writer, other] = [cluster.clerk(), cluster.clerk()];
+  const readers = READS_MS.map((atMs) => ({ clerk: cluster.clerk(), atMs }));
   const stranded = [writer, ...readers.map(({ clerk }) => clerk)];
-  await cluster.elapse(ELECTION_MS);
+  await cluster.sleep(ELECTION_MS);
   for (const clerk of stranded) await cluster.soon(clerk.get('news'));
-  const leader = await cluster.electedLeader();
+  const leader = await cluster.leader();
   const others = cluster.others(leader);
   for (const clerk of stranded) cluster.limit(clerk, [leader]);
   cluster.limit(other, others);
@@ -33,15 +33,15 @@ async function readAroundConfirmation(cluster: AnyGroup): Promise<void> {
   cluster.changeLinks({ latencyMs: [LATE_MS, LATE_MS] }, others, [leader]);
   const confirmedMs = world.nowMs + LATE_MS;
   const waiting = [background(cluster.create(writer, 'last entry', 'x last y'))];
-  await cluster.elapse(REPLICATION_MS);
+  await cluster.sleep(REPLICATION_MS);
   cluster.partition([leader], others);
   cluster.changeLinks({ latencyMs: undefined }, others, [leader]);
   await cluster.soon(cluster.create(other, 'news', 'x new y'));
   for (const { clerk, atMs } of readers) {
-    await cluster.elapse(Math.max(0, confirmedMs + atMs - cluster.random.between(0, 50) - world.nowMs));
+    await cluster.sleep(Math.max(0, confirmedMs + atMs - cluster.random.between(0, 50) - world.nowMs));
     waiting.push(background(clerk.get('news')));
   }
-  await cluster.elapse(REPLICATION_MS);
+  await cluster.sleep(REPLICATION_MS);
 
   cluster.heal();
   for (const clerk of [other, ...stranded]) cluster.limit(clerk, cluster.servers);

@@ -67,12 +67,12 @@ export abstract class ServiceGroup<
   abstract expectLinearizable(): void;
 
   /** A clerk that knows all servers, in random order, but reaches only the given ones (Go: `makeClient(to)`). */
-  newClerk(reachable: readonly SimNode[] = this.servers): Clerk {
+  clerk(reachable: readonly SimNode[] = this.servers): Clerk {
     const node = this.world.addNode({
       name: `clerk ${this.clerks.length}`,
       program: 'clerk',
       isClient: true,
-      options: { servers: idsOf(this.random.shuffled(this.servers)) } satisfies ClerkOptions,
+      options: { servers: idsOf(this.random.shuffle(this.servers)) } satisfies ClerkOptions,
     });
     this.world.boot(node);
     const records = { history: this.history, commits: this.#commits, answers: this.#answers };

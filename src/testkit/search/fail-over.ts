@@ -22,34 +22,34 @@ const REPLICATION_MS = 5;
 
 /** Deposes a group's leader while its entries are in flight. In the end, none of its faults is left. */
 export async function failOver(group: ServerGroup, options: FailOverOptions): Promise<void> {
-  await group.watch.until(() => group.leader !== undefined, ELECTION_MS);
-  const { leader } = group;
+  await group.watch.until(() => group.shownLeader !== undefined, ELECTION_MS);
+  const { shownLeader: leader } = group;
   if (leader === undefined) return;
   await (options.random.chance(0.7) ? partition : disrupt)(group, leader, options);
-  group.faults.inject({ kind: 'release' });
+  group.release();
 }
 
 /** Partitions the leader away, lets it lead beside its successor for a while, and reconnects it. */
 async function partition(group: ServerGroup, leader: SimNode, options: FailOverOptions): Promise<void> {
   const { random, triggers, work } = options;
-  const peers = random.shuffled(group.others(leader));
+  const peers = random.shuffle(group.others(leader));
   const majority = peers.slice(random.int(0, Math.floor(peers.length / 2) - 1));
   const minority = group.others(...majority);
   const action = random.pick([undefined, undefined, 'drop', 'delay', 'delay'] as const);
   if (action !== undefined) interceptReplies(group, action, leader, peers);
   work(undefined);
   for (let entries = random.pick([0, 1, 1, 3]); entries > 0; entries--) await triggers.next('persisted', REQUEST_MS);
-  await group.elapse(random.between(0, REPLICATION_MS));
-  const ends = [group.cut(minority, majority), group.cut(majority, minority)];
+  await group.sleep(random.between(0, REPLICATION_MS));
+  const ends = [group.drop({ from: minority, to: majority }).stop, group.drop({ from: majority, to: minority }).stop];
   if (random.chance(0.6)) work({ kind: 'partitioned', node: leader });
-  await group.watch.until(() => majority.some((server) => server === group.leader), ELECTION_MS);
+  await group.watch.until(() => majority.some((server) => server === group.shownLeader), ELECTION_MS);
   for (let turns = random.pick([0, 1, 2, 2]); turns > 0; turns--) {
-    if (action === 'delay' && random.chance(0.6)) group.faults.inject({ kind: 'release', to: [leader.id] });
-    work(group.leader && { kind: 'elected', node: group.leader });
+    if (action === 'delay' && random.chance(0.6)) group.release(leader);
+    work(group.shownLeader && { kind: 'elected', node: group.shownLeader });
     await pause(group, random);
   }
   // The old leader learns of its successor from a reply, or from the successor's entries.
-  for (const end of random.shuffled(ends)) {
+  for (const end of random.shuffle(ends)) {
     end();
     if (random.chance(0.5)) work(undefined);
     await pause(group, random);
@@ -59,7 +59,7 @@ async function partition(group: ServerGroup, leader: SimNode, options: FailOverO
 /** Lets a follower come back with a later term, so that the leader steps down without any wait (Raft dissertation §9.6). */
 async function disrupt(group: ServerGroup, leader: SimNode, { random, work }: FailOverOptions): Promise<void> {
   const follower = random.pick(group.others(leader));
-  const reconnect = group.cutBothWays([follower], group.others(follower));
+  const reconnect = group.dropBothWays([follower], group.others(follower));
   await group.watch.until(() => group.watch.termOf(follower) > group.watch.termOf(leader), ELECTION_MS / 2);
   if (random.chance(0.7)) interceptReplies(group, 'delay', leader, group.others(leader, follower));
   reconnect();
@@ -73,5 +73,5 @@ function interceptReplies(group: ServerGroup, action: 'drop' | 'delay', { id }: 
 }
 
 function pause(group: ServerGroup, random: RandomStream): Promise<void> {
-  return group.elapse(random.between(0, random.chance(0.06) ? LONG_PAUSE_MS : random.pick([20, 150, 400])));
+  return group.sleep(random.between(0, random.chance(0.06) ? LONG_PAUSE_MS : random.pick([20, 150, 400])));
 }

@@ -64,10 +64,10 @@ export class RiggedElections implements Observer {
     if (cutOff?.from !== rpc.from || !this.#group.servers.includes(rpc.to) || !cutOff.at(rpc)) return;
     this.#cutOff = undefined;
     const group = this.#group;
-    const resume = group.cut([rpc.from], group.others(rpc.from));
+    const resume = group.drop({ from: rpc.from, to: group.others(rpc.from) }).stop;
     if (!cutOff.isCandidate) return;
     group.world.scheduler.scheduleTask(REPLY_MS, () => {
-      if (this.#campaign !== cutOff || group.leader === cutOff.from) return;
+      if (this.#campaign !== cutOff || group.shownLeader === cutOff.from) return;
       resume();
       this.#cutOff = cutOff;
     });
@@ -76,7 +76,7 @@ export class RiggedElections implements Observer {
   /** The running servers: the stale ones first, or former leaders, or in any order. The present leader comes last. */
   #candidates(): SimNode[] {
     const { random } = this.#options;
-    const { log, running, leader } = this.#group;
+    const { log, running, shownLeader: leader } = this.#group;
     const rankOf = random.pick<(server: SimNode) => number>([
       (server) => log.progressOf(server)?.index ?? 0,
       ({ disk }) => disk.stateSizeBytes,
@@ -84,21 +84,19 @@ export class RiggedElections implements Observer {
       () => 0,
       () => 0,
     ]);
-    return random
-      .shuffled(running)
-      .sort((a, b) => Number(a === leader) - Number(b === leader) || rankOf(a) - rankOf(b));
+    return random.shuffle(running).sort((a, b) => Number(a === leader) - Number(b === leader) || rankOf(a) - rankOf(b));
   }
 
   /** Lets only one server ask for votes. If it wins, nobody hears of that yet. */
   async #elect(candidate: SimNode, meanwhile: Meanwhile): Promise<boolean> {
     const group = this.#group;
     const { random } = this.#options;
-    const others = random.shuffled(group.others(candidate));
+    const others = random.shuffle(group.others(candidate));
     this.#open(candidate, random.chance(0.7) ? others : others.slice(0, Math.floor(group.servers.length / 2)));
     this.#setClocks((server) => (server === candidate ? 1 : SLOW));
     this.#campaign = this.#cutOff = { from: candidate, at: () => true, isCandidate: true };
     meanwhile(undefined);
-    const hasWon = await group.watch.until(() => group.leader === candidate, CAMPAIGN_MS);
+    const hasWon = await group.watch.until(() => group.shownLeader === candidate, CAMPAIGN_MS);
     this.#campaign = this.#cutOff = undefined;
     return hasWon;
   }
@@ -107,7 +105,7 @@ export class RiggedElections implements Observer {
   async #lead(leader: SimNode, meanwhile: Meanwhile): Promise<void> {
     const group = this.#group;
     const { random, triggers } = this.#options;
-    const others = random.shuffled(group.others(leader));
+    const others = random.shuffle(group.others(leader));
     const bare = Math.floor(group.servers.length / 2);
     const reached = others.slice(0, random.pick([0, bare - 1, bare, bare, bare, others.length]));
     this.#open(leader, reached);
@@ -131,7 +129,7 @@ export class RiggedElections implements Observer {
   /** Lets no RPC through but those of one server to some others. */
   #open(from: SimNode, to: readonly SimNode[]): void {
     this.#uncut();
-    this.#group.partition([from, ...to]);
+    this.#group.partitionAllBut([from, ...to]);
     this.#group.mute(...to);
   }
 

@@ -31,7 +31,7 @@ export class LeaderChanges {
     this.#crashes = crashes;
     group.world.observers.add({
       onApply: (node, index) => {
-        if (node === group.leader) this.#led = { leader: node, term: group.watch.termOf(node), index };
+        if (node === group.shownLeader) this.#led = { leader: node, term: group.watch.termOf(node), index };
       },
     });
   }
@@ -44,13 +44,13 @@ export class LeaderChanges {
       const isCrash = this.#crashes && random.chance(0.25);
       // A restart would end a deadlock unnoticed.
       if (isCrash || random.chance(0.5)) await this.#expectKeptUp();
-      await group.watch.until(() => group.leader !== undefined, ELECTION_MS);
-      const leader = group.leader ?? random.pick(group.servers);
+      await group.watch.until(() => group.shownLeader !== undefined, ELECTION_MS);
+      const leader = group.shownLeader ?? random.pick(group.servers);
       request();
-      await group.elapse(random.between(...UNDER_WAY_MS));
+      await group.sleep(random.between(...UNDER_WAY_MS));
       await this.#depose(leader, { isCrash, request });
       for (let i = 0; i < REQUESTS; i++) {
-        await group.elapse(random.between(...REQUEST_PAUSE_MS));
+        await group.sleep(random.between(...REQUEST_PAUSE_MS));
         request();
       }
     }
@@ -66,9 +66,9 @@ export class LeaderChanges {
     const [node, others] = [absent.id, idsOf(group.others(absent))];
     faults.inject(isCrash ? { kind: 'crash', node } : { kind: 'isolate', node, from: others });
     request();
-    await watch.until(() => watch.termOf(absent === leader ? group.leader : absent) > term, ELECTION_MS);
+    await watch.until(() => watch.termOf(absent === leader ? group.shownLeader : absent) > term, ELECTION_MS);
     request();
-    await group.elapse(this.#random.between(...REQUEST_PAUSE_MS));
+    await group.sleep(this.#random.between(...REQUEST_PAUSE_MS));
     faults.inject(isCrash ? { kind: 'restart', node } : { kind: 'reconnect', node, to: others });
   }
 
@@ -78,7 +78,7 @@ export class LeaderChanges {
     if (this.#led === undefined) return;
     const { leader, term, index } = this.#led;
     const behind = () =>
-      group.leader === leader && group.watch.termOf(leader) === term
+      group.shownLeader === leader && group.watch.termOf(leader) === term
         ? group.running.find((server) => !group.log.mayHaveApplied(server, index))
         : undefined;
     for (let server = behind(); server !== undefined; server = behind()) {

@@ -1,9 +1,7 @@
 import type { Rule } from '../../contract/contract.ts';
 import { electionSafety, leaderElection } from '../../contract/raft.ts';
-import type { LinkQuality } from '../../harness/faults/link-quality.ts';
 import { NodeError } from '../../harness/nodes/node-error.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { CrashableEffect } from '../../harness/step-effects.ts';
 import type { World } from '../../harness/world.ts';
 import type { RaftState } from '../../sdk/raft.ts';
 import { observingBeyondCourse } from '../lab-test/checks.ts';
@@ -29,18 +27,12 @@ export interface ServerGroupOptions {
   whole?: Cluster;
 }
 
-/**
- * The servers of one Raft group, in every lab that has one: tests crash them, cut them off and find their leader here.
- *
- * Crashing concerns a server's process, disconnecting concerns its links: a server that restarts reaches the servers
- * that it reached before. Clients still reach a server that is disconnected from its group.
- */
+/** The servers of one Raft group, in every lab that has one. Clients still reach a server that is cut off from its group. */
 export class ServerGroup extends Cluster {
   readonly servers: readonly SimNode[];
   readonly log: AppliedLog;
   readonly watch: GroupWatch;
-  readonly #disconnected = new Set<SimNode>();
-  /** The number of times that {@link electedLeader} asks the servers, and the pause before each time. */
+  /** The number of times that {@link leader} asks the servers, and the pause before each time. */
   protected readonly asking = { times: 500, pauseMs: (time: number): number => (time === 0 ? 0 : POLL_MS) };
 
   /** Boots the servers. */
@@ -58,18 +50,8 @@ export class ServerGroup extends Cluster {
     return idsOf(this.servers);
   }
 
-  /** The servers other than the given ones, in order. */
-  others(...excluded: SimNode[]): SimNode[] {
-    return this.servers.filter((server) => !excluded.includes(server));
-  }
-
-  /** The servers that {@link disconnect} or {@link partition} has not left alone, crashed ones included. */
-  get connected(): SimNode[] {
-    return this.servers.filter((server) => this.isConnected(server));
-  }
-
-  isConnected(server: SimNode): boolean {
-    return !this.#disconnected.has(server);
+  override get nodes(): readonly SimNode[] {
+    return this.servers;
   }
 
   /** The servers that have not crashed, connected or not. */
@@ -78,13 +60,13 @@ export class ServerGroup extends Cluster {
   }
 
   /** The running server that leads in the latest term, as far as the servers have shown it, if any does. */
-  get leader(): SimNode | undefined {
+  get shownLeader(): SimNode | undefined {
     return this.watch.leader;
   }
 
-  /** The leader that has shown itself, without a question or a pause; else as {@link electedLeader}. */
+  /** The leader that has shown itself, without a question or a pause; else as {@link leader}. */
   async currentLeader(): Promise<SimNode> {
-    return this.leader ?? (await this.electedLeader());
+    return this.shownLeader ?? (await this.leader());
   }
 
   /**
@@ -93,17 +75,17 @@ export class ServerGroup extends Cluster {
    * @param patience how many times longer than usual that may take: clocks may be slow.
    * @throws PropertyViolated when nobody leads in time, or two lead in one term.
    */
-  async electedLeader(patience = 1): Promise<SimNode> {
+  async leader(patience = 1): Promise<SimNode> {
     const since = this.now;
     const { times, pauseMs } = this.asking;
     for (let time = 0; time < times * patience; time++) {
-      await this.elapse(pauseMs(time));
+      await this.sleep(pauseMs(time));
       const leader = await this.askForLeader();
       if (leader !== undefined) return leader;
     }
     // The failing run shows each server's term.
     await this.askForTerms();
-    return this.timeOut(leaderElection, this.noLeader(this.connected, since), () => this.electedLeader(patience));
+    return this.timeOut(leaderElection, this.noLeader(this.connected, since), () => this.leader(patience));
   }
 
   get now(): Moment {
@@ -183,7 +165,7 @@ export class ServerGroup extends Cluster {
     while (!(await holds())) {
       if (this.world.nowMs >= since.atMs + withinMs)
         this.timeOut(property, unmet(since, withinMs), () => this.until(property, holds, unmet, withinMs));
-      await this.elapse(POLL_MS);
+      await this.sleep(POLL_MS);
     }
   }
 
@@ -196,62 +178,12 @@ export class ServerGroup extends Cluster {
     );
   }
 
-  /** Ends servers at once. Nothing of them goes on, and their disks stay. */
-  crash(...servers: readonly SimNode[]): void {
-    for (const { id } of servers) this.faults.inject({ kind: 'crash', node: id });
-  }
-
   crashAll(): void {
     this.crash(...this.servers);
   }
 
-  /** Crashes a server right after an effect of one of its next steps, if there is one within `withinMs`. */
-  crashAfter({ id }: SimNode, after: CrashableEffect, options: { skip?: number; withinMs: number }): void {
-    const { skip = 0, withinMs } = options;
-    this.faults.inject({ kind: 'crash-point', node: id, after, skip, withinMs });
-  }
-
-  /** Boots servers from their disks. Those that still run crash first. */
-  restart(...servers: readonly SimNode[]): void {
-    for (const { id } of servers) this.faults.inject({ kind: 'restart', node: id });
-  }
-
   restartAll(): void {
     this.restart(...this.servers);
-  }
-
-  /** Cuts servers off from the whole group. */
-  disconnect(...servers: readonly SimNode[]): void {
-    for (const server of servers) {
-      this.#disconnected.add(server);
-      this.faults.inject({ kind: 'isolate', node: server.id, from: idsOf(this.others(server)) });
-    }
-  }
-
-  /** Lets servers and all connected ones reach each other again. */
-  connect(...servers: readonly SimNode[]): void {
-    for (const server of servers) {
-      this.#disconnected.delete(server);
-      this.faults.inject({ kind: 'reconnect', node: server.id, to: idsOf(this.connected) });
-    }
-  }
-
-  /** Lets the servers of each part reach each other, and nobody else. A server that is in no part is disconnected. */
-  partition(...parts: readonly (readonly SimNode[])[]): void {
-    this.#disconnected.clear();
-    const alone = this.others(...parts.flat());
-    for (const server of alone) this.#disconnected.add(server);
-    this.faults.inject({ kind: 'partition', groups: [...parts, ...alone.map((server) => [server])].map(idsOf) });
-  }
-
-  /** Lets all servers reach each other again. */
-  heal(): void {
-    this.partition(this.servers);
-  }
-
-  /** Cuts the links between these servers. Their links to others stay as they are. */
-  separate(...servers: readonly SimNode[]): void {
-    this.faults.inject({ kind: 'partition', groups: servers.map(({ id }) => [id]) });
   }
 
   /** Lets the calls of these servers to their group fail until they are connected again. They still answer others. */
@@ -266,10 +198,5 @@ export class ServerGroup extends Cluster {
     const cutOff = this.others(...reachable);
     if (cutOff.length > 0) this.faults.inject({ kind: 'mute', node: node.id, to: idsOf(cutOff) });
     if (reachable.length > 0) this.faults.inject({ kind: 'reconnect', node: node.id, to: idsOf(reachable) });
-  }
-
-  /** Changes how messages travel from some nodes to others, by default between all servers. */
-  override changeLinks(change: LinkQuality['change'], from = this.servers, to = this.servers): void {
-    super.changeLinks(change, from, to);
   }
 }

@@ -62,8 +62,8 @@ export async function askWithoutMinorities<Question>(
 }
 
 /** Divides a group into the largest possible minorities. The leader is in the first one. */
-function minoritiesOf({ servers, leader, random }: ServerGroup): SimNode[][] {
+function minoritiesOf({ servers, shownLeader: leader, random }: ServerGroup): SimNode[][] {
   const size = Math.floor((servers.length - 1) / 2);
-  const left = random.shuffled(servers).sort((a, b) => Number(b === leader) - Number(a === leader));
+  const left = random.shuffle(servers).sort((a, b) => Number(b === leader) - Number(a === leader));
   return size === 0 ? [] : Array.from({ length: Math.ceil(servers.length / size) }, () => left.splice(0, size));
 }

@@ -26,7 +26,7 @@ test.each([1, 2])(
         const token = await y.deploys('Token', [1_000]);
         const [toY, toZ] = [await y.address(), await z.address()];
         const waits = { gasLimit: 100_000 };
-        stage.cutOff(stage.node('peer 0'), stage.node('Y'));
+        stage.partition([stage.node('peer 0'), stage.node('Y')]);
         const transfers = [
           y.calls(token, 'transfer', [toZ, 10], waits),
           z.calls(token, 'transfer', [toY, 1], waits),

@@ -267,7 +267,7 @@ test('a client may have several transactions at a time: all of them end, and no 
     const random = stage.world.stream('transfers');
     const transfers = async (client: SimNode) => {
       for (let i = 0; i < 5; i++) {
-        const [from, to] = random.shuffled(keys) as [string, string];
+        const [from, to] = random.shuffle(keys) as [string, string];
         await stage.request(client, { op: 'add', key: from, amount: -1 }, { op: 'add', key: to, amount: 1 });
       }
       return 5;

@@ -115,7 +115,7 @@ async function deceive(stage: Stage, seed: number): Promise<Measured[]> {
   const done: Measured[] = [];
   for (let i = 0; i < 30; i++) {
     if (random.chance(0.2)) {
-      const [victim, author] = random.shuffled(['0', '1', '2']);
+      const [victim, author] = random.shuffle(['0', '1', '2']);
       await stage.call(stage.node('server'), 'attack', random.pick(ATTACKS), { victim, author });
     }
     const client = random.int(0, 2);

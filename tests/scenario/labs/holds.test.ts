@@ -12,14 +12,14 @@ const HOLDS = { strategy: { name: 'holds', salt: 1 } } as const;
 const silentLeader = scenario(RSM, {
   minimum: { sums: 1 },
   async run({ cluster }) {
-    const leader = await cluster.electedLeader();
+    const leader = await cluster.leader();
     cluster.changeLinks({ latencyMs: [100, 100] }, cluster.others(leader), [leader]);
-    await cluster.elapse(500);
+    await cluster.sleep(500);
     const submitted = cluster.submitAt(leader);
-    await cluster.elapse(50);
+    await cluster.sleep(50);
     cluster.changeLinks({ latencyMs: [2_000, 2_000] }, [leader], cluster.others(leader));
     await submitted;
-    await cluster.elapse(1_000);
+    await cluster.sleep(1_000);
     cluster.changeLinks({ latencyMs: undefined }, [leader], cluster.others(leader));
     await cluster.expectCount(1);
   },

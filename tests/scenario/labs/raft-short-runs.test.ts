@@ -53,9 +53,9 @@ test('a rule that is broken without harm is followed up', async () => {
   const reElection = raftRun(log, 3, async (run) => {
     const { cluster } = run;
     const leader = await run.commit();
-    cluster.partition();
+    cluster.partitionAllBut([]);
     run.submit(leader, 1);
-    await cluster.elapse(1_000);
+    await cluster.sleep(1_000);
     await run.relyOn([leader, cluster.next(leader)]);
   });
   const failure = await failureIn(() => [reElection], labBug('R68').patches);

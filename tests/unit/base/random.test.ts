@@ -16,7 +16,7 @@ test('a seed and a name decide every draw, on every machine', () => {
       "c",
     ]
   `);
-  expect(stream.shuffled([1, 2, 3, 4, 5])).toMatchInlineSnapshot(`
+  expect(stream.shuffle([1, 2, 3, 4, 5])).toMatchInlineSnapshot(`
     [
       3,
       1,
@@ -84,7 +84,7 @@ checkProperty(
   fc.property(fc.integer(), fc.array(fc.integer({ min: 0, max: 9 }), { minLength: 1 }), (seed, items) => {
     const stream = new RandomStream(seed, 'shuffle');
     const before = [...items];
-    const shuffled = stream.shuffled(items);
+    const shuffled = stream.shuffle(items);
     expect([...shuffled].sort()).toEqual([...before].sort());
     expect(items).toEqual(before);
     expect(items).toContain(stream.pick(items));
@@ -95,7 +95,7 @@ test('every order of three items is equally likely', () => {
   const stream = new RandomStream('uniform', 'shuffle');
   const counts = new Map<string, number>();
   for (let i = 0; i < 6_000; i++) {
-    const order = stream.shuffled(['a', 'b', 'c']).join('');
+    const order = stream.shuffle(['a', 'b', 'c']).join('');
     counts.set(order, (counts.get(order) ?? 0) + 1);
   }
   expect(counts.size).toBe(6);

@@ -70,7 +70,7 @@ class GrowingSet implements WorkloadRun {
   operate(client: Client): Promise<unknown> {
     const { add, value } = this.#names;
     if (this.#targets !== undefined) expectNoFlood(this.#scene, this.#targets);
-    if (this.#turns.length === 0) this.#turns = this.#scene.random.shuffled(TURNS);
+    if (this.#turns.length === 0) this.#turns = this.#scene.random.shuffle(TURNS);
     return client.request(this.#turns.pop() ? { type: add, [value]: this.#added++ } : { type: 'read' });
   }
 

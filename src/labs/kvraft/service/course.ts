@@ -57,13 +57,13 @@ tests.add(KVRAFT, {
   isUnreliable: true,
   minimum: { operations: CLIENTS * APPENDS + 1 },
   async run({ cluster }) {
-    const reader = cluster.newClerk();
+    const reader = cluster.clerk();
     await cluster.soon(reader.put('k', ''));
     const appends = Array.from({ length: CLIENTS }, (_, client) =>
       Array.from({ length: APPENDS }, (_, i) => `x ${client} ${i} y`),
     );
     const clients = appends.map(async (texts) => {
-      const clerk = cluster.newClerk();
+      const clerk = cluster.clerk();
       for (const text of texts) await cluster.soon(clerk.append('k', text));
     });
     await Promise.all(clients);
@@ -83,20 +83,20 @@ tests.add(KVRAFT, {
   minimum: { operations: 9, faults: { partition: 2 } },
   isHistoryBeyondCourse: true,
   async run({ cluster }) {
-    const everywhere = cluster.newClerk();
+    const everywhere = cluster.clerk();
     await cluster.soon(everywhere.put('1', '13'));
 
-    const leader = await cluster.electedLeader();
+    const leader = await cluster.leader();
     const minority = [leader, cluster.others(leader)[0] ?? leader];
     const majority = cluster.others(...minority);
     cluster.partition(majority, minority);
-    const inMajority = cluster.newClerk(majority);
+    const inMajority = cluster.clerk(majority);
     await cluster.soon(inMajority.put('1', '14'));
     await cluster.expectValue(inMajority, '1', '14');
 
-    const latePut = watched(cluster.newClerk(minority), (clerk) => clerk.put('1', '15'));
-    const lateGet = watched(cluster.newClerk(minority), (clerk) => clerk.get('1'));
-    await cluster.elapse(SILENCE_MS);
+    const latePut = watched(cluster.clerk(minority), (clerk) => clerk.put('1', '15'));
+    const lateGet = watched(cluster.clerk(minority), (clerk) => clerk.get('1'));
+    await cluster.sleep(SILENCE_MS);
     expectNoneDone(cluster, latePut, lateGet);
     await cluster.expectValue(inMajority, '1', '14');
     await cluster.soon(inMajority.put('1', '16'));

@@ -44,17 +44,17 @@ tests.add(KVRAFT, {
     faults: { partition: 3 * INDEX_REUSE_ROUNDS, mute: INDEX_REUSE_ROUNDS },
   },
   async run({ cluster }) {
-    const everywhere = cluster.newClerk();
+    const everywhere = cluster.clerk();
     for (let round = 0; round < INDEX_REUSE_ROUNDS; round++) {
-      const late = cluster.newClerk();
+      const late = cluster.clerk();
       await cluster.soon(late.put('k', `early ${round}`));
-      const leader = await cluster.electedLeader();
+      const leader = await cluster.leader();
       const others = cluster.others(leader);
       cluster.limit(late, [leader]);
       cluster.partition([leader], others);
 
       // The others fill the indices that the old leader is going to use.
-      const inMajority = cluster.newClerk(others);
+      const inMajority = cluster.clerk(others);
       for (let i = 0; i < INDEX_REUSE_OTHERS; i++) await cluster.soon(inMajority.append('other', `x ${round} ${i} y`));
 
       const put = late.put('k', `late ${round}`);
@@ -62,7 +62,7 @@ tests.add(KVRAFT, {
       // The old leader must hear of the new one from the new entries, not from a reply to a call of its own.
       cluster.heal();
       cluster.mute(leader);
-      await cluster.elapse(HEARTBEATS_MS);
+      await cluster.sleep(HEARTBEATS_MS);
       cluster.heal();
       cluster.limit(late, cluster.servers);
       await cluster.soon(put);
@@ -85,19 +85,19 @@ tests.add(KVRAFT, {
     faults: { partition: 2 * DEPOSED_LEADER_ROUNDS, mute: DEPOSED_LEADER_ROUNDS },
   },
   async run({ cluster }) {
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     let value = 'x start y';
     await cluster.soon(clerk.put('k', value));
     for (let round = 0; round < DEPOSED_LEADER_ROUNDS; round++) {
-      const leader = await cluster.electedLeader();
+      const leader = await cluster.leader();
       cluster.partition([leader], cluster.others(leader));
       cluster.limit(clerk, [leader]);
       const append = clerk.append('k', `x ${round} y`);
       await untilStored(cluster, leader);
-      await cluster.elapse(2 * ELECTION_MS);
+      await cluster.sleep(2 * ELECTION_MS);
       await cluster.until(
         progress,
-        async () => (await cluster.electedLeader()) !== leader,
+        async () => (await cluster.leader()) !== leader,
         (since) => cluster.noLeader(cluster.others(leader), since, [leader]),
       );
 
@@ -124,14 +124,14 @@ tests.add(KVRAFT, {
   minimum: { operations: 4 * STALE_READ_ROUNDS, faults: { partition: 2 * STALE_READ_ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < STALE_READ_ROUNDS; round++) {
-      const reader = cluster.newClerk();
+      const reader = cluster.clerk();
       await cluster.soon(reader.put('k', `old ${round}`));
       await cluster.soon(reader.get('k'));
-      const leader = await cluster.electedLeader();
+      const leader = await cluster.leader();
       const others = cluster.others(leader);
       cluster.partition([leader], others);
       cluster.limit(reader, [leader]);
-      await cluster.soon(cluster.newClerk(others).put('k', `new ${round}`));
+      await cluster.soon(cluster.clerk(others).put('k', `new ${round}`));
 
       // The election has just ended. If the old leader had a lease, it must be over by now.
       const read = reader.get('k');
@@ -167,24 +167,24 @@ tests.add(KVRAFT, {
     /** The others have a new leader by then, and a write of its own. */
     const LATE_MS = 3_000;
     const { world } = cluster;
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     for (let round = 0; round < LATE_CONFIRMATION_ROUNDS; round++) {
       await cluster.soon(clerk.put('k', `old ${round}`));
-      const leader = await cluster.electedLeader();
+      const leader = await cluster.leader();
       const others = cluster.others(leader);
 
       // The others have the entry at once, and the leader hears of it when they have had another leader for long.
       cluster.changeLinks({ latencyMs: [LATE_MS, LATE_MS] }, others, [leader]);
-      const [writer, reader] = [cluster.newClerk([leader]), cluster.newClerk([leader])];
+      const [writer, reader] = [cluster.clerk([leader]), cluster.clerk([leader])];
       const write = writer.put('other', `${round}`);
       await untilStored(cluster, leader);
-      await cluster.elapse(ARRIVAL_MS);
+      await cluster.sleep(ARRIVAL_MS);
       const lateMs = world.nowMs + LATE_MS;
       cluster.partition([leader], others);
       cluster.changeLinks({ latencyMs: undefined }, others, [leader]);
       cluster.limit(clerk, others);
       await cluster.soon(clerk.put('k', `new ${round}`));
-      await cluster.elapse(Math.max(0, lateMs - world.nowMs));
+      await cluster.sleep(Math.max(0, lateMs - world.nowMs));
 
       const read = reader.get('k');
       const early = await within(world, ANSWER_MS, read);
@@ -210,18 +210,18 @@ tests.add(KVRAFT, {
   faults: ['leader crashed immediately after replying to a client'],
   minimum: { operations: 2 * CRASH_AFTER_REPLY_ROUNDS + 1, faults: { 'crash-point': CRASH_AFTER_REPLY_ROUNDS } },
   async run({ cluster }) {
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     let value = 'x start y';
     let crashes = 0;
     await cluster.soon(clerk.put('k', value));
     for (let round = 0; round < CRASH_AFTER_REPLY_ROUNDS; round++) {
-      const leader = await cluster.electedLeader();
+      const leader = await cluster.leader();
       cluster.crashAfter(leader, 'reply', { withinMs: CRASH_WITHIN_MS });
       await cluster.soon(clerk.append('k', `x ${round} y`));
       value += `x ${round} y`;
       if (!leader.isAlive) crashes++;
       // Another server has answered. This one must not crash in the next round, beside that round's leader.
-      else await cluster.elapse(CRASH_WITHIN_MS);
+      else await cluster.sleep(CRASH_WITHIN_MS);
       await cluster.expectValue(clerk, 'k', value);
       cluster.restart(leader);
     }
@@ -242,17 +242,17 @@ tests.add(KVRAFT, {
   faults: ['leader crashed after its followers stored a client’s request, before their replies arrived'],
   minimum: { operations: 2 * NEW_LEADER_ROUNDS + 1, faults: { cut: 2 * NEW_LEADER_ROUNDS, crash: NEW_LEADER_ROUNDS } },
   async run({ cluster }) {
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     let value = 'x start y';
     await cluster.soon(clerk.put('k', value));
     for (let round = 0; round < NEW_LEADER_ROUNDS; round++) {
-      const leader = await cluster.electedLeader();
+      const leader = await cluster.leader();
       const followers = cluster.others(leader);
 
       // The followers get the entry, and their answers are lost: no server knows that the entry could be committed.
-      const letAnswer = cluster.cut(followers, [leader]);
+      const letAnswer = cluster.drop({ from: followers, to: leader }).stop;
       const append = clerk.append('k', `x ${round} y`);
-      await cluster.elapse(REPLICATION_MS);
+      await cluster.sleep(REPLICATION_MS);
       cluster.crash(leader);
       letAnswer();
 
@@ -280,8 +280,8 @@ tests.add(KVRAFT, {
   async run({ cluster }) {
     const { clerk, append, value } = await appendUnanswered(cluster);
     for (let client = 0; client < LATE_RETRY_OTHERS; client++) {
-      await cluster.soon(cluster.newClerk().append('other', `x ${client} y`));
-      await cluster.elapse(PAUSE_MS);
+      await cluster.soon(cluster.clerk().append('other', `x ${client} y`));
+      await cluster.sleep(PAUSE_MS);
     }
     cluster.limit(clerk, cluster.servers);
     await cluster.soon(append);
@@ -305,13 +305,13 @@ tests.add(KVRAFT, {
       Array.from({ length: DUPLICATED_APPENDS }, (_, i) => `x ${client} ${i} y`),
     );
     const clients = appends.map(async (texts) => {
-      const clerk = cluster.newClerk();
+      const clerk = cluster.clerk();
       // A copy may be there before the request is answered, or when the client is at its next one.
       cluster.changeLinks({ duplicateProbability: 0.5, duplicateDelayMs: [0, 100] }, [clerk.node]);
       for (const text of texts) await clerk.append('k', text);
     });
     await cluster.soon(Promise.all(clients));
-    expectAppends('k', await cluster.soon(cluster.newClerk().get('k')), appends);
+    expectAppends('k', await cluster.soon(cluster.clerk().get('k')), appends);
   },
 });
 
@@ -327,7 +327,7 @@ tests.add(KVRAFT, {
   minimum: { operations: 6 * LATE_COPIES_ROUNDS, faults: { 'link-quality': 2 } },
   async run({ cluster }) {
     const LATE_MS = [300, 2_500] as const;
-    const [putter, appender, other] = [cluster.newClerk(), cluster.newClerk(), cluster.newClerk()];
+    const [putter, appender, other] = [cluster.clerk(), cluster.clerk(), cluster.clerk()];
     for (const clerk of [putter, appender]) {
       cluster.changeLinks({ duplicateProbability: 1, duplicateDelayMs: LATE_MS }, [clerk.node]);
     }
@@ -337,7 +337,7 @@ tests.add(KVRAFT, {
       await cluster.soon(other.put(`put ${round}`, `x ${round} late y`));
       await cluster.expectValue(other, `put ${round}`, `x ${round} late y`);
     }
-    await cluster.elapse(LATE_MS[1]);
+    await cluster.sleep(LATE_MS[1]);
     for (let round = 0; round < LATE_COPIES_ROUNDS; round++) {
       const value = await cluster.soon(other.get(`put ${round}`));
       if (value === `x ${round} early y`) {
@@ -369,22 +369,22 @@ tests.add(KVRAFT, {
       Array.from({ length: HELD_BACK_APPENDS }, (_, i) => `x ${client} ${i} y`),
     );
     const clients = appends.map(async (texts) => {
-      const clerk = cluster.newClerk();
+      const clerk = cluster.clerk();
       cluster.changeLinks({ holdProbability: 0.5, holdDelayMs: [600, 3_000] }, [clerk.node]);
       for (const text of texts) await clerk.append('k', text);
     });
     const allDone = background(Promise.all(clients));
     for (let crash = 0; crash < 2; crash++) {
-      await cluster.elapse(1_500);
-      const leader = await cluster.electedLeader();
+      await cluster.sleep(1_500);
+      const leader = await cluster.leader();
       cluster.crash(leader);
-      await cluster.elapse(500);
+      await cluster.sleep(500);
       cluster.restart(leader);
     }
     await cluster.soon(allDone, 60_000);
     // The requests that clerks gave up arrive now.
-    await cluster.elapse(3_000);
-    expectAppends('k', await cluster.soon(cluster.newClerk().get('k')), appends);
+    await cluster.sleep(3_000);
+    expectAppends('k', await cluster.soon(cluster.clerk().get('k')), appends);
   },
 });
 
@@ -398,7 +398,7 @@ tests.add(KVRAFT, {
   minimum: { operations: 4 * ODD_TEXT_COUNT, faults: { restart: 3 } },
   shortRuns: serviceInputs({ group: KvCluster, operations: APPENDS, takesSnapshots: false }),
   async run({ cluster }) {
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     await writeOddTexts(cluster, clerk);
     await expectOddTexts(cluster, clerk);
     cluster.restartAll();
@@ -418,7 +418,7 @@ tests.add(KVRAFT, {
   isExtra: true,
   minimum: { operations: SAME_TEXTS_ROUNDS * 10 },
   async run({ cluster }) {
-    const [one, other] = [cluster.newClerk(), cluster.newClerk()];
+    const [one, other] = [cluster.clerk(), cluster.clerk()];
     for (let round = 0; round < SAME_TEXTS_ROUNDS; round++) {
       const key = `k${round}`;
       for (let i = 0; i < 3; i++) await cluster.soon(one.append(key, 'x'));

@@ -43,20 +43,20 @@ async function lagAndCatchUp(cluster: KvCluster, { isLong }: { isLong: boolean }
   const textOf = (i: number) => String(i).padEnd(isLong ? VALUE_CHARS : 0, '.');
   const installed = cluster.log.installedBy(third);
   const sinceMs = cluster.world.nowMs;
-  const everywhere = cluster.newClerk();
+  const everywhere = cluster.clerk();
   await cluster.soon(everywhere.put('a', 'A'));
   await cluster.expectValue(everywhere, 'a', 'A');
 
   cluster.partition([first, second], [third]);
-  const withoutThird = cluster.newClerk([first, second]);
+  const withoutThird = cluster.clerk([first, second]);
   for (let i = 0; i < PUTS; i++) await cluster.soon(withoutThird.put(String(i), textOf(i)));
-  await cluster.elapse(ELECTION_MS);
+  await cluster.sleep(ELECTION_MS);
   await cluster.soon(withoutThird.put('b', 'B'));
   expectSizes(cluster);
 
   // Nothing is committed now without the server that has missed so much.
   cluster.partition([first, third], [second]);
-  const withThird = cluster.newClerk([first, third]);
+  const withThird = cluster.clerk([first, third]);
   await cluster.soon(withThird.put('c', 'C'));
   await cluster.soon(withThird.put('d', 'D'));
   await cluster.expectValue(withThird, 'a', 'A');
@@ -89,7 +89,7 @@ tests.add(KVRAFT, {
   maxRaftState: 1000,
   minimum: { operations: 4 * ROUNDS },
   async run({ cluster }) {
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     for (let round = 0; round < ROUNDS; round++) {
       for (const value of ['0', '1']) {
         await cluster.soon(clerk.put('x', value));

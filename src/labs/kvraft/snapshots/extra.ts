@@ -24,7 +24,7 @@ tests.add(KVRAFT, {
   faults: ['all servers restarted twice, after they have trimmed their logs'],
   minimum: { operations: 3 * KEYS, faults: { restart: 6 } },
   async run({ cluster }) {
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     const keys = Array.from({ length: KEYS }, (_, i) => `key ${i}`);
     for (const key of keys) await cluster.soon(clerk.put(key, `x ${key} y`));
     await fillLog(cluster, clerk);
@@ -49,12 +49,12 @@ tests.add(KVRAFT, {
   minimum: { operations: 49, faults: { cut: 2, restart: 3 } },
   async run({ cluster }) {
     const { clerk, append, value } = await appendUnanswered(cluster);
-    await fillLog(cluster, cluster.newClerk());
+    await fillLog(cluster, cluster.clerk());
     expectSizes(cluster);
 
     cluster.crashAll();
     cluster.restartAll();
-    await cluster.electedLeader();
+    await cluster.leader();
     cluster.limit(clerk, cluster.servers);
     await cluster.soon(append);
     await cluster.expectValue(clerk, 'k', value);
@@ -74,23 +74,23 @@ tests.add(KVRAFT, {
   ],
   minimum: { operations: 49, faults: { cut: 2, partition: 2, mute: 3 } },
   async run({ cluster }) {
-    const leader = await cluster.electedLeader();
+    const leader = await cluster.leader();
     const late = cluster.others(leader)[0] ?? leader;
     const others = cluster.others(late);
     cluster.partition([late], others);
     const { clerk, append, value } = await appendUnanswered(cluster, others);
-    await fillLog(cluster, cluster.newClerk(others));
+    await fillLog(cluster, cluster.clerk(others));
     expectSizes(cluster);
 
     // Only the server that was cut off can call others from now on, so only it can be elected. First it needs all that
     // they have.
     cluster.heal();
     await cluster.untilSnapshot(progress, late);
-    await cluster.elapse(ELECTION_MS);
+    await cluster.sleep(ELECTION_MS);
     cluster.mute(...others);
     await cluster.until(
       progress,
-      async () => (await cluster.electedLeader()) === late,
+      async () => (await cluster.leader()) === late,
       (since) => cluster.noLeader([late], since, others),
     );
     cluster.limit(clerk, [late]);
@@ -109,15 +109,15 @@ tests.add(KVRAFT, {
   faults: ['leader partitioned with a pending request until the others have trimmed their logs'],
   minimum: { operations: 48, faults: { partition: 2, mute: 1 } },
   async run({ cluster }) {
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     await cluster.soon(clerk.put('k', 'x start y'));
-    const leader = await cluster.electedLeader();
+    const leader = await cluster.leader();
     const others = cluster.others(leader);
     cluster.partition([leader], others);
     cluster.limit(clerk, [leader]);
     const append = clerk.append('k', 'x once y');
     await untilStored(cluster, leader);
-    await fillLog(cluster, cluster.newClerk(others));
+    await fillLog(cluster, cluster.clerk(others));
     expectSizes(cluster);
 
     // The old leader never sees what was committed at the index of its own entry.
@@ -154,7 +154,7 @@ tests.add(KVRAFT, {
   minimum: { operations: 3 * ODD_TEXT_COUNT, faults: { restart: 3 } },
   shortRuns: serviceInputs({ group: KvCluster, operations: APPENDS, takesSnapshots: true }),
   async run({ cluster }) {
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     await writeOddTexts(cluster, clerk);
     await fillLog(cluster, clerk);
     expectSizes(cluster);

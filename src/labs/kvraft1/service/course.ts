@@ -48,18 +48,18 @@ tests.add(KVRAFT1_COURSE, {
   minimum: { operations: 8, faults: { partition: 2 } },
   async run({ cluster }) {
     const { world } = cluster;
-    const everywhere = cluster.newClerk();
+    const everywhere = cluster.clerk();
     const first = await putAtLeastOnce(cluster, everywhere, { key: 'k', value: '13', version: 0 });
 
-    const leader = await cluster.electedLeader();
+    const leader = await cluster.leader();
     const minority = [leader, ...cluster.others(leader).slice(-1)];
     const majority = cluster.others(...minority);
     cluster.partition(majority, minority);
-    const inMajority = cluster.newClerk(majority);
+    const inMajority = cluster.clerk(majority);
     const second = await putAtLeastOnce(cluster, inMajority, { ...first, value: '14' });
     await expectEntry(cluster, inMajority, second);
 
-    const [writer, reader] = [cluster.newClerk(minority), cluster.newClerk(minority)];
+    const [writer, reader] = [cluster.clerk(minority), cluster.clerk(minority)];
     const latePut = background(putAtLeastOnce(cluster, writer, { ...second, value: '15' }, (put) => put));
     const lateGet = reader.get('k');
     const early = await within(world, SILENCE_MS, Promise.race([latePut.then(() => 'put'), lateGet.then(() => 'get')]));
@@ -74,7 +74,7 @@ tests.add(KVRAFT1_COURSE, {
 
     cluster.heal();
     for (const clerk of [writer, reader]) cluster.limit(clerk, cluster.servers);
-    const [last] = await Promise.all([cluster.soon(latePut, COMPLETION_MS), cluster.elapse(ELECTION_MS)]);
+    const [last] = await Promise.all([cluster.soon(latePut, COMPLETION_MS), cluster.sleep(ELECTION_MS)]);
     await expectEntry(cluster, everywhere, last);
     await asFurtherCheck(world, cluster.soon(lateGet));
   },

@@ -31,13 +31,13 @@ tests.add(KVRAFT1, {
   minimum: { operations: 4 * STALE_READ_ROUNDS, faults: { partition: 2 * STALE_READ_ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < STALE_READ_ROUNDS; round++) {
-      const reader = cluster.newClerk();
+      const reader = cluster.clerk();
       await cluster.write(reader, 'k', `old ${round}`);
-      const leader = await cluster.electedLeader();
+      const leader = await cluster.leader();
       const others = cluster.others(leader);
       cluster.partition([leader], others);
       cluster.limit(reader, [leader]);
-      await cluster.write(cluster.newClerk(others), 'k', `new ${round}`);
+      await cluster.write(cluster.clerk(others), 'k', `new ${round}`);
 
       // The election has just ended. If the old leader had a lease, it must be over by now.
       const read = reader.get('k');
@@ -63,17 +63,17 @@ tests.add(KVRAFT1, {
   faults: ['leader crashed after its followers stored a client’s request, before their replies arrived'],
   minimum: { operations: 3 * NEW_LEADER_ROUNDS, faults: { cut: 2 * NEW_LEADER_ROUNDS, crash: NEW_LEADER_ROUNDS } },
   async run({ cluster }) {
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     await cluster.write(clerk, 'k', 'start');
     for (let round = 0; round < NEW_LEADER_ROUNDS; round++) {
       const { version } = await cluster.soon(clerk.get('k'));
-      const leader = await cluster.electedLeader();
+      const leader = await cluster.leader();
       const followers = cluster.others(leader);
 
       // The followers get the entry, and their answers are lost: no server knows that the entry could be committed.
-      const letAnswer = cluster.cut(followers, [leader]);
+      const letAnswer = cluster.drop({ from: followers, to: leader }).stop;
       const put = clerk.put('k', `round ${round}`, version);
-      await cluster.elapse(REPLICATION_MS);
+      await cluster.sleep(REPLICATION_MS);
       cluster.crash(leader);
       letAnswer();
 
@@ -97,16 +97,16 @@ tests.add(KVRAFT1, {
   faults: ['leader crashed immediately after replying to a client'],
   minimum: { operations: 3 * CRASH_AFTER_REPLY_ROUNDS, faults: { 'crash-point': CRASH_AFTER_REPLY_ROUNDS } },
   async run({ cluster }) {
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     let crashes = 0;
     await cluster.write(clerk, 'k', 'start');
     for (let round = 0; round < CRASH_AFTER_REPLY_ROUNDS; round++) {
-      const leader = await cluster.electedLeader();
+      const leader = await cluster.leader();
       cluster.crashAfter(leader, 'reply', { withinMs: CRASH_WITHIN_MS });
       await cluster.write(clerk, 'k', `round ${round}`);
       if (!leader.isAlive) crashes++;
       // Another server has answered. This one must not crash in the next round, beside that round's leader.
-      else await cluster.elapse(CRASH_WITHIN_MS);
+      else await cluster.sleep(CRASH_WITHIN_MS);
       await cluster.soon(clerk.get('k'));
       cluster.restart(leader);
     }
@@ -125,7 +125,7 @@ tests.add(KVRAFT1, {
   faults: ['all servers down for 8 s'],
   minimum: { operations: 4, faults: { crash: 3, restart: 3 } },
   async run({ cluster }) {
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     const version = await cluster.write(clerk, 'k', 'before');
     cluster.crashAll();
     const put = background(clerk.put('k', 'after', version));

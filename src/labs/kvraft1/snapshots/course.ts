@@ -36,20 +36,20 @@ tests.add(KVRAFT1_COURSE, {
     const create = (clerk: VersionedClerk, key: string) =>
       putAtLeastOnce(cluster, clerk, { key, value: key.toUpperCase(), version: 0 });
     const numbered = (key: string) => ({ key, value: key, version: 1 });
-    const everywhere = cluster.newClerk();
+    const everywhere = cluster.clerk();
     const a = await create(everywhere, 'a');
     await expectEntry(cluster, everywhere, a);
 
     cluster.partition([first, second], [third]);
-    const withoutThird = cluster.newClerk([first, second]);
+    const withoutThird = cluster.clerk([first, second]);
     for (let i = 0; i < SNAPSHOT_RPC_PUTS; i++) await create(withoutThird, String(i));
-    await cluster.elapse(ELECTION_MS);
+    await cluster.sleep(ELECTION_MS);
     const b = await create(withoutThird, 'b');
     expectSizes(cluster);
 
     // Nothing is committed now without the server that has missed so much.
     cluster.partition([first, third], [second]);
-    const withThird = cluster.newClerk([first, third]);
+    const withThird = cluster.clerk([first, third]);
     const c = await create(withThird, 'c');
     await create(withThird, 'd');
     for (const entry of [a, b, numbered('1'), numbered('49')]) await expectEntry(cluster, withThird, entry);
@@ -75,17 +75,17 @@ async function catchUpOnLongValues(cluster: Kvraft1Cluster, prefix = ''): Promis
   const PUTS = 50;
   const judge = () => cluster.expectLinearizable();
   const [first, second, third] = cluster.servers as [SimNode, SimNode, SimNode];
-  const everywhere = cluster.newClerk();
+  const everywhere = cluster.clerk();
   await cluster.write(everywhere, `${prefix}a`, 'A');
 
   cluster.partition([first, second], [third]);
-  const withoutThird = cluster.newClerk([first, second]);
+  const withoutThird = cluster.clerk([first, second]);
   for (let i = 0; i < PUTS; i++) await cluster.write(withoutThird, `${prefix}${i}`, textOf(i));
   expectSizes(cluster);
 
   // Nothing is committed now without the server that has missed so much.
   cluster.partition([first, third], [second]);
-  const withThird = cluster.newClerk([first, third]);
+  const withThird = cluster.clerk([first, third]);
   await cluster.write(withThird, `${prefix}b`, 'B');
   for (let i = 0; i < PUTS; i++) {
     await expectFound(cluster, withThird, { key: `${prefix}${i}`, value: textOf(i), version: 1 }, judge);
@@ -115,7 +115,7 @@ tests.add(KVRAFT1_COURSE, {
   maxRaftState: 1_000,
   minimum: { operations: 2 * SNAPSHOT_SIZE_PUTS },
   async run({ cluster }) {
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     let entry: Entry = { key: 'x', value: '', version: 0 };
     for (let put = 0; put < SNAPSHOT_SIZE_PUTS; put++) {
       entry = await putAtLeastOnce(cluster, clerk, { ...entry, value: String(put % 2) });

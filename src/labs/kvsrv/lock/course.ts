@@ -99,7 +99,7 @@ function lockClientsTest(options: RoundsOptions): TestDefinition<LockScenario> {
 
 async function work(cluster: LockCluster, me: number, endMs: number): Promise<void> {
   const { world } = cluster;
-  const [client, clerk] = [cluster.newClient(), cluster.newClerk()];
+  const [client, clerk] = [cluster.newClient(), cluster.clerk()];
   if (world.variation.year !== 2025) {
     for (const lock of ['l', 'm']) await client.acquire(lock);
     for (const lock of ['l', 'm']) await client.release(lock);
@@ -130,7 +130,7 @@ async function holdAlone(cluster: LockCluster, client: LockClient, clerk: Versio
     if (answer !== 'OK' && answer !== 'ErrMaybe') fail();
   };
   await put(String(me), version);
-  await cluster.elapse(HELD_MS);
+  await cluster.sleep(HELD_MS);
   await put('', version + 1);
 }
 

@@ -36,10 +36,10 @@ tests.add(LOCK, {
     const isEnough = (turn: number) => turn >= TURNS && (turn >= TURNS_MAX || cluster.uses.completed >= USES_MIN);
     for (let turn = 0; !isEnough(turn); turn++) {
       const { node } = clients[turn % CLIENTS]!;
-      const letHear = cluster.cut([cluster.server], [node]);
-      await cluster.elapse(cluster.random.between(...DEAF_MS));
+      const letHear = cluster.drop({ from: cluster.server, to: node }).stop;
+      await cluster.sleep(cluster.random.between(...DEAF_MS));
       letHear();
-      await cluster.elapse(cluster.random.between(...PAUSE_MS));
+      await cluster.sleep(cluster.random.between(...PAUSE_MS));
     }
     isOver = true;
     await cluster.soon(allDone);

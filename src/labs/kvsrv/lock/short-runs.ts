@@ -29,7 +29,7 @@ function takeLock(run: PointRun, { isHeld }: { isHeld: boolean }): SmallWorkload
   });
   const use = async (user: LockClient, holdMs = 0) => {
     await user.acquire(lock);
-    await cluster.elapse(holdMs);
+    await cluster.sleep(holdMs);
     await user.release(lock);
   };
   /** Resolves when the client has the lock, which it keeps until the fault is over. */
@@ -37,7 +37,7 @@ function takeLock(run: PointRun, { isHeld }: { isHeld: boolean }): SmallWorkload
     const acquired = holder.acquire(lock);
     const release = async () => {
       await Promise.all([acquired, settled]);
-      await cluster.elapse(HOLD_MS);
+      await cluster.sleep(HOLD_MS);
       await holder.release(lock);
     };
     run.calls.add(release());
@@ -95,7 +95,7 @@ async function waitForNested(cluster: LockCluster): Promise<void> {
     await cluster.soon(client.acquire('inner'));
     const waiting = background(other.acquire('inner'));
     for (const lock of order) {
-      await cluster.elapse(WAIT_MS);
+      await cluster.sleep(WAIT_MS);
       await cluster.soon(client.release(lock));
     }
     await cluster.soon(waiting);

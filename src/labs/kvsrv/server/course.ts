@@ -38,7 +38,7 @@ tests.add(KVSRV_COURSE, {
   property: rightErrors,
   minimum: { operations: 5 },
   async run({ cluster }) {
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     await expectAnswer(cluster, clerk, ['k', 'first', 0], 'OK');
     await expectFound(cluster, clerk, { key: 'k', value: 'first', version: 1 });
     await expectAnswer(cluster, clerk, ['k', 'first', 0], 'ErrVersion');
@@ -60,7 +60,7 @@ tests.add(KVSRV_COURSE, {
   async run({ cluster }) {
     const { counts, done } = new RacingClients(cluster, { clients: CLIENTS, keys: ['k'], forMs: 1_000 });
     await done;
-    await expectPutsCounted(cluster, cluster.newClerk(), { key: 'k', counts, isExact: true });
+    await expectPutsCounted(cluster, cluster.clerk(), { key: 'k', counts, isExact: true });
     expectPorcupine(cluster.history.operations());
     expectNoMaybe(cluster);
   },
@@ -70,14 +70,14 @@ tests.add(KVSRV_COURSE, {
       const endMs = cluster.world.nowMs + WORK_MS;
       const counts = noAnswers();
       const clients = Array.from({ length: CLIENTS }, async (_, client) => {
-        const clerk = cluster.newClerk();
+        const clerk = cluster.clerk();
         let version = 0;
         for (let n = 0; cluster.world.nowMs < endMs; n++) {
           version = await putNext(clerk, { key: 'k', value: `${client} ${n}`, version }, counts);
         }
       });
       await cluster.soon(Promise.all(clients));
-      const reader = cluster.newClerk();
+      const reader = cluster.clerk();
       const { version } = await cluster.soon(reader.get('k'));
       // Nothing was lost, so every client knows what became of each of its puts.
       expectNoMaybe(cluster);
@@ -110,7 +110,7 @@ tests.add(KVSRV_COURSE, {
   isHistoryPartial: true,
   async run({ cluster }) {
     const { world } = cluster;
-    await expectAnswer(cluster, cluster.newClerk(), ['k', '', 1], 'ErrNoKey');
+    await expectAnswer(cluster, cluster.clerk(), ['k', '', 1], 'ErrNoKey');
     const kept = await keptForCrowd(cluster, (puts) => cluster.soon(puts, PUTS_MS));
     expectFewKept(cluster, kept, world.variation.year === 2025 ? ENTRIES_PER_CLERK_IN_2025 : undefined);
     beyondCourse(world, 'further check', () => expectFewKept(cluster, kept));
@@ -127,7 +127,7 @@ tests.add(KVSRV_COURSE, {
   isUnreliable: true,
   minimum: { operations: 2 * PUTS },
   async run({ cluster }) {
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     const judge = () => cluster.expectLinearizable();
     let maybes = 0;
     for (let version = 0; version < PUTS; version++) {

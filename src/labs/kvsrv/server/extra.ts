@@ -32,12 +32,12 @@ tests.add(KVSRV, {
   faults: ['the server’s replies lost, while requests still arrive'],
   minimum: { operations: 3 * ROUNDS, faults: { cut: 2 * ROUNDS } },
   async run({ cluster }) {
-    const [clerk, other] = [cluster.newClerk(), cluster.newClerk()];
+    const [clerk, other] = [cluster.clerk(), cluster.clerk()];
     for (let round = 0; round < ROUNDS; round++) {
-      const letAnswer = cluster.cut([cluster.server], [clerk.node]);
+      const letAnswer = cluster.drop({ from: cluster.server, to: clerk.node }).stop;
       const mine: Put = ['k', `mine ${round}`, 2 * round];
       const put = clerk.put(...mine);
-      await cluster.elapse(ARRIVAL_MS);
+      await cluster.sleep(ARRIVAL_MS);
       await expectFound(cluster, other, { key: 'k', value: `mine ${round}`, version: 2 * round + 1 });
       // The next version is somebody else's, so the value does not tell the retry that its own put has worked.
       await cluster.soon(other.put('k', `other ${round}`, 2 * round + 1));
@@ -61,7 +61,7 @@ tests.add(KVSRV, {
   minimum: { operations: LATE_COPIES_CLIENTS * PUTS, faults: { 'link-quality': LATE_COPIES_CLIENTS } },
   async run({ cluster }) {
     const clients = Array.from({ length: LATE_COPIES_CLIENTS }, async (_, client) => {
-      const clerk = cluster.newClerk();
+      const clerk = cluster.clerk();
       cluster.changeRequests(clerk.node, {
         duplicateProbability: 1,
         duplicateDelayMs: LATE_MS,
@@ -74,8 +74,8 @@ tests.add(KVSRV, {
       }
     });
     await cluster.soon(Promise.all(clients), 120_000);
-    await cluster.elapse(LATE_MS[1]);
-    await cluster.soon(cluster.newClerk().get('k'));
+    await cluster.sleep(LATE_MS[1]);
+    await cluster.soon(cluster.clerk().get('k'));
   },
 });
 
@@ -88,7 +88,7 @@ tests.add(KVSRV, {
   minimum: { operations: 3 * ODD_TEXTS.length },
   shortRuns: KVSRV_INPUTS,
   async run({ cluster }) {
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     const keys = asKeys(cluster.world, ODD_TEXTS);
     for (const key of keys) await expectFound(cluster, clerk, { key, value: '', version: 0 });
     for (const [i, key] of keys.entries()) {

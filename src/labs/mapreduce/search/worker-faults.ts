@@ -134,10 +134,10 @@ export class WorkerFaults implements Observer {
   async #pause(worker: SimNode): Promise<void> {
     const cluster = this.#cluster;
     const random = this.#random;
-    cluster.faults.inject({ kind: 'pause', node: worker.id, isPaused: true });
-    if (random.chance(0.2)) await cluster.elapse(random.between(0, 2 * TASK_TIMEOUT_MS));
+    cluster.pause(worker);
+    if (random.chance(0.2)) await cluster.sleep(random.between(0, 2 * TASK_TIMEOUT_MS));
     else {
-      await cluster.elapse(TASK_TIMEOUT_MS - random.between(0, 100));
+      await cluster.sleep(TASK_TIMEOUT_MS - random.between(0, 100));
       const kind = random.pick(RESUMING);
       this.#overdue++;
       const deadlineMs = cluster.world.nowMs + TRIGGER_MS;
@@ -145,7 +145,7 @@ export class WorkerFaults implements Observer {
         if ((await this.#triggers.next(kind, Math.max(0, deadlineMs - cluster.world.nowMs))) === undefined) break;
       }
       this.#overdue--;
-      if (random.chance(0.2)) await cluster.elapse(random.between(0, random.pick([OPERATION_MS, 1_000])));
+      if (random.chance(0.2)) await cluster.sleep(random.between(0, random.pick([OPERATION_MS, 1_000])));
     }
     if (this.#busy.has(worker)) this.#busy.set(worker, this.#drawDoom());
     this.#resume(worker);

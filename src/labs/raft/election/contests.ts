@@ -13,16 +13,16 @@ export async function contests(cluster: RaftCluster): Promise<void> {
   for (let round = 0; round < TWO_CANDIDATES_ROUNDS; round++) {
     // Both candidates heard the leader's last heartbeat together. So they stand within a timeout of each other, in
     // the same term.
-    const voter = await cluster.electedLeader();
+    const voter = await cluster.leader();
     const candidates = cluster.others(voter);
     const first = known(candidates[round < TWO_CANDIDATES_ROUNDS / 2 ? 0 : 1], 'candidate');
     cluster.setClock(first, FAST_RATE);
-    await cluster.elapse(HEARTBEATS_MS);
+    await cluster.sleep(HEARTBEATS_MS);
     cluster.mute(voter);
     cluster.separate(...candidates);
-    await cluster.elapse(ELECTIONS_MS);
+    await cluster.sleep(ELECTIONS_MS);
     cluster.setClock(first, 1);
     cluster.heal();
   }
-  await cluster.electedLeader();
+  await cluster.leader();
 }

@@ -9,11 +9,11 @@ const CAMPAIGN_MS = 3_000;
 /** Brings a follower to later terms than the others. @returns that server, which is reachable again, and the leader. */
 export async function laterServer(cluster: RaftCluster): Promise<[later: SimNode, leader: SimNode]> {
   const FAST_RATE = 8;
-  const leader = await cluster.electedLeader();
+  const leader = await cluster.leader();
   const later = cluster.random.pick(cluster.others(leader));
-  cluster.disconnect(later);
+  cluster.partition(later);
   cluster.setClock(later, FAST_RATE);
-  await cluster.elapse(CAMPAIGN_MS);
-  cluster.connect(later);
+  await cluster.sleep(CAMPAIGN_MS);
+  cluster.heal(later);
   return [later, leader];
 }

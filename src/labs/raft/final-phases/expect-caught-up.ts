@@ -21,8 +21,8 @@ export async function expectCaughtUp(
   const appliedBy = (server: SimNode) => log.progressOf(server)?.index ?? 0;
   const deadlineMs = world.nowMs + withinMs;
   for (;;) {
-    await cluster.elapse(POLL_MS);
-    const leader = cluster.leader ?? (await cluster.electedLeader(4));
+    await cluster.sleep(POLL_MS);
+    const leader = cluster.shownLeader ?? (await cluster.leader(4));
     // A leader that has nothing but the snapshot on its disk may have begun with commitIndex 0, as in Figure 2.
     const index = log.hasAppliedSinceBoot(leader) ? appliedBy(leader) : 0;
     const behind = cluster.connected.find((server) => appliedBy(server) < index);

@@ -3,7 +3,7 @@ import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
 import { repair } from '../../../testkit/servers/repair.ts';
 import type { RaftCluster } from '../cluster.ts';
 import { SNAPSHOT_INTERVAL } from '../snapshot-service.ts';
-import { STATE_LIMIT_BYTES, startMany } from '../snapshots/snapshot-rounds.ts';
+import { STATE_LIMIT_BYTES, submitMany } from '../snapshots/snapshot-rounds.ts';
 import { PATIENTLY } from './expect-caught-up.ts';
 
 // A correct design may come through a scenario without using the feature that the test is about. So a final phase that has not
@@ -19,8 +19,8 @@ export async function expectSecondLeader(cluster: RaftCluster, phase: FinalPhase
   if (cluster.watch.leaders.size > 1) return;
   phase.stage('only one server has led so far, so the test disconnects it, and the others must elect a leader');
   repair(cluster, [cluster]);
-  cluster.disconnect(await cluster.electedLeader(PATIENCE));
-  await cluster.electedLeader(PATIENCE);
+  cluster.partition(await cluster.leader(PATIENCE));
+  await cluster.leader(PATIENCE);
 }
 
 /** Expects that a server takes a snapshot, unless one has. A waiver of the limit of size does not cover this. */
@@ -30,9 +30,9 @@ export async function expectSnapshot(cluster: RaftCluster, phase: FinalPhase): P
   if (isSaved()) return;
   phase.stage(`no server has saved a snapshot so far, so the test submits ${COMMANDS} more commands`);
   repair(cluster, [cluster]);
-  await startMany(cluster, COMMANDS);
+  await submitMany(cluster, COMMANDS);
   await cluster.agree(PATIENTLY);
-  await cluster.elapse(SAVE_MS);
+  await cluster.sleep(SAVE_MS);
   // A server that trims its log, but does not save the snapshot, fails the tests that need the snapshot.
   const isTrimmed = servers.some(({ disk }) => disk.state !== '' && disk.stateSizeBytes < STATE_LIMIT_BYTES);
   if (isSaved() || isTrimmed) return;

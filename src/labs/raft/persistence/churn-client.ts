@@ -31,17 +31,17 @@ export class ChurnClient {
       const command = this.#cluster.freshCommand();
       const index = await this.#propose(command);
       if (index === undefined) {
-        await this.#cluster.elapse(this.#noLeaderPauseMs);
+        await this.#cluster.sleep(this.#noLeaderPauseMs);
       } else {
         await this.#watch(index, command);
-        await this.#cluster.elapse(this.#random.between(...PAUSE_MS));
+        await this.#cluster.sleep(this.#random.between(...PAUSE_MS));
       }
     }
   }
 
   async #propose(command: string): Promise<number | undefined> {
     const { servers } = this.#cluster;
-    const results = await Promise.all(servers.map((server) => this.#cluster.start(server, command)));
+    const results = await Promise.all(servers.map((server) => this.#cluster.submit(server, command)));
     return results.findLast((result) => result?.isLeader)?.index;
   }
 
@@ -49,7 +49,7 @@ export class ChurnClient {
   async #watch(index: number, command: string): Promise<void> {
     const { log } = this.#cluster;
     for (const pauseMs of LOOK_AFTER_MS) {
-      await this.#cluster.elapse(pauseMs);
+      await this.#cluster.sleep(pauseMs);
       const found = log.commandAt(index);
       if (found === JSON.stringify(command)) this.seen.push(index);
       if (found !== undefined) return;

@@ -16,35 +16,35 @@ export async function compete(cluster: RaftCluster, spread: Spread, entries = 1)
   await cluster.agree();
 
   // (a) S1 leads, and replicates an entry to S2 only.
-  const s1 = await cluster.electedLeader();
+  const s1 = await cluster.leader();
   const s2 = cluster.next(s1);
-  cluster.partition([s1, s2]);
+  cluster.partitionAllBut([s1, s2]);
   const command = cluster.freshCommand();
-  const older = await cluster.start(s1, command);
+  const older = await cluster.submit(s1, command);
   if (!older?.isLeader) return giveUp(cluster);
-  for (let entry = 1; entry < entries; entry++) await cluster.start(s1);
+  for (let entry = 1; entry < entries; entry++) await cluster.submit(s1);
   await cluster.replicate();
 
   // (b) Without them S5 is elected, and takes another entry for the same index, which nobody else gets.
   const rest = cluster.others(s1, s2);
-  cluster.partition(rest);
-  const s5 = await cluster.electedLeader();
+  cluster.partitionAllBut(rest);
+  const s5 = await cluster.leader();
   const [s3, s4] = rest.filter((server) => server !== s5) as [SimNode, SimNode];
-  cluster.partition([s5]);
-  const newer = await cluster.start(s5);
+  cluster.partitionAllBut([s5]);
+  const newer = await cluster.submit(s5);
   // A no-op of S5 may have taken that index.
   if (!newer?.isLeader || newer.index < older.index) return giveUp(cluster);
 
   // (c) S1, or S2, leads again, and replicates the older entry to S3: a majority has it, but it is not committed.
-  cluster.partition([s1, s2, s3]);
+  cluster.partitionAllBut([s1, s2, s3]);
   await spread(cluster, s3, command);
 
   // (d) Without them S5 has the latest log. It overwrites the older entry, which must not have been applied. Leaders
   // that begin with an entry of their own end the competition earlier, also rightly.
-  cluster.partition([s3, s4, s5]);
+  cluster.partitionAllBut([s3, s4, s5]);
   await cluster.agree(entries > 1 ? PATIENTLY : {});
 
-  cluster.connect(s1, s2);
+  cluster.heal([s1, s2]);
   return true;
 }
 

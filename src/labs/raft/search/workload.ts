@@ -78,7 +78,7 @@ export class Workload implements Observer {
    */
   async expectCommitted({ withinMs }: { withinMs: number }): Promise<void> {
     const cluster = this.#cluster;
-    const { leader, log, watch } = cluster;
+    const { shownLeader: leader, log, watch } = cluster;
     const last = leader && this.#accepted.get(leader);
     if (leader === undefined || last === undefined) return;
     const isOver = () => log.lastIndex >= last.index || !watch.leads(leader) || watch.termOf(leader) !== last.term;

@@ -114,7 +114,7 @@ export class RaftRun {
   async relyOn(majority: readonly SimNode[]): Promise<void> {
     const { cluster } = this;
     this.tell(`only ${majority.map(({ spec }) => spec.name).join(' and ')} are connected`);
-    cluster.partition(majority);
+    cluster.partitionAllBut(majority);
     await expectLeader(cluster, PATIENTLY);
     if (!this.#features.hasCommands) return;
     await expectCaughtUp(cluster);
@@ -142,6 +142,6 @@ export class RaftRun {
     // A partition also ends the muting of servers.
     cluster.heal();
     repair(cluster, [cluster]);
-    if (cluster.world.network.interceptor.isActive) cluster.deliverDelayed();
+    if (cluster.world.network.interceptor.isActive) cluster.release();
   }
 }

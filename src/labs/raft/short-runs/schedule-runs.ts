@@ -57,7 +57,7 @@ async function playMoves(run: RaftRun, what: string, moves: readonly Move[]): Pr
   const { cluster, write } = run;
   const { random, servers } = cluster;
   const leader = await run.commit();
-  const cast = castOf(leader, 'left', random.shuffled(cluster.others(leader)));
+  const cast = castOf(leader, 'left', random.shuffle(cluster.others(leader)));
   run.tell(what);
   await new TwoQuorums(cluster, cast, { random, skewsClocks: true, isPatient: true, write }).play(moves);
   for (const server of servers) if ((server.clock?.rate ?? 1) !== 1) cluster.setClock(server, 1);

@@ -46,7 +46,7 @@ export function situationRun(features: Features, situation: Situation): ShortRun
       async run({ cluster }) {
         stages.begin(`${servers} servers start`);
         if (!beginsAtBoot) {
-          await cluster.electedLeader(PATIENCE);
+          await cluster.leader(PATIENCE);
           if (hasCommands) await cluster.agree(PATIENTLY);
         }
         await play(cluster, stages, features);

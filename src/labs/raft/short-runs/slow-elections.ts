@@ -10,10 +10,10 @@ export function slowElectionRuns(features: Features): ShortRuns {
   const slowElection = raftRun(features, 5, async (run) => {
     const { cluster } = run;
     const leader = await run.commit();
-    const followers = cluster.random.shuffled(cluster.others(leader));
+    const followers = cluster.random.shuffle(cluster.others(leader));
     const stale = followers.slice(0, 2);
     run.tell('two followers miss an entry');
-    cluster.disconnect(...stale);
+    cluster.partition(...stale);
     await run.commit();
     await run.relyOn([...stale, ...followers.slice(-1)]);
   });

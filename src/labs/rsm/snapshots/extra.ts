@@ -20,7 +20,7 @@ tests.add(RSM, {
   minimum: { sums: SUMS + 1, faults: { partition: 2 } },
   async run({ cluster }) {
     await cluster.submit();
-    const leader = await cluster.electedLeader();
+    const leader = await cluster.leader();
     const others = cluster.others(leader);
     cluster.partition([leader], others);
     const waiting = cluster.submitManyAt(leader, SUBMISSIONS);

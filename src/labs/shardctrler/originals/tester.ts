@@ -81,6 +81,6 @@ export class Tester {
 
   /** Lets ten new clerks work at the same time. */
   async concurrently(work: (clerk: CtrlerClerk, i: number) => Promise<void>): Promise<void> {
-    await Promise.all(Array.from({ length: 10 }, (_, i) => work(this.cluster.newClerk(), i)));
+    await Promise.all(Array.from({ length: 10 }, (_, i) => work(this.cluster.clerk(), i)));
   }
 }

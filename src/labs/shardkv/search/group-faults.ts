@@ -17,19 +17,21 @@ export const RESTARTS: Readonly<Record<string, SearchFault>> = {
 /** Other faults that hit a group as a party of a migration. Their user restarts the crashed servers. */
 export const GROUP_FAULTS: Readonly<Record<string, SearchFault>> = {
   'slow group': ({ group, random }) => group && slowDown(group, random.pick([15, 60, SLOW_MS])),
-  'group deaf': ({ cluster, node, peers, outsiders }) => cluster.cut(outsiders, [node, ...peers]),
-  'group mute': ({ cluster, node, peers, outsiders }) => cluster.cut([node, ...peers], outsiders),
+  'group deaf': ({ cluster, node, peers, outsiders }) => cluster.drop({ from: outsiders, to: [node, ...peers] }).stop,
+  'group mute': ({ cluster, node, peers, outsiders }) => cluster.drop({ from: [node, ...peers], to: outsiders }).stop,
   'groups apart'({ cluster, random, node, peers, trigger }) {
     const others = cluster.world.nodes.filter((each) => each === trigger?.rpc?.from || each === trigger?.rpc?.to);
     const own = [node, ...peers];
     const strangers = others.filter((each) => !own.includes(each));
-    return random.chance(0.5) ? cluster.cut(own, strangers) : cluster.cut(strangers, own);
+    return random.chance(0.5)
+      ? cluster.drop({ from: own, to: strangers }).stop
+      : cluster.drop({ from: strangers, to: own }).stop;
   },
   'follower down'({ group, random }) {
     group?.crash(random.pick(followersOf(group)));
     return undefined;
   },
-  'leader down': ({ group, node }) => void group?.crash(group.leader ?? node),
+  'leader down': ({ group, node }) => void group?.crash(group.shownLeader ?? node),
   'leader isolated': known(DEPOSING.isolate, 'fault that isolates a server'),
   'no majority': known(DEPOSING['no majority'], 'fault that cuts all links of a group'),
 };
@@ -38,8 +40,8 @@ export const GROUP_FAULTS: Readonly<Record<string, SearchFault>> = {
 export async function replaySlowly(group: ServerGroup): Promise<void> {
   group.restartAll();
   const end = slowDown(group, SLOW_MS);
-  await group.watch.until(() => group.leader !== undefined, ELECTION_MS);
-  await group.elapse(3 * SLOW_MS);
+  await group.watch.until(() => group.shownLeader !== undefined, ELECTION_MS);
+  await group.sleep(3 * SLOW_MS);
   end();
 }
 
@@ -49,5 +51,5 @@ function slowDown(group: ServerGroup, ms: number): () => void {
 }
 
 export function followersOf(group: ServerGroup): SimNode[] {
-  return group.servers.filter((server) => server !== group.leader);
+  return group.servers.filter((server) => server !== group.shownLeader);
 }

@@ -107,7 +107,7 @@ export class MigrationFaults implements Observer {
     if (useful.length === 0) return;
     const { method } = this.#random.pick(useful).rpc;
     const alike = useful.filter(({ rpc }) => rpc.method === method);
-    for (const request of this.#random.shuffled(alike).slice(0, 3 * COPIES_MAX)) deliverAgain(this.#cluster, request);
+    for (const request of this.#random.shuffle(alike).slice(0, 3 * COPIES_MAX)) deliverAgain(this.#cluster, request);
   }
 
   /** Ends all faults. The nemesis delivers the delayed messages. */
@@ -164,7 +164,8 @@ export class MigrationFaults implements Observer {
     const random = this.#random;
     const involved = [rpc.from, rpc.to, rpc.to, rpc.to].filter((node) => this.#groupOf(node) !== undefined);
     const any = random.pick(this.#parties.groups());
-    const node = involved.length > 0 && random.chance(0.92) ? random.pick(involved) : (any.leader ?? any.servers[0]!);
+    const node =
+      involved.length > 0 && random.chance(0.92) ? random.pick(involved) : (any.shownLeader ?? any.servers[0]!);
     const group = this.#groupOf(node) ?? any;
     const outsiders = cluster.world.nodes.filter((each) => !group.servers.includes(each));
     const trigger = { kind: 'migration', node, rpc };

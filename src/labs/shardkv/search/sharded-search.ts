@@ -180,7 +180,7 @@ export class ShardedSearch<Clerk extends Reader> {
       }),
     );
     if (random.chance(0.2)) await this.#nemesis.disturb({ events: ROUND_EVENTS, work: () => this.#work(), isOver });
-    else while (!isOver()) await cluster.elapse(POLL_MS);
+    else while (!isOver()) await cluster.sleep(POLL_MS);
     isDone = true;
     this.#isDisturbing = false;
     this.#migrations.heal();
@@ -188,7 +188,7 @@ export class ShardedSearch<Clerk extends Reader> {
     this.pool.rest();
     const lacksMinorities = random.chance(0.2);
     for (const group of lacksMinorities ? this.#raftGroups : []) {
-      group.crash(...random.shuffled(group.servers).slice(0, Math.floor((group.servers.length - 1) / 2)));
+      group.crash(...random.shuffle(group.servers).slice(0, Math.floor((group.servers.length - 1) / 2)));
     }
     await this.#lab.expectChanged(changes);
     if (lacksMinorities) await this.#lab.expectChanged(this.#lab.change());
@@ -206,7 +206,7 @@ export class ShardedSearch<Clerk extends Reader> {
     let probe: Promise<void> | undefined;
     const use = async () => {
       // Groups that poll for configurations have not heard of the change yet.
-      await cluster.elapse(this.#lab.ctrlers === undefined ? 0 : random.between(60, 160));
+      await cluster.sleep(this.#lab.ctrlers === undefined ? 0 : random.between(60, 160));
       if (isOver()) return;
       if (probe === undefined) {
         probe = this.#writeAll().then(() => {
@@ -221,9 +221,9 @@ export class ShardedSearch<Clerk extends Reader> {
         this.pool.calls.add(probe);
       }
       await within(cluster.world, MIGRATION_MS, probe);
-      await cluster.elapse(random.between(0, 4 * POLL_MS));
+      await cluster.sleep(random.between(0, 4 * POLL_MS));
     };
-    const gaps = [use, ...this.#draws.some([use, async () => {}, () => cluster.elapse(random.between(0, 200))], 2)];
+    const gaps = [use, ...this.#draws.some([use, async () => {}, () => cluster.sleep(random.between(0, 200))], 2)];
     for (let left = this.#draws.quantity('operations', [3, 7]); left > 0 && !isOver(); left--) {
       this.#migrations.onChange();
       this.#work();
@@ -234,23 +234,23 @@ export class ShardedSearch<Clerk extends Reader> {
 
   /** Old requests must change nothing. Clerks with stale configurations then show whether a former owner serves again. */
   async #duplicateMany(): Promise<void> {
-    for (const group of this.#lab.groups()) await group.watch.until(() => group.leader !== undefined, CAMPAIGN_MS);
+    for (const group of this.#lab.groups()) await group.watch.until(() => group.shownLeader !== undefined, CAMPAIGN_MS);
     this.#isDisturbing = true;
     this.#migrations.duplicateMany();
     this.#isDisturbing = false;
-    await this.#cluster.elapse(2 * POLL_MS);
+    await this.#cluster.sleep(2 * POLL_MS);
   }
 
   /** Crashes the leader, and lets one follower stand alone: one that has installed a snapshot, if there is one. */
   async #failOver(group: ServerGroup): Promise<void> {
-    const { leader, log } = group;
+    const { shownLeader: leader, log } = group;
     if (leader === undefined) return;
     const [, ...others] = this.#random
-      .shuffled(followersOf(group))
+      .shuffle(followersOf(group))
       .sort((a, b) => log.installedBy(b) - log.installedBy(a));
     group.crash(leader);
     group.mute(...others);
-    await group.watch.until(() => group.leader !== undefined, CAMPAIGN_MS);
+    await group.watch.until(() => group.shownLeader !== undefined, CAMPAIGN_MS);
     group.heal();
   }
 
@@ -260,7 +260,7 @@ export class ShardedSearch<Clerk extends Reader> {
     const owners = { maxRaftState, servers: (await this.#lab.owners()).flatMap(({ servers }) => servers) };
     for (let entry = 0; entry < TRIMMING.entries && !isTrimmed(owners); entry++) {
       await this.write();
-      await this.#cluster.elapse(TRIMMING.pauseMs);
+      await this.#cluster.sleep(TRIMMING.pauseMs);
     }
     expectSizes({ ...owners, world: this.#cluster.world });
   }

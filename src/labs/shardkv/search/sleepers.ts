@@ -76,7 +76,7 @@ export class Sleepers<Clerk extends Reader> implements Observer {
     const woken = alarm.then(() => {
       isAwake = true;
       this.#drowsy.delete(node);
-      if (node.deferred !== undefined) this.#cluster.faults.inject({ kind: 'pause', node: node.id, isPaused: false });
+      if (node.deferred !== undefined) this.#cluster.resume(node);
     });
     await clerk.get(key);
     if (!isAwake && isInDoubt) {

@@ -53,7 +53,7 @@ tests.add(SHARDKV1_COURSE, {
     const tester = await ShardTester.withValues(cluster);
     await tester.expectValues();
     const group = cluster.group(FIRST_GID);
-    group.crash(await group.electedLeader());
+    group.crash(await group.leader());
     await tester.expectValues();
   },
 });
@@ -277,7 +277,7 @@ async function expectEnoughGets(tester: ShardTester, values: KnownValues): Promi
       const startMs = world.nowMs;
       await tester.expectValues(values);
       // A clerk that answers from its memory would keep the clock from advancing.
-      if (world.nowMs === startMs) await cluster.elapse(100);
+      if (world.nowMs === startMs) await cluster.sleep(100);
     }
     return gets;
   };

@@ -43,9 +43,9 @@ export async function expectCleanMove({ cluster, configs, controllers, random, g
   const { shards } = configs.latest;
   const from = random.pick(shards.filter((gid, shard) => shards.indexOf(gid) !== shard));
   const to = random.pick(gids.filter((gid) => gid !== from));
-  const own = random.shuffled([...shards.keys()].filter((shard) => shards[shard] === from));
+  const own = random.shuffle([...shards.keys()].filter((shard) => shards[shard] === from));
   const [leaving, staying] = own.slice(0, 2).map(keyIn) as [string, string];
-  const clerk = cluster.newClerk();
+  const clerk = cluster.clerk();
   await cluster.soon(clerk.put(leaving, UNREAD, 0));
   await cluster.soon(clerk.overwrite(staying, 'first'));
   const next = moved(cluster, configs.latest, key2shard(leaving), to);
@@ -61,7 +61,7 @@ export async function expectCleanMove({ cluster, configs, controllers, random, g
       }),
   );
   if (isDown) {
-    await cluster.elapse(FREEZE_MS);
+    await cluster.sleep(FREEZE_MS);
     if ((await within(cluster.world, SERVED_MS, clerk.overwrite(staying, 'second'))) === undefined) {
       cluster.fail(unaffectedShards, cluster.waitingClerk(SERVED_MS, [clerk.node]));
     }
@@ -85,7 +85,7 @@ export async function expectCleanMove({ cluster, configs, controllers, random, g
       break;
     }
     await cluster.soon(clerk.overwrite(staying, `${write}`.padEnd(UNREAD.length, '.')));
-    await cluster.elapse(FORGETTING.pauseMs);
+    await cluster.sleep(FORGETTING.pauseMs);
   }
   await cluster.soon(clerk.get(leaving));
   cluster.expectLinearizable();

@@ -46,7 +46,7 @@ export function oneChange(run: PointRun, { isPlain, recovers, rivals }: ChangeOp
         if (--left === 0) resumeRival = cluster.pause(rival.node);
       });
       run.calls.add(propose());
-      await cluster.elapse(2 * ARRIVAL_MS);
+      await cluster.sleep(2 * ARRIVAL_MS);
       left = 0;
     },
   };
@@ -106,10 +106,10 @@ export function oneChange(run: PointRun, { isPlain, recovers, rivals }: ChangeOp
     },
     soon: (calls) => (changes.mayMove() ? cluster.soon(calls) : cluster.changed(calls)),
     async settle() {
-      if (rivals === 'race') await cluster.elapse(random.between(0, RACE_MS));
+      if (rivals === 'race') await cluster.sleep(random.between(0, RACE_MS));
       resumeRival();
       await changes.settle();
-      cluster.deliverDelayed();
+      cluster.release();
     },
     async readBack() {
       await cluster.changed(changes.configs.query(changes.inCharge));
@@ -124,14 +124,14 @@ export function oneChange(run: PointRun, { isPlain, recovers, rivals }: ChangeOp
 
 /** A new clerk begins a put, and the present configuration is slow to reach it. @returns what lets it go on. */
 async function holdPut(cluster: Shardkv1Cluster, key: string, run: PointRun): Promise<() => Promise<unknown>> {
-  const clerk = cluster.newClerk();
+  const clerk = cluster.clerk();
   const ends = { callers: [clerk.node.id], callees: [cluster.configServer.id] };
   cluster.faults.inject({ kind: 'intercept', action: 'delay', direction: 'reply', ...ends, count: 1 });
   const put = clerk.put(key, 'from a slow clerk', 1);
   run.calls.add(put);
-  await cluster.elapse(ARRIVAL_MS / 10);
+  await cluster.sleep(ARRIVAL_MS / 10);
   return () => {
-    cluster.deliverDelayed(clerk.node);
+    cluster.release(clerk.node);
     return run.attempt(put);
   };
 }
@@ -149,7 +149,7 @@ async function interrupt(changes: Changes, steps: number): Promise<void> {
   );
   await cluster.changed(changes.move());
   left = 0;
-  await cluster.elapse(ARRIVAL_MS);
+  await cluster.sleep(ARRIVAL_MS);
 }
 
 /** The request leaves before the crash. A crash before it leaves is the same as one after the request before. */
@@ -157,9 +157,9 @@ export const crashedController: PointFault<OneChange> = {
   what: 'the controller crashes',
   async strike(_point, workload, run) {
     const { changes, cluster, events } = workload;
-    await cluster.elapse(0);
+    await cluster.sleep(0);
     if (!changes.crash()) return;
-    await cluster.elapse(ARRIVAL_MS);
+    await cluster.sleep(ARRIVAL_MS);
     await run.meanwhile({ events });
     run.tell('a new controller takes over');
     run.calls.add(changes.takeOver());

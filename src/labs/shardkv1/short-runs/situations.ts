@@ -34,7 +34,7 @@ const leaveUnderClerk = situation(SHARDKV1, {
   async run({ cluster, controller }) {
     const { values, config } = await spreadOverTwo(cluster, controller);
     const key = cluster.random.pick([...values.keys()]);
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     await cluster.soon(clerk.get(key));
     const gid = known(config.shards[key2shard(key)], 'owner of a shard');
     await cluster.changed(controller.leave(gid));
@@ -74,7 +74,7 @@ async function expectUndelayedGets(cluster: Shardkv1Cluster, changes: Changes): 
   const unmoved = Object.keys(config.groups)
     .map(Number)
     .flatMap((owner) => keysOf(values, joined, owner).filter((key) => keysOf(values, config, owner).includes(key)));
-  const clerk = cluster.newClerk();
+  const clerk = cluster.clerk();
   const getUntil = async (endMs: number) => {
     let gets = 0;
     for (; cluster.world.nowMs < endMs; gets++)

@@ -20,6 +20,6 @@ export function stalledMove(run: PointRun): SmallWorkload {
       for (const key of clients.otherKeys) await awaitAnswer(run.world, clients.write(key), waits);
       await finishMove();
     },
-    act: () => changes.cluster.elapse(0),
+    act: () => changes.cluster.sleep(0),
   };
 }

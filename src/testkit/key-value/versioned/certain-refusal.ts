@@ -8,13 +8,13 @@ const KEY = 'refused';
 
 interface VersionedService extends Cluster {
   readonly servers: readonly SimNode[];
-  newClerk(): VersionedClerk;
+  clerk(): VersionedClerk;
   soon<T>(promise: Promise<T>): Promise<T>;
 }
 
 /** Expects ErrVersion for a put whose only request was refused. ErrMaybe would fit every history, so no checker minds it. */
 export async function certainRefusal(cluster: VersionedService): Promise<void> {
-  const clerk = cluster.newClerk();
+  const clerk = cluster.clerk();
   for (const value of ['first', 'second']) await cluster.soon(clerk.overwrite(KEY, value));
   let requests = 0;
   cluster.world.observers.add({

@@ -11,7 +11,7 @@ import { type AnswerCounts, noAnswers } from './put-next.ts';
 import type { VersionedClerk } from './versioned-clerk.ts';
 
 export interface RacedService extends Cluster {
-  newClerk(): VersionedClerk;
+  clerk(): VersionedClerk;
   soon<T>(promise: Promise<T>): Promise<T>;
   expectLinearizable(): void;
 }
@@ -57,7 +57,7 @@ export class RacingClients {
     this.#endMs = world.nowMs + forMs;
     this.#lastPauseEndMs = this.#endMs - random.between(0, UNDER_WAY_MS);
     this.#periodMs = putsPerSecond === undefined ? 0 : (count * 1_000) / putsPerSecond;
-    this.done = background(Promise.all(Array.from({ length: count }, () => this.#work(service.newClerk()))));
+    this.done = background(Promise.all(Array.from({ length: count }, () => this.#work(service.clerk()))));
   }
 
   /** Lets the clients work without pauses while something happens. */

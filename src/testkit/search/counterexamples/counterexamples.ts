@@ -53,7 +53,7 @@ export class Counterexamples {
     this.#rules = known(ruleWatchOf(world), 'watch of a search');
     const aim = aimOf(world.scheduler.seed, options.premises);
     if (aim !== undefined) this.#aims.push(aim);
-    this.#furtherAims = aim === undefined ? [] : this.#random.shuffled(options.premises.filter((each) => each !== aim));
+    this.#furtherAims = aim === undefined ? [] : this.#random.shuffle(options.premises.filter((each) => each !== aim));
     this.#rules.listeners.push((suspicion) => {
       const isBusy = this.#violation !== undefined && (this.#isFresh || this.hasAim);
       if (!suspicion.isSure || isBusy || this.#followed.has(suspicion.rule) || this.#followed.size === RULES_MAX)
@@ -61,7 +61,7 @@ export class Counterexamples {
       this.#followed.add(suspicion.rule);
       this.#violation = suspicion;
       this.#isFresh = true;
-      const premises = this.#random.shuffled(this.#against(suspicion));
+      const premises = this.#random.shuffle(this.#against(suspicion));
       this.#aims.unshift(...[...premises, ...premises].slice(0, REPETITIONS));
     });
   }
@@ -88,7 +88,7 @@ export class Counterexamples {
     this.#isFresh = false;
     const leader = await this.#recover(group, write);
     const { suspect: role, setUp, finish } = SCHEDULES[aim];
-    const order = random.shuffled(group.servers).sort((a, b) => Number(b === leader) - Number(a === leader));
+    const order = random.shuffle(group.servers).sort((a, b) => Number(b === leader) - Number(a === leader));
     const chosen = order.find((each) => each === suspect) ?? known(order.at(role === 'left' ? 0 : -1), 'server');
     const cast = castOf(chosen, role, order.toSpliced(order.indexOf(chosen), 1));
     await this.#quorums(group, cast, write).play(['elect left all', ...setUp, ...finish]);
@@ -153,13 +153,13 @@ export class Counterexamples {
   async #recover(group: ServerGroup, write: MoveOptions['write']): Promise<SimNode | undefined> {
     const { watch, log, servers } = group;
     const isSettled = () =>
-      servers.every((server) => group.leader && watch.termOf(server) === watch.termOf(group.leader));
+      servers.every((server) => group.shownLeader && watch.termOf(server) === watch.termOf(group.shownLeader));
     await watch.until(isSettled, RECOVERY.electionMs);
-    if (group.leader === undefined || write === undefined) return group.leader;
+    if (group.shownLeader === undefined || write === undefined) return group.shownLeader;
     const index = log.lastIndex + 1;
-    write(group.leader, 1);
+    write(group.shownLeader, 1);
     await watch.until(() => servers.every((server) => log.mayHaveApplied(server, index)), RECOVERY.replicationMs);
-    return group.leader;
+    return group.shownLeader;
   }
 
   #quorums(group: ServerGroup, cast: Cast, write: MoveOptions['write']): TwoQuorums {

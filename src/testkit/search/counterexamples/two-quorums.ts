@@ -100,15 +100,15 @@ export class TwoQuorums {
       }
       case 'resume right':
         this.#open(this.#first('left'), [...left, ...right], false);
-        for (const server of right) group.deliverDelayed(server);
-        return group.elapse(REPLICATION_MS);
+        for (const server of right) group.release(server);
+        return group.sleep(REPLICATION_MS);
       case 'resume pivot':
       case 'deliver':
         // The leader must not repair what the late messages do.
         this.#open(this.#first('left'), left, false);
-        await group.elapse(ROUND_TRIP_MS);
-        group.deliverDelayed(move === 'deliver' ? undefined : this.#first('left'));
-        return group.elapse(ROUND_TRIP_MS);
+        await group.sleep(ROUND_TRIP_MS);
+        group.release(move === 'deliver' ? undefined : this.#first('left'));
+        return group.sleep(ROUND_TRIP_MS);
       default:
         return this.#act(...(move.split(' ') as [Verb, Role, Reach]));
     }
@@ -126,10 +126,10 @@ export class TwoQuorums {
       if (isPatient) await this.#awaitRequestOf(actor);
       await watch.until(() => watch.leads(actor) && watch.termOf(actor) >= latestOf(reached), ELECTION_MS);
     } else if (verb === 'campaign') {
-      const term = Math.max(watch.termOf(actor) + 1, watch.termOf(group.leader));
+      const term = Math.max(watch.termOf(actor) + 1, watch.termOf(group.shownLeader));
       if (isPatient) await this.#awaitRequestOf(actor);
       await watch.until(() => watch.termOf(actor) >= term, ELECTION_MS);
-      await group.elapse(ROUND_TRIP_MS);
+      await group.sleep(ROUND_TRIP_MS);
     } else if (watch.leads(actor) && (verb === 'wait' || write !== undefined)) {
       const commands = { wait: 0, write: 1, flood: random.int(...FLOOD) }[verb];
       const index = log.lastIndex + Math.max(1, commands);
@@ -175,7 +175,7 @@ export class TwoQuorums {
     // The followers of a leader send nothing, so they may stay mute.
     if (links === this.#links && !isAlone) return;
     this.#links = links;
-    group.partition([actor, ...others]);
+    group.partitionAllBut([actor, ...others]);
     if (isAlone) group.mute(...others);
     // A lease relies on its leader's clock, but not on that of a follower which cannot be elected.
     const maySlow = (server: SimNode) =>

@@ -171,7 +171,10 @@ export class ClientPool<Client extends { readonly node: SimNode }> implements Ob
   async #reaching<T>(only: SimNode | undefined, client: SimNode, operate: () => Promise<T>): Promise<T> {
     if (only === undefined) return operate();
     const others = this.#options.servers.filter((server) => server !== only);
-    const end = this.#during(this.#draws.random.between(200, 1_500), this.#cluster.cut([client], others));
+    const end = this.#during(
+      this.#draws.random.between(200, 1_500),
+      this.#cluster.drop({ from: client, to: others }).stop,
+    );
     const result = await operate();
     end();
     return result;
@@ -183,7 +186,10 @@ export class ClientPool<Client extends { readonly node: SimNode }> implements Ob
     const { servers } = this.#options;
     const { random } = this.#draws;
     const mostMs = random.pick(servers.length > 1 ? [200, 1_000, 60_000, 60_000] : [20, 200, 1_000, 5_000]);
-    const repairs = [this.#cluster.cut(servers, [from]), this.#cluster.cut([from], servers)];
+    const repairs = [
+      this.#cluster.drop({ from: servers, to: from }).stop,
+      this.#cluster.drop({ from, to: servers }).stop,
+    ];
     const reconnect = this.#during(random.between(0, mostMs), () => {
       this.#away.delete(from);
       for (const repair of repairs) repair();

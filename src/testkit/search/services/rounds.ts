@@ -71,9 +71,9 @@ export async function playRounds(
   nemesis: Nemesis,
   { load, draws: { random } }: { load: ReplicatedLoad; draws: Draws },
 ): Promise<void> {
-  const minority = () => random.shuffled(group.servers).slice(0, Math.floor((group.servers.length - 1) / 2));
+  const minority = () => random.shuffle(group.servers).slice(0, Math.floor((group.servers.length - 1) / 2));
   const repeats = (share: number) => random.chance(share) && nemesis.spent < RUN_EVENTS;
-  if (random.chance(0.7)) await group.watch.until(() => group.leader !== undefined, 2_000);
+  if (random.chance(0.7)) await group.watch.until(() => group.shownLeader !== undefined, 2_000);
   do {
     if (nemesis.hasAim || random.chance(0.5))
       await disturb(group, nemesis, { load, events: random.pick([150, 300, 700]) });
@@ -89,7 +89,7 @@ export async function playRounds(
       group.crash(...lagging);
       await overtake();
       group.restart(...lagging);
-      if (lagging.length > 0) await group.elapse(QUIET_MS);
+      if (lagging.length > 0) await group.sleep(QUIET_MS);
       if (random.chance(0.8)) group.restart(...(lagging.length > 0 ? [await group.currentLeader()] : group.servers));
     } else if (random.chance(0.1)) group.restartAll();
     load.rest();
@@ -99,7 +99,7 @@ export async function playRounds(
     group.restart(...group.others(...group.running));
   } while (nemesis.hasAim || repeats(0.55));
   await expectKeptUp(group, () => load.commit());
-  if (random.chance(0.3)) await expectLeaderStays(group, () => group.elapse(QUIET_MS));
+  if (random.chance(0.3)) await expectLeaderStays(group, () => group.sleep(QUIET_MS));
   await load.inspect?.();
   if (random.chance(0.5)) group.restartAll();
   else group.crash(await group.currentLeader());

@@ -55,7 +55,7 @@ class ServiceLoad<Clerk extends Reader> implements ReplicatedLoad {
     const texts = new Texts(draws, { clients: size, largeShare: 0.08 });
     const { servers, watch } = group;
     this.#group = group;
-    this.#workload = lab.makeWorkload(() => group.newClerk(), draws, texts);
+    this.#workload = lab.makeWorkload(() => group.clerk(), draws, texts);
     this.#requests = lab.answersAll ? new UnansweredRequests(group) : undefined;
     this.pool = new ClientPool(group, this.#workload, { size, servers, serves: (server) => watch.leads(server) });
   }
@@ -101,7 +101,7 @@ class ServiceLoad<Clerk extends Reader> implements ReplicatedLoad {
     await this.#requests?.expectNone();
     for (let entry = 0; entry < TRIMMING.entries && !isTrimmed(this.#group); entry++) {
       await this.commit();
-      await this.#group.elapse(TRIMMING.pauseMs);
+      await this.#group.sleep(TRIMMING.pauseMs);
     }
     expectSizes(this.#group);
   }

@@ -76,7 +76,7 @@ export async function expectNoStaleBuild(machine: 'native' | 'wasm', root?: stri
   const command = [...TEST, '--machine', machine];
   let previous = outcomeOf(await module.labs(...command));
   const calls: string[] = [];
-  for (const [name, edit] of random.shuffled(Object.entries(EDITS))) {
+  for (const [name, edit] of random.shuffle(Object.entries(EDITS))) {
     // The oldest Go refuses a later language.
     if (name === 'go.mod' && machine === 'wasm') continue;
     for (const _ of edit(module, random)) {

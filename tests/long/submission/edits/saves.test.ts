@@ -100,7 +100,7 @@ describe.each(Object.entries(LANGUAGES))('in %s', (language, { make, file, place
       let startMs = performance.now();
       await run();
       let durationMs = performance.now() - startMs;
-      for (const [at, [name, stepsOf]] of random.shuffled(Object.entries(changes)).entries()) {
+      for (const [at, [name, stepsOf]] of random.shuffle(Object.entries(changes)).entries()) {
         const version = 10 * (at + 1);
         save(version);
         const command = run();

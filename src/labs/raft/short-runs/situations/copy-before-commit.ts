@@ -14,23 +14,23 @@ export async function copyBeforeCommit(cluster: RaftCluster, stages: Stages): Pr
   stages.begin(
     'a duplicate of an old AppendEntries reaches a follower that has acknowledged later entries, not yet known to be committed',
   );
-  const leader = await cluster.electedLeader();
-  const followers = cluster.random.shuffled(cluster.others(leader));
+  const leader = await cluster.leader();
+  const followers = cluster.random.shuffle(cluster.others(leader));
   const [first, second] = followers as [SimNode, SimNode];
   for (const follower of followers) cluster.setClock(follower, SLOW_RATE);
   await cluster.replicate();
-  cluster.partition([leader, first]);
+  cluster.partitionAllBut([leader, first]);
   cluster.changeLinks({ duplicateProbability: 1, duplicateDelayMs: LATE_MS }, [leader], [first]);
-  await cluster.start(leader);
+  await cluster.submit(leader);
   await cluster.replicate();
   cluster.changeLinks({ duplicateProbability: 0 }, [leader], [first]);
-  await cluster.startMany(leader, stages.draw('operations', ENTRIES));
+  await cluster.submitMany(leader, stages.draw('operations', ENTRIES));
   await cluster.replicate();
-  cluster.partition([leader, second]);
-  await cluster.elapse(LATE_MS[1]);
+  cluster.partitionAllBut([leader, second]);
+  await cluster.sleep(LATE_MS[1]);
 
   // Of the three that are left, only the first follower has the entries.
-  cluster.partition(cluster.others(leader, second));
+  cluster.partitionAllBut(cluster.others(leader, second));
   for (const follower of followers) cluster.setClock(follower, 1);
   // Timers that were set by a slow clock would keep their length.
   cluster.restart(...cluster.connected);

@@ -25,23 +25,23 @@ export async function entriesBeforeSnapshot(cluster: RaftCluster, stages: Stages
       'a follower takes a snapshot before its leader does, and the leader resends entries that the snapshot covers',
     );
     const due = (await agreeUntilDue(cluster, entries)) + entries;
-    const leader = await cluster.electedLeader();
-    const [follower, other] = cluster.random.shuffled(cluster.others(leader)) as [SimNode, SimNode];
+    const leader = await cluster.leader();
+    const [follower, other] = cluster.random.shuffle(cluster.others(leader)) as [SimNode, SimNode];
     const release = cluster.service.hold(leader);
     // A leader may wait for its service before it takes another command.
-    const start = (command: string) => void background(cluster.start(leader, command));
+    const start = (command: string) => void background(cluster.submit(leader, command));
 
-    cluster.disconnect(follower);
+    cluster.partition(follower);
     const text = cluster.freshCommand();
     for (let i = 1; i < entries; i++) start(cluster.freshCommand());
     start(text);
     await watch.until(() => has(other, due), ABSENT_MS);
     const letReply = hearsHeartbeats
       ? loseAnswersTo(cluster, { from: [leader], to: [follower], text })
-      : cluster.cut([follower], [leader]);
-    cluster.connect(follower);
+      : cluster.drop({ from: follower, to: leader }).stop;
+    cluster.heal(follower);
     await watch.until(() => has(follower, due), APPLIED_MS);
-    await cluster.elapse(1);
+    await cluster.sleep(1);
     letReply();
 
     const term = watch.roleOf(leader)?.term;

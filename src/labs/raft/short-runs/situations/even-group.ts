@@ -11,21 +11,21 @@ const PATIENCE = 4;
 export async function evenGroup(cluster: RaftCluster, stages: Stages, { hasCommands }: Features): Promise<void> {
   stages.begin('the test splits a cluster of four servers 2–2: neither half is a majority');
   // A rival from the first election has given up by this second look.
-  const leader = await cluster.electedLeader(PATIENCE);
+  const leader = await cluster.leader(PATIENCE);
   const half = [leader, cluster.random.pick(cluster.others(leader))];
   const rest = cluster.others(...half);
   const leadsRest = () => rest.some((server) => cluster.watch.leads(server));
   cluster.partition(half, rest);
-  const started = hasCommands ? await cluster.start(leader) : undefined;
+  const started = hasCommands ? await cluster.submit(leader) : undefined;
   // Votes that were on their way have arrived after that.
-  await cluster.elapse(10);
+  await cluster.sleep(10);
   const ledBefore = leadsRest();
-  await cluster.elapse(SPLIT_MS);
+  await cluster.sleep(SPLIT_MS);
   if (started?.isLeader) cluster.expectNotApplied(started.index);
-  cluster.partition(rest);
+  cluster.partitionAllBut(rest);
   if (!ledBefore) await cluster.expectNoLeader();
 
-  cluster.partition(cluster.others(leader));
-  await cluster.electedLeader(PATIENCE);
+  cluster.partitionAllBut(cluster.others(leader));
+  await cluster.leader(PATIENCE);
   if (hasCommands) await cluster.agree(PATIENTLY);
 }

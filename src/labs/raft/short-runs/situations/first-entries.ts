@@ -12,17 +12,17 @@ const LATE_MS = [3_000, 4_000] as const;
 
 export async function firstEntryAlone(cluster: RaftCluster, stages: Stages): Promise<void> {
   stages.begin('the test disconnects the first leader, and gives it the first command');
-  const leader = await cluster.electedLeader(PATIENCE);
-  cluster.disconnect(leader);
+  const leader = await cluster.leader(PATIENCE);
+  cluster.partition(leader);
   const command = cluster.freshCommand();
-  const started = await cluster.start(leader, command);
-  await cluster.elapse(ALONE_MS);
+  const started = await cluster.submit(leader, command);
+  await cluster.sleep(ALONE_MS);
   // The others are a majority, and their new leader may commit a no-op at that index.
   if (started?.isLeader && cluster.log.commandAt(started.index) === JSON.stringify(command)) {
     cluster.expectNotApplied(started.index);
   }
   await cluster.agree(PATIENTLY);
-  cluster.connect(leader);
+  cluster.heal(leader);
   await cluster.agree(PATIENTLY);
 }
 
@@ -32,6 +32,6 @@ export async function firstEntriesAgain(cluster: RaftCluster, stages: Stages): P
   await cluster.agree(PATIENTLY);
   await agreeUntilDue(cluster, 0);
   cluster.changeLinks({ duplicateProbability: 0 });
-  await cluster.elapse(LATE_MS[1]);
+  await cluster.sleep(LATE_MS[1]);
   await cluster.agree(PATIENTLY);
 }

@@ -15,12 +15,12 @@ export async function lateAnswers(cluster: RaftCluster, stages: Stages): Promise
     const lateMs = stages.draw('distanceMs', LATE_MS);
     stages.begin(`one follower’s replies to the leader take ${lateMs} ms`);
     await cluster.agree(PATIENTLY);
-    const leader = await cluster.electedLeader();
+    const leader = await cluster.leader();
     const follower = cluster.random.pick(cluster.others(leader));
     const term = cluster.watch.roleOf(follower)?.term;
     const sinceMs = cluster.world.nowMs;
     cluster.changeLinks({ latencyMs: [lateMs, lateMs] }, [follower], [leader]);
-    await cluster.start(leader);
+    await cluster.submit(leader);
     const hasStood = await cluster.watch.until(() => cluster.watch.roleOf(follower)?.term !== term, lateMs);
     cluster.changeLinks({ latencyMs: undefined }, [follower], [leader]);
     if (!hasStood) return;
@@ -35,6 +35,6 @@ export async function lateAnswers(cluster: RaftCluster, stages: Stages): Promise
         slow: follower.spec.name,
       });
     }
-    await cluster.elapse(lateMs);
+    await cluster.sleep(lateMs);
   }
 }

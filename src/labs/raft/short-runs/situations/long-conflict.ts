@@ -16,15 +16,15 @@ export async function longConflict(cluster: RaftCluster, stages: Stages, { takes
   const committed = takesSnapshots ? BEYOND_SNAPSHOT : ENTRIES;
   const [own, others] = [stages.draw('operations', ENTRIES), stages.draw('operations', committed)];
   stages.begin(`a disconnected leader accepts ${own} commands, while the other servers commit ${others} commands`);
-  const first = await cluster.electedLeader();
-  cluster.disconnect(first);
-  await cluster.startMany(first, own);
+  const first = await cluster.leader();
+  cluster.partition(first);
+  await cluster.submitMany(first, own);
   await cluster.agree(PATIENTLY);
-  const second = await cluster.electedLeader();
-  await cluster.startMany(second, others);
+  const second = await cluster.leader();
+  await cluster.submitMany(second, others);
   await cluster.agree(SLOWLY);
 
-  cluster.disconnect(second);
-  cluster.connect(first);
+  cluster.partition(second);
+  cluster.heal(first);
   await cluster.agree(SLOWLY);
 }

@@ -38,8 +38,8 @@ async function replicateOlderOnly(cluster: RaftCluster, s3: SimNode, command: st
   });
   if (arrival === undefined) return;
   const leader = arrival.from;
-  const letSend = cluster.cut([leader], [s3]);
-  await cluster.start(leader);
-  await cluster.elapse(CONFIRMED_MS);
+  const letSend = cluster.drop({ from: leader, to: s3 }).stop;
+  await cluster.submit(leader);
+  await cluster.sleep(CONFIRMED_MS);
   letSend();
 }

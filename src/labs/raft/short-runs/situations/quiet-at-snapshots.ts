@@ -22,11 +22,11 @@ export async function quietAtSnapshots(cluster: RaftCluster, stages: Stages): Pr
       stages.begin(
         `${away.spec.name} ${crashes ? 'restarts' : 'reconnects'} needing a snapshot; the last log entry is ${place} that snapshot, and no command follows`,
       );
-      cluster.disconnect(away);
+      cluster.partition(away);
       if (crashes) cluster.crash(away);
-      await cluster.startMany(leader, stages.draw('operations', MISSED));
+      await cluster.submitMany(leader, stages.draw('operations', MISSED));
       await agreeUntilDue(cluster, left);
-      await cluster.elapse(stages.draw('pauseMs', [0, 1_000]));
+      await cluster.sleep(stages.draw('pauseMs', [0, 1_000]));
       repair(cluster, [cluster]);
       await expectCaughtUp(cluster);
 

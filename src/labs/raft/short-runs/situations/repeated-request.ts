@@ -21,10 +21,10 @@ const PATIENCE = 4;
 export async function repeatedRequest(cluster: RaftCluster, stages: Stages): Promise<void> {
   const { world } = cluster;
   if (!world.demands(repeatedVoteRequest)) return;
-  const leader = await cluster.electedLeader();
+  const leader = await cluster.leader();
   const [stale, upToDate] = cluster.others(leader) as [SimNode, SimNode];
   stages.begin('copies of a stale candidate’s RequestVote keep arriving at the only server that can win');
-  cluster.disconnect(stale);
+  cluster.partition(stale);
   await cluster.agree(PATIENTLY);
   const matches = ({ from, to }: Rpc) => from === stale && to === upToDate;
   let latest: SentRequest | undefined;
@@ -34,13 +34,13 @@ export async function repeatedRequest(cluster: RaftCluster, stages: Stages): Pro
     },
   });
   await nextMessage(world, 'onSend', { matches, withinMs: CAMPAIGN_MS });
-  cluster.disconnect(leader);
-  cluster.connect(stale);
+  cluster.partition(leader);
+  cluster.heal(stale);
   const repeat = () => {
     if (cluster.watch.leads(upToDate)) return;
     if (latest !== undefined) deliverAgain(cluster, latest);
     world.scheduler.scheduleTask(COPY_MS, repeat);
   };
   repeat();
-  await cluster.electedLeader(PATIENCE);
+  await cluster.leader(PATIENCE);
 }

@@ -19,25 +19,25 @@ const SAVES = 3;
 export async function crashAtInstall(cluster: RaftCluster, stages: Stages): Promise<void> {
   for (let skip = 0; skip < SAVES; skip++) {
     const leader = await cluster.currentLeader();
-    const [follower, other] = cluster.random.shuffled(cluster.others(leader)) as [SimNode, SimNode];
+    const [follower, other] = cluster.random.shuffle(cluster.others(leader)) as [SimNode, SimNode];
     stages.begin(
       `${follower.spec.name} needs a snapshot, and crashes while catching up, right after persisting its state (save number ${skip + 1})`,
     );
     // The follower's log has entries, which must not be applied on top of the snapshot.
     await agreeUntilDue(cluster, SNAPSHOT_INTERVAL / 2);
     cluster.service.withoutSnapshots.add(other);
-    cluster.disconnect(follower);
+    cluster.partition(follower);
     await agreeUntilDue(cluster, SNAPSHOT_INTERVAL - 1);
     cluster.crashAfter(follower, 'persist', { skip, withinMs: ARRIVAL_MS });
-    cluster.connect(follower);
-    await cluster.elapse(ARRIVAL_MS + 1);
+    cluster.heal(follower);
+    await cluster.sleep(ARRIVAL_MS + 1);
 
     // The next leader sends entries. The same snapshot once more would repair the follower's disk.
-    cluster.disconnect(leader);
+    cluster.partition(leader);
     cluster.restart(follower);
     await cluster.agree(PATIENTLY);
     cluster.service.withoutSnapshots.delete(other);
-    cluster.connect(leader);
+    cluster.heal(leader);
   }
 }
 
@@ -48,16 +48,16 @@ export async function snapshotBehindService(cluster: RaftCluster, stages: Stages
   const leader = await cluster.currentLeader();
   const follower = cluster.random.pick(cluster.others(leader));
   cluster.service.withoutSnapshots.add(follower);
-  const letReply = cluster.cut([follower], [leader]);
-  await cluster.start(leader);
-  await cluster.elapse(FAILED_MS);
+  const letReply = cluster.drop({ from: follower, to: leader }).stop;
+  await cluster.submit(leader);
+  await cluster.sleep(FAILED_MS);
   cluster.changeLinks({ holdProbability: 1, holdDelayMs: LATE_MS }, [leader], [follower]);
-  await cluster.start(leader);
-  await cluster.elapse(HEARTBEAT_MS);
+  await cluster.submit(leader);
+  await cluster.sleep(HEARTBEAT_MS);
   cluster.changeLinks({ holdProbability: 0 }, [leader], [follower]);
   letReply();
   await cluster.agree(PATIENTLY);
-  await cluster.elapse(LATE_MS[1]);
+  await cluster.sleep(LATE_MS[1]);
   await cluster.agree(PATIENTLY);
 }
 
@@ -67,16 +67,16 @@ export async function snapshotBringsTerm(cluster: RaftCluster, stages: Stages): 
   const follower = cluster.random.pick(cluster.others(await cluster.currentLeader()));
   stages.begin(`${follower.spec.name} misses an election, and the new leader sends it a snapshot`);
   cluster.setClock(follower, SLOW_RATE);
-  await cluster.elapse(HEARTBEAT_MS);
-  cluster.disconnect(follower);
+  await cluster.sleep(HEARTBEAT_MS);
+  cluster.partition(follower);
   cluster.restart(...cluster.others(follower));
   await cluster.agree(PATIENTLY);
   await agreeUntilDue(cluster, 0);
-  await cluster.elapse(FAILED_MS);
+  await cluster.sleep(FAILED_MS);
   const leader = await cluster.currentLeader();
   const installed = log.installedBy(follower);
-  cluster.connect(follower);
-  const started = await cluster.start(leader);
+  cluster.heal(follower);
+  const started = await cluster.submit(leader);
   const hasSnapshot = await watch.until(() => log.installedBy(follower) > installed, ARRIVAL_MS);
   const state = await cluster.state(follower);
   if (!hasSnapshot || !started?.isLeader || state === undefined || state.term >= started.term) return;

@@ -28,10 +28,10 @@ export async function startWhileDeposed(cluster: RaftCluster, stages: Stages): P
   });
 
   for (let round = 0; round < ROUNDS; round++) {
-    const leader = await cluster.electedLeader();
-    cluster.disconnect(leader);
+    const leader = await cluster.leader();
+    cluster.partition(leader);
     await cluster.agree(PATIENTLY);
-    cluster.connect(leader);
+    cluster.heal(leader);
     deposed = leader;
     await cluster.replicate();
     await cluster.agree(PATIENTLY);

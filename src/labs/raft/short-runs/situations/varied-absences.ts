@@ -43,18 +43,18 @@ export async function variedAbsences(cluster: RaftCluster, stages: Stages, { cra
       cluster.changeLinks({ latencyMs: undefined }),
     );
 
-    if (absence === 'cannot send' && away !== leader) cluster.cut([away], cluster.others(away));
-    else cluster.disconnect(away);
-    if (away === leader) await cluster.startMany(leader, 1 + stages.draw('operations', TAIL));
+    if (absence === 'cannot send' && away !== leader) cluster.drop({ from: away, to: cluster.others(away) });
+    else cluster.partition(away);
+    if (away === leader) await cluster.submitMany(leader, 1 + stages.draw('operations', TAIL));
     if (absence === 'is down') cluster.crash(away);
     const byOthers = { ...PATIENTLY, servers: cluster.servers.length - 1 };
     await cluster.agree(byOthers);
     const next = await cluster.currentLeader();
     for (let i = 0; i < burst; i++) {
-      await cluster.start(next, cluster.freshCommand().padEnd(stages.draw('chars', COMMAND_CHARS), ', "é"\n'));
+      await cluster.submit(next, cluster.freshCommand().padEnd(stages.draw('chars', COMMAND_CHARS), ', "é"\n'));
     }
     await cluster.agree(byOthers);
-    await cluster.elapse(stages.draw('pauseMs', PAUSE_MS));
+    await cluster.sleep(stages.draw('pauseMs', PAUSE_MS));
 
     closeIn.isCancelled = true;
     repair(cluster, [cluster]);
@@ -64,6 +64,6 @@ export async function variedAbsences(cluster: RaftCluster, stages: Stages, { cra
 
   const chars = stages.draw('chars', LARGE_COMMAND_CHARS);
   stages.begin(`the test submits a command of ${chars} characters`);
-  await cluster.start(await cluster.currentLeader(), cluster.freshCommand().padEnd(chars, '.'));
+  await cluster.submit(await cluster.currentLeader(), cluster.freshCommand().padEnd(chars, '.'));
   await cluster.agree(PATIENTLY);
 }

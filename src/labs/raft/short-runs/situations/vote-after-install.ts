@@ -18,26 +18,26 @@ const CAMPAIGN_MS = 3_000;
  */
 export async function voteAfterInstall(cluster: RaftCluster, stages: Stages): Promise<void> {
   const { log, watch, world } = cluster;
-  const voter = await cluster.electedLeader();
+  const voter = await cluster.leader();
   const stale = cluster.random.pick(cluster.others(voter));
   stages.begin(
     `${voter.spec.name} installs a snapshot that conflicts with its longer log, and ${stale.spec.name}, which still has that log, asks for its vote`,
   );
-  cluster.partition([voter, stale]);
-  await cluster.startMany(voter, stages.draw('operations', TAIL));
+  cluster.partitionAllBut([voter, stale]);
+  await cluster.submitMany(voter, stages.draw('operations', TAIL));
   await cluster.replicate();
-  cluster.partition(cluster.others(voter, stale));
+  cluster.partitionAllBut(cluster.others(voter, stale));
   await cluster.agree(PATIENTLY);
   const index = await agreeUntilDue(cluster, 0);
   await cluster.replicate();
 
   // No entry follows the snapshot, since it would replace the stale ones.
-  cluster.connect(voter);
+  cluster.heal(voter);
   if (!(await watch.until(() => cluster.countApplied(index) === cluster.connected.length, INSTALL_MS))) return;
   await cluster.replicate();
 
   // The voter sends no requests, so the candidate cannot catch up.
-  cluster.partition([voter, stale]);
+  cluster.partitionAllBut([voter, stale]);
   cluster.mute(voter);
   const replies: { isGrant(): boolean | undefined; sighting: Evidence }[] = [];
   world.observers.add({
@@ -48,7 +48,7 @@ export async function voteAfterInstall(cluster: RaftCluster, stages: Stages): Pr
       replies.push({ isGrant: watch.messages.grantIn(rpc, request, value), sighting });
     },
   });
-  await cluster.elapse(CAMPAIGN_MS);
+  await cluster.sleep(CAMPAIGN_MS);
   const grant = replies.find(({ isGrant }) => isGrant());
   if (grant === undefined || log.mayHaveApplied(stale, index)) return;
   cluster.failOrWarn(electionRestriction, {
