@@ -43,15 +43,11 @@ function sourceFileError(course: Course, path: string): LabsError {
 export function testsOfPackage({ tests }: Course, name: string): LabTest[] {
   // Since 2025 some packages and some targets end with a 1, and not the same ones.
   const stem = (text: string) => text.replace(/^\.\/(.*\/(?=.))?|1?\/?$/g, '');
-  const labs = [stem(name), LAB_OF_PACKAGE.get(stem(name))];
-  return tests.filter(({ entry }) => labs.includes(stem(entry.name)));
+  const wanted = [stem(name), stem(name).replace('shardmaster', 'shardctrler')];
+  return tests.filter(({ entry }) =>
+    [entry.name, entry.go?.until2024?.folder].some((own) => own && wanted.includes(stem(own))),
+  );
 }
-
-const LAB_OF_PACKAGE: ReadonlyMap<string, string> = new Map([
-  ['mr', 'mapreduce'],
-  ['kvsrv', 'kvappend'],
-  ['shardmaster', 'shardctrler'],
-]);
 
 /**
  * @param names parts or labs, by number or in words, or `all`. One text may hold several names separated by commas.

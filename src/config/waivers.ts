@@ -1,6 +1,6 @@
 import { didYouMean } from '../base/suggest.ts';
 import { ALL_LABS, noUncaughtError } from '../contract/all-labs.ts';
-import { CONTRACTS } from '../contract/registry.ts';
+import { CONTRACTS } from '../labs/registry.ts';
 import type { Problem } from './resolve-config.ts';
 
 /** Code that breaks one of the other rules of all labs leaves no run that could go on. */

@@ -3,13 +3,11 @@ import { temporaryFolder } from '../base/temporary-folder.ts';
 import { TestRunner, type TestRunnerOptions } from '../execution/test-runner.ts';
 import type { Plan } from '../plan/plan.ts';
 import { residentMb, treeOf } from '../sandbox/process-tree.ts';
-import { childDataMb } from '../sandbox/sandbox.ts';
+import { jobMemoryMb } from '../sandbox/sandbox.ts';
 import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 import type { RunResult } from '../verdict/run-result.ts';
 import { AnalysisProcess, LimitMet, MEMORY_CHECK_MS } from './analysis-process.ts';
 
-/** The command, its worker and a spare sandbox, and the files that a test's process has mapped. */
-const BESIDE_TEST_MB = 320;
 /** A job has 500 MB (`usualJobs`), and memory still grows between two checks. Go's servers and compilers need more. */
 const TYPESCRIPT_JOB_MB = 480;
 /** The usual size of the command itself. If a large plan has made it larger, the explanations do not pay for that. */
@@ -20,11 +18,6 @@ const CROWDED_SHARE = 0.85;
 const CHECKS_AFTER_KILL = 2;
 /** A long native run takes a minute to analyse on a slow machine. */
 const ANALYSIS_S = 180;
-
-/** The memory of all processes of a job whose test takes all that the sandbox allows. */
-export function jobMemoryMb(limits: { memoryMb: number }): number {
-  return childDataMb(limits) + BESIDE_TEST_MB;
-}
 
 /** A repeated run, whose record is stored in a file. */
 export interface Recorded {

@@ -107,6 +107,14 @@ export function childDataMb({ memoryMb, nodesMb = 0 }: Omit<ChildLimits, 'cpuS'>
   return 2 * memoryMb + nodesMb + NODE_DATA_MB;
 }
 
+/** The command, its worker and a spare sandbox, and the files that a test's process has mapped. */
+const BESIDE_TEST_MB = 320;
+
+/** The memory of all processes of a job whose test takes all that the sandbox allows. */
+export function jobMemoryMb(limits: { memoryMb: number }): number {
+  return childDataMb(limits) + BESIDE_TEST_MB;
+}
+
 /** The command that starts a child in this sandbox. Its standard input and output are its only way out. */
 export function childCommand(sandbox: Sandbox, limits: ChildLimits): ChildCommand {
   const { main } = sandbox;

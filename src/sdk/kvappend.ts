@@ -11,5 +11,5 @@ export interface Clerk {
   append(key: string, value: string): Promise<string>;
 }
 
-/** A submission's `kvappend.ts` exports this as `makeClerk`, and a `MakeKVServer` as `makeKVServer`. */
+/** Your module for this lab exports this as `makeClerk`, and a `MakeKVServer` as `makeKVServer`. */
 export type MakeClerk = (env: ClerkEnv) => Clerk;

@@ -10,7 +10,7 @@ import { SHARDKV_ENTRY } from '../labs/shardkv/entry.ts';
 import { SHARDKV1_ENTRY } from '../labs/shardkv1/entry.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 
-/** The labs for which a submission may have code. Their tests are left out, so that small programs can import this. */
+/** The entries of the labs' records, for small programs, which must not load the tests. */
 export const LAB_ENTRIES: readonly LabEntry[] = [
   MAPREDUCE_ENTRY,
   RAFT_ENTRY,
@@ -24,3 +24,7 @@ export const LAB_ENTRIES: readonly LabEntry[] = [
   KVRAFT1_ENTRY,
   SHARDKV1_ENTRY,
 ];
+
+export function entryCalled(name: string): LabEntry | undefined {
+  return LAB_ENTRIES.find((entry) => entry.name === name);
+}

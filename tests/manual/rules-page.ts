@@ -1,6 +1,6 @@
 import { isAmong, weightOf } from '../../src/contract/contract.ts';
-import { CONTRACTS } from '../../src/contract/registry.ts';
 import { COURSE_IDS, findCourse } from '../../src/labs/courses/registry.ts';
+import { CONTRACTS } from '../../src/labs/registry.ts';
 import { RULINGS } from '../../src/verdict/registry.ts';
 import { page, table } from './markdown.ts';
 

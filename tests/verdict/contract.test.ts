@@ -4,8 +4,8 @@ import { packagePath } from '../../src/base/package-path.ts';
 import { ALL_LABS } from '../../src/contract/all-labs.ts';
 import { type Assignment, type Clause, type Weight, type Weights, weightOf } from '../../src/contract/contract.ts';
 import { electionSafety } from '../../src/contract/raft.ts';
-import { CONTRACTS, contractOf } from '../../src/contract/registry.ts';
 import { COURSE_IDS, findCourse } from '../../src/labs/courses/registry.ts';
+import { CONTRACTS } from '../../src/labs/registry.ts';
 
 const CLAUSES = CONTRACTS.flatMap(({ faults, inputs, rules }): Clause[] => [...faults, ...inputs, ...rules]);
 
@@ -38,7 +38,8 @@ test('the ids are distinct, and stay as reports and run folders have them', asyn
 
 test.each(COURSE_IDS)('each test of %s checks a rule of its lab’s contract', (id) => {
   const strangers = findCourse(id).tests.filter(({ entry, property }) => {
-    return !contractOf(entry).lineage.some(({ rules }) => rules.includes(property));
+    const contract = CONTRACTS.find(({ name }) => name === (entry.standalone ? 'glomers' : entry.name));
+    return !contract?.lineage.some(({ rules }) => rules.includes(property));
   });
   expect(strangers.map(({ name, property }) => `${name}: ${property.id}`)).toEqual([]);
 });

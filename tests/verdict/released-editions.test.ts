@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { EDITION } from '../../src/base/edition.ts';
 import { packagePath } from '../../src/base/package-path.ts';
-import { CONTRACTS } from '../../src/contract/registry.ts';
 import { COURSES } from '../../src/labs/courses/registry.ts';
+import { CONTRACTS } from '../../src/labs/registry.ts';
 import { RULINGS } from '../../src/verdict/registry.ts';
 import { DIGESTS } from '../stored-digests.ts';
 

@@ -1,6 +1,6 @@
 import { groupBy } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
-import { ruleWithId } from '../../contract/registry.ts';
+import { ruleWithId } from '../../labs/registry.ts';
 import { html, type Markup } from '../../pages/markup.ts';
 import { sumPoints } from '../../verdict/points.ts';
 import type { ClassDocument } from '../grades/class-document.ts';

@@ -1,6 +1,6 @@
 import type { AutograderFile } from '../../class/autograders/autograder.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
-import { jobMemoryMb } from '../../round/explaining-budget.ts';
+import { jobMemoryMb } from '../../sandbox/sandbox.ts';
 import type { GradingSystem } from './describe-machine.ts';
 
 interface Platform {

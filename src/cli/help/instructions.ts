@@ -2,9 +2,25 @@ import { readFileSync } from 'node:fs';
 import { assert, known } from '../../base/assert.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { showNumber } from '../../base/show-number.ts';
+import { LABRPC } from '../../harness/network/profile.ts';
+import { DEFAULT_LIMITS } from '../../harness/simulation/budget.ts';
 import type { Course } from '../../labs/courses/course.ts';
 import { COURSES } from '../../labs/courses/registry.ts';
-import { statedLimits } from '../../labs/stated-limits.ts';
+import { LABS } from '../../labs/registry.ts';
+import { OPERATION_MS } from '../../testkit/key-value/expect-prompt.ts';
+import { LEAST_LIMIT_BYTES, SLACK, SNAPSHOT_BYTES } from '../../testkit/key-value/sizes.ts';
+import { ANSWER_MS } from '../../testkit/servers/await-answer.ts';
+
+/** The constants that the instructions of any lab may quote, by subject and name. */
+const SHARED_LIMITS: Readonly<Record<string, Readonly<Record<string, number>>>> = {
+  test: { TOTAL_MS: DEFAULT_LIMITS.virtualMs, ANSWER_MS },
+  network: {
+    LATENCY_MS: Math.max(...LABRPC.latencyMs),
+    LOST_SHARE: LABRPC.lossProbability,
+    UNREACHABLE_MS: LABRPC.unreachableMs.long,
+  },
+  service: { OPERATION_MS, SLACK, LEAST_LIMIT_BYTES, SNAPSHOT_BYTES },
+};
 
 /**
  * The instructions for a course's labs in TypeScript, as Markdown. Each page has the name of its lab's stub, such as
@@ -22,13 +38,14 @@ export function instructionsOf(course: Course): Map<string, string> {
  * Fits a page to a course.
  *
  * - `{{raft/log}}` and `{{raft/log/backup}}` become the ids of that year: `3B` and `3B/backup`.
- * - `{{raft.IDLE_RPCS}}` becomes a value of {@link statedLimits}, with the unit in which its name ends.
+ * - `{{raft.IDLE_RPCS}}` becomes one of that lab's `limits`, or of {@link SHARED_LIMITS}, with the unit in which its name ends.
  * - The lines from `{{if NAME}}` to `{{end}}` stay only in a course with that part, test or year. `unless` is the opposite.
  *
  * @throws HarnessBug for a name that means nothing.
  */
 export function fillIn(template: string, course: Course): string {
-  const limits = statedLimits(Number(course.id));
+  const limitsOf = (subject: string) =>
+    SHARED_LIMITS[subject] ?? LABS.find(({ entries }) => entries[0]?.name === subject)?.limits?.(Number(course.id));
   return template
     .replaceAll(/^\{\{(if|unless) (\S+)\}\}\r?\n(.*?)^\{\{end\}\}\r?\n/gms, (_, keyword, name, lines) => {
       const isIn = (each: Course): boolean => each.id === name || idOf(name, each) !== undefined;
@@ -36,7 +53,7 @@ export function fillIn(template: string, course: Course): string {
       return isIn(course) === (keyword === 'if') ? lines : '';
     })
     .replaceAll(/\{\{(\w+)\.(\w+)\}\}/g, (_, subject, name) =>
-      withUnit(name, known(limits[subject]?.[name], `limit ${subject}.${name}`)),
+      withUnit(name, known(limitsOf(subject)?.[name], `limit ${subject}.${name}`)),
     )
     .replaceAll(/\{\{(.*?)\}\}/g, (_, name) => known(idOf(name, course), `part or test ${name} in ${course.name}`));
 }

@@ -7,6 +7,7 @@ import { temporaryFolder } from '../../base/temporary-folder.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
 import type { Course } from '../../labs/courses/course.ts';
 import { findCourse, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
+import { LABS } from '../../labs/registry.ts';
 import { examplesText } from '../help/add-examples.ts';
 import { labsCommand } from '../labs-command.ts';
 import { packTool } from '../pack-tool.ts';
@@ -16,10 +17,7 @@ import { writeInstructions } from './write-instructions.ts';
 import { writeTestFile } from './write-test-file.ts';
 
 /** Modules of the SDK that are copied into a workspace, so that an editor can check the code without any installation. */
-const SDK_MODULES = [
-  ...['rpc', 'raft', 'mapreduce', 'kvraft', 'shardctrler', 'shardkv'],
-  ...['kvappend', 'kvsrv', 'lock', 'rsm', 'kvraft1', 'shardkv1', 'fnv1a', 'scenario'],
-];
+const SDK_MODULES = ['rpc', 'fnv1a', 'scenario', ...LABS.flatMap(({ entries }) => entries.map(({ name }) => name))];
 
 const EXAMPLE = 'example.scenario.ts';
 

@@ -1,10 +1,10 @@
-import { wellFormed } from '../../contract/glomers.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { World } from '../../harness/world.ts';
 import { evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { formatBody, typeOf } from '../../testkit/lab-test/observations/maelstrom-words.ts';
 import type { Message } from '../../testkit/lab-test/observed-run/maelstrom-message.ts';
+import { wellFormed } from './contract.ts';
 
 const BOUNCES_MAX = 1_000;
 

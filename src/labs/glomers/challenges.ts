@@ -1,5 +1,4 @@
-import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
-import { defineWorkloadTest, entryFor, type WorkloadTest } from './define-test.ts';
+import type { WorkloadTest } from './define-test.ts';
 import type { Flags } from './flags.ts';
 import { TARGETS } from './targets.ts';
 import type { WorkloadName } from './workloads/registry.ts';
@@ -229,28 +228,4 @@ export const CHALLENGES: readonly Challenge[] = [
     workload: 'txn-rw-register',
     tests: replicated(COMMITTED),
   },
-];
-
-/** The workloads of Maelstrom's own tutorial, which fly.io does not use, with the titles of their tests. */
-const TUTORIAL: readonly (readonly [WorkloadName, string])[] = [
-  ['g-set', 'every element added to the set reaches all nodes'],
-  ['pn-counter', 'all nodes read the sum of additions and subtractions'],
-  ['txn-list-append', 'transactions on lists are strictly serializable'],
-  ['lin-kv', 'reads, writes and compare-and-sets are linearizable'],
-];
-const TUTORIAL_FLAGS: Flags = { 'node-count': 3, concurrency: '2n', 'time-limit': 30, rate: 10, nemesis: 'partition' };
-
-export const GLOMERS_PARTS: readonly Pick<Challenge, 'name' | 'title' | 'seeds'>[] = [
-  ...CHALLENGES.map(({ name, title, seeds }) => ({ name, title, seeds })),
-  { name: 'maelstrom', title: 'Workloads of Maelstrom', seeds: 2 },
-];
-
-export const GLOMERS_TESTS: readonly LabTest[] = [
-  ...CHALLENGES.flatMap(({ id, name, workload, tests }) => {
-    const entry = entryFor(workload, id);
-    return Object.entries(tests).map(([word, test]) => defineWorkloadTest(entry, { name: `${name}/${word}`, ...test }));
-  }),
-  ...TUTORIAL.map(([workload, title]) =>
-    defineWorkloadTest(entryFor(workload), { name: `maelstrom/${workload}`, title, flags: TUTORIAL_FLAGS }),
-  ),
 ];

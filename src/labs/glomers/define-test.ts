@@ -1,4 +1,3 @@
-import { efficientBroadcast } from '../../contract/glomers.ts';
 import { FaultInjector } from '../../harness/faults/injector.ts';
 import type { World } from '../../harness/world.ts';
 import { background } from '../../testkit/lab-test/background.ts';
@@ -7,6 +6,7 @@ import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { LabTest, PreparedTest, TestFacts } from '../../testkit/lab-test/lab-test.ts';
 import { formatCost } from '../../testkit/lab-test/observations/maelstrom-words.ts';
 import { Client } from './client.ts';
+import { efficientBroadcast } from './contract.ts';
 import { expectAnswers, expectEachTypeAnswered } from './expect-answers.ts';
 import type { Flags } from './flags.ts';
 import { isHealed, partitionNodes } from './partitions.ts';

@@ -1,6 +1,6 @@
-import { answersRequests } from '../../contract/glomers.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { ERROR } from '../../testkit/lab-test/observed-run/maelstrom-message.ts';
+import { answersRequests } from './contract.ts';
 import { type Exchange, seen, shown } from './exchange.ts';
 
 /** @throws PropertyViolated when less than a share of the requests succeeded. */

@@ -1,8 +1,8 @@
 import { showNumber } from '../../base/show-number.ts';
-import { efficientBroadcast } from '../../contract/glomers.ts';
 import { evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { Figures } from '../../testkit/lab-test/observations/maelstrom-words.ts';
+import { efficientBroadcast } from './contract.ts';
 import type { Scene } from './workload.ts';
 
 /** Passing every value to all neighbours in the grid stays below this, so that such a program learns all its figures. */

@@ -1,9 +1,9 @@
-import { wellFormed } from '../../contract/glomers.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { ReplyFlaw } from '../../testkit/lab-test/observations/glomers.ts';
 import { formatValue } from '../../testkit/lab-test/observations/maelstrom-words.ts';
 import { FORMS, type ReplyForm } from '../../testkit/lab-test/observations/reply-forms.ts';
 import { ENVELOPE, isInteger } from '../../testkit/lab-test/observed-run/maelstrom-message.ts';
+import { wellFormed } from './contract.ts';
 import { type Exchange, seen, shown } from './exchange.ts';
 
 /** Type of a request → the fields of its reply. The reply to any other request may have any fields. */

@@ -2,7 +2,6 @@ import { inAscii } from '../../base/in-ascii.ts';
 import { log } from '../../base/portable-math.ts';
 import type { RandomStream } from '../../base/random.ts';
 import { shownLine } from '../../base/shown-text.ts';
-import { wellFormed } from '../../contract/glomers.ts';
 import { ONE_WAY } from '../../harness/network/rpc.ts';
 import { STANDALONE } from '../../harness/nodes/protocol.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
@@ -14,6 +13,7 @@ import { formatValue, typeOf } from '../../testkit/lab-test/observations/maelstr
 import { type Body, type Message, writeExactly } from '../../testkit/lab-test/observed-run/maelstrom-message.ts';
 import { PIPE_MS } from '../../testkit/lab-test/observed-run/recorded-exchanges.ts';
 import { Bounces } from './bounces.ts';
+import { wellFormed } from './contract.ts';
 import { readMessage } from './read-message.ts';
 import { makeServices, type Service } from './services.ts';
 import type { Settings } from './settings.ts';

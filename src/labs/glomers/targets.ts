@@ -1,8 +1,8 @@
-import { efficientBroadcast } from '../../contract/glomers.ts';
 import type { Evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { Figures } from '../../testkit/lab-test/observations/maelstrom-words.ts';
 import type { Cost } from '../../testkit/lab-test/observations/spreading.ts';
+import { efficientBroadcast } from './contract.ts';
 
 /** The targets of fly.io, for 25 nodes, 100 requests per second and a delay of 100 ms. */
 export const TARGETS = {

@@ -1,11 +1,11 @@
 import { KvHistory, type KvInput } from '../../checker/kv-history.ts';
-import { oneAtATime } from '../../contract/kvappend.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { OperationEvents } from '../../testkit/key-value/kv-evidence.ts';
 import { OneServer } from '../../testkit/key-value/one-server.ts';
 import { namedCall } from '../../testkit/lab-test/observations/calls.ts';
 import { cut } from '../../testkit/lab-test/observations/queries.ts';
+import { oneAtATime } from './contract.ts';
 import { expectAppendsLinearizable } from './expect-linearizable.ts';
 
 /** A submission's clerk. Its results go into the history, which judges them. */

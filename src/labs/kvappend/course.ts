@@ -1,6 +1,6 @@
-import { memoryIsFreed, oneAtATime } from '../../contract/kvappend.ts';
 import { type Scenario, type TestDefinition, TestList } from '../../testkit/verbs.ts';
 import type { AppendClerk, KvappendCluster } from './cluster.ts';
+import { memoryIsFreed, oneAtATime } from './contract.ts';
 import { KVAPPEND, type KvappendScenario } from './lab.ts';
 import { APPEND_FACTOR, LARGE_BYTES, LEFT_OVER_BYTES, TWO_APPENDS_BYTES } from './limits.ts';
 import { crowdOfReaders, crowdOfWriters, expectGrowth, type MemoryWork, SMALL_BYTES } from './memory.ts';

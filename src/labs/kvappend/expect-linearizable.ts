@@ -3,12 +3,12 @@ import { known } from '../../base/assert.ts';
 import { checkLinearizable } from '../../checker/check-linearizable.ts';
 import type { KvInput, KvOperation } from '../../checker/kv-history.ts';
 import { wrongRead } from '../../checker/wrong-read.ts';
-import { oneAtATime } from '../../contract/kvappend.ts';
 import type { OperationEvents } from '../../testkit/key-value/kv-evidence.ts';
 import { DURING_RUN } from '../../testkit/lab-test/during-run.ts';
 import { evidence } from '../../testkit/lab-test/evidence.ts';
 import { Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { anomalyIn, showEnd, showOperation } from '../../testkit/lab-test/observations/anomalies.ts';
+import { oneAtATime } from './contract.ts';
 
 /** People do not read more operations than this. */
 const SHOWN_MAX = 6;

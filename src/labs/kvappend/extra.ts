@@ -1,5 +1,5 @@
-import { memoryIsFreed, oneAtATime } from '../../contract/kvappend.ts';
 import { APPENDS, asKeys, firstOperations, known, ODD_TEXTS, TestList } from '../../testkit/verbs.ts';
+import { memoryIsFreed, oneAtATime } from './contract.ts';
 import { KVAPPEND } from './lab.ts';
 import { KVAPPEND_INPUTS, KVAPPEND_RUNS } from './short-runs.ts';
 

@@ -1,5 +1,3 @@
-// Limits that the tests enforce and the lab's instructions state.
-
 /** The course has values of 10 MB and 1,000 appends. Smaller numbers show the same growth. */
 export const LARGE_BYTES = 256_000;
 export const LEFT_OVER_BYTES = LARGE_BYTES / 2;

@@ -1,5 +1,5 @@
-import { memoryIsFreed } from '../../contract/kvappend.ts';
 import type { AppendClerk, KvappendCluster } from './cluster.ts';
+import { memoryIsFreed } from './contract.ts';
 import { READER_BYTES, WRITER_BYTES } from './limits.ts';
 
 export const SMALL_BYTES = 1_000;

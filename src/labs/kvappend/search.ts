@@ -1,5 +1,4 @@
 import { known } from '../../base/assert.ts';
-import { oneAtATime } from '../../contract/kvappend.ts';
 import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
 import { defineSearch } from '../../testkit/search/define-search.ts';
 import { Draws } from '../../testkit/search/draws.ts';
@@ -9,6 +8,7 @@ import { searchOneServer } from '../../testkit/search/services/one-server-search
 import { Texts } from '../../testkit/search/services/texts.ts';
 import { appendWorkload } from '../../testkit/search/services/workloads.ts';
 import type { KvappendCluster } from './cluster.ts';
+import { oneAtATime } from './contract.ts';
 import { KVAPPEND } from './lab.ts';
 import { crowdOfReaders, crowdOfWriters, expectGrowth, type MemoryWork } from './memory.ts';
 

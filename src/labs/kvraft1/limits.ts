@@ -1,4 +1,3 @@
-// Limits that the tests enforce and the lab's instructions state.
 import { ELECTION_MS } from '../../testkit/key-value/service-group.ts';
 
 /** The time for a put that has waited in a minority, once the partition has healed. */

@@ -1,4 +1,2 @@
-// Limits that the tests enforce and the lab's instructions state.
-
 /** The task of a silent worker must be given to another one within ten seconds, and as many again. */
 export const REASSIGNED_MS = 20_000;

@@ -1,5 +1,3 @@
-// Limits that the tests enforce and the lab's instructions state.
-
 export const RPC_BYTES_COMMANDS = 10;
 export const COMMAND_BYTES = 5_000;
 /** Each command may travel to each server once, and everything else may take as much again (as in Go). */

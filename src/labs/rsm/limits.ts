@@ -1,5 +1,3 @@
-// Limits that the tests enforce and the lab's instructions state.
-
 /** The requests must wait for so long after the majority has moved on, and return so soon after the heal. */
 export const PARTITION_MS = 1_000;
 

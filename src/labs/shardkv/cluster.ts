@@ -1,6 +1,5 @@
 import { known } from '../../base/assert.ts';
 import { KvHistory } from '../../checker/kv-history.ts';
-import { shardProgress } from '../../contract/shardkv.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { ShardKVOptions } from '../../sdk/programs/shardkv.ts';
@@ -17,6 +16,7 @@ import { CommitCheck } from '../../testkit/servers/commit-check.ts';
 import { ServerGroup } from '../../testkit/servers/server-group.ts';
 import { CtrlerCluster } from '../shardctrler/cluster.ts';
 import type { CtrlerClerk } from '../shardctrler/ctrler-clerk.ts';
+import { shardProgress } from './contract.ts';
 import { expectLinearizable } from './expect-linearizable.ts';
 import { type IsPassage, PassageWatch } from './passage-watch.ts';
 import { ShardOwners } from './shard-owners.ts';

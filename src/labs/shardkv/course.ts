@@ -1,9 +1,9 @@
 import { durableWrites, linearizability } from '../../contract/services.ts';
 import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../contract/sharding.ts';
-import { shardProgress } from '../../contract/shardkv.ts';
 import { background, expectSizes, type ServerGroup, TestList, within } from '../../testkit/verbs.ts';
 import { appendToOwnKey, ClientLoad } from './client-load.ts';
 import type { ShardKvCluster } from './cluster.ts';
+import { shardProgress } from './contract.ts';
 import { KnownKeys } from './known-keys.ts';
 import { SHARDKV_COURSE } from './lab.ts';
 import { DELETION_KEYS, HOT_KEYS, NEXT_ANSWER_MS, STORED_MAX_BYTES, VALUE_BYTES } from './limits.ts';

@@ -1,9 +1,9 @@
 import { durableWrites, exactlyOnce, freshReads, linearizability } from '../../contract/services.ts';
-import { shardProgress } from '../../contract/shardkv.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
 import { background, deafen, type LinkQuality, TestList, within } from '../../testkit/verbs.ts';
 import { appendToOwnKey, ClientLoad } from './client-load.ts';
 import { GIDS, type Gid } from './cluster.ts';
+import { shardProgress } from './contract.ts';
 import { KnownKeys } from './known-keys.ts';
 import { SHARDKV } from './lab.ts';
 

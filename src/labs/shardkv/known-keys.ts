@@ -1,9 +1,9 @@
 import type { Rule } from '../../contract/contract.ts';
-import { shardProgress } from '../../contract/shardkv.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
 import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
 import type { ShardKvCluster } from './cluster.ts';
+import { shardProgress } from './contract.ts';
 
 /** Keys that only one clerk writes, one after the other, so that their values are known. */
 export class KnownKeys {

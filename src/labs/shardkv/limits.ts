@@ -1,5 +1,3 @@
-// Limits that the tests enforce and the lab's instructions state.
-
 /** The course's test counts answers until none has come for this long. */
 export const NEXT_ANSWER_MS = 2_000;
 

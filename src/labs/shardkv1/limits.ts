@@ -1,5 +1,3 @@
-// Limits that the tests enforce and the lab's instructions state.
-
 /** The snapshots of all groups together may grow by this much when shards move. */
 export const SLACK_BYTES = 10_000;
 

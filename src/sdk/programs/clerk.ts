@@ -1,4 +1,3 @@
-import type { Clerk as AppendClerk } from '../kvappend.ts';
 import type { Clerk, MakeClerk } from '../kvraft.ts';
 import type { NodeRuntime, Program, ProgramFactory } from '../runtime.ts';
 import { makePeers } from './peers.ts';
@@ -21,8 +20,11 @@ export function clerkProgram(exports: { makeClerk: MakeClerk }): ProgramFactory 
   };
 }
 
+/** In one lab, an append returns the previous value. */
+type AnyClerk = Omit<Clerk, 'append'> & { append(key: string, value: string): Promise<unknown> };
+
 /** One operation of a key/value clerk. */
-export function callClerk(clerk: Clerk | AppendClerk, method: string, args: readonly unknown[]): Promise<unknown> {
+export function callClerk(clerk: AnyClerk, method: string, args: readonly unknown[]): Promise<unknown> {
   const [key, value] = args as [string, string];
   switch (method) {
     case 'get':

@@ -1,60 +1,26 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { entryCalled } from '../lab-entries.ts';
 import type { Stub } from '../submission.ts';
 import type { LabTree } from './go-target.ts';
 import { folderOf } from './lab-tree.ts';
-
-type Place = readonly [file: string, name: string];
-
-const OF_SERVICE: readonly Place[] = [
-  ['client.go', 'Get'],
-  ['server.go', 'Get'],
-];
-
-/** Lab → functions that the hand-out leaves empty, and that students write first. They begin with the first one. */
-const FIRST_FUNCTIONS: Readonly<Record<string, readonly Place[]>> = {
-  mapreduce: [
-    ['worker.go', 'Worker'],
-    ['coordinator.go', 'Done'],
-  ],
-  raft: [
-    ['raft.go', 'RequestVote'],
-    ['raft.go', 'GetState'],
-  ],
-  kvsrv: OF_SERVICE,
-  kvappend: OF_SERVICE,
-  lock: [['lock.go', 'Acquire']],
-  rsm: [['rsm.go', 'Submit']],
-  kvraft: OF_SERVICE,
-  kvraft1: OF_SERVICE,
-  shardctrler: [['server.go', 'Join']],
-  shardkv: [['server.go', 'Get']],
-  shardkv1: [['shardctrler/shardctrler.go', 'InitConfig']],
-};
 
 /** The place to start, if a lab's first functions are all still empty. A function that has moved is not. */
 export function goStub(labTree: LabTree, lab: string): Stub | undefined {
   const folder = folderOf(labTree, lab);
   if (folder === undefined) return undefined;
-  const stubs = (FIRST_FUNCTIONS[lab] ?? []).map(([file, name]) =>
-    emptyFunction(join(labTree.root, folder, file), name),
+  const stubs = (entryCalled(lab)?.go?.firstFunctions ?? []).map((place) =>
+    emptyFunction(join(labTree.root, folder), place),
   );
   return stubs.includes(undefined) ? undefined : stubs[0];
 }
 
-/** The beginning of the names of a later part's tests → the function without which none of them is about written code. */
-const FIRST_OF_PART: Readonly<Record<string, Place>> = {
-  'raft/log/': ['raft.go', 'Start'],
-  'raft/persistence/': ['raft.go', 'persist'],
-  'raft/snapshots/': ['raft.go', 'Snapshot'],
-};
-
 export function goPartStub(labTree: LabTree, lab: string, test: string): Stub | undefined {
   const folder = folderOf(labTree, lab);
   if (folder !== undefined && test.startsWith('kvraft/snapshots/')) return withoutSnapshots(join(labTree.root, folder));
-  const [, place] = Object.entries(FIRST_OF_PART).find(([start]) => test.startsWith(start)) ?? [];
+  const place = entryCalled(lab)?.go?.firstOfPart?.[test.split('/')[1] ?? ''];
   if (folder === undefined || place === undefined) return undefined;
-  const stub = emptyFunction(join(labTree.root, folder, place[0]), place[1]);
+  const stub = emptyFunction(join(labTree.root, folder), place);
   return stub?.function?.name === 'persist' && savesState(join(labTree.root, folder)) ? undefined : stub;
 }
 
@@ -77,7 +43,9 @@ function hasCode(folder: string, pattern: RegExp, testerFiles: RegExp): boolean 
 }
 
 /** A function is empty if it neither calls, branches nor loops. */
-function emptyFunction(path: string, name: string): Stub | undefined {
+function emptyFunction(folder: string, place: string): Stub | undefined {
+  const [file = '', name = ''] = place.split(':');
+  const path = join(folder, file);
   if (!existsSync(path)) return undefined;
   const source = readFileSync(path, 'utf8').replaceAll(/\/\/.*/g, '');
   const match = new RegExp(String.raw`^func (?:\([^)]*\) )?${name}\([^{]*\{([^]*?)^\}`, 'm').exec(source);

@@ -1,6 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { realPath } from '../../base/real-path.ts';
+import type { HandoutPackage } from '../../testkit/lab-test/lab-entry.ts';
+import { entryCalled, LAB_ENTRIES } from '../lab-entries.ts';
 import type { GoTarget, LabTree } from './go-target.ts';
 
 /** Files of which a submission in Go has at least one, relative to its top. */
@@ -30,37 +32,21 @@ export function findLabTree(folder: string): LabTree | undefined {
   }
 }
 
-/** Lab → the folder that its package stands in. Since 2025 most labs are others. */
-const FOLDERS: Readonly<Record<LabTree['raft'], Readonly<Record<string, string>>>> = {
-  raft: {
-    mapreduce: 'mr',
-    kvappend: 'kvsrv',
-    raft: 'raft',
-    kvraft: 'kvraft',
-    shardctrler: 'shardctrler',
-    shardkv: 'shardkv',
-  },
-  raft1: {
-    mapreduce: 'mr',
-    raft: 'raft1',
-    kvsrv: 'kvsrv1',
-    lock: 'kvsrv1/lock',
-    rsm: 'kvraft1/rsm',
-    kvraft1: 'kvraft1',
-    shardkv1: 'shardkv1',
-  },
-};
+/** A lab's package; undefined when the hand-out's year does not have the lab. */
+export function packageOf({ raft }: LabTree, entry: string): HandoutPackage | undefined {
+  return entryCalled(entry)?.go?.[raft === 'raft' ? 'until2024' : 'since2025'];
+}
 
 /** Name of the folder that a lab's package stands in; undefined when the hand-out's year does not have the lab. */
 export function folderOf(target: GoTarget, entry: string): string | undefined {
   if (target.kind !== 'labs') return target.main;
-  const folder = FOLDERS[target.raft][entry];
+  const folder = packageOf(target, entry)?.folder;
   return folder === 'shardctrler' ? target.controller : folder;
 }
 
 /** Names of the folders of all labs that the hand-out's year has. */
 export function labFolders(labTree: LabTree): string[] {
-  return Object.keys(FOLDERS[labTree.raft]).flatMap((entry) => folderOf(labTree, entry) ?? []);
+  return LAB_ENTRIES.flatMap(({ name }) => folderOf(labTree, name) ?? []);
 }
 
 /** Does the hand-out contain a lab's package? */

@@ -2,7 +2,7 @@ import { mkdirSync, realpathSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { RAFT_ENTRY } from '../../../src/labs/raft/entry.ts';
-import { TESTS } from '../../../src/labs/registry.ts';
+import { LABS, TESTS } from '../../../src/labs/registry.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { LAB_ENTRIES } from '../../../src/submission/lab-entries.ts';
 import { folderWith } from '../../cli/labs.ts';
@@ -10,6 +10,7 @@ import { folderWith } from '../../cli/labs.ts';
 const HAND_OUT = { 'go.mod': 'module 6.824\n', 'raft/raft.go': 'package raft\n' };
 
 test('a submission may have code for every lab that has tests', () => {
+  expect(LAB_ENTRIES).toEqual(LABS.flatMap(({ entries }) => entries));
   expect(LAB_ENTRIES).toEqual([...new Set(TESTS.map(({ entry }) => entry))].filter(({ standalone }) => !standalone));
 });
 

@@ -1,6 +1,4 @@
 import { showNumber } from '../../../base/show-number.ts';
-import { memoryIsFreed } from '../../../contract/kvappend.ts';
-import { memoryless } from '../../../contract/kvsrv.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { fieldsOf, type Variable } from '../../own-code/variable.ts';
 import { requestsOf } from '../../record/requests.ts';
@@ -14,7 +12,7 @@ const ENTRY_BYTES = 16;
 /** The single server frees its memory. The step is the last write to the largest element of its largest table, other than that of the keys. */
 export const freesMemory: Obligation<Trail> = ({ run, code, failure }) => {
   const last = requestsOf(run).at(-1);
-  if (!code || !last || ![memoryIsFreed.name, memoryless.name].includes(failure.property)) return undefined;
+  if (!code || !last || failure.observed !== 'server-grows') return undefined;
   const tables = fieldsOf(code.variables.at(last.to, failure.event))
     .filter(([, { parts }]) => parts?.size)
     .map(([path, table]) => ({ path, table, bytes: bytesOf(table) }))

@@ -1,6 +1,6 @@
-import { sameEcho } from '../../../contract/glomers.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { formatValue } from '../../../testkit/lab-test/observations/maelstrom-words.ts';
+import { sameEcho } from '../contract.ts';
 import { seen, shownClash, succeeded } from '../exchange.ts';
 import { expectAnswers } from '../expect-answers.ts';
 import type { Workload } from '../workload.ts';

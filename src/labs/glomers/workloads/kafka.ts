@@ -1,5 +1,5 @@
-import { oneLog } from '../../../contract/glomers.ts';
 import type { Client } from '../client.ts';
+import { oneLog } from '../contract.ts';
 import { type Exchange, succeeded } from '../exchange.ts';
 import { malformedReply } from '../reply-form.ts';
 import { RECOVERY_STEPS_MS, type Workload } from '../workload.ts';

@@ -1,8 +1,8 @@
 import type { Access, Operation, Value } from '../../../checker/history.ts';
-import { isolated } from '../../../contract/glomers.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { isNothing } from '../../../testkit/lab-test/observed-run/maelstrom-message.ts';
 import type { Client } from '../client.ts';
+import { isolated } from '../contract.ts';
 import { type Exchange, seen, shownClash, succeeded } from '../exchange.ts';
 import { expectAnswers } from '../expect-answers.ts';
 import { RECOVERY_STEPS_MS, type Scene, type Workload } from '../workload.ts';

@@ -1,5 +1,4 @@
 import { rightErrors } from '../../../contract/kvsrv.ts';
-import { locksAreFree, mutualExclusion } from '../../../contract/lock.ts';
 import {
   asFurtherCheck,
   background,
@@ -10,6 +9,7 @@ import {
   type VersionedClerk,
   within,
 } from '../../../testkit/verbs.ts';
+import { locksAreFree, mutualExclusion } from './contract.ts';
 import { LOCK, LOCK_COURSE, type LockScenario } from './lab.ts';
 import type { LockClient, LockCluster } from './lock-cluster.ts';
 import { takeOnce } from './take-once.ts';

@@ -1,5 +1,5 @@
-import { mutualExclusion } from '../../../contract/lock.ts';
 import { background, TestList } from '../../../testkit/verbs.ts';
+import { mutualExclusion } from './contract.ts';
 import { LOCK } from './lab.ts';
 import { LOCK_RUNS } from './short-runs.ts';
 import { takeOnce } from './take-once.ts';

@@ -1,4 +1,3 @@
-import { mutualExclusion } from '../../../contract/lock.ts';
 import { atEveryPoint } from '../../../testkit/fault-points/at-every-point.ts';
 import { lostReply, lostRequest, MESSAGE_FAULTS, outage } from '../../../testkit/fault-points/message-faults.ts';
 import type { PointFault, PointRun } from '../../../testkit/fault-points/point-run.ts';
@@ -9,6 +8,7 @@ import { background } from '../../../testkit/lab-test/background.ts';
 import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
 import { runsOfSearch } from '../../../testkit/search/define-search.ts';
 import { lockSearch } from '../search.ts';
+import { mutualExclusion } from './contract.ts';
 import { LOCK } from './lab.ts';
 import type { LockClient } from './lock-cluster.ts';
 import { LockCluster } from './lock-cluster.ts';

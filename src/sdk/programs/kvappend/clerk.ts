@@ -1,7 +1,7 @@
-import type { MakeClerk } from '../kvappend.ts';
-import type { NodeRuntime, Program, ProgramFactory } from '../runtime.ts';
-import { callClerk } from './clerk.ts';
-import { type KvsrvClerkOptions, makeKvsrvClerk, refuseRpc } from './kvsrv-clerk.ts';
+import type { MakeClerk } from '../../kvappend.ts';
+import type { NodeRuntime, Program, ProgramFactory } from '../../runtime.ts';
+import { callClerk } from '../clerk.ts';
+import { type KvsrvClerkOptions, makeKvsrvClerk, refuseRpc } from '../kvsrv-clerk.ts';
 
 /** A client, which the harness asks for one operation after the other. */
 export function kvappendClerkProgram(exports: { makeClerk: MakeClerk }): ProgramFactory {

@@ -1,7 +1,7 @@
-import { Contract, type Rule } from './contract.ts';
-import { KVRAFT } from './kvraft.ts';
-import { SHARDCTRLER } from './shardctrler.ts';
-import { SHARDING } from './sharding.ts';
+import { Contract, type Rule } from '../../contract/contract.ts';
+import { SHARDCTRLER } from '../../contract/shardctrler.ts';
+import { SHARDING } from '../../contract/sharding.ts';
+import { KVRAFT } from '../kvraft/contract.ts';
 
 export const SHARDKV: Contract = new Contract('shardkv', 'Sharded service up to 2024', [SHARDING, KVRAFT, SHARDCTRLER]);
 

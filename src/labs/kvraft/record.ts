@@ -1,0 +1,21 @@
+import type { LabRecord } from '../lab-record.ts';
+import { KVRAFT } from './contract.ts';
+import { KVRAFT_ENTRY } from './entry.ts';
+import * as limits from './limits.ts';
+import { KVRAFT_SEARCHES } from './search.ts';
+import { tests as serviceCourse } from './service/course.ts';
+import { tests as serviceExtra } from './service/extra.ts';
+import { tests as snapshotsCourse } from './snapshots/course.ts';
+import { tests as snapshotsExtra } from './snapshots/extra.ts';
+
+export const kvraft: LabRecord = {
+  entries: [KVRAFT_ENTRY],
+  contracts: [KVRAFT],
+  parts: [
+    { name: 'kvraft/service', title: 'Key/value service', seeds: 1 },
+    { name: 'kvraft/snapshots', title: 'Key/value service: snapshots', seeds: 1 },
+  ],
+  tests: [serviceCourse, serviceExtra, snapshotsCourse, snapshotsExtra],
+  searches: KVRAFT_SEARCHES,
+  limits: () => limits,
+};

@@ -1,0 +1,21 @@
+import { KVRAFT1 } from '../../contract/kvraft1.ts';
+import type { LabRecord } from '../lab-record.ts';
+import { KVRAFT1_ENTRY } from './entry.ts';
+import * as limits from './limits.ts';
+import { KVRAFT1_SEARCHES } from './search.ts';
+import { tests as serviceCourse } from './service/course.ts';
+import { tests as serviceExtra } from './service/extra.ts';
+import { tests as snapshotsCourse } from './snapshots/course.ts';
+import { tests as snapshotsExtra } from './snapshots/extra.ts';
+
+export const kvraft1: LabRecord = {
+  entries: [KVRAFT1_ENTRY],
+  contracts: [KVRAFT1],
+  parts: [
+    { name: 'kvraft1/service', title: 'Key/value service on a replicated state machine', seeds: 1 },
+    { name: 'kvraft1/snapshots', title: 'Key/value service on a replicated state machine: snapshots', seeds: 1 },
+  ],
+  tests: [serviceCourse, serviceExtra, snapshotsCourse, snapshotsExtra],
+  searches: KVRAFT1_SEARCHES,
+  limits: () => limits,
+};

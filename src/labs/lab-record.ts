@@ -1,0 +1,26 @@
+import type { Contract } from '../contract/contract.ts';
+import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
+import type { LabTest } from '../testkit/lab-test/lab-test.ts';
+
+/** All that the rest of the source knows of a lab. */
+export interface LabRecord {
+  /** Its modules. A module's stub, its page of instructions and its types in the SDK have the module's name. */
+  entries: readonly LabEntry[];
+  contracts: readonly Contract[];
+  parts: readonly LabPart[];
+  /** Those of a part are in the order in which they run. */
+  tests: readonly { all: readonly LabTest[] }[];
+  /** The generic scenario of each part, named `PART/search`. */
+  searches: readonly LabTest[];
+  /** The constants of a year's tests that the instructions may quote. A file of tests keeps its own in `limits.ts`. */
+  limits?: (year: number) => Readonly<Record<string, number>>;
+}
+
+/** A part of a lab. Courses give it numbers of their own (`courses`). */
+export interface LabPart {
+  /** Lab and part in words, which are the same in every course: `raft/log`. The names of its tests begin with them. */
+  name: string;
+  title: string;
+  /** Number of seeds that `labs test` runs each test with: as many as take a second or two on two cores. */
+  seeds: number;
+}

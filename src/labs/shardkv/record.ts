@@ -1,0 +1,17 @@
+import type { LabRecord } from '../lab-record.ts';
+import { SHARDKV } from './contract.ts';
+import { tests as course } from './course.ts';
+import { SHARDKV_ENTRY } from './entry.ts';
+import { tests as extraFaults } from './extra-faults.ts';
+import { tests as extraHandovers } from './extra-handovers.ts';
+import * as limits from './limits.ts';
+import { SHARDKV_SEARCH } from './search/search.ts';
+
+export const shardkv: LabRecord = {
+  entries: [SHARDKV_ENTRY],
+  contracts: [SHARDKV],
+  parts: [{ name: 'shardkv', title: 'Sharding: the key/value service', seeds: 1 }],
+  tests: [course, extraHandovers, extraFaults],
+  searches: [SHARDKV_SEARCH],
+  limits: () => limits,
+};

@@ -1,0 +1,25 @@
+import { SHARDKV1 } from '../../contract/shardkv1.ts';
+import { SHARDS } from '../../sdk/shardkv1.ts';
+import type { LabRecord } from '../lab-record.ts';
+import { CHANGE_MS } from './cluster.ts';
+import { tests as concurrentCourse } from './concurrent/course.ts';
+import { tests as concurrentExtra } from './concurrent/extra.ts';
+import { SHARDKV1_ENTRY } from './entry.ts';
+import { tests as groupsCourse } from './groups/course.ts';
+import { tests as groupsExtra } from './groups/extra.ts';
+import * as limits from './limits.ts';
+import { tests as recoveryCourse } from './recovery/course.ts';
+import { SHARDKV1_SEARCHES } from './search/search.ts';
+
+export const shardkv1: LabRecord = {
+  entries: [SHARDKV1_ENTRY],
+  contracts: [SHARDKV1],
+  parts: [
+    { name: 'shardkv1/groups', title: 'Shard groups', seeds: 1 },
+    { name: 'shardkv1/recovery', title: 'Shard groups: a controller that fails', seeds: 1 },
+    { name: 'shardkv1/concurrent', title: 'Shard groups: concurrent controllers', seeds: 1 },
+  ],
+  tests: [groupsCourse, groupsExtra, recoveryCourse, concurrentCourse, concurrentExtra],
+  searches: SHARDKV1_SEARCHES,
+  limits: () => ({ ...limits, SHARDS, CHANGE_MS }),
+};
