@@ -39,7 +39,7 @@ export function cliPage(): string {
     [
       'This page lists every command and option; `labs COMMAND --help` also has examples, and describes the rarer options. The',
       '[shared options](#shared-options) and [environment variables](#environment-variables) are at the end.',
-      'Troubleshooting explains the [exit codes](../troubleshooting.md#exit-codes). Part numbers are those of [2022](courses.md).',
+      'Troubleshooting explains the [exit codes](../troubleshooting.md#exit-codes).',
     ].join('\n'),
     [...groups].map(([heading, own]) => `- **${heading}** ${own.map(link).join(', ')}`).join('\n'),
     ...commands.flatMap((command) => section(command, shared)),

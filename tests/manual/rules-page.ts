@@ -1,7 +1,6 @@
 import { isAmong, weightOf } from '../../src/contract/contract.ts';
 import { COURSE_IDS, findCourse } from '../../src/labs/courses/registry.ts';
 import { CONTRACTS } from '../../src/labs/registry.ts';
-import { RULINGS } from '../../src/verdict/registry.ts';
 import { page, table } from './markdown.ts';
 
 const YEARS = COURSE_IDS.map(Number).filter(Number.isInteger);
@@ -69,24 +68,10 @@ export function rulesPage(): string {
       'A rule may weigh less in the [short runs](stricter-tests.md#short-runs) of a stricter test.',
     ].join('\n'),
     table(['rule or fault', 'TypeScript', 'Go'], differences()),
-    [
-      'If a fault is a warning, `labs` repeats a failing seed without that fault. The failure costs points if the repeat fails, too.',
-      'If the repeat cannot be judged, the test has no verdict.',
-    ].join('\n'),
+    'If a fault is a warning, a failure costs points only if it also happens without that fault.',
     '## Minor rules',
-    'A minor rule fails only the tests that are about it, and the course’s own checks. Elsewhere it is a warning.',
+    '[The marking](grading-rules.md#the-marking) says what these rules cost.',
     table(['rule', 'tests that are about it', 'not minor in'], minorRules()),
     ...CONTRACTS.flatMap(section),
-    '## Rulings',
-    [
-      'A broken rule fails its run, and [costs points](grading-rules.md#the-marking), unless a _ruling_ says otherwise. The JSON report and',
-      '`labs verify --student` name the rulings that have applied.',
-    ].join('\n'),
-    ...Object.entries(RULINGS).map(([on, list]) =>
-      table(
-        [`ruling on ${on}`, 'reason'],
-        list.map(({ name, reason }) => [`\`${name}\``, reason]),
-      ),
-    ),
   );
 }
