@@ -41,7 +41,9 @@ export async function compile(text: string) {
   const { script } = bundled;
   const listing = await listScenarios(script);
   const placed = ({ line, ...rest }) => ({ ...rest, at: sourceOf(script, line) });
-  return 'message' in listing ? placed(listing) : { script, scenarios: listing.map(placed) };
+  return 'message' in listing
+    ? placed(listing)
+    : { script, scenarios: listing.scenarios.map(placed), lab: listing.lab };
 }
 
 /** Copies a reference into a folder, with a planted bug if one is named. */

@@ -1,13 +1,15 @@
 import type { ScenarioOptions } from '../sdk/scenario.ts';
 import { partOf } from '../testkit/lab-test/lab-test.ts';
+import type { DeclaredLab, DeclaredScenario, ScenarioFile } from '../testkit/lab-test/user-scenario.ts';
 import { expectFields, expectTexts, expectValue, type Fields } from './expect-value.ts';
 import { Mistake } from './mistake.ts';
+import { type Definition, declaredLab, expectTestOf, TEST_OPTIONS } from './own-lab/definition.ts';
 import { isOffered, OFFERED_PARTS } from './parts.ts';
 
 /** The arguments of a call of `scenario()`. */
 export interface Declaration {
   name: string;
-  options: ScenarioOptions;
+  options: DeclaredScenario['options'];
   body(cluster: unknown): unknown;
 }
 
@@ -17,11 +19,12 @@ const OPTIONS: Fields<ScenarioOptions> = {
   unreliable: ['true or false', (value) => typeof value === 'boolean'],
 };
 
-/** @throws Mistake */
-export function declarationOf(name: string, rest: readonly unknown[]): Declaration {
+/** @param lab present for a test of a lecturer's lab, whose name gets that of the lab in front. @throws Mistake */
+export function declarationOf(name: string, rest: readonly unknown[], lab?: DeclaredLab): Declaration {
   expectTexts({ name });
   const part = partOf(name);
-  if (!isOffered(part)) {
+  if (lab) expectValue(name.includes('/'), `a part and a name, such as '${Object.keys(lab.parts)[0]}/my-test'`, name);
+  else if (!isOffered(part)) {
     throw new Mistake(
       /^[a-z].*\//.test(name)
         ? `labs offers no scenarios for '${part}'`
@@ -31,17 +34,27 @@ export function declarationOf(name: string, rest: readonly unknown[]): Declarati
   }
   const own = name.slice(part.length + 1);
   expectValue(/^[a-z\d][a-z\d-]{0,59}$/.test(own), 'a name of up to 60 small letters, digits and hyphens', own);
-  const [options, body] = (rest.length < 2 ? [{}, ...rest] : rest) as [ScenarioOptions, Declaration['body']];
+  const [options, body] = (rest.length < 2 ? [{}, ...rest] : rest) as [Declaration['options'], Declaration['body']];
   expectValue(typeof body === 'function', 'an async function as the last argument', body);
-  expectFields(options, OPTIONS);
-  const unfit = OFFERED_PARTS[part].unfitOptions?.find((key) => key in options);
+  expectFields<ScenarioOptions>(options, lab ? { ...OPTIONS, ...TEST_OPTIONS } : OPTIONS);
+  if (lab) expectTestOf(lab, part, options);
+  const unfitOptions = !lab && isOffered(part) ? OFFERED_PARTS[part].unfitOptions : ['servers'];
+  const unfit = unfitOptions?.find((key) => key in options);
   if (unfit !== undefined) throw new Mistake(`${part} has no option '${unfit}'`, 'leave it out');
-  return { name, options, body };
+  return { name: lab ? `${lab.name}/${name}` : name, options, body };
 }
 
-export function isDeclarable({ name, options }: Pick<Declaration, 'name' | 'options'>): boolean {
+/** Checks what another process has listed. */
+export function isDeclarable({
+  scenarios,
+  lab,
+}: Pick<ScenarioFile, 'lab'> & { scenarios: readonly Omit<Declaration, 'body'>[] }): boolean {
   try {
-    declarationOf(name, [options, () => {}]);
+    if (lab) declaredLab(lab as Definition);
+    for (const { name, options } of scenarios) {
+      const declared = declarationOf(name.slice(lab ? lab.name.length + 1 : 0), [options, () => {}], lab);
+      if (declared.name !== name) return false;
+    }
     return true;
   } catch {
     return false;

@@ -32,7 +32,7 @@ export type TheirValue =
   | { kind: 'array'; id: number; items: TheirValue[] }
   | { kind: 'object'; id: number; fields: [key: string, value: TheirValue][] };
 
-export type Operation = 'load' | 'play' | 'ask' | 'check' | 'doubt' | 'watch' | 'settle';
+export type Operation = 'load' | 'play' | 'ask' | 'evaluate' | 'check' | 'doubt' | 'watch' | 'settle';
 
 /** An operation of the prelude, or the answer to a {@link VerbRequest}. */
 export interface ToScenario {
@@ -63,6 +63,7 @@ export interface Complaint {
 /** The functions that the prelude gets with `load`. A scenario that is only listed has no run, and so no `random`. */
 export interface Services {
   scenario(name: string, ...rest: unknown[]): void;
+  defineLab(definition: never): object;
   complain(complaint: Complaint): void;
   /** The source's line for each line of the script, or 0. */
   sourceLines: readonly number[];

@@ -1,6 +1,5 @@
 import { accept, type KvOutput, kvModel, type Model, reject } from 'porcupine-ts';
-import { known } from '../../base/assert.ts';
-import { checkLinearizable } from '../../checker/check-linearizable.ts';
+import { checkLinearizable, shortestIllegalPast } from '../../checker/check-linearizable.ts';
 import type { KvInput, KvOperation } from '../../checker/kv-history.ts';
 import { wrongRead } from '../../checker/wrong-read.ts';
 import type { OperationEvents } from '../../testkit/key-value/kv-evidence.ts';
@@ -31,8 +30,8 @@ export function expectAppendsLinearizable(operations: readonly KvOperation[]): v
   const verdict = checkLinearizable(MODEL, operations);
   if (verdict.outcome === 'ok') return;
   if (verdict.outcome === 'unknown') throw new Inconclusive(DURING_RUN.hardHistory, oneAtATime, verdict.reason);
-  const seen = shortestIllegalPast(operations);
-  const wrong = known(seen.at(-1), 'operation that no order explains');
+  const { wrong, others } = shortestIllegalPast(MODEL, operations);
+  const seen = [...others.filter(({ returnAt }) => returnAt !== undefined), wrong];
   const { op, key } = wrong.input;
   const shown = seen.filter(({ input }) => input.key === key).slice(-SHOWN_MAX);
   const { answer, returned } = wrong.metadata as OperationEvents;
@@ -56,20 +55,4 @@ export function expectAppendsLinearizable(operations: readonly KvOperation[]): v
       evidence('mistake', answer ?? returned, `answers the ${op} of ${wrong.clientId} with ${showEnd(output)}`),
     ],
   });
-}
-
-/** The operations that had returned when the history stopped being linearizable, in the order of their returns. */
-function shortestIllegalPast(operations: readonly KvOperation[]): KvOperation[] {
-  const returnOf = ({ returnAt }: KvOperation) => returnAt ?? Number.MAX_VALUE;
-  const byReturn = operations.toSorted((a, b) => returnOf(a) - returnOf(b));
-  let [legal, illegal] = [0, byReturn.length];
-  while (illegal - legal > 1) {
-    const count = (legal + illegal) >> 1;
-    const nowMs = returnOf(known(byReturn[count - 1], `operation ${count}`));
-    const pending = byReturn.slice(count).filter(({ callAt }) => callAt < nowMs);
-    const past = [...byReturn.slice(0, count), ...pending.map(({ output: _, returnAt: __, ...call }) => call)];
-    if (checkLinearizable(MODEL, past).outcome === 'illegal') illegal = count;
-    else legal = count;
-  }
-  return byReturn.slice(0, illegal);
 }

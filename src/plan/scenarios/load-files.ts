@@ -37,7 +37,7 @@ export function loadScenarioFiles(
   const groups = groupsOf(stale, (path) => JSON.stringify(confinementOf(path)));
   const fresh = new Map(groups.flatMap((alike) => compile(alike, confinementOf(alike[0]))));
   return paths.map((path) => {
-    const { script, scenarios, inputs } = known(cached.get(path) ?? fresh.get(path), `script of ${path}`);
+    const { script, scenarios, inputs, lab } = known(cached.get(path) ?? fresh.get(path), `script of ${path}`);
     const shown = (line: ScenarioLine): ScenarioLine => ({
       ...line,
       file: relative(realPath(showFrom), resolve(dirname(path), line.file)).replaceAll(sep, '/'),
@@ -45,6 +45,7 @@ export function loadScenarioFiles(
     return {
       path,
       inputs,
+      ...(lab && { lab }),
       script: { ...script, lines: script.lines.map((line) => line && shown(line)) },
       scenarios: scenarios.map((each) => ({ ...each, at: shown(each.at) })),
     };
@@ -83,8 +84,12 @@ function compile(paths: readonly string[], confinement: Confinement | undefined)
     const listing = known(listings[at], `scenarios of ${path}`);
     if ('message' in listing) throw doesNotLoad(path, { ...listing, at: sourceOf(script, listing.line) });
     const top = { file: basename(path), line: 1, column: 1, text: '' };
-    const scenarios = listing.map(({ name, options, line }) => ({ name, options, at: sourceOf(script, line) ?? top }));
-    const file = { script, inputs, scenarios, state: stateOfAll(inputs) };
+    const scenarios = listing.scenarios.map(({ name, options, line }) => ({
+      name,
+      options,
+      at: sourceOf(script, line) ?? top,
+    }));
+    const file = { script, inputs, scenarios, lab: listing.lab, state: stateOfAll(inputs) };
     if (inputs.every(isOlder)) writeCached(entryOf(path, confinement), JSON.stringify(file));
     return [path, file];
   });

@@ -21,7 +21,7 @@ import { isDeclarable } from '../../scenarios/declaration.ts';
 import { CHILD_SCRIPT } from '../../scenarios/realms/turns.ts';
 import type { ScenarioOptions } from '../../sdk/scenario.ts';
 import { bundlerPath } from '../../submission/typescript/bundler-path.ts';
-import type { ScenarioScript } from '../../testkit/lab-test/user-scenario.ts';
+import type { DeclaredLab, ScenarioScript } from '../../testkit/lab-test/user-scenario.ts';
 
 /** The files that scenarios may import in the sandbox. */
 export interface Confinement {
@@ -47,7 +47,10 @@ const script = z.object({
 });
 const bundled = z.union([problem, z.object({ script, inputs: z.array(z.string()) })]);
 const declared = z.object({ name: z.string(), options: z.custom<ScenarioOptions>(), line: z.number().optional() });
-const listing = z.union([problem, z.array(declared.refine(isDeclarable))]);
+const listing = z.union([
+  problem,
+  z.object({ scenarios: z.array(declared), lab: z.custom<DeclaredLab>().optional() }).refine(isDeclarable),
+]);
 
 /** Bundles each file, and runs none of them. @param confinement undefined outside of the sandbox. */
 export function bundleFiles(paths: readonly string[], confinement: Confinement | undefined): z.infer<typeof bundled>[] {

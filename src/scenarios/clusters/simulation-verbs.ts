@@ -91,7 +91,7 @@ function stepWaiter(world: World): () => Promise<void> {
   return () => new Promise((resolve) => waiting.push(resolve));
 }
 
-function randomVerbs(world: World): Random {
+export function randomVerbs(world: World): Random {
   const stream = world.stream('scenario');
   return {
     int(min, max) {

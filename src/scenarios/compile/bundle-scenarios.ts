@@ -21,7 +21,7 @@ export interface LoadProblem {
   at?: ScenarioLine | undefined;
 }
 
-const MODULES = /^(labs\/scenario|(node:)?assert(\/strict)?)$/;
+const MODULES = /^(labs\/(scenario|lab)|(node:)?assert(\/strict)?)$/;
 
 /** Packages are refused, because a pull request decides what is installed, and an autograder has none. */
 const IMPORT_RULES: Plugin = {
@@ -29,7 +29,9 @@ const IMPORT_RULES: Plugin = {
   setup({ onResolve }) {
     onResolve({ filter: /^[^.]/ }, ({ path }) => {
       if (MODULES.test(path)) return { external: true };
-      const notes = [{ text: 'it can import labs/scenario, node:assert, and your own files by relative paths' }];
+      const notes = [
+        { text: 'it can import labs/scenario, labs/lab, node:assert, and your own files by relative paths' },
+      ];
       return { errors: [{ text: `a scenario cannot import '${path}'`, notes }] };
     });
   },

@@ -1,9 +1,11 @@
+import { shownLine } from '../../base/shown-text.ts';
 import type { World } from '../../harness/world.ts';
+import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ScenarioLine, UserScenario } from '../../testkit/lab-test/user-scenario.ts';
 import { loopGuard, Mistake } from '../mistake.ts';
 import type { Complaint, OpenRealm } from '../protocol.ts';
 import { Bridge, type ScenarioPromise } from '../realms/bridge.ts';
-import { loadScript, sourceOf } from '../realms/load-script.ts';
+import { type LoadedScript, loadScript, sourceOf } from '../realms/load-script.ts';
 import { brokenScenario, failedAssertion } from './verdicts.ts';
 
 /** The most calls at one instant. Their events stay below the number at which the servers are said to be spinning. */
@@ -25,6 +27,8 @@ export class Driver {
   readonly pending = new Set<Call>();
   /** Present once labs has ended the scenario's faults. It replaces any end that the scenario itself comes to. */
   overruling: { error: Error; line: number | undefined } | undefined;
+  /** Present once a script has been loaded that defines a lab. */
+  lab: LoadedScript['lab'];
   readonly #scenario: UserScenario;
   readonly #countCall: () => void;
   #isOver = false;
@@ -50,30 +54,31 @@ export class Driver {
 
   /** Runs the scenario's function. A failure ends the run directly, so the scenario cannot catch it. */
   play(openRealm: OpenRealm, verbs: object): Promise<void> {
-    const { world, bridge } = this;
-    const { script, name } = this.#scenario;
-    const random = world.stream('scenario/Math.random');
+    const { name } = this.#scenario;
     return new Promise((resolve, reject) => {
       this.#reject = reject;
-      bridge.open(openRealm, script.code);
-      const declared = loadScript(bridge, script, {
-        complain: (complaint) => this.#onComplaint(complaint),
-        random: () => random.float(),
-        log: world.isLogging ? (level, text) => world.log('scenario', level, text) : undefined,
-      }).find((each) => each.name === name);
+      const declared = this.#load(openRealm).find((each) => each.name === name);
       const finish = (): void => {
         this.#onReturn();
         resolve();
       };
       if (declared === undefined) this.end(new Mistake(`its file no longer declares ${name}`));
-      else bridge.enter('play', declared.body, verbs, finish);
+      else this.bridge.enter('play', declared.body, verbs, finish);
     });
   }
 
-  /** Resolves to the reason in words if the scenario's process has ended early. */
-  close(): Promise<string | undefined> {
+  /** Runs only the top level of the script, for a test that `labs` has added to a lab. */
+  load(openRealm: OpenRealm): void {
+    this.#reject = (error) => this.world.scheduler.scheduleTask(0, () => this.abort(error));
+    this.#load(openRealm);
+  }
+
+  /** Closes the realm, and adds the scenario's line to the run's failure. */
+  async leave(failure: RunFailure | null): Promise<RunFailure | null> {
     this.#isOver = true;
-    return this.bridge.close();
+    const death = await this.bridge.close();
+    const ofDeath = death && failure?.cause === 'broken-scenario' && brokenScenario(new Mistake(shownLine(death)));
+    return failure && { ...failure, ...(ofDeath && { message: ofDeath.message }), scenario: this.line };
   }
 
   /** Makes a verb that takes effect at once. */
@@ -140,6 +145,17 @@ export class Driver {
     return this.bridge.offer(target, { kind: 'object', noun });
   }
 
+  /** Offers a value by its JSON. */
+  json(text: string): object {
+    return this.bridge.offer({}, { kind: 'json', text });
+  }
+
+  /** Throws an error of a lab's invariant or model, which may run in a node's step, or after the scenario has ended. */
+  abort(error: unknown, line?: number): never {
+    this.#endedAt = sourceOf(this.#scenario.script, line) ?? this.line;
+    throw error instanceof Mistake ? brokenScenario(error) : error;
+  }
+
   /** Ends the run, unless it has ended. @param line a line of the script; absent: the current one. */
   end(error: unknown, line?: number): void {
     if (this.#isOver) return;
@@ -147,6 +163,20 @@ export class Driver {
     this.#endedAt = sourceOf(this.#scenario.script, line) ?? this.line;
     this.#reject(error instanceof Mistake ? brokenScenario(error) : error);
     this.world.wakeDriver();
+  }
+
+  #load(openRealm: OpenRealm): LoadedScript['scenarios'] {
+    const { world, bridge } = this;
+    const { script } = this.#scenario;
+    const random = world.stream('scenario/Math.random');
+    bridge.open(openRealm, script.code);
+    const { scenarios, lab } = loadScript(bridge, script, {
+      complain: (complaint) => this.#onComplaint(complaint),
+      random: () => random.float(),
+      log: world.isLogging ? (level, text) => world.log('scenario', level, text) : undefined,
+    });
+    this.lab = lab;
+    return scenarios;
   }
 
   #onComplaint({ message, hint, line, expected, actual = '' }: Complaint): void {

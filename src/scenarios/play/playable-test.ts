@@ -1,20 +1,22 @@
-import { shownLine } from '../../base/shown-text.ts';
 import type { World } from '../../harness/world.ts';
 import type { Parts } from '../../sdk/scenario.ts';
-import type { LabTest, PreparedTest } from '../../testkit/lab-test/lab-test.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { type LabTest, type PreparedTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { UserScenario } from '../../testkit/lab-test/user-scenario.ts';
 import { kvappend, kvraft, kvraft1, kvsrv } from '../clusters/key-value.ts';
 import { mapReduce } from '../clusters/mapreduce.ts';
 import { raft } from '../clusters/raft.ts';
 import { shardkv, shardkv1 } from '../clusters/sharded.ts';
-import { Mistake } from '../mistake.ts';
+import { playableAddedTest } from '../own-lab/added-tests.ts';
+import { ruleOf } from '../own-lab/record.ts';
+import { ownLabSetup } from '../own-lab/setup.ts';
 import { offeredPartOf } from '../parts.ts';
 import type { OpenRealm } from '../protocol.ts';
 import { openVmRealm } from '../realms/vm-realm.ts';
 import type { Setup, Shape } from './context.ts';
 import { Driver } from './driver.ts';
 import { excusedBy, unmatchedFilter } from './unmatched-filters.ts';
-import { afterUnmetCondition, brokenScenario, isAssertion } from './verdicts.ts';
+import { afterUnmetCondition, isAssertion } from './verdicts.ts';
 
 const SCENARIO_MS = 300_000;
 /** As in the course's tests. */
@@ -43,16 +45,25 @@ export function playableTest(test: LabTest, openRealm: OpenRealm = openVmRealm):
   const { scenario } = test;
   if (scenario === undefined) return test;
   // The scenario's own limit comes first, because the world's would blame the servers.
-  const limits = { virtualMs: 2 * SCENARIO_MS };
-  return { ...test, limits, prepare: (world) => prepare(world, scenario, openRealm) };
+  const limits = { virtualMs: SCENARIO_MS + (scenario.lab?.limits?.testMs ?? SCENARIO_MS) };
+  return (
+    playableAddedTest(test, openRealm) ?? { ...test, limits, prepare: (world) => prepare(world, scenario, openRealm) }
+  );
 }
 
 function prepare(world: World, scenario: UserScenario, openRealm: OpenRealm): PreparedTest {
-  const { name, options } = scenario;
-  const part = offeredPartOf(name);
+  const { name, options, lab } = scenario;
   const driver = new Driver(world, scenario);
   const shape = { servers: options.servers ?? 3, isReliable: !options.unreliable };
-  const { context, verbs, before, after, probe, limitMs = SCENARIO_MS, ...checks } = SETUPS[part](driver, shape);
+  const {
+    context,
+    verbs,
+    before,
+    after,
+    probe,
+    limitMs = SCENARIO_MS,
+    ...checks
+  } = lab ? ownLabSetup(driver, lab, options) : SETUPS[offeredPartOf(name)](driver, shape);
   let isExcused = false;
   return {
     ...checks,
@@ -60,7 +71,7 @@ function prepare(world: World, scenario: UserScenario, openRealm: OpenRealm): Pr
       await before?.();
       const alarm = world.scheduler.scheduleTask(limitMs, () => context.waits.onTimeLimit(limitMs));
       try {
-        await driver.play(openRealm, driver.strict(`a scenario of ${part}`, verbs));
+        await driver.play(openRealm, driver.strict(`a scenario of ${partOf(name)}`, verbs));
       } catch (error) {
         if (!isAssertion(error)) throw error;
         // If the history is wrong, too, that failure can be traced to the solution's code.
@@ -68,6 +79,7 @@ function prepare(world: World, scenario: UserScenario, openRealm: OpenRealm): Pr
         const unmatched = unmatchedFilter(context, scenario);
         isExcused = unmatched !== undefined;
         if (unmatched) throw excusedBy(unmatched, error);
+        if (lab) throw new PropertyViolated(ruleOf(lab, options.rule), { ...error.details, kind: 'assertion' });
         const { endedFaults } = context.waits;
         throw endedFaults === undefined ? error : await afterUnmetCondition(probe(), endedFaults);
       }
@@ -76,13 +88,9 @@ function prepare(world: World, scenario: UserScenario, openRealm: OpenRealm): Pr
       checks.judge?.();
     },
     async leaveScenario(failure) {
-      const death = await driver.close();
-      const ofDeath = death && failure?.cause === 'broken-scenario' && brokenScenario(new Mistake(shownLine(death)));
+      const placed = await driver.leave(failure);
       const unmatched = isExcused ? undefined : unmatchedFilter(context, scenario);
-      return {
-        failure: failure && { ...failure, ...(ofDeath && { message: ofDeath.message }), scenario: driver.line },
-        findings: unmatched ? [unmatched] : [],
-      };
+      return { failure: placed, findings: unmatched ? [unmatched] : [] };
     },
   };
 }

@@ -94,13 +94,14 @@ export class Awaits {
     return loose && unawaited(loose);
   }
 
-  complaintAbout(thrown: unknown): Complaint {
+  /** @param isOutsideOfBody true for the code of an invariant or a model, which has no part in the scenario's waits. */
+  complaintAbout(thrown: unknown, { isOutsideOfBody = false } = {}): Complaint {
     const line = this.lineOf(thrown);
     if (thrown instanceof Mistake) return { message: thrown.message, hint: thrown.hint, line };
     if (!(thrown instanceof Error)) return { message: `it threw ${showValue(thrown)}`, hint: '', line };
     if (!isAssertion(thrown)) return { message: `${thrown.name}: ${thrown.message}`, hint: '', line };
     if (this.#misuse) return this.#misuse;
-    const [floating] = this.#floating;
+    const [floating] = isOutsideOfBody ? [] : this.#floating;
     if (floating !== undefined) {
       return {
         message: 'an assertion fails while this call, which is not awaited, is still running',
@@ -108,7 +109,7 @@ export class Awaits {
         line: this.lineOf(floating),
       };
     }
-    const loose = this.#calls.findLast(({ isAwaited }) => !isAwaited);
+    const loose = this.#calls.findLast(({ isAwaited }) => !isAwaited && !isOutsideOfBody);
     if (loose && (loose.returnsBefore === this.#returns || [thrown.actual, thrown.expected].includes(loose)))
       return unawaited(loose);
     const mistake = impossibleComparison(thrown);

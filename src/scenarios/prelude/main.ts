@@ -1,6 +1,7 @@
 /** Runs inside a scenario's realm, before the script. It has no more rights than the script: the simulator checks all that it sends. */
 
 import { define } from '../../harness/nodes/prelude/define.ts';
+import { Mistake } from '../mistake.ts';
 import { CONDITION, DISCARD, type Operation, type Services } from '../protocol.ts';
 import { Awaits } from './awaits.ts';
 import type { Call } from './call.ts';
@@ -49,6 +50,15 @@ export function createPrelude(send: (text: string) => string, script: () => void
     ask(predicate: (...args: unknown[]) => unknown, ...args: unknown[]) {
       const answer = predicate(...args);
       return answer instanceof Promise ? Promise.resolve(answer) : Boolean(answer);
+    },
+    evaluate(code: (...args: unknown[]) => unknown, ...args: unknown[]) {
+      try {
+        const value = code(...args);
+        if (value instanceof Promise) throw new Mistake('an invariant or a model waits', 'remove `async`');
+        return [value];
+      } catch (error) {
+        return awaits.complaintAbout(error, { isOutsideOfBody: true });
+      }
     },
     check: (condition: Condition) => conditions.check(condition),
     doubt(condition: Condition, until: Call) {

@@ -3,8 +3,8 @@ import { endlessLoop, Mistake } from '../mistake.ts';
 import { type OurValue, SCRIPT_NAME, type TheirValue, type ToScenario, type VerbRequest } from '../protocol.ts';
 import type { Awaits } from './awaits.ts';
 
-/** The deepest argument of a verb is an array in a filter. */
-const DEPTH_MAX = 2;
+/** The values that a lab gives to its nodes and its model may be nested. */
+const DEPTH_MAX = 20;
 /** The most requests without a wait. They take much longer than the turns of a loop. */
 const REQUESTS_MAX = 100_000;
 
@@ -30,13 +30,13 @@ export class Stubs {
   receive(text: string, line?: number): { kind: ToScenario['kind']; values: unknown[] } {
     const { kind, values, nowMs, added } = parse(text) as ToScenario;
     this.nowMs = nowMs;
-    if (kind === 'settle' || kind === 'ask' || kind === 'check') this.#requests = 0;
+    if (['settle', 'ask', 'evaluate', 'check'].includes(kind)) this.#requests = 0;
     const decoded = values.map((value) => this.#decode(value, line));
     for (const [list, item] of added) this.#lists[list]?.push(this.#decode(item));
     return { kind, values: decoded };
   }
 
-  encode(value: unknown, depth: number = 0): TheirValue {
+  encode(value: unknown, outer: readonly unknown[] = []): TheirValue {
     if (value === undefined) return { kind: 'undefined' };
     if (value === null || typeof value === 'string' || typeof value === 'boolean') return value;
     if (typeof value === 'number' && Number.isFinite(value)) return value;
@@ -46,9 +46,10 @@ export class Stubs {
     const id = this.#own.push(value) - 1;
     if (typeof value === 'function') return { kind: 'function', id };
     if (typeof value !== 'object') return { kind: 'opaque', id, text: String(value) };
-    const inner = (each: unknown): TheirValue => this.encode(each, depth + 1);
-    if (depth < DEPTH_MAX && Array.isArray(value)) return { kind: 'array', id, items: Array.from(value, inner) };
-    if (depth < DEPTH_MAX && value.constructor === Object)
+    const inner = (each: unknown): TheirValue => this.encode(each, [...outer, value]);
+    const isOpened = outer.length < DEPTH_MAX && !outer.includes(value);
+    if (isOpened && Array.isArray(value)) return { kind: 'array', id, items: Array.from(value, inner) };
+    if (isOpened && value.constructor === Object)
       return { kind: 'object', id, fields: Object.entries(value).map(([key, each]) => [key, inner(each)]) };
     return { kind: 'opaque', id, text: `[${value.constructor?.name ?? 'Object'}]` };
   }

@@ -1,34 +1,62 @@
 import { shownText } from '../../base/shown-text.ts';
-import type { ScenarioLine, ScenarioScript } from '../../testkit/lab-test/user-scenario.ts';
+import type { DeclaredLab, ScenarioLine, ScenarioScript } from '../../testkit/lab-test/user-scenario.ts';
 import { type Declaration, declarationOf } from '../declaration.ts';
 import { Mistake } from '../mistake.ts';
+import { addedTests, type Definition, declaredLab } from '../own-lab/definition.ts';
 import type { Complaint, Services } from '../protocol.ts';
 import type { Bridge } from './bridge.ts';
 
 const TEXT_CHARS_MAX = 2_000;
 
-/** Runs the top level of a script in its open realm, and returns its scenarios. */
+/** What the top level of a script has declared. Lines are those of the script. */
+export interface LoadedScript {
+  /** The tests that `labs` adds to a lab have no body. */
+  scenarios: (Omit<Declaration, 'body'> & Partial<Declaration> & { line: number | undefined })[];
+  lab?: { definition: Definition; declared: DeclaredLab; line: number | undefined };
+}
+
+/** Runs the top level of a script in its open realm. */
 export function loadScript(
   bridge: Bridge,
   script: ScenarioScript,
   { complain, random, log }: Pick<Services, 'complain'> & Partial<Pick<Services, 'random' | 'log'>>,
-): (Declaration & { line: number | undefined })[] {
-  const declared: ReturnType<typeof loadScript> = [];
+): LoadedScript {
+  const loaded: LoadedScript = { scenarios: [] };
   let isLoaded = false;
-  const scenario = (name: string, ...rest: unknown[]): void => {
-    if (isLoaded) throw new Mistake('scenario() is called inside a scenario', 'call it at the top level of the file');
-    declared.push({ ...declarationOf(name, rest), line: bridge.line });
-  };
+  const atTopLevel = <Args extends unknown[], Result>(call: string, declare: (...args: Args) => Result) =>
+    bridge.offer(
+      (...args: Args): Result => {
+        if (isLoaded) throw new Mistake(`${call} is called inside a scenario`, 'call it at the top level of the file');
+        return declare(...args);
+      },
+      { kind: 'needs-line' },
+    );
+  const add = (declaration: Declaration): void => void loaded.scenarios.push({ ...declaration, line: bridge.line });
+  const scenario = atTopLevel('scenario()', (name: string, ...rest: unknown[]) => {
+    if (loaded.lab) throw new Mistake('scenario() is called beside a lab', 'add a test to the lab with its test()');
+    add(declarationOf(name, rest));
+  });
+  const defineLab = atTopLevel('defineLab()', (definition: Definition) => {
+    if (loaded.lab || loaded.scenarios.length > 0)
+      throw new Mistake('defineLab() is called after a scenario or another lab', 'give each lab a folder of its own');
+    const lab = declaredLab(definition);
+    loaded.lab = { definition, declared: lab, line: bridge.line };
+    const test = atTopLevel('test()', (name: string, ...rest: unknown[]) => add(declarationOf(name, rest, lab)));
+    return bridge.offer({ test }, { kind: 'object', noun: 'a lab' });
+  });
   const services: Services = {
-    scenario: bridge.offer(scenario, { kind: 'needs-line' }),
-    complain: (complaint) => complain(checked(complaint)),
+    scenario,
+    defineLab,
+    complain: (complaint) => complain(checkedComplaint(complaint)),
     sourceLines: script.lines.map((each) => each?.line ?? 0),
     random,
     log: log && ((level, text) => isLoaded && log(textOf(level), textOf(text, Number.POSITIVE_INFINITY))),
   };
   bridge.enter('load', bridge.offer(services, { kind: 'object', noun: 'the services' }));
   isLoaded = true;
-  return declared;
+  const { lab } = loaded;
+  if (lab) loaded.scenarios.push(...addedTests(lab.declared).map((test) => ({ ...test, line: lab.line })));
+  return loaded;
 }
 
 /** The source of a script's line. */
@@ -36,7 +64,7 @@ export function sourceOf({ lines }: ScenarioScript, line: number = 0): ScenarioL
   return lines[line - 1] ?? undefined;
 }
 
-function checked(complaint: Partial<Complaint> | null): Complaint {
+export function checkedComplaint(complaint: Partial<Complaint> | null): Complaint {
   const { message, hint, line, expected, actual } = complaint ?? {};
   return {
     message: textOf(message),

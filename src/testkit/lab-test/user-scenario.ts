@@ -19,12 +19,12 @@ export interface ScenarioScript {
 export interface DeclaredLab {
   name: string;
   title: string;
-  nodes: Record<string, { make: string; methods: string[]; count: number }>;
-  clerk?: { make: string; methods: string[] } | undefined;
-  model?: { isPerKey: boolean } | undefined;
-  rules: Record<string, Omit<LabRule<unknown>, 'invariant'> & { hasInvariant: boolean }>;
-  parts: Record<string, LabPart<Record<string, unknown>>>;
-  limits: { testMs?: number | undefined };
+  nodes: Readonly<Record<string, { make: string; methods?: readonly string[]; count: number }>>;
+  clerk?: { make: string; methods?: readonly string[] };
+  model?: { initial: unknown; isPerKey?: boolean; reads?: readonly [string, ...unknown[]][] };
+  rules?: Readonly<Record<string, Omit<LabRule<unknown>, 'invariant'> & { invariant?: unknown }>>;
+  parts: Readonly<Record<string, LabPart<Record<string, unknown>>>>;
+  limits?: { testMs?: number };
 }
 
 /** A call of `scenario()`, or a test of a lecturer's lab. */

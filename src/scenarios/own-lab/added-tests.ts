@@ -1,0 +1,25 @@
+import { basename } from 'node:path';
+import { type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
+import { runsOfSearch } from '../../testkit/search/define-search.ts';
+import type { OpenRealm } from '../protocol.ts';
+import { faultsByPart } from './definition.ts';
+import { everyPoint, prepareCalm } from './every-point.ts';
+import { prepareRandomFaults } from './random-faults.ts';
+
+/** Some labs decide only once in a run, so many short runs find more than a long one. */
+const RANDOM_RUNS = 30;
+const LIMITS = { virtualMs: 600_000, events: 120_000 };
+
+/** Makes one of the tests that `labs` adds to a lecturer's lab playable; undefined for any other test. */
+export function playableAddedTest(test: LabTest, openRealm: OpenRealm): LabTest | undefined {
+  const { scenario, name } = test;
+  const lab = scenario?.lab;
+  const faults = lab && faultsByPart(lab).get(basename(partOf(name)));
+  if (!scenario || !lab || !faults) return undefined;
+  const added = { scenario, lab, faults, openRealm };
+  if (name.endsWith('/every-point'))
+    return { ...test, limits: LIMITS, prepare: (world) => prepareCalm(world, added), shortRuns: [everyPoint(added)] };
+  if (!name.endsWith('/random-faults')) return undefined;
+  const single: LabTest = { ...test, limits: LIMITS, prepare: (world) => prepareRandomFaults(world, added) };
+  return { ...single, shortRuns: [runsOfSearch(single, RANDOM_RUNS)] };
+}

@@ -1,0 +1,119 @@
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { World } from '../../harness/world.ts';
+import { atEveryPoint } from '../../testkit/fault-points/at-every-point.ts';
+import { lateRequest, MESSAGE_FAULTS } from '../../testkit/fault-points/message-faults.ts';
+import type { PointFault, PointRun } from '../../testkit/fault-points/point-run.ts';
+import {
+  type DrawnEvent,
+  type Point,
+  type SmallWorkload,
+  watchRpcs,
+} from '../../testkit/fault-points/small-workload.ts';
+import type { PreparedTest, ShortRuns } from '../../testkit/lab-test/lab-test.ts';
+import { someOf } from '../../testkit/search/draws.ts';
+import { ruleOf } from './record.ts';
+import { type AddedTest, Workload } from './workload.ts';
+
+const RUNS = 60;
+/** Most designs have noticed by then that a node is gone. */
+const FAILOVER_MS = 2_000;
+/** A request has been handled by then. */
+const HANDLED_MS = 30;
+
+interface OwnWorkload extends SmallWorkload {
+  own: Workload;
+}
+
+/** A few operations without faults, which come before the short runs. */
+export function prepareCalm(world: World, test: AddedTest): PreparedTest {
+  const workload = new Workload(world, test);
+  const { cluster } = workload;
+  const run = async (): Promise<void> => {
+    await workload.begin();
+    await cluster.soon(Promise.all([1, 2].map(() => workload.operate(cluster.newClerk(), 3))));
+    await workload.readBack();
+  };
+  return { ...workload.observed, run };
+}
+
+/** Each RPC that is sent during a clerk's operation is a point. */
+export function everyPoint(test: AddedTest): ShortRuns {
+  const messageFaults = MESSAGE_FAULTS.filter((fault) => fault !== lateRequest || test.faults.duplicates !== false);
+  const crashes = test.faults.crash?.length ? [crashOf('sender'), crashOf('receiver')] : [];
+  return atEveryPoint<OwnWorkload>({
+    what: 'a clerk makes an operation',
+    property: ruleOf(test.lab, 'linearizability'),
+    workload: (run) => smallWorkload(run, test),
+    faults: [...messageFaults, ISOLATION, ...crashes],
+    runs: RUNS,
+  });
+}
+
+function smallWorkload(run: PointRun, test: AddedTest): OwnWorkload {
+  const own = new Workload(run.world, test);
+  const { cluster, mortal } = own;
+  const clerk = cluster.newClerk();
+  const rival: DrawnEvent = {
+    what: 'another clerk makes some operations',
+    happen: () => run.attempt(own.operate(cluster.newClerk(), run.random.int(1, 3))),
+  };
+  const restart: DrawnEvent = {
+    what: 'servers restart',
+    chance: 0.5,
+    disturbsServers: true,
+    isPossible: () => mortal.length > 0 && test.faults.recoveryMs === undefined,
+    happen: async () => cluster.restart(...(run.random.chance(0.5) ? mortal : someOf(run.random, mortal))),
+  };
+  const workload: OwnWorkload = {
+    own,
+    cluster,
+    observed: own.observed,
+    groups: () => [],
+    events: [{ what: 'two seconds pass', chance: 0.5, happen: () => cluster.sleep(FAILOVER_MS) }, rival, restart],
+    async setUp() {
+      await own.begin();
+      // In some labs, the first operation decides everything.
+      await cluster.soon(own.operate(clerk, run.random.pick([0, 0, 1, 3])));
+    },
+    async act(reach) {
+      let isActing = true;
+      watchRpcs(workload, () => isActing, reach);
+      await own.operate(clerk);
+      isActing = false;
+    },
+    soon: (calls) => cluster.soon(calls),
+    readBack: () => own.readBack(),
+  };
+  return workload;
+}
+
+const ISOLATION: PointFault<OwnWorkload> = {
+  what: 'the receiver is cut off from the other servers',
+  async strike({ node, server = node }, workload, run) {
+    const { cluster } = workload.own;
+    const reconnect = cluster.dropBothWays(
+      [server],
+      cluster.servers.filter((other) => other !== server),
+    );
+    await cluster.sleep(HANDLED_MS);
+    await run.meanwhile(workload);
+    reconnect();
+  },
+};
+
+function crashOf(end: 'sender' | 'receiver'): PointFault<OwnWorkload> {
+  const nodeAt = ({ node, server = node }: Point): SimNode => (end === 'sender' ? node : server);
+  return {
+    what: end === 'sender' ? 'the sender crashes' : 'the receiver crashes right after its reply',
+    fits: (point) => !nodeAt(point).spec.isClient,
+    async strike(point, workload, run) {
+      const { cluster, mortal } = workload.own;
+      const node = nodeAt(point);
+      const after = end === 'sender' ? 'send' : 'reply';
+      if (mortal.includes(node)) cluster.crashAfter(node, after, { withinMs: HANDLED_MS });
+      await cluster.sleep(HANDLED_MS);
+      await run.meanwhile(workload);
+      workload.own.restartCrashed();
+    },
+  };
+}

@@ -1,0 +1,65 @@
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { DeclaredLab, UserScenario } from '../../testkit/lab-test/user-scenario.ts';
+import { oneAtATime } from '../clusters/clerks.ts';
+import { crashVerbs, networkVerbs } from '../clusters/fault-verbs.ts';
+import { Mistake } from '../mistake.ts';
+import { Context, type Setup } from '../play/context.ts';
+import type { Call, Driver } from '../play/driver.ts';
+import { OwnCluster } from './cluster.ts';
+import { jsonOf } from './json-of.ts';
+import { LabCode } from './lab-code.ts';
+
+/** A short history is checked after each operation, so that a failure names the line with the wrong result. */
+const CHECKED_OPERATIONS = 50;
+
+/** The cluster of a test that a lecturer has written. */
+export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScenario['options']): Setup<object> {
+  const cluster = new OwnCluster(driver.world, lab, new LabCode(driver), options);
+  const context = new Context(driver, cluster, [cluster.servers]);
+  const { handles, waits } = context;
+  // Only the lab's author knows which faults correct code has to get past.
+  waits.excusesHangs = false;
+
+  async function perform(call: Call, node: SimNode, args: string): Promise<unknown> {
+    const answer = cluster.call(node, { method: call.verb, args });
+    const result = await waits.patiently(call, { attempt: () => cluster.soon(answer, node) });
+    if (node.spec.isClient && cluster.history.completed <= CHECKED_OPERATIONS) cluster.expectLinearizable();
+    return result && driver.json(result);
+  }
+
+  function remote(node: SimNode, methods: readonly string[] = []): object {
+    const { name, isClient } = node.spec;
+    const exclusively = oneAtATime(name);
+    const verbOf = (method: string) =>
+      driver.wait(method, (call, ...given: unknown[]) => {
+        if (!node.isAlive) throw new Mistake(`${method}() asks ${name}, which is down`, 'check isRunning first');
+        const args = jsonOf(given, `the arguments of ${method}()`);
+        return isClient ? exclusively(call, () => perform(call, node, args)) : perform(call, node, args);
+      });
+    return handles.add(node, Object.fromEntries(methods.map((method) => [method, verbOf(method)])));
+  }
+
+  const nodes = [...cluster.kinds].map(([kind, all]) => [
+    kind,
+    Object.freeze(all.map((node) => remote(node, lab.nodes[kind]?.methods))),
+  ]);
+  const verbs = {
+    ...networkVerbs(context),
+    ...crashVerbs(context, cluster.servers),
+    nodes: driver.strict('nodes', Object.fromEntries(nodes)),
+    clerk: driver.action(() => {
+      if (!lab.clerk) throw new Mistake('the lab has no clerk', "add the key 'clerk' to its definition");
+      const node = cluster.newClerk();
+      context.clerks.add(node);
+      return remote(node, lab.clerk.methods);
+    }),
+  };
+  return {
+    context,
+    verbs,
+    ...(lab.limits?.testMs !== undefined && { limitMs: lab.limits.testMs }),
+    probe: async () => {},
+    judge: () => cluster.expectLinearizable(),
+    stats: () => cluster.stats(),
+  };
+}
