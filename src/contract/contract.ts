@@ -81,9 +81,9 @@ export class Contract {
     this.bases = bases;
   }
 
-  /** This contract and all that it builds on, the nearest first. */
+  /** This contract and all that it builds on, each after its bases. */
   get lineage(): Contract[] {
-    return [...new Set([this, ...this.bases.flatMap(({ lineage }) => lineage)])];
+    return [...new Set([...this.bases.flatMap(({ lineage }) => lineage), this])];
   }
 
   /** Unless a fault is an error, a failure of any rule is only a warning if its seed passes without that fault. */

@@ -6,7 +6,8 @@ import type { LabTest } from '../testkit/lab-test/lab-test.ts';
 export interface LabRecord {
   /** Its modules. A module's stub, its page of instructions and its types in the SDK have the module's name. */
   entries: readonly LabEntry[];
-  contracts: readonly Contract[];
+  /** That of its last module, which builds on those of the others. */
+  contract: Contract;
   parts: readonly LabPart[];
   /** Those of a part are in the order in which they run. */
   tests: readonly { all: readonly LabTest[] }[];

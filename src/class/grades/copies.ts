@@ -32,20 +32,6 @@ export interface Others {
   count: number;
 }
 
-/**
- * The labs whose runs tell independent solutions apart. In the others, such as the key/value server, the handout fixes
- * nearly every message, and strangers' solutions have identical runs.
- */
-const TELLING_LABS: ReadonlySet<string> = new Set([
-  'mapreduce',
-  'raft',
-  'kvraft',
-  'kvraft1',
-  'shardctrler',
-  'shardkv',
-  'shardkv1',
-]);
-
 /** Starter code passes a few tests of a part that nobody has begun, such as those of persistence in which no server restarts. */
 const PASSED_SHARE_MIN = 1 / 3;
 
@@ -76,7 +62,7 @@ export function withSameRuns(submissions: readonly Graded[], recorded: Recorded)
   // A handout's test may be so lax that any code runs alike, so there only the ports tell.
   const isTelling = ({ id, status }: Run): boolean => {
     const { entry, original } = testOfSpec(recorded.spec, id);
-    return status === 'passed' && original === undefined && TELLING_LABS.has(entry.name);
+    return status === 'passed' && original === undefined && entry.hasTellingRuns === true;
   };
   const comparable = submissions
     .filter(({ grade }) => !isUnfinished(grade) && hasBegunEachPart(grade))

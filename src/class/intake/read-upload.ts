@@ -3,6 +3,7 @@ import { join, posix } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
 import { codeFolderIn, handoutsAmong } from '../../submission/code-folders.ts';
+import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
 import type { Sign } from '../../submission/submission.ts';
 import { absentCodeIn, listsSubmodules, PROSE } from './absent-code.ts';
 import { OverLimit, TooLarge } from './archive/archive-entry.ts';
@@ -32,20 +33,12 @@ export interface Upload extends Pick<Opened, 'clone' | 'isFromGitHub' | 'onAbsen
 }
 
 /** Package → its folder in the hand-outs since 2025. Before, each folder was called like its package. */
-const FOLDERS_SINCE_2025: ReadonlyMap<string, string> = new Map([
-  ['raft', 'raft1'],
-  ['tester', 'tester1'],
-  ['kvsrv', 'kvsrv1'],
-  ['rpc', 'kvsrv1/rpc'],
-  ['lock', 'kvsrv1/lock'],
-  ['kvraft', 'kvraft1'],
-  ['rsm', 'kvraft1/rsm'],
-  ['shardkv', 'shardkv1'],
-  ['shardcfg', 'shardkv1/shardcfg'],
-  ['shardctrler', 'shardkv1/shardctrler'],
-  ['shardgrp', 'shardkv1/shardgrp'],
-  ['shardrpc', 'shardkv1/shardgrp/shardrpc'],
-]);
+const FOLDERS_SINCE_2025: ReadonlyMap<string, string> = new Map(
+  LAB_ENTRIES.flatMap(({ go }) => go?.since2025?.folder ?? [])
+    .concat('tester1', 'kvsrv1/rpc')
+    .concat(['shardcfg', 'shardctrler', 'shardgrp', 'shardgrp/shardrpc'].map((name) => `shardkv1/${name}`))
+    .map((folder) => [posix.basename(folder, '1'), folder]),
+);
 
 /** The number that Canvas adds to a file that is handed in again: `raft-1.ts`, `lab2.tar-1.gz`. */
 const CANVAS_NUMBER = /-\d+(?=\.[^.]+$)/;

@@ -12,18 +12,8 @@ import { PROVABLE, type RuleName } from './rules.ts';
 /** The part of a failure that its explanation needs. */
 export type ToldFailure = Pick<
   FailureValues,
-  | 'kind'
-  | 'event'
-  | 'evidence'
-  | 'property'
-  | 'observed'
-  | 'holds'
-  | 'cause'
-  | 'subject'
-  | 'unsentField'
-  | 'stuck'
-  | 'thrown'
-> & { stack?: string };
+  'kind' | 'event' | 'evidence' | 'property' | 'holds' | 'cause' | 'subject' | 'unsentField' | 'stuck' | 'thrown'
+> & { stack?: string; observed?: string };
 
 /** A run that failed, and what is known of it. */
 export interface Facts {

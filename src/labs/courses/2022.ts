@@ -1,6 +1,6 @@
 import { defineCourse } from './course.ts';
 
-export const course2022 = defineCourse('2022', '6.824 (2022)', {
+export const PARTS_UNTIL_2023 = {
   '1': 'mapreduce',
   '2A': 'raft/election',
   '2B': 'raft/log',
@@ -10,4 +10,6 @@ export const course2022 = defineCourse('2022', '6.824 (2022)', {
   '3B': 'kvraft/snapshots',
   '4A': 'shardctrler',
   '4B': 'shardkv',
-});
+};
+
+export const course2022 = defineCourse('2022', '6.824 (2022)', PARTS_UNTIL_2023);

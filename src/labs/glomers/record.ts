@@ -12,6 +12,7 @@ const TUTORIAL: readonly (readonly [WorkloadName, string])[] = [
   ['txn-list-append', 'transactions on lists are strictly serializable'],
   ['lin-kv', 'reads, writes and compare-and-sets are linearizable'],
 ];
+const TUTORIAL_PART = { name: 'maelstrom', title: 'Workloads of Maelstrom', seeds: 2 };
 const TUTORIAL_FLAGS: Flags = { 'node-count': 3, concurrency: '2n', 'time-limit': 30, rate: 10, nemesis: 'partition' };
 
 const ofChallenges = CHALLENGES.flatMap(({ id, name, workload, tests }) => {
@@ -25,11 +26,8 @@ const ofTutorial = TUTORIAL.map(([workload, title]) =>
 /** Its solutions are whole programs, so it has no modules. */
 export const glomers: LabRecord = {
   entries: [],
-  contracts: [GLOMERS],
-  parts: [
-    ...CHALLENGES.map(({ name, title, seeds }) => ({ name, title, seeds })),
-    { name: 'maelstrom', title: 'Workloads of Maelstrom', seeds: 2 },
-  ],
+  contract: GLOMERS,
+  parts: [...CHALLENGES, TUTORIAL_PART].map(({ name, title, seeds }) => ({ name, title, seeds })),
   tests: [{ all: ofChallenges }, { all: ofTutorial }],
   searches: [],
 };

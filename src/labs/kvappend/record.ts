@@ -8,7 +8,7 @@ import { kvappendSearch } from './search.ts';
 
 export const kvappend: LabRecord = {
   entries: [KVAPPEND_ENTRY],
-  contracts: [KVAPPEND],
+  contract: KVAPPEND,
   parts: [{ name: 'kvappend', title: 'Key/value server', seeds: 2 }],
   tests: [course, extra],
   searches: [kvappendSearch],

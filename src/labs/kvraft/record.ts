@@ -10,7 +10,7 @@ import { tests as snapshotsExtra } from './snapshots/extra.ts';
 
 export const kvraft: LabRecord = {
   entries: [KVRAFT_ENTRY],
-  contracts: [KVRAFT],
+  contract: KVRAFT,
   parts: [
     { name: 'kvraft/service', title: 'Key/value service', seeds: 1 },
     { name: 'kvraft/snapshots', title: 'Key/value service: snapshots', seeds: 1 },

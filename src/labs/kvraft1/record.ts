@@ -10,7 +10,7 @@ import { tests as snapshotsExtra } from './snapshots/extra.ts';
 
 export const kvraft1: LabRecord = {
   entries: [KVRAFT1_ENTRY],
-  contracts: [KVRAFT1],
+  contract: KVRAFT1,
   parts: [
     { name: 'kvraft1/service', title: 'Key/value service on a replicated state machine', seeds: 1 },
     { name: 'kvraft1/snapshots', title: 'Key/value service on a replicated state machine: snapshots', seeds: 1 },

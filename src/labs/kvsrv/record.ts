@@ -1,4 +1,3 @@
-import { KVSRV } from '../../contract/kvsrv.ts';
 import type { LabRecord } from '../lab-record.ts';
 import { KVSRV_ENTRY, LOCK_ENTRY } from './entry.ts';
 import * as limits from './limits.ts';
@@ -12,7 +11,7 @@ import { tests as serverExtra } from './server/extra.ts';
 
 export const kvsrv: LabRecord = {
   entries: [KVSRV_ENTRY, LOCK_ENTRY],
-  contracts: [KVSRV, LOCK],
+  contract: LOCK,
   parts: [{ name: 'kvsrv', title: 'Key/value server and lock', seeds: 6 }],
   tests: [serverCourse, serverExtra, lockCourse, lockExtra],
   searches: [kvsrvSearch],

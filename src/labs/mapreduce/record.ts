@@ -11,7 +11,7 @@ import { TASK_TIMEOUT_MS } from './task-log.ts';
 
 export const mapreduce: LabRecord = {
   entries: [MAPREDUCE_ENTRY],
-  contracts: [MAPREDUCE],
+  contract: MAPREDUCE,
   parts: [{ name: 'mapreduce', title: 'MapReduce', seeds: 3 }],
   tests: [course, extra],
   searches: [MAPREDUCE_SEARCH],

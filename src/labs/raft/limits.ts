@@ -1,3 +1,7 @@
+export { AGREEMENT_MS, ELECTION_MS, PATIENCE_MS } from './cluster.ts';
+export { SNAPSHOT_INTERVAL } from './snapshot-service.ts';
+export { COMMAND_CHARS, STATE_LIMIT_BYTES } from './snapshots/snapshot-rounds.ts';
+
 export const RPC_BYTES_COMMANDS = 10;
 export const COMMAND_BYTES = 5_000;
 /** Each command may travel to each server once, and everything else may take as much again (as in Go). */

@@ -11,7 +11,7 @@ import { tests as snapshotsExtra } from './snapshots/extra.ts';
 
 export const rsm: LabRecord = {
   entries: [RSM_ENTRY],
-  contracts: [RSM],
+  contract: RSM,
   parts: [{ name: 'rsm', title: 'Replicated state machine', seeds: 3 }],
   tests: [course, extra, snapshotsCourse, snapshotsExtra],
   searches: [rsmSearch],

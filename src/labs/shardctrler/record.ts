@@ -8,7 +8,7 @@ import { shardctrlerSearch } from './search.ts';
 
 export const shardctrler: LabRecord = {
   entries: [SHARDCTRLER_ENTRY],
-  contracts: [SHARDCTRLER],
+  contract: SHARDCTRLER,
   parts: [{ name: 'shardctrler', title: 'Sharding: the controller', seeds: 2 }],
   tests: [course, extra],
   searches: [shardctrlerSearch],

@@ -9,7 +9,7 @@ import { SHARDKV_SEARCH } from './search/search.ts';
 
 export const shardkv: LabRecord = {
   entries: [SHARDKV_ENTRY],
-  contracts: [SHARDKV],
+  contract: SHARDKV,
   parts: [{ name: 'shardkv', title: 'Sharding: the key/value service', seeds: 1 }],
   tests: [course, extraHandovers, extraFaults],
   searches: [SHARDKV_SEARCH],

@@ -13,7 +13,7 @@ import { SHARDKV1_SEARCHES } from './search/search.ts';
 
 export const shardkv1: LabRecord = {
   entries: [SHARDKV1_ENTRY],
-  contracts: [SHARDKV1],
+  contract: SHARDKV1,
   parts: [
     { name: 'shardkv1/groups', title: 'Shard groups', seeds: 1 },
     { name: 'shardkv1/recovery', title: 'Shard groups: a controller that fails', seeds: 1 },

@@ -9,9 +9,8 @@ import { folderOf } from './lab-tree.ts';
 export function goStub(labTree: LabTree, lab: string): Stub | undefined {
   const folder = folderOf(labTree, lab);
   if (folder === undefined) return undefined;
-  const stubs = (entryCalled(lab)?.go?.firstFunctions ?? []).map((place) =>
-    emptyFunction(join(labTree.root, folder), place),
-  );
+  const places = entryCalled(lab)?.go?.firstFunctions ?? ['client.go:Get', 'server.go:Get'];
+  const stubs = places.map((place) => emptyFunction(join(labTree.root, folder), place));
   return stubs.includes(undefined) ? undefined : stubs[0];
 }
 

@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { known } from '../../../base/assert.ts';
+import { entryCalled } from '../../lab-entries.ts';
 import type { LabTree } from '../go-target.ts';
-import { folderOf, hasTesterOf2026 } from '../lab-tree.ts';
+import { folderOf, hasTesterOf2026, labFolders } from '../lab-tree.ts';
 import { readSignature, type Signature } from './declarations.ts';
 
 const ENDS = 'servers []*labrpc.ClientEnd';
@@ -94,18 +95,6 @@ const CALLED: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** Folder of a lab's package → the other packages of its program. */
-const BELOW: Readonly<Record<string, readonly string[]>> = {
-  kvraft: ['raft'],
-  shardctrler: ['raft'],
-  shardmaster: ['raft'],
-  shardkv: ['shardctrler', 'shardmaster', 'raft'],
-  'kvsrv1/lock': ['kvsrv1'],
-  'kvraft1/rsm': ['raft1'],
-  kvraft1: ['raft1'],
-  shardkv1: ['shardkv1/shardgrp', 'shardkv1/shardctrler', 'kvsrv1', 'raft1'],
-};
-
 /** A package of a lab's program, with the functions that the tester calls. */
 export interface CalledPackage {
   /** Absolute. */
@@ -115,14 +104,17 @@ export interface CalledPackage {
 
 /** The packages of a lab's program, its own one first. */
 export function calledPackages(labTree: LabTree, entry: string): CalledPackage[] {
-  const own = folderOf(labTree, entry);
+  const [own, labs] = [folderOf(labTree, entry), labFolders(labTree)];
   const isOf2026 = labTree.raft === 'raft1' && hasTesterOf2026(labTree);
   const ofYear = (text: string) =>
     isOf2026
       ? text.replace('SOCKET ', 'sockname string, ').replace('TESTER ', 'tc *tester.TesterClnt, ')
       : text.replace(/(SOCKET|TESTER) /, '').replace('[]any', '[]tester.IService');
-  const names = own === undefined ? [] : [own, ...(BELOW[own] ?? [])];
-  return names
+  if (own === undefined) return [];
+  const { companions = [], observesRaft } = known(entryCalled(entry), `lab ${entry}`);
+  const inside = Object.keys(CALLED).filter((name) => name.startsWith(`${own}/`) && !labs.includes(name));
+  const below = companions.flatMap(({ name }) => folderOf(labTree, name) ?? []);
+  return [own, ...inside, ...below, ...(observesRaft ? [labTree.raft] : [])]
     .filter((name) => existsSync(join(labTree.root, name)))
     .map((name) => ({
       folder: join(labTree.root, name),
