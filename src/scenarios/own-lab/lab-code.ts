@@ -6,6 +6,7 @@ import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { expectValue } from '../expect-value.ts';
 import { Mistake } from '../mistake.ts';
 import type { Driver } from '../play/driver.ts';
+import { quoting } from '../play/verdicts.ts';
 import type { Complaint } from '../protocol.ts';
 import { checkedComplaint } from '../realms/load-script.ts';
 import { type Definition, expectOperation } from './definition.ts';
@@ -54,7 +55,7 @@ export class LabCode {
     const given = driver.strict('the argument of an invariant', Object.fromEntries(lists));
     const onFailure = ({ message, expected = '', actual = '' }: Complaint): void =>
       goingOn(driver.world, () => {
-        const words = { message: message.replace(/^the scenario’s assertion/, 'an invariant'), expected, actual };
+        const words = { message: quoting('an invariant', message), expected, actual };
         throw new PropertyViolated(rule, { kind: 'assertion', ...words, cause: 'assertion' });
       });
     const read = (result: unknown): void => {

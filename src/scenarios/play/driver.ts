@@ -6,7 +6,7 @@ import { loopGuard, Mistake } from '../mistake.ts';
 import type { Complaint, OpenRealm } from '../protocol.ts';
 import { Bridge, type ScenarioPromise } from '../realms/bridge.ts';
 import { type LoadedScript, loadScript, sourceOf } from '../realms/load-script.ts';
-import { brokenScenario, failedAssertion } from './verdicts.ts';
+import { brokenScenario, failedAssertion, quoting } from './verdicts.ts';
 
 /** The most calls at one instant. Their events stay below the number at which the servers are said to be spinning. */
 const CALLS_MAX = 5_000;
@@ -182,7 +182,16 @@ export class Driver {
   #onComplaint({ message, hint, line, expected, actual = '' }: Complaint): void {
     if (this.overruling) this.end(this.overruling.error, this.overruling.line);
     else if (expected === undefined) this.end(new Mistake(message, hint), line);
-    else this.end(failedAssertion(this.world, { message, expected, actual, hint: hint || undefined }), line);
+    else
+      this.end(
+        failedAssertion(this.world, {
+          message: quoting('the test’s assertion', message),
+          expected,
+          actual,
+          hint: hint || undefined,
+        }),
+        line,
+      );
   }
 
   #onReturn(): void {

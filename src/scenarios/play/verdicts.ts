@@ -17,12 +17,12 @@ export const SCENARIO_WORKS: Property = {
 /** The end of a run whose scenario has a mistake. */
 export function brokenScenario({ message, hint }: Mistake): Inconclusive {
   const details = { cause: 'broken-scenario', expected: '', actual: '', hint } as const;
-  return new Inconclusive(
-    DURING_RUN.doubtfulScenario,
-    SCENARIO_WORKS,
-    `the scenario cannot go on: ${message}`,
-    details,
-  );
+  return new Inconclusive(DURING_RUN.doubtfulScenario, SCENARIO_WORKS, `the test cannot go on: ${message}`, details);
+}
+
+/** Quotes the words that a user has given to a check, if there are any. @param check `an invariant`. */
+export function quoting(check: string, words: string): string {
+  return `${check} fails${words && `: “${words}”`}`;
 }
 
 /** An assertion counts on the faults that its scenario has set up. So it proves nothing if `labs shrink` or `fuzz` has changed them. */

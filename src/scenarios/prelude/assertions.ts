@@ -17,7 +17,7 @@ export function assertionDetails(error: AssertionError): Omit<Complaint, 'hint' 
   const hasValues = operator !== 'fail';
   const negation = /^(not|doesNot|!)/.test(operator) ? 'not ' : '';
   return {
-    message: `the scenario’s assertion fails${generatedMessage ? '' : `: ${message.split('\n')[0]}`}`,
+    message: generatedMessage ? '' : (message.split('\n')[0] ?? ''),
     expected: hasValues ? negation + showValue(expected) : '',
     actual: hasValues ? showValue(actual) : '',
   };

@@ -97,6 +97,11 @@ describe('a lab’s own test', () => {
     expect([status, failure.rule]).toEqual(['failed', `register.${rule}`]);
   });
 
+  test('quotes the words of an assertion as its author’s', async () => {
+    const { failure } = await play({ body: "assert.fail('two leaders');" });
+    expect(failure.message).toBe('the test’s assertion fails: “two leaders”');
+  });
+
   test('says which result the model allows', async () => {
     const body = "await cluster.clerk().propose('a', 'x'); await cluster.clerk().propose('a', 'y');";
     const { failure } = await play({ body, bug: ['latest?.accepted ? latest.value : own', 'own'] });

@@ -22,7 +22,6 @@ const FIRST = { id: '2A/initial-election', points: 2 };
 test.each([
   ['one observation', { fate: fails }, SPEC, ['3 two leaders'], 'FF'],
   ['a stub', { fate: fails, stubs: ['raft'] }, SPEC, ['3 the code of raft is still the stub'], 'FF'],
-  ['an assertion', failing({ cause: 'assertion' }), SPEC, ['3 the scenario’s assertion fails: “two leaders”'], 'FF'],
   ['a tester', failing({ property: TEST_PASSES }), SPEC, ['3 the course’s test fails: “two leaders”'], 'FF'],
   ['a failed optional test', { fate: fails }, OPTIONAL, ['2 two leaders'], 'Fo'],
   ['a passed optional test', { fate: () => 'passed' }, OPTIONAL, ['-1 optional tests of 2A'], '··'],
