@@ -56,9 +56,12 @@ export function needsRun(runs: readonly Pick<Run, 'status'>[]): boolean {
   return runs.length === 0 || (runs.length === 1 && runs[0]?.status !== 'passed');
 }
 
+type DigestedRun = Run & Pick<RunResult, 'digest'>;
+
 /** Limits may strike at another place the second time, or one of them before another at the same place. */
-export function agree(a: Pick<RunResult, 'status' | 'digest'>, b: Pick<RunResult, 'status' | 'digest'>): boolean {
-  if (a.status === b.status) return a.digest === b.digest || BY_LIMITS.includes(a.status);
+export function agree(a: DigestedRun, b: DigestedRun): boolean {
+  if (a.status === b.status)
+    return a.digest === b.digest || BY_LIMITS.includes(a.status) || [a, b].every(isAtLimitOfMachine);
   return a.digest === b.digest && BY_LIMITS.includes(a.status) && BY_LIMITS.includes(b.status);
 }
 

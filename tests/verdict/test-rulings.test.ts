@@ -49,6 +49,11 @@ const SEEDS: [title: string, outcome: string, SeedFacts][] = [
   ['a failure and a pass', 'failed by single-failure-counts', { runs: [FAILED, PASSED] }],
   ['two different passes', 'harness-error by runs-differ', { runs: [run('passed', 'a'), run('passed', 'b')] }],
   [
+    'two runs that use up the simulator’s CPU time at different events',
+    'inconclusive',
+    { runs: ['a', 'b'].map((digest) => ({ ...ended('inconclusive', { cause: 'cpu-limit' }), digest })) },
+  ],
+  [
     'two different passes on the real clock',
     'passed',
     { runs: [run('passed', 'a'), run('passed', 'b')].map(onRealClock) },
