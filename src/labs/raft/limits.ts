@@ -1,4 +1,4 @@
-export { AGREEMENT_MS, ELECTION_MS, PATIENCE_MS } from './cluster.ts';
+export { AGREEMENT_MS, PATIENCE_MS } from './cluster.ts';
 export { SNAPSHOT_INTERVAL } from './snapshot-service.ts';
 export { COMMAND_CHARS, STATE_LIMIT_BYTES } from './snapshots/snapshot-rounds.ts';
 

@@ -1,5 +1,6 @@
 import { RAFT } from '../../contract/raft.ts';
 import type { LabRecord } from '../lab-record.ts';
+import { ELECTION_MS } from './cluster.ts';
 import { tests as election } from './election/course.ts';
 import { tests as electionExtra } from './election/extra.ts';
 import { RAFT_ENTRY } from './entry.ts';
@@ -23,5 +24,5 @@ export const raft: LabRecord = {
   ],
   tests: [election, electionExtra, log, logExtra, persistence, persistenceExtra, snapshots, snapshotsExtra],
   searches: RAFT_SEARCHES,
-  limits: () => limits,
+  limits: () => ({ ...limits, ELECTION_MS }),
 };
