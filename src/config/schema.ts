@@ -210,6 +210,13 @@ export const configSchema = z.strictObject({
     .literal(1, 'expected 1, the version of the format; write "version": 1')
     .describe('Version of this format.'),
   course: z.enum(COURSE_IDS).optional().describe('Year of the labs. Default: detected from the Go handout.'),
+  labs: z
+    .array(z.string().min(1))
+    .min(1)
+    .optional()
+    .describe(
+      'Folders of your own labs, relative to this file. Their parts follow those of `course`; without that key, they are the whole course. Not used with `handout`.',
+    ),
   title: z.string().optional().describe('Title of reports. Default: the course’s name, or `The handout’s tests`.'),
   submission: z.string().default('.').describe('The folder with the code to grade, relative to this file.'),
   packages: z
@@ -241,7 +248,7 @@ export const configSchema = z.strictObject({
     .array(z.string().min(1))
     .optional()
     .describe(
-      'Tests or test files of the `handout` or of `scenarios` to hide. Students see only each test’s name and whether it passed. `*` matches any text.',
+      'Tests or test files of the `handout`, `scenarios` or `labs` to hide. Students see only each test’s name and whether it passed. `*` matches any text.',
     ),
   hiddenVisibility: z
     .enum(VISIBILITIES)

@@ -1,3 +1,5 @@
+import { contractOf } from '../scenarios/own-lab/record.ts';
+import type { ScenarioFile } from '../testkit/lab-test/user-scenario.ts';
 import { didYouMean } from '../base/suggest.ts';
 import { ALL_LABS, noUncaughtError } from '../contract/all-labs.ts';
 import { CONTRACTS } from '../labs/registry.ts';
@@ -9,8 +11,9 @@ function isWaivable(id: string): boolean {
 }
 
 /** The mistakes in a config's `waive`. */
-export function waiverProblems(waive: readonly string[] = []): Problem[] {
-  const ids = CONTRACTS.flatMap(({ rules }) => rules.map(({ id }) => id));
+export function waiverProblems(waive: readonly string[] = [], labs: readonly ScenarioFile[] = []): Problem[] {
+  const own = labs.flatMap(({ lab }) => (lab ? contractOf(lab) : []));
+  const ids = [...CONTRACTS, ...own].flatMap(({ rules }) => rules.map(({ id }) => id));
   return waive.flatMap((id, place) => {
     if (ids.includes(id) && isWaivable(id)) return [];
     const message = ids.includes(id)

@@ -1,3 +1,4 @@
+import { OWN_COURSE } from '../labs/courses/registry.ts';
 import { shellWord } from '../base/shell-word.ts';
 import type { Policy } from '../harness/variation.ts';
 import type { Presets } from '../testkit/lab-test/policy.ts';
@@ -47,7 +48,7 @@ export function replayOptions({ checks, races, waived }: Policy, context: Replay
   return [
     ...option('--submission', submission),
     ...option('--config', config),
-    ...option('--course', course),
+    ...option('--course', course === OWN_COURSE ? undefined : course),
     ...option('--handout', context.handout),
     ...(context.studentFiles ?? []).flatMap((glob) => option('--student-files', glob)),
     ...option('--suite', suite),

@@ -132,7 +132,7 @@ function forCi({ tests, names, options }: Choice, setting: Setting): Selection {
   const { runs, notes } = gate.runsToMake(runsFor(tests, setting));
   const required = runs.filter(({ test }) => gate.counts(test.id));
   const optionalFiles = config.scenarioFiles?.filter(
-    ({ isOwn }) => isOwn && options.scenarios !== false && options.scenarios?.isOwnOptional,
+    ({ isOwn, labFolder }) => isOwn && !labFolder && options.scenarios !== false && options.scenarios?.isOwnOptional,
   );
   const isRequired = ({ id, scenario }: LabTest): boolean =>
     optionalFiles?.some(({ script }) => script === scenario?.script)

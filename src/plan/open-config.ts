@@ -1,10 +1,17 @@
+import type { ScenarioOrigins } from './options.ts';
+import { loadLabs } from './scenarios/load-labs.ts';
+import { submittedIn } from './scenarios/origins.ts';
 import { LabsError } from '../base/errors.ts';
 import { type ConfigRequest, type LoadedConfig, loadConfig } from '../config/load-config.ts';
 import { testBuild } from '../submission/handout/test-build.ts';
 import type { MachineName } from '../testkit/lab-test/original.ts';
 import { machineFor } from './machine-for.ts';
 
-export interface OpenRequest extends Omit<ConfigRequest, 'buildOf'> {
+export interface OpenRequest extends Omit<ConfigRequest, 'buildOf' | 'labsOf'> {
+  /** Absent: the config's labs count, and are loaded in the sandbox. */
+  origins?: ScenarioOrigins;
+  /** The folder to which the paths in labs are relative; absent: that of the config. */
+  showFrom?: string;
   /** Absent: the working directory. */
   cwd?: string | undefined;
   /** The machine of a handout's own tests, whatever the environment and the file say. */
@@ -21,11 +28,14 @@ export function openConfig({
   machine: asked,
   savedMachine,
   isSandboxed,
+  origins = submittedIn([]),
+  showFrom,
   ...request
 }: OpenRequest = {}): LoadedConfig {
   const machine = machineWithClock(asked, request.realClock);
   return loadConfig(cwd, {
     ...request,
+    labsOf: (config) => loadLabs(config, origins, showFrom),
     buildOf: (config) =>
       testBuild(machineFor(machine, { ...config, machine: config.machine ?? savedMachine }, isSandboxed), config.race),
   });

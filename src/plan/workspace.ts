@@ -1,3 +1,4 @@
+import { ownLabsOf } from '../labs/courses/course.ts';
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { LabsError } from '../base/errors.ts';
@@ -43,7 +44,11 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
   let ownTop: string | undefined;
   const find = ({ entries, submissionFolder }: FoundConfig) =>
     (submission ??= submissionOf(options, { entries, submissionFolder }));
+  const origins = options.scenarios || originsFor(options);
   const request: OpenRequest = {
+    // Help and completion need the names in a lab, but nobody expects them to run its code.
+    origins: options.scenarios === false ? originsFor(options, 'list') : origins,
+    showFrom: process.cwd(),
     cwd: options.cwd,
     path: options.config,
     course: options.course,
@@ -59,7 +64,6 @@ export function openWorkspace(options: CodeOptions & { hints?: HintLevel }, told
     courseOf: (found) => find(found).courseId,
   };
   const loaded = openConfig(request);
-  const origins = options.scenarios || originsFor(options);
   refuseWideSubmission(loaded, origins);
   const [only, other] =
     !options.findCode && lacksCode({ config: loaded, submission: find(loaded) })
@@ -125,7 +129,8 @@ function ownScenarioFiles(workspace: Workspace, labTree: LabTree | undefined, op
 
 /** Tells whether a workspace's folder has no code at any of the usual places. */
 export function lacksCode({ config, submission: { folder, courseId } }: Workspace): boolean {
-  return config.handout === undefined && courseId === undefined && TYPESCRIPT.find(folder, config) === undefined;
+  const places = { ...config, labs: [...LAB_ENTRIES, ...ownLabsOf(config.course)] };
+  return config.handout === undefined && courseId === undefined && TYPESCRIPT.find(folder, places) === undefined;
 }
 
 /** The workspace of a command that works only with our ports. It has them wherever they can run. */

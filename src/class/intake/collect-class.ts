@@ -64,6 +64,7 @@ export async function collectClass(options: CollectOptions, take = takeFiles): P
     const found = await findSubmissions(options.paths, {
       sandbox: options.sandbox,
       layout: options.layout,
+      ownLabs: options.ownLabs,
       scratch,
       isStudent,
       hasOwner: members.length === 0 ? undefined : ownerTest(members),

@@ -1,3 +1,5 @@
+import { signsOf } from '../../submission/typescript/typescript-submission.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { existsSync, mkdtempSync, readdirSync, type Stats, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
@@ -16,6 +18,7 @@ import type { HandoutLayout } from './student-files.ts';
 export interface Search {
   sandbox: Sandbox;
   layout?: HandoutLayout | undefined;
+  ownLabs?: readonly LabEntry[] | undefined;
   /** A folder for unpacked downloads. */
   scratch: string;
   /** True if a student of the class goes by this name. */
@@ -161,11 +164,11 @@ function holdsClass(
 }
 
 /** True for a place that is certainly one student's. Canvas and Blackboard make no folders. */
-function isOwned({ path, name, platform }: Place, { isStudent, layout }: Search): boolean {
+function isOwned({ path, name, platform }: Place, { isStudent, layout, ownLabs = [] }: Search): boolean {
   if (isStudent(name) || platform?.platform === 'Moodle') return true;
   if (!statsOf(path)?.isDirectory()) return platform !== undefined;
   return (
-    readable(path) === undefined || [...SIGNS, ...(layout?.sources ?? [])].some(([file]) => isFile(join(path, file)))
+    readable(path) === undefined || [...SIGNS, ...signsOf(ownLabs), ...(layout?.sources ?? [])].some(([file]) => isFile(join(path, file)))
   );
 }
 

@@ -1,3 +1,5 @@
+import { signsOf } from '../../submission/typescript/typescript-submission.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { accessSync, constants, cpSync, existsSync, rmSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { known } from '../../base/assert.ts';
@@ -18,6 +20,8 @@ import { withoutPlatformFiles } from './without-litter.ts';
 export interface TakeOptions {
   /** Lab → its module, as the course's config names it. */
   entries: Readonly<Record<string, string>>;
+  /** A lecturer's labs, whose modules also show where the code is. */
+  ownLabs?: readonly LabEntry[] | undefined;
   /** The folder for the files. Each submission gets a subfolder named after its digest. */
   codeFolder: string;
   /** The sandbox in which submissions are read. */
@@ -47,7 +51,7 @@ export type TakenFiles =
 /** Reads a submission in the sandbox, and keeps a copy of its code. */
 export async function takeFiles(
   found: FoundSubmission,
-  { codeFolder, entries, sandbox, layout, before = [] }: TakeOptions,
+  { codeFolder, entries, ownLabs = [], sandbox, layout, before = [] }: TakeOptions,
   scratch: string,
 ): Promise<TakenFiles> {
   const { uploads, problem, platform, clone, isFromGitHub, isFromPossibleDownload } = found;
@@ -64,7 +68,7 @@ export async function takeFiles(
       layout,
       clone,
       isFromGitHub,
-      signs: [...SIGNS, ...configured],
+      signs: [...SIGNS, ...signsOf(ownLabs), ...configured],
       hasCanvasNumbers: platform === 'Canvas' && place === joined,
     };
     const {

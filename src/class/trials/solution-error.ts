@@ -3,7 +3,7 @@ import { firstNames } from '../../base/first-names.ts';
 import { shownLine, shownText } from '../../base/shown-text.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { STEPS_END } from '../../testkit/lab-test/failure.ts';
-import { partOf } from '../../testkit/lab-test/lab-test.ts';
+import { isScenario, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { showScenarioLine } from '../../testkit/lab-test/user-scenario.ts';
 import { sumPoints } from '../../verdict/points.ts';
 import { realClockLine } from '../../verdict/referee.ts';
@@ -51,7 +51,7 @@ function remedies(failures: readonly SolutionFailure[], setting: Setting): strin
   const { spec, config } = setting;
   const atLimit = failures.filter(({ run }) => isAtLimitOfMachine(run));
   const ofSimulation = failures.filter((each) => !atLimit.includes(each) && each.plain?.status === 'passed');
-  const ofScenarios = failures.filter(({ testId }) => testOfSpec(spec, testId).scenario);
+  const ofScenarios = failures.filter(({ testId }) => isScenario(testOfSpec(spec, testId)));
   const others = failures.filter((each) => ![atLimit, ofSimulation, ofScenarios].some((some) => some.includes(each)));
   const packages = ofSimulation.flatMap(({ testId }) => testOfSpec(spec, testId).original?.package ?? []);
   const already = Array.isArray(config.realClock) ? config.realClock : [];
@@ -96,7 +96,7 @@ function pointsLine(failures: readonly SolutionFailure[], { spec }: Setting): st
         return original ? `${original.package}/${original.name}` : id;
       };
       const left = tests
-        .filter(({ id }) => !testOfSpec(spec, id).scenario)
+        .filter(({ id }) => !isScenario(testOfSpec(spec, id)))
         .map((test) => (ids.includes(test.id) ? { ...test, points: 0 } : test));
       const optional = left.filter(({ isOptional }) => isOptional).map(nameOf);
       const points = sumPoints(left.map((test) => (test.isOptional ? 0 : test.points)));

@@ -1,3 +1,5 @@
+import { ownLabsOf } from '../../labs/courses/course.ts';
+import { signsOf } from '../../submission/typescript/typescript-submission.ts';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { LabsError, orError } from '../../base/errors.ts';
@@ -47,13 +49,14 @@ const NO_COPY: Omit<FoundCode, 'withReview'> = {
  * Code in its usual place is not copied.
  */
 export async function findCode({
-  config: { entries, limits, handout },
+  config: { entries, limits, handout, course },
   submission: { folder },
 }: Workspace): Promise<FoundCode> {
   const layout = handout === undefined || realPath(handout.folder) === folder ? undefined : readHandout(handout).layout;
   const has = (file: string) => existsSync(join(folder, file));
-  const usual = [...SIGNS.map(([file]) => file), ...Object.values(entries)].filter(has);
-  const labs = handout === undefined ? LAB_ENTRIES : [];
+  const ownLabs = ownLabsOf(course);
+  const usual = [...[...SIGNS, ...signsOf(ownLabs)].map(([file]) => file), ...Object.values(entries)].filter(has);
+  const labs = handout === undefined ? [...LAB_ENTRIES, ...ownLabs] : [];
   const stubsAt = (code: string) => new Map(labs.map((lab) => [lab.name, stubsIn(code, [lab], entries)]));
   // Loose Go files may come with their go.mod.
   if (layout === undefined && usual.some((file) => file !== 'go.mod')) {
@@ -65,7 +68,7 @@ export async function findCode({
   }
   const codeFolder = temporaryFolder('labs-code-');
   const { sandbox } = findIsolation({ limits, isStrict: false }).isolation;
-  const taken = await takeFiles(submissionAt(folder), { entries, codeFolder, sandbox, layout }, codeFolder);
+  const taken = await takeFiles(submissionAt(folder), { entries, ownLabs, codeFolder, sandbox, layout }, codeFolder);
   if ('digest' in taken) {
     const copy = join(codeFolder, taken.digest);
     return { ...foundCode(copy, folder), withReview: reviewBy(taken, stubsAt(copy)) };

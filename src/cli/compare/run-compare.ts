@@ -12,7 +12,7 @@ import { loadSystemBugs } from '../../compare/system-bug.ts';
 import { SYSTEMS } from '../../compare/systems/registry.ts';
 import { TOPOLOGIES } from '../../compare/topologies/registry.ts';
 import { WORKLOADS } from '../../compare/workloads/registry.ts';
-import { loadConfig } from '../../config/load-config.ts';
+import { openConfig } from '../../plan/open-config.ts';
 import { parseSeed } from '../../execution/token.ts';
 import { parseCount } from '../../plan/parse-count.ts';
 import { printError } from '../print-error.ts';
@@ -70,7 +70,7 @@ const BASELINES = ['farm', 'spanner', 'cops', 'bitcoin'];
 export async function runCompare(words: readonly string[], options: CompareOptions): Promise<number> {
   if (options.list) return list();
   const names = words.join() === 'all' ? [] : words;
-  const config = loadConfig(process.cwd(), { path: options.config });
+  const config = openConfig({ path: options.config });
   const folder = options.submission === undefined ? config.submissionFolder : resolve(options.submission);
   const submission = { folder, config };
   if (options.plant !== undefined) return showPlantedBug(options.plant, names, submission, options);

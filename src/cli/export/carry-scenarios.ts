@@ -1,5 +1,6 @@
+import { uniqueBy } from '../../base/group-by.ts';
 import { readFileSync } from 'node:fs';
-import { dirname, relative, sep } from 'node:path';
+import { dirname, posix, relative, sep } from 'node:path';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { Config } from '../../config/schema.ts';
 import { liesIn } from '../../plan/scenarios/origins.ts';
@@ -9,17 +10,19 @@ interface CarriedScenarios {
   /** By their paths from the autograder's config. */
   files: Map<string, Buffer>;
   /** The keys that this config needs for them. */
-  keys: Pick<Config, 'scenarios' | 'hidden'>;
+  keys: Pick<Config, 'scenarios' | 'labs' | 'hidden'>;
 }
 
-/** The scenarios of some parts, with their imports. Undefined if the config names none. */
+/** The scenarios and hidden tests of some parts, and every `lab.ts`, with their imports and stubs. Undefined if the config names none. */
 export function carryScenarios(
   { scenarioFiles, course }: LoadedConfig,
   parts: readonly string[],
 ): CarriedScenarios | undefined {
   if (scenarioFiles === undefined) return undefined;
-  const needed = scenarioFiles.filter(({ script }) =>
-    course.tests.some(({ id, scenario }) => scenario?.script === script && parts.includes(partOf(id))),
+  // The config may name the parts and rules of any of its labs.
+  const labs = uniqueBy(scenarioFiles.filter(({ labFolder }) => labFolder), ({ lab }) => lab);
+  const needed = scenarioFiles.filter((file) => labs.includes(file) ||
+    course.tests.some(({ id, scenario }) => scenario?.script === file.script && parts.includes(partOf(id))),
   );
   const inputs = needed.flatMap((file) => file.inputs);
   let top = dirname(inputs[0] ?? '');
@@ -29,7 +32,8 @@ export function carryScenarios(
   return {
     files: new Map(inputs.map((path) => [placeOf(path), readFileSync(path)])),
     keys: {
-      scenarios: needed.map(({ path, scenarios }) => ({ file: placeOf(path), points: scenarios[0]?.points ?? 0 })),
+      labs: labs.length === 0 ? undefined : labs.map(({ path }) => posix.dirname(placeOf(path))),
+ scenarios: needed.filter(({ labFolder }) => !labFolder).map(({ path, scenarios }) => ({ file: placeOf(path), points: scenarios[0]?.points ?? 0 })),
       hidden: hidden.length === 0 ? undefined : hidden,
     },
   };

@@ -1,3 +1,4 @@
+import { OWN_COURSE } from '../../labs/courses/registry.ts';
 import { readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
@@ -198,7 +199,7 @@ type CourseFiles = Pick<AutograderParts, 'config' | 'handout' | 'packages' | 'sc
 /** The config for our own tests, with the year. A file may also leave the year to each student's handout. */
 function portsFiles({ config, written, parts }: AutograderSettings): CourseFiles {
   const { path, course, isCourseAssumed, packages } = config;
-  const isSettled = path !== undefined && (isCourseAssumed || written.course === course.id);
+  const isSettled = path !== undefined && (isCourseAssumed || (written.course ?? OWN_COURSE) === course.id);
   const keys = { ...(!isSettled && { course: course.id }), ...(packages && { packages: PACKAGES_ARCHIVE }) };
   const carried = carryScenarios(config, parts);
   return {

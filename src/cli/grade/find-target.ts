@@ -1,3 +1,5 @@
+import { submittedIn } from '../../plan/scenarios/origins.ts';
+import { submissionPlaces } from './staff-config.ts';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
@@ -26,11 +28,12 @@ export interface Target {
 }
 
 /** @throws LabsError for options that do not go with an assignment, or with the folder. */
-export function findTarget(options: GradeOptions): Target {
+export function findTarget(paths: readonly string[], options: GradeOptions): Target {
   const { out, fresh, parts, shard } = options;
   const configFor = (run?: RunFolder) =>
     openConfig({
       isSandboxed: true,
+      origins: submittedIn(submissionPlaces(paths, options)),
       path: options.config,
       course: options.course,
       handout: options.handout,

@@ -1,3 +1,5 @@
+import { ownLabsOf } from '../../labs/courses/course.ts';
+import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { installedGo, needsGoIn } from '../../class/executors/go-release.ts';
@@ -28,6 +30,7 @@ export async function readClass(plan: GradePlan, source: Submissions): Promise<C
     ...source.intake,
     policy: plan.spec.latePolicy,
     entries: plan.spec.entries,
+    ownLabs: ownLabsOf(courseOfSpec(plan.spec)),
     codeFolder,
     layout: handout?.layout,
     jobs: plan.workers.jobs,

@@ -12,9 +12,12 @@ import { requiredPoints } from '../../config/resolve-config.ts';
 export function rulesNotes(spec: GradeSpec, config: string | undefined): string[] {
   const course = courseOfSpec(spec);
   const scenarios = course.tests.flatMap(({ id, points, scenario }) =>
-    scenario
+    scenario && !scenario.lab
       ? `the scenario ${id} (${scenario.at.file}${scenario.isHidden ? ', hidden' : ''}) is worth ${inPoints(points)}`
       : [],
+  );
+  const labs = (spec.scenarios ?? []).flatMap(({ lab, scenarios: [first] }) =>
+    lab && first ? `the lab ${lab.name} has tests in ${first.at.file}` : [],
   );
   const totals = course.parts.flatMap(({ id, points, challenges }) => {
     const usual = requiredPoints({ tests: points, optional: [...challenges] });
@@ -22,7 +25,7 @@ export function rulesNotes(spec: GradeSpec, config: string | undefined): string[
     return total === usual ? [] : `part ${id} has ${inPoints(total)} instead of the default ${usual}`;
   });
   const source = config === undefined ? 'grading without a config' : `grading with the config ${resolve(config)}`;
-  return [source, ...scenarios, ...totals].map((note) => shownLine(note));
+  return [source, ...labs, ...scenarios, ...totals].map((note) => shownLine(note));
 }
 
 function inPoints(count: number): string {

@@ -1,3 +1,4 @@
+import { conventionalModule } from '../../submission/typescript/locate.ts';
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import * as z from 'zod';
@@ -23,6 +24,7 @@ const places = ofStudents
     submission: z.string(),
     entries: z.record(z.string(), z.string()),
     handout: z.string(),
+    labs: z.array(z.string()),
     solution: z.string(),
     assignments: z.record(z.string(), ofStudents),
   })
@@ -42,15 +44,18 @@ export function withStaffConfig<Options extends StaffOptions>(
   paths: readonly string[] = [],
 ): Options {
   if (options.config !== undefined) return options;
-  // A later step reports a roster that cannot be read.
-  const listed = options.roster?.flatMap((file) => orNothing(() => pathsInRoster(file)) ?? []) ?? [];
   const config = staffConfig(
-    [...paths, ...listed],
+    submissionPlaces(paths, options),
     runs,
     process.cwd(),
     [options.handout ?? [], options.solution ?? []].flat(),
   );
   return config === undefined ? options : { ...options, config, isConfigFound: true };
+}
+
+/** The places of the students' files. A later step reports a roster that cannot be read. */
+export function submissionPlaces(paths: readonly string[], { roster = [] }: StaffOptions): string[] {
+  return [...paths, ...roster.flatMap((file) => orNothing(() => pathsInRoster(file)) ?? [])];
 }
 
 /**
@@ -92,7 +97,7 @@ export function staffConfig(
 function isWorkspace(folder: string, named: readonly string[]): boolean {
   // A later step reports a config that cannot be read.
   const config = orError(() => parseJson(readJsonText('config', join(folder, CONFIG_NAME))));
-  const { submission = '.', entries = {}, handout, solution, ...rest } = places.safeParse(config).data ?? {};
+  const { submission = '.', entries = {}, handout, solution, labs, ...rest } = places.safeParse(config).data ?? {};
   const files = [...SIGNS.map(([file]) => file).filter((file) => file !== CONFIG_NAME), ...Object.values(entries)];
   const globs = [rest, ...Object.values(rest.assignments ?? {})].flatMap(({ studentFiles = [] }) => studentFiles);
   const all = [...named, ...[handout ?? [], solution ?? []].flat().map((place) => resolve(folder, place))];
@@ -100,7 +105,7 @@ function isWorkspace(folder: string, named: readonly string[]): boolean {
   return [...new Set([folder, resolve(folder, submission)])].some(
     (code) =>
       files.some((file) => existsSync(resolve(code, file))) ||
-      looseCodeIn(code, globs).some((path) => others.every((other) => isOutside(other, path))),
+      [...looseCodeIn(code, globs), ...(labs ? modulesIn(code) : [])].some((path) => others.every((other) => isOutside(other, path))),
   );
 }
 
@@ -117,6 +122,14 @@ function looseCodeIn(folder: string, globs: readonly string[]): string[] {
     ...ofGlobs.filter((path) => existsSync(path)),
     ...findPrograms(folder, 1).map(({ file }) => file),
   ];
+}
+
+/** Any module may be the code for a config's own lab, except in the staff's folder of that lab. */
+function modulesIn(folder: string): string[] {
+  if (['lab.ts', 'solution'].every((name) => existsSync(join(folder, name)))) return [];
+  const names = [folder, join(folder, 'src')].flatMap((place) => orNothing(() => readdirSync(place)) ?? []);
+  const stems = names.map((name) => name.replace(/\..*/, '')).filter((stem) => stem !== '' && stem !== 'lab');
+  return stems.flatMap((stem) => conventionalModule(folder, stem) ?? []);
 }
 
 function refusal(folder: string, reason: string): LabsError {

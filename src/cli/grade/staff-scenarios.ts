@@ -1,3 +1,4 @@
+import { scenarioTest } from '../../scenarios/with-scenarios.ts';
 import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
@@ -14,10 +15,14 @@ interface Grading {
 
 /** The config with the scenarios that it names. @throws LabsError if a student could have written one of them. */
 export function withStaffScenarios(config: LoadedConfig, { saved, submissions = [] }: Grading = {}): LoadedConfig {
-  if (config.scenarios === undefined) return saved === undefined ? config : withScenarioTests(config, saved);
   const added = addScenarios(config, { origins: submittedIn(submissions) });
   refuseSubmitted(added);
-  return added;
+  return config.scenarios === undefined && saved !== undefined ? withSavedScenarios(added, saved) : added;
+}
+
+/** A run's labs are left out, because a config is loaded with its labs. */
+export function withSavedScenarios(config: LoadedConfig, saved: readonly ScenarioFile[]): LoadedConfig {
+  return withScenarioTests(config, saved.filter(({ lab }) => !lab));
 }
 
 /** Grading without a scenario of the config would give wrong totals. */
@@ -30,18 +35,20 @@ export function refuseSubmitted({ submittedScenarios: [file] = [] }: LoadedConfi
 
 /** The same for a regrade that keeps results. These hold only for the run's own code, so the config changes only points and hiding. */
 export function withKeptScenarios(config: LoadedConfig, saved: readonly ScenarioFile[] = []): LoadedConfig {
-  const { tests } = withStaffScenarios(config, { saved }).course;
-  const today = tests.flatMap(({ scenario }) => scenario ?? []);
-  const warnings = [...config.warnings];
-  const files = today.map(({ script, ...declared }): ScenarioFile => {
-    const file = saved.find(({ scenarios }) => scenarios.some(({ name }) => name === declared.name));
-    const kept = file?.scenarios.find(({ name }) => name === declared.name);
-    if (file === undefined || kept === undefined) return { script, scenarios: [declared] };
-    if (file.script.digest !== script.digest)
-      warnings.push(
-        `the scenario ${kept.name} has changed, but the run keeps its own copy; to grade everybody with the new one, leave out --recount, --only, --students and --where`,
-      );
-    return { script: file.script, scenarios: [{ ...declared, options: kept.options, at: kept.at }] };
+  const today = withStaffScenarios(config, { saved });
+  const changed = new Set<string>();
+  const tests = today.course.tests.map((test) => {
+    const file = saved.find(({ scenarios }) => scenarios.some(({ name }) => name === test.name));
+    const kept = file?.scenarios.find(({ name }) => name === test.name);
+    if (test.scenario === undefined || file === undefined || kept === undefined) return test;
+    const { script, lab } = file;
+    if (script.digest !== test.scenario.script.digest) changed.add(lab ? `lab ${lab.name}` : `scenario ${kept.name}`);
+    const { title, scenario } = scenarioTest({ ...test.scenario, script, lab, options: kept.options, at: kept.at });
+    return { ...test, title, ...(scenario && { scenario }) };
   });
-  return files.length === 0 ? config : withScenarioTests({ ...config, warnings }, files);
+  const warnings = [...changed].map(
+    (what) =>
+      `the ${what} has changed, but the run keeps its own copy; to grade everybody with the new one, leave out --recount, --only, --students and --where`,
+  );
+  return { ...today, course: { ...today.course, tests }, warnings: [...today.warnings, ...warnings] };
 }

@@ -1,3 +1,5 @@
+import { ownLabsOf } from '../../labs/courses/course.ts';
+import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
@@ -64,7 +66,7 @@ async function tryIn(codeFolder: string, path: string, setting: TrialSetting): P
   const { spec, handout, sandbox } = setting;
   const taken = await takeFiles(
     submissionAt(path),
-    { entries: spec.entries, codeFolder, sandbox, layout: handout?.layout },
+    { entries: spec.entries, ownLabs: ownLabsOf(courseOfSpec(spec)), codeFolder, sandbox, layout: handout?.layout },
     codeFolder,
   );
   if (!('digest' in taken)) {

@@ -9,9 +9,8 @@ import { spelledAsSaved } from '../../class/run/changed-settings.ts';
 import { assignmentsOf } from '../../config/assignments.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { partsCalled } from '../../config/names.ts';
-import { withScenarioTests } from '../../plan/scenarios/add-scenarios.ts';
 import { gradedPart } from '../../report/graded-part.ts';
-import { withStaffScenarios } from '../grade/staff-scenarios.ts';
+import { withSavedScenarios, withStaffScenarios } from '../grade/staff-scenarios.ts';
 
 const TOLD_MAX = 3;
 
@@ -29,7 +28,7 @@ export function termWarnings(classes: ReadonlyMap<string, GradedClass>, config: 
     // Each assignment may have had a handout of its own on the command line.
     const isOfOtherHandout = ids.length === 0 && (spec.handout ?? config.handout) !== undefined;
     const whole =
-      loaded === undefined || loaded instanceof LabsError ? withScenarioTests(config, spec.scenarios ?? []) : loaded;
+      loaded === undefined || loaded instanceof LabsError ? withSavedScenarios(config, spec.scenarios ?? []) : loaded;
     const parts = isOfOtherHandout ? spec.parts : ids.map((part) => gradedPart(part.id, whole));
     const latePolicy = spelledAsSaved(assignment.latePolicy, spec.latePolicy);
     const today = { ...assignment, latePolicy, rule: config.grade.rule, parts };

@@ -24,6 +24,9 @@ export const COURSES: readonly Course[] = [
 /** The course that is meant where none is named: in configs and run folders that are older than the choice. */
 export const UNNAMED_COURSE = '2022';
 
+/** The course that has none of our labs, and gets those of a lecturer. Only a config's `labs` chooses it. */
+export const OWN_COURSE = 'own';
+
 /** A year without a course of its own → the course that has its labs. */
 const SAME_LABS = new Map([['2023', '2022']]);
 
@@ -32,6 +35,7 @@ export const COURSE_IDS: readonly string[] = [...COURSES.map(({ id }) => id), ..
 
 /** @throws LabsError for a course that is not known. */
 export function findCourse(id: string): Course {
+  if (id === OWN_COURSE) return { id, name: 'a course without labs', parts: [], tests: [], fuzzTests: [] };
   const course = COURSES.find((each) => each.id === (SAME_LABS.get(id) ?? id));
   if (course !== undefined) return course;
   const years = COURSE_IDS.filter((each) => /^\d+$/.test(each));

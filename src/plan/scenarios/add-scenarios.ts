@@ -34,7 +34,8 @@ export interface ScenarioRequest {
 /** The config with the scenarios that count among its tests. @throws LabsError for a file that is missing or does not load. */
 export function addScenarios(config: LoadedConfig, request: ScenarioRequest): LoadedConfig {
   const { origins, found = [], showFrom = homeOf(config), mayLackHidden, checksHidden = true } = request;
-  if (found.length === 0 && !config.scenarios?.length) return config;
+  const { scenarioFiles: labFiles = [] } = config;
+  if (found.length + labFiles.length === 0 && !config.scenarios?.length) return config;
   if (config.handout !== undefined) refuseScenarios(config);
   const points = pointsByFile(config);
   const all = [...new Set([...points.keys(), ...found])];
@@ -53,7 +54,7 @@ export function addScenarios(config: LoadedConfig, request: ScenarioRequest): Lo
   const ownFolders = origins.own?.map(realPath) ?? [];
   const load = (paths: readonly string[]): LoadedScenarios[] => {
     const loaded = loadScenarioFiles(paths, showFrom, confine).map((file) => ({
-      ...graded(config, file, points.get(file.path)),
+      ...graded(config, withoutLabTests(file, labFiles), points.get(file.path)),
       isOwn: isOwn(file.path),
     }));
     for (const file of loaded) refuseImports(file, [...origins.submissions, ...(file.isOwn ? [] : ownFolders)]);
@@ -67,7 +68,7 @@ export function addScenarios(config: LoadedConfig, request: ScenarioRequest): Lo
   const present = all.filter((path) => existsSync(path) && counts(path));
   const { files, problems } = loadWorking(present, load, maySkip);
 
-  const idle = idlePatterns(config, files);
+  const idle = idlePatterns(config, [...labFiles, ...files]);
   const missing = all.filter((path) => !existsSync(path));
   const unmatched = missing.filter((path) => !hides(config, config.hidden, path));
   // A pattern that matches nothing here may name a scenario in a missing file.
@@ -81,8 +82,8 @@ export function addScenarios(config: LoadedConfig, request: ScenarioRequest): Lo
     });
   }
   const knowsNames =
-    points.size > 0 && unmatched.length === 0 && [...points.keys()].every((path) => counts(path) && !maySkip(path));
-  if (checksHidden && knowsNames) refuseIdle(idle, files);
+    (points.size > 0 || (labFiles.length > 0 && !mayLackHidden)) && unmatched.length === 0 && [...points.keys()].every((path) => counts(path) && !maySkip(path));
+  if (checksHidden && knowsNames) refuseIdle(idle, [...labFiles, ...files]);
   const skippedScenarios = [...problems, ...skipped.map(noSuchFile)];
   const broken = [...problems, ...skipped.filter((path) => !withheld.includes(path)).map(noSuchFile)];
   const warnings = [
@@ -91,7 +92,7 @@ export function addScenarios(config: LoadedConfig, request: ScenarioRequest): Lo
   ];
   return {
     ...withScenarioTests({ ...config, warnings }, files),
-    scenarioFiles: files,
+    scenarioFiles: [...labFiles, ...files],
     submittedScenarios,
     skippedScenarios,
   };
@@ -102,8 +103,20 @@ export function pointsByFile(config: LoadedConfig): Map<string, number> {
   return new Map(config.scenarios?.map(({ file, points }) => [realPath(resolve(homeOf(config), file)), points]));
 }
 
+/** A file that imports a lab lists that lab's tests again. @throws LabsError unless the lab is one of the config's. */
+function withoutLabTests(file: LoadedScenarios, labFiles: readonly LoadedScenarios[]): LoadedScenarios {
+  if (file.lab === undefined) return file;
+  const own = labFiles.filter(({ path, lab }) => lab?.name === file.lab?.name && file.inputs.includes(path));
+  if (own[0] === undefined)
+    throw new LabsError('bad-scenario', `${shownPath(file.path)} has a lab that the config does not name`, {
+      hint: 'import the lab.ts of a folder that "labs" names in the config',
+    });
+  const listed = own.flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
+  return { ...file, lab: own[0].lab, scenarios: file.scenarios.filter(({ name }) => !listed.includes(name)) };
+}
+
 /** Such an import would let the code under test decide what a scenario checks. */
-function refuseImports({ path, inputs }: LoadedScenarios, folders: readonly string[]): void {
+export function refuseImports({ path, inputs }: LoadedScenarios, folders: readonly string[]): void {
   const input = inputs.find((each) => liesInAny(folders, each));
   if (input === undefined) return;
   const message = `${shownPath(path)} imports ${shownPath(input)}, which comes with the code under test`;
@@ -141,7 +154,7 @@ export function withScenarioTests(config: LoadedConfig, files: readonly Scenario
   requireNewNames(config.course, declared);
   const course = withScenarios(config.course, files);
   const parts = Object.entries(config.parts).map(([id, part]) => {
-    const added = testsOf(course, id).filter(({ scenario }) => scenario);
+    const added = testsOf(course, id).filter(({ name }) => declared.some((each) => each.name === name));
     const tests = Object.fromEntries(added.map((test) => [test.id, test.points]));
     return [
       id,
@@ -157,7 +170,7 @@ export function withScenarioTests(config: LoadedConfig, files: readonly Scenario
   return { ...config, course, parts: Object.fromEntries(parts), warnings: [...config.warnings, ...warnings] };
 }
 
-export function homeOf({ path }: LoadedConfig): string {
+export function homeOf({ path }: Pick<LoadedConfig, 'path'>): string {
   return realPath(dirname(path ?? '.'));
 }
 
@@ -176,21 +189,22 @@ function graded(config: LoadedConfig, file: LoadedScenarios, points: number | un
 }
 
 /** Tells whether patterns match a file, or any name of a scenario in it. */
-function hides(
-  config: LoadedConfig,
+export function hides(
+  config: Pick<LoadedConfig, 'path'> & { course?: Course },
   patterns: readonly string[] | undefined,
   path: string,
   name: string = '',
 ): boolean {
-  const part = config.course.parts.find((each) => each.name === partOf(name));
+  // The id of a lecturer's part is the last word of its name.
+  const part = config.course?.parts.find((each) => each.name === partOf(name))?.id ?? basename(partOf(name));
   const ofFile = [relative(homeOf(config), path).replaceAll(sep, '/'), basename(path)];
-  const ofTest = name === '' ? [] : [name, basename(name), `${part?.id}/${basename(name)}`];
+  const ofTest = name === '' ? [] : [name, basename(name), `${part}/${basename(name)}`];
   return [...ofFile, ...ofTest].some((each) => matchesGlobs(patterns ?? [], each));
 }
 
 /** The patterns of `hidden` that match neither a file of the config nor a loaded scenario of such a file. */
 function idlePatterns(config: LoadedConfig, files: readonly LoadedScenarios[]): string[] {
-  const paths = [...pointsByFile(config).keys()];
+  const paths = [...pointsByFile(config).keys(), ...files.flatMap(({ path, labFolder }) => (labFolder ? path : []))];
   const namesIn = (path: string): string[] =>
     files.find((file) => file.path === path)?.scenarios.map(({ name }) => name) ?? [''];
   return (config.hidden ?? []).filter(

@@ -28,13 +28,13 @@ export function hiddenSourceNotes(folder: string): string[] {
 }
 
 /** The changed modules of a lab anywhere in a folder, as relative paths. A stub at one of the usual places hides them. */
-export function changedModules(folder: string, { name, exports }: LabEntry): string[] {
+export function changedModules(folder: string, { name, exports, stubs }: LabEntry): string[] {
   const places = usualPlaces(name);
   return folderTree(folder)
     .files.filter((path) => {
       const way = `/${wayTo(path, folder).toLowerCase()}`;
       if (!places.some((place) => way.endsWith(`/${place}`))) return false;
-      return mayBeSolution(path, name) && exports.every((each) => textOf(path).includes(each));
+      return mayBeSolution(path, { name, stubs }) && exports.every((each) => textOf(path).includes(each));
     })
     .map((path) => wayTo(path, folder))
     .sort();

@@ -1,3 +1,6 @@
+import { createHash } from 'node:crypto';
+import { dirname, join } from 'node:path';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { readFileSync, statSync } from 'node:fs';
 import { packagePath } from '../../base/package-path.ts';
 import { orNothing } from '../or-nothing.ts';
@@ -7,19 +10,28 @@ const STUB_BYTES_MAX = 100_000;
 const OF_COMPILER =
   'use strict Object defineProperty exports __esModule value true const require void 0 enumerable configurable writable js';
 
-/** Tells whether a lab's module is still as `labs init` wrote it. Comments and formatting do not count. */
-export function isStub(path: string, lab: string): boolean {
-  const [code, stub] = [path, stubPath(lab)].map((file) => codeIn(file)?.replaceAll(/[\s;,'"]/g, ''));
-  return stub !== undefined && code === stub;
+type Lab = Pick<LabEntry, 'name' | 'stubs'>;
+
+/** Tells whether a lab's module is still as `labs init` wrote it. A lecturer's lab may have further stubs beside the module. */
+export function isStub(path: string, { name, stubs }: Lab): boolean {
+  const { [`${name}.ts`]: main, ...others } = stubs ?? { [`${name}.ts`]: stubDigest(stubPath(name)) };
+  const isSame = (file: string, digest: string | undefined): boolean => Boolean(digest) && stubDigest(file) === digest;
+  return isSame(path, main) && Object.entries(others).every(([way, digest]) => isSame(join(dirname(path), way), digest));
+}
+
+/** Comments and formatting do not count. Empty for a file that cannot be a stub. */
+export function stubDigest(path: string): string {
+  const code = codeIn(path)?.replaceAll(/[\s;,'"]/g, '');
+  return code === undefined ? '' : createHash('sha256').update(code).digest('hex');
 }
 
 /**
  * Tells whether a module is more than a lab's stub, or the JavaScript that was compiled from it. That output depends on the
  * compiler's settings, but it declares the stub's functions and classes, and has no name of its own.
  */
-export function mayBeSolution(path: string, lab: string): boolean {
+export function mayBeSolution(path: string, lab: Lab): boolean {
   if (!path.endsWith('js')) return !isStub(path, lab);
-  const [code, stub] = [path, stubPath(lab)].map(codeIn);
+  const [code, stub] = [path, stubPath(lab.name)].map(codeIn);
   if (code === undefined || stub === undefined) return true;
   const known = new Set(wordsIn(`${stub} ${OF_COMPILER}`));
   const declarations = stub.match(/\b(function|class) \w+/g) ?? [];
@@ -32,9 +44,9 @@ function stubPath(lab: string): string {
 
 /** A file without its line comments; undefined if it cannot be read, or is too large for a stub. */
 function codeIn(path: string): string | undefined {
-  return orNothing(() =>
-    statSync(path).size < STUB_BYTES_MAX ? readFileSync(path, 'utf8').replaceAll(/\/\/.*/g, '') : undefined,
-  );
+  const stats = orNothing(() => statSync(path));
+  if (!stats?.isFile() || stats.size >= STUB_BYTES_MAX) return undefined;
+  return orNothing(() => readFileSync(path, 'utf8').replaceAll(/\/\/.*/g, ''));
 }
 
 /** In CommonJS, the compiler calls an imported module `raft_1` or `raft_ts_1`. */

@@ -33,7 +33,7 @@ export function locateEntry(folder: string, entry: LabEntry, configured: string 
   const root = resolve(folder);
   requireFolder(root);
   if (entry.standalone && configured === undefined) return chooseProgram(entry, findPrograms(root), root).file;
-  const path = configured === undefined ? conventionalModule(root, entry.name) : fileAt(join(root, configured));
+  const path = configured === undefined ? conventionalModule(root, entry.name, entry.stubs) : fileAt(join(root, configured));
   if (path !== undefined) return path;
   const hasCode = LAB_ENTRIES.some(({ name }) => conventionalModule(root, name) !== undefined);
   const shown = shownPath(root);
@@ -50,11 +50,11 @@ export function locateEntry(folder: string, entry: LabEntry, configured: string 
 }
 
 /** The absolute path of a lab's module at one of the usual places; undefined when there is none. A stub counts only if it is alone. */
-export function conventionalModule(folder: string, name: string): string | undefined {
+export function conventionalModule(folder: string, name: string, stubs?: LabEntry['stubs']): string | undefined {
   let stub: string | undefined;
   for (const place of usualPlaces(name)) {
     const path = fileAt(join(resolve(folder), place));
-    if (path !== undefined && mayBeSolution(path, name)) return path;
+    if (path !== undefined && mayBeSolution(path, { name, stubs })) return path;
     stub ??= path;
   }
   return stub;

@@ -17,8 +17,13 @@ import { modulePlaces } from './module-places.ts';
 import { partStub } from './part-stub.ts';
 import { readTsconfig } from './tsconfig.ts';
 
+/** The places of these labs' modules. */
+export function signsOf(labs: readonly LabEntry[]): Sign[] {
+  return labs.flatMap(({ name }) => usualPlaces(name).map((place): Sign => [place, name]));
+}
+
 export const TYPESCRIPT: SubmissionKind = {
-  signs: LAB_ENTRIES.flatMap(({ name }) => usualPlaces(name).map((place): Sign => [place, name])),
+  signs: signsOf(LAB_ENTRIES),
   find(folder, places) {
     const { entries = {}, labs = LAB_ENTRIES } = places;
     const hasModule = labs.some(
@@ -48,11 +53,11 @@ export class TypeScriptSubmission implements Submission {
     return ['all'];
   }
 
-  stubOf({ name }: LabEntry): Stub | undefined {
+  stubOf({ name, stubs }: LabEntry): Stub | undefined {
     const { entries: given = {}, isHandedIn } = this.#places;
     const { folder, entries } = isHandedIn ? modulePlaces(this.folder, given) : { folder: this.folder, entries: given };
-    const path = entries[name] === undefined ? conventionalModule(folder, name) : undefined;
-    return path !== undefined && isStub(path, name) ? { path } : undefined;
+    const path = entries[name] === undefined ? conventionalModule(folder, name, stubs) : undefined;
+    return path !== undefined && isStub(path, { name, stubs }) ? { path } : undefined;
   }
 
   partStubOf({ name, entry }: { name: string; entry: LabEntry }): Stub | undefined {

@@ -1,3 +1,4 @@
+import { groupsOf } from '../../base/group-by.ts';
 import type { LabPart, LabRule, TestOptions } from '../../sdk/lab.ts';
 import type { ScenarioOptions } from '../../sdk/scenario.ts';
 import type { QuotedLine } from './root-cause.ts';
@@ -25,6 +26,8 @@ export interface DeclaredLab {
   rules?: Readonly<Record<string, Omit<LabRule<unknown>, 'invariant'> & { invariant?: unknown }>>;
   parts: Readonly<Record<string, LabPart<Record<string, unknown>>>>;
   limits?: { testMs?: number };
+  /** As in a `LabEntry`. Only the lab's folder tells them. */
+  stubs?: Readonly<Record<string, string>>;
 }
 
 /** A call of `scenario()`, or a test of a lecturer's lab. */
@@ -49,6 +52,15 @@ export interface ScenarioFile {
 
 /** A test that a student or the staff has written. */
 export interface UserScenario extends DeclaredScenario, Pick<ScenarioFile, 'script' | 'lab'> {}
+
+/** The files that have just these scenarios. */
+export function filesWith(scenarios: readonly UserScenario[]): ScenarioFile[] {
+  return groupsOf(scenarios, ({ script }) => script).map((own) => ({
+    script: own[0].script,
+    scenarios: own.map(({ script: _, lab: __, ...declared }) => declared),
+    ...(own[0].lab && { lab: own[0].lab }),
+  }));
+}
 
 /** The line of a failure that the scenario itself has raised. Such a failure points to no line of the solution. */
 export function raisedAt(failure: { cause?: string | undefined; scenario?: ScenarioLine }): ScenarioLine | undefined {

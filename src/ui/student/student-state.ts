@@ -1,3 +1,4 @@
+import { isScenario } from '../../testkit/lab-test/lab-test.ts';
 import { basename, dirname } from 'node:path';
 import { groupBy } from '../../base/group-by.ts';
 import { findReference } from '../../base/reference-path.ts';
@@ -112,7 +113,7 @@ function testView(row: Row, { project: { config }, running, grid, building }: Te
     id: test.id,
     title: test.title,
     isExtra: test.isExtra,
-    ...(test.scenario && { isScenario: true }),
+    ...(isScenario(test) && { isScenario: true }),
     name: plannedName(test, row.own ? [row.own.test] : []),
     goName: test.courseName,
     own: row.own?.test.id,

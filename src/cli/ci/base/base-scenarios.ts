@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { LoadedScenarios } from '../../../config/load-config.ts';
 import type { Plan } from '../../../plan/plan.ts';
 import { skippedNotes } from '../../../plan/scenarios/names.ts';
-import type { LabTest } from '../../../testkit/lab-test/lab-test.ts';
+import { isScenario, type LabTest } from '../../../testkit/lab-test/lab-test.ts';
 import { contentOf } from './tester-files.ts';
 import type { Side } from './with-code.ts';
 
@@ -29,7 +29,7 @@ export function skippedInBase({ plan, tree }: Side, change: Plan): string[] {
 
 /** The ids of a plan's scenarios that come with its code. Those of a change run, but have to pass only once they are merged. */
 export function ownScenarioIds(plan: Plan): string[] {
-  return plan.tests.flatMap(({ test }) => (fileOf(plan, test)?.isOwn ? test.id : []));
+  return plan.tests.flatMap(({ test }) => (isScenario(test) && fileOf(plan, test)?.isOwn ? test.id : []));
 }
 
 function fileOf({ workspace }: Plan, { scenario }: LabTest): LoadedScenarios | undefined {

@@ -64,9 +64,10 @@ export function gapsInRules(base: Base, workspace: Workspace): Gap[] {
         !isOutside(path, top) ||
         (!isLackedByChange && !isOutside(top, path) && !isIgnoredByTester(relative(top, path))),
     );
+  const labFolders = config.scenarioFiles?.map(({ labFolder }) => labFolder) ?? [];
   const isSearched = ({ path, isFile }: Gap): boolean => {
     const name = basename(path);
-    if (isFile && name.endsWith(SCENARIO_SUFFIX)) return true;
+    if (isFile && (name.endsWith(SCENARIO_SUFFIX) || (name === 'hidden.ts' && inCheckout(labFolders).includes(dirname(path))))) return true;
     const isKnownName = name === CONFIG_NAME || (!isFile && SCENARIO_FOLDERS.includes(name));
     return homes.some((home) => !isOutside(isKnownName ? dirname(path) : path, home));
   };

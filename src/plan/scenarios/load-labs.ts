@@ -1,0 +1,83 @@
+import { existsSync, lstatSync } from 'node:fs';
+import { join, relative, resolve, sep } from 'node:path';
+import { LabsError } from '../../base/errors.ts';
+import { realPath } from '../../base/real-path.ts';
+import { shownPath } from '../../base/shown-path.ts';
+import { shownText } from '../../base/shown-text.ts';
+import type { LabsConfig, LoadedScenarios } from '../../config/load-config.ts';
+import { folderTree } from '../../submission/folder-tree.ts';
+import { stubDigest } from '../../submission/typescript/is-stub.ts';
+import type { DeclaredScenario } from '../../testkit/lab-test/user-scenario.ts';
+import type { ScenarioOrigins } from '../options.ts';
+import { hides, homeOf, refuseImports } from './add-scenarios.ts';
+import { confinementOf } from './confinement.ts';
+import { loadScenarioFiles } from './load-files.ts';
+import { liesIn, liesInAny } from './origins.ts';
+
+/** The entries of a lab's folder that neither students nor autograders get. */
+const STAFF_ONLY = ['solution', 'bugs.json'];
+
+/**
+ * The `lab.ts` of each lab that a config names, followed by its `hidden.ts`. A lab has the rights of a scenario of that config.
+ *
+ * @param showFrom the folder to which the paths of lines are relative.
+ * @throws LabsError for a lab that is missing, does not load, or has come with a submission.
+ */
+export function loadLabs(
+  config: LabsConfig,
+  origins: ScenarioOrigins,
+  showFrom: string = homeOf(config),
+): LoadedScenarios[] {
+  return config.labs.flatMap((named) => {
+    const labFolder = resolve(homeOf(config), named);
+    const [main, hidden] = [join(labFolder, 'lab.ts'), join(labFolder, 'hidden.ts')];
+    const isFrom = (folders: readonly string[] | undefined): boolean =>
+      [main, hidden, config.path ?? main].some((path) => liesInAny(folders, path));
+    if (isFrom(origins.submissions))
+      throw refusal('untrusted-lab', `the lab ${shownPath(labFolder)} or its config lies among the submitted files`, {
+        hint: 'a submission’s lab never counts: keep yours and the config in another folder, and name it with --config',
+      });
+    if (!existsSync(main))
+      throw refusal('bad-config', `the config names the lab '${named}', but there is no ${shownPath(main)}`, {
+        hint: 'each entry of "labs" is a folder with a lab.ts, relative to the config',
+      });
+    const isOwn = isFrom(origins.own);
+    const folders = { code: config.submissionFolder, staff: [homeOf(config), realPath(labFolder)] };
+    const paths = [main, hidden].filter(existsSync).map(realPath);
+    const files = loadScenarioFiles(paths, showFrom, (path) => confinementOf({ path, isOwn }, origins, folders));
+    const [first] = files;
+    const stubs = stubsIn(join(labFolder, 'stubs'));
+    const lab = first?.lab && { ...first.lab, stubs: Object.fromEntries(stubs.map(({ way, digest }) => [way, digest])) };
+    return files.map((file) => {
+      if (lab === undefined || !file.inputs.includes(realPath(main)))
+        throw refusal('bad-lab', `${shownPath(file.path)} does not ${lab ? 'import ./lab.ts' : 'call defineLab()'}`);
+      refuseImports(file, [...origins.submissions, ...(isOwn ? [] : (origins.own ?? []))]);
+      const secret = file.inputs.find((input) => STAFF_ONLY.some((name) => liesIn(join(labFolder, name), input)));
+      if (secret !== undefined)
+        throw refusal('bad-lab', `${shownPath(file.path)} imports ${shownPath(secret)}, which only the staff have`);
+      const isPublic = ({ name }: DeclaredScenario) => first?.scenarios.some((each) => each.name === name);
+      const scenarios = file.scenarios
+        .filter((each) => file === first || !isPublic(each))
+        .map((each) => ({
+          ...each,
+          points: each.options.points ?? 1,
+          ...((file !== first || hides(config, config.hidden, file.path, each.name)) && { isHidden: true as const }),
+        }));
+      const inputs = [...file.inputs, ...stubs.map(({ path }) => path)];
+      return { ...file, lab, scenarios, inputs, isOwn, labFolder: realPath(labFolder) };
+    });
+  });
+}
+
+/** No link is followed. */
+function stubsIn(folder: string): { path: string; way: string; digest: string }[] {
+  if (!lstatSync(folder, { throwIfNoEntry: false })?.isDirectory()) return [];
+  return folderTree(folder)
+    .files.filter((path) => /\.[cm]?[jt]s$/.test(path))
+    .sort()
+    .map((path) => ({ path: realPath(path), way: relative(folder, path).replaceAll(sep, '/'), digest: stubDigest(path) }));
+}
+
+function refusal(code: string, message: string, { hint = '`labs help own-lab` shows how to write a lab' } = {}): LabsError {
+  return new LabsError(code, shownText(message), { hint });
+}
