@@ -1,6 +1,6 @@
 import { LabsError, orError } from '../base/errors.ts';
 import { groupsOf, uniqueBy } from '../base/group-by.ts';
-import { CONTRACTS } from '../contract/registry.ts';
+import { CONTRACTS } from '../labs/registry.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
 import { COURSES } from '../labs/courses/registry.ts';
 import { withScenarios } from '../scenarios/with-scenarios.ts';
@@ -9,8 +9,8 @@ import { partsCalled, testsCalled } from './names.ts';
 import { requiredPoints } from './resolve-config.ts';
 import type { Config } from './schema.ts';
 
-/** The course with a lecturer's labs. @throws LabsError if the name of a lab or a part would mean two things. */
-export function withOwnLabs(course: Course, files: readonly ScenarioFile[]): Course {
+/** @throws LabsError if the name of a lecturer's lab or part would mean two things in a course. */
+export function refuseClashes(course: Course, files: readonly ScenarioFile[]): void {
   const labs = uniqueBy(files, ({ lab }) => lab);
   for (const [place, { lab }] of labs.entries()) {
     if (lab === undefined) continue;
@@ -22,7 +22,6 @@ export function withOwnLabs(course: Course, files: readonly ScenarioFile[]): Cou
     if (part !== undefined)
       throw clash(`the part '${part}' of the lab '${lab.name}' has the name of another part or lab`, 'parts');
   }
-  return files.length === 0 ? course : withScenarios(course, files);
 }
 
 function isTaken(course: Course, name: string): boolean {

@@ -64,7 +64,7 @@ export function notBegun(
       const begun = new Set(tests.slice(0, position).map(({ id }) => partOf(id)));
       const own = all.filter((plannedRun) => !begun.has(partOf(plannedRun.test.id)));
       const note = `Lab ${partOf(first.id)} (${entry.name}) is not begun: ${startText(stub)}.`;
-      return [{ own, id: first.id, lab: entry.name, note, isPart: ofLab === undefined }];
+      return [{ own, id: first.id, lab: entry.name, isOurs: !first.scenario?.lab, note, isPart: ofLab === undefined }];
     }
     return [];
   });
@@ -78,9 +78,9 @@ export function notBegun(
     notes: stubs.map(({ note }) => note),
     next: stubs
       .slice(0, 1)
-      .flatMap(({ id, lab }) => [
+      .flatMap(({ id, lab, isOurs }) => [
         ...(hasInstructions
-          ? [{ command: ['labs help', lab, ...year].join(' '), purpose: 'shows the instructions' }]
+          ? [{ command: ['labs help', lab, ...(isOurs ? year : [])].join(' '), purpose: 'shows the instructions' }]
           : []),
         { command: ['labs test', id, ...sameCode].join(' '), purpose: 'runs the first test anyway' },
       ]),

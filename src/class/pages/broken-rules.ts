@@ -1,6 +1,6 @@
-import { groupBy } from '../../base/group-by.ts';
+import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
-import { ruleWithId } from '../../labs/registry.ts';
+import { brokenRule } from '../../report/losses.ts';
 import { html, type Markup } from '../../pages/markup.ts';
 import { sumPoints } from '../../verdict/points.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
@@ -12,13 +12,14 @@ export function brokenRules(document: ClassDocument, hrefs: ReadonlyMap<string, 
   const link = linkTo(document, hrefs);
   const losses = document.submissions.flatMap((grade) =>
     lossesOf(grade).flatMap(({ kind, points, tests }) => {
-      const rule = ruleWithId(tests[0]?.run?.failure?.rule ?? '');
+      const failure = tests[0]?.run?.failure;
+      const rule = failure && brokenRule(failure);
       return kind === 'error' && rule ? { grade, points, rule } : [];
     }),
   );
   const totalOf = (some: typeof losses) => sumPoints(some.map(({ points }) => points));
-  const rules = [...groupBy(losses, ({ rule }) => rule)]
-    .map(([rule, own]) => ({ rule, points: totalOf(own), students: [...groupBy(own, ({ grade }) => grade)] }))
+  const rules = groupsOf(losses, ({ rule }) => rule.id)
+    .map((own) => ({ rule: own[0].rule, points: totalOf(own), students: [...groupBy(own, ({ grade }) => grade)] }))
     .sort((a, b) => b.students.length - a.students.length || b.points - a.points);
   if (rules.length === 0) return undefined;
   const rows = rules.map(({ rule, points, students }) => {

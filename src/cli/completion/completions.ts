@@ -1,5 +1,5 @@
 import type { Command, Option } from 'commander';
-import type { Course } from '../../labs/courses/course.ts';
+import type { LoadedConfig } from '../../config/load-config.ts';
 import { REPORTERS } from '../report-options.ts';
 
 /**
@@ -26,7 +26,7 @@ async function candidates(command: Command, words: readonly string[]): Promise<r
   if (command.commands.length > 0) return help.visibleCommands(command).map((inner) => inner.name());
   const [argument] = command.registeredArguments;
   if (argument?.name() === 'topic' && command.parent !== null) {
-    const topics = (await import('../help/run-help.ts')).topicsFor(command.parent, await courseOf(words));
+    const topics = (await import('../help/run-help.ts')).topicsFor(command.parent, await configOf(words));
     return [...(await candidates(command.parent, words)), ...topics.map(({ name }) => name)];
   }
   return argument?.argChoices ?? valuesOf(argument?.name(), words);
@@ -42,14 +42,14 @@ function kindOf(option: Option, command: Command): string {
 async function valuesOf(kind: string | undefined, words: readonly string[]): Promise<readonly string[]> {
   switch (kind) {
     case 'part': {
-      const { parts, tests } = await courseOf(words);
+      const { parts, tests } = (await configOf(words)).course;
       // Hundreds of tests would hide the parts, so tests are offered once their part has been typed.
       const typed = words.at(-1) ?? '';
       const own = namesOf(tests).filter((name) => typed.startsWith(name.replace(/[^/]+$/, '')));
       return ['all', ...parts.map(({ name }) => name.replace(/\/.*/, '')), ...namesOf(parts), ...own];
     }
     case 'token':
-      return namesOf((await courseOf(words)).tests).map((name) => `${name}@`);
+      return namesOf((await configOf(words)).course.tests).map((name) => `${name}@`);
     case 'course':
       return (await import('../../labs/courses/registry.ts')).COURSE_IDS;
     case 'question':
@@ -71,12 +71,12 @@ function namesOf(things: readonly { id: string; name: string }[]): string[] {
   return things.flatMap(({ id, name }) => [id, name]);
 }
 
-/** The course that the command would use with the options that have been typed so far. */
-async function courseOf(words: readonly string[]): Promise<Course> {
+/** The config that the command would use with the options that have been typed so far. */
+async function configOf(words: readonly string[]): Promise<LoadedConfig> {
   const { openWorkspace } = await import('../../plan/workspace.ts');
   const options = ['course', 'config', 'submission'].flatMap((name) => {
     const at = words.indexOf(`--${name}`);
     return at < 0 ? [] : [[name, words[at + 1]]];
   });
-  return openWorkspace({ ...Object.fromEntries(options), scenarios: false }).config.course;
+  return openWorkspace({ ...Object.fromEntries(options), scenarios: false }).config;
 }

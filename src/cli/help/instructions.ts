@@ -23,11 +23,11 @@ const SHARED_LIMITS: Readonly<Record<string, Readonly<Record<string, number>>>> 
 };
 
 /**
- * The instructions for a course's labs in TypeScript, as Markdown. Each page has the name of its lab's stub, such as
+ * The instructions for our labs of a course in TypeScript, as Markdown. Each page has the name of its lab's stub, such as
  * `raft`, and `README` has the rules of all labs. A course without stubs has no pages.
  */
 export function instructionsOf(course: Course): Map<string, string> {
-  const labs = new Set(course.tests.flatMap(({ entry }) => (entry.standalone ? [] : entry.name)));
+  const labs = new Set(course.tests.flatMap(({ entry, scenario }) => (entry.standalone || scenario ? [] : entry.name)));
   const names = labs.size === 0 ? [] : ['README', ...labs];
   const templateOf = (name: string): string =>
     readFileSync(packagePath('templates', 'instructions', `${name}.md`), 'utf8');

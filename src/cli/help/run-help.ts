@@ -3,13 +3,13 @@ import { LabsError } from '../../base/errors.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { didYouMean } from '../../base/suggest.ts';
 import { partsCalled } from '../../config/names.ts';
-import { type Course, testsOf } from '../../labs/courses/course.ts';
+import { type Course, ownLabsOf, testsOf } from '../../labs/courses/course.ts';
 import { findCourse, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
 import { openWorkspace } from '../../plan/workspace.ts';
 import { printPaged } from '../print-paged.ts';
 import { windowColumns } from '../window-columns.ts';
 import { pageText } from './page-text.ts';
-import { type Topic, topicsCalled, topicsMentioning, topicsOf } from './topics.ts';
+import { type Labs, type Topic, topicsCalled, topicsMentioning, topicsOf } from './topics.ts';
 
 /** Longer lines are hard to read, however wide the window is. */
 const COLUMNS_MAX = 100;
@@ -22,8 +22,9 @@ export function runHelp(words: readonly string[], options: { course?: string }, 
     if (command.parent === program) printOthers(topicsCalled(topicsFor(program), command.name()));
     return;
   }
-  const course = options.course === undefined ? courseHere() : findCourse(options.course);
-  const topics = topicsFor(program, course);
+  const labs = options.course === undefined ? labsHere() : { course: findCourse(options.course) };
+  const { course } = labs;
+  const topics = topicsFor(program, labs);
   const phrase = words.join(' ');
   const [page, ...others] = new Set([
     ...topicsCalled(topics, words.join('-')),
@@ -33,15 +34,16 @@ export function runHelp(words: readonly string[], options: { course?: string }, 
     printMentions(topics, phrase);
     return;
   }
-  if (page.path.startsWith('instructions/'))
+  const isOwn = ownLabsOf(course).some(({ name }) => page.path === `instructions/${name}.md`);
+  if (page.path.startsWith('instructions/') && !isOwn)
     printNotes('note', [`these instructions are for ${course.name} in TypeScript`]);
   printPaged(`${pageText(page, topics, Math.min(windowColumns() ?? COLUMNS_MAX, COLUMNS_MAX))}\n`);
   printOthers(others);
 }
 
-export function topicsFor(program: Command, course: Course = findCourse(UNNAMED_COURSE)): Topic[] {
+export function topicsFor(program: Command, labs: Labs = { course: findCourse(UNNAMED_COURSE) }): Topic[] {
   const commands = program.commands.map((command) => command.name());
-  return topicsOf(course, commands);
+  return topicsOf(labs, commands);
 }
 
 function commandCalled(command: Command, [word, ...rest]: readonly string[]): Command {
@@ -50,14 +52,14 @@ function commandCalled(command: Command, [word, ...rest]: readonly string[]): Co
 }
 
 /** The course that `labs test` would take. Whoever has a broken config needs the manual all the more. */
-function courseHere(): Course {
+function labsHere(): Labs {
   try {
-    const { course } = openWorkspace({ originals: false, scenarios: false }).config;
-    if (/^\d+$/.test(course.id)) return course;
+    const { config } = openWorkspace({ originals: false, scenarios: false });
+    if (/^\d+$/.test(config.course.id) || config.scenarioFiles) return config;
   } catch (error) {
     if (!(error instanceof LabsError)) throw error;
   }
-  return findCourse(UNNAMED_COURSE);
+  return { course: findCourse(UNNAMED_COURSE) };
 }
 
 /** The labs that a name such as `2B`, `raft/log` or `lab 3` belongs to. */

@@ -1,8 +1,9 @@
-import { readFileSync } from 'node:fs';
-import { posix } from 'node:path';
+import { lstatSync, readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
 import { filesBelow } from '../../base/files-below.ts';
 import { packagePath } from '../../base/package-path.ts';
-import type { Course } from '../../labs/courses/course.ts';
+import { shownText } from '../../base/shown-text.ts';
+import type { LoadedConfig, LoadedScenarios } from '../../config/load-config.ts';
 import { instructionsOf } from './instructions.ts';
 
 /** A page that `labs help` can show. */
@@ -15,6 +16,8 @@ export interface Topic {
   /** The page as a reader sees it, without the comments that generate its output. */
   markdown: string;
 }
+
+export type Labs = Pick<LoadedConfig, 'course' | 'scenarioFiles'>;
 
 /** The pages that are not named after their files. */
 const NAMES: Readonly<Record<string, string>> = {
@@ -31,12 +34,12 @@ const FOLDERS = ['docs', 'instructions', 'docs/guide', 'docs/teaching', 'docs/re
  *
  * @param commands the names of the commands, which no page can have.
  */
-export function topicsOf(course: Course, commands: readonly string[]): Topic[] {
+export function topicsOf({ course, scenarioFiles = [] }: Labs, commands: readonly string[]): Topic[] {
   const manual = [...filesBelow(packagePath(), 'docs').filter((path) => path.endsWith('.md')), 'CHANGELOG.md'];
   const rank = ({ path }: { path: string }): number => FOLDERS.indexOf(posix.dirname(path));
   const pages = [
     ...manual.map((path) => ({ path, text: readFileSync(packagePath(path), 'utf8') })),
-    ...[...instructionsOf(course)].map(([lab, text]) => ({ path: `instructions/${lab}.md`, text })),
+    ...[...instructionsOf(course), ...new Map(scenarioFiles.flatMap(ownInstructions))].map(([lab, text]) => ({ path: `instructions/${lab}.md`, text })),
   ].sort((a, b) => rank(a) - rank(b));
   const taken = new Set(commands);
   return pages.map(({ path, text }) => {
@@ -46,6 +49,13 @@ export function topicsOf(course: Course, commands: readonly string[]): Topic[] {
     const markdown = text.replaceAll('\r', '').replaceAll(/^<!--.*?-->\n/gms, '');
     return { name, path, title: /^# (.*)/m.exec(markdown)?.[1]?.replaceAll('`', '') ?? name, markdown };
   });
+}
+
+/** The name and the page of a lecturer's lab. A link is not followed, because the lab may have come with a submission. */
+function ownInstructions({ lab, labFolder }: LoadedScenarios): [string, string][] {
+  const path = labFolder && join(labFolder, 'instructions.md');
+  if (!lab || !path || !lstatSync(path, { throwIfNoEntry: false })?.isFile()) return [];
+  return [[lab.name, shownText(readFileSync(path, 'utf8'), Number.POSITIVE_INFINITY)]];
 }
 
 /** The pages that a word may mean, the best first. A path from an error message, such as `docs/guide/go.md`, works too. */

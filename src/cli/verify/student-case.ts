@@ -22,7 +22,7 @@ import { overridesForAnyConfig, replayLine } from '../../execution/replay-line.t
 import { asidesOf } from '../../report/asides.ts';
 import { HIDDEN } from '../../report/hide-tests.ts';
 import { accountText, ruleText } from '../../report/losses.ts';
-import { isHidden } from '../../testkit/lab-test/lab-test.ts';
+import { isHidden, isScenario } from '../../testkit/lab-test/lab-test.ts';
 import { showScenarioLine } from '../../testkit/lab-test/user-scenario.ts';
 import { describeRuling } from '../../verdict/registry.ts';
 
@@ -64,7 +64,7 @@ export function studentCase(folder: RunFolder, results: ClassResults, who: strin
     const run = known(results.verdictOf(key), `verdict of ${testId}`);
     const seeds = judgedSeeds({ code: entry, testId }, results, { spec, keys });
     const { failure } = seeds.find((each) => each.key === key)?.verdict ?? run;
-    const rule = ruleText(failure?.rule);
+    const rule = failure && ruleText(failure);
     const applied = new Set(seeds.flatMap(({ verdict }) => verdict?.rulings ?? []));
     if (failure?.kind === 'build') {
       if (buildErrors.has(failure.actual))
@@ -74,7 +74,7 @@ export function studentCase(folder: RunFolder, results: ClassResults, who: strin
     const replayLines = [
       ...(isHeldOut ? ['  this seed is held out: do not pass the next line on'] : []),
       `  ${replayLine(plannedRun, replay)}`,
-      ...(plannedRun.test.scenario ? ['  add --config with the config that names this scenario'] : []),
+      ...(isScenario(plannedRun.test) ? ['  add --config with the config that names this scenario'] : []),
     ];
     // The student's page lacks the errors in the staff's files.
     const errors = failure?.kind === 'build' && spec.handout?.hasHidden ? failure.actual.split('\n') : [];

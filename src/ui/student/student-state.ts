@@ -1,3 +1,4 @@
+import { ownLabsOf } from '../../labs/courses/course.ts';
 import { isScenario } from '../../testkit/lab-test/lab-test.ts';
 import { basename, dirname } from 'node:path';
 import { groupBy } from '../../base/group-by.ts';
@@ -41,7 +42,7 @@ export function studentState(tester: Tester, problems: readonly Problem[]): Stud
     report.parts.flatMap(({ tests }) => tests),
     ({ id }) => id,
   );
-  const hasReference = findReference('labs') !== undefined;
+  const hasReference = findReference('labs') !== undefined && ownLabsOf(config.course).length === 0;
   return {
     folder: { name: nameOf(project.folder), course: config.title, language, hasReference },
     parts,

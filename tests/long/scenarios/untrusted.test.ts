@@ -8,6 +8,8 @@ import { hasGo } from '../../go/has-go.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 import { plannedChange } from '../../pull-requests/planned-change.ts';
 import { commit, judged, withRaft } from '../../pull-requests/repository.ts';
+import { writeFiles } from '../../hand-ins.ts';
+import { LAB_TS, labConfig, PUBLIC_FILES, STAFF_FILES, tally } from '../../tiny-lab.ts';
 import { scenarioFile, smallConfig } from '../../user-scenarios.ts';
 
 /** Files with an idle Raft, and a scenario that tries to write a marker and to end its process with 0 as soon as it is loaded. */
@@ -108,6 +110,57 @@ describe.skipIf(!HAS_SANDBOX)('a scenario that tries to write a file and to exit
       expect.stringMatching(/labs-tree-.*found\.scenario\.ts/),
     ]);
     expect(hasRun()).toBe(false);
+  });
+});
+
+describe.skipIf(!HAS_SANDBOX)('a lecturer’s lab', () => {
+  const within = (folder, files) => Object.entries(files).map(([name, text]) => [`${folder}/${name}`, text]);
+
+  test('cannot come from a submission, and a submission’s own gets out in no command', async () => {
+    const { code, hasRun } = hostile();
+    const files = { ...PUBLIC_FILES, 'tally.ts': tally(''), 'lab/lab.ts': LAB_TS + code };
+    const cwd = folderWith({ ...PUBLIC_FILES, ...Object.fromEntries(within('class/eve', files)) });
+    writeFiles(cwd, { 'borrowed.json': labConfig({ labs: ['class/eve/lab'] }) });
+    for (const [line, exitCode, words] of [
+      ['grade . --out ../../run --jobs 1', 0, '2'],
+      ['ci --find-code --submission . --config ../../grading.config.json', 1, 'crashes/restart'],
+      ['ci --find-code --submission . --config grading.config.json', 2, 'among the submitted files'],
+      ['grade . --config grading.config.json', 2, 'among the submitted files'],
+      ['grade .. --config ../../borrowed.json', 2, 'among the submitted files'],
+      ['ci', 2, 'lab.ts:27'],
+      ['list', 2, 'lab.ts:27'],
+      ['help raft', 0, 'Raft'],
+    ]) {
+      const run = await labs(line.split(' '), { cwd: join(cwd, 'class', 'eve') });
+      expect([line, run.exitCode, run.stdout + run.stderr, hasRun()]).toEqual([line, exitCode, expect.stringContaining(words), false]);
+    }
+    expect(JSON.parse(readFileSync(join(cwd, 'run', 'grades.json'), 'utf8')).submissions).toMatchObject([{ points: 5, score: 2 }]);
+  });
+
+  test('in a student’s workspace reads nothing outside of it', async () => {
+    const files = { ...PUBLIC_FILES, 'tally.ts': tally(), 'lab/lab.ts': `import '../../answers.ts'; ${LAB_TS}` };
+    const top = folderWith({ 'answers.ts': "throw new Error('canary');", ...Object.fromEntries(within('eve', files)) });
+    const { stderr } = await labs(['ci'], { cwd: join(top, 'eve') });
+    expect(stderr).toContain('Could not resolve');
+    expect(stderr).not.toContain('canary');
+  });
+
+  test('gives hostile code a verdict, and no way out', async () => {
+    const { code, hasRun } = hostile();
+    const attacks = {
+      escapes: tally(code),
+      imports: `import '../../lab/solution/tally.ts'; ${tally()}`,
+      loops: tally('for (;;);'),
+      // The test must not die of what it is given.
+      floods: tally("return 'x'.repeat(2e7);"),
+      confuses: tally('return JSON.parse(\'{"__proto__":{"then":1},"toString":null}\');'),
+    };
+    const handedIn = Object.entries(attacks).map(([id, text]) => [`class/${id}/tally.ts`, text]);
+    const config = labConfig({ limits: { stepCpuMs: 1_500 }, grade: { parts: ['adding'] } });
+    const cwd = folderWith({ ...STAFF_FILES, ...Object.fromEntries(handedIn), 'grading.config.json': config });
+    await labs(['grade', 'class', '--out', 'run', '--jobs', '1'], { cwd });
+    const { submissions } = JSON.parse(readFileSync(join(cwd, 'run', 'grades.json'), 'utf8'));
+    expect([submissions.map(({ score }) => score), hasRun()]).toEqual([[0, 0, 0, 0, 0], false]);
   });
 });
 
