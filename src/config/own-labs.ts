@@ -1,8 +1,8 @@
 import { LabsError, orError } from '../base/errors.ts';
 import { groupsOf, uniqueBy } from '../base/group-by.ts';
-import { CONTRACTS } from '../labs/registry.ts';
 import { type Course, testsOf } from '../labs/courses/course.ts';
 import { COURSES } from '../labs/courses/registry.ts';
+import { CONTRACTS } from '../labs/registry.ts';
 import { withScenarios } from '../scenarios/with-scenarios.ts';
 import type { ScenarioFile } from '../testkit/lab-test/user-scenario.ts';
 import { partsCalled, testsCalled } from './names.ts';
@@ -17,7 +17,10 @@ export function refuseClashes(course: Course, files: readonly ScenarioFile[]): v
     const isOurs = CONTRACTS.some(({ name }) => name === lab.name) || COURSES.some((each) => isTaken(each, lab.name));
     const before = withScenarios(course, labs.slice(0, place));
     if (isOurs || isTaken(before, lab.name))
-      throw clash(`the lab '${lab.name}' has the name of ${isOurs ? 'one of our labs' : 'another lab or part'}`, 'name');
+      throw clash(
+        `the lab '${lab.name}' has the name of ${isOurs ? 'one of our labs' : 'another lab or part'}`,
+        'name',
+      );
     const part = Object.keys(lab.parts).find((key) => isTaken(before, key));
     if (part !== undefined)
       throw clash(`the part '${part}' of the lab '${lab.name}' has the name of another part or lab`, 'parts');
@@ -33,7 +36,11 @@ function clash(message: string, key: string): LabsError {
 }
 
 /** A student's copy of a lab has only one file, and lacks the tests of `hidden.ts`, to which the config may give points. */
-export function withoutAbsentTests(parts: Config['parts'], course: Course, files: readonly ScenarioFile[]): Config['parts'] {
+export function withoutAbsentTests(
+  parts: Config['parts'],
+  course: Course,
+  files: readonly ScenarioFile[],
+): Config['parts'] {
   const copies = groupsOf(files, ({ lab }) => lab).flatMap(([{ lab }, hidden]) => (hidden ? [] : lab?.name));
   const present = Object.entries(parts).map(([key, part]) => {
     const [called] = partsCalled(course, key);

@@ -1,8 +1,8 @@
-import { contractOf } from '../scenarios/own-lab/record.ts';
-import type { ScenarioFile } from '../testkit/lab-test/user-scenario.ts';
 import { didYouMean } from '../base/suggest.ts';
 import { ALL_LABS, noUncaughtError } from '../contract/all-labs.ts';
 import { CONTRACTS } from '../labs/registry.ts';
+import { contractOf } from '../scenarios/own-lab/record.ts';
+import type { ScenarioFile } from '../testkit/lab-test/user-scenario.ts';
 import type { Problem } from './resolve-config.ts';
 
 /** Code that breaks one of the other rules of all labs leaves no run that could go on. */

@@ -1,6 +1,6 @@
-import { OWN_COURSE } from '../labs/courses/registry.ts';
 import { shellWord } from '../base/shell-word.ts';
 import type { Policy } from '../harness/variation.ts';
+import { OWN_COURSE } from '../labs/courses/registry.ts';
 import type { Presets } from '../testkit/lab-test/policy.ts';
 import type { PlannedRun } from '../verdict/planned-run.ts';
 import { tokenOf } from './token.ts';

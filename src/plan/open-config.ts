@@ -1,11 +1,11 @@
-import type { ScenarioOrigins } from './options.ts';
-import { loadLabs } from './scenarios/load-labs.ts';
-import { submittedIn } from './scenarios/origins.ts';
 import { LabsError } from '../base/errors.ts';
 import { type ConfigRequest, type LoadedConfig, loadConfig } from '../config/load-config.ts';
 import { testBuild } from '../submission/handout/test-build.ts';
 import type { MachineName } from '../testkit/lab-test/original.ts';
 import { machineFor } from './machine-for.ts';
+import type { ScenarioOrigins } from './options.ts';
+import { loadLabs } from './scenarios/load-labs.ts';
+import { submittedIn } from './scenarios/origins.ts';
 
 export interface OpenRequest extends Omit<ConfigRequest, 'buildOf' | 'labsOf'> {
   /** Absent: the config's labs count, and are loaded in the sandbox. */

@@ -1,4 +1,3 @@
-import { ownLabsOf } from '../labs/courses/course.ts';
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { LabsError } from '../base/errors.ts';
@@ -7,6 +6,7 @@ import { noteNoEffect, printNotes } from '../base/print-notes.ts';
 import { shownPath } from '../base/shown-path.ts';
 import type { LoadedConfig } from '../config/load-config.ts';
 import type { HintLevel } from '../failures/explain/hint-for.ts';
+import { ownLabsOf } from '../labs/courses/course.ts';
 import { HANDOUT_COURSE } from '../labs/courses/original-course.ts';
 import { handoutsBelow } from '../submission/code-folders.ts';
 import { findSubmission } from '../submission/find-submission.ts';

@@ -1,11 +1,11 @@
-import { signsOf } from '../../submission/typescript/typescript-submission.ts';
-import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { existsSync, mkdtempSync, readdirSync, type Stats, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { fileAt } from '../../submission/file-at.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
+import { signsOf } from '../../submission/typescript/typescript-submission.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { DOWNLOAD_OF_CLASSROOM_50 } from '../people/classroom50.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import { asSubmission, type FoundSubmission, joinUploads, looksLikeDownload, type Place } from './found-submission.ts';
@@ -168,7 +168,8 @@ function isOwned({ path, name, platform }: Place, { isStudent, layout, ownLabs =
   if (isStudent(name) || platform?.platform === 'Moodle') return true;
   if (!statsOf(path)?.isDirectory()) return platform !== undefined;
   return (
-    readable(path) === undefined || [...SIGNS, ...signsOf(ownLabs), ...(layout?.sources ?? [])].some(([file]) => isFile(join(path, file)))
+    readable(path) === undefined ||
+    [...SIGNS, ...signsOf(ownLabs), ...(layout?.sources ?? [])].some(([file]) => isFile(join(path, file)))
   );
 }
 

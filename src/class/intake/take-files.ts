@@ -1,5 +1,3 @@
-import { signsOf } from '../../submission/typescript/typescript-submission.ts';
-import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { accessSync, constants, cpSync, existsSync, rmSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { known } from '../../base/assert.ts';
@@ -9,6 +7,8 @@ import { realPath } from '../../base/real-path.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
 import type { Sign } from '../../submission/submission.ts';
+import { signsOf } from '../../submission/typescript/typescript-submission.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import type { FoundSubmission, Upload } from './found-submission.ts';

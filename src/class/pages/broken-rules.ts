@@ -1,7 +1,7 @@
 import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
-import { brokenRule } from '../../report/losses.ts';
 import { html, type Markup } from '../../pages/markup.ts';
+import { brokenRule } from '../../report/losses.ts';
 import { sumPoints } from '../../verdict/points.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
 import { changeText, lossesOf } from '../grades/lost-points.ts';

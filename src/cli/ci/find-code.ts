@@ -1,5 +1,3 @@
-import { ownLabsOf } from '../../labs/courses/course.ts';
-import { signsOf } from '../../submission/typescript/typescript-submission.ts';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { LabsError, orError } from '../../base/errors.ts';
@@ -17,11 +15,13 @@ import { IGNORED_FOLDERS, readSubmission, TOLD_MAX } from '../../class/intake/su
 import { takeFiles } from '../../class/intake/take-files.ts';
 import { findIsolation } from '../../execution/isolation.ts';
 import { unbuiltRun } from '../../execution/unbuilt-run.ts';
+import { ownLabsOf } from '../../labs/courses/course.ts';
 import type { Workspace } from '../../plan/workspace.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { handoutsBelow } from '../../submission/code-folders.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
 import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
+import { signsOf } from '../../submission/typescript/typescript-submission.ts';
 import { type HandIn, reviewItemOf } from '../../verdict/hand-in.ts';
 import { ruled } from '../../verdict/ruling.ts';
 import type { FinishedRun } from '../../verdict/run-result.ts';

@@ -1,6 +1,6 @@
-import { uniqueBy } from '../../base/group-by.ts';
 import { readFileSync } from 'node:fs';
 import { dirname, posix, relative, sep } from 'node:path';
+import { uniqueBy } from '../../base/group-by.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import type { Config } from '../../config/schema.ts';
 import { liesIn } from '../../plan/scenarios/origins.ts';
@@ -20,9 +20,14 @@ export function carryScenarios(
 ): CarriedScenarios | undefined {
   if (scenarioFiles === undefined) return undefined;
   // The config may name the parts and rules of any of its labs.
-  const labs = uniqueBy(scenarioFiles.filter(({ labFolder }) => labFolder), ({ lab }) => lab);
-  const needed = scenarioFiles.filter((file) => labs.includes(file) ||
-    course.tests.some(({ id, scenario }) => scenario?.script === file.script && parts.includes(partOf(id))),
+  const labs = uniqueBy(
+    scenarioFiles.filter(({ labFolder }) => labFolder),
+    ({ lab }) => lab,
+  );
+  const needed = scenarioFiles.filter(
+    (file) =>
+      labs.includes(file) ||
+      course.tests.some(({ id, scenario }) => scenario?.script === file.script && parts.includes(partOf(id))),
   );
   const inputs = needed.flatMap((file) => file.inputs);
   let top = dirname(inputs[0] ?? '');
@@ -33,7 +38,9 @@ export function carryScenarios(
     files: new Map(inputs.map((path) => [placeOf(path), readFileSync(path)])),
     keys: {
       labs: labs.length === 0 ? undefined : labs.map(({ path }) => posix.dirname(placeOf(path))),
- scenarios: needed.filter(({ labFolder }) => !labFolder).map(({ path, scenarios }) => ({ file: placeOf(path), points: scenarios[0]?.points ?? 0 })),
+      scenarios: needed
+        .filter(({ labFolder }) => !labFolder)
+        .map(({ path, scenarios }) => ({ file: placeOf(path), points: scenarios[0]?.points ?? 0 })),
       hidden: hidden.length === 0 ? undefined : hidden,
     },
   };

@@ -1,4 +1,3 @@
-import { OWN_COURSE } from '../../labs/courses/registry.ts';
 import { readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
@@ -19,6 +18,7 @@ import { installedGo } from '../../class/executors/go-release.ts';
 import { type HandoutPlace, readHandout } from '../../class/intake/staff-files.ts';
 import { describeLeftOut } from '../../config/handout/list-tests.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
+import { OWN_COURSE } from '../../labs/courses/registry.ts';
 import { noteYear } from '../../plan/note-year.ts';
 import { machineWithClock, openConfig } from '../../plan/open-config.ts';
 import { parseCount } from '../../plan/parse-count.ts';

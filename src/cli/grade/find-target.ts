@@ -1,5 +1,3 @@
-import { submittedIn } from '../../plan/scenarios/origins.ts';
-import { submissionPlaces } from './staff-config.ts';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
@@ -12,8 +10,10 @@ import type { LoadedConfig } from '../../config/load-config.ts';
 import { partsCalled } from '../../config/names.ts';
 import { COURSES } from '../../labs/courses/registry.ts';
 import { openConfig } from '../../plan/open-config.ts';
+import { submittedIn } from '../../plan/scenarios/origins.ts';
 import type { Term } from './conclude-run.ts';
 import type { GradeOptions } from './grade-options.ts';
+import { submissionPlaces } from './staff-config.ts';
 
 /** The place into which `labs grade` grades. */
 export interface Target {

@@ -1,5 +1,3 @@
-import { ownLabsOf } from '../../labs/courses/course.ts';
-import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { installedGo, needsGoIn } from '../../class/executors/go-release.ts';
@@ -9,10 +7,12 @@ import { takePackages } from '../../class/intake/take-packages.ts';
 import { withAdjustments } from '../../class/people/adjustments.ts';
 import { requireOneStoredAssignment } from '../../class/people/people-in-table.ts';
 import type { ClassResults } from '../../class/record/class-results.ts';
+import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import type { ClassEntry } from '../../class/record/journal-record.ts';
 import { openUnits } from '../../class/record/referee-units.ts';
 import { unitsOf } from '../../class/record/units.ts';
 import { idsByPseudonym } from '../../class/run/private-names.ts';
+import { ownLabsOf } from '../../labs/courses/course.ts';
 import { endBusy, showBusy, turnBusy } from '../spinner.ts';
 import type { ClassToGrade, GradePlan, Remarks, Submissions } from './grade-plan.ts';
 import { portsWarnings } from './ports-warnings.ts';

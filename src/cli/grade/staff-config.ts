@@ -1,4 +1,3 @@
-import { conventionalModule } from '../../submission/typescript/locate.ts';
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import * as z from 'zod';
@@ -17,6 +16,7 @@ import { SIGNS } from '../../submission/find-submission.ts';
 import { findPrograms } from '../../submission/glomers/find-programs.ts';
 import { orNothing } from '../../submission/or-nothing.ts';
 import { foldersAbove } from '../../submission/typescript/folders-above.ts';
+import { conventionalModule } from '../../submission/typescript/locate.ts';
 
 const ofStudents = z.object({ studentFiles: z.array(z.string()) }).partial();
 const places = ofStudents
@@ -105,7 +105,9 @@ function isWorkspace(folder: string, named: readonly string[]): boolean {
   return [...new Set([folder, resolve(folder, submission)])].some(
     (code) =>
       files.some((file) => existsSync(resolve(code, file))) ||
-      [...looseCodeIn(code, globs), ...(labs ? modulesIn(code) : [])].some((path) => others.every((other) => isOutside(other, path))),
+      [...looseCodeIn(code, globs), ...(labs ? modulesIn(code) : [])].some((path) =>
+        others.every((other) => isOutside(other, path)),
+      ),
   );
 }
 

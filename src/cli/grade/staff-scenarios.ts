@@ -1,9 +1,9 @@
-import { scenarioTest } from '../../scenarios/with-scenarios.ts';
 import { LabsError } from '../../base/errors.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { addScenarios, withScenarioTests } from '../../plan/scenarios/add-scenarios.ts';
 import { submittedIn } from '../../plan/scenarios/origins.ts';
+import { scenarioTest } from '../../scenarios/with-scenarios.ts';
 import type { ScenarioFile } from '../../testkit/lab-test/user-scenario.ts';
 
 interface Grading {
@@ -22,7 +22,10 @@ export function withStaffScenarios(config: LoadedConfig, { saved, submissions = 
 
 /** A run's labs are left out, because a config is loaded with its labs. */
 export function withSavedScenarios(config: LoadedConfig, saved: readonly ScenarioFile[]): LoadedConfig {
-  return withScenarioTests(config, saved.filter(({ lab }) => !lab));
+  return withScenarioTests(
+    config,
+    saved.filter(({ lab }) => !lab),
+  );
 }
 
 /** Grading without a scenario of the config would give wrong totals. */

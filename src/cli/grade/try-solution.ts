@@ -1,5 +1,3 @@
-import { ownLabsOf } from '../../labs/courses/course.ts';
-import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
@@ -13,9 +11,11 @@ import { keepHandout, type StaffFiles } from '../../class/intake/staff-files.ts'
 import { takeFiles } from '../../class/intake/take-files.ts';
 import { takePackages } from '../../class/intake/take-packages.ts';
 import type { GradeSpec } from '../../class/record/grade-spec.ts';
+import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import { solutionError } from '../../class/trials/solution-error.ts';
 import { passesAll, runSolution, type SolutionTrial, solutionUnits } from '../../class/trials/solution-trial.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
+import { ownLabsOf } from '../../labs/courses/course.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { PrivateFolder } from '../../submission/private-folder.ts';
 import { terminalSpinner } from '../spinner.ts';

@@ -39,7 +39,10 @@ export function topicsOf({ course, scenarioFiles = [] }: Labs, commands: readonl
   const rank = ({ path }: { path: string }): number => FOLDERS.indexOf(posix.dirname(path));
   const pages = [
     ...manual.map((path) => ({ path, text: readFileSync(packagePath(path), 'utf8') })),
-    ...[...instructionsOf(course), ...new Map(scenarioFiles.flatMap(ownInstructions))].map(([lab, text]) => ({ path: `instructions/${lab}.md`, text })),
+    ...[...instructionsOf(course), ...new Map(scenarioFiles.flatMap(ownInstructions))].map(([lab, text]) => ({
+      path: `instructions/${lab}.md`,
+      text,
+    })),
   ].sort((a, b) => rank(a) - rank(b));
   const taken = new Set(commands);
   return pages.map(({ path, text }) => {

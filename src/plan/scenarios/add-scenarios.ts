@@ -82,7 +82,9 @@ export function addScenarios(config: LoadedConfig, request: ScenarioRequest): Lo
     });
   }
   const knowsNames =
-    (points.size > 0 || (labFiles.length > 0 && !mayLackHidden)) && unmatched.length === 0 && [...points.keys()].every((path) => counts(path) && !maySkip(path));
+    (points.size > 0 || (labFiles.length > 0 && !mayLackHidden)) &&
+    unmatched.length === 0 &&
+    [...points.keys()].every((path) => counts(path) && !maySkip(path));
   if (checksHidden && knowsNames) refuseIdle(idle, [...labFiles, ...files]);
   const skippedScenarios = [...problems, ...skipped.map(noSuchFile)];
   const broken = [...problems, ...skipped.filter((path) => !withheld.includes(path)).map(noSuchFile)];

@@ -28,7 +28,9 @@ export function findScenarioFiles(code: string | LabTree, homes: readonly string
   const all = [...ofCode, ...[...above, ...homes].flatMap((home) => filesIn(home, ['scenarios']))];
   // Other tools use the same suffix.
   return [...new Set(all.map(realPath))]
-    .filter((path) => /['"](labs\/scenario|\.[^'"\n]*\/lab(\.[jt]s)?)['"]/.test(orNothing(() => readFileSync(path, 'utf8')) ?? ''))
+    .filter((path) =>
+      /['"](labs\/scenario|\.[^'"\n]*\/lab(\.[jt]s)?)['"]/.test(orNothing(() => readFileSync(path, 'utf8')) ?? ''),
+    )
     .sort();
 }
 

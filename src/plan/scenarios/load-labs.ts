@@ -47,7 +47,10 @@ export function loadLabs(
     const files = loadScenarioFiles(paths, showFrom, (path) => confinementOf({ path, isOwn }, origins, folders));
     const [first] = files;
     const stubs = stubsIn(join(labFolder, 'stubs'));
-    const lab = first?.lab && { ...first.lab, stubs: Object.fromEntries(stubs.map(({ way, digest }) => [way, digest])) };
+    const lab = first?.lab && {
+      ...first.lab,
+      stubs: Object.fromEntries(stubs.map(({ way, digest }) => [way, digest])),
+    };
     return files.map((file) => {
       if (lab === undefined || !file.inputs.includes(realPath(main)))
         throw refusal('bad-lab', `${shownPath(file.path)} does not ${lab ? 'import ./lab.ts' : 'call defineLab()'}`);
@@ -75,9 +78,17 @@ function stubsIn(folder: string): { path: string; way: string; digest: string }[
   return folderTree(folder)
     .files.filter((path) => /\.[cm]?[jt]s$/.test(path))
     .sort()
-    .map((path) => ({ path: realPath(path), way: relative(folder, path).replaceAll(sep, '/'), digest: stubDigest(path) }));
+    .map((path) => ({
+      path: realPath(path),
+      way: relative(folder, path).replaceAll(sep, '/'),
+      digest: stubDigest(path),
+    }));
 }
 
-function refusal(code: string, message: string, { hint = '`labs help own-lab` shows how to write a lab' } = {}): LabsError {
+function refusal(
+  code: string,
+  message: string,
+  { hint = '`labs help own-lab` shows how to write a lab' } = {},
+): LabsError {
   return new LabsError(code, shownText(message), { hint });
 }

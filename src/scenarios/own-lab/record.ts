@@ -20,9 +20,9 @@ const RULES: Record<(typeof OUR_RULES)[number], LabRule<unknown>> = {
   linearizability: { sentence: linearizability.sentence },
 };
 
-export function entryOf({ name, nodes, clerk }: DeclaredLab): LabEntry {
+export function entryOf({ name, nodes, clerk, stubs }: DeclaredLab): LabEntry {
   const exports = [...new Set([...Object.values(nodes), ...(clerk ? [clerk] : [])].map(({ make }) => make))];
-  return { name, exports, programs: { [PROGRAM]: { module: 'lab-node', factory: 'labNodeProgram' } } };
+  return { name, exports, stubs, programs: { [PROGRAM]: { module: 'lab-node', factory: 'labNodeProgram' } } };
 }
 
 export function contractOf(lab: DeclaredLab): Contract {

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
-import { dirname, join } from 'node:path';
-import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { readFileSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { packagePath } from '../../base/package-path.ts';
+import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import { orNothing } from '../or-nothing.ts';
 
 const STUB_BYTES_MAX = 100_000;
@@ -16,7 +16,9 @@ type Lab = Pick<LabEntry, 'name' | 'stubs'>;
 export function isStub(path: string, { name, stubs }: Lab): boolean {
   const { [`${name}.ts`]: main, ...others } = stubs ?? { [`${name}.ts`]: stubDigest(stubPath(name)) };
   const isSame = (file: string, digest: string | undefined): boolean => Boolean(digest) && stubDigest(file) === digest;
-  return isSame(path, main) && Object.entries(others).every(([way, digest]) => isSame(join(dirname(path), way), digest));
+  return (
+    isSame(path, main) && Object.entries(others).every(([way, digest]) => isSame(join(dirname(path), way), digest))
+  );
 }
 
 /** Comments and formatting do not count. Empty for a file that cannot be a stub. */

@@ -33,7 +33,8 @@ export function locateEntry(folder: string, entry: LabEntry, configured: string 
   const root = resolve(folder);
   requireFolder(root);
   if (entry.standalone && configured === undefined) return chooseProgram(entry, findPrograms(root), root).file;
-  const path = configured === undefined ? conventionalModule(root, entry.name, entry.stubs) : fileAt(join(root, configured));
+  const path =
+    configured === undefined ? conventionalModule(root, entry.name, entry.stubs) : fileAt(join(root, configured));
   if (path !== undefined) return path;
   const hasCode = LAB_ENTRIES.some(({ name }) => conventionalModule(root, name) !== undefined);
   const shown = shownPath(root);

@@ -1,12 +1,12 @@
-import { ownLabsOf } from '../../labs/courses/course.ts';
-import { isScenario } from '../../testkit/lab-test/lab-test.ts';
 import { basename, dirname } from 'node:path';
 import { groupBy } from '../../base/group-by.ts';
 import { findReference } from '../../base/reference-path.ts';
 import { showNumber } from '../../base/show-number.ts';
+import { ownLabsOf } from '../../labs/courses/course.ts';
 import type { Problem, Score, SeedView, Status, StudentState, TestView } from '../../pages/student-data.ts';
 import type { PartReport } from '../../report/document.ts';
 import { plannedName } from '../../report/test-name.ts';
+import { isScenario } from '../../testkit/lab-test/lab-test.ts';
 import { sumPoints, VERDICTS } from '../../verdict/points.ts';
 import { searchedRuns } from './idle-search.ts';
 import { hasFailed, isCurrent, isStub, type Row, type Slot } from './result-grid.ts';

@@ -19,15 +19,17 @@ test('a student reads the instructions, finds a bug, and writes a test of her ow
   const cwd = folderWith({ ...PUBLIC_FILES, 'tally.ts': STUB });
   const run = (line) => labs(line.split(' '), { cwd });
   expect((await run('help crashes')).stdout).toContain('Add up what you are given.');
-  expect((await run('list')).stdout).toMatch(/tally\/adding, 2 points[\s\S]*restart +3 .*\n.*the total survives a crash\n/);
+  expect((await run('list')).stdout).toMatch(
+    /tally\/adding, 2 points[\s\S]*restart +3 .*\n.*the total survives a crash\n/,
+  );
   expect((await run('test')).stdout).toMatch(/is not begun: start in tally\.ts[\s\S]*labs help tally/);
 
   writeFiles(cwd, { 'tally.ts': FORGETFUL });
   const tested = await run('test');
   expect(tested).toMatchObject({ exitCode: 1, stdout: expect.stringContaining('lab/lab.ts:25') });
   expect(tested.stdout).not.toMatch(/stricter|scenarios/);
-  const [{ failure, suite }] = reportedRuns(await run('test crashes --reporter json'));
-  expect([suite, failure.rule]).toEqual(['course', 'tally.durable']);
+  const [{ failure, isScenario }] = reportedRuns(await run('test crashes --reporter json'));
+  expect([isScenario, failure.rule]).toEqual([undefined, 'tally.durable']);
   expect((await run(failure.replay.replace('labs ', ''))).exitCode).toBe(1);
   expect((await run('explain crashes/restart')).stdout).toContain('the total survives a crash');
   expect((await run('shrink crashes/restart --runs 5 --output small.json')).exitCode).toBe(1);
@@ -78,7 +80,9 @@ describe.skipIf(!HAS_SANDBOX)('a class', () => {
   });
 
   test('gets replay lines that fit a student’s copy of the lab', async () => {
-    const [line] = /(?<=labs )replay crashes\/restart[^<]*/.exec(read('local', 'report', 'submissions', 'forgetful.html'));
+    const [line] = /(?<=labs )replay crashes\/restart[^<]*/.exec(
+      read('local', 'report', 'submissions', 'forgetful.html'),
+    );
     const workspace = folderWith({ ...PUBLIC_FILES, 'tally.ts': FORGETFUL });
     const words = line.replaceAll(/&#39;|'/g, '').split(' ');
     expect(await labs(words, { cwd: workspace })).toMatchObject({ exitCode: 1, stderr: '' });
@@ -99,7 +103,10 @@ describe.skipIf(!HAS_SANDBOX)('a class', () => {
     await labs(['export', 'gradescope', '--out', 'autograder.zip'], { cwd });
     for (const student of ['forgetful', 'nested']) {
       const { results, log } = await runAutograder(join(cwd, 'autograder.zip'), join(cwd, 'class', student));
-      expect(results.tests.reduce((sum, each) => sum + each.score, 0), log).toBe(MARKS[student]);
+      expect(
+        results.tests.reduce((sum, each) => sum + each.score, 0),
+        log,
+      ).toBe(MARKS[student]);
       expect(JSON.stringify(results) + log).not.toContain(SECRET);
     }
   });
@@ -123,14 +130,17 @@ describe.skipIf(!HAS_SANDBOX)('a class', () => {
   });
 });
 
-test.skipIf(!HAS_SANDBOX)('labs ci requires the lab’s tests, and a pull request has to pass those of its base', async () => {
-  const cwd = commit(folderWith({ ...PUBLIC_FILES, 'tally.ts': tally() }));
-  writeFiles(cwd, { 'tally.ts': FORGETFUL });
-  expect((await labs(['ci', '--reports', folderWith({}), '--jobs', '1'], { cwd })).exitCode).toBe(1);
-  const { exitCode, ages, weakened } = await judged(cwd, {
-    'lab/lab.ts': LAB_TS.replace('assert.equal(await server.add(1), 6);', ''),
-    'grading.config.json': labConfig({ ci: { parts: ['adding'] } }),
-  });
-  expect([exitCode, ages]).toEqual([1, { 'crashes/restart': 'new' }]);
-  expect(weakened).toContain('lab/lab.ts: this file of the tests is edited');
-});
+test.skipIf(!HAS_SANDBOX)(
+  'labs ci requires the lab’s tests, and a pull request has to pass those of its base',
+  async () => {
+    const cwd = commit(folderWith({ ...PUBLIC_FILES, 'tally.ts': tally() }));
+    writeFiles(cwd, { 'tally.ts': FORGETFUL });
+    expect((await labs(['ci', '--reports', folderWith({}), '--jobs', '1'], { cwd })).exitCode).toBe(1);
+    const { exitCode, ages, weakened } = await judged(cwd, {
+      'lab/lab.ts': LAB_TS.replace('assert.equal(await server.add(1), 6);', ''),
+      'grading.config.json': labConfig({ ci: { parts: ['adding'] } }),
+    });
+    expect([exitCode, ages]).toEqual([1, { 'crashes/restart': 'new' }]);
+    expect(weakened).toContain('lab/lab.ts: this file of the tests is edited');
+  },
+);

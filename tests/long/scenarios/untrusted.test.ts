@@ -5,10 +5,10 @@ import { inFolder } from '../../../src/cli/ci/in-folder.ts';
 import { makePlan } from '../../../src/plan/make-plan.ts';
 import { folderWith, IDLE_RAFT, labs, raftModule } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
+import { writeFiles } from '../../hand-ins.ts';
 import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 import { plannedChange } from '../../pull-requests/planned-change.ts';
 import { commit, judged, withRaft } from '../../pull-requests/repository.ts';
-import { writeFiles } from '../../hand-ins.ts';
 import { LAB_TS, labConfig, PUBLIC_FILES, STAFF_FILES, tally } from '../../tiny-lab.ts';
 import { scenarioFile, smallConfig } from '../../user-scenarios.ts';
 
@@ -132,9 +132,16 @@ describe.skipIf(!HAS_SANDBOX)('a lecturer’s lab', () => {
       ['help raft', 0, 'Raft'],
     ]) {
       const run = await labs(line.split(' '), { cwd: join(cwd, 'class', 'eve') });
-      expect([line, run.exitCode, run.stdout + run.stderr, hasRun()]).toEqual([line, exitCode, expect.stringContaining(words), false]);
+      expect([line, run.exitCode, run.stdout + run.stderr, hasRun()]).toEqual([
+        line,
+        exitCode,
+        expect.stringContaining(words),
+        false,
+      ]);
     }
-    expect(JSON.parse(readFileSync(join(cwd, 'run', 'grades.json'), 'utf8')).submissions).toMatchObject([{ points: 5, score: 2 }]);
+    expect(JSON.parse(readFileSync(join(cwd, 'run', 'grades.json'), 'utf8')).submissions).toMatchObject([
+      { points: 5, score: 2 },
+    ]);
   });
 
   test('in a student’s workspace reads nothing outside of it', async () => {

@@ -34,7 +34,7 @@ it('a mistake is named with its line, an unknown key with the one that is meant'
   );
   expect(refusal('{"version": 1, "submision": "."}')).toMatchInlineSnapshot(`
     "FILE is not a valid config:
-      top level: Unrecognized key: "submision"; did you mean 'submission'? known: $schema, version, course, title, submission, packages, handout, studentFiles, solution, scenarios, hidden, hiddenVisibility, originals, timeoutS, machine, realClock, entries, seed, seeds, suite, strict, race, waive, limits, hints, ci, parts, grade, assignments"
+      top level: Unrecognized key: "submision"; did you mean 'submission'? known: $schema, version, course, labs, title, submission, packages, handout, studentFiles, solution, scenarios, hidden, hiddenVisibility, originals, timeoutS, machine, realClock, entries, seed, seeds, suite, strict, race, waive, limits, hints, ci, parts, grade, assignments"
   `);
   expect(refusal('{"version": 1, "grade": {"rules": {}}}')).toMatchInlineSnapshot(`
     "FILE is not a valid config:

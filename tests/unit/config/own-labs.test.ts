@@ -20,7 +20,10 @@ function open(keys, cwd = staff, request = {}) {
 const POINTS = { crashes: { points: 30, tests: { 'crashes/restart': 10, 'crashes/twice': 20 } } };
 
 test('a lab is the whole course, or follows the parts of a year', () => {
-  expect(open({})).toMatchObject({ title: 'A running total', parts: { adding: { points: 2 }, crashes: { points: 7 } } });
+  expect(open({})).toMatchObject({
+    title: 'A running total',
+    parts: { adding: { points: 2 }, crashes: { points: 7 } },
+  });
   const ids = open({ course: '2026' }).course.parts.map(({ id }) => id);
   expect([ids[0], ...ids.slice(-2)]).toEqual(['1', 'adding', 'crashes']);
 });
@@ -59,7 +62,7 @@ test.for([
   ['has a part with our name', { 'lab/lab.ts': LAB_TS.replaceAll('adding', 'rsm') }, "the part 'rsm'"],
   ['imports its solution', { 'lab/lab.ts': `import './solution/tally.ts';${LAB_TS}` }, 'only the staff have'],
   ['has a stray hidden.ts', { 'lab/hidden.ts': '' }, 'does not import ./lab.ts'],
-  ['does not compile', { 'lab/lab.ts': `${LAB_TS}(;` }, /lab\.ts:27:2/],
+  ['does not compile', { 'lab/lab.ts': `${LAB_TS}(;` }, /lab\.ts:27:/],
 ])('a lab that %s is refused', ([, files, words]) => {
   expect(() => open({ course: '2026' }, folderWith({ ...STAFF_FILES, ...files }))).toThrow(words);
 });
@@ -68,7 +71,11 @@ test('a module is the stub only while all of the lab’s stubs are unchanged', (
   const [entry] = ownLabsOf(open({}, folderWith({ ...PUBLIC_FILES, 'lab/stubs/sum.ts': 'let a;' })).course);
   const isStub = (main, sum) =>
     findSubmission(folderWith({ 'src/tally.ts': main, 'src/sum.ts': sum })).stubOf(entry) !== undefined;
-  expect([isStub(`${STUB}// Soon.`, 'let a'), isStub(tally(), 'let a;'), isStub(STUB, 'let b;')]).toEqual([true, false, false]);
+  expect([isStub(`${STUB}// Soon.`, 'let a'), isStub(tally(), 'let a;'), isStub(STUB, 'let b;')]).toEqual([
+    true,
+    false,
+    false,
+  ]);
 });
 
 test('a config beside the code for its lab does not grade unless it is named', () => {

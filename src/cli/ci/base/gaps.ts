@@ -67,7 +67,11 @@ export function gapsInRules(base: Base, workspace: Workspace): Gap[] {
   const labFolders = config.scenarioFiles?.map(({ labFolder }) => labFolder) ?? [];
   const isSearched = ({ path, isFile }: Gap): boolean => {
     const name = basename(path);
-    if (isFile && (name.endsWith(SCENARIO_SUFFIX) || (name === 'hidden.ts' && inCheckout(labFolders).includes(dirname(path))))) return true;
+    if (
+      isFile &&
+      (name.endsWith(SCENARIO_SUFFIX) || (name === 'hidden.ts' && inCheckout(labFolders).includes(dirname(path))))
+    )
+      return true;
     const isKnownName = name === CONFIG_NAME || (!isFile && SCENARIO_FOLDERS.includes(name));
     return homes.some((home) => !isOutside(isKnownName ? dirname(path) : path, home));
   };
