@@ -12,8 +12,9 @@ import { folderWith } from './cli/labs.ts';
 export const IMPORTS = "import assert from 'node:assert/strict'; import { scenario } from 'labs/scenario';\n";
 
 /** A file with one scenario, whose body begins in line 3. */
-export function scenarioFile(name: string, body = ''): string {
-  return `${IMPORTS}scenario('${name}', async (cluster) => {\n${body}\n});\n`;
+export function scenarioFile(name: string, body = '', options: object = {}): string {
+  const given = Object.keys(options).length > 0 ? `${JSON.stringify(options)}, ` : '';
+  return `${IMPORTS}scenario('${name}', ${given}async (cluster) => {\n${body}\n});\n`;
 }
 
 /** A scenario of Raft whose run depends on the order of all microtasks, with its digest for seed 1. */

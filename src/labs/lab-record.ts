@@ -1,6 +1,8 @@
 import type { Contract } from '../contract/contract.ts';
+import type { Parts } from '../sdk/scenario.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
+import type { Offer } from '../testkit/servers/playground.ts';
 
 /** All that the rest of the source knows of a lab. */
 export interface LabRecord {
@@ -11,6 +13,8 @@ export interface LabRecord {
   parts: readonly LabPart[];
   /** Those of a part are in the order in which they run. */
   tests: readonly { all: readonly LabTest[] }[];
+  /** The parts for which users can write scenarios. */
+  scenarios?: Partial<Record<keyof Parts, Offer>>;
   /** The generic scenario of each part, named `PART/search`. */
   searches: readonly LabTest[];
   /** The constants of a year's tests that the instructions may quote. A file of tests keeps its own in `limits.ts`. */

@@ -1,4 +1,4 @@
-import type { ScenarioOptions } from '../sdk/scenario.ts';
+import type { Minimum, ScenarioOptions } from '../sdk/scenario.ts';
 import { partOf } from '../testkit/lab-test/lab-test.ts';
 import type { DeclaredLab, DeclaredScenario, ScenarioFile } from '../testkit/lab-test/user-scenario.ts';
 import { expectFields, expectTexts, expectValue, type Fields } from './expect-value.ts';
@@ -13,10 +13,24 @@ export interface Declaration {
   body(cluster: unknown): unknown;
 }
 
+const COUNT = [
+  'a whole number from 0 on',
+  (value: unknown): boolean => Number.isInteger(value) && Number(value) >= 0,
+] as const;
+const MINIMUM: Fields<Minimum> = {
+  crashes: COUNT,
+  operations: COUNT,
+  commits: COUNT,
+  elections: COUNT,
+  snapshotsInstalled: COUNT,
+};
+
 const OPTIONS: Fields<ScenarioOptions> = {
   title: ['one line of text', (value) => typeof value === 'string' && /^\P{Cc}{1,200}$/u.test(value)],
   servers: ['a number from 3 to 9', (value) => Number.isInteger(value) && Number(value) >= 3 && Number(value) <= 9],
   unreliable: ['true or false', (value) => typeof value === 'boolean'],
+  maxRaftState: ['a number of bytes from 1 on', (value) => Number.isSafeInteger(value) && Number(value) >= 1],
+  minimum: ['an object', (value) => value instanceof Object],
 };
 
 /** @param lab present for a test of a lecturer's lab, whose name gets that of the lab in front. @throws Mistake */
@@ -38,8 +52,11 @@ export function declarationOf(name: string, rest: readonly unknown[], lab?: Decl
   expectValue(typeof body === 'function', 'an async function as the last argument', body);
   expectFields<ScenarioOptions>(options, lab ? { ...OPTIONS, ...TEST_OPTIONS } : OPTIONS);
   if (lab) expectTestOf(lab, part, options);
-  const unfitOptions = !lab && isOffered(part) ? OFFERED_PARTS[part].unfitOptions : ['servers'];
-  const unfit = unfitOptions?.find((key) => key in options);
+  expectFields(options.minimum ?? {}, MINIMUM);
+  const fit = !lab && isOffered(part) ? OFFERED_PARTS[part].options : ['unreliable'];
+  const unfit = (['servers', 'unreliable', 'maxRaftState'] as const).find(
+    (key) => key in options && !fit.includes(key),
+  );
   if (unfit !== undefined) throw new Mistake(`${part} has no option '${unfit}'`, 'leave it out');
   return { name: lab ? `${lab.name}/${name}` : name, options, body };
 }

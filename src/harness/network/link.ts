@@ -24,6 +24,14 @@ export const ORDINARY_LINK: Readonly<Link> = {
   holdDelayMs: [0, 0],
 };
 
+/** The change that repairs a poor link. */
+export const USUAL_QUALITY = { latencyMs: undefined, duplicateProbability: 0, holdProbability: 0 } as const;
+
+/** Tells whether a link is slow, or holds back or duplicates requests. */
+export function isPoor({ latencyMs, duplicateProbability, holdProbability }: Link): boolean {
+  return latencyMs !== undefined || duplicateProbability + holdProbability > 0;
+}
+
 /** All directed links, by the two nodes' ids. A link that nobody changed is {@link ORDINARY_LINK}. */
 export class LinkTable {
   readonly #rows: (Link | undefined)[][] = [];

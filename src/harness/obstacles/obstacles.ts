@@ -1,5 +1,6 @@
 import { FaultInjector } from '../faults/injector.ts';
 import type { AnyFault } from '../faults/registry.ts';
+import { isPoor, USUAL_QUALITY } from '../network/link.ts';
 import type { SimNode } from '../nodes/sim-node.ts';
 import type { World } from '../world.ts';
 import { isPaused, majorityOf, reaches } from './majority.ts';
@@ -130,13 +131,9 @@ function onLinks(world: World): Obstacle[] {
     const isNeeded = [from, to].every((node) => !away.includes(node) && (node.isAlive || !node.spec.isClient));
     return isNeeded && !groups.some(({ servers }) => servers.includes(from) && servers.includes(to));
   });
-  const poor = pairs.filter(([from, to]) => {
-    const { latencyMs, duplicateProbability, holdProbability } = world.network.link(from.id, to.id);
-    return from.isAlive && to.isAlive && (latencyMs !== undefined || duplicateProbability + holdProbability > 0);
-  });
+  const poor = pairs.filter(([from, to]) => from.isAlive && to.isAlive && isPoor(world.network.link(from.id, to.id)));
   const ways = (list: typeof pairs) =>
     `messages from ${namesOf(list.map(([from]) => from))} to ${namesOf(list.map(([, to]) => to))}`;
-  const change = { latencyMs: undefined, duplicateProbability: 0, holdProbability: 0 };
   const obstacles: Obstacle[] = [
     {
       kind: 'cutLink',
@@ -149,7 +146,12 @@ function onLinks(world: World): Obstacle[] {
     {
       kind: 'poorLink',
       text: `${ways(poor)} are delayed or duplicated`,
-      repairs: poor.map(([from, to]) => ({ kind: 'link-quality', from: [from.id], to: [to.id], change })),
+      repairs: poor.map(([from, to]) => ({
+        kind: 'link-quality',
+        from: [from.id],
+        to: [to.id],
+        change: USUAL_QUALITY,
+      })),
     },
   ];
   return obstacles.filter(({ repairs }) => repairs.length > 0);

@@ -19,9 +19,12 @@ export interface AppendClerk {
 /** The one server, and its clients (Go: `kvsrv/config.go`). */
 export class KvappendCluster extends OneServer {
   readonly history = new KvHistory();
+  readonly #hasLimit: boolean;
 
-  constructor(world: World, { isReliable }: { isReliable: boolean }) {
+  /** @param options.hasLimit false if those who call a clerk limit its time. */
+  constructor(world: World, { isReliable, hasLimit = true }: { isReliable: boolean; hasLimit?: boolean }) {
     super(world, { program: 'kvappend', isReliable });
+    this.#hasLimit = hasLimit;
   }
 
   clerk(): AppendClerk {
@@ -39,17 +42,12 @@ export class KvappendCluster extends OneServer {
     expectAppendsLinearizable(this.history.operations());
   }
 
-  /** For a caller with a time limit of its own. Returns the value that the key had. */
-  performWithoutLimit(node: SimNode, input: KvInput): Promise<string> {
-    return this.#perform(node, input, false);
-  }
-
-  async #perform(node: SimNode, input: KvInput, hasLimit: boolean = true): Promise<string> {
+  async #perform(node: SimNode, input: KvInput): Promise<unknown> {
     const { world, history } = this;
     const call = history.call(node.spec.name, input, world.nowMs);
     const args = input.op === 'get' ? [input.key] : [input.key, input.value];
     const answer = world.call(node, input.op, args);
-    const json = (await (hasLimit ? this.soon(answer) : answer)) ?? 'null';
+    const json = (await (this.#hasLimit ? this.soon(answer) : answer)) ?? 'null';
     const output: unknown = input.op === 'put' ? undefined : JSON.parse(json);
     if (output !== undefined && typeof output !== 'string') {
       this.fail(oneAtATime, {
@@ -61,6 +59,6 @@ export class KvappendCluster extends OneServer {
     }
     const events: OperationEvents = { returned: { node, event: world.event }, answer: this.answers.takeLatest(node) };
     history.return(call, output, world.nowMs, events);
-    return output ?? '';
+    return output;
   }
 }

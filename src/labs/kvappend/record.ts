@@ -1,4 +1,6 @@
+import { oneServerOffer } from '../../testkit/key-value/offers.ts';
 import type { LabRecord } from '../lab-record.ts';
+import { KvappendCluster } from './cluster.ts';
 import { KVAPPEND } from './contract.ts';
 import { tests as course } from './course.ts';
 import { KVAPPEND_ENTRY } from './entry.ts';
@@ -11,6 +13,7 @@ export const kvappend: LabRecord = {
   contract: KVAPPEND,
   parts: [{ name: 'kvappend', title: 'Key/value server', seeds: 2 }],
   tests: [course, extra],
+  scenarios: { kvappend: oneServerOffer(KVAPPEND_ENTRY, KvappendCluster) },
   searches: [kvappendSearch],
   limits: () => limits,
 };

@@ -1,4 +1,6 @@
+import { serviceOffer } from '../../testkit/key-value/offers.ts';
 import type { LabRecord } from '../lab-record.ts';
+import { KvCluster } from './cluster.ts';
 import { KVRAFT } from './contract.ts';
 import { KVRAFT_ENTRY } from './entry.ts';
 import * as limits from './limits.ts';
@@ -16,6 +18,10 @@ export const kvraft: LabRecord = {
     { name: 'kvraft/snapshots', title: 'Key/value service: snapshots', seeds: 1 },
   ],
   tests: [serviceCourse, serviceExtra, snapshotsCourse, snapshotsExtra],
+  scenarios: {
+    'kvraft/service': serviceOffer(KVRAFT_ENTRY, KvCluster),
+    'kvraft/snapshots': serviceOffer(KVRAFT_ENTRY, KvCluster, { hasSnapshots: true }),
+  },
   searches: KVRAFT_SEARCHES,
   limits: () => limits,
 };

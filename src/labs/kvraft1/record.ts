@@ -1,5 +1,7 @@
 import { KVRAFT1 } from '../../contract/kvraft1.ts';
+import { serviceOffer } from '../../testkit/key-value/offers.ts';
 import type { LabRecord } from '../lab-record.ts';
+import { Kvraft1Cluster } from './cluster.ts';
 import { KVRAFT1_ENTRY } from './entry.ts';
 import * as limits from './limits.ts';
 import { KVRAFT1_SEARCHES } from './search.ts';
@@ -16,6 +18,10 @@ export const kvraft1: LabRecord = {
     { name: 'kvraft1/snapshots', title: 'Key/value service on a replicated state machine: snapshots', seeds: 1 },
   ],
   tests: [serviceCourse, serviceExtra, snapshotsCourse, snapshotsExtra],
+  scenarios: {
+    'kvraft1/service': serviceOffer(KVRAFT1_ENTRY, Kvraft1Cluster),
+    'kvraft1/snapshots': serviceOffer(KVRAFT1_ENTRY, Kvraft1Cluster, { hasSnapshots: true }),
+  },
   searches: KVRAFT1_SEARCHES,
   limits: () => limits,
 };

@@ -1,4 +1,6 @@
+import { oneServerOffer } from '../../testkit/key-value/offers.ts';
 import type { LabRecord } from '../lab-record.ts';
+import { KvsrvCluster } from './cluster.ts';
 import { KVSRV_ENTRY, LOCK_ENTRY } from './entry.ts';
 import * as limits from './limits.ts';
 import { LOCK } from './lock/contract.ts';
@@ -14,6 +16,7 @@ export const kvsrv: LabRecord = {
   contract: LOCK,
   parts: [{ name: 'kvsrv', title: 'Key/value server and lock', seeds: 6 }],
   tests: [serverCourse, serverExtra, lockCourse, lockExtra],
+  scenarios: { kvsrv: oneServerOffer(KVSRV_ENTRY, KvsrvCluster) },
   searches: [kvsrvSearch],
   limits: () => ({ ...limits, CLERKS, KEPT_ENTRIES: CLERKS * KEPT_PER_CLERK }),
 };

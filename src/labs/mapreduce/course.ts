@@ -134,7 +134,7 @@ tests.add(MAPREDUCE_COURSE, {
   property: reExecution,
   application: 'crash',
   faults: ['a third of all map and reduce calls crash their worker, another third take up to 10 s', 'a worker killed'],
-  minimumFaults: { crash: 1 },
+  minimum: { faults: { crash: 1 } },
   async run(tester) {
     const { cluster, isScript } = tester;
     await crashWorkers(cluster, { hasFourth: isScript });
@@ -143,7 +143,7 @@ tests.add(MAPREDUCE_COURSE, {
   },
   withHolds: scenario(MAPREDUCE, {
     application: 'crash',
-    minimumFaults: { crash: 1 },
+    minimum: { faults: { crash: 1 } },
     run: ({ cluster }) => crashWorkers(cluster, { hasFourth: true }),
   }),
 });

@@ -4,12 +4,7 @@ import type { ApplicationName } from '../../sdk/programs/applications/registry.t
 import type { Lab } from '../../testkit/lab-test/define-test.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
-import {
-  type FaultCounts,
-  faultMinimums,
-  type Minimum,
-  requireMinimum,
-} from '../../testkit/lab-test/require-minimum.ts';
+import { type Least, type Minimum, minimumsOf, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import { JOB_MS, type JobOptions, MapReduceCluster } from './cluster.ts';
 import { CourseTester } from './course-tester.ts';
 import { MAPREDUCE_ENTRY } from './entry.ts';
@@ -26,8 +21,7 @@ export interface MapReduceScenario<Context = { cluster: MapReduceCluster }> {
   hasLongInput?: boolean;
   /** Is it a failure to map a file or to reduce a key twice? */
   mustRunOnce?: boolean;
-  /** A run with fewer faults than these has tested nothing, and gets no verdict. */
-  minimumFaults?: FaultCounts;
+  minimum?: Least<never>;
   /** The lab's processes run on one machine. */
   isUnreliable?: never;
   /** Launches the workers and disturbs them. The coordinator runs already. */
@@ -89,8 +83,8 @@ export function prepareJob(world: World, scenario: Omit<MapReduceScenario, 'run'
     await finish();
     loneWorkers.expectNone();
     // A job in Go may talk through sockets alone, where no reply can be lost.
-    const isOutOfReach = scenario.minimumFaults?.cut && world.sockets && world.network.counters.rpcs === 0;
-    requireMinimum([...work(cluster), ...(isOutOfReach ? [] : faultMinimums(cluster.faults, scenario.minimumFaults))]);
+    const isOutOfReach = scenario.minimum?.faults?.cut && world.sockets && world.network.counters.rpcs === 0;
+    requireMinimum([...work(cluster), ...(isOutOfReach ? [] : minimumsOf(scenario.minimum ?? {}, {}, cluster.faults))]);
   };
   const observed: Pick<PreparedTest, 'heldUp' | 'stats'> = {
     heldUp: () =>

@@ -7,6 +7,7 @@ import { RAFT_ENTRY } from './entry.ts';
 import * as limits from './limits.ts';
 import { tests as log } from './log/course.ts';
 import { tests as logExtra } from './log/extra.ts';
+import { raftOffer } from './offer.ts';
 import { tests as persistence } from './persistence/course.ts';
 import { tests as persistenceExtra } from './persistence/extra.ts';
 import { RAFT_SEARCHES } from './search/search.ts';
@@ -23,6 +24,12 @@ export const raft: LabRecord = {
     { name: 'raft/snapshots', title: 'Raft: log compaction', seeds: 1 },
   ],
   tests: [election, electionExtra, log, logExtra, persistence, persistenceExtra, snapshots, snapshotsExtra],
+  scenarios: {
+    'raft/election': raftOffer(),
+    'raft/log': raftOffer('log'),
+    'raft/persistence': raftOffer('log', 'persistence'),
+    'raft/snapshots': raftOffer('log', 'persistence', 'snapshots'),
+  },
   searches: RAFT_SEARCHES,
   limits: () => ({ ...limits, ELECTION_MS }),
 };

@@ -1,7 +1,7 @@
 import { expectSnapshot } from '../../testkit/key-value/premises.ts';
 import { withFurtherChecks } from '../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
-import { type FaultCounts, faultMinimums, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
+import { type Least, minimumsOf, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import { lagOf } from '../../testkit/servers/lag.ts';
 import { askWithoutMinorities } from '../../testkit/servers/without-minorities.ts';
 import { RsmCluster } from './cluster.ts';
@@ -12,12 +12,7 @@ export interface RsmScenario extends Scenario {
   servers?: number;
   /** Absent: no snapshots. */
   maxRaftState?: number;
-  /** A run that did less than this has tested nothing, and gets no verdict. */
-  minimum: {
-    /** Requests to add one that were carried out. */
-    sums: number;
-    faults?: FaultCounts;
-  };
+  minimum: Least<'sums'>;
   run(context: { cluster: RsmCluster }): Promise<void>;
 }
 
@@ -33,10 +28,7 @@ export const RSM: Lab<RsmScenario> = {
       async run() {
         await scenario.run({ cluster });
         cluster.submissions.check();
-        requireMinimum([
-          { what: 'executed requests', least: minimum.sums, count: cluster.submissions.succeeded },
-          ...faultMinimums(cluster.faults, minimum.faults),
-        ]);
+        requireMinimum(minimumsOf(minimum, { sums: cluster.submissions.succeeded }, cluster.faults));
       },
       async end(phase) {
         // The next sum shows whether the servers have all earlier requests.

@@ -4,7 +4,7 @@ import { beyondCourse } from '../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
 import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
-import { type FaultCounts, faultMinimums, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
+import { type Least, minimumsOf, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import { lagOf } from '../../testkit/servers/lag.ts';
 import { askWithoutMinorities } from '../../testkit/servers/without-minorities.ts';
 import { Admin } from './admin.ts';
@@ -22,12 +22,7 @@ interface Administered {
 }
 
 export interface ShardCtrlerScenario extends Scenario {
-  /** A run that did less than this has tested nothing, and gets no verdict. */
-  minimum: {
-    /** The number of configurations that were made. */
-    configs: number;
-    faults?: FaultCounts;
-  };
+  minimum: Least<'configs'>;
   /** Must every join and leave move as few shards as possible? */
   countsMoves?: boolean;
   run(context: Administered): Promise<void>;
@@ -84,10 +79,7 @@ function prepareGroup(world: World, scenario: Omit<ShardCtrlerScenario, 'run'>) 
   const administer = async (change: ShardCtrlerScenario['run'], phase: FinalPhase) => {
     await change({ cluster, admin, phase });
     await admin.reread(immutableHistory);
-    requireMinimum([
-      { what: 'configurations', least: scenario.minimum.configs, count: admin.history.length - 1 },
-      ...faultMinimums(cluster.faults, scenario.minimum.faults),
-    ]);
+    requireMinimum(minimumsOf(scenario.minimum, { configs: admin.history.length - 1 }, cluster.faults));
   };
   const end = async (phase: FinalPhase) => {
     const clerk = cluster.clerk();

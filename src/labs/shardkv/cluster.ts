@@ -64,6 +64,7 @@ export async function read(clerk: KvClerk, key: string): Promise<Read> {
 /** The controller, three groups of key/value servers, and their clerks (Go: `shardkv/config.go`). */
 export class ShardKvCluster extends Cluster {
   readonly ctrlers: CtrlerCluster;
+  readonly admin: CtrlerClerk;
   readonly groups: ReadonlyMap<Gid, ServerGroup>;
   readonly history = new KvHistory();
   /** The groups that have ever joined. */
@@ -75,7 +76,6 @@ export class ShardKvCluster extends Cluster {
   readonly #answers: AnswerLog;
   readonly #passages: PassageWatch;
   readonly #owners: ShardOwners;
-  readonly #admin: CtrlerClerk;
   readonly #directory: Record<string, number> = {};
   #clerks = 0;
 
@@ -106,7 +106,7 @@ export class ShardKvCluster extends Cluster {
       new ShardOwners({ now: () => world.nowMs, history: this.history, groups: servers }),
     );
     for (const observer of [this.#commits, this.#answers, this.#passages, this.#owners]) world.observers.add(observer);
-    this.#admin = this.ctrlers.clerk('admin');
+    this.admin = this.ctrlers.clerk('admin');
     this.#firstClerk = options.hasMainClerk ? this.clerk() : undefined;
   }
 
@@ -146,23 +146,23 @@ export class ShardKvCluster extends Cluster {
   join(...gids: readonly Gid[]): Promise<void> {
     this.#owners.onChange();
     for (const gid of gids) this.joined.add(gid);
-    return this.#admin.join(
+    return this.admin.join(
       Object.fromEntries(gids.map((gid) => [gid, this.group(gid).servers.map(({ spec }) => spec.name)])),
     );
   }
 
   leave(...gids: readonly Gid[]): Promise<void> {
     this.#owners.onChange();
-    return this.#admin.leave(gids);
+    return this.admin.leave(gids);
   }
 
   move(shard: number, gid: Gid): Promise<void> {
     this.#owners.onChange();
-    return this.#admin.move(shard, gid);
+    return this.admin.move(shard, gid);
   }
 
   config(): Promise<Config> {
-    return this.#admin.query(-1);
+    return this.admin.query(-1);
   }
 
   /** The shards that the latest configuration assigns to a group. */

@@ -3,7 +3,7 @@ import { readWithoutMinorities } from '../../testkit/key-value/read-without-mino
 import { withFurtherChecks } from '../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
 import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
-import { type FaultCounts, faultMinimums, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
+import { type Least, minimumsOf, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import { lagOfGroups } from '../../testkit/servers/lag.ts';
 import { Shardkv1Cluster } from './cluster.ts';
 import type { Controller } from './controller.ts';
@@ -14,12 +14,7 @@ export interface Shardkv1Scenario extends Scenario {
   maxRaftState?: number;
   /** The number of groups that the test may use. */
   groups: number;
-  /** A run that did less than this has tested nothing, and gets no verdict. */
-  minimum: {
-    /** Operations that clients have completed. */
-    operations: number;
-    faults?: FaultCounts;
-  };
+  minimum: Least<'operations'>;
   /** Group 1 runs and has all shards; the controller has stored the first configuration. */
   run(context: { cluster: Shardkv1Cluster; controller: Controller }): Promise<void>;
   /** Finishes a change that the scenario may have left unfinished, before the final phase reads all keys. */
@@ -39,10 +34,7 @@ export const SHARDKV1: Lab<Shardkv1Scenario> = {
       async run() {
         await scenario.run({ cluster, controller: await cluster.firstController() });
         cluster.expectLinearizable();
-        requireMinimum([
-          { what: 'completed operations', least: minimum.operations, count: cluster.history.completed },
-          ...faultMinimums(cluster.faults, minimum.faults),
-        ]);
+        requireMinimum(minimumsOf(minimum, { operations: cluster.history.completed }, cluster.faults));
       },
       async end(phase) {
         if (scenario.settle !== undefined) await scenario.settle(cluster, phase);

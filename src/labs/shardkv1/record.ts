@@ -8,6 +8,7 @@ import { SHARDKV1_ENTRY } from './entry.ts';
 import { tests as groupsCourse } from './groups/course.ts';
 import { tests as groupsExtra } from './groups/extra.ts';
 import * as limits from './limits.ts';
+import { SHARDKV1_OFFER } from './offer.ts';
 import { tests as recoveryCourse } from './recovery/course.ts';
 import { SHARDKV1_SEARCHES } from './search/search.ts';
 
@@ -20,6 +21,7 @@ export const shardkv1: LabRecord = {
     { name: 'shardkv1/concurrent', title: 'Shard groups: concurrent controllers', seeds: 1 },
   ],
   tests: [groupsCourse, groupsExtra, recoveryCourse, concurrentCourse, concurrentExtra],
+  scenarios: { 'shardkv1/groups': SHARDKV1_OFFER },
   searches: SHARDKV1_SEARCHES,
   limits: () => ({ ...limits, SHARDS, CHANGE_MS }),
 };

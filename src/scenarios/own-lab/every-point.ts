@@ -30,7 +30,7 @@ export function prepareCalm(world: World, test: AddedTest): PreparedTest {
   const { cluster } = workload;
   const run = async (): Promise<void> => {
     await workload.begin();
-    await cluster.soon(Promise.all([1, 2].map(() => workload.operate(cluster.newClerk(), 3))));
+    await cluster.soon(Promise.all([1, 2].map(() => workload.operate(cluster.clerk(), 3))));
     await workload.readBack();
   };
   return { ...workload.observed, run };
@@ -52,10 +52,10 @@ export function everyPoint(test: AddedTest): ShortRuns {
 function smallWorkload(run: PointRun, test: AddedTest): OwnWorkload {
   const own = new Workload(run.world, test);
   const { cluster, mortal } = own;
-  const clerk = cluster.newClerk();
+  const clerk = cluster.clerk();
   const rival: DrawnEvent = {
     what: 'another clerk makes some operations',
-    happen: () => run.attempt(own.operate(cluster.newClerk(), run.random.int(1, 3))),
+    happen: () => run.attempt(own.operate(cluster.clerk(), run.random.int(1, 3))),
   };
   const restart: DrawnEvent = {
     what: 'servers restart',

@@ -20,7 +20,7 @@ export function prepareRandomFaults(world: World, test: AddedTest): PreparedTest
   const { cluster, mortal } = workload;
   const draws = new Draws(world);
   const { random } = draws;
-  const clerks = Array.from({ length: draws.clients([2, 4]) }, () => cluster.newClerk());
+  const clerks = Array.from({ length: draws.clients([2, 4]) }, () => cluster.clerk());
   const calls = new Calls();
   const busy = new Set<SimNode>();
   let operations = 0;

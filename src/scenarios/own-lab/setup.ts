@@ -1,10 +1,10 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { DeclaredLab, UserScenario } from '../../testkit/lab-test/user-scenario.ts';
-import { oneAtATime } from '../clusters/clerks.ts';
-import { crashVerbs, networkVerbs } from '../clusters/fault-verbs.ts';
 import { Mistake } from '../mistake.ts';
 import { Context, type Setup } from '../play/context.ts';
 import type { Call, Driver } from '../play/driver.ts';
+import { crashVerbs, networkVerbs } from '../verbs/fault-verbs.ts';
+import { oneAtATime } from '../verbs/lab-verbs.ts';
 import { OwnCluster } from './cluster.ts';
 import { jsonOf } from './json-of.ts';
 import { LabCode } from './lab-code.ts';
@@ -13,7 +13,7 @@ import { LabCode } from './lab-code.ts';
 const CHECKED_OPERATIONS = 50;
 
 /** The cluster of a test that a lecturer has written. */
-export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScenario['options']): Setup<object> {
+export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScenario['options']): Setup {
   const cluster = new OwnCluster(driver.world, lab, new LabCode(driver), options);
   const context = new Context(driver, cluster, [cluster.servers]);
   const { handles, waits } = context;
@@ -49,9 +49,7 @@ export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScena
     nodes: driver.strict('nodes', Object.fromEntries(nodes)),
     clerk: driver.action(() => {
       if (!lab.clerk) throw new Mistake('the lab has no clerk', "add the key 'clerk' to its definition");
-      const node = cluster.newClerk();
-      context.clerks.add(node);
-      return remote(node, lab.clerk.methods);
+      return remote(cluster.clerk(), lab.clerk.methods);
     }),
   };
   return {
@@ -60,6 +58,7 @@ export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScena
     ...(lab.limits?.testMs !== undefined && { limitMs: lab.limits.testMs }),
     probe: async () => {},
     judge: () => cluster.expectLinearizable(),
+    counts: () => ({ operations: cluster.history.completed }),
     stats: () => cluster.stats(),
   };
 }

@@ -3,9 +3,9 @@ import type { World } from '../../harness/world.ts';
 import type { Faults, Random } from '../../sdk/lab.ts';
 import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
 import type { DeclaredLab, UserScenario } from '../../testkit/lab-test/user-scenario.ts';
-import { randomVerbs } from '../clusters/simulation-verbs.ts';
 import { Driver } from '../play/driver.ts';
 import type { OpenRealm } from '../protocol.ts';
+import { randomVerbs } from '../verbs/simulation-verbs.ts';
 import { OwnCluster } from './cluster.ts';
 import { inputOf, LabCode } from './lab-code.ts';
 
@@ -69,7 +69,7 @@ export class Workload {
   /** @throws PropertyViolated unless a new clerk gets results that fit the model. */
   async readBack(): Promise<void> {
     const { cluster } = this;
-    const clerk = cluster.newClerk();
+    const clerk = cluster.clerk();
     const reads = cluster.lab.model?.reads;
     if (reads === undefined) await cluster.soon(this.operate(clerk, LAST_OPERATIONS));
     for (const read of reads ?? []) await cluster.soon(cluster.call(clerk, inputOf(read)));

@@ -102,10 +102,11 @@ export class Driver {
     return this.bridge.offer(verb, { kind: 'needs-line' });
   }
 
-  /** Makes a verb that the scenario has to await. */
+  /** Makes a verb that the scenario has to await. @param gives converts its result. */
   wait<Args extends unknown[], Result>(
     verb: string,
     work: (call: Call, ...args: Args) => Promise<Result>,
+    gives = (result: Result): unknown => result,
   ): (...args: Args) => Promise<Result> {
     const { bridge } = this;
     return this.action((...args: Args) => {
@@ -114,7 +115,7 @@ export class Driver {
       const onResult = (result: Result): void => {
         if (this.#isOver) return;
         this.pending.delete(call);
-        bridge.enter('settle', call, result);
+        bridge.enter('settle', call, gives(result));
       };
       work(call, ...args).then(onResult, (error: unknown) => this.end(error, call.line));
       // It arrives as a promise.

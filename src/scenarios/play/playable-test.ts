@@ -1,44 +1,24 @@
 import type { World } from '../../harness/world.ts';
-import type { Parts } from '../../sdk/scenario.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { type LabTest, type PreparedTest, partOf } from '../../testkit/lab-test/lab-test.ts';
+import { minimumsOf, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import type { UserScenario } from '../../testkit/lab-test/user-scenario.ts';
-import { kvappend, kvraft, kvraft1, kvsrv } from '../clusters/key-value.ts';
-import { mapReduce } from '../clusters/mapreduce.ts';
-import { raft } from '../clusters/raft.ts';
-import { shardkv, shardkv1 } from '../clusters/sharded.ts';
+import { Mistake } from '../mistake.ts';
 import { playableAddedTest } from '../own-lab/added-tests.ts';
 import { ruleOf } from '../own-lab/record.ts';
 import { ownLabSetup } from '../own-lab/setup.ts';
-import { offeredPartOf } from '../parts.ts';
+import { OFFERED_PARTS, offeredPartOf } from '../parts.ts';
 import type { OpenRealm } from '../protocol.ts';
 import { openVmRealm } from '../realms/vm-realm.ts';
-import type { Setup, Shape } from './context.ts';
+import { setupOf } from '../verbs/setup.ts';
+import type { Setup } from './context.ts';
 import { Driver } from './driver.ts';
 import { excusedBy, unmatchedFilter } from './unmatched-filters.ts';
-import { afterUnmetCondition, isAssertion } from './verdicts.ts';
+import { afterUnmetCondition, brokenScenario, isAssertion } from './verdicts.ts';
 
 const SCENARIO_MS = 300_000;
 /** As in the course's tests. */
-const SNAPSHOTS = { maxRaftState: 1_000 } as const;
-const NO_SNAPSHOTS = { maxRaftState: -1 } as const;
-
-const SETUPS: { [Part in keyof Parts]: (driver: Driver, shape: Shape) => Setup<Parts[Part]> } = {
-  mapreduce: mapReduce,
-  'raft/election': (driver, shape) =>
-    raft(driver, { ...shape, persists: false, takesSnapshots: false, onlyElects: true }),
-  'raft/log': (driver, shape) => raft(driver, { ...shape, persists: false, takesSnapshots: false }),
-  'raft/persistence': (driver, shape) => raft(driver, { ...shape, persists: true, takesSnapshots: false }),
-  'raft/snapshots': (driver, shape) => raft(driver, { ...shape, persists: true, takesSnapshots: true }),
-  'kvraft/service': (driver, shape) => kvraft(driver, { ...shape, ...NO_SNAPSHOTS }),
-  'kvraft/snapshots': (driver, shape) => kvraft(driver, { ...shape, ...SNAPSHOTS }),
-  shardkv: (driver, shape) => shardkv(driver, { ...shape, ...SNAPSHOTS }),
-  kvappend,
-  kvsrv,
-  'kvraft1/service': (driver, shape) => kvraft1(driver, { ...shape, ...NO_SNAPSHOTS }),
-  'kvraft1/snapshots': (driver, shape) => kvraft1(driver, { ...shape, ...SNAPSHOTS }),
-  'shardkv1/groups': (driver, shape) => shardkv1(driver, { ...shape, ...SNAPSHOTS }),
-};
+const MAX_RAFT_STATE = 1_000;
 
 /** Lets `runTest` play a user's scenario. Any other test stays as it is. */
 export function playableTest(test: LabTest, openRealm: OpenRealm = openVmRealm): LabTest {
@@ -51,23 +31,32 @@ export function playableTest(test: LabTest, openRealm: OpenRealm = openVmRealm):
   );
 }
 
+function offeredSetup(driver: Driver, { name, options }: UserScenario): Setup {
+  const offer = OFFERED_PARTS[offeredPartOf(name)];
+  const {
+    servers = 3,
+    unreliable,
+    maxRaftState = offer.options.includes('maxRaftState') ? MAX_RAFT_STATE : -1,
+  } = options;
+  return setupOf(driver, offer.build(driver.world, { servers, isReliable: !unreliable, maxRaftState }));
+}
+
 function prepare(world: World, scenario: UserScenario, openRealm: OpenRealm): PreparedTest {
   const { name, options, lab } = scenario;
   const driver = new Driver(world, scenario);
-  const shape = { servers: options.servers ?? 3, isReliable: !options.unreliable };
-  const {
-    context,
-    verbs,
-    before,
-    after,
-    probe,
-    limitMs = SCENARIO_MS,
-    ...checks
-  } = lab ? ownLabSetup(driver, lab, options) : SETUPS[offeredPartOf(name)](driver, shape);
+  const setup = lab ? ownLabSetup(driver, lab, options) : offeredSetup(driver, scenario);
+  const { context, verbs, before, after, probe, counts, limitMs = SCENARIO_MS, judge, lag, stats } = setup;
+  const counted = () => ({ crashes: context.faults.crashes, ...counts() });
+  const { minimum = {} } = options;
   let isExcused = false;
   return {
-    ...checks,
+    ...(judge && { judge }),
+    ...(lag && { lag }),
+    stats,
     async run() {
+      const unfit = Object.keys(minimum).find((key) => !(key in counted()));
+      const hint = `its minimum may have ${Object.keys(counted()).join(', ')}`;
+      if (unfit !== undefined) throw brokenScenario(new Mistake(`${partOf(name)} does not count '${unfit}'`, hint));
       await before?.();
       const alarm = world.scheduler.scheduleTask(limitMs, () => context.waits.onTimeLimit(limitMs));
       try {
@@ -75,7 +64,7 @@ function prepare(world: World, scenario: UserScenario, openRealm: OpenRealm): Pr
       } catch (error) {
         if (!isAssertion(error)) throw error;
         // If the history is wrong, too, that failure can be traced to the solution's code.
-        checks.judge?.();
+        judge?.();
         const unmatched = unmatchedFilter(context, scenario);
         isExcused = unmatched !== undefined;
         if (unmatched) throw excusedBy(unmatched, error);
@@ -85,7 +74,8 @@ function prepare(world: World, scenario: UserScenario, openRealm: OpenRealm): Pr
       }
       alarm.isCancelled = true;
       await after?.();
-      checks.judge?.();
+      judge?.();
+      requireMinimum(minimumsOf(minimum, counted(), context.cluster.faults));
     },
     async leaveScenario(failure) {
       const placed = await driver.leave(failure);

@@ -1,8 +1,8 @@
-import type { AnyFault } from '../../harness/faults/registry.ts';
+import { isPoor, USUAL_QUALITY } from '../../harness/network/link.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { isPaused, majorityOf, reaches } from '../../harness/obstacles/majority.ts';
 import { endObstacles } from '../../harness/obstacles/obstacles.ts';
-import { type Cluster, idsOf } from '../../testkit/servers/cluster.ts';
+import type { Cluster } from '../../testkit/servers/cluster.ts';
 import { namesOf } from './handles.ts';
 import type { MessageFilters } from './message-filters.ts';
 
@@ -11,6 +11,8 @@ export class ScenarioFaults {
   readonly groups: readonly (readonly SimNode[])[];
   /** False in a part without persistence, where a crash cannot be undone. */
   canRestart = true;
+  /** The number of times that a node has crashed, inside a step or otherwise. */
+  crashes = 0;
   readonly #cluster: Cluster;
   readonly #filters: MessageFilters;
 
@@ -18,6 +20,7 @@ export class ScenarioFaults {
     this.#cluster = cluster;
     this.#filters = filters;
     this.groups = groups;
+    cluster.world.observers.add({ onStop: () => void this.crashes++ });
   }
 
   /** Names the faults that {@link endAll} would end, in clauses; undefined if there are none. */
@@ -26,6 +29,8 @@ export class ScenarioFaults {
       ...this.#smallerSides().map((side) => clause(side, 'cut off')),
       this.canRestart ? this.describeCrashes() : undefined,
       clause(this.groups.flat().filter(isPaused), 'paused'),
+      this.#hasPoorLinks() && 'links delay or duplicate messages',
+      clause(this.#skewed(), 'on a clock of another speed'),
       ...this.#filters.active.map(({ clause }) => clause),
     ];
     return clauses.filter(Boolean).join(', and ') || undefined;
@@ -37,27 +42,27 @@ export class ScenarioFaults {
 
   /** No fault begins afterwards. */
   endAll(): void {
-    const { world, faults } = this.#cluster;
-    const repairs: AnyFault[] = [];
-    if (this.#smallerSides().length > 0) repairs.push({ kind: 'partition', groups: [idsOf(world.nodes)] });
-    if (this.canRestart) for (const { id } of this.#crashed()) repairs.push({ kind: 'restart', node: id });
-    for (const { id } of this.groups.flat().filter(isPaused))
-      repairs.push({ kind: 'pause', node: id, isPaused: false });
-    endObstacles(world, [{ repairs }], faults);
+    const cluster = this.#cluster;
+    cluster.faults.mayOmit = () => false;
+    if (this.#smallerSides().length > 0) cluster.heal();
+    if (this.canRestart) cluster.restart(...this.#crashed());
+    cluster.resume(...this.groups.flat().filter(isPaused));
+    this.repairLinks();
+    for (const server of this.#skewed()) cluster.setClock(server, 1);
+    endObstacles(cluster.world, [], cluster.faults);
     this.#filters.onlyWatch();
   }
 
-  /** The working servers on the side that has a majority; empty if there is none. */
-  majorityOf(servers: readonly SimNode[]): SimNode[] {
-    return majorityOf(this.#cluster.world, servers);
+  repairLinks(): void {
+    if (this.#hasPoorLinks()) this.#cluster.changeLinks(USUAL_QUALITY);
   }
 
   /** Tells in a clause why the majorities of some groups cannot work with each other, and with some other nodes. */
   lackOfMajority(nodes: readonly SimNode[] = [], groups: ScenarioFaults['groups'] = this.groups): string | undefined {
-    const lacking = groups.find((servers) => this.majorityOf(servers).length === 0);
+    const lacking = groups.find((servers) => majorityOf(this.#cluster.world, servers).length === 0);
     if (lacking !== undefined)
       return `no majority of ${this.groups.length === 1 ? 'the servers' : namesOf(lacking)} is running and connected`;
-    const needed = groups.flatMap((servers) => this.majorityOf(servers));
+    const needed = groups.flatMap((servers) => majorityOf(this.#cluster.world, servers));
     for (const node of [...nodes, ...needed]) {
       if (!node.isAlive) return `${node.spec.name} is down`;
       const other = needed.find((server) => !this.#reaches(node, server));
@@ -71,7 +76,17 @@ export class ScenarioFaults {
     const faults = this.#cluster.faults.schedule.map(({ fault }) => fault);
     const lastOf = (id: number) =>
       faults.findLast((fault) => (fault.kind === 'crash' || fault.kind === 'restart') && fault.node === id);
-    return this.groups.flat().filter(({ id, isAlive }) => !isAlive && lastOf(id)?.kind === 'crash');
+    const hasPoint = (id: number): boolean => faults.some((fault) => fault.kind === 'crash-point' && fault.node === id);
+    return this.groups.flat().filter(({ id, isAlive }) => !isAlive && (lastOf(id)?.kind === 'crash' || hasPoint(id)));
+  }
+
+  #skewed(): SimNode[] {
+    return this.groups.flat().filter(({ clock }) => (clock?.rate ?? 1) !== 1);
+  }
+
+  #hasPoorLinks(): boolean {
+    const { nodes, network } = this.#cluster.world;
+    return nodes.some((from) => nodes.some((to) => isPoor(network.link(from.id, to.id))));
   }
 
   /** The sides of the partition, without the one that has the most servers. */

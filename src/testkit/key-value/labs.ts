@@ -3,7 +3,7 @@ import { beyondCourse } from '../lab-test/checks.ts';
 import type { Lab, Scenario } from '../lab-test/define-test.ts';
 import type { FinalPhase } from '../lab-test/final-phase.ts';
 import type { LabEntry } from '../lab-test/lab-entry.ts';
-import { type FaultCounts, faultMinimums, requireMinimum } from '../lab-test/require-minimum.ts';
+import { type Least, minimumsOf, requireMinimum } from '../lab-test/require-minimum.ts';
 import { lagOf } from '../servers/lag.ts';
 import type { OneServer } from './one-server.ts';
 import { slownessOf } from './pace.ts';
@@ -13,12 +13,7 @@ import type { AnyGroup, ServiceGroupOptions } from './service-group.ts';
 import { expectSizes } from './sizes.ts';
 
 export interface StoreScenario<Cluster> extends Scenario {
-  /** A run that did less than this has tested nothing, and gets no verdict. */
-  minimum: {
-    /** Operations that clients have completed. */
-    operations: number;
-    faults?: FaultCounts;
-  };
+  minimum: Least<'operations'>;
   /** True if the course's test ignores results of operations, and has no checker. */
   isHistoryBeyondCourse?: boolean;
   /** True if clerks also write outside of the history, which then cannot judge what is read back. */
@@ -122,10 +117,6 @@ function checksOf(cluster: OneServer | AnyGroup, { minimum, isHistoryBeyondCours
   const check = () => cluster.expectLinearizable();
   return {
     expectLinearizable: isHistoryBeyondCourse ? () => beyondCourse(cluster.world, 'further check', check) : check,
-    requireWork: () =>
-      requireMinimum([
-        { what: 'completed operations', least: minimum.operations, count: cluster.history.completed },
-        ...faultMinimums(cluster.faults, minimum.faults),
-      ]),
+    requireWork: () => requireMinimum(minimumsOf(minimum, { operations: cluster.history.completed }, cluster.faults)),
   };
 }

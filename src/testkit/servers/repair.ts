@@ -1,4 +1,4 @@
-import type { Link } from '../../harness/network/link.ts';
+import { isPoor, type Link, USUAL_QUALITY } from '../../harness/network/link.ts';
 import { type Cluster, idsOf } from './cluster.ts';
 import type { ServerGroup } from './server-group.ts';
 
@@ -21,8 +21,6 @@ export function repair(cluster: Cluster, groups: readonly ServerGroup[]): void {
   }
   if (hasLink(({ isEnabled }) => !isEnabled)) faults.inject({ kind: 'partition', groups: [ids] });
   if (hasLink(({ isCut }) => isCut)) faults.inject({ kind: 'cut', from: ids, to: ids, isCut: false });
-  if (hasLink((link) => link.latencyMs !== undefined || link.duplicateProbability + link.holdProbability > 0)) {
-    cluster.changeLinks({ latencyMs: undefined, duplicateProbability: 0, holdProbability: 0 }, servers, servers);
-  }
+  if (hasLink(isPoor)) cluster.changeLinks(USUAL_QUALITY, servers, servers);
   for (const server of servers) if ((server.clock?.rate ?? 1) !== 1) cluster.setClock(server, 1);
 }

@@ -2,18 +2,18 @@ import type { Rule } from '../../contract/contract.ts';
 import { electionSafety, leaderElection } from '../../contract/raft.ts';
 import { NodeError } from '../../harness/nodes/node-error.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { isPaused, majorityOf } from '../../harness/obstacles/majority.ts';
 import type { World } from '../../harness/world.ts';
 import type { RaftState } from '../../sdk/raft.ts';
 import { observingBeyondCourse } from '../lab-test/checks.ts';
 import { isWhole } from '../lab-test/is-whole.ts';
 import type { Observation } from '../lab-test/observations/observation.ts';
 import { AppliedLog } from './applied-log.ts';
+import { ANSWER_MS } from './await-answer.ts';
 import { Cluster, idsOf } from './cluster.ts';
 import { GroupWatch } from './group-watch.ts';
 
-const POLL_MS = 20;
-/** Elections and retries fit in, and servers that give up waiting only after seconds. */
-const PATIENCE_MS = 30_000;
+export const POLL_MS = 20;
 
 export interface Moment {
   event: number;
@@ -32,6 +32,8 @@ export class ServerGroup extends Cluster {
   readonly servers: readonly SimNode[];
   readonly log: AppliedLog;
   readonly watch: GroupWatch;
+  /** Tells whether a scenario's filter catches messages. */
+  isFiltered = (): boolean => false;
   /** The number of times that {@link leader} asks the servers, and the pause before each time. */
   protected readonly asking = { times: 500, pauseMs: (time: number): number => (time === 0 ? 0 : POLL_MS) };
 
@@ -86,6 +88,36 @@ export class ServerGroup extends Cluster {
     // The failing run shows each server's term.
     await this.askForTerms();
     return this.timeOut(leaderElection, this.noLeader(this.connected, since), () => this.leader(patience));
+  }
+
+  /** Like {@link leader}, but under any faults: it does not poll as the course does, and ignores a leader without a majority. */
+  async leaderOfMajority(): Promise<SimNode> {
+    const since = this.now;
+    while (this.world.nowMs < since.atMs + ANSWER_MS) {
+      const leader = await this.askMajority();
+      if (leader !== undefined) return leader.server;
+      await this.sleep(POLL_MS);
+    }
+    return this.fail(leaderElection, this.noLeader(this.majority, since));
+  }
+
+  /** The working servers on the side that has a majority; empty if there is none. */
+  get majority(): SimNode[] {
+    return majorityOf(this.world, this.servers);
+  }
+
+  /** The server that leads in the latest term on the majority's side, if there is one now. */
+  protected async askMajority(): Promise<{ server: SimNode; term: number } | undefined> {
+    const side = this.majority;
+    const states = await Promise.all(side.map((server) => this.state(server)));
+    const termAt = (at: number): number => states[at]?.term ?? 0;
+    const server = side.find((each, at) => {
+      const followers = side.filter((_, other) => termAt(other) === termAt(at));
+      // A server whose messages are dropped may be in a later term without ever deposing the leader.
+      const isLatest = side.every((_, other) => termAt(other) <= termAt(at)) || this.isFiltered();
+      return states[at]?.isLeader && !isPaused(each) && 2 * followers.length > this.servers.length && isLatest;
+    });
+    return server && { server, term: termAt(side.indexOf(server)) };
   }
 
   get now(): Moment {
@@ -159,7 +191,7 @@ export class ServerGroup extends Cluster {
     property: Rule,
     holds: () => boolean | Promise<boolean>,
     unmet: (since: Moment, withinMs: number) => Observation,
-    withinMs = PATIENCE_MS,
+    withinMs = ANSWER_MS,
   ): Promise<void> {
     const since = this.now;
     while (!(await holds())) {

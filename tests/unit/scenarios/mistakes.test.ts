@@ -32,8 +32,8 @@ beforeAll(async () => {
 afterAll(() => correct.close());
 
 /** `$` stands for the cluster. */
-async function play(body, { part = 'raft/log', runner = correct, ...run } = {}) {
-  const { script, scenarios } = await compile(scenarioFile(`${part}/mine`, body.replaceAll('$', 'cluster')));
+async function play(body, { part = 'raft/log', runner = correct, options = {}, ...run } = {}) {
+  const { script, scenarios } = await compile(scenarioFile(`${part}/mine`, body.replaceAll('$', 'cluster'), options));
   return (await runner.grade({ test: scenarioTest({ ...scenarios[0], script }), seed: 1, ...run })).run;
 }
 
@@ -130,6 +130,25 @@ describe('a mistake is shown at its line, and gives no verdict', () => {
     ['const h = $.hold({ where: (m) => m.body.Term }); await $.until(() => h.messages.length, 2000);', 'never matched'],
     ["const h = $.hold({ containing: 'candidateId' }); await $.until(() => h.messages.length, 2000);", 'never matched'],
     ['$.restart($.servers[0]);', 'needs persistence'],
+    ['$.changeLinks({ latencyMs: 50 });', 'the least and the most milliseconds'],
+    ['$.changeLinks({ latencyMs: [0, 60_000] });', 'up to 5000'],
+    ['$.changeLinks({ holdProbability: 2 });', 'a number from 0 to 1'],
+    ['$.changeLinks({}, 1);', 'a node, but got 1'],
+    ['$.setClock($.servers[0], 0);', 'a rate from 0.1 to 10'],
+    ["$.crashAfter($.servers[0], 'vote');", "'persist', 'send', 'reply' or 'apply'"],
+    ["$.crashAfter($.servers[0], 'send', { skip: -1 });", 'a whole number'],
+    ['$.sizes($.clerk());', 'a server, but got clerk 0', KV],
+    ['$.groups[0].others($.groups[1].servers[0]);', 'one of server-100-0', 'shardkv'],
+    ['$.changeLinks({ latencyMs: [4000, 5000] }); await $.leader();', 'links delay or duplicate messages'],
+    [
+      'for (const s of $.servers) $.setClock(s, 0.1); await $.until(() => Date.now() < 0, 1);',
+      'on a clock of another speed',
+    ],
+    [
+      "for (const s of $.servers) for (const skip of [0, 40]) $.crashAfter(s, 'persist', { skip }); await $.clerk().put('x', '1');",
+      'are down',
+      KV,
+    ],
     ["const clerk = $.clerk(); $.partition([clerk]); await clerk.get('x');", 'clerk 0 is cut off', KV],
     ["const clerk = $.clerk(); clerk.put('x', '1'); await clerk.get('x');", 'still busy with put()', KV],
     ["await $.clerk().put('x', 1);", 'a string as the value', KV],
@@ -184,6 +203,61 @@ test.for([
   expect((await play(body)).failure).toBe(null);
 });
 
+test.for([
+  [
+    'changeLinks',
+    `const s = await $.leader();
+    const time = async (x) => { const since = Date.now(); await $.agree(x); return Date.now() - since; };
+    $.changeLinks({ latencyMs: [60, 60] }, s);
+    const slow = await time('x');
+    $.heal();
+    await $.sleep(200);
+    assert.ok(slow >= (await time('y')) + 60);`,
+  ],
+  [
+    'setClock',
+    `const s = await $.leader();
+    const sent = async () => { let n = 0; const d = $.drop({ from: s, where: () => ++n < 0 }); await $.sleep(2000); d.stop(); return n; };
+    const usual = await sent();
+    $.setClock(s, 3);
+    assert.ok((await sent()) > 2 * usual);`,
+  ],
+  [
+    'crashAfter',
+    `const s = await $.leader();
+    const before = $.sizes(s);
+    $.crashAfter(s, 'persist');
+    assert.ok(s.isRunning);
+    await $.submit(s, 'x');
+    assert.deepEqual([s.isRunning, $.sizes(s).state > before.state, before.snapshot], [false, true, 0]);`,
+  ],
+])('%s has its effect', async ([, body]) => {
+  expect((await play(body, { part: 'raft/persistence' })).failure).toBe(null);
+});
+
+test.for([
+  [{}, false],
+  [{ maxRaftState: 100 }, true],
+])('with the options %j, a few writes lead to a snapshot: %s', async ([options, hasSnapshot]) => {
+  const body = `const c = $.clerk(); for (const x of 'abc') await c.put(x, x);
+    assert.equal($.sizes(await $.leader()).snapshot > 0, ${hasSnapshot});`;
+  expect((await play(body, { part: 'kvraft/snapshots', options })).failure).toBe(null);
+});
+
+test.for([
+  ["await $.agree('x');", 'raft/log', { commits: 1, elections: 1 }, null],
+  ["await $.agree('x');", 'raft/log', { commits: 2 }, { expected: 'at least 2 committed commands', actual: '1' }],
+  ["$.crashAfter(await $.leader(), 'send'); await $.sleep(500);", 'raft/log', { crashes: 1 }, null],
+  ["$.crashAfter(await $.leader(), 'apply'); await $.sleep(500);", 'raft/log', { crashes: 1 }, { actual: '0' }],
+  ["await $.clerk().get('x');", 'kvsrv', { operations: 1 }, null],
+  ['', 'kvsrv', { commits: 1 }, { message: expect.stringContaining("kvsrv does not count 'commits'") }],
+])('%s in %s gets a verdict only with its minimum %j', async ([body, part, minimum, failure]) => {
+  expect(await play(body, { part, options: { minimum } })).toMatchObject({
+    status: failure ? 'inconclusive' : 'passed',
+    failure,
+  });
+});
+
 test('no fault excuses a Raft that never commits', async ({ onTestFinished }) => {
   const folder = withRaft();
   changeFiles(folder, { 'raft/leader.ts': ['server.commitIndex = n;', ''] });
@@ -195,6 +269,7 @@ test('no fault excuses a Raft that never commits', async ({ onTestFinished }) =>
     "$.drop({ method: 'Vote' })",
     '$.drop({ to: $.servers[0] }); await $.until(() => false, 1000)',
     '$.crash($.servers[0])',
+    '$.changeLinks({ latencyMs: [20, 40] }); $.setClock($.servers[0], 2)',
   ])
     expect(await play(`${fault}; await $.agree('x');`, { runner }), fault).toMatchObject({
       status: 'failed',
@@ -299,6 +374,8 @@ test.for([
   ["Promise.reject(new Error('late'));", 'late'],
   ["scenario('raft/log/My Test', async () => {});", 'small letters'],
   ["scenario('raft/log/mine', { servers: 100 }, async () => {});", 'from 3 to 9'],
+  ["scenario('raft/snapshots/mine', { maxRaftState: 100 }, async () => {});", "no option 'maxRaftState'"],
+  ["scenario('raft/log/mine', { minimum: { comits: 1 } }, async () => {});", "no option 'comits'"],
   ['const port = Math.random(); console.log(port);', 'outside of a scenario'],
   ['while (true) {}', 'without letting time pass'],
 ])('a file with %s does not load', async ([text, words]) => {

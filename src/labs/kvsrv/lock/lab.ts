@@ -1,17 +1,12 @@
 import { withFurtherChecks } from '../../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../../testkit/lab-test/define-test.ts';
-import { type FaultCounts, faultMinimums, requireMinimum } from '../../../testkit/lab-test/require-minimum.ts';
+import { type Least, minimumsOf, requireMinimum } from '../../../testkit/lab-test/require-minimum.ts';
 import { LOCK_ENTRY } from '../entry.ts';
 import { LockCluster } from './lock-cluster.ts';
 import { takeOnce } from './take-once.ts';
 
 export interface LockScenario extends Scenario {
-  /** A run that did less than this has tested nothing, and gets no verdict. */
-  minimum: {
-    /** Calls of `acquire` and `release` that have returned. */
-    uses: number;
-    faults?: FaultCounts;
-  };
+  minimum: Least<'uses'>;
   run(context: { cluster: LockCluster }): Promise<void>;
 }
 
@@ -24,10 +19,7 @@ export const LOCK: Lab<LockScenario> = {
     return {
       async run() {
         await scenario.run({ cluster });
-        requireMinimum([
-          { what: 'uses of locks', least: minimum.uses, count: cluster.uses.completed },
-          ...faultMinimums(cluster.faults, minimum.faults),
-        ]);
+        requireMinimum(minimumsOf(minimum, { uses: cluster.uses.completed }, cluster.faults));
       },
       async end(phase) {
         phase.stage('two new clients take a lock, one after the other');

@@ -6,13 +6,12 @@ import { expectValue } from '../expect-value.ts';
 import { Mistake } from '../mistake.ts';
 import type { Context } from '../play/context.ts';
 import { failedAssertion } from '../play/verdicts.ts';
-import type { Wait } from '../play/waits.ts';
 import { ScenarioPromise } from '../realms/bridge.ts';
 
 const POLL_MS = 10;
 
-/** @param excuses for a condition that never holds. */
-export function simulationVerbs(context: Context, excuses: Omit<Wait<void>, 'attempt'>): Simulation {
+/** @param lastingFault excuses a condition that never holds. */
+export function simulationVerbs(context: Context, lastingFault: () => string | undefined): Simulation {
   const { driver, filters, waits } = context;
   const { world, bridge } = driver;
   const nextStep = stepWaiter(world);
@@ -34,7 +33,7 @@ export function simulationVerbs(context: Context, excuses: Omit<Wait<void>, 'att
 
   return {
     random: driver.strict('random', randomVerbs(world)),
-    sleep: driver.wait('sleep', (_, ms: number) => world.sleep(duration(ms))),
+    sleep: driver.wait('sleep', (_, ms: number) => context.cluster.sleep(duration(ms))),
     until: driver.wait('until', (call, condition: () => unknown, withinMs: number = ANSWER_MS) => {
       expectValue(typeof condition === 'function', 'a function that checks the condition', condition);
       const deadlineMs = world.nowMs + duration(withinMs);
@@ -50,7 +49,7 @@ export function simulationVerbs(context: Context, excuses: Omit<Wait<void>, 'att
           if (!(await within(world, ms, new Promise((resolve) => poll(condition, world.nowMs + ms, resolve)))))
             throw failure;
         };
-        return waits.judge(call, { ...excuses, attempt }, failure);
+        return waits.judge(call, { lastingFault, attempt }, failure);
       };
       return new Promise<void>((resolve) =>
         poll(condition, deadlineMs, (holds) => resolve(holds ? undefined : judge())),

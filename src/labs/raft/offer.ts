@@ -1,0 +1,55 @@
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { lagOf } from '../../testkit/servers/lag.ts';
+import type { Offer, OwnVerbs } from '../../testkit/servers/playground.ts';
+import { RaftCluster } from './cluster.ts';
+import { RAFT_ENTRY } from './entry.ts';
+
+/** @param needs what the part requires of a solution. */
+export function raftOffer(...needs: ('log' | 'persistence' | 'snapshots')[]): Offer {
+  const [persists, takesSnapshots] = [needs.includes('persistence'), needs.includes('snapshots')];
+  return {
+    entry: RAFT_ENTRY,
+    options: ['servers', 'unreliable'],
+    build(world, shape) {
+      const cluster = new RaftCluster(world, { ...shape, persists, takesSnapshots, isServiceSlow: false });
+      return {
+        cluster,
+        group: cluster,
+        groups: [cluster.servers],
+        crashable: cluster.servers,
+        isVolatile: !persists,
+        verbs: logVerbs(cluster),
+        probe: () =>
+          needs.includes('log') ? cluster.agreeInMajority('probe', undefined, new Map()) : cluster.leaderOfMajority(),
+        lag: () => (cluster.running.length === 0 ? undefined : lagOf(cluster)),
+        counts: () => cluster.counts,
+      };
+    },
+  };
+}
+
+function logVerbs(cluster: RaftCluster): OwnVerbs {
+  const { log, world } = cluster;
+  /** The incarnation of each server that the log knows. A restarted server boots only at its next step. */
+  const booted = new Map<SimNode, number>();
+  world.observers.add({ onBoot: (node) => void booted.set(node, node.incarnation) });
+  /** The scenario's commands by their JSON. A leader's no-op is not among them. */
+  const commands = new Map<string | undefined, string>();
+  return {
+    async submit(server, command) {
+      commands.set(JSON.stringify(command), command);
+      const result = await cluster.submit(server, command);
+      return result?.isLeader ? result.index : undefined;
+    },
+    agree(command, servers) {
+      commands.set(JSON.stringify(command), command);
+      const accepted = new Map<number, number>();
+      return () => cluster.agreeInMajority(command, servers, accepted);
+    },
+    applied(server) {
+      const isBooting = booted.get(server) !== server.incarnation;
+      const length = isBooting ? log.savedIndexOf(server) : (log.progressOf(server)?.index ?? 0);
+      return Array.from({ length }, (_, offset) => commands.get(log.commandAt(offset + 1)) ?? []).flat();
+    },
+  };
+}
