@@ -110,7 +110,7 @@ describe('bad input gets a clear error and exit 2', () => {
     expect(await withConfig('{"version": 1, "seeds": "many", "colour": "red"}')).toMatchInlineSnapshot(`
       "error: grading.config.json is not a valid config:
         seeds: Invalid input: expected number, received string
-        top level: Unrecognized key: "colour"; known: $schema, version, course, title, submission, packages, handout, studentFiles, solution, scenarios, hidden, hiddenVisibility, originals, timeoutS, machine, realClock, entries, seed, seeds, suite, strict, race, waive, limits, hints, ci, parts, grade, assignments
+        top level: Unrecognized key: "colour"; known: $schema, version, course, labs, title, submission, packages, handout, studentFiles, solution, scenarios, hidden, hiddenVisibility, originals, timeoutS, machine, realClock, entries, seed, seeds, suite, strict, race, waive, limits, hints, ci, parts, grade, assignments
       hint:  docs/reference/config.md describes every key of the config"
     `);
     expect(
