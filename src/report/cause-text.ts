@@ -1,3 +1,4 @@
+import { assertedRule } from './losses.ts';
 import type { ChalkInstance } from 'chalk';
 import { aroundDifference } from '../base/around-difference.ts';
 import { cutMiddle } from '../base/cut-middle.ts';
@@ -40,6 +41,7 @@ const WAITS_MAX = 2;
 const ROW_ORDERS: Readonly<Record<string, number>> = {
   details: 1,
   scenario: 1,
+  rule: 1,
   'short run': 2,
   actual: 1,
   fails: 1,
@@ -240,6 +242,7 @@ function ownRows(cause: Cause): Row[] {
   const seen = kind === 'build' && actual === message ? undefined : isRepeated ? belowHeadline(actual) : actual;
   return Object.entries({
     step: rootCause?.mistake,
+    rule: assertedRule(cause.failure),
     ...(!isTold && (isObvious || expected === '' ? { details: seen } : { expected, actual: seen })),
     where: isOriginal ? testersPlaces(cause.failure) : undefined,
     scenario: scenario && !(rootCause && raisedAt(cause.failure)) ? showScenarioLine(scenario) : undefined,

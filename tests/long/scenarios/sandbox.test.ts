@@ -1,3 +1,4 @@
+import { LAB_TS, tally } from '../../tiny-lab.ts';
 import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -20,19 +21,20 @@ const OPEN_CONTEXTS = `{
 }\n`;
 const FILL_MEMORY = 'for (const all = []; ; ) all.push(Array(1e6).fill(0.5));';
 
+/** A runner in the sandbox, whose scenarios can leave their contexts. */
+async function openRunner(folder, entry) {
+  const script = OPEN_CONTEXTS + readFileSync(packagePath('dist', CHILD_SCRIPT), 'utf8');
+  const main = join(folderWith({ [CHILD_SCRIPT]: script }), 'nodes.cjs');
+  copyFileSync(SANDBOX.main, main);
+  const limits = { memoryMb: 128, stepCpuMs: 1_500, cpuS: 20 };
+  const submission = await findSubmission(folder).load([entry]);
+  return new TestRunner({ submission, limits, isolation: { sandbox: { ...SANDBOX, main }, limits, isStrict: false } });
+}
+
 describe.skipIf(!HAS_SANDBOX)('in the sandbox, a scenario', () => {
   let runner: TestRunner;
   beforeAll(async () => {
-    const script = OPEN_CONTEXTS + readFileSync(packagePath('dist', CHILD_SCRIPT), 'utf8');
-    const main = join(folderWith({ [CHILD_SCRIPT]: script }), 'nodes.cjs');
-    copyFileSync(SANDBOX.main, main);
-    const limits = { memoryMb: 128, stepCpuMs: 1_500, cpuS: 20 };
-    const submission = await findSubmission(packagePath('reference', 'labs')).load([RAFT_ENTRY]);
-    runner = new TestRunner({
-      submission,
-      limits,
-      isolation: { sandbox: { ...SANDBOX, main }, limits, isStrict: false },
-    });
+    runner = await openRunner(packagePath('reference', 'labs'), RAFT_ENTRY);
   });
   afterAll(() => runner.close());
 
@@ -80,6 +82,22 @@ describe.skipIf(!HAS_SANDBOX)('in the sandbox, a scenario', () => {
       loadScenarioFiles([join(own, 'a.scenario.ts')], own, () => ({ folders: [own], hasSharedCode })),
     ).toThrow(words);
   });
+});
+
+test.skipIf(!HAS_SANDBOX).for([
+  ["assert.throws(() => outside('node:fs').writeFileSync(MARKER, ''));", 'passed'],
+  ["outside('node:process').exit(0);", 'inconclusive'],
+  [FILL_MEMORY, 'inconclusive'],
+])('in the sandbox, an invariant of a lecturer’s lab with %s ends as %s', async ([code, status], { onTestFinished }) => {
+  const marker = join(folderWith({}), 'marker');
+  const invariant = `() => { const MARKER = ${JSON.stringify(marker)}; ${code} }`;
+  const folder = folderWith({ 'lab.ts': LAB_TS.replace(/\(\{ server \}\) => .*0\)/, invariant), 'tally.ts': tally() });
+  const [{ script, scenarios, lab }] = loadScenarioFiles([join(folder, 'lab.ts')], folder);
+  const played = scenarioTest({ ...scenarios[0], script, lab });
+  const runner = await openRunner(folder, played.entry);
+  onTestFinished(() => runner.close());
+  const { run } = await runner.run({ test: played, seed: 1 });
+  expect([run.status, existsSync(marker)]).toEqual([status, false]);
 });
 
 const STUCK = "/(a+)+b/.test('a'.repeat(99));";

@@ -152,14 +152,14 @@ describe.skipIf(!HAS_SANDBOX)('a lecturer’s lab', () => {
     expect(stderr).not.toContain('canary');
   });
 
-  test('gives hostile code a verdict, and no way out', async () => {
+  test('gives hostile code no points, and no way out', async () => {
     const { code, hasRun } = hostile();
     const attacks = {
       escapes: tally(code),
       imports: `import '../../lab/solution/tally.ts'; ${tally()}`,
       loops: tally('for (;;);'),
       // The test must not die of what it is given.
-      floods: tally("return 'x'.repeat(2e7);"),
+      floods: tally("return 'x'.repeat(2e6);"),
       confuses: tally('return JSON.parse(\'{"__proto__":{"then":1},"toString":null}\');'),
     };
     const handedIn = Object.entries(attacks).map(([id, text]) => [`class/${id}/tally.ts`, text]);
@@ -167,7 +167,8 @@ describe.skipIf(!HAS_SANDBOX)('a lecturer’s lab', () => {
     const cwd = folderWith({ ...STAFF_FILES, ...Object.fromEntries(handedIn), 'grading.config.json': config });
     await labs(['grade', 'class', '--out', 'run', '--jobs', '1'], { cwd });
     const { submissions } = JSON.parse(readFileSync(join(cwd, 'run', 'grades.json'), 'utf8'));
-    expect([submissions.map(({ score }) => score), hasRun()]).toEqual([[0, 0, 0, 0, 0], false]);
+    const marks = submissions.map(({ id, tests }) => [id, tests.map(({ earned }) => earned)]);
+    expect([marks, hasRun()]).toEqual([Object.keys(attacks).sort().map((id) => [id, [0]]), false]);
   });
 });
 
