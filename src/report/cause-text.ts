@@ -1,4 +1,3 @@
-import { assertedRule } from './losses.ts';
 import type { ChalkInstance } from 'chalk';
 import { aroundDifference } from '../base/around-difference.ts';
 import { cutMiddle } from '../base/cut-middle.ts';
@@ -19,6 +18,7 @@ import type { FailureReport } from './document.ts';
 import { LAST_START } from './excerpt-paragraphs.ts';
 import { findingWords } from './findings.ts';
 import { failsWithHolds } from './judgement.ts';
+import { assertedRule } from './losses.ts';
 import { placeText } from './place-text.ts';
 import { codeIn, codeParagraphs, type QuotedCode } from './quoted-code.ts';
 import { testName } from './test-name.ts';

@@ -72,7 +72,8 @@ export function studentSite(open: () => Project): Site {
     } satisfies Record<keyof StudentActions, Action>,
     start(onChange) {
       tester.on('change', onChange);
-      watcher = watchFolder(config.path === undefined ? [folder] : [folder, config.path], (file, atMs) => {
+      const ofTests = config.scenarioFiles?.flatMap(({ inputs }) => inputs) ?? [];
+      watcher = watchFolder([folder, ...(config.path === undefined ? [] : [config.path]), ...ofTests], (file, atMs) => {
         const isOfScenario = tester.project.config.scenarioFiles?.some(({ inputs }) => inputs.includes(file));
         if (file === config.path || isOfScenario || basename(file) === CONFIG_NAME || isTestFile(file))
           reopen(onChange);

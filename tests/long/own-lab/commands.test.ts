@@ -26,7 +26,10 @@ test('a student reads the instructions, finds a bug, and writes a test of her ow
 
   writeFiles(cwd, { 'tally.ts': FORGETFUL });
   const tested = await run('test');
-  expect(tested).toMatchObject({ exitCode: 1, stdout: expect.stringMatching(/lab\/lab\.ts:25[\s\S]*the total survives a crash/) });
+  expect(tested).toMatchObject({
+    exitCode: 1,
+    stdout: expect.stringMatching(/lab\/lab\.ts:25[\s\S]*the total survives a crash/),
+  });
   expect(tested.stdout).not.toMatch(/stricter|scenarios/);
   const [{ failure, isScenario }] = reportedRuns(await run('test crashes --reporter json'));
   expect([isScenario, failure.rule]).toEqual([undefined, 'tally.durable']);

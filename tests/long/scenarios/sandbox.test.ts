@@ -1,4 +1,3 @@
-import { LAB_TS, tally } from '../../tiny-lab.ts';
 import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -11,6 +10,7 @@ import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
 import { findSubmission } from '../../../src/submission/find-submission.ts';
 import { folderWith, IDLE_RAFT, raftModule } from '../../cli/labs.ts';
 import { HAS_SANDBOX, SANDBOX } from '../../hostile/grade-hostile.ts';
+import { LAB_TS, tally } from '../../tiny-lab.ts';
 import { compile, IMPORTS, RACES, scenarioFile } from '../../user-scenarios.ts';
 
 /** Opens every context, as a flaw in V8 could: its code gets the child's `require` as `outside`. */
@@ -88,17 +88,23 @@ test.skipIf(!HAS_SANDBOX).for([
   ["assert.throws(() => outside('node:fs').writeFileSync(MARKER, ''));", 'passed'],
   ["outside('node:process').exit(0);", 'inconclusive'],
   [FILL_MEMORY, 'inconclusive'],
-])('in the sandbox, an invariant of a lecturer’s lab with %s ends as %s', async ([code, status], { onTestFinished }) => {
-  const marker = join(folderWith({}), 'marker');
-  const invariant = `() => { const MARKER = ${JSON.stringify(marker)}; ${code} }`;
-  const folder = folderWith({ 'lab.ts': LAB_TS.replace(/\(\{ server \}\) => .*0\)/, invariant), 'tally.ts': tally() });
-  const [{ script, scenarios, lab }] = loadScenarioFiles([join(folder, 'lab.ts')], folder);
-  const played = scenarioTest({ ...scenarios[0], script, lab });
-  const runner = await openRunner(folder, played.entry);
-  onTestFinished(() => runner.close());
-  const { run } = await runner.run({ test: played, seed: 1 });
-  expect([run.status, existsSync(marker)]).toEqual([status, false]);
-});
+])(
+  'in the sandbox, an invariant of a lecturer’s lab with %s ends as %s',
+  async ([code, status], { onTestFinished }) => {
+    const marker = join(folderWith({}), 'marker');
+    const invariant = `() => { const MARKER = ${JSON.stringify(marker)}; ${code} }`;
+    const folder = folderWith({
+      'lab.ts': LAB_TS.replace(/\(\{ server \}\) => .*0\)/, invariant),
+      'tally.ts': tally(),
+    });
+    const [{ script, scenarios, lab }] = loadScenarioFiles([join(folder, 'lab.ts')], folder);
+    const played = scenarioTest({ ...scenarios[0], script, lab });
+    const runner = await openRunner(folder, played.entry);
+    onTestFinished(() => runner.close());
+    const { run } = await runner.run({ test: played, seed: 1 });
+    expect([run.status, existsSync(marker)]).toEqual([status, false]);
+  },
+);
 
 const STUCK = "/(a+)+b/.test('a'.repeat(99));";
 

@@ -168,7 +168,12 @@ describe.skipIf(!HAS_SANDBOX)('a lecturer’s lab', () => {
     await labs(['grade', 'class', '--out', 'run', '--jobs', '1'], { cwd });
     const { submissions } = JSON.parse(readFileSync(join(cwd, 'run', 'grades.json'), 'utf8'));
     const marks = submissions.map(({ id, tests }) => [id, tests.map(({ earned }) => earned)]);
-    expect([marks, hasRun()]).toEqual([Object.keys(attacks).sort().map((id) => [id, [0]]), false]);
+    expect([marks, hasRun()]).toEqual([
+      Object.keys(attacks)
+        .sort()
+        .map((id) => [id, [0]]),
+      false,
+    ]);
   });
 });
 
