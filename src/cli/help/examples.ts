@@ -38,6 +38,7 @@ export const EXAMPLES: readonly Example[] = [
   ['labs init my-labs --course 2026', 'with the labs of another year'],
   ['labs init . --ci', 'test the pull requests of existing code'],
   ['labs init . --vscode', 'show errors in VS Code whenever you save'],
+  ['labs init course --example-lab', 'for staff: start a lab of your own'],
   ['labs replay -v', 'the first error, with your prints'],
   ['labs replay 2B/backup@17 --inspect', 'debug TypeScript'],
   ['labs fuzz raft/persistence', 'search one part'],

@@ -9,7 +9,11 @@ interface Options {
   vscode?: boolean;
   ci?: boolean;
   exampleClass?: boolean;
+  exampleLab?: boolean;
+  lab?: string[];
 }
+
+const OTHER_KINDS = ['course', 'go', 'vscode', 'ci', 'exampleClass'];
 
 /** `labs init DIR` */
 export function initCommand(): Command {
@@ -31,6 +35,17 @@ export function initCommand(): Command {
         '--example-class',
         'for staff: create a small handout and three submissions, to try out grading',
       ).conflicts(['course', 'go', 'vscode']),
+    )
+    .addOption(
+      new Option(
+        '--example-lab',
+        'for staff: create a lab with its tests and solution, to start your own from',
+      ).conflicts([...OTHER_KINDS, 'lab']),
+    )
+    .addOption(
+      new Option('--lab <folder...>', 'for staff: create the students’ workspace for labs of your own').conflicts(
+        OTHER_KINDS,
+      ),
     );
   noteIdleOptions<Options>(command, ({ vscode = false, ci }) =>
     ci
@@ -51,9 +66,14 @@ export function initCommand(): Command {
 }
 
 /** Returns the text for the user. */
-async function write(folder: string, { go, course, vscode, ci, exampleClass }: Options): Promise<string> {
+async function write(
+  folder: string,
+  { go, course, vscode, ci, exampleClass, exampleLab, lab }: Options,
+): Promise<string> {
   if (ci) return (await import('./write-workflow.ts')).writeWorkflow(folder, course);
   if (vscode) return (await import('./write-vscode-settings.ts')).writeVscodeSettings(folder);
   if (exampleClass) return (await import('./write-example-class.ts')).writeExampleClass(folder);
+  if (exampleLab) return (await import('./write-example-lab.ts')).writeExampleLab(folder);
+  if (lab) return (await import('./write-lab-workspace.ts')).writeLabWorkspace(folder, lab);
   return (await import('./run-init.ts')).runInit(folder, { isGo: go === true, course });
 }

@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { packagePath } from '../../base/package-path.ts';
@@ -7,17 +7,13 @@ import { temporaryFolder } from '../../base/temporary-folder.ts';
 import { CONFIG_NAME } from '../../config/config-name.ts';
 import type { Course } from '../../labs/courses/course.ts';
 import { findCourse, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
-import { LABS } from '../../labs/registry.ts';
 import { examplesText } from '../help/add-examples.ts';
 import { labsCommand } from '../labs-command.ts';
-import { packTool } from '../pack-tool.ts';
 import { placeWorkspace, requireRoom } from './place-workspace.ts';
+import { addSdk, addTool, copyTemplate } from './workspace-files.ts';
 import { GO_LAYOUTS } from './write-go-workspace.ts';
 import { writeInstructions } from './write-instructions.ts';
 import { writeTestFile } from './write-test-file.ts';
-
-/** Modules of the SDK that are copied into a workspace, so that an editor can check the code without any installation. */
-const SDK_MODULES = ['rpc', 'fnv1a', 'scenario', ...LABS.flatMap(({ entries }) => entries.map(({ name }) => name))];
 
 const EXAMPLE = 'example.scenario.ts';
 
@@ -92,13 +88,6 @@ function handoutIsThere(course: Course): LabsError {
   );
 }
 
-function copyTemplate(name: string, folder: string): void {
-  const template = packagePath('templates', name);
-  cpSync(template, folder, { recursive: true, filter: (path) => !path.endsWith('gitignore') });
-  // npm never packs a file named .gitignore, so the template's file has another name.
-  writeFileSync(join(folder, '.gitignore'), readFileSync(join(template, 'gitignore')));
-}
-
 /** Leaves out the stubs of labs that the course does not have, and names the course. */
 function fitCourse(folder: string, course: Course): void {
   const labs = new Set(course.tests.map(({ entry }) => `${entry.name}.ts`));
@@ -120,32 +109,4 @@ function numberOf({ name }: Course): string {
 /** The part with which Raft begins. */
 function electionPart({ parts }: Course): string {
   return parts.find(({ name }) => name === 'raft/election')?.id ?? '';
-}
-
-/**
- * Adds a copy of this `labs`, on which the workspace's package.json depends. An address would not do: a runner of GitHub
- * reaches neither a clone on this disk nor a private repository, and the package is in no registry.
- */
-function addTool(folder: string): void {
-  mkdirSync(join(folder, '.labs'));
-  writeFileSync(join(folder, '.labs', 'labs.tgz'), packTool());
-}
-
-/** With its code and a package.json, the folder of the types is also the package `labs`, which the student's own tests import. */
-function addSdk(folder: string): void {
-  const sdk = join(folder, 'types', 'labs');
-  mkdirSync(sdk, { recursive: true });
-  for (const name of ['globals.d.ts', 'node.d.ts']) cpSync(packagePath('src', 'sdk', name), join(sdk, name));
-  for (const name of SDK_MODULES) {
-    cpSync(packagePath('dist', 'sdk', `${name}.d.ts`), join(sdk, `${name}.d.ts`));
-    const code = readFileSync(packagePath('dist', 'sdk', `${name}.js`), 'utf8').replace(
-      /^\/\/# sourceMappingURL=.*/m,
-      '',
-    );
-    // A search for the student's code would take a raft.js for it.
-    writeFileSync(join(sdk, `${name}.sdk.js`), code.replaceAll(/(from ['"]\.\/\w+)\.js/g, '$1.sdk.js'));
-  }
-  const exports = { './*': { types: './*.d.ts', default: './*.sdk.js' } };
-  const manifest = { name: 'labs', private: true, type: 'module', exports };
-  writeFileSync(join(sdk, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
 }

@@ -12,6 +12,7 @@ import { planRuns } from '../../execution/plan.ts';
 import { runPlan } from '../../execution/run-plan.ts';
 import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
+import { openConfig } from '../../plan/open-config.ts';
 import { parseCount, parseJobs } from '../../plan/parse-count.ts';
 import { isSound, type ReferenceReport, type SelfcheckDocument, selfcheckDocument } from '../../selfcheck/document.ts';
 import { loadReference } from '../../selfcheck/load-reference.ts';
@@ -24,10 +25,11 @@ import { findSubmission } from '../../submission/find-submission.ts';
 import type { LoadOptions } from '../../submission/submission.ts';
 import type { PlannedRun } from '../../verdict/planned-run.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
+import { checkOwnLabs } from './check-own-labs.ts';
 
 export interface SelfcheckCommandOptions {
   course?: string;
-  seeds: string;
+  seeds?: string;
   referenceSeeds: string;
   partSeeds?: string;
   jobs?: string;
@@ -36,7 +38,11 @@ export interface SelfcheckCommandOptions {
 }
 
 /** Runs `labs selfcheck` and returns the exit code. */
-export async function runSelfcheck(what: readonly string[], options: SelfcheckCommandOptions): Promise<number> {
+export async function runSelfcheck(what: readonly string[], given: SelfcheckCommandOptions): Promise<number> {
+  const here =
+    given.course === undefined ? openConfig({ origins: { submissions: [] }, showFrom: process.cwd() }) : undefined;
+  if (here?.scenarioFiles?.some(({ lab }) => lab)) return checkOwnLabs(what, here, given);
+  const options = { seeds: '20', ...given };
   const config: LoadedConfig = { ...loadConfig(packagePath(), { course: options.course }), entries: {} };
   const { course } = config;
   const all = await bugsOf(course);
@@ -81,7 +87,7 @@ export async function runSelfcheck(what: readonly string[], options: SelfcheckCo
 }
 
 /** Number of seeds for the other tests of a part; 0 runs only the directed test of each bug. */
-function partSeedsOf({ seeds, partSeeds = seeds }: SelfcheckCommandOptions): number {
+function partSeedsOf({ seeds, partSeeds = seeds }: SelfcheckCommandOptions & { seeds: string }): number {
   return parseCount('--part-seeds', partSeeds, 10_000, 0);
 }
 

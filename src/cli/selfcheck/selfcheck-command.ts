@@ -5,9 +5,12 @@ import type { SelfcheckCommandOptions } from './run-selfcheck.ts';
 export function selfcheckCommand(): Command {
   return new Command('selfcheck')
     .description('check that the tests catch planted bugs and pass correct code')
-    .argument('[what...]', 'planted bugs (R21) or parts (raft/log); default: all')
+    .argument('[what...]', 'planted bugs (R21) or parts (raft/log), or bugs of your own labs; default: all')
     .option('--course <year>', 'year of the labs (default: 2022)')
-    .option('--seeds <k>', 'number of seeds for the test that was written for each bug', '20')
+    .option(
+      '--seeds <k>',
+      'number of seeds for the test that was written for each bug (default: 20; in a lab of your own, as in grading)',
+    )
     .option(
       '--part-seeds <k>',
       'number of seeds for the part’s other tests; with 0, they run only for the harmless changes (default: the same as --seeds)',

@@ -1,0 +1,32 @@
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { known } from '../../base/assert.ts';
+import { makeEmptyFolder } from '../../base/make-folder.ts';
+import { packagePath } from '../../base/package-path.ts';
+import { shellWord } from '../../base/shell-word.ts';
+import { readLabBugs } from '../../selfcheck/read-lab-bugs.ts';
+import { writePatched } from '../../submission/source-patch.ts';
+import { labsCommand } from '../labs-command.ts';
+import { addLabTypes } from './workspace-files.ts';
+
+/** Writes a lecturer's lab with three submissions, and returns the next steps. @throws LabsError unless the folder is empty. */
+export function writeExampleLab(folder: string): string {
+  makeEmptyFolder(folder);
+  cpSync(packagePath('templates', 'lab'), folder, { recursive: true });
+  addLabTypes(folder);
+  const handIn = (student: string, from: string, file = ''): void =>
+    cpSync(join(folder, 'pb', from, file), join(folder, 'submissions', student, file), { recursive: true });
+  handIn('ann', 'solution');
+  handIn('bob', 'solution');
+  const bug = readLabBugs(join(folder, 'pb')).find(({ id }) => id === 'local-get');
+  writePatched(join(folder, 'submissions', 'bob'), known(bug, 'bug of the example').patches);
+  handIn('cleo', 'stubs');
+  handIn('cleo', 'solution', 'view-service.ts');
+  const labs = labsCommand(folder);
+  return `Wrote an example to ${folder}: the lab pb, a config, the types and three submissions.
+
+  cd ${shellWord(folder)}
+  ${labs} selfcheck
+  ${labs} help own-lab
+`;
+}

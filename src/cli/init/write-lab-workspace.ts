@@ -1,0 +1,108 @@
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { build, type Plugin } from 'esbuild';
+import { LabsError } from '../../base/errors.ts';
+import { filesBelow } from '../../base/files-below.ts';
+import { packagePath } from '../../base/package-path.ts';
+import { realPath } from '../../base/real-path.ts';
+import { shellWord } from '../../base/shell-word.ts';
+import { shownPath } from '../../base/shown-path.ts';
+import { temporaryFolder } from '../../base/temporary-folder.ts';
+import { CONFIG_NAME } from '../../config/config-name.ts';
+import { openWorkspace } from '../../plan/workspace.ts';
+import { labsCommand } from '../labs-command.ts';
+import { placeWorkspace, requireRoom } from './place-workspace.ts';
+import { addLabTypes, addTool, copyTemplate } from './workspace-files.ts';
+import { writeTestFile } from './write-test-file.ts';
+
+const FOR_STAFF = /(^|\/)(solution\/|(bugs\.json|hidden\.ts)$)/i;
+
+/** The bundler passes over imports of types, but the student's editor needs those files, too. */
+const WITH_TYPES: Plugin = {
+  name: 'labs-imports-of-types',
+  setup({ onLoad }) {
+    onLoad({ filter: /\.ts$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8').replaceAll(
+        /^(?:im|ex)port\s[^;'"]*?\bfrom\s*(['"]\..*?['"])/gm,
+        'import $1;$&',
+      ),
+      loader: 'ts',
+    }));
+  },
+};
+
+/**
+ * Writes a student's workspace for a lecturer's labs, and returns the next steps.
+ *
+ * @throws LabsError if the folder has code already, or if a lab is incomplete or needs a file that is for the staff.
+ */
+export async function writeLabWorkspace(folder: string, labFolders: readonly string[]): Promise<string> {
+  requireRoom(folder);
+  const draft = temporaryFolder('labs-init-');
+  const writeConfig = (keys: object): void =>
+    writeFileSync(join(draft, CONFIG_NAME), `${JSON.stringify({ version: 1, submission: '.', ...keys }, null, 2)}\n`);
+  copyTemplate('workspace', draft);
+  for (const name of readdirSync(draft)) if (name.endsWith('.ts')) rmSync(join(draft, name));
+  const labs: string[] = [];
+  for (const lab of labFolders) labs.push(await addLab(draft, lab));
+  writeConfig({ labs });
+  // This also shows that the labs load without the staff's files.
+  const { course } = openWorkspace({ cwd: draft }).config;
+  const first = course.parts[0]?.id ?? '';
+  writeConfig({ labs, ci: { parts: [first] } });
+  const pages = labs.map((name) => `[${name}/instructions.md](${name}/instructions.md)`).join(', ');
+  const readme = readFileSync(packagePath('templates', 'lab-workspace.md'), 'utf8');
+  writeFileSync(join(draft, 'README.md'), readme.replace('{{pages}}', pages).replaceAll('{{part}}', first));
+  writeTestFile(draft, course);
+  addLabTypes(draft);
+  addTool(draft);
+  const kept = placeWorkspace(draft, folder);
+  const contents = 'instructions, stubs, the public tests, types, config and a CI workflow';
+  const steps = [`  cd ${shellWord(folder)}`, `  ${labsCommand(folder)} test ${first}`];
+  return [`Wrote a workspace to ${folder}: ${contents}.`, ...kept, '', ...steps, ''].join('\n');
+}
+
+/** Copies what students get of a lab, and returns the name of its folder. */
+async function addLab(draft: string, given: string): Promise<string> {
+  const missing = ['lab.ts', 'instructions.md', 'stubs'].find((name) => !existsSync(join(given, name)));
+  if (missing !== undefined) {
+    throw new LabsError('bad-option', `--lab expects the folder of a lab, but there is no ${join(given, missing)}`, {
+      hint: 'a lab has lab.ts, instructions.md and stubs: see `labs help own-lab`',
+    });
+  }
+  const lab = realPath(given);
+  const top = dirname(lab);
+  for (const path of [...(await filesOf(lab)), join(lab, 'instructions.md')]) {
+    const name = relative(top, path).replaceAll(sep, '/');
+    if (FOR_STAFF.test(name) || name.startsWith('../')) {
+      const reason = FOR_STAFF.test(name) ? 'students must not get' : `lies outside of ${top}`;
+      throw new LabsError('bad-option', `${join(given, 'lab.ts')} imports ${shownPath(path)}, which ${reason}`, {
+        hint: 'students get lab.ts with all of its imports: move what it needs into a file beside it',
+      });
+    }
+    cpSync(path, join(draft, name), { dereference: true });
+  }
+  for (const name of filesBelow(join(lab, 'stubs'))) cpSync(join(lab, 'stubs', name), join(draft, name));
+  return basename(lab);
+}
+
+/** The real paths of `lab.ts` and of all files that it imports. */
+async function filesOf(lab: string): Promise<string[]> {
+  const { metafile } = await build({
+    absWorkingDir: lab,
+    entryPoints: ['./lab.ts'],
+    bundle: true,
+    packages: 'external',
+    tsconfigRaw: {},
+    write: false,
+    metafile: true,
+    logLevel: 'silent',
+    plugins: [WITH_TYPES],
+  }).catch((cause: Error) => {
+    throw new LabsError('bad-scenario', `cannot load ${shownPath(join(lab, 'lab.ts'))}: ${cause.message}`, {
+      hint: '`labs list` shows the mistake',
+      cause,
+    });
+  });
+  return Object.keys(metafile.inputs).map((input) => resolve(lab, input));
+}

@@ -1,0 +1,93 @@
+import { join } from 'node:path';
+import { LabsError } from '../base/errors.ts';
+import type { LoadedConfig } from '../config/load-config.ts';
+import { type PlanRequest, withSeeds } from '../execution/plan.ts';
+import { runPlan } from '../execution/run-plan.ts';
+import type { ScheduleRules } from '../execution/schedule/rules.ts';
+import type { SourcePatch } from '../submission/source-patch.ts';
+import { TypeScriptSubmission } from '../submission/typescript/typescript-submission.ts';
+import type { LabTest } from '../testkit/lab-test/lab-test.ts';
+import { VERDICTS, type Verdict, verdictOn } from '../verdict/points.ts';
+import type { FinishedRun } from '../verdict/run-result.ts';
+import type { OwnBug } from './read-lab-bugs.ts';
+
+/** A lecturer's lab. */
+export interface CheckedLab {
+  folder: string;
+  tests: readonly LabTest[];
+  bugs: readonly OwnBug[];
+}
+
+export interface CheckOptions {
+  config: LoadedConfig;
+  jobs: number;
+  /** For the stubs and the bugs. */
+  seeds: PlanRequest['seeds'];
+  solutionSeeds: number;
+}
+
+/** The result for a lab's solution, for its stubs or for one of its bugs. */
+export interface Check {
+  id: string;
+  isOk: boolean;
+  summary: string;
+  /** The runs that should not have ended as they did. */
+  problems: string[];
+}
+
+/** Tries a lab's solution and stubs unless `isOnlyBugs`, and then its bugs. Runs are judged as in grading. */
+export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnlyBugs: boolean): AsyncGenerator<Check> {
+  const { config, jobs, solutionSeeds } = options;
+  const { course, limits } = config;
+  async function play(
+    code: 'solution' | 'stubs',
+    tests: readonly LabTest[],
+    {
+      seeds = options.seeds,
+      patches = [],
+      rules = {},
+    }: { seeds?: PlanRequest['seeds']; patches?: SourcePatch[]; rules?: ScheduleRules } = {},
+  ): Promise<FinishedRun[]> {
+    const entries = [...new Set(tests.map(({ entry }) => entry))];
+    const submission = await new TypeScriptSubmission(join(lab.folder, code), {}).load(entries, { patches });
+    const plannedRuns = withSeeds(tests, { course, seed: 1, seeds });
+    return runPlan({ submission, plannedRuns, jobs, limits, rules, consoleFd: undefined, judges: true });
+  }
+
+  if (!isOnlyBugs && solutionSeeds > 0) {
+    const runs = await play('solution', lab.tests, { seeds: solutionSeeds });
+    const problems = firstOfEachTest(runs, ['failed', 'undecided']).map(describe);
+    const summary = `passes ${lab.tests.length - problems.length} of ${lab.tests.length} tests, in ${runs.length} runs`;
+    yield { id: 'solution', isOk: problems.length === 0, summary, problems };
+  }
+  if (!isOnlyBugs) {
+    const graded = lab.tests.filter(({ points }) => points > 0);
+    const runs = await play('stubs', graded, { rules: { endsAtLimits: true } });
+    const statusesOf = (test: LabTest) =>
+      runs.flatMap(({ plannedRun, run }) => (plannedRun.test === test ? run.status : []));
+    const unfailed = runs.filter(({ plannedRun }) => verdictOn(statusesOf(plannedRun.test)) !== 'failed');
+    const problems = firstOfEachTest(unfailed, ['passed', 'undecided']).map(describe);
+    const summary = `fail ${graded.length - problems.length} of ${graded.length} tests with points`;
+    yield { id: 'stubs', isOk: problems.length === 0, summary, problems };
+  }
+  for (const { id, title, test, patches } of lab.bugs) {
+    const tests = lab.tests.filter((each) => test === undefined || each.id === test);
+    const runs = await play('solution', tests, { patches, rules: { stopsAt: 'any' } }).catch((error: unknown) => {
+      if (error instanceof LabsError) error.message = `with the bug ${id}, ${error.message}`;
+      throw error;
+    });
+    const [caught] = firstOfEachTest(runs, ['failed']);
+    const summary = caught ? `fails ${caught.plannedRun.test.id}` : `is not caught by ${test ?? 'any test'}: ${title}`;
+    const problems = caught ? [] : firstOfEachTest(runs, ['undecided']).map(describe);
+    yield { id, isOk: caught !== undefined, summary, problems };
+  }
+}
+
+function firstOfEachTest(runs: readonly FinishedRun[], verdicts: readonly Verdict[]): FinishedRun[] {
+  const matching = runs.filter(({ run }) => verdicts.includes(VERDICTS[run.status]));
+  return matching.filter(({ plannedRun }, place) => matching[place - 1]?.plannedRun.test !== plannedRun.test);
+}
+
+function describe({ plannedRun: { test, seed }, run }: FinishedRun): string {
+  return `${test.id} at seed ${seed}: ${run.failure?.message ?? run.status}`;
+}
