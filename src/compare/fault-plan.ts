@@ -1,5 +1,5 @@
-import type { FaultInjector } from '../harness/faults/injector.ts';
 import type { SimNode } from '../harness/nodes/sim-node.ts';
+import type { Cluster } from '../testkit/servers/cluster.ts';
 import type { Deployment } from './deployment.ts';
 import type { DeployedSystem, FaultClass } from './system.ts';
 
@@ -8,7 +8,7 @@ export interface FaultContext {
   system: DeployedSystem;
   /** The server that plays the role of {@link RunPlan.role}. */
   target: SimNode;
-  faults: FaultInjector;
+  cluster: Cluster;
   /** Number of times that the plan has struck before in this run. */
   strike: number;
 }

@@ -1,9 +1,9 @@
 import { known } from '../base/assert.ts';
-import { FaultInjector } from '../harness/faults/injector.ts';
 import type { SimNode } from '../harness/nodes/sim-node.ts';
 import { BudgetExceeded } from '../harness/simulation/budget.ts';
 import type { World } from '../harness/world.ts';
 import type { Request } from '../sdk/baseline.ts';
+import { Cluster } from '../testkit/servers/cluster.ts';
 import { readBlockTree } from './block-tree.ts';
 import type { Deployment } from './deployment.ts';
 import { Load } from './load.ts';
@@ -76,9 +76,9 @@ export class RunDriver {
     const before = this.#counters();
     const startMs = this.world.nowMs;
     const leaderSites = this.#system.leaders?.().map((node) => this.#deployment.siteOf(node)) ?? [];
-    const injector = new FaultInjector(this.world);
+    const cluster = new Cluster(this.world);
     const load = new Load(this.world, this.#plan, (measured) => this.#perform(measured));
-    const faultPeriod = this.#injectFaults(injector, load);
+    const faultPeriod = this.#injectFaults(cluster, load);
     await Promise.race([
       load.run(),
       this.world.sleep(this.#plan.durationMs + GRACE_MS * this.#timeScale),
@@ -96,7 +96,7 @@ export class RunDriver {
       startMs,
       endMs,
       faultPeriodMs,
-      faults: injector.schedule,
+      faults: cluster.faults.schedule,
       durationMs: lastAnswerMs(measured) - startMs,
       messages: after.messages - before.messages,
       bytes: after.bytes - before.bytes,
@@ -123,7 +123,7 @@ export class RunDriver {
     // The slowest of the probe's writes counts, so one late packet would decide the figure.
     this.#deployment.resendPackets(false);
     const strike = (): boolean => {
-      const undo = this.#strike(new FaultInjector(this.world), 0);
+      const undo = this.#strike(new Cluster(this.world), 0);
       if (undo === null) return false;
       void this.world.sleep(this.#faultMs()).then(() => {
         undo();
@@ -167,7 +167,7 @@ export class RunDriver {
     };
   }
 
-  async #injectFaults(injector: FaultInjector, load: Load): Promise<readonly [number, number] | null> {
+  async #injectFaults(cluster: Cluster, load: Load): Promise<readonly [number, number] | null> {
     if (this.#plan.faults.inject === undefined || this.#target() === undefined) return null;
     await load.firstQuarter();
     const scale = this.#timeScale;
@@ -177,7 +177,7 @@ export class RunDriver {
       if (strike > 0) await this.world.sleep(REPAIR_MS * scale);
       if (hasBursts(this.#plan)) await load.burst();
       startMs = Math.min(startMs, this.world.nowMs);
-      const undo = this.#strike(injector, strike);
+      const undo = this.#strike(cluster, strike);
       if (undo === null) return null;
       await this.world.sleep(this.#faultMs());
       undo();
@@ -187,13 +187,13 @@ export class RunDriver {
   }
 
   /** Begins the fault. @returns the function that ends it; null when it finds nothing to disturb. */
-  #strike(faults: FaultInjector, strike: number): (() => void) | null {
+  #strike(cluster: Cluster, strike: number): (() => void) | null {
     const target = known(this.#target(), 'target of the fault')();
     const undo = this.#plan.faults.inject?.({
       deployment: this.#deployment,
       system: this.#system,
       target,
-      faults,
+      cluster,
       strike,
     });
     if (undo) this.#guard.phase = 'fault';

@@ -7,9 +7,8 @@ export const clientCrash: FaultPlan = {
   title: 'every three seconds, the next client crashes, and restarts at once',
   kind: 'client-crash',
   strikesAgain: true,
-  inject({ system: { clients }, faults, strike }) {
-    const { id: node } = known(clients[strike % clients.length], 'client');
-    faults.inject({ kind: 'restart', node });
+  inject({ system: { clients }, cluster, strike }) {
+    cluster.restart(known(clients[strike % clients.length], 'client'));
     return () => {};
   },
 };

@@ -9,13 +9,13 @@ export const clockDrift: FaultPlan = {
   title: `the leader or primary cannot reach the other servers, and its clock runs ${SLOW_PERCENT} % slow`,
   kind: 'drift',
   inject(context) {
-    const { target, faults } = context;
+    const { target, cluster } = context;
     const rate = target.clock?.rate ?? 1;
-    faults.inject({ kind: 'clock', node: target.id, rate: 1 - SLOW_PERCENT / 100 });
+    cluster.setClock(target, 1 - SLOW_PERCENT / 100);
     const heal = leaderCut.inject?.(context);
     return () => {
       heal?.();
-      faults.inject({ kind: 'clock', node: target.id, rate });
+      cluster.setClock(target, rate);
     };
   },
 };

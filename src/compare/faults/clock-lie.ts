@@ -12,10 +12,10 @@ export const clockLie: FaultPlan = {
   title: `all clocks at one site are ${LIE_MS} ms behind`,
   kind: 'clocks',
   judgesAll: true,
-  inject({ deployment, faults }) {
+  inject({ deployment, cluster }) {
     const liars = deployment.nodesAt(deployment.siteAt(-1));
     const move = (jumpMs: number) => {
-      for (const { id: node, clock } of liars) faults.inject({ kind: 'clock', node, rate: clock?.rate ?? 1, jumpMs });
+      for (const node of liars) cluster.setClock(node, node.clock?.rate ?? 1, jumpMs);
     };
     move(-LIE_MS);
     return () => move(LIE_MS);

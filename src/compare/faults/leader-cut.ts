@@ -8,9 +8,9 @@ export const leaderCut: FaultPlan = {
   id: 'leader-cut',
   title: 'the leader or primary cannot reach the other servers',
   kind: 'partition',
-  inject({ system, target: { id }, faults }) {
-    const others = system.servers.map((server) => server.id).filter((other) => other !== id);
-    faults.inject({ kind: 'partition', groups: [[id], others] });
-    return () => faults.inject({ kind: 'partition', groups: [[id, ...others]] });
+  inject({ system, target, cluster }) {
+    const others = system.servers.filter((server) => server !== target);
+    cluster.separate(target, others);
+    return () => cluster.separate([target, ...others]);
   },
 };

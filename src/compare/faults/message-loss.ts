@@ -4,8 +4,8 @@ export const messageLoss: FaultPlan = {
   id: 'message-loss',
   title: 'one request in ten and one reply in ten get lost; other requests are up to 26 ms late',
   kind: 'delivery',
-  inject({ faults }) {
-    faults.inject({ kind: 'network-mode', isReliable: false });
-    return () => faults.inject({ kind: 'network-mode', isReliable: true });
+  inject({ cluster }) {
+    cluster.faults.inject({ kind: 'network-mode', isReliable: false });
+    return () => cluster.faults.inject({ kind: 'network-mode', isReliable: true });
   },
 };

@@ -7,9 +7,9 @@ export const rollingRestart: FaultPlan = {
   title: 'every three seconds, the next server crashes for a second',
   kind: 'crash',
   strikesAgain: true,
-  inject({ system: { servers }, faults, strike }) {
-    const { id: node } = known(servers[strike % servers.length], 'server');
-    faults.inject({ kind: 'crash', node });
-    return () => faults.inject({ kind: 'restart', node });
+  inject({ system: { servers }, cluster, strike }) {
+    const server = known(servers[strike % servers.length], 'server');
+    cluster.crash(server);
+    return () => cluster.restart(server);
   },
 };

@@ -7,17 +7,11 @@ export const slowServer: FaultPlan = {
   id: 'slow-server',
   title: `all messages from one server are delayed by ${SLOW_MS} ms`,
   kind: 'delivery',
-  inject({ deployment, target, faults }) {
+  inject({ deployment, target, cluster }) {
     const delayBy = (extraMs: number): void => {
       for (const site of deployment.sites) {
         const [leastMs, mostMs] = deployment.topology.latencyMs(deployment.siteOf(target), site);
-        const to = deployment.nodesAt(site).map(({ id }) => id);
-        faults.inject({
-          kind: 'link-quality',
-          from: [target.id],
-          to,
-          change: { latencyMs: [leastMs + extraMs, mostMs + extraMs] },
-        });
+        cluster.changeLinks({ latencyMs: [leastMs + extraMs, mostMs + extraMs] }, target, deployment.nodesAt(site));
       }
     };
     delayBy(SLOW_MS);

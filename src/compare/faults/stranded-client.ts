@@ -10,12 +10,10 @@ export const strandedClient: FaultPlan = {
   id: 'stranded-client',
   title: 'the leader or primary, and one client, can reach only each other',
   kind: 'partition',
-  inject({ deployment, system, target, faults }) {
+  inject({ deployment, system, target, cluster }) {
     const isNear = (client: SimNode) => deployment.siteOf(client) === deployment.siteOf(target);
     const client = system.clients.find(isNear) ?? known(system.clients[0], 'client');
-    const inside = [target.id, client.id];
-    const all = deployment.world.nodes.map(({ id }) => id);
-    faults.inject({ kind: 'partition', groups: [inside, all.filter((id) => !inside.includes(id))] });
-    return () => faults.inject({ kind: 'partition', groups: [all] });
+    cluster.partition([target, client]);
+    return () => cluster.heal();
   },
 };

@@ -11,21 +11,20 @@ export const successorCrash: FaultPlan = {
   id: 'successor-crash',
   title: 'the leader or primary crashes, and two seconds later its successor; both restart',
   kind: 'crashes',
-  inject({ deployment, system, target, faults }) {
-    const crashed = [target.id];
-    const crash = (node: number) => faults.inject({ kind: 'crash', node });
-    crash(target.id);
+  inject({ deployment, system, target, cluster }) {
+    const crashed = [target];
+    cluster.crash(target);
     const second = deployment.world.scheduler.scheduleTask(SUCCESSION_MS, () => {
       const successor = Object.values(system.roles)
         .map((role) => role())
-        .find(({ id }) => !crashed.includes(id));
+        .find((node) => node !== target);
       if (successor === undefined) return;
-      crashed.push(successor.id);
-      crash(successor.id);
+      crashed.push(successor);
+      cluster.crash(successor);
     });
     return () => {
       second.isCancelled = true;
-      for (const node of crashed) faults.inject({ kind: 'restart', node });
+      cluster.restart(...crashed);
     };
   },
 };

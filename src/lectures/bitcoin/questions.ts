@@ -455,12 +455,11 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
       nameParties(stage, { 'good peers': [0, 1, 2], colluders: [3, 4] });
       const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
       const [toZ, toQ] = [await y.signs('Z'), await y.signs('Q')];
-      const idsOf = (...names: string[]) => names.map((name) => stage.node(name).id);
+      const nodes = (...names: string[]) => names.map((name) => stage.node(name));
       stage.leaveOut(/^partition/);
       stage.note('the colluders mine a fork of their own; Z asks them and one good peer');
-      const colluding = idsOf('peer 3', 'peer 4');
-      stage.faults.inject({ kind: 'partition', groups: [colluding, idsOf('peer 0', 'peer 1', 'peer 2', 'attacker')] });
-      stage.faults.inject({ kind: 'partition', groups: [idsOf('Z'), idsOf('peer 1', 'peer 2', 'attacker')] });
+      stage.separate(nodes('peer 3', 'peer 4'), nodes('peer 0', 'peer 1', 'peer 2', 'attacker'));
+      stage.separate(nodes('Z'), nodes('peer 1', 'peer 2', 'attacker'));
       await Promise.all([y.sends(toQ, 0), y.sends(toZ, 3)]);
       await blocks(stage, 40);
       return (await z.isPaid(toZ)) ? 'yes: Z ships, and is not paid' : 'no: the good peer knows a chain with more work';

@@ -24,11 +24,6 @@ export function castOf(stage: Stage): Cast {
 /** Time in which the configuration service notices a failure and names a new configuration, ms. */
 export const RECONFIGURED_MS = 1_500;
 
-/** Loses all messages from one node to others. */
-export function lose({ faults }: Stage, from: SimNode, to: readonly SimNode[], isCut = true): void {
-  faults.inject({ kind: 'cut', from: [from.id], to: to.map(({ id }) => id), isCut });
-}
-
 /** Lets a client begin a write that it may not live to see confirmed. */
 export function beginWrite(stage: Stage, client: SimNode, key: string, value: string): void {
   void stage.call(client, 'request', { id: 'unfinished', steps: [{ op: 'write', key, value }] });

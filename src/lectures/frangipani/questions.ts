@@ -34,8 +34,7 @@ function inTime(stage: Stage, seen: Promise<string>): Promise<string> {
 
 /** Lets nothing of a workstation reach a pair of Petal's servers any more. */
 function cutFromPair(stage: Stage, workstation: SimNode, pair: number): void {
-  const to = [`petal ${pair}a`, `petal ${pair}b`].map((name) => stage.node(name).id);
-  stage.faults.inject({ kind: 'cut', from: [workstation.id], to, isCut: true });
+  stage.drop({ from: workstation, to: [`petal ${pair}a`, `petal ${pair}b`].map((name) => stage.node(name)) });
 }
 
 /** Gives the first servers of Petal's pairs a lane, and the second ones another. */
@@ -575,14 +574,10 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
       await stage.call(ws1, 'write', '/f', 'old');
       await stage.call(ws2, 'read', '/f');
       for (const pair of [0, 1]) {
-        const [a, b] = [stage.node(`petal ${pair}a`).id, stage.node(`petal ${pair}b`).id];
-        for (const [one, other] of [
-          [a, b],
-          [b, a],
-          [ws1.id, b],
-          [ws2.id, a],
-        ] as const)
-          stage.faults.inject({ kind: 'cut', from: [one], to: [other], isCut: true });
+        const [a, b] = [stage.node(`petal ${pair}a`), stage.node(`petal ${pair}b`)];
+        stage.dropBothWays(a, b);
+        stage.drop({ from: ws1, to: b });
+        stage.drop({ from: ws2, to: a });
       }
       await stage.sleep(2_000);
       stage.begin();

@@ -304,13 +304,7 @@ export const GFS_QUESTIONS: readonly Question[] = [
       nameParties(stage, { C1: c1, C2: c2 });
       await stage.call(c1, 'append', FILE, 'a');
       stage.begin();
-      const coordinator = stage.node('coordinator').id;
-      for (const [from, to] of [
-        [coordinator, primary.id],
-        [primary.id, coordinator],
-      ] as const) {
-        stage.faults.inject({ kind: 'cut', from: [from], to: [to], isCut: true });
-      }
+      stage.dropBothWays(stage.node('coordinator'), primary);
       await stage.sleep(500);
       await stage.call(c2, 'append', FILE, 'b');
       await stage.call(c1, 'append', FILE, 'c');

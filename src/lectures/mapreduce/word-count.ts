@@ -73,7 +73,7 @@ export async function outputOf(stage: Stage): Promise<string> {
 }
 
 export function slowDown(stage: Stage, worker: string, factor: number): void {
-  stage.faults.inject({ kind: 'clock', node: stage.node(worker).id, rate: 1 / factor });
+  stage.setClock(stage.node(worker), 1 / factor);
 }
 
 /** Resolves with the first worker that is sent a reduce task, before the task arrives. */

@@ -174,10 +174,9 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
       const { one, two, database, cache } = await storeV1(stage);
       await valueOfK(stage, one);
       stage.begin();
-      const deletes = { kind: 'cut', from: [database.id], to: [cache.id] } as const;
-      stage.faults.inject({ ...deletes, isCut: true });
+      const deletes = stage.drop({ from: database, to: cache });
       await stage.write(two, 'k', 'v2');
-      stage.faults.inject({ ...deletes, isCut: false });
+      deletes.stop();
       await stage.sleep(1_000);
       return `C1 reads ${await valueOfK(stage, one)}`;
     },

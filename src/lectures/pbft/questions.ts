@@ -1,7 +1,6 @@
 import { pbft } from '../../compare/systems/pbft.ts';
 import { rack } from '../../compare/topologies/rack.ts';
 import { within } from '../../testkit/lab-test/within.ts';
-import { lose } from '../chain-replication/cast.ts';
 import type { Question } from '../question.ts';
 import { castOf, corrupt, inspect, SUSPECTED_MS, tellTwoExplanations } from './cast.ts';
 
@@ -143,8 +142,8 @@ export const PBFT_QUESTIONS: readonly Question[] = [
       const { R0, R1, R2, last: R3, C1, C2 } = castOf(stage);
       stage.name({ C2 });
       const others = [R0, R1, R2];
-      for (const from of [...others, R3]) lose(stage, from, from === R0 ? [R1] : others);
-      lose(stage, C1, [R1]);
+      for (const from of [...others, R3]) stage.drop({ from, to: from === R0 ? [R1] : others });
+      stage.drop({ from: C1, to: R1 });
       stage.leaveOut(/^(messages|pre|commit|reply|request|view-change|asks|in view)/);
       stage.note('R0 proposes #1: x = A and #2: x = B; prepares reach R3 alone');
       const first = stage.write(C1, 'x', 'A');
@@ -153,9 +152,9 @@ export const PBFT_QUESTIONS: readonly Question[] = [
       await stage.sleep(10);
       stage.partition([R3]);
       await stage.sleep(SUSPECTED_MS);
-      for (const from of others) lose(stage, from, others, false);
+      for (const from of others) stage.stopDropping({ from, to: others });
       await Promise.all([first, second]);
-      lose(stage, R3, others, false);
+      stage.stopDropping({ from: R3, to: others });
       stage.heal();
       await stage.sleep(1_000);
       const { x } = (await inspect(stage, R3)).registers;

@@ -127,10 +127,10 @@ export const LAB_QUESTIONS: readonly Question[] = [
     topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
-      const link = { kind: 'link-quality', from: [stage.node('S1').id], to: [stage.node('S2').id] } as const;
-      stage.faults.inject({ ...link, change: { duplicateProbability: 1, duplicateDelayMs: [50, 50] } });
+      const link = [stage.node('S1'), stage.node('S2')] as const;
+      stage.changeLinks({ duplicateProbability: 1, duplicateDelayMs: [50, 50] }, ...link);
       await group.submit('S1');
-      stage.faults.inject({ ...link, change: { duplicateProbability: 0 } });
+      stage.changeLinks({ duplicateProbability: 0 }, ...link);
       await group.submit('S1');
       await stage.sleep(20);
       return (await group.view('S2')).log.length === 2

@@ -213,11 +213,10 @@ export const RPC_QUESTIONS: readonly Question[] = [
       const [server] = stage.system.servers as [SimNode];
       const [client] = stage.system.clients as [SimNode];
       stage.name({ client, server });
-      const replies = { kind: 'cut', from: [server.id], to: [client.id] } as const;
-      stage.faults.inject({ ...replies, isCut: true });
+      const replies = stage.drop({ from: server, to: client });
       const writing = stage.write(client, 'x', '10');
       await stage.sleep(1);
-      stage.faults.inject({ ...replies, isCut: false });
+      replies.stop();
       await writing;
       const { x } = await stage.read(client, 'x');
       return `${x === '10' ? 'yes' : 'no'}: x = ${x}`;
@@ -248,12 +247,10 @@ export const RPC_QUESTIONS: readonly Question[] = [
       const [server] = stage.system.servers as [SimNode];
       const [client, reader] = stage.system.clients as [SimNode, SimNode];
       stage.name({ client, server: stage.system.servers, reader });
-      const loseReplies = (isCut: boolean) =>
-        stage.faults.inject({ kind: 'cut', from: [server.id], to: [client.id], isCut });
-      loseReplies(true);
+      const replies = stage.drop({ from: server, to: client });
       const appending = stage.request(client, { op: 'append', key: 'list', value: 'record' });
       await stage.sleep(1);
-      loseReplies(false);
+      replies.stop();
       await appending;
       return recordsIn(stage, reader);
     },

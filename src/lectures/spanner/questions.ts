@@ -181,15 +181,11 @@ export const SPANNER_QUESTIONS: readonly Question[] = [
       const coordinator = await leaderOf(stage, 'x');
       const client = stage.clientAt(stage.deployment.siteOf(coordinator));
       nameParties(stage, { client });
-      const cut = (isCut: boolean) => {
-        const to = replicasOf(stage, 'y').map(({ id }) => id);
-        stage.faults.inject({ kind: 'cut', from: [coordinator.id], to, isCut });
-      };
       // The group of y can vote, but hears nothing.
-      cut(true);
+      const dropped = stage.drop({ from: coordinator, to: replicasOf(stage, 'y') });
       await stage.request(client, { op: 'write', key: 'x', value: '1' }, { op: 'write', key: 'y', value: '1' });
       stage.crash(coordinator);
-      cut(false);
+      dropped.stop();
       await stage.sleep(10_000);
       const { x, y } = await stage.read(client, 'x', 'y');
       const found = `x = ${x ?? 0}, y = ${y ?? 0}`;
@@ -427,9 +423,7 @@ export const SPANNER_QUESTIONS: readonly Question[] = [
       nameParties(stage, { client });
       await stage.write(client, 'x', '1');
       const leader = await leaderOf(stage, 'x');
-      for (const { id } of replicasOf(stage, 'x')) {
-        stage.faults.inject({ kind: 'clock', node: id, rate: 1, jumpMs: -CLOCK_BEHIND_MS });
-      }
+      for (const node of replicasOf(stage, 'x')) stage.setClock(node, 1, -CLOCK_BEHIND_MS);
       stage.crash(leader);
       await stage.write(client, 'x', '2');
       await stage.sleep(2 * CLOCK_BEHIND_MS);

@@ -314,9 +314,8 @@ export const SPARK_QUESTIONS: readonly Question[] = [
     system: spark,
     topology: datacenter,
     async play(stage) {
-      const workers = [0, 1, 2, 3].map((i) => stage.node(`worker ${i}`).id);
-      const change = { duplicateProbability: 1, duplicateDelayMs: [0, 0.01] as const };
-      stage.faults.inject({ kind: 'link-quality', from: [driverOf(stage).id], to: workers, change });
+      const workers = [0, 1, 2, 3].map((i) => stage.node(`worker ${i}`));
+      stage.changeLinks({ duplicateProbability: 1, duplicateDelayMs: [0, 0.01] }, driverOf(stage), workers);
       const { result } = await run<Record<string, number>>(stage, 'wordCount', { lines: LINES });
       const found = counted(result);
       return found === '64 of 64 words' ? `no: the job counts ${found}` : `yes: the job counts ${found}`;

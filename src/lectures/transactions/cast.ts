@@ -63,11 +63,6 @@ export async function audit(stage: Stage, client: SimNode): Promise<string> {
   return `${Number.parseInt(x ?? '0', 10)},${Number.parseInt(y ?? '0', 10)}`;
 }
 
-/** Lets a coordinator or participant hear nothing of another one, or hear of it again. */
-export function silence({ faults }: Stage, from: SimNode, to: SimNode, isCut = true): void {
-  faults.inject({ kind: 'cut', from: [from.id], to: [to.id], isCut });
-}
-
 /**
  * Resolves when a participant has voted YES. Its vote is still on the way.
  *

@@ -2,7 +2,7 @@ import { twoPhaseCommit, twoPhaseCommitWith } from '../../compare/systems/two-ph
 import { datacenter } from '../../compare/topologies/datacenter.ts';
 import { ManualTransaction } from '../manual-transaction.ts';
 import type { Question } from '../question.ts';
-import { audit, BANK, inWords, openAccounts, SETTLED_MS, silence, TRANSFER, untilPrepared } from './cast.ts';
+import { audit, BANK, inWords, openAccounts, SETTLED_MS, TRANSFER, untilPrepared } from './cast.ts';
 
 export const CONCURRENCY_CONTROL_QUESTIONS: readonly Question[] = [
   {
@@ -36,12 +36,12 @@ export const CONCURRENCY_CONTROL_QUESTIONS: readonly Question[] = [
       const { b, tc, one, two } = await openAccounts(stage);
       const t1 = stage.request(one, ...TRANSFER);
       await untilPrepared(stage, b);
-      silence(stage, tc, b);
+      stage.drop({ from: tc, to: b });
       await t1;
       await stage.sleep(5);
       const t2 = audit(stage, two);
       await stage.sleep(100);
-      silence(stage, tc, b, false);
+      stage.stopDropping({ from: tc, to: b });
       return inWords(await t2);
     },
     answer: 'T2 sees x = 11 and y = 9: all of T1',

@@ -2,7 +2,6 @@ import type { RandomStream } from '../../base/random.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
-import { idsOf } from '../servers/cluster.ts';
 import type { ServerGroup } from '../servers/server-group.ts';
 import type { Triggers } from './triggers.ts';
 
@@ -112,15 +111,7 @@ export class RiggedElections implements Observer {
     if (random.chance(0.5)) this.#cutOff = { from: leader, at: (rpc) => triggers.hasPayload(rpc), isCandidate: false };
     meanwhile(leader);
     if (reached.length > 0 && random.chance(0.2)) {
-      const [callers, callees] = [[leader.id], idsOf(reached)];
-      group.faults.inject({
-        kind: 'intercept',
-        action: 'delay',
-        direction: 'reply',
-        callers,
-        callees,
-        count: 2 * reached.length,
-      });
+      group.hold({ kind: 'reply', from: reached, to: leader, count: 2 * reached.length });
     }
     await triggers.next(undefined, reached.length === 0 ? REPLY_MS : REPLICATION_MS);
     this.#cutOff = undefined;
@@ -134,9 +125,9 @@ export class RiggedElections implements Observer {
   }
 
   #uncut(): void {
-    const { faults, ids, world } = this.#group;
+    const { servers, ids, world } = this.#group;
     const isCut = ids.some((from) => ids.some((to) => world.network.link(from, to).isCut));
-    if (isCut) faults.inject({ kind: 'cut', from: ids, to: ids, isCut: false });
+    if (isCut) this.#group.stopDropping({ from: servers, to: servers });
   }
 
   #setClocks(rateOf: (server: SimNode) => number): void {

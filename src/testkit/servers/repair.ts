@@ -19,8 +19,8 @@ export function repair(cluster: Cluster, groups: readonly ServerGroup[]): void {
     if (group.connected.length < group.servers.length) group.heal();
     group.restart(...group.others(...group.running));
   }
-  if (hasLink(({ isEnabled }) => !isEnabled)) faults.inject({ kind: 'partition', groups: [ids] });
-  if (hasLink(({ isCut }) => isCut)) faults.inject({ kind: 'cut', from: ids, to: ids, isCut: false });
+  if (hasLink(({ isEnabled }) => !isEnabled)) cluster.separate(servers);
+  if (hasLink(({ isCut }) => isCut)) cluster.stopDropping({ from: servers, to: servers });
   if (hasLink(isPoor)) cluster.changeLinks(USUAL_QUALITY, servers, servers);
   for (const server of servers) if ((server.clock?.rate ?? 1) !== 1) cluster.setClock(server, 1);
 }

@@ -1,7 +1,7 @@
 import { replication } from '../../contract/replicated.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { FinalPhase } from '../lab-test/final-phase.ts';
-import { type Cluster, idsOf } from './cluster.ts';
+import type { Cluster } from './cluster.ts';
 import { repair } from './repair.ts';
 import type { ServerGroup } from './server-group.ts';
 
@@ -26,7 +26,7 @@ export async function askWithoutMinorities<Question>(
   inquiry: Inquiry<Question>,
 ): Promise<void> {
   const { groups, client, questions, ask } = inquiry;
-  const { world, faults, random } = cluster;
+  const { world, random } = cluster;
   repair(cluster, groups);
   if (questions.length === 0) return;
   let replies = 0;
@@ -47,12 +47,12 @@ export async function askWithoutMinorities<Question>(
   for (let turn = Math.max(...minorities.map(({ length }) => length)) - 1; turn >= 0; turn--) {
     const away = minorities.flatMap((ofGroup) => ofGroup[turn] ?? []);
     const names = away.map(({ spec }) => spec.name).join(', ');
-    const reached = idsOf(client === undefined ? servers : [...servers, client]);
+    const reached = client === undefined ? servers : [...servers, client];
     const present = servers.filter((server) => !away.includes(server));
     phase.stage(`a new client reads the acknowledged writes, with ${names} unreachable`);
-    faults.inject({ kind: 'partition', groups: [reached.filter((id) => !idsOf(away).includes(id)), idsOf(away)] });
+    cluster.separate(client === undefined ? present : [...present, client], away);
     for (const question of turn === 0 ? questions : [random.pick(questions)]) await ask(question, present);
-    faults.inject({ kind: 'partition', groups: [reached] });
+    cluster.separate(reached);
     if (client === undefined || replies > 0) continue;
     cluster.fail(replication, { ...silence, client: client.spec.name });
   }

@@ -86,18 +86,13 @@ export class TwoQuorums {
       case 'restart pivot':
         return group.restart(...pivot);
       case 'delay requests':
-      case 'delay replies': {
-        const direction = move === 'delay requests' ? 'request' : 'reply';
-        const ends = { callers: idsOf(left.slice(0, 1)), callees: idsOf(pivot) };
-        return group.faults.inject({ kind: 'intercept', action: 'delay', direction, ...ends, count: pivot.length });
-      }
+        return group.hold({ kind: 'request', from: left.slice(0, 1), to: pivot, count: pivot.length });
+      case 'delay replies':
+        return group.hold({ kind: 'reply', from: pivot, to: left.slice(0, 1), count: pivot.length });
       case 'stall right':
-      case 'stall pivot': {
-        const [direction, callees] =
-          move === 'stall right' ? (['request', right] as const) : (['reply', pivot] as const);
-        const ends = { callers: idsOf(left.slice(0, 1)), callees: idsOf(callees) };
-        return group.faults.inject({ kind: 'intercept', action: 'delay', direction, ...ends, count: STALLED_MAX });
-      }
+        return group.hold({ kind: 'request', from: left.slice(0, 1), to: right, count: STALLED_MAX });
+      case 'stall pivot':
+        return group.hold({ kind: 'reply', from: pivot, to: left.slice(0, 1), count: STALLED_MAX });
       case 'resume right':
         this.#open(this.#first('left'), [...left, ...right], false);
         for (const server of right) group.release(server);
