@@ -37,7 +37,6 @@ tests.add(SHARDCTRLER_COURSE, {
   title: 'Historical queries (TestBasic): old configurations never change',
   sectionOf: 'TestBasic',
   property: immutableHistory,
-  faults: ['each server down in turn', 'all servers restarted'],
   minimum: { configs: 5, faults: { crash: 6, restart: 6 } },
   run: ({ tester }) => tester.play(testBasicUpTo('history')),
   async goOn({ cluster, admin }) {
@@ -169,7 +168,6 @@ tests.add(SHARDCTRLER_COURSE, {
   title: 'Check Same config on servers (TestMulti): all replicas return the same one',
   sectionOf: 'TestMulti',
   property: replicaAgreement,
-  faults: ['servers crashed so that each becomes leader in turn'],
   minimum: { configs: 7, faults: { crash: 6, restart: 6 } },
   run: ({ tester }) => tester.play(testMultiUpTo('sameConfig')),
   async goOn({ cluster, admin }) {

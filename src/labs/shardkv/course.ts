@@ -21,7 +21,6 @@ tests.add(SHARDKV_COURSE, {
   goName: 'TestStaticShards',
   goNameIn: { 2024: 'TestStaticShards5A' },
   property: shardsAreSpread,
-  faults: ['one group down'],
   minimum: { operations: 3.5 * STATIC_KEYS, faults: { crash: 3, restart: 3 } },
   async run({ cluster }) {
     await cluster.join(100);
@@ -80,7 +79,6 @@ tests.add(SHARDKV_COURSE, {
   goName: 'TestJoinLeave',
   goNameIn: { 2024: 'TestJoinLeave5B' },
   property: durableWrites,
-  faults: ['a group shut down after leaving'],
   minimum: { operations: 7 * JOIN_LEAVE_KEYS, faults: { crash: 3 } },
   async run({ cluster }) {
     await cluster.join(100);
@@ -109,7 +107,6 @@ tests.add(SHARDKV_COURSE, {
   goNameIn: { 2024: 'TestSnapshot5B' },
   property: durableWrites,
   maxRaftState: 1000,
-  faults: ['all groups restarted'],
   minimum: { operations: 8 * SNAPSHOT_KEYS, faults: { crash: 9, restart: 9 } },
   async run({ cluster }) {
     await cluster.join(100);
@@ -144,7 +141,6 @@ tests.add(SHARDKV_COURSE, {
   goNameIn: { 2024: 'TestMissChange5B' },
   property: durableWrites,
   maxRaftState: 1000,
-  faults: ['one server of each group down during configuration changes, then another one'],
   minimum: { operations: 10 * MISS_CHANGE_KEYS, faults: { crash: 6, restart: 6 } },
   async run({ cluster }) {
     await cluster.join(100);
@@ -185,7 +181,6 @@ tests.add(SHARDKV_COURSE, {
   goNameIn: { 2024: 'TestConcurrent1_5B' },
   property: durableWrites,
   maxRaftState: 100,
-  faults: ['all groups down at the same time'],
   minimum: { operations: 3 * CLIENTS, faults: { crash: 9, restart: 9 } },
   async run({ cluster }) {
     await cluster.join(100);
@@ -225,7 +220,6 @@ tests.add(SHARDKV_COURSE, {
   goName: 'TestConcurrent2',
   goNameIn: { 2024: 'TestConcurrent2_5B' },
   property: durableWrites,
-  faults: ['two groups down at the same time'],
   minimum: { operations: 3 * CLIENTS, faults: { crash: 6, restart: 6 } },
   async run({ cluster }) {
     const stormMs = 3_000;
@@ -269,7 +263,6 @@ tests.add(SHARDKV_COURSE, {
   points: 2,
   property: durableWrites,
   maxRaftState: 300,
-  faults: ['all groups restarted again and again'],
   minimum: { operations: 3 * CLIENTS, faults: { crash: 45, restart: 45 } },
   async run({ cluster }) {
     await cluster.join(100);
@@ -449,7 +442,6 @@ tests.add(SHARDKV_COURSE, {
   property: unaffectedShards,
   maxRaftState: 100,
   isUnreliable: true,
-  faults: ['a group that must hand over shards is down'],
   minimum: { operations: 3 * UNAFFECTED_KEYS, faults: { crash: 3 } },
   async run({ cluster }) {
     await cluster.join(100);
@@ -481,7 +473,6 @@ tests.add(SHARDKV_COURSE, {
   property: unaffectedShards,
   maxRaftState: 100,
   isUnreliable: true,
-  faults: ['a group needs shards from two groups, one of which is down'],
   minimum: { operations: PARTIAL_KEYS + 9, faults: { crash: 3 } },
   async run({ cluster }) {
     await cluster.join(100, 101, 102);

@@ -19,7 +19,6 @@ tests.add(SHARDKV, {
   hint: 'a group skips a configuration, or adopts the next one before all shards of the previous one have arrived; it deletes a shard before the new owner has it',
   maxRaftState: 1000,
   isExtra: true,
-  faults: ['a group is down while it gains shards and loses them again'],
   minimum: { operations: 7 * KEYS, faults: { crash: 3, restart: 3 } },
   async run({ cluster }) {
     await cluster.join(100);
@@ -61,7 +60,6 @@ tests.add(SHARDKV, {
   property: linearizability,
   maxRaftState: 1000,
   isExtra: true,
-  faults: ['slow links between groups'],
   minimum: { operations: 200, faults: { 'link-quality': 6 } },
   async run({ cluster }) {
     const CLIENTS = 10;
@@ -102,7 +100,6 @@ tests.add(SHARDKV, {
   hint: 'the old owner still answers gets after it has applied the configuration that gives the shard away',
   groups: 2,
   isExtra: true,
-  faults: ['slow links from a shard’s new owner to its old owner'],
   minimum: { operations: 4 * OLD_OWNER_ROUNDS + 1, faults: { 'link-quality': 2 * OLD_OWNER_ROUNDS } },
   async run({ cluster }) {
     /** The old owner hears from the new one this late, whether the shard is pushed or pulled. */
@@ -172,7 +169,6 @@ tests.add(SHARDKV, {
   hint: 'two groups wait for each other, because neither answers while it waits for a shard; a lost request is not retried; a duplicate is not acknowledged again',
   groups: 2,
   isExtra: true,
-  faults: ['messages between two groups lost in one direction, while a shard goes each way'],
   minimum: { operations: (2 * CROSSING_HANDOVERS_ROUNDS + 1) * KEYS, faults: { cut: 2 * CROSSING_HANDOVERS_ROUNDS } },
   async run({ cluster }) {
     /** A group takes a configuration in this time, and hands over a shard where it can. */
@@ -207,10 +203,6 @@ tests.add(SHARDKV, {
   property: shardProgress,
   hint: 'a late acknowledgment of one migration deletes the data of a later one, because its configuration number is not checked',
   isExtra: true,
-  faults: [
-    'messages between two groups lost, one direction after the other',
-    'the group that a shard is migrating to is down',
-  ],
   minimum: {
     operations: 2 * AWAY_AGAIN_ROUNDS,
     faults: { cut: 4 * AWAY_AGAIN_ROUNDS, crash: 3 * AWAY_AGAIN_ROUNDS, restart: 3 * AWAY_AGAIN_ROUNDS },
@@ -267,7 +259,6 @@ tests.add(SHARDKV, {
   maxRaftState: 1000,
   groups: 2,
   isExtra: true,
-  faults: ['every request from a server or a client to a group delivered again, up to 2 s later'],
   minimum: { operations: (2 * LATE_COPIES_ROUNDS + 2) * KEYS, faults: { 'link-quality': 2 } },
   async run({ cluster }) {
     const LATE_MS = [20, 2_000] as const;
@@ -307,10 +298,6 @@ tests.add(SHARDKV, {
   hint: 'a group installs a copy of a shard from an earlier configuration, which lacks the writes since',
   groups: 2,
   isExtra: true,
-  faults: [
-    'messages from a shard’s old owner to its new owner delivered 4 s late',
-    'messages from a shard’s old owner to its new owner lost',
-  ],
   minimum: { operations: 5 * LATE.length, faults: { 'link-quality': 2 * LATE.length, cut: 2 * LATE.length } },
   async run({ cluster }) {
     /** A group takes a configuration in this time, and hands over a shard where it can. */
@@ -353,7 +340,6 @@ tests.add(SHARDKV, {
   hint: 'an operation that was rejected with ErrWrongGroup is recorded in the duplicate table, so its retry is skipped',
   groups: 2,
   isExtra: true,
-  faults: ['a group is down from when shards are assigned to it until they are reassigned to their old owner'],
   minimum: {
     operations: 10 * REFUSED_AT_APPLY_ROUNDS,
     faults: { crash: 3 * REFUSED_AT_APPLY_ROUNDS, restart: 3 * REFUSED_AT_APPLY_ROUNDS },
@@ -391,7 +377,6 @@ tests.add(SHARDKV, {
   maxRaftState: 100,
   groups: 2,
   isExtra: true,
-  faults: ['replies from a shard’s old owner to clients lost', 'the shard’s new owner restarted'],
   minimum: { operations: 2 * KEYS + 10, faults: { cut: 2, crash: 6 } },
   async run({ cluster }) {
     await cluster.join(100, 101);
@@ -439,7 +424,6 @@ tests.add(SHARDKV, {
   maxRaftState: 1000,
   groups: 2,
   isExtra: true,
-  faults: ['replies to several clients lost until the group has trimmed its log and restarted'],
   minimum: {
     operations: FILLERS + 2 * RESTORE_CLIENTS,
     faults: { cut: 2, mute: RESTORE_CLIENTS, crash: 3, restart: 3 },

@@ -17,8 +17,6 @@ export interface GenericOptions {
 interface Restarts {
   /** The words for it in the test's title. */
   title: string;
-  /** The fault, for people to read. */
-  fault: string;
   /** A run with fewer faults has tested nothing. */
   least: FaultCounts;
 }
@@ -41,10 +39,6 @@ export function genericDefinition(options: GenericOptions, { restarts, hasRandom
     isUnreliable,
     isExtra,
     ...(maxRaftState === undefined ? {} : { maxRaftState }),
-    faults: [
-      ...restarts.map(({ fault }) => fault),
-      ...(partitions ? ['a new random partition about every second'] : []),
-    ],
     minimum: {
       operations: clients * least.operationsPerClient,
       faults: Object.assign(

@@ -4,11 +4,13 @@ import type { World } from '../../harness/world.ts';
 import { DESPITE_LOSSES } from './hangs.ts';
 import type { LabEntry } from './lab-entry.ts';
 import type { LabTest, PreparedTest, ProgressUnder, TestFacts } from './lab-test.ts';
+import { faultsIn, type Least } from './require-minimum.ts';
 
 /** The part of a scenario that is the same in every lab. */
 export interface Scenario {
   /** Does the network lose and delay messages from the start? */
   isUnreliable?: boolean;
+  minimum?: Least;
 }
 
 /** A lab as its tests see it: it builds the cluster of a scenario, and makes the checks that all of its tests have. */
@@ -28,7 +30,8 @@ type Named<LabScenario> = Pick<TestFacts, 'name'> & TestDefinition<NoInfer<LabSc
 
 export function defineTest<LabScenario>(lab: Lab<LabScenario>, definition: Named<LabScenario>): LabTest {
   const { name, title, property, hint, goName, sectionOf, goNameIn, since, holdRuns, withHolds } = definition;
-  const { points = 1, isExtra = false, isChallenge = false, isUnreliable = false, faults = [] } = definition;
+  const { points = 1, isExtra = false, isChallenge = false, isUnreliable = false } = definition;
+  const faults = definition.faults ?? faultsIn(definition.minimum);
   const limits = (lab.limits ?? definition.limits) && { ...lab.limits, ...definition.limits };
   return {
     name,

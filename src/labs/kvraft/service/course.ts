@@ -79,7 +79,6 @@ tests.add(KVRAFT, {
   goName: 'TestOnePartition<part>',
   property: noMinorityProgress,
   servers: 5,
-  faults: ['the leader and one follower partitioned from the other three'],
   minimum: { operations: 9, faults: { partition: 2 } },
   isHistoryBeyondCourse: true,
   async run({ cluster }) {

@@ -38,7 +38,6 @@ tests.add(KVRAFT, {
   property: durableWrites,
   servers: 3,
   isExtra: true,
-  faults: ['leader partitioned, and reconnected after a different entry has taken the index of its pending request'],
   minimum: {
     operations: INDEX_REUSE_ROUNDS * (INDEX_REUSE_OTHERS + 3),
     faults: { partition: 3 * INDEX_REUSE_ROUNDS, mute: INDEX_REUSE_ROUNDS },
@@ -79,7 +78,6 @@ tests.add(KVRAFT, {
   property: progress,
   servers: 3,
   isExtra: true,
-  faults: ['leader partitioned with a pending request, and reconnected once there is a new leader'],
   minimum: {
     operations: 2 * DEPOSED_LEADER_ROUNDS + 1,
     faults: { partition: 2 * DEPOSED_LEADER_ROUNDS, mute: DEPOSED_LEADER_ROUNDS },
@@ -120,7 +118,6 @@ tests.add(KVRAFT, {
   property: freshReads,
   servers: 3,
   isExtra: true,
-  faults: ['leader partitioned together with a client, right after a read'],
   minimum: { operations: 4 * STALE_READ_ROUNDS, faults: { partition: 2 * STALE_READ_ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < STALE_READ_ROUNDS; round++) {
@@ -158,7 +155,6 @@ tests.add(KVRAFT, {
   hint: 'a get is answered without going through the log; a lease counts from when an acknowledgment arrived, not from when the entry was sent',
   servers: 3,
   isExtra: true,
-  faults: ['followers’ replies to the leader delayed by 3 s, until there is a new leader', 'leader partitioned away'],
   minimum: {
     operations: 4 * LATE_CONFIRMATION_ROUNDS,
     faults: { partition: 2 * LATE_CONFIRMATION_ROUNDS, 'link-quality': 2 * LATE_CONFIRMATION_ROUNDS },
@@ -207,7 +203,6 @@ tests.add(KVRAFT, {
   property: durableWrites,
   servers: 3,
   isExtra: true,
-  faults: ['leader crashed immediately after replying to a client'],
   minimum: { operations: 2 * CRASH_AFTER_REPLY_ROUNDS + 1, faults: { 'crash-point': CRASH_AFTER_REPLY_ROUNDS } },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -239,7 +234,6 @@ tests.add(KVRAFT, {
   property: exactlyOnce,
   servers: 3,
   isExtra: true,
-  faults: ['leader crashed after its followers stored a client’s request, before their replies arrived'],
   minimum: { operations: 2 * NEW_LEADER_ROUNDS + 1, faults: { cut: 2 * NEW_LEADER_ROUNDS, crash: NEW_LEADER_ROUNDS } },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -275,7 +269,6 @@ tests.add(KVRAFT, {
   hint: 'a client’s entry in the duplicate table expires or is evicted while that client still retries',
   servers: 3,
   isExtra: true,
-  faults: ['replies to a client lost, then that client partitioned for 18 s'],
   minimum: { operations: LATE_RETRY_OTHERS + 4, faults: { cut: 2, mute: 1 } },
   async run({ cluster }) {
     const { clerk, append, value } = await appendUnanswered(cluster);
@@ -298,7 +291,6 @@ tests.add(KVRAFT, {
   property: exactlyOnce,
   servers: 3,
   isExtra: true,
-  faults: ['half of the clients’ requests delivered again, up to 100 ms later'],
   minimum: { operations: DUPLICATED_CLIENTS * DUPLICATED_APPENDS + 1, faults: { 'link-quality': DUPLICATED_CLIENTS } },
   async run({ cluster }) {
     const appends = Array.from({ length: DUPLICATED_CLIENTS }, (_, client) =>
@@ -323,7 +315,6 @@ tests.add(KVRAFT, {
   property: exactlyOnce,
   servers: 3,
   isExtra: true,
-  faults: ['every request of two clients delivered again, up to 2.5 s later'],
   minimum: { operations: 6 * LATE_COPIES_ROUNDS, faults: { 'link-quality': 2 } },
   async run({ cluster }) {
     const LATE_MS = [300, 2_500] as const;
@@ -359,7 +350,6 @@ tests.add(KVRAFT, {
   property: exactlyOnce,
   servers: 3,
   isExtra: true,
-  faults: ['half of the clients’ requests delayed by 0.6 to 3 s', 'leader crashed while requests are delayed'],
   minimum: {
     operations: HELD_BACK_CLIENTS * HELD_BACK_APPENDS + 1,
     faults: { 'link-quality': HELD_BACK_CLIENTS, crash: 2 },

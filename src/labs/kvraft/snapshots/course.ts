@@ -26,7 +26,6 @@ tests.add(KVRAFT, {
   property: catchUpBySnapshot,
   servers: 3,
   maxRaftState: 1000,
-  faults: ['a server partitioned while the others trim their logs, then needed for a majority'],
   minimum: { operations: PUTS + 12, faults: { partition: 3 } },
   run: ({ cluster }) => lagAndCatchUp(cluster, { isLong: false }),
   async ensurePremise(cluster, phase) {

@@ -21,7 +21,6 @@ tests.add(KVRAFT, {
   servers: 3,
   maxRaftState: 1000,
   isExtra: true,
-  faults: ['all servers restarted twice, after they have trimmed their logs'],
   minimum: { operations: 3 * KEYS, faults: { restart: 6 } },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -45,7 +44,6 @@ tests.add(KVRAFT, {
   servers: 3,
   maxRaftState: 1000,
   isExtra: true,
-  faults: ['replies to a client lost until all servers have trimmed its request from their logs and restarted'],
   minimum: { operations: 49, faults: { cut: 2, restart: 3 } },
   async run({ cluster }) {
     const { clerk, append, value } = await appendUnanswered(cluster);
@@ -68,10 +66,6 @@ tests.add(KVRAFT, {
   servers: 3,
   maxRaftState: 1000,
   isExtra: true,
-  faults: [
-    'a server partitioned until the others have trimmed their logs, then reconnected and made leader',
-    'replies to a client lost during the partition',
-  ],
   minimum: { operations: 49, faults: { cut: 2, partition: 2, mute: 3 } },
   async run({ cluster }) {
     const leader = await cluster.leader();
@@ -106,7 +100,6 @@ tests.add(KVRAFT, {
   servers: 3,
   maxRaftState: 1000,
   isExtra: true,
-  faults: ['leader partitioned with a pending request until the others have trimmed their logs'],
   minimum: { operations: 48, faults: { partition: 2, mute: 1 } },
   async run({ cluster }) {
     const clerk = cluster.clerk();

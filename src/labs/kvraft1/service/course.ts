@@ -42,7 +42,6 @@ tests.add(KVRAFT1_COURSE, {
   title: 'progress in majority, no progress in minority, completion after heal',
   goName: 'TestOnePartition<part>',
   property: noMinorityProgress,
-  faults: ['the leader and one follower partitioned from the other three'],
   servers: 5,
   isUnreliable: true,
   minimum: { operations: 8, faults: { partition: 2 } },

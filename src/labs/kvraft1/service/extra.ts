@@ -27,7 +27,6 @@ tests.add(KVRAFT1, {
   property: freshReads,
   servers: 3,
   isExtra: true,
-  faults: ['leader partitioned together with a client, right after a read'],
   minimum: { operations: 4 * STALE_READ_ROUNDS, faults: { partition: 2 * STALE_READ_ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < STALE_READ_ROUNDS; round++) {
@@ -60,7 +59,6 @@ tests.add(KVRAFT1, {
   property: maybeAfterRetry,
   servers: 3,
   isExtra: true,
-  faults: ['leader crashed after its followers stored a client’s request, before their replies arrived'],
   minimum: { operations: 3 * NEW_LEADER_ROUNDS, faults: { cut: 2 * NEW_LEADER_ROUNDS, crash: NEW_LEADER_ROUNDS } },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -94,7 +92,6 @@ tests.add(KVRAFT1, {
   property: durableWrites,
   servers: 3,
   isExtra: true,
-  faults: ['leader crashed immediately after replying to a client'],
   minimum: { operations: 3 * CRASH_AFTER_REPLY_ROUNDS, faults: { 'crash-point': CRASH_AFTER_REPLY_ROUNDS } },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -122,7 +119,6 @@ tests.add(KVRAFT1, {
   property: knownOutcome,
   servers: 3,
   isExtra: true,
-  faults: ['all servers down for 8 s'],
   minimum: { operations: 4, faults: { crash: 3, restart: 3 } },
   async run({ cluster }) {
     const clerk = cluster.clerk();

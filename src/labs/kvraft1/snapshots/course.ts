@@ -27,7 +27,6 @@ tests.add(KVRAFT1_COURSE, {
   title: 'InstallSnapshot RPC: a lagging server catches up from a snapshot',
   goName: 'TestSnapshotRPC<part>',
   property: catchUpBySnapshot,
-  faults: ['a server partitioned while the others trim their logs, then needed for a majority'],
   servers: 3,
   maxRaftState: 1_000,
   minimum: { operations: SNAPSHOT_RPC_PUTS, faults: { partition: 3 } },

@@ -57,7 +57,6 @@ tests.add(KVSRV, {
   title: 'duplicated and delayed requests do not undo later writes',
   property: oneWriterPerVersion,
   isExtra: true,
-  faults: ['every request delivered again, up to 1.5 s later', 'a fifth of the requests delayed by up to 1.5 s'],
   minimum: { operations: LATE_COPIES_CLIENTS * PUTS, faults: { 'link-quality': LATE_COPIES_CLIENTS } },
   async run({ cluster }) {
     const clients = Array.from({ length: LATE_COPIES_CLIENTS }, async (_, client) => {

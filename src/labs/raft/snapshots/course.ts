@@ -41,7 +41,6 @@ function snapshotInstallTest({ interruption, ...definition }: SnapshotInstallOpt
     servers: 3,
     limits: ROUNDS_LIMITS,
     takesSnapshots: true,
-    faults: [`a server ${isCrash ? 'down' : 'disconnected'} while the others take snapshots`],
     minimum: {
       commits: ROUNDS * 8,
       snapshotsInstalled: 10,
@@ -86,7 +85,6 @@ tests.add(RAFT, {
   property: leaderCompleteness,
   servers: 3,
   takesSnapshots: true,
-  faults: ['all servers crash at once'],
   minimum: {
     commits: SNAPSHOT_ALL_CRASH_ROUNDS * (SNAPSHOT_INTERVAL / 2 + 2) + 1,
     crashes: 3 * SNAPSHOT_ALL_CRASH_ROUNDS,
@@ -119,7 +117,6 @@ tests.add(RAFT, {
   servers: 3,
   isUnreliable: true,
   takesSnapshots: true,
-  faults: ['all servers crash twice'],
   minimum: { commits: SNAPSHOT_INTERVAL + 4, crashes: 6 },
   async run({ cluster }) {
     for (let i = 0; i < SNAPSHOT_INTERVAL + 2; i++) await cluster.agree();

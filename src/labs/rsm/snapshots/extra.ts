@@ -16,7 +16,6 @@ tests.add(RSM, {
   hint: 'a request waits for an index that an installed snapshot covers, so its entry is never delivered; the snapshot is not restored',
   isExtra: true,
   maxRaftState: 1_000,
-  faults: ['leader partitioned with pending requests until the others have trimmed their logs'],
   minimum: { sums: SUMS + 1, faults: { partition: 2 } },
   async run({ cluster }) {
     await cluster.submit();

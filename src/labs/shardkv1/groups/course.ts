@@ -46,7 +46,6 @@ tests.add(SHARDKV1_COURSE, {
   title: 'one shard group',
   goName: 'TestStaticOneShardGroup<part>',
   property: durableWrites,
-  faults: ['leader crashed'],
   groups: 1,
   minimum: { operations: 3 * KEYS, faults: { crash: 1 } },
   async run({ cluster }) {
@@ -63,7 +62,6 @@ tests.add(SHARDKV1_COURSE, {
   title: 'a group joins',
   goName: 'TestJoinBasic<part>',
   property: shardsAreSpread,
-  faults: ['each of two groups down in turn'],
   groups: 2,
   minimum: { operations: 3 * KEYS, faults: { crash: 6, restart: 6 } },
   async run({ cluster, controller }) {
@@ -111,7 +109,6 @@ tests.add(SHARDKV1_COURSE, {
   goName: 'TestJoinLeaveBasic<part>',
   property: durableWrites,
   groups: 2,
-  faults: ['each of two groups down in turn', 'a group down after it has left the configuration'],
   minimum: { operations: 4 * KEYS, faults: { crash: 9 } },
   async run({ cluster, controller }) {
     const tester = await ShardTester.withValues(cluster);
@@ -173,7 +170,6 @@ tests.add(SHARDKV1_COURSE, {
   holdRuns: 1,
   property: durableWrites,
   groups: 3,
-  faults: ['one group down for a while', 'all groups crashed and restarted'],
   minimum: { operations: 3 * KEYS, faults: { crash: 9, restart: 9 } },
   async run({ cluster, controller }) {
     const tester = await ShardTester.withValues(cluster);
@@ -204,7 +200,6 @@ tests.add(SHARDKV1_COURSE, {
   title: 'running groups make progress while others are down',
   goName: 'TestProgressShutdown<part>',
   property: unaffectedShards,
-  faults: ['two of five groups down'],
   groups: 5,
   minimum: { operations: KEYS, faults: { crash: 6 } },
   async run({ cluster, controller }) {
