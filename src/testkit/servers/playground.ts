@@ -2,7 +2,6 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { RaftState } from '../../sdk/raft.ts';
 import type { ScenarioOptions } from '../../sdk/scenario.ts';
-import type { ServiceGroupOptions } from '../key-value/service-group.ts';
 import type { LabEntry } from '../lab-test/lab-entry.ts';
 import type { PreparedTest } from '../lab-test/lab-test.ts';
 import type { Counts } from '../lab-test/require-minimum.ts';
@@ -15,7 +14,8 @@ export interface Offer {
   entry: LabEntry;
   /** The options that shape its cluster. */
   options: readonly (keyof ScenarioOptions)[];
-  build(world: World, shape: ServiceGroupOptions): Playground;
+  /** @param shape.maxRaftState −1 means no snapshots. */
+  build(world: World, shape: { servers: number; isReliable: boolean; maxRaftState: number }): Playground;
 }
 
 /** A lab's cluster, ready for a scenario. `src/scenarios/verbs` checks the arguments of its verbs, and judges their waits. */

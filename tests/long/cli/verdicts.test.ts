@@ -129,28 +129,28 @@ describe('labs list', () => {
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
         2A/re-election                          2  election after network failure
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
-                                                   faults: leader disconnected; two of three servers disconnected
+                                                   faults: partitions
         2A/many-elections                       2  multiple elections
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
-                                                   faults: three servers disconnected at a time, the leader among them
+                                                   faults: partitions
         2A/split-votes                          1  a split vote does not repeat forever  [stricter]
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
                                                    faults: slow links, so that two nearly simultaneous candidates split the vote; restarts and clock speeds chosen so that election timeouts, unless drawn anew for each election, expire together; leaders disconnected
         2A/two-candidates                       1  a server votes for only one of two candidates in the same term  [stricter]
                                                    checks: a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
-                                                   faults: two candidates cannot reach each other, but both reach a third server, which only replies to RPCs; one candidate’s clock runs fast
+                                                   faults: partitions; skewed clocks
         2A/stale-leader                         1  heartbeats from a stale leader do not prevent a new election  [stricter]
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
-                                                   faults: one-way partition: an old leader can send, but receives nothing; leaders disconnected
+                                                   faults: partitions; lost messages
         2A/later-term                           1  a leader or candidate steps down when an RPC reply has a higher term  [stricter]
                                                    checks: a connected majority elects a leader within about five election timeouts (Raft §5.2)
-                                                   faults: a disconnected server with a fast clock starts many elections; then, with a slow clock, it only replies to RPCs
+                                                   faults: partitions; skewed clocks
         2A/late-requests                        1  a RequestVote with a stale term is rejected  [stricter]
                                                    checks: a server votes for at most one candidate in a term, even across restarts (Raft §5.2)
                                                    faults: two candidates request the vote of a third server, whose clock is slow, in the same terms; the losing candidate’s RequestVote RPCs are delivered again 8 s later; a candidate’s RequestVote is delayed until the voter is in a later term
         2A/one-voter                            1  duplicate and delayed votes from one server do not add up to a majority  [stricter]
                                                    checks: a server that cannot reach a majority does not become leader (Raft §5.2)
-                                                   faults: a candidate can reach only one voter at first, and only a different voter in later terms; one voter’s RequestVote replies take 0.15 or 1.5 s; the voters’ clocks run slow
+                                                   faults: partitions; delayed or duplicated messages; skewed clocks
         2A/swarm                                1  elections under random network faults  [stricter]
                                                    checks: at most one leader is elected in a term (Raft §5.2)
                                                    faults: leaders replaced; rigged elections; delayed messages; random faults
