@@ -123,6 +123,6 @@ export function isMinorIn({ isMinor, subjectOf }: Rule, part: string): boolean {
 }
 
 /** Tells whether a list of ids, such as the staff's waivers, covers a clause. */
-export function isAmong({ id, narrows }: Clause, ids: readonly string[] = []): boolean {
+export function isAmong({ id, narrows }: Pick<Clause, 'id' | 'narrows'>, ids: readonly string[] = []): boolean {
   return ids.includes(id) || (narrows !== undefined && isAmong(narrows, ids));
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runTests } from '../../../src/api/run-tests.ts';
 import { filesBelow } from '../../../src/base/files-below.ts';
+import { hasChromium, launchChromium } from '../../chromium.ts';
 import { labs } from '../../cli/in-process.ts';
 import { folderWith, reportedRuns, startLabs } from '../../cli/labs.ts';
 import { runAutograder } from '../../gradescope-container.ts';
@@ -11,6 +12,7 @@ import { HAS_SANDBOX } from '../../hostile/grade-hostile.ts';
 import { commit, judged } from '../../pull-requests/repository.ts';
 import { hasRedis, startRedis } from '../../redis.ts';
 import { LAB_TS, labConfig, PUBLIC_FILES, SECRET, STAFF_FILES, STUB, tally } from '../../tiny-lab.ts';
+import { openUi } from '../../ui/start-ui.ts';
 
 const FORGETFUL = tally('');
 const MARKS = { right: 9, forgetful: 2, nested: 9, idle: 0 };
@@ -51,6 +53,38 @@ test('a student reads the instructions, finds a bug, and writes a test of her ow
     { id: 'crashes/restart', status: 'passed' },
   ]);
 });
+
+test('a waived invariant only warns, and a test that cannot go on says why it still fails', async () => {
+  const cwd = folderWith({
+    ...PUBLIC_FILES,
+    'grading.config.json': labConfig({ waive: ['tally.never-negative', 'tally.durable'] }),
+    'tally.ts': FORGETFUL.replace('() => total', '() => -1'),
+  });
+  expect(reportedRuns(await labs(['test', '--reporter', 'json'], { cwd }))).toMatchObject([
+    { status: 'passed', findings: [{ rule: 'tally.never-negative' }] },
+    { status: 'failed', failure: { actual: expect.stringContaining('has waived this rule') } },
+  ]);
+});
+
+test.skipIf(!hasChromium('the page of a lecturer’s lab'))(
+  'labs ui shows a failure, and follows the lab',
+  async ({ onTestFinished }) => {
+    const cwd = folderWith({ ...PUBLIC_FILES, 'code/tally.ts': FORGETFUL });
+    const browser = await launchChromium();
+    onTestFinished(() => browser.close());
+    const ui = await openUi(browser, startLabs(['ui', '--submission', 'code', '--no-open'], { cwd }));
+    try {
+      await ui.page.getByRole('button', { name: 'crashes/restart: failed' }).waitFor();
+      await ui.page.getByText('the total survives a crash').waitFor();
+await ui.page.keyboard.press('n');
+await ui.page.locator('iframe.drawn').contentFrame().getByText('lab/lab.ts:25').first().waitFor({ state: 'attached' });
+      writeFiles(cwd, { 'lab/lab.ts': LAB_TS.replace('add(1), 6', 'add(1), 1') });
+      await ui.page.getByRole('button', { name: 'crashes/restart: passed' }).waitFor();
+    } finally {
+      await ui.close();
+    }
+  },
+);
 
 describe.skipIf(!HAS_SANDBOX)('a class', () => {
   const cwd = folderWith({
