@@ -76,8 +76,13 @@ test.skipIf(!hasChromium('the page of a lecturer’s lab'))(
     try {
       await ui.page.getByRole('button', { name: 'crashes/restart: failed' }).waitFor();
       await ui.page.getByText('the total survives a crash').waitFor();
-await ui.page.keyboard.press('n');
-await ui.page.locator('iframe.drawn').contentFrame().getByText('lab/lab.ts:25').first().waitFor({ state: 'attached' });
+      await ui.page.keyboard.press('n');
+      await ui.page
+        .locator('iframe.drawn')
+        .contentFrame()
+        .getByText('lab/lab.ts:25')
+        .first()
+        .waitFor({ state: 'attached' });
       writeFiles(cwd, { 'lab/lab.ts': LAB_TS.replace('add(1), 6', 'add(1), 1') });
       await ui.page.getByRole('button', { name: 'crashes/restart: passed' }).waitFor();
     } finally {
