@@ -78,8 +78,8 @@ export interface Known {
 /** The same for a run with statements. */
 export type Traced = Known & { full: FullExplanation; sources: Sources };
 
-export function subjectOf(execution: Execution, note?: string): Subject {
-  return { file: execution.stmt.func.file, line: execution.stmt.line, note, execution };
+export function subjectOf(execution: Execution): Subject {
+  return { file: execution.stmt.func.file, line: execution.stmt.line, execution };
 }
 
 /** The last time in a step that a line has run, with the outcome that its note tells. */

@@ -13,18 +13,11 @@ interface WholeTrail extends Followed {
   trail: Trail;
 }
 
-interface ExplanationOptions {
-  /** The student's statements and variables, if they were recorded. */
-  code?: ParsedCode | undefined;
-  /** The most rows, besides folds, that tell the explanation before anybody asks for more. */
-  rowsMax?: number;
-}
-
 /** An explanation that searches the run for its diagnosis. */
 export class Explanation extends ExplainedEvents<WholeTrail> {
-  /** @param failure null for a run that passed. */
-  constructor(run: RecordedRun, failure: ToldFailure | null, { code, rowsMax }: ExplanationOptions = {}) {
-    super(run, failure && diagnose(run, failure, code), rowsMax);
+  /** @param failure null for a run that passed. @param code the student's statements and variables, if they were recorded. */
+  constructor(run: RecordedRun, failure: ToldFailure | null, { code }: { code?: ParsedCode | undefined } = {}) {
+    super(run, failure && diagnose(run, failure, code));
   }
 }
 

@@ -19,8 +19,6 @@ export interface KeyEvent extends Evidence, Focus {
   isUnlinked?: true;
   /** Has the step only shown that something is missing? Then the waits tell which statement is in the way. */
   isOmission?: true;
-  /** Is a goroutine held in the step? Then the text names the statement. */
-  isHold?: true;
 }
 
 /** A step that has touched the thing that failed. */

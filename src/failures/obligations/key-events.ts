@@ -54,7 +54,7 @@ export function proofOf(run: RecordedRun, failure: ToldFailure, found: Found): D
     if (run.step(event)?.node !== hold.node) continue;
     const known = keyEvents.get(event);
     const text = `${known === undefined ? run.name(hold.node) : `${known.text}, and`} ${describeHold(taken)}`;
-    keyEvents.set(event, { event, node: hold.node, role: 'before', certainty: 'seen', ...known, text, isHold: true });
+    keyEvents.set(event, { event, node: hold.node, role: 'before', certainty: 'seen', ...known, text });
   }
   return { ...proof, keyEvents: inOrder([...keyEvents.values()]) };
 }

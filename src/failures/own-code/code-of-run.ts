@@ -1,9 +1,7 @@
-import { groupsOf } from '../../base/group-by.ts';
 import { remembered } from '../../base/remembered.ts';
 import type { Change } from '../../harness/nodes/variables/changes.ts';
 import { MARK, OUTCOME, type Outcome, outcomeOf, siteOf } from '../../harness/nodes/variables/line-log.ts';
 import type { RecordedStep, RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { isOfRaft } from '../source/is-of-raft.ts';
 import type { OwnCode, Statement } from './own-code.ts';
 import { VariableHistory } from './variable-history.ts';
 
@@ -72,22 +70,6 @@ export class CodeOfRun {
   /** The statements of a step, in order. */
   ranIn(step: RecordedStep): readonly Ran[] {
     return this.#ranOn(step.ran ?? -1);
-  }
-
-  /**
-   * The statements that a service has run for one of a step's entries. They begin with a statement that runs once for each entry.
-   * Undefined if there is no such statement, or if a gap makes it impossible to count.
-   */
-  ranForEntry(step: RecordedStep, index: number): readonly Ran[] | undefined {
-    const { applies = [], installs } = step;
-    const place = applies.findIndex((each) => each.index === index);
-    if (place < 0 || installs !== undefined) return undefined;
-    if (applies.length === 1) return this.ranIn(step);
-    if (this.ranIn(step).at(-1)?.gaps) return undefined;
-    const ran = this.ranIn(step).filter(({ statement }) => !isOfRaft(statement));
-    const rounds = groupsOf([...ran.keys()], (position) => ran[position]!.statement);
-    const starts = rounds.find(({ length }) => length === applies.length);
-    return starts && ran.slice(starts[place], starts[place + 1]);
   }
 
   #readPath(path: number): Ran[] {

@@ -55,11 +55,6 @@ export class VariableHistory {
     return root;
   }
 
-  /** The event of a node's last start, up to an event. */
-  bootOf(node: number, event: number): number {
-    return this.#steps[node]?.findLast((step) => step.event <= event && step.told === 'boot')?.event ?? 0;
-  }
-
   /** The changes of a step. */
   differencesIn(step: RecordedStep): Difference[] {
     if (step.changes === undefined) return [];

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { shownText } from '../../../src/base/shown-text.ts';
-import { wilsonInterval } from '../../../src/base/wilson-interval.ts';
 import { classPages } from '../../../src/class/pages/class-pages.ts';
 import { heatMap } from '../../../src/class/pages/heat-map.ts';
 import { pageNames } from '../../../src/class/pages/page-names.ts';
@@ -119,17 +118,6 @@ describe('the page of a submission', () => {
 });
 
 describe('figures', () => {
-  test('the interval of a proportion is Wilson’s, and there is none for a handful', () => {
-    const shown = (successes: number, trials: number) => {
-      const interval = wilsonInterval(successes, trials);
-      return interval && [interval.low, interval.high].map((value) => value.toFixed(3));
-    };
-    expect(shown(0, 10)).toEqual(['0.000', '0.278']);
-    expect(shown(5, 10)).toEqual(['0.237', '0.763']);
-    expect(shown(10, 10)).toEqual(['0.722', '1.000']);
-    expect(shown(2, 4)).toBeUndefined();
-  });
-
   test('the map has a character per test, and a reason where one did not pass', () => {
     const document = randomClass({ seed: 3, submissions: 3, parts: ['2A'], seeds: 2 });
     const map = heatMap(document, new Map());

@@ -15,8 +15,8 @@ export interface Damage {
   keyEvents: readonly KeyEvent[];
 }
 
-export function damageBy(mistake: KeyEvent, others: readonly KeyEvent[] = [], of: Damage['of'] = 'log'): Damage {
-  return { event: mistake.event, of, keyEvents: [...others, mistake] };
+export function damageBy(mistake: KeyEvent, others: readonly KeyEvent[] = []): Damage {
+  return { event: mistake.event, of: 'log', keyEvents: [...others, mistake] };
 }
 
 export function goesOn(run: RecordedRun, { node, event }: RecordedStep): boolean {
