@@ -143,3 +143,10 @@ func (d *holdDraws) pay(ms, reserveMs int64) bool {
 	d.fullAtMs += msPerCreditMs * costMs
 	return true
 }
+
+// mix is the output function of SplitMix64 (Steele, Lea & Flood 2014).
+func mix(x uint64) uint64 {
+	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
+	x = (x ^ x>>27) * 0x94d049bb133111eb
+	return x ^ x>>31
+}

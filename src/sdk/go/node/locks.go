@@ -1,3 +1,5 @@
+// The native machine has this file, too.
+
 package node
 
 import (
@@ -45,7 +47,7 @@ func noteLock(lock *sync.Mutex, step int) {
 		if claimCount < len(claims) {
 			c := &claims[claimCount]
 			claimCount++
-			c.lock, c.goroutine, c.isHeld, c.sinceMs = lock, self, false, box.now
+			c.lock, c.goroutine, c.isHeld, c.sinceMs = lock, self, false, nowMs()
 			c.returned[0] = 0
 			c.count = runtime.Callers(3, c.frames[:])
 		}
@@ -63,7 +65,7 @@ func noteLock(lock *sync.Mutex, step int) {
 	}
 	switch {
 	case step == hasLock && own >= 0:
-		claims[own].isHeld, claims[own].sinceMs = true, box.now
+		claims[own].isHeld, claims[own].sinceMs = true, nowMs()
 	case own >= 0:
 		forget(own)
 	case step == freesLock && held >= 0:
@@ -133,4 +135,15 @@ func appendClaim(text []byte, c *claim) []byte {
 	text = strconv.AppendUint(append(text, ' '), c.goroutine, 10)
 	text = strconv.AppendInt(append(text, ' '), c.sinceMs, 10)
 	return append(appendFrames(append(text, '\n'), c.frames[:c.count]), '\n')
+}
+
+// appendFrames adds functions and lines in the form of a stack that Go's runtime prints.
+func appendFrames(text []byte, pcs []uintptr) []byte {
+	for rest := runtime.CallersFrames(pcs); ; {
+		frame, more := rest.Next()
+		text = append(text, frame.Function+"()\n\t"+frame.File+":"+strconv.Itoa(frame.Line)+"\n"...)
+		if !more {
+			return text
+		}
+	}
 }

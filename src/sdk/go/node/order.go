@@ -29,13 +29,6 @@ var (
 	gap, gapInCall [2]claim
 )
 
-// mix is the output function of SplitMix64 (Steele, Lea & Flood 2014).
-func mix(x uint64) uint64 {
-	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
-	x = (x ^ x>>27) * 0x94d049bb133111eb
-	return x ^ x>>31
-}
-
 // draw returns a number from 0 to count - 1.
 func draw(count uint64) uint64 {
 	chance += 0x9e3779b97f4a7c15

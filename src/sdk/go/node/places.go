@@ -37,14 +37,3 @@ func describeFrames(numbers string) []byte {
 	}
 	return appendFrames(nil, pcs)
 }
-
-// appendFrames adds functions and lines in the form of a stack that Go's runtime prints.
-func appendFrames(text []byte, pcs []uintptr) []byte {
-	for rest := runtime.CallersFrames(pcs); ; {
-		frame, more := rest.Next()
-		text = append(text, frame.Function+"()\n\t"+frame.File+":"+strconv.Itoa(frame.Line)+"\n"...)
-		if !more {
-			return text
-		}
-	}
-}

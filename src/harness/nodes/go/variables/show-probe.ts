@@ -4,7 +4,7 @@ import { consoleLine } from '../console-line.ts';
 import { type GoMemory, GoTypes } from './go-types.ts';
 import { GoValues } from './go-values.ts';
 
-/** Offsets in a reading (`src/sdk/go/prints/prints.go`). */
+/** Offsets in a reading (`src/sdk/go/prints/readings.go`). */
 const AT = { kind: 8, roots: 16, values: 32, count: 40, line: 56, room: 64 } as const;
 const ANY_BYTES = 16;
 const RESULTS_MAX = 8;
