@@ -6,6 +6,7 @@ import { cacheHome } from './cache-home.ts';
 import { childEnvironment } from './child-environment.ts';
 import { LabsError } from './errors.ts';
 import { EXIT } from './exit-code.ts';
+import { orElse } from './or-else.ts';
 
 /** The message of a shortage and its remedy, as they cross to another process. */
 export interface Trouble {
@@ -111,11 +112,7 @@ export function lacksProcesses(): boolean {
 }
 
 function addressLimit(): string | undefined {
-  try {
-    return /^Max address space +(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1];
-  } catch {
-    return undefined;
-  }
+  return orElse(() => /^Max address space +(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1], undefined);
 }
 
 function troubleOf(error: NodeJS.ErrnoException & { dest?: string }): Trouble | undefined {

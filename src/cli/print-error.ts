@@ -2,6 +2,7 @@ import { fstatSync, readlinkSync, writeFileSync } from 'node:fs';
 import { LabsError } from '../base/errors.ts';
 import { EXIT } from '../base/exit-code.ts';
 import { machineTrouble } from '../base/machine-trouble.ts';
+import { orElse } from '../base/or-else.ts';
 import { BeyondLimit } from '../base/read-input.ts';
 import { ERROR_MAX, shownLine, shownText } from '../base/shown-text.ts';
 import { showPlace } from '../submission/stack-map.ts';
@@ -63,7 +64,8 @@ function watchOutput(stream: NodeJS.WriteStream & { fd: number }, name: string):
     // A reader may stop early: `labs list | head`.
     if (hasFailed || error.code === 'EPIPE') return;
     hasFailed = true;
-    const trouble = machineTrouble(Object.assign(error, { path: fileOf(stream.fd) }));
+    const path = orElse(() => readlinkSync(`/proc/self/fd/${stream.fd}`), undefined);
+    const trouble = machineTrouble(Object.assign(error, { path }));
     const reason = trouble?.message ?? `it is closed, or cannot be written (${error.code})`;
     const hint = `${trouble === undefined ? '' : 'free some space, or '}send ${name} elsewhere`;
     printError(new LabsError('bad-output', `${name} is incomplete: ${reason}`, { hint }));
@@ -71,12 +73,4 @@ function watchOutput(stream: NodeJS.WriteStream & { fd: number }, name: string):
       process.exitCode = EXIT.usage;
     });
   });
-}
-
-function fileOf(fd: number): string | undefined {
-  try {
-    return readlinkSync(`/proc/self/fd/${fd}`);
-  } catch {
-    return undefined;
-  }
 }

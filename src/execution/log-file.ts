@@ -1,6 +1,7 @@
 import { closeSync, openSync, readSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
+import { orElse } from '../base/or-else.ts';
 import { temporaryFolder } from '../base/temporary-folder.ts';
 import type { LogEntry } from '../testkit/lab-test/observed-run/log-entry.ts';
 
@@ -63,9 +64,5 @@ export function logWriter(fd: number): (entry: LogEntry) => void {
 
 /** A worker may have been ended in the middle of a line, and V8 may write to its output. */
 function parsed(line: string): LogEntry[] {
-  try {
-    return line.startsWith('{"kind":') ? [JSON.parse(line) as LogEntry] : [];
-  } catch {
-    return [];
-  }
+  return orElse(() => (line.startsWith('{"kind":') ? [JSON.parse(line) as LogEntry] : []), []);
 }

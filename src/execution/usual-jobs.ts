@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
+import { orElse } from '../base/or-else.ts';
 
 /** The limits of a machine or container; Infinity where there is none. */
 export interface Room {
@@ -39,9 +40,5 @@ function limit(value: number): number {
 }
 
 function textOf(path: string): string {
-  try {
-    return readFileSync(path, 'utf8').trim();
-  } catch {
-    return '';
-  }
+  return orElse(() => readFileSync(path, 'utf8').trim(), '');
 }

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { machineTrouble, troubleIn } from '../base/machine-trouble.ts';
+import { orElse } from '../base/or-else.ts';
 import { packagePath } from '../base/package-path.ts';
 import { READY } from './ready.ts';
 import { type ChildLimits, childCommand, type Sandbox, type SandboxParts } from './sandbox.ts';
@@ -132,11 +133,7 @@ function linuxFor(system: NodeJS.Platform): string {
 }
 
 function isRestrictedByAppArmor(): boolean {
-  try {
-    return readFileSync(`/proc/sys/kernel/${APPARMOR_SETTING}`, 'utf8').trim() === '1';
-  } catch {
-    return false;
-  }
+  return orElse(() => readFileSync(`/proc/sys/kernel/${APPARMOR_SETTING}`, 'utf8').trim() === '1', false);
 }
 
 function withoutLimits(reason: string): MissingPart {

@@ -2,6 +2,7 @@ import { type ChildProcess, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { groupBy } from '../base/group-by.ts';
 import { lacksProcesses } from '../base/machine-trouble.ts';
+import { orElse } from '../base/or-else.ts';
 
 /** The unit of /proc: `getconf CLK_TCK` is 100 on every Linux that Node runs on. */
 const MS_PER_TICK = 10;
@@ -44,11 +45,11 @@ export function threadTimes(pid: number): Map<string, ThreadTime> {
     const [ran, queued] = readFileSync(`/proc/${thread}/schedstat`, 'utf8').split(' ');
     return [thread, { ranMs: Number(ran) / NS_PER_MS, queuedMs: Number(queued) / NS_PER_MS }];
   };
-  return new Map(threadsOf(pid).flatMap((thread) => unlessGone<[string, ThreadTime][]>(() => [timeOf(thread)], [])));
+  return new Map(threadsOf(pid).flatMap((thread) => orElse<[string, ThreadTime][]>(() => [timeOf(thread)], [])));
 }
 
 function threadsOf(pid: number): string[] {
-  return treeOf(pid).flatMap((each) => unlessGone(() => readdirSync(`/proc/${each}/task`), []));
+  return treeOf(pid).flatMap((each) => orElse(() => readdirSync(`/proc/${each}/task`), []));
 }
 
 /**
@@ -93,8 +94,8 @@ export interface Usage {
 export function usageOf(pid: number, strays: readonly number[] = []): Usage {
   const usage = { cpuMs: 0, bytes: 0, processes: 0 };
   for (const each of new Set([...treeOf(pid), ...strays])) {
-    const fields = unlessGone(() => statOf(each), []);
-    const status = unlessGone(() => readFileSync(`/proc/${each}/status`, 'utf8'), '');
+    const fields = orElse(() => statOf(each), []);
+    const status = orElse(() => readFileSync(`/proc/${each}/status`, 'utf8'), '');
     const isAlive = fields.length > 0 && fields[0] !== 'Z';
     for (const ticks of fields.slice(11, 15)) usage.cpuMs += Number(ticks) * MS_PER_TICK;
     for (const [, kb] of status.matchAll(/^(?:RssAnon|RssShmem|VmSwap):\s*(\d+)/gm)) usage.bytes += 1_024 * Number(kb);
@@ -106,7 +107,7 @@ export function usageOf(pid: number, strays: readonly number[] = []): Usage {
 /** The resident memory of some processes, with their mapped files. 0 where /proc does not tell. */
 export function residentMb(pids: readonly number[]): number {
   const kbOf = (each: number) => /^VmRSS:\s*(\d+)/m.exec(readFileSync(`/proc/${each}/status`, 'utf8'))?.[1] ?? 0;
-  return pids.reduce((sum, each) => sum + unlessGone(() => Number(kbOf(each)), 0), 0) / 1_024;
+  return pids.reduce((sum, each) => sum + orElse(() => Number(kbOf(each)), 0), 0) / 1_024;
 }
 
 /** Tells whether all threads of a process, and of those that it has started, wait for something else than a core or a disk. */
@@ -120,20 +121,20 @@ export function killTree(pid: number): void {
 }
 
 export function killEach(pids: readonly number[]): void {
-  for (const pid of pids) unlessGone(() => process.kill(pid, 'SIGKILL'), false);
+  for (const pid of pids) orElse(() => process.kill(pid, 'SIGKILL'), false);
 }
 
 /** The living processes of a user. A process whose first thread has ended looks like a zombie, but may have other threads. */
 export function processesOfUser(uid: number): number[] {
   return allProcesses().filter((pid) => {
-    const status = unlessGone(() => readFileSync(`/proc/${pid}/status`, 'utf8'), '');
+    const status = orElse(() => readFileSync(`/proc/${pid}/status`, 'utf8'), '');
     const hasEnded = status.includes('\nState:\tZ') && status.includes('\nThreads:\t1\n');
     return status.includes(`\nUid:\t${uid}\t`) && !hasEnded;
   });
 }
 
 function allProcesses(): number[] {
-  return unlessGone(() => readdirSync('/proc'), [])
+  return orElse(() => readdirSync('/proc'), [])
     .map(Number)
     .filter(Number.isInteger);
 }
@@ -145,11 +146,11 @@ function isStopped(pid: number): boolean {
 }
 
 function stateOf(pid: number): string | undefined {
-  return unlessGone(() => statOf(pid)[0], undefined);
+  return orElse(() => statOf(pid)[0], undefined);
 }
 
 function resume(pid: number): void {
-  unlessGone(() => process.kill(pid, 'SIGCONT'), false);
+  orElse(() => process.kill(pid, 'SIGCONT'), false);
 }
 
 /** The fields after the name, which may hold any character: state, parent … */
@@ -160,7 +161,7 @@ function statOf(pid: number): string[] {
 
 /** A figure of a process and of the processes that it has started, summed up. */
 function sumOf(pid: number, figure: (pid: number) => number): number {
-  return treeOf(pid).reduce((sum, each) => sum + unlessGone(() => figure(each), 0), 0);
+  return treeOf(pid).reduce((sum, each) => sum + orElse(() => figure(each), 0), 0);
 }
 
 /** A process, followed by all that its threads have started. */
@@ -173,20 +174,12 @@ export function treeOf(pid: number): number[] {
 function listedChildren(pid: number): number[] {
   const childrenOf = (thread: string) =>
     readFileSync(`/proc/${pid}/task/${thread}/children`, 'utf8').match(/\d+/g) ?? [];
-  const threads = unlessGone(() => readdirSync(`/proc/${pid}/task`), []);
-  return threads.flatMap((thread) => unlessGone(() => childrenOf(thread), [])).map(Number);
+  const threads = orElse(() => readdirSync(`/proc/${pid}/task`), []);
+  return threads.flatMap((thread) => orElse(() => childrenOf(thread), [])).map(Number);
 }
 
 /** The lists of children are an optional part of Linux. Without them, every process is asked for its parent. */
 function childrenByParent(): (pid: number) => number[] {
-  const children = groupBy(allProcesses(), (pid) => unlessGone(() => Number(statOf(pid)[1]), 0));
+  const children = groupBy(allProcesses(), (pid) => orElse(() => Number(statOf(pid)[1]), 0));
   return (pid) => children.get(pid) ?? [];
-}
-
-function unlessGone<Value>(look: () => Value, otherwise: Value): Value {
-  try {
-    return look();
-  } catch {
-    return otherwise;
-  }
 }

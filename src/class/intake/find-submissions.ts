@@ -1,6 +1,7 @@
 import { existsSync, mkdtempSync, readdirSync, type Stats, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { orElse } from '../../base/or-else.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { fileAt } from '../../submission/file-at.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
@@ -198,23 +199,15 @@ function placeAt(path: string): Place | undefined {
 
 /** The names in a folder, without hidden ones; undefined if it cannot be read. */
 function readable(folder: string): string[] | undefined {
-  return attempt(() => readdirSync(folder).filter((name) => !/^(\.|node_modules$|__MACOSX$)/.test(name)));
+  return orElse(() => readdirSync(folder).filter((name) => !/^(\.|node_modules$|__MACOSX$)/.test(name)), undefined);
 }
 
 function statsOf(path: string): Stats | undefined {
-  return attempt(() => statSync(path));
+  return orElse(() => statSync(path), undefined);
 }
 
 function isFile(path: string): boolean {
-  return attempt(() => fileAt(path)) !== undefined;
-}
-
-function attempt<T>(look: () => T): T | undefined {
-  try {
-    return look();
-  } catch {
-    return undefined;
-  }
+  return orElse(() => fileAt(path) !== undefined, false);
 }
 
 /**

@@ -3,6 +3,7 @@ import { basename, dirname, join, sep } from 'node:path';
 import type { Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { LabsError } from '../../base/errors.ts';
+import { orElse } from '../../base/or-else.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { withExpiringScripts } from './expiring-scripts.ts';
@@ -152,11 +153,7 @@ export function parseAddress(text: string): Address {
 }
 
 function unescaped(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
+  return orElse(() => decodeURIComponent(text), text);
 }
 
 /** The command that puts the queue's packages where the `labs` in a folder finds them. */

@@ -3,6 +3,7 @@ import { existsSync, statSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { keepGarbageSmall } from '../../base/engine-options.ts';
 import { LabsError } from '../../base/errors.ts';
+import { orElse } from '../../base/or-else.ts';
 import { readInputLines } from '../../base/read-input.ts';
 import { withProgress } from '../../report/with-progress.ts';
 import { checkRecord, type JournalRecord } from '../record/journal-record.ts';
@@ -181,11 +182,7 @@ function checked(record: unknown, place: string): JournalRecord {
 }
 
 function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text) ?? undefined;
-  } catch {
-    return undefined;
-  }
+  return orElse(() => JSON.parse(text) ?? undefined, undefined);
 }
 
 /** Makes equal strings in a parsed value one string. Most of a journal repeats: rules, hints, digests and quoted lines. */

@@ -1,6 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { orElse } from '../../base/or-else.ts';
 
 /** The file with the id of the process that grades into a folder. */
 export const LOCK_NAME = 'lock';
@@ -39,11 +40,7 @@ export async function whileLocked<T>(folder: string | undefined, work: () => Pro
 }
 
 function ownerOf(path: string): number | undefined {
-  try {
-    return Number(readFileSync(path, 'utf8'));
-  } catch {
-    return undefined;
-  }
+  return orElse(() => Number(readFileSync(path, 'utf8')), undefined);
 }
 
 function isAlive(pid: number): boolean {

@@ -5,6 +5,7 @@ import { getPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buildId } from '../../base/build-id.ts';
 import { childEnvironment } from '../../base/child-environment.ts';
+import { orElse } from '../../base/or-else.ts';
 import { packagePath } from '../../base/package-path.ts';
 
 /** On macOS the path of a socket has at most so many bytes. */
@@ -47,11 +48,7 @@ function inheritance(): unknown[] {
 }
 
 function ofLinux(path: string, read: (path: string, encoding: 'utf8') => string = readFileSync): string {
-  try {
-    return read(path, 'utf8');
-  } catch {
-    return '';
-  }
+  return orElse(() => read(path, 'utf8'), '');
 }
 
 /** Removes the sockets of all builds, and tells whether there were any. A background process ends when its socket is gone. */

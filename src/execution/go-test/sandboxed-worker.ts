@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import * as z from 'zod';
 import { scarceAddresses } from '../../base/machine-trouble.ts';
+import { orElse } from '../../base/or-else.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { GO_NODES_BYTES } from '../../harness/nodes/go/node-memory.ts';
 import { cpuTimeMs, queuedTimeMs, watchProcess } from '../../sandbox/process-tree.ts';
@@ -184,9 +185,5 @@ export class SandboxedWorker implements Worker {
 }
 
 function parseLine(text: string): Line | undefined {
-  try {
-    return lineSchema.parse(JSON.parse(text));
-  } catch {
-    return undefined;
-  }
+  return orElse(() => lineSchema.parse(JSON.parse(text)), undefined);
 }

@@ -1,3 +1,4 @@
+import { orElse } from '../../base/or-else.ts';
 import { ProtocolViolation } from '../nodes/protocol.ts';
 import type { SimNode } from '../nodes/sim-node.ts';
 import type { Observer } from '../observer.ts';
@@ -79,9 +80,5 @@ function isOperation(name: string): name is FileOperation {
 }
 
 function parse(json: string): unknown {
-  try {
-    return JSON.parse(json);
-  } catch {
-    return undefined;
-  }
+  return orElse(() => JSON.parse(json), undefined);
 }

@@ -1,3 +1,4 @@
+import { orElse } from '../../base/or-else.ts';
 import type { DoneAccess, Outcome, Request, Step } from '../../sdk/baseline.ts';
 
 /** Calls with which a script looks into a node or prepares something. They are no part of the explanation. */
@@ -27,11 +28,7 @@ export function plain(value: unknown): string {
 
 /** A text that holds JSON, such as a file, counts as the value in it. */
 function parsed(text: string): string | object {
-  try {
-    return /^[[{]/.test(text) ? (JSON.parse(text) as object) : text;
-  } catch {
-    return text;
-  }
+  return orElse(() => (/^[[{]/.test(text) ? (JSON.parse(text) as object) : text), text);
 }
 
 /** Removes the tags that make written numbers unique, and shortens hashes and fractions. */

@@ -1,5 +1,6 @@
 import { type Dirent, lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { orElse } from '../../base/or-else.ts';
 
 /** The sources of a program that speaks Maelstrom's protocol. */
 export interface Program {
@@ -63,11 +64,7 @@ function readSources(top: string, depthMax: number): Map<string, string> {
 }
 
 function entriesOf(folder: string): Dirent[] {
-  try {
-    return readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
-  } catch {
-    return [];
-  }
+  return orElse(() => readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1)), []);
 }
 
 /** A package or a script, with those that it imports. */

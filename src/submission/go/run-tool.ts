@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path';
 import { HarnessBug } from '../../base/assert.ts';
 import { withoutOptimising } from '../../base/engine-options.ts';
 import { troubleIn } from '../../base/machine-trouble.ts';
+import { orElse } from '../../base/or-else.ts';
 import { nodeFiles } from '../../harness/nodes/go/files/node-files.ts';
 import { GoClock } from '../../harness/nodes/go/go-clock.ts';
 import { GoInstance } from '../../harness/nodes/go/go-instance.ts';
@@ -137,11 +138,7 @@ function fileCalls(root: string, toolchain: Toolchain, read: (path: string) => B
 
 /** A student may import any text as a path. */
 function isFolder(path: string): boolean {
-  try {
-    return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
-  } catch {
-    return false;
-  }
+  return orElse(() => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true, false);
 }
 
 function runProgram(module: WasmModule, global: JsTable): { exitCode: number | undefined; output: string } {
