@@ -1,4 +1,5 @@
 import { known } from '../base/assert.ts';
+import { groupsOf } from '../base/group-by.ts';
 import type { SimNode } from '../harness/nodes/sim-node.ts';
 import { BudgetExceeded } from '../harness/simulation/budget.ts';
 import type { World } from '../harness/world.ts';
@@ -242,12 +243,8 @@ export class RunDriver {
   }
 
   #clientsBySite(): number[][] {
-    const bySite = new Map<string, number[]>();
-    for (let client = 0; client < this.#plan.clients; client++) {
-      const site = this.#deployment.siteOf(this.#nodeOf(client));
-      bySite.set(site, [...(bySite.get(site) ?? []), client]);
-    }
-    return [...bySite.values()];
+    const clients = Array.from({ length: this.#plan.clients }, (_, client) => client);
+    return groupsOf(clients, (client) => this.#deployment.siteOf(this.#nodeOf(client)));
   }
 
   async #ask(client: number, request: Request): Promise<Measured> {

@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/group-by.ts';
 import { describeOperation, describeValue } from '../describe.ts';
 import { type Access, type History, HistoryError, isCompleted, type Value } from '../history.ts';
 import type { Level } from '../level.ts';
@@ -25,12 +26,7 @@ function decideRecordAppend(history: History): Verdict {
   const appended = appendsOf(history);
   const acknowledged = [...appended.values()].filter(({ place }) => isCompleted(history[place]!));
   acknowledged.sort((a, b) => a.returnAt - b.returnAt);
-  const byKey = new Map<string, Append[]>();
-  for (const append of acknowledged) {
-    const appends = byKey.get(append.key);
-    if (appends === undefined) byKey.set(append.key, [append]);
-    else appends.push(append);
-  }
+  const byKey = groupBy(acknowledged, ({ key }) => key);
   for (const [place, operation] of history.entries()) {
     for (const access of isCompleted(operation) ? operation.accesses : []) {
       if (access.op !== 'read' || access.value === undefined) continue;

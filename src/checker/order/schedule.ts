@@ -1,4 +1,5 @@
 import { known } from '../../base/assert.ts';
+import { lastPosition } from '../../base/last-position.ts';
 import type { DependencyGraph } from './dependency-graph.ts';
 import { ScheduleState } from './schedule-state.ts';
 
@@ -192,14 +193,7 @@ class Scheduler {
   }
 
   #slotOf(node: number): number {
-    let low = 0;
-    let high = this.#free.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.#compare(this.#free[middle]!, node) < 0) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return lastPosition(this.#free, (other) => this.#compare(other, node) < 0) + 1;
   }
 
   /** Commits before begins, then by time of return. */

@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/group-by.ts';
 import type { TestReport } from '../../report/document.ts';
 import type { SubmissionGrade } from '../grades/class-document.ts';
 
@@ -10,14 +11,9 @@ interface NamedRun {
 
 /** A map from test to its runs, known seeds before held-out ones. */
 export function runsOf({ report }: SubmissionGrade): Map<string, NamedRun[]> {
-  const byTest = new Map<string, TestReport[]>();
-  for (const test of report.parts.flatMap(({ tests }) => tests)) {
-    const runs = byTest.get(test.id);
-    if (runs === undefined) byTest.set(test.id, [test]);
-    else runs.push(test);
-  }
+  const all = report.parts.flatMap(({ tests }) => tests);
   return new Map(
-    [...byTest].map(([id, runs]) => [
+    [...groupBy(all, ({ id }) => id)].map(([id, runs]) => [
       id,
       runs
         .sort((a, b) => (a.heldOut ?? 0) - (b.heldOut ?? 0))

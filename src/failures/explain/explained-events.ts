@@ -1,4 +1,5 @@
 import { known } from '../../base/assert.ts';
+import { lastPosition } from '../../base/last-position.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedFault, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { KeyEvent, Touch } from '../obligations/key-event.ts';
@@ -192,12 +193,7 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
 
   /** Position of a moment among the items, found by halving: a table of all of them would take longer than the rest. */
   #placeOf(moment: number): number | undefined {
-    let [from, to] = [0, this.#items.length];
-    while (from < to) {
-      const middle = (from + to) >> 1;
-      if (momentOf(this.#items[middle]!) < moment) from = middle + 1;
-      else to = middle;
-    }
+    const from = lastPosition(this.#items, (item) => momentOf(item) < moment) + 1;
     const found = this.#items[from];
     return found !== undefined && momentOf(found) === moment ? from : undefined;
   }

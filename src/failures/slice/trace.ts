@@ -1,4 +1,5 @@
 import { groupBy } from '../../base/group-by.ts';
+import { lastPosition } from '../../base/last-position.ts';
 import { remembered } from '../../base/remembered.ts';
 import { OUTCOME } from '../../harness/nodes/variables/line-log.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
@@ -273,7 +274,7 @@ export class Trace {
     return [...this.#byPath.values()].reduce((count, steps) => {
       const [stmts, ran] = [this.stmtsIn(steps[0]!), this.code.ranIn(steps[0]!)];
       const isAlike = stmts.some((each, at) => each === stmt && (outcome === undefined || ran[at]?.outcome === way));
-      return count + (isAlike ? lastPlace(steps, step.event - 1) + 1 : 0);
+      return count + (isAlike ? lastPosition(steps, ({ event }) => event < step.event) + 1 : 0);
     }, 0);
   }
 
@@ -296,7 +297,7 @@ export class Trace {
   #lastOf(moment: Moment, stmt: Stmt, { isOwn, since, outcome }: Filter & { since: Moment }): Execution | undefined {
     const steps = this.stepsRunning(moment.step.node, stmt);
     const [goroutine, resumed] = isOwn ? [this.goroutineAt(moment), this.#resumedFrom(moment)] : [];
-    let place = lastPlace(steps, moment.step.event);
+    let place = lastPosition(steps, ({ event }) => event <= moment.step.event);
     for (const end = place - STEPS_MAX; place > end && place >= 0; place--) {
       const step = steps[place]!;
       if (step.event < since.step.event) return undefined;
@@ -353,14 +354,4 @@ export class Trace {
     const { outcome } = (stmt.kind === 'loop' ? decided[0] : decided.at(-1)) ?? {};
     return { ...execution, outcome: outcome === undefined ? undefined : outcome === OUTCOME.yes };
   }
-}
-
-function lastPlace(steps: readonly RecordedStep[], event: number): number {
-  let [holds, fails] = [-1, steps.length];
-  while (fails - holds > 1) {
-    const middle = (holds + fails) >> 1;
-    if (steps[middle]!.event <= event) holds = middle;
-    else fails = middle;
-  }
-  return holds;
 }

@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { lastPosition } from '../../../base/last-position.ts';
 import type { Row, StepRow } from '../../../failures/explain/explained-events.ts';
 import { widthOf } from './fit-name.ts';
 import { type Geometry, geometryFor } from './geometry.ts';
@@ -113,11 +114,5 @@ function topsOf(rows: readonly Row[], geometry: Geometry, page: PageState): numb
 
 /** The first position whose edge is below a height. */
 function firstBelow(tops: readonly number[], height: number): number {
-  let [above, below] = [-1, tops.length];
-  while (below - above > 1) {
-    const middle = (above + below) >> 1;
-    if (tops[middle]! > height) below = middle;
-    else above = middle;
-  }
-  return below;
+  return lastPosition(tops, (top) => top <= height) + 1;
 }
