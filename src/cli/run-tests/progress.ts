@@ -1,5 +1,5 @@
 import chalk from 'chalk';
-import { groupsOf, uniqueBy } from '../../base/group-by.ts';
+import { groupBy, groupsOf, uniqueBy } from '../../base/group-by.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { RunningTest } from '../../execution/run-progress.ts';
 import type { Schedule } from '../../execution/schedule/schedule.ts';
@@ -13,14 +13,14 @@ import { MAX_TEXT_CHARS, presentable } from '../../report/presentable.ts';
 import { type Terminal, testLine } from '../../report/test-line.ts';
 import { plannedName } from '../../report/test-name.ts';
 import { outcomesOfPart } from '../../report/test-outcome.ts';
-import { isSearch, type LabTest } from '../../testkit/lab-test/lab-test.ts';
+import { verdictLines } from '../../report/verdict-lines.ts';
+import { isSearch, type LabTest, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { withAnswers } from '../../verdict/judge-results.ts';
 import type { PlannedRun } from '../../verdict/planned-run.ts';
 import { type FinishedRun, isFailure, isPending } from '../../verdict/run-result.ts';
 import { labsCommand } from '../labs-command.ts';
 import { terminalSpinner } from '../spinner.ts';
 import { windowColumns } from '../window-columns.ts';
-import { earlyVerdicts } from './early-verdicts.ts';
 import { runningText } from './running-text.ts';
 
 /** The height of a window that does not tell it. */
@@ -222,5 +222,26 @@ function terminalFor(plannedRuns: readonly PlannedRun[], tests: readonly LabTest
       return name === test.id ? tokenOf({ test, seed }) : name;
     }),
     titleWidth: widest(({ test }) => test.title),
+  };
+}
+
+/** For a pipe, which gets the report only at the end: tells each part's verdict once all the course's tests have had one run. */
+function earlyVerdicts(context: RunContext, tell: (line: string) => void): (schedule: Schedule) => void {
+  const told = new Set<string>();
+  return ({ results, unsettled, due }) => {
+    if (due.length === 0) return;
+    const originals = [...results].filter(([{ test }]) => test.original && !told.has(partOf(test.id)));
+    const firstRuns = uniqueBy(originals, ([{ test }]) => test);
+    for (const [id, runs] of groupBy(firstRuns, ([{ test }]) => partOf(test.id))) {
+      if (runs.some(([plannedRun]) => unsettled.has(plannedRun))) continue;
+      told.add(id);
+      const firsts = new Set(runs.map(([plannedRun]) => plannedRun));
+      const ended = withAnswers([...results.values()]).filter(({ plannedRun }) => firsts.has(plannedRun));
+      if (ended.every(({ run }) => run.events === 0)) continue;
+      for (const part of makeDocument(ended, context).parts) {
+        const [verdict] = verdictLines([part], []);
+        if (verdict !== undefined) tell(`so far in ${part.id}, ${verdict.text}`);
+      }
+    }
   };
 }

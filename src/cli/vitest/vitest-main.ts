@@ -4,15 +4,17 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { printNotes } from '../../base/print-notes.ts';
+import { testsOf } from '../../labs/courses/course.ts';
+import { isInSuite } from '../../labs/courses/suite.ts';
 import { makePlan } from '../../plan/make-plan.ts';
 import type { TestOptions } from '../../plan/options.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { codeFolderOf } from '../../plan/workspace.ts';
+import { partOf } from '../../testkit/lab-test/lab-test.ts';
 import { endWithInput } from '../end-with-input.ts';
 import { printError, printUncaughtErrors } from '../print-error.ts';
 import { testCommand } from '../run-tests/test-command.ts';
-import { listedParts } from './listed-parts.ts';
-import type { Answers } from './messages.ts';
+import type { Answers, ListedPart } from './messages.ts';
 
 function send(answers: Answers): Promise<unknown> {
   return new Promise((done) => process.send?.(answers, done));
@@ -46,4 +48,15 @@ try {
   process.exitCode = printError(error);
   const places = error instanceof LabsError ? error.places : [];
   await send({ errorFrames: places.map(({ file, line, column }) => ({ method: '', file, line, column })) });
+}
+
+/** All parts of the course, also those that are not begun. A test of the handout and its port are listed once, as the port. */
+function listedParts({ workspace: { config }, tests }: Plan): ListedPart[] {
+  const planned = tests.map(({ test }) => test);
+  const own = planned.filter(({ ports }) => !ports?.some((port) => planned.includes(port)));
+  return config.course.parts.map(({ id, name }) => {
+    const offered = testsOf(config.course, id).filter((test) => isInSuite(test, config.suite));
+    const all = [...offered, ...own.filter((test) => partOf(test.id) === id)];
+    return { id, name, tests: [...new Set(all.map((test) => test.id))] };
+  });
 }
