@@ -99,11 +99,6 @@ export class State {
     return length > 1 ? variableAt(root, path.slice(0, length)) : undefined;
   }
 
-  /** Does the record have this very variable at a moment? */
-  has(moment: Moment, path: Path): boolean {
-    return variableAt(this.#rootAt(moment, path), path) !== undefined;
-  }
-
   /** A node's variables, as far as they overlap a path. */
   #rootAt({ step, position }: Moment, path: Path): Variable {
     const trace = this.#trace;
