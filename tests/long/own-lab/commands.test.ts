@@ -96,7 +96,7 @@ describe.skipIf(!HAS_SANDBOX)('a class', () => {
     ...STAFF_FILES,
     'class/right/tally.ts': tally(),
     'class/forgetful/tally.ts': FORGETFUL,
-    'class/nested/upload/work/tally.ts': tally(),
+    'class/nested/upload/code/tally.ts': tally(),
     'class/nested/README.md': '',
     'class/idle/tally.ts': STUB,
   });
