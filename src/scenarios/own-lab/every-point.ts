@@ -57,6 +57,12 @@ function smallWorkload(run: PointRun, test: AddedTest): OwnWorkload {
     what: 'another clerk makes some operations',
     happen: () => run.attempt(own.operate(cluster.clerk(), run.random.int(1, 3))),
   };
+  // It may still turn to a leader that has been replaced, which no new clerk would.
+  const veteran = cluster.clerk();
+  const returns: DrawnEvent = {
+    what: 'a clerk from before the fault makes some operations',
+    happen: () => run.attempt(own.operate(veteran, run.random.int(1, 3))),
+  };
   const restart: DrawnEvent = {
     what: 'servers restart',
     chance: 0.5,
@@ -69,11 +75,18 @@ function smallWorkload(run: PointRun, test: AddedTest): OwnWorkload {
     cluster,
     observed: own.observed,
     groups: () => [],
-    events: [{ what: 'two seconds pass', chance: 0.5, happen: () => cluster.sleep(FAILOVER_MS) }, rival, restart],
+    events: [
+      { what: 'two seconds pass', chance: 0.5, happen: () => cluster.sleep(FAILOVER_MS) },
+      rival,
+      returns,
+      restart,
+    ],
     async setUp() {
       await own.begin();
       // In some labs, the first operation decides everything.
-      await cluster.soon(own.operate(clerk, run.random.pick([0, 0, 1, 3])));
+      const count = run.random.pick([0, 0, 1, 3]);
+      await cluster.soon(own.operate(clerk, count));
+      await cluster.soon(own.operate(veteran, Math.min(count, 1)));
     },
     async act(reach) {
       let isActing = true;
