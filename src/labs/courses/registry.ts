@@ -27,8 +27,10 @@ export const UNNAMED_COURSE = '2022';
 /** The course that has none of our labs, and gets those of a lecturer. Only a config's `labs` chooses it. */
 export const OWN_COURSE = 'own';
 
-/** A year without a course of its own → the course that has its labs. */
-const SAME_LABS = new Map([['2023', '2022']]);
+/** A year without a course of its own → its name, and the course that has its labs. */
+export const SAME_LABS: ReadonlyMap<string, { name: string; labsOf: string }> = new Map([
+  ['2023', { name: '6.5840 (2023)', labsOf: '2022' }],
+]);
 
 /** Everything that `--course` and the config accept, with the years in order. */
 export const COURSE_IDS: readonly string[] = [...COURSES.map(({ id }) => id), ...SAME_LABS.keys()].sort();
@@ -36,7 +38,7 @@ export const COURSE_IDS: readonly string[] = [...COURSES.map(({ id }) => id), ..
 /** @throws LabsError for a course that is not known. */
 export function findCourse(id: string): Course {
   if (id === OWN_COURSE) return { id, name: 'a course without labs', parts: [], tests: [], fuzzTests: [] };
-  const course = COURSES.find((each) => each.id === (SAME_LABS.get(id) ?? id));
+  const course = COURSES.find((each) => each.id === (SAME_LABS.get(id)?.labsOf ?? id));
   if (course !== undefined) return course;
   const years = COURSE_IDS.filter((each) => /^\d+$/.test(each));
   const nearest = id > (years.at(-1) ?? '') ? years.at(-1) : years[0];

@@ -42,6 +42,11 @@ it('a mistake is named with its line, an unknown key with the one that is meant'
   `);
 });
 
+it('a year that has the labs of another year keeps its own title', () => {
+  const { course, title } = load('{"version": 1, "course": "2023"}');
+  expect([course.id, title]).toEqual(['2022', '6.5840 (2023)']);
+});
+
 it('the first configs have the title of the class under `course`', () => {
   const first = load('{"version": 1, "course": "6.824 (2022)"}');
   expect([first.course.id, first.title]).toEqual(['2022', '6.824 (2022)']);
