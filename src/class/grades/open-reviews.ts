@@ -8,7 +8,7 @@ import { isUnfinished } from './is-unfinished.ts';
 /** Something that the staff should look at. Only an `incomplete` submission has no score until then. */
 export interface Review {
   id: string;
-  what: 'incomplete' | 'did not run' | 'untouched' | 'suspect';
+  what: 'incomplete' | 'build error' | 'untouched' | 'suspect';
   why: string;
   /** How to settle it; empty if `why` says so. */
   remedy: string;
@@ -28,7 +28,7 @@ export function openReviews({ submissions, summary }: ClassDocument): Review[] {
     why && !reviewed.has(id) ? [{ id, what, why, remedy: what === 'suspect' ? ACCEPT : '' }] : [];
   return [
     ...submissions.filter((grade) => grade.status === 'incomplete' && !isUnfinished(grade)).map(incomplete),
-    ...graded.filter(hasUnbuiltTest).flatMap(({ id, problem }) => advisory('did not run', id, problem)),
+    ...graded.filter(hasUnbuiltTest).flatMap(({ id, problem }) => advisory('build error', id, problem)),
     ...graded.flatMap(({ id, untouched }) => advisory('untouched', id, untouched)),
     ...summary.suspects.flatMap(({ id, reason }) => advisory('suspect', id, reason)),
   ];

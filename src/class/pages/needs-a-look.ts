@@ -61,7 +61,7 @@ function unrunSection(rows: readonly Markup[]): Markup | undefined {
   if (rows.length === 0) return undefined;
   return html`
 <section aria-labelledby="unrun">
-<h2 id="unrun">Graded, with code that is untouched or did not run</h2>
+<h2 id="unrun">Graded, with code that is untouched or does not build</h2>
 <div class="scroll short"><table class="look"><tbody>${rows}
 </tbody></table></div>
 </section>`;

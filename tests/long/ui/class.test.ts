@@ -73,7 +73,7 @@ describe.skipIf(!hasChromium('a class of 150'))('a class of 150', () => {
     for (const name of ['absent missing', 'correct 2 / 2', 's100 1 failed 0 / 2'])
       expect(tree).toContain(`link "${name}"`);
     expect(await page.getByRole('list', { name: 'Reviews and remarks' }).innerText()).toMatch(
-      /^typo did not run.*absent missing/s,
+      /^typo build error.*absent missing/s,
     );
     await expectSoundLayout(page);
     await page.getByRole('button', { name: `${TEST} 147 students` }).click();
