@@ -4,6 +4,7 @@ import { lossesOf } from '../../../../src/class/grades/lost-points.ts';
 import { openReviews } from '../../../../src/class/grades/open-reviews.ts';
 import { classPages } from '../../../../src/class/pages/class-pages.ts';
 import { heatMap } from '../../../../src/class/pages/heat-map.ts';
+import { warningsOf } from '../../../../src/report/losses.ts';
 import { findFormat, renderReport } from '../../../../src/report/registry.ts';
 import { TEST_PASSES } from '../../../../src/testkit/lab-test/test-run.ts';
 import { FACTS } from '../../report/nasty-document.ts';
@@ -43,10 +44,30 @@ test.each([
   [{ observed: 'no-leader' }, 2],
   [{ kind: 'crash' }, 2],
   [{ rule: 'raft.agreement' }, 2],
+  [{ rootCause: { keys: [], lines: [], place: { file: 'raft.ts', line: 7, column: 1 } } }, 2],
 ])('a second failure with %j makes %i errors', (facts, count) => {
   const grade = gradeOf(failing({ observed: 'two-leaders' }));
   Object.assign(grade.report.parts[0].tests.at(-1).failure, facts);
   expect(lossesOf(grade)).toHaveLength(count);
+});
+
+test.each([
+  ['panic: nil map\nin one of the test’s short runs: a crash', 1],
+  ['panic: divide by zero', 2],
+])('after a crash, a second one with %j makes %i errors', (actual, count) => {
+  const grade = gradeOf(failing({ kind: 'crash', actual: 'panic: nil map' }));
+  grade.report.parts[0].tests.at(-1).failure.actual = actual;
+  expect(lossesOf(grade)).toHaveLength(count);
+});
+
+test.each([
+  ['passed', 1],
+  ['failed', 0],
+])('a run that has %s shows %i warnings as costing no points', (status, count) => {
+  const [first] = gradeOf({ fate: () => status }).report.parts[0].tests;
+  const [{ failure }] = gradeOf({ fate: fails }).report.parts[0].tests;
+  const findings = [{ ...failure, rule: 'mapreduce.stable-output', reason: 'advice', key: 'output' }];
+  expect(warningsOf([{ ...first, findings }])).toHaveLength(count);
 });
 
 test.each([true, false])('nothing that is sent with a mark has a guess (a line is proved: %s)', (isProved) => {
