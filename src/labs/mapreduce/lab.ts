@@ -92,11 +92,11 @@ export function prepareJob(world: World, scenario: Omit<MapReduceScenario, 'run'
         node,
         text: `the test’s ${kind} function keeps ${node.spec.name} busy`,
       })),
-    stats: () => ({
-      peers: 1 + cluster.workers.length,
-      commits: cluster.tasks.calls.filter(({ state }) => state === 'finished').length,
-      faults: cluster.faults.schedule,
-    }),
+    stats: () =>
+      cluster.statsWith(
+        1 + cluster.workers.length,
+        cluster.tasks.calls.filter(({ state }) => state === 'finished').length,
+      ),
   };
   return { cluster, finish, conclude, observed };
 }

@@ -42,7 +42,7 @@ export const RSM: Lab<RsmScenario> = {
       },
       judge: () => cluster.submissions.check(),
       lag: () => lagOf(cluster),
-      stats: () => ({ peers: servers, commits: cluster.submissions.succeeded, faults: cluster.faults.schedule }),
+      stats: () => cluster.statsWith(servers, cluster.submissions.succeeded),
     };
   },
 };

@@ -113,11 +113,7 @@ export class SubmitLoad implements ReplicatedLoad {
     return {
       judge: () => cluster.submissions.check(),
       lag: () => lagOf(cluster),
-      stats: () => ({
-        peers: cluster.servers.length,
-        commits: cluster.submissions.succeeded,
-        faults: cluster.faults.schedule,
-      }),
+      stats: () => cluster.statsWith(cluster.servers.length, cluster.submissions.succeeded),
     };
   }
 

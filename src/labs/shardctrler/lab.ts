@@ -93,11 +93,7 @@ function prepareGroup(world: World, scenario: Omit<ShardCtrlerScenario, 'run'>) 
   };
   const observed: Pick<PreparedTest, 'lag' | 'stats'> = {
     lag: () => lagOf(cluster),
-    stats: () => ({
-      peers: SERVERS,
-      commits: tester.changes + Math.max(0, admin.history.length - 1),
-      faults: cluster.faults.schedule,
-    }),
+    stats: () => cluster.statsWith(SERVERS, tester.changes + Math.max(0, admin.history.length - 1)),
   };
   return { admin, tester, administer, end, observed };
 }

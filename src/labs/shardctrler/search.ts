@@ -169,7 +169,7 @@ function prepare(world: World): PreparedTest {
       requireMinimum([{ what: 'joins, leaves and moves', least: 2, count: load.log.changes }]);
     },
     lag: () => lagOf(cluster),
-    stats: () => ({ peers: servers, commits: load.log.completed, faults: cluster.faults.schedule }),
+    stats: () => cluster.statsWith(servers, load.log.completed),
   };
 }
 

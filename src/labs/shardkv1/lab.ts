@@ -44,11 +44,7 @@ export const SHARDKV1: Lab<Shardkv1Scenario> = {
       },
       judge: () => cluster.expectLinearizable(),
       lag: () => lagOfGroups([...cluster.groups.values()]),
-      stats: () => ({
-        peers: cluster.peers,
-        commits: cluster.history.completed,
-        faults: cluster.faults.schedule,
-      }),
+      stats: () => cluster.statsWith(cluster.peers, cluster.history.completed),
     };
   },
 };

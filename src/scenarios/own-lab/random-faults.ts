@@ -6,7 +6,6 @@ import { Nemesis } from '../../testkit/search/nemesis.ts';
 import type { Aim, SearchFault } from '../../testkit/search/search-fault.ts';
 import { CRASH_POINT_MS } from '../../testkit/search/search-faults.ts';
 import { Calls } from '../../testkit/search/services/calls.ts';
-import { idsOf } from '../../testkit/servers/cluster.ts';
 import { type AddedTest, Workload } from './workload.ts';
 
 /** The checker has to try the orders of the operations with the lab's own model. */
@@ -66,11 +65,9 @@ export function prepareRandomFaults(world: World, test: AddedTest): PreparedTest
   const others = (node: SimNode): SimNode[] => cluster.servers.filter((server) => server !== node);
 
   async function disturb(): Promise<void> {
-    const all = idsOf(world.nodes);
     const [probability, endMs] = [random.pick([0, 0.1, 0.3, 0.5]), world.nowMs + ROUND_MS];
-    const losses = { kind: 'intercept', action: 'drop', callers: all, callees: all, probability, count: 50 } as const;
     for (const direction of probability > 0 ? draws.some(['request', 'reply'] as const) : [])
-      cluster.faults.inject({ ...losses, direction });
+      cluster.intercept('drop', direction, world.nodes, world.nodes, { probability, count: 50 });
     await nemesis.disturb({ events: random.pick([100, 300, 700]), work, isOver: () => world.nowMs >= endMs });
     await nemesis.heal();
   }

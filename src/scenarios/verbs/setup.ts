@@ -33,11 +33,7 @@ export function setupOf(driver: Driver, playground: Playground): Setup {
     },
     stats() {
       const { commits, operations = commits ?? 0 } = playground.counts();
-      return {
-        peers: groups.flat().length || cluster.nodes.length,
-        commits: operations,
-        faults: cluster.faults.schedule,
-      };
+      return cluster.statsWith(groups.flat().length || cluster.nodes.length, operations);
     },
   };
 }

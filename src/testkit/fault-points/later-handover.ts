@@ -3,7 +3,6 @@ import type { Rpc } from '../../harness/network/rpc.ts';
 import type { Reader } from '../key-value/read-without-minorities.ts';
 import type { ShortRuns } from '../lab-test/lab-test.ts';
 import type { SentRequest } from '../search/stale-requests.ts';
-import { idsOf } from '../servers/cluster.ts';
 import { atEveryPoint } from './at-every-point.ts';
 import { deliverAll, keepRequests } from './message-faults.ts';
 import type { PointFault, PointRun } from './point-run.ts';
@@ -13,8 +12,6 @@ import { StoreClients } from './store-clients.ts';
 
 /** Both groups have taken a configuration by then, or have applied a request, in most designs. */
 const SETTLING_MS = 250;
-/** More than a group sends in that time. */
-const DELAYED_MAX = 1_000;
 
 interface LaterHandover extends SmallWorkload {
   deliverOldRequests(): Promise<void>;
@@ -32,9 +29,8 @@ const overtakenStep: PointFault<LaterHandover> = {
   async strike({ node, server = node, group }, { cluster, groups, deliverOldRequests }) {
     // The sender's followers may send the same step.
     const senders = groups().find(({ servers }) => servers.includes(node))?.servers ?? [node];
-    const ends = { callers: idsOf(senders), callees: idsOf(group?.servers ?? [server]) };
     for (const direction of ['request', 'reply'] as const) {
-      cluster.faults.inject({ kind: 'intercept', action: 'delay', direction, ...ends, count: DELAYED_MAX });
+      cluster.intercept('delay', direction, senders, group?.servers ?? server);
       await cluster.sleep(SETTLING_MS);
       await deliverOldRequests();
       cluster.release();

@@ -130,10 +130,6 @@ export function observedOf<Clerk extends Reader>({ cluster, groups }: Store<Cler
   return {
     judge: () => cluster.expectLinearizable(),
     lag: () => lagOfGroups(groups()),
-    stats: () => ({
-      peers: groups().flatMap(({ servers }) => servers).length || 1,
-      commits: cluster.history.completed,
-      faults: cluster.faults.schedule,
-    }),
+    stats: () => cluster.statsWith(groups().flatMap(({ servers }) => servers).length || 1, cluster.history.completed),
   };
 }

@@ -65,7 +65,7 @@ export function oneServerLab<Cluster extends ReadableServer>(
           cluster.expectLinearizable();
         },
         judge: expectLinearizable,
-        stats: () => ({ peers: 1, commits: cluster.history.completed, faults: cluster.faults.schedule }),
+        stats: () => cluster.statsWith(1, cluster.history.completed),
       };
     },
   };
@@ -107,7 +107,7 @@ export function serviceLab<Group extends AnyGroup>(
         },
         judge: expectLinearizable,
         lag: () => slownessOf(cluster) ?? lagOf(cluster),
-        stats: () => ({ peers: servers, commits: cluster.history.completed, faults: cluster.faults.schedule }),
+        stats: () => cluster.statsWith(servers, cluster.history.completed),
       };
     },
   };

@@ -1,6 +1,5 @@
 import type { RandomStream } from '../../base/random.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { idsOf } from '../servers/cluster.ts';
 import type { ServerGroup } from '../servers/server-group.ts';
 import type { Trigger, Triggers } from './triggers.ts';
 
@@ -36,7 +35,7 @@ async function partition(group: ServerGroup, leader: SimNode, options: FailOverO
   const majority = peers.slice(random.int(0, Math.floor(peers.length / 2) - 1));
   const minority = group.others(...majority);
   const action = random.pick([undefined, undefined, 'drop', 'delay', 'delay'] as const);
-  if (action !== undefined) interceptReplies(group, action, leader, peers);
+  if (action !== undefined) group.intercept(action, 'reply', leader, peers, { count: REPLIES_MAX });
   work(undefined);
   for (let entries = random.pick([0, 1, 1, 3]); entries > 0; entries--) await triggers.next('persisted', REQUEST_MS);
   await group.sleep(random.between(0, REPLICATION_MS));
@@ -61,15 +60,11 @@ async function disrupt(group: ServerGroup, leader: SimNode, { random, work }: Fa
   const follower = random.pick(group.others(leader));
   const reconnect = group.dropBothWays([follower], group.others(follower));
   await group.watch.until(() => group.watch.termOf(follower) > group.watch.termOf(leader), ELECTION_MS / 2);
-  if (random.chance(0.7)) interceptReplies(group, 'delay', leader, group.others(leader, follower));
+  if (random.chance(0.7))
+    group.intercept('delay', 'reply', leader, group.others(leader, follower), { count: REPLIES_MAX });
   reconnect();
   work(undefined);
   await pause(group, random);
-}
-
-function interceptReplies(group: ServerGroup, action: 'drop' | 'delay', { id }: SimNode, from: SimNode[]): void {
-  const [callers, callees] = [[id], idsOf(from)];
-  group.faults.inject({ kind: 'intercept', action, direction: 'reply', callers, callees, count: REPLIES_MAX });
 }
 
 function pause(group: ServerGroup, random: RandomStream): Promise<void> {

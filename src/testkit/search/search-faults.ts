@@ -1,6 +1,5 @@
 import type { Interception } from '../../harness/network/interceptor.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import { idsOf } from '../servers/cluster.ts';
 import { someOf } from './draws.ts';
 import type { Aim, SearchFault } from './search-fault.ts';
 
@@ -112,15 +111,8 @@ function intercepting(action: Interception['action'], direction: Interception['d
           [all, [node]],
           [all, all],
         ] as const);
-    cluster.faults.inject({
-      kind: 'intercept',
-      action,
-      direction,
-      callers: idsOf(callers),
-      callees: idsOf(callees),
-      ...(method !== undefined && { method }),
-      count: random.pick([1, 1, 2, 4, 8]),
-    });
+    const count = random.pick([1, 1, 2, 4, 8]);
+    cluster.intercept(action, direction, callers, callees, { ...(method !== undefined && { method }), count });
     return undefined;
   };
 }

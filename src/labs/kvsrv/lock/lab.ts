@@ -28,7 +28,7 @@ export const LOCK: Lab<LockScenario> = {
         for (const client of [cluster.newClient(), cluster.newClient()])
           await cluster.soon(takeOnce(cluster, client, 'l'));
       },
-      stats: () => ({ peers: 1, commits: cluster.uses.completed, faults: cluster.faults.schedule }),
+      stats: () => cluster.statsWith(1, cluster.uses.completed),
     };
   },
 };

@@ -46,7 +46,7 @@ function takeLock(run: PointRun, { isHeld }: { isHeld: boolean }): SmallWorkload
   return {
     cluster,
     groups,
-    observed: { stats: () => ({ peers: 1, commits: cluster.uses.completed, faults: cluster.faults.schedule }) },
+    observed: { stats: () => cluster.statsWith(1, cluster.uses.completed) },
     events: [
       { what: 'another client uses the lock', chance: 0.5, times: [1, 2, 3], happen: () => run.attempt(use(rival)) },
       {

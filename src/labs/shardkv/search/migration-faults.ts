@@ -6,7 +6,7 @@ import { Draws } from '../../../testkit/search/draws.ts';
 import type { SearchFault } from '../../../testkit/search/search-fault.ts';
 import { deliverAgain, type SentRequest } from '../../../testkit/search/stale-requests.ts';
 import type { Triggers } from '../../../testkit/search/triggers.ts';
-import { type Cluster, idsOf } from '../../../testkit/servers/cluster.ts';
+import type { Cluster } from '../../../testkit/servers/cluster.ts';
 import type { ServerGroup } from '../../../testkit/servers/server-group.ts';
 import { followersOf, GROUP_FAULTS, RESTARTS } from './group-faults.ts';
 
@@ -191,9 +191,8 @@ export class MigrationFaults implements Observer {
 
   readonly #loseMessages: SearchFault = ({ cluster, random, trigger }) => {
     if (trigger?.rpc === undefined) return undefined;
-    const [callers, callees] = [[trigger.rpc.from.id], [trigger.rpc.to.id]];
     const direction = random.pick(['reply', 'reply', 'request'] as const);
-    cluster.faults.inject({ kind: 'intercept', action: 'drop', direction, callers, callees, count: random.int(1, 3) });
+    cluster.intercept('drop', direction, trigger.rpc.from, trigger.rpc.to, { count: random.int(1, 3) });
     return undefined;
   };
 
@@ -203,18 +202,9 @@ export class MigrationFaults implements Observer {
     const movers = this.#parties.movers();
     if (movers.length === 0) return;
     const party = random.pick(movers);
-    const [callers, callees] = [idsOf(party), idsOf(this.#servers.filter((server) => !party.includes(server)))];
+    const others = this.#servers.filter((server) => !party.includes(server));
     const direction = random.pick(['request', 'reply'] as const);
-    const count = random.int(1, 3);
-    this.#cluster.faults.inject({
-      kind: 'intercept',
-      action: 'delay',
-      direction,
-      callers,
-      callees,
-      probability: 0.5,
-      count,
-    });
+    this.#cluster.intercept('delay', direction, party, others, { probability: 0.5, count: random.int(1, 3) });
     this.#endLater(() => this.#release(), random.between(0, DELAY_MS));
   }
 

@@ -61,10 +61,8 @@ export class Sleepers<Clerk extends Reader> implements Observer {
   onArrival({ from, to }: Rpc): void {
     if (!this.#drowsy.has(from) || !this.#options.serves(to)) return;
     this.#drowsy.delete(from);
-    const { faults } = this.#cluster;
-    const [callers, callees] = [[from.id], [to.id]];
-    faults.inject({ kind: 'intercept', action: 'drop', direction: 'reply', callers, callees, count: 1 });
-    faults.inject({ kind: 'pause', node: from.id, isPaused: true });
+    this.#cluster.intercept('drop', 'reply', from, to, { count: 1 });
+    this.#cluster.pause(from);
   }
 
   async #sleep(

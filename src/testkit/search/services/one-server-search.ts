@@ -1,6 +1,5 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { OneServer } from '../../key-value/one-server.ts';
-import { idsOf } from '../../servers/cluster.ts';
 import type { Draws } from '../draws.ts';
 import { Nemesis, type NemesisOptions } from '../nemesis.ts';
 import { ClientPool, type Workload } from './client-pool.ts';
@@ -35,17 +34,8 @@ export function searchOneServer<Client extends { readonly node: SimNode }>(
     for (let rounds = random.int(1, 3); rounds > 0; rounds--) {
       // Lost messages are the main fault of these labs, so most rounds have many.
       const probability = random.pick([0, 0.1, 0.3, 0.5]);
-      const [callers, callees] = [idsOf(pool.nodes), idsOf(servers)];
       for (const direction of probability > 0 ? draws.some(['request', 'reply'] as const) : []) {
-        cluster.faults.inject({
-          kind: 'intercept',
-          action: 'drop',
-          direction,
-          callers,
-          callees,
-          probability,
-          count: 50,
-        });
+        cluster.intercept('drop', direction, pool.nodes, servers, { probability, count: 50 });
       }
       await disturb(cluster, nemesis, { load, events: random.pick([60, 150, 400]) });
       await nemesis.heal();

@@ -163,7 +163,7 @@ export function serviceSearch<Clerk extends Reader>(
       run: () => load.pool.calls.during(play()),
       judge: () => group.expectLinearizable(),
       lag: () => lagOf(group),
-      stats: () => ({ peers: servers, commits: group.history.completed, faults: group.faults.schedule }),
+      stats: () => group.statsWith(servers, group.history.completed),
     };
   };
   return defineSearch(
