@@ -23,15 +23,22 @@ export function assertionDetails(error: AssertionError): Omit<Complaint, 'hint' 
   };
 }
 
-/** Finds a comparison that fails because of how it is written, whatever the solution does. */
-export function impossibleComparison({ operator, actual, expected }: AssertionError): Mistake | undefined {
+/**
+ * Finds a comparison that fails because of how it is written, whatever the solution does.
+ *
+ * @param knowsTypes false in a lecturer's lab, where students' code decides the types of results.
+ */
+export function impossibleComparison(
+  { operator, actual, expected }: AssertionError,
+  knowsTypes: boolean,
+): Mistake | undefined {
   if (![...BY_IDENTITY, ...BY_CONTENT].includes(operator)) return undefined;
   if ([actual, expected].flat().some((value) => value instanceof Promise))
     return new Mistake('an assertion compares a promise', 'add `await` before the call, or use `await Promise.all(…)`');
   const [actualKind, expectedKind] = [actual, expected].map(kindOf);
   if (actualKind === undefined || expectedKind === undefined) return undefined;
   const values = `${showValue(actual)} and ${showValue(expected)}`;
-  if (actualKind !== expectedKind)
+  if (actualKind !== expectedKind && knowsTypes)
     return new Mistake(`an assertion compares ${actualKind} with ${expectedKind}`, `the values are ${values}`);
   const [actualLook, expectedLook] = [actual, expected].map((each) => library().inspect(each, IN_ANY_ORDER));
   if (BY_IDENTITY.includes(operator) && typeof actual === 'object' && actualLook === expectedLook)

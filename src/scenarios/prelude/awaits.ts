@@ -10,6 +10,7 @@ const SEARCHES = ['every', 'filter', 'find', 'findIndex', 'findLast', 'findLastI
 /** Follows a scenario's promises, to tell a failed assertion from a forgotten `await`. */
 export class Awaits {
   sourceLines: readonly number[] = [];
+  isOfLab = false;
   readonly #calls: Call[] = [];
   /** The calls of the scenario's own async functions that are still running, and that nothing can await. */
   readonly #floating = new Set<Error>();
@@ -112,7 +113,7 @@ export class Awaits {
     const loose = this.#calls.findLast(({ isAwaited }) => !isAwaited && !isOutsideOfBody);
     if (loose && (loose.returnsBefore === this.#returns || [thrown.actual, thrown.expected].includes(loose)))
       return unawaited(loose);
-    const mistake = impossibleComparison(thrown);
+    const mistake = impossibleComparison(thrown, !this.isOfLab);
     if (mistake) return { message: mistake.message, hint: mistake.hint, line };
     const hint =
       loose?.line && `the ${loose.verb}() in line ${this.sourceLines[loose.line - 1]} has not been awaited yet`;

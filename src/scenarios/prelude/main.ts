@@ -30,7 +30,11 @@ export function createPrelude(send: (text: string) => string, script: () => void
     load(services: Services) {
       complain = services.complain;
       awaits.sourceLines = services.sourceLines;
-      installGlobals(services, { hasBegun: () => hasBegun, nowMs: () => stubs.nowMs });
+      const defineLab: Services['defineLab'] = (definition) => {
+        awaits.isOfLab = true;
+        return services.defineLab(definition);
+      };
+      installGlobals({ ...services, defineLab }, { hasBegun: () => hasBegun, nowMs: () => stubs.nowMs });
       define(globalThis, DISCARD, (result: unknown) => hasBegun && awaits.onDiscarded(result));
       define(globalThis, CONDITION, (result: unknown) => awaits.asCondition(result));
       awaits.watchPromises();

@@ -90,6 +90,7 @@ describe('a lab’s own test', () => {
 
   test.for([
     ["assert.equal(await cluster.clerk().propose('a', 'x'), 'y');", '{}', 'tests-pass'],
+    ["assert.equal(await cluster.clerk().propose('a', 'x'), 1);", '{}', 'tests-pass'],
     ['await cluster.until(() => false);', "{ rule: 'promises-last' }", 'promises-last'],
     ["cluster.crash(...cluster.nodes.acceptor); await cluster.clerk().propose('a', 'x');", '{}', 'every-call-returns'],
   ])('fails with its rule: %s', async ([body, options, rule]) => {
