@@ -58,7 +58,6 @@ test('a student gets the public tests and nothing of the staff’s, and can pass
       ".labs/labs.tgz",
       "README.md",
       "clerk.ts",
-      "common.ts",
       "grading.config.json",
       "labs.test.ts",
       "package.json",
@@ -66,6 +65,7 @@ test('a student gets the public tests and nothing of the staff’s, and can pass
       "pb/lab.ts",
       "pb/names.ts",
       "pb.ts",
+      "protocol.ts",
       "server.ts",
       "tsconfig.json",
       "view-service.ts",
@@ -82,7 +82,7 @@ test('a student gets the public tests and nothing of the staff’s, and can pass
 });
 
 test.for([
-  ["import './solution/common.ts';", 'pb/solution/common.ts, which students must not get'],
+  ["import './solution/protocol.ts';", 'pb/solution/common.ts, which students must not get'],
   ["import type { Store } from './solution/store.ts';", 'pb/solution/store.ts, which students must not get'],
   ["import './bugs.json';", 'pb/bugs.json, which students must not get'],
   ["import './hidden.ts';", 'pb/hidden.ts, which students must not get'],
@@ -102,7 +102,7 @@ test('selfcheck tells of a test that the solution fails, one that the stubs pass
     lab.test('views/too-little', (cluster) => cluster.sleep(1));
     lab.test('views/too-much', async () => assert.fail('nobody passes'));`;
   writeFileSync(join(cwd, 'pb', 'lab.ts'), lab + tests);
-  const patches = [{ file: 'common.ts', find: 'CALL_MS = 500', replace: 'CALL_MS = 400' }];
+  const patches = [{ file: 'protocol.ts', find: 'CALL_MS = 500', replace: 'CALL_MS = 400' }];
   const bugs = [{ id: 'harmless', title: 'calls end sooner', test: 'store/basic', patches }];
   writeFileSync(join(cwd, 'pb', 'bugs.json'), JSON.stringify(bugs));
   const { exitCode, stdout } = await labs(['selfcheck', '--seeds', '1', '--reference-seeds', '1', '-j', '1'], { cwd });
