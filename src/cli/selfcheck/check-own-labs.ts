@@ -10,7 +10,7 @@ import type { LoadedConfig } from '../../config/load-config.ts';
 import { parseCount, parseJobs } from '../../plan/parse-count.ts';
 import { type Check, type CheckedLab, type CheckOptions, checkOwnLab } from '../../selfcheck/check-own-lab.ts';
 import { readLabBugs } from '../../selfcheck/read-lab-bugs.ts';
-import type { SelfcheckCommandOptions } from './run-selfcheck.ts';
+import type { SelfcheckCommandOptions } from './options.ts';
 
 /** Runs `labs selfcheck` for the labs of a config, and returns the exit code. @param ids of bugs; none: everything. */
 export async function checkOwnLabs(

@@ -26,16 +26,7 @@ import type { LoadOptions } from '../../submission/submission.ts';
 import type { PlannedRun } from '../../verdict/planned-run.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 import { checkOwnLabs } from './check-own-labs.ts';
-
-export interface SelfcheckCommandOptions {
-  course?: string;
-  seeds?: string;
-  referenceSeeds: string;
-  partSeeds?: string;
-  jobs?: string;
-  reporter: string;
-  page?: string;
-}
+import type { SelfcheckCommandOptions } from './options.ts';
 
 /** Runs `labs selfcheck` and returns the exit code. */
 export async function runSelfcheck(what: readonly string[], given: SelfcheckCommandOptions): Promise<number> {

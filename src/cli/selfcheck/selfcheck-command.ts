@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander';
-import type { SelfcheckCommandOptions } from './run-selfcheck.ts';
+import type { SelfcheckCommandOptions } from './options.ts';
 
 /** `labs selfcheck [bug or part…]` */
 export function selfcheckCommand(): Command {
