@@ -1,7 +1,7 @@
 import type { Minimum, ScenarioOptions } from '../sdk/scenario.ts';
 import { partOf } from '../testkit/lab-test/lab-test.ts';
 import type { DeclaredLab, DeclaredScenario, ScenarioFile } from '../testkit/lab-test/user-scenario.ts';
-import { expectFields, expectTexts, expectValue, type Fields } from './expect-value.ts';
+import { expectFields, expectTexts, expectValue, type Fields, FLAG, FROM_ZERO } from './expect-value.ts';
 import { Mistake } from './mistake.ts';
 import { type Definition, declaredLab, expectTestOf, TEST_OPTIONS } from './own-lab/definition.ts';
 import { isOffered, OFFERED_PARTS } from './parts.ts';
@@ -13,22 +13,18 @@ export interface Declaration {
   body(cluster: unknown): unknown;
 }
 
-const COUNT = [
-  'a whole number from 0 on',
-  (value: unknown): boolean => Number.isInteger(value) && Number(value) >= 0,
-] as const;
 const MINIMUM: Fields<Minimum> = {
-  crashes: COUNT,
-  operations: COUNT,
-  commits: COUNT,
-  elections: COUNT,
-  snapshotsInstalled: COUNT,
+  crashes: FROM_ZERO,
+  operations: FROM_ZERO,
+  commits: FROM_ZERO,
+  elections: FROM_ZERO,
+  snapshotsInstalled: FROM_ZERO,
 };
 
 const OPTIONS: Fields<ScenarioOptions> = {
   title: ['one line of text', (value) => typeof value === 'string' && /^\P{Cc}{1,200}$/u.test(value)],
   servers: ['a number from 3 to 9', (value) => Number.isInteger(value) && Number(value) >= 3 && Number(value) <= 9],
-  unreliable: ['true or false', (value) => typeof value === 'boolean'],
+  unreliable: FLAG,
   maxRaftState: ['a number of bytes from 1 on', (value) => Number.isSafeInteger(value) && Number(value) >= 1],
   minimum: ['an object', (value) => value instanceof Object],
 };

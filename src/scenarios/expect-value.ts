@@ -18,7 +18,11 @@ export function expectTexts(texts: Readonly<Record<string, unknown>>): void {
 }
 
 /** For each key of an object: what its value has to be, and the check. */
-export type Fields<Options> = Record<keyof Options, readonly [expected: string, isRight: (value: unknown) => boolean]>;
+export type Fields<Options> = Record<keyof Options, Field>;
+export type Field = readonly [expected: string, isRight: (value: unknown) => boolean];
+
+export const FLAG: Field = ['true or false', (value) => typeof value === 'boolean'];
+export const FROM_ZERO: Field = ['a whole number from 0 on', (value) => Number.isInteger(value) && Number(value) >= 0];
 
 export function expectFields<Options>(given: Options, fields: Fields<Options>): void {
   const keys = Object.keys(fields);

@@ -8,7 +8,8 @@ import type { PlayRun } from './run-rulings.ts';
 /** Adds the verdict of the course's tester to a judged run, where that may be another one. */
 export async function withCourseStatus(plannedRun: PlannedRun, run: RunResult, playRun: PlayRun): Promise<RunResult> {
   const { failure } = run;
-  if (plannedRun.test.original !== undefined) return run;
+  // The tests of a lecturer's lab have no checks but the course's.
+  if ((plannedRun.test.original ?? plannedRun.test.scenario) !== undefined) return run;
   if (failure === null || plannedRun.test.isExtra || plannedRun.variation?.strategy !== undefined) return run;
   if (wasStopped(run)) return { ...run, courseStatus: 'skipped' };
   // A race fails only a run that has passed otherwise, and the course grades without -race.

@@ -8,7 +8,10 @@ import { prepareRandomFaults } from './random-faults.ts';
 
 /** Some labs decide only once in a run, so many short runs find more than a long one. */
 const RANDOM_RUNS = 30;
-const LIMITS = { virtualMs: 600_000, events: 120_000 };
+/** Every wait has a limit of its own. */
+const LIMITS = { virtualMs: 3_000_000 };
+/** Correct code may be chatty, so only a short run has this limit, at which it does not count. */
+const SHORT_LIMITS = { ...LIMITS, events: 120_000 };
 
 /** Makes one of the tests that `labs` adds to a lecturer's lab playable; undefined for any other test. */
 export function playableAddedTest(test: LabTest, openRealm: OpenRealm): LabTest | undefined {
@@ -21,5 +24,5 @@ export function playableAddedTest(test: LabTest, openRealm: OpenRealm): LabTest 
     return { ...test, limits: LIMITS, prepare: (world) => prepareCalm(world, added), shortRuns: [everyPoint(added)] };
   if (!name.endsWith('/random-faults')) return undefined;
   const single: LabTest = { ...test, limits: LIMITS, prepare: (world) => prepareRandomFaults(world, added) };
-  return { ...single, shortRuns: [runsOfSearch(single, RANDOM_RUNS)] };
+  return { ...single, shortRuns: [runsOfSearch({ ...single, limits: SHORT_LIMITS }, RANDOM_RUNS)] };
 }

@@ -1,7 +1,7 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { atEveryPoint } from '../../testkit/fault-points/at-every-point.ts';
-import { lateRequest, MESSAGE_FAULTS } from '../../testkit/fault-points/message-faults.ts';
+import { HANDLED_MS, lateRequest, MESSAGE_FAULTS } from '../../testkit/fault-points/message-faults.ts';
 import type { PointFault, PointRun } from '../../testkit/fault-points/point-run.ts';
 import {
   type DrawnEvent,
@@ -17,8 +17,6 @@ import { type AddedTest, Workload } from './workload.ts';
 const RUNS = 60;
 /** Most designs have noticed by then that a node is gone. */
 const FAILOVER_MS = 2_000;
-/** A request has been handled by then. */
-const HANDLED_MS = 30;
 
 interface OwnWorkload extends SmallWorkload {
   own: Workload;
@@ -39,12 +37,11 @@ export function prepareCalm(world: World, test: AddedTest): PreparedTest {
 /** Each RPC that is sent during a clerk's operation is a point. */
 export function everyPoint(test: AddedTest): ShortRuns {
   const messageFaults = MESSAGE_FAULTS.filter((fault) => fault !== lateRequest || test.faults.duplicates !== false);
-  const crashes = test.faults.crash?.length ? [crashOf('sender'), crashOf('receiver')] : [];
   return atEveryPoint<OwnWorkload>({
     what: 'a clerk makes an operation',
     property: ruleOf(test.lab, 'linearizability'),
     workload: (run) => smallWorkload(run, test),
-    faults: [...messageFaults, ISOLATION, ...crashes],
+    faults: [...messageFaults, ISOLATION, crashOf('sender', test), crashOf('receiver', test)],
     runs: RUNS,
   });
 }
@@ -114,16 +111,15 @@ const ISOLATION: PointFault<OwnWorkload> = {
   },
 };
 
-function crashOf(end: 'sender' | 'receiver'): PointFault<OwnWorkload> {
+function crashOf(end: 'sender' | 'receiver', { faults: { crash = [] } }: AddedTest): PointFault<OwnWorkload> {
   const nodeAt = ({ node, server = node }: Point): SimNode => (end === 'sender' ? node : server);
   return {
     what: end === 'sender' ? 'the sender crashes' : 'the receiver crashes right after its reply',
-    fits: (point) => !nodeAt(point).spec.isClient,
+    // A node's name begins with its kind.
+    fits: (point) => crash.some((kind) => kind === nodeAt(point).spec.name.split(' ')[0]),
     async strike(point, workload, run) {
-      const { cluster, mortal } = workload.own;
-      const node = nodeAt(point);
-      const after = end === 'sender' ? 'send' : 'reply';
-      if (mortal.includes(node)) cluster.crashAfter(node, after, { withinMs: HANDLED_MS });
+      const { cluster } = workload;
+      cluster.crashAfter(nodeAt(point), end === 'sender' ? 'send' : 'reply', { withinMs: HANDLED_MS });
       await cluster.sleep(HANDLED_MS);
       await run.meanwhile(workload);
       workload.own.restartCrashed();

@@ -11,6 +11,8 @@ import { type AddedTest, Workload } from './workload.ts';
 /** The checker has to try the orders of the operations with the lab's own model. */
 const OPERATIONS_MAX = 40;
 const ROUND_MS = 6_000;
+/** A slow link or a reordered reply holds up a message for so long after the end of its round. */
+const UNDER_WAY_MS = 2_200;
 
 /** Rounds of the search's faults. After each round all calls must return, and the model must explain their results. */
 export function prepareRandomFaults(world: World, test: AddedTest): PreparedTest {
@@ -73,6 +75,7 @@ export function prepareRandomFaults(world: World, test: AddedTest): PreparedTest
   }
 
   async function crashOne(downMs: number): Promise<void> {
+    await cluster.sleep(UNDER_WAY_MS);
     await workload.recover();
     work();
     const trigger = await nemesis.triggers.next(nemesis.triggers.draw(), CRASH_POINT_MS);
@@ -85,6 +88,8 @@ export function prepareRandomFaults(world: World, test: AddedTest): PreparedTest
     }
     await cluster.sleep(downMs);
     work();
+    workload.restartCrashed();
+    if (downMs === 0) await workload.recover();
   }
 
   async function play(): Promise<void> {

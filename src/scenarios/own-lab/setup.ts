@@ -1,22 +1,27 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { DeclaredLab, UserScenario } from '../../testkit/lab-test/user-scenario.ts';
 import { Mistake } from '../mistake.ts';
-import { Context, type Setup } from '../play/context.ts';
+import type { Setup } from '../play/context.ts';
 import type { Call, Driver } from '../play/driver.ts';
-import { crashVerbs, networkVerbs } from '../verbs/fault-verbs.ts';
-import { oneAtATime } from '../verbs/lab-verbs.ts';
+import { CHECKED_OPERATIONS, oneAtATime } from '../verbs/lab-verbs.ts';
+import { setupOf } from '../verbs/setup.ts';
 import { OwnCluster } from './cluster.ts';
 import { jsonOf } from './json-of.ts';
 import { LabCode } from './lab-code.ts';
 
-/** A short history is checked after each operation, so that a failure names the line with the wrong result. */
-const CHECKED_OPERATIONS = 50;
-
 /** The cluster of a test that a lecturer has written. */
 export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScenario['options']): Setup {
   const cluster = new OwnCluster(driver.world, lab, new LabCode(driver), options);
-  const context = new Context(driver, cluster, [cluster.servers]);
-  const { handles, waits } = context;
+  const setup = setupOf(driver, {
+    cluster,
+    groups: [cluster.servers],
+    crashable: cluster.servers,
+    ...(lab.limits?.testMs !== undefined && { limitMs: lab.limits.testMs }),
+    probe: async () => {},
+    judge: () => cluster.expectLinearizable(),
+    counts: () => ({ operations: cluster.history.completed }),
+  });
+  const { handles, waits } = setup.context;
   // Only the lab's author knows which faults correct code has to get past.
   waits.excusesHangs = false;
 
@@ -44,21 +49,12 @@ export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScena
     Object.freeze(all.map((node) => remote(node, lab.nodes[kind]?.methods))),
   ]);
   const verbs = {
-    ...networkVerbs(context),
-    ...crashVerbs(context, cluster.servers),
+    ...setup.verbs,
     nodes: driver.strict('nodes', Object.fromEntries(nodes)),
     clerk: driver.action(() => {
       if (!lab.clerk) throw new Mistake('the lab has no clerk', "add the key 'clerk' to its definition");
       return remote(cluster.clerk(), lab.clerk.methods);
     }),
   };
-  return {
-    context,
-    verbs,
-    ...(lab.limits?.testMs !== undefined && { limitMs: lab.limits.testMs }),
-    probe: async () => {},
-    judge: () => cluster.expectLinearizable(),
-    counts: () => ({ operations: cluster.history.completed }),
-    stats: () => cluster.stats(),
-  };
+  return { ...setup, verbs };
 }

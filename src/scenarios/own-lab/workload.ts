@@ -7,7 +7,7 @@ import { Driver } from '../play/driver.ts';
 import type { OpenRealm } from '../protocol.ts';
 import { randomVerbs } from '../verbs/simulation-verbs.ts';
 import { OwnCluster } from './cluster.ts';
-import { inputOf, LabCode } from './lab-code.ts';
+import { type Input, inputOf, LabCode } from './lab-code.ts';
 
 /** One of the tests that `labs` adds to a lecturer's lab. */
 export interface AddedTest {
@@ -41,7 +41,7 @@ export class Workload {
     this.#recoveryMs = faults.recoveryMs;
     this.observed = {
       judge: () => cluster.expectLinearizable(),
-      stats: () => cluster.stats(),
+      stats: () => cluster.statsWith(cluster.servers.length, cluster.history.completed),
       leaveScenario: async (failure) => ({ failure: await driver.leave(failure), findings: [] }),
     };
   }
@@ -58,8 +58,7 @@ export class Workload {
   }
 
   async operate(clerk: SimNode, count: number = 1): Promise<void> {
-    for (let left = count; left > 0; left--)
-      await this.cluster.call(clerk, this.cluster.code.draw(this.#random, `v${++this.#drawn};`));
+    for (let left = count; left > 0; left--) await this.cluster.call(clerk, this.#draw());
   }
 
   restartCrashed(): void {
@@ -70,9 +69,12 @@ export class Workload {
   async readBack(): Promise<void> {
     const { cluster } = this;
     const clerk = cluster.clerk();
-    const reads = cluster.lab.model?.reads;
-    if (reads === undefined) await cluster.soon(this.operate(clerk, LAST_OPERATIONS));
-    for (const read of reads ?? []) await cluster.soon(cluster.call(clerk, inputOf(read)));
+    const reads = cluster.lab.model?.reads?.map(inputOf) ?? Array.from({ length: LAST_OPERATIONS }, () => this.#draw());
+    for (const read of reads) await cluster.soon(cluster.call(clerk, read));
     cluster.expectLinearizable();
+  }
+
+  #draw(): Input {
+    return this.cluster.code.draw(this.#random, `v${++this.#drawn};`);
   }
 }

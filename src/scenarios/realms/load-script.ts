@@ -41,7 +41,12 @@ export function loadScript(
       throw new Mistake('defineLab() is called after a scenario or another lab', 'give each lab a folder of its own');
     const lab = declaredLab(definition);
     loaded.lab = { definition, declared: lab, line: bridge.line };
-    const test = atTopLevel('test()', (name: string, ...rest: unknown[]) => add(declarationOf(name, rest, lab)));
+    const test = atTopLevel('test()', (name: string, ...rest: unknown[]) => {
+      const declaration = declarationOf(name, rest, lab);
+      if ([...loaded.scenarios, ...addedTests(lab)].some((other) => other.name === declaration.name))
+        throw new Mistake(`the lab already has a test '${name}'`, 'choose another name');
+      add(declaration);
+    });
     return bridge.offer({ test }, { kind: 'object', noun: 'a lab' });
   });
   const services: Services = {

@@ -2,7 +2,7 @@ import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { isPaused } from '../../harness/obstacles/majority.ts';
 import type { Crashes, LinkChange, MessageFilter, Network } from '../../sdk/scenario.ts';
 import { idsOf } from '../../testkit/servers/cluster.ts';
-import type { Fields } from '../expect-value.ts';
+import { type Fields, FROM_ZERO } from '../expect-value.ts';
 import { Mistake } from '../mistake.ts';
 import type { Context } from '../play/context.ts';
 import { largestLast } from '../play/scenario-faults.ts';
@@ -33,7 +33,7 @@ const LINK_CHANGE: Fields<LinkChange> = {
 };
 
 const CRASH_OPTIONS: Fields<{ skip: number; withinMs: number }> = {
-  skip: ['a whole number from 0 on', (value) => Number.isInteger(value) && Number(value) >= 0],
+  skip: FROM_ZERO,
   withinMs: ['a number of milliseconds', (value) => isBetween(0, Number.MAX_SAFE_INTEGER, value)],
 };
 

@@ -13,7 +13,7 @@ import { awakeServer, checked, type Kind, optional, server, servers, text } from
 import { expose, type Table, type Verb } from './expose.ts';
 
 /** A short history is checked after each operation, so that a failure names the line with the wrong result. */
-const CHECKED_OPERATIONS = 50;
+export const CHECKED_OPERATIONS = 50;
 
 const version = checked(
   'the key’s version, or 0 for a new key',

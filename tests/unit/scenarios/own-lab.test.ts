@@ -30,7 +30,7 @@ async function play({ name = 'mine', body = '', options = '{}', change, bug, see
   const text = `${changed(change)}lab.test('agree/mine', ${options}, async (cluster) => {\n${body}\n});`;
   const { script, scenarios, lab } = await compile(text);
   if (!runners.has(bug)) runners.set(bug, await runnerOf(lab, bug));
-  const scenario = { ...scenarios.find((each) => each.name === `register/agree/${name}`), script, lab };
+  const scenario = { ...scenarios.find((each) => each.name === `register/agree/${name}`), script, lab, points: 1 };
   return (await runners.get(bug).grade({ test: scenarioTest(scenario), seed })).run;
 }
 
@@ -52,6 +52,7 @@ describe('a mistake in a definition names its line', () => {
   test.for([
     ["'agre/x', {}", "the lab has no part 'agre'"],
     ["'x', {}", "a part and a name, such as 'agree/my-test'"],
+    ["'agree/every-point', {}", "the lab already has a test 'agree/every-point'"],
     ["'agree/x', { rule: 'nothing' }", "the lab has no rule 'nothing'"],
     ["'agree/x', { counts: { server: 5 } }", "counts: there is no option 'server'"],
   ])('test(%s)', async ([args, message]) => {
@@ -103,6 +104,14 @@ describe('a lab’s own test', () => {
     expect(failure.message).toBe('the test’s assertion fails: “two leaders”');
   });
 
+  test.for([
+    ['{}', 'passed'],
+    ["{ rule: 'promises-last' }", 'failed'],
+  ])('is failed by a minor invariant only if it names that rule: %s', async ([options, status]) => {
+    const change = ['invariant({ acceptor }) {', 'isMinor: true, invariant({ acceptor }) { assert.fail();'];
+    expect((await play({ body: 'await cluster.sleep(1);', options, change })).status).toBe(status);
+  });
+
   test('says which result the model allows', async () => {
     const body = "await cluster.clerk().propose('a', 'x'); await cluster.clerk().propose('a', 'y');";
     const { failure } = await play({ body, bug: ['latest?.accepted ? latest.value : own', 'own'] });
@@ -122,7 +131,23 @@ describe.for(['random-faults', 'every-point'])('the added test %s', (name) => {
     ['2 * granted.push(reply) > acceptor.length', 'granted.push(reply)', 'linearizability'],
     ['setTimeout(() => resolve(undefined), 300);', '', 'every-call-returns'],
   ])('catches %s → %s', async ([find, replace, rule]) => {
-    const { status, failure } = await play({ name, bug: [find, replace] });
-    expect([status, failure.rule]).toEqual(['failed', `register.${rule}`]);
+    const { status, courseStatus = status, failure } = await play({ name, bug: [find, replace] });
+    expect([status, courseStatus, failure.rule]).toEqual(['failed', 'failed', `register.${rule}`]);
   });
+});
+
+test('random faults leave the time for recovery before and after each crash', async () => {
+  const change = ["crash: ['acceptor']", "crash: ['acceptor'], recoveryMs: 5000"];
+  const { faults } = await play({ name: 'random-faults', change, seed: 4 });
+  const [crashes, others] = [/^crash/, /^(?!crash|restart)/].map((kinds) =>
+    faults.filter(({ fault }) => kinds.test(fault.kind)).map(({ atMs }) => atMs),
+  );
+  expect(others.at(-1)).toBeGreaterThan(crashes[0]);
+  expect(Math.min(...crashes.flatMap((crash) => others.map((other) => Math.abs(other - crash))))).toBeGreaterThan(4999);
+});
+
+test('the added tests pass a solution that polls', async () => {
+  const change = ["crash: ['acceptor']", "crash: ['acceptor'], recoveryMs: 45000"];
+  const bug = ['const save =', 'setInterval(() => {}, 1); const save ='];
+  expect((await play({ name: 'every-point', change, bug })).failure).toBeNull();
 });
