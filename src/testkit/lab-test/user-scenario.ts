@@ -1,5 +1,5 @@
 import { groupsOf } from '../../base/group-by.ts';
-import type { LabPart, LabRule, TestOptions } from '../../sdk/lab.ts';
+import type { LabPart, LabRule, LabTestOptions } from '../../sdk/lab.ts';
 import type { ScenarioOptions } from '../../sdk/scenario.ts';
 import type { QuotedLine } from './root-cause.ts';
 
@@ -34,7 +34,7 @@ export interface DeclaredLab {
 export interface DeclaredScenario {
   /** `raft/log/deposed-leader`. */
   name: string;
-  options: ScenarioOptions & TestOptions<Record<string, unknown>>;
+  options: ScenarioOptions & LabTestOptions<Record<string, unknown>>;
   at: ScenarioLine;
   /** Present if the config names its file. */
   points?: number;

@@ -25,9 +25,10 @@ test('a warning of a program that has got nothing done is a possible cause, besi
   expect(stack).toBe('field gid of machine');
 });
 
-test('a service that completes no operation keeps its own place and hint', () => {
+test('a service that completes no operation keeps its own place, and its own hint first', () => {
   const { hint, stack } = worded(withDiagnostics(FAILURE, WARNINGS, { commits: 0, isService: true }));
-  expect({ hint, stack }).toEqual({ hint: 'its own hint', stack: '' });
+  expect(stack).toBe('');
+  expect(hint).toMatch(/^its own hint\nThe warning may be unrelated/);
 });
 
 test('a value that an RPC has lost leads the hint as a fact, however much the program has got done', () => {
