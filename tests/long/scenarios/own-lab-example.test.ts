@@ -82,7 +82,7 @@ test('a student gets the public tests and nothing of the staff’s, and can pass
 });
 
 test.for([
-  ["import './solution/protocol.ts';", 'pb/solution/common.ts, which students must not get'],
+  ["import './solution/protocol.ts';", 'pb/solution/protocol.ts, which students must not get'],
   ["import type { Store } from './solution/store.ts';", 'pb/solution/store.ts, which students must not get'],
   ["import './bugs.json';", 'pb/bugs.json, which students must not get'],
   ["import './hidden.ts';", 'pb/hidden.ts, which students must not get'],
