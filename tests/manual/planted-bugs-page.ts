@@ -22,7 +22,7 @@ export function plantedBugsPage(): string {
       'labs selfcheck raft/log              # try all bugs of a part',
       '```',
     ].join('\n'),
-    'We knew the tests when we wrote these bugs, so see [Results](results.md) for how many other bugs the tests catch.',
+    'We knew the tests when we wrote these bugs, so the list does not show how many other bugs the tests catch.',
     ...[...groupBy(PARTS, headingOf)].flatMap(([heading, parts]) => {
       const ofParts = parts.flatMap(({ name }) => typical.filter(({ part }) => part === name));
       const lines = [...groupBy(ofParts, ({ scenario }) => scenario)].map(
