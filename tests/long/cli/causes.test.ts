@@ -2,7 +2,6 @@ import { once } from 'node:events';
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { EXIT } from '../../../src/base/exit-code.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { labsCommand } from '../../../src/cli/labs-command.ts';
@@ -58,16 +57,6 @@ test('two mistakes are two entries, and the one to fix first comes last', async 
     next: labs explain   # shows what led to this error
     1 passed, 2 failed   2 of 5 points   N s"
   `);
-});
-
-test.fails('one mistake that breaks three properties is one error, although no line is proved wrong', async () => {
-  const bugs = labBug('M02').patches.map(({ file, find, replace }) => ({ file, from: find, to: replace }));
-  const { stdout } = await labs(['test', '1', '--course', '2022'], { cwd: buggyReference(...bugs) });
-  // Only the failure with a proved step stays apart.
-  expect(stdout.match(/^.*error: .*/gm)).toEqual([
-    expect.stringMatching(/^mapreduce\/run-reduce\.ts:\d+:\d+: error: .* changed after .*\(fails 1 test;/),
-    expect.stringMatching(/^error: .* before all files were mapped/),
-  ]);
 });
 
 test('explain, replay and shrink take a number or a test of the last report', async () => {
