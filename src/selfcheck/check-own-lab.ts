@@ -24,6 +24,7 @@ export interface CheckOptions {
   /** For the stubs and the bugs. */
   seeds: PlanRequest['seeds'];
   solutionSeeds: number;
+  onProgress(text: string): void;
 }
 
 /** The result for a lab's solution, for its stubs or for one of its bugs. */
@@ -51,7 +52,9 @@ export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnl
     const entries = [...new Set(tests.map(({ entry }) => entry))];
     const submission = await new TypeScriptSubmission(join(lab.folder, code), {}).load(entries, { patches });
     const plannedRuns = withSeeds(tests, { course, seed: 1, seeds });
-    return runPlan({ submission, plannedRuns, jobs, limits, rules, consoleFd: undefined, judges: true });
+    let done = 0;
+    const onRun = (): void => options.onProgress(`${++done} of ${plannedRuns.length} runs`);
+    return runPlan({ submission, plannedRuns, jobs, limits, rules, consoleFd: undefined, judges: true, onRun });
   }
 
   if (!isOnlyBugs && solutionSeeds > 0) {

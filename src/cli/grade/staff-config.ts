@@ -100,7 +100,8 @@ function isWorkspace(folder: string, named: readonly string[]): boolean {
   const { submission = '.', entries = {}, handout, solution, labs, ...rest } = places.safeParse(config).data ?? {};
   const files = [...SIGNS.map(([file]) => file).filter((file) => file !== CONFIG_NAME), ...Object.values(entries)];
   const globs = [rest, ...Object.values(rest.assignments ?? {})].flatMap(({ studentFiles = [] }) => studentFiles);
-  const all = [...named, ...[handout ?? [], solution ?? []].flat().map((place) => resolve(folder, place))];
+  const solutions = labs?.map((lab) => join(lab, 'solution')) ?? [];
+  const all = [...named, ...[handout ?? [], solution ?? [], solutions].flat().map((place) => resolve(folder, place))];
   const others = all.filter((place) => isOutside(place, folder));
   return [...new Set([folder, resolve(folder, submission)])].some(
     (code) =>

@@ -82,7 +82,9 @@ async function addLab(draft: string, given: string): Promise<string> {
     }
     cpSync(path, join(draft, name), { dereference: true });
   }
-  for (const name of filesBelow(join(lab, 'stubs'))) cpSync(join(lab, 'stubs', name), join(draft, name));
+  // The second copy tells `labs` which code is still a stub.
+  for (const name of filesBelow(join(lab, 'stubs')))
+    for (const to of [draft, join(draft, basename(lab), 'stubs')]) cpSync(join(lab, 'stubs', name), join(to, name));
   return basename(lab);
 }
 

@@ -8,6 +8,7 @@ import { shownPath } from '../../base/shown-path.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { parseCount, parseJobs } from '../../plan/parse-count.ts';
+import { progressPrinter } from '../../report/with-progress.ts';
 import { type Check, type CheckedLab, type CheckOptions, checkOwnLab } from '../../selfcheck/check-own-lab.ts';
 import { readLabBugs } from '../../selfcheck/read-lab-bugs.ts';
 import type { SelfcheckCommandOptions } from './options.ts';
@@ -32,6 +33,7 @@ export async function checkOwnLabs(
     jobs: parseJobs(given.jobs),
     seeds: given.seeds ? parseCount('--seeds', given.seeds, 10_000) : (config.seeds ?? (({ seeds }) => seeds)),
     solutionSeeds: parseCount('--reference-seeds', given.referenceSeeds, 100_000, 0),
+    onProgress: progressPrinter(),
   };
   const print = given.reporter === 'text' ? console.log : () => {};
   const width = Math.max(...['solution', ...known].map(({ length }) => length));

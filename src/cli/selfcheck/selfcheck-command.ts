@@ -18,7 +18,7 @@ export function selfcheckCommand(): Command {
     .option('--reference-seeds <k>', 'number of seeds for testing the reference solutions', '20')
     .option('-j, --jobs <j>', 'number of tests to run in parallel (default: one per core)')
     .addOption(new Option('--reporter <name>', 'output format').choices(['text', 'json']).default('text'))
-    .option('--page <file>', 'also write the result as Markdown')
+    .option('--page <file>', 'also write the result for our labs as Markdown')
     .action(async (what: string[], options: SelfcheckCommandOptions) => {
       const { runSelfcheck } = await import('./run-selfcheck.ts');
       process.exitCode = await runSelfcheck(what, options);

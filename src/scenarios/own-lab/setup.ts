@@ -1,8 +1,11 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { isPaused } from '../../harness/obstacles/majority.ts';
 import type { DeclaredLab, UserScenario } from '../../testkit/lab-test/user-scenario.ts';
 import { Mistake } from '../mistake.ts';
 import type { Setup } from '../play/context.ts';
 import type { Call, Driver } from '../play/driver.ts';
+import { nodes as anyNodes } from '../verbs/arguments.ts';
+import { expose } from '../verbs/expose.ts';
 import { CHECKED_OPERATIONS, oneAtATime } from '../verbs/lab-verbs.ts';
 import { setupOf } from '../verbs/setup.ts';
 import { OwnCluster } from './cluster.ts';
@@ -27,7 +30,8 @@ export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScena
 
   async function perform(call: Call, node: SimNode, args: string): Promise<unknown> {
     const answer = cluster.call(node, { method: call.verb, args });
-    const result = await waits.patiently(call, { attempt: () => cluster.soon(answer, node) });
+    const lastingFault = () => (isPaused(node) ? `${node.spec.name} is paused` : undefined);
+    const result = await waits.patiently(call, { attempt: () => cluster.soon(answer, node), lastingFault });
     if (node.spec.isClient && cluster.history.completed <= CHECKED_OPERATIONS) cluster.expectLinearizable();
     return result && driver.json(result);
   }
@@ -50,6 +54,8 @@ export function ownLabSetup(driver: Driver, lab: DeclaredLab, options: UserScena
   ]);
   const verbs = {
     ...setup.verbs,
+    // A clerk may play a part in the protocol, as a proposer does.
+    ...expose(setup.context, cluster, { pause: { takesAll: anyNodes, gives() {} }, resume: { takesAll: anyNodes } }),
     nodes: driver.strict('nodes', Object.fromEntries(nodes)),
     clerk: driver.action(() => {
       if (!lab.clerk) throw new Mistake('the lab has no clerk', "add the key 'clerk' to its definition");

@@ -122,5 +122,6 @@ export class Awaits {
 }
 
 function unawaited({ verb, line }: Call): Complaint {
-  return { message: `${verb}() is not awaited`, hint: 'add `await` before the call', line };
+  const hint = 'add `await` before the call; if it may block, keep its promise, and await that later';
+  return { message: `${verb}() is not awaited`, hint, line };
 }

@@ -51,7 +51,7 @@ test('a student gets the public tests and nothing of the staff’s, and can pass
   appendFileSync(join(cwd, 'pb', 'lab.ts'), "export type { Name } from './names.ts';\n");
   succeed('labs init handout --lab pb', cwd);
   const handout = join(cwd, 'handout');
-  expect(filesBelow(handout).filter((path) => !path.startsWith('types/'))).toMatchInlineSnapshot(`
+  expect(filesBelow(handout).filter((path) => !/^(types|pb\/stubs)\//.test(path))).toMatchInlineSnapshot(`
     [
       ".github/workflows/labs.yml",
       ".gitignore",
@@ -74,7 +74,7 @@ test('a student gets the public tests and nothing of the staff’s, and can pass
   `);
   succeed(TSC, handout);
   expect(succeed('labs list', handout)).not.toContain('late-requests');
-  expect(type('labs test views', handout)).toMatch(/^1: /);
+  expect(type('labs test views', handout)).toMatch(/^1: .*pb\.ts.* stub/s);
   expect(type('labs selfcheck', handout)).toMatch(/^2: .*needs the folder pb.solution/);
 
   cpSync(join(cwd, 'pb', 'solution'), handout, { recursive: true });

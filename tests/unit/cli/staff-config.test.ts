@@ -64,6 +64,13 @@ test.each([
     [],
     'nearest',
   ],
+  [
+    'beside the solution of its own lab',
+    { [CONFIG]: '{"labs":["pb"],"submission":"pb/solution"}', 'pb/solution/pb.ts': '' },
+    '.',
+    [],
+    'nearest',
+  ],
   ['in the submission', BELOW_STAFF, 'class/ann', ['class/ann'], 'above'],
   ['in the submission’s src', BELOW_STAFF, 'class/ann/src', ['class/ann/src'], 'above'],
   ['in one submission of the class', BELOW_STAFF, 'class/ann', ['class'], 'above'],

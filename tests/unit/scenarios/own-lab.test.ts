@@ -99,6 +99,17 @@ describe('a lab’s own test', () => {
     expect([status, failure.rule]).toEqual(['failed', `register.${rule}`]);
   });
 
+  test('can pause a clerk for longer than a call may take', async () => {
+    const body = `const slow = cluster.clerk();
+      const late = slow.propose('a', 'x');
+      cluster.pause(slow);
+      await cluster.clerk().propose('a', 'y');
+      await cluster.sleep(70_000);
+      cluster.resume(slow);
+      assert.equal(await late, 'y');`;
+    expect((await play({ body })).failure).toBeNull();
+  });
+
   test('quotes the words of an assertion as its author’s', async () => {
     const { failure } = await play({ body: "assert.fail('two leaders');" });
     expect(failure.message).toBe('the test’s assertion fails: “two leaders”');
