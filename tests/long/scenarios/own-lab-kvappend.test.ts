@@ -5,14 +5,19 @@ import { KVAPPEND_BUGS } from '../../../reference/planted-bugs/labs/kvappend.ts'
 import { packagePath } from '../../../src/base/package-path.ts';
 import { folderWith, labs } from '../../cli/labs.ts';
 
-/** Our reference's clerk takes another argument. */
+/** The lab's glue. Our reference's clerk takes another argument, and its server is weighed by its tables, as in our own lab. */
 const ADAPTER = `
-import { makeClerk as makeOurs } from './kvappend.ts';
-export { makeKVServer } from './kvappend.ts';
-export const makeClerk = ({ peers }) => makeOurs({ server: peers.server[0] });`;
+import * as ours from './kvappend.ts';
+export const makeClerk = ({ peers }) => ours.makeClerk({ server: peers.server[0] });
+export function makeKVServer() {
+  const tables = [];
+  globalThis.Map = class extends Map {
+    constructor() { super(); tables.push(this); }
+  };
+  return { ...ours.makeKVServer(), keptChars: () => JSON.stringify(tables.map((table) => [...table])).length };
+}`;
 
-// KA04, KA05 and KA06 only waste memory. No clerk can see that, and a lecturer's test cannot measure it.
-test('kvappend, written again with the public interface, catches each planted bug that gives a wrong result', async () => {
+test('kvappend, written again with the public interface, catches each of its planted bugs', async () => {
   const cwd = folderWith({
     'grading.config.json': '{ "version": 1, "labs": ["once"] }',
     'once/solution/once.ts': ADAPTER,
@@ -30,18 +35,18 @@ test('kvappend, written again with the public interface, catches each planted bu
   });
   expect(stdout).toMatchInlineSnapshot(`
     "once
-      ✓ solution  passes 3 of 3 tests, in 9 runs
-      ✓ stubs     fail 3 of 3 tests with points
+      ✓ solution  passes 6 of 6 tests, in 18 runs
+      ✓ stubs     fail 6 of 6 tests with points
       ✓ KA01      fails writes/random-faults
       ✓ KA02      fails writes/random-faults
       ✓ KA03      fails writes/random-faults
-      ✗ KA04      is not caught by any test: The server keeps the answer to every request.
-      ✗ KA05      is not caught by any test: The server keeps the value that a put has replaced.
-      ✗ KA06      is not caught by any test: The server keeps the answers to gets.
+      ✓ KA04      fails writes/many-appends
+      ✓ KA05      fails writes/replaced-value
+      ✓ KA06      fails writes/many-readers
       ✓ KA07      fails writes/same-text
 
-    6 of 9 checks pass
+    9 of 9 checks pass
     "
   `);
-  expect(exitCode).toBe(1);
+  expect(exitCode).toBe(0);
 });
