@@ -43,9 +43,16 @@ export interface Question {
   anomaly: string;
   /**
    * The step that decides the answer, in the run with the rule and in the run without it. Each is a part of the step's
-   * line, as `labs lecture` prints it. Null if no single step decides: the question then has no picture.
+   * line, as `labs lecture` prints it. Absent if no single step decides: the question then has no picture.
    */
-  decidedBy: readonly [withRule: StepPattern, withoutRule: StepPattern] | null;
+  decidedBy?: readonly [withRule: StepPattern, withoutRule: StepPattern];
+}
+
+type Setting = Pick<Question, 'system' | 'topology'>;
+
+/** Questions about one system on one topology, unless they name others. */
+export function askedAbout(usual: Setting, all: (Omit<Question, keyof Setting> & Partial<Setting>)[]): Question[] {
+  return all.map((question) => ({ ...usual, ...question }));
 }
 
 /** A lecture with its questions that run, in the order in which they are asked. */

@@ -4,7 +4,7 @@ import { KVAPPEND } from './lab.ts';
 import { KVAPPEND_INPUTS, KVAPPEND_RUNS } from './short-runs.ts';
 
 /** Our own tests of the key/value server. */
-export const tests = new TestList();
+export const tests = new TestList({ isExtra: true });
 
 const WRITES = ['append', 'put'] as const;
 /** The request is carried out in this time. */
@@ -14,7 +14,6 @@ tests.add(KVAPPEND, {
   name: 'kvappend/lost-replies',
   title: 'a write retried after a lost reply and another client’s write takes effect once',
   property: oneAtATime,
-  isExtra: true,
   faults: ['the server’s replies lost, while requests still arrive'],
   minimum: { operations: 16, faults: { cut: 8 } },
   alsoAbout: [memoryIsFreed],
@@ -42,7 +41,6 @@ tests.add(KVAPPEND, {
   title: 'any string works as a key or value, and the same string may be appended twice',
   property: oneAtATime,
   hint: 'a duplicate is recognized by its key and value, not by its request number; an empty value is taken for a missing one',
-  isExtra: true,
   minimum: { operations: 3 * ODD_TEXTS.length },
   shortRuns: KVAPPEND_INPUTS,
   async run({ cluster }) {

@@ -8,7 +8,7 @@ import { KnownKeys } from './known-keys.ts';
 import { SHARDKV } from './lab.ts';
 
 /** Our own tests of requests and messages that cross the handover of a shard. */
-export const tests = new TestList();
+export const tests = new TestList({ isExtra: true });
 
 const KEYS = 10;
 
@@ -18,7 +18,6 @@ tests.add(SHARDKV, {
   property: shardProgress,
   hint: 'a group skips a configuration, or adopts the next one before all shards of the previous one have arrived; it deletes a shard before the new owner has it',
   maxRaftState: 1000,
-  isExtra: true,
   minimum: { operations: 7 * KEYS, faults: { crash: 3, restart: 3 } },
   async run({ cluster }) {
     await cluster.join(100);
@@ -59,7 +58,6 @@ tests.add(SHARDKV, {
   title: 'reads and writes are linearizable while their shard is migrating',
   property: linearizability,
   maxRaftState: 1000,
-  isExtra: true,
   minimum: { operations: 200, faults: { 'link-quality': 6 } },
   async run({ cluster }) {
     const CLIENTS = 10;
@@ -99,7 +97,6 @@ tests.add(SHARDKV, {
   property: freshReads,
   hint: 'the old owner still answers gets after it has applied the configuration that gives the shard away',
   groups: 2,
-  isExtra: true,
   minimum: { operations: 4 * OLD_OWNER_ROUNDS + 1, faults: { 'link-quality': 2 * OLD_OWNER_ROUNDS } },
   async run({ cluster }) {
     /** The old owner hears from the new one this late, whether the shard is pushed or pulled. */
@@ -138,7 +135,6 @@ tests.add(SHARDKV, {
   property: shardProgress,
   hint: 'two groups wait for each other, because neither answers while it waits for a shard',
   groups: 2,
-  isExtra: true,
   minimum: { operations: (2 * CROSSING_MOVES_ROUNDS + 1) * KEYS, faults: { 'link-quality': 2 } },
   async run({ cluster }) {
     await cluster.join(100, 101);
@@ -168,7 +164,6 @@ tests.add(SHARDKV, {
   property: shardProgress,
   hint: 'two groups wait for each other, because neither answers while it waits for a shard; a lost request is not retried; a duplicate is not acknowledged again',
   groups: 2,
-  isExtra: true,
   minimum: { operations: (2 * CROSSING_HANDOVERS_ROUNDS + 1) * KEYS, faults: { cut: 2 * CROSSING_HANDOVERS_ROUNDS } },
   async run({ cluster }) {
     /** A group takes a configuration in this time, and hands over a shard where it can. */
@@ -202,7 +197,6 @@ tests.add(SHARDKV, {
   title: 'a shard is not deleted by a late acknowledgment of its earlier migration',
   property: shardProgress,
   hint: 'a late acknowledgment of one migration deletes the data of a later one, because its configuration number is not checked',
-  isExtra: true,
   minimum: {
     operations: 2 * AWAY_AGAIN_ROUNDS,
     faults: { cut: 4 * AWAY_AGAIN_ROUNDS, crash: 3 * AWAY_AGAIN_ROUNDS, restart: 3 * AWAY_AGAIN_ROUNDS },
@@ -258,7 +252,6 @@ tests.add(SHARDKV, {
   hint: 'a late duplicate of a migration overwrites a shard that has already been installed and written to',
   maxRaftState: 1000,
   groups: 2,
-  isExtra: true,
   minimum: { operations: (2 * LATE_COPIES_ROUNDS + 2) * KEYS, faults: { 'link-quality': 2 } },
   async run({ cluster }) {
     const LATE_MS = [20, 2_000] as const;
@@ -297,7 +290,6 @@ tests.add(SHARDKV, {
   property: durableWrites,
   hint: 'a group installs a copy of a shard from an earlier configuration, which lacks the writes since',
   groups: 2,
-  isExtra: true,
   minimum: { operations: 5 * LATE.length, faults: { 'link-quality': 2 * LATE.length, cut: 2 * LATE.length } },
   async run({ cluster }) {
     /** A group takes a configuration in this time, and hands over a shard where it can. */
@@ -339,7 +331,6 @@ tests.add(SHARDKV, {
   property: durableWrites,
   hint: 'an operation that was rejected with ErrWrongGroup is recorded in the duplicate table, so its retry is skipped',
   groups: 2,
-  isExtra: true,
   minimum: {
     operations: 10 * REFUSED_AT_APPLY_ROUNDS,
     faults: { crash: 3 * REFUSED_AT_APPLY_ROUNDS, restart: 3 * REFUSED_AT_APPLY_ROUNDS },
@@ -376,7 +367,6 @@ tests.add(SHARDKV, {
   hint: 'the duplicate table does not migrate with the shard; the clerk takes a new request number when it retries at another group',
   maxRaftState: 100,
   groups: 2,
-  isExtra: true,
   minimum: { operations: 2 * KEYS + 10, faults: { cut: 2, crash: 6 } },
   async run({ cluster }) {
     await cluster.join(100, 101);
@@ -423,7 +413,6 @@ tests.add(SHARDKV, {
   hint: 'a shard’s duplicate table is missing from the snapshot, or is not restored after a restart',
   maxRaftState: 1000,
   groups: 2,
-  isExtra: true,
   minimum: {
     operations: FILLERS + 2 * RESTORE_CLIENTS,
     faults: { cut: 2, mute: RESTORE_CLIENTS, crash: 3, restart: 3 },

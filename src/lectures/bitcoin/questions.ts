@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
 import { rack } from '../../compare/topologies/rack.ts';
 import { threeRegions } from '../../compare/topologies/three-regions.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import type { Stage } from '../stage.ts';
 import { blocks, chainOf, nameParties, Person, people, peopleWith, showBlock } from './people.ts';
 
@@ -29,12 +29,10 @@ async function paceOf(stage: Stage, found: number): Promise<string> {
   return `${found} blocks; the difficulty is now ${difficulty.toFixed(2)}`;
 }
 
-export const BITCOIN_QUESTIONS: readonly Question[] = [
+export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeRegions }, [
   {
     id: 'theft',
     question: 'Q knows Y’s public key, and signs a payment of Y’s coin to Q. Does Q get the coin?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       nameParties(stage);
       const thief = new Person(stage, 'Q');
@@ -63,8 +61,6 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
     id: 'double-spend',
     question:
       'Y pays the same bitcoin to Z and to Q, and sends one payment to some peers and the other to the rest. Z and Q wait for six confirmations. Who accepts the payment?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       nameParties(stage, { 'some peers': [0, 1], others: [2, 3, 4] });
       const [y, z, q] = [new Person(stage, 'Y'), new Person(stage, 'Z'), new Person(stage, 'Q')];
@@ -84,8 +80,6 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
     id: 'fork',
     question:
       'Two groups of Bitcoin peers cannot reach each other for some hours, and each mines its own chain. Which chain counts afterwards?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       nameParties(stage, { majority: [0, 1, 2], minority: [3, 4] });
       stage.partition([stage.node('peer 3'), stage.node('peer 4')]);
@@ -119,8 +113,6 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
     id: 'abandoned',
     question:
       'Y pays Z, but the payment is only in a fork that loses: it appears, and disappears. Y does not spend the coin again. Is Z ever paid?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       nameParties(stage, { majority: [0, 1, 2], minority: [3, 4] });
       const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
@@ -153,8 +145,6 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
     id: 'how-long-to-wait',
     question:
       'Z’s Bitcoin peer has a fifth of the CPU power, and is cut off for three hours. Y pays Z there, and pays Q the same coin at the other peers. Z ships after six confirmations. Is Z cheated?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       nameParties(stage, { others: [0, 1, 2, 3], 'Z’s peer': [4] });
       const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
@@ -188,7 +178,6 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
     id: 'confirmations',
     question:
       'Z accepts bitcoins, and wants to lose at most one payment in a thousand to double spending. For how many blocks must Z wait, if an attacker has 10, 20, 30 or 40 % of the CPU power?',
-    system: people,
     topology: rack,
     async play(stage) {
       nameParties(stage);
@@ -211,15 +200,12 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: '5 at 10 %, 11 at 20 %, 24 at 30 %, 89 at 40 %',
-    decidedBy: null,
   },
 
   {
     id: 'old-block',
     question:
       'Y removes the payment Y→Z from an old block, and shows the block to a new Bitcoin peer. Does the newcomer notice?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       nameParties(stage, { peers: [0, 1, 2, 3], newcomer: [4] });
       const newcomer = stage.node('peer 4');
@@ -258,8 +244,6 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
     id: 'no-work',
     question:
       'Finding a nonce takes ten minutes of everybody’s work. Somebody just makes one up. Do peers accept the block?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       nameParties(stage);
       await blocks(stage, 10);
@@ -293,7 +277,6 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
     question:
       'Y pays Z, who ships after six confirmations. Meanwhile an accomplice of Y, with a tenth of all CPU power, mines a secret fork without that payment. Does the fork win?',
     system: peopleWith({ attackerShare: 0.1 }),
-    topology: threeRegions,
     async play(stage) {
       nameParties(stage);
       const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
@@ -319,8 +302,6 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
   {
     id: 'greedy-miner',
     question: 'A miner has found a nonce, and gives itself twice the reward. Does it get the money?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       nameParties(stage);
       const block = await stage.call(stage.node('attacker'), 'mineGreedily');
@@ -348,8 +329,6 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
     id: 'shorter-interval',
     question: 'Waiting ten minutes for a Bitcoin block is annoying. What if a block were found every second?',
     whatIf: true,
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       nameParties(stage);
       let chain = await chainOf(stage, 0);
@@ -377,7 +356,6 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
     id: 'more-miners',
     question: 'Four times as many miners join. Will blocks be created at a permanently higher rate?',
     system: peopleWith({ retargetBlocks: 10 }),
-    topology: threeRegions,
     async play(stage) {
       nameParties(stage);
       const others = [1, 2, 3, 4].map((peer) => stage.node(`peer ${peer}`));
@@ -415,8 +393,6 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
     id: 'light-client',
     question:
       'Z’s phone has only the headers of Bitcoin’s blocks. A corrupt peer claims that Y’s payment to Z is in the last block. Does Z believe it?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       nameParties(stage);
       const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
@@ -449,8 +425,6 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
     id: 'corrupt-peers',
     question:
       'Z’s phone asks one honest Bitcoin peer and two that collude: Y’s payment to Z is confirmed only in their own short fork. Does Z believe that it is paid?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       nameParties(stage, { 'good peers': [0, 1, 2], colluders: [3, 4] });
       const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
@@ -479,4 +453,4 @@ export const BITCOIN_QUESTIONS: readonly Question[] = [
     anomaly: 'yes: Z ships, and is not paid',
     decidedBy: ['Z checks', 'Z checks'],
   },
-];
+]);

@@ -1,5 +1,5 @@
 import { threeRegions } from '../../compare/topologies/three-regions.ts';
-import type { Question, RuleOff } from '../question.ts';
+import { askedAbout, type RuleOff } from '../question.ts';
 import { allTrustMallory, ask, bobWrites, malloryWrites, ownersOf, people, seenByMallory, settle } from './people.ts';
 
 const SIGNER_NOT_CHECKED: RuleOff = {
@@ -14,13 +14,11 @@ const SIGNER_NOT_CHECKED: RuleOff = {
   ],
 };
 
-export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
+export const BLOCKSTACK_QUESTIONS = askedAbout({ system: people, topology: threeRegions }, [
   {
     id: 'first-come',
     question:
       'Zooko’s triangle says that readable names without a central authority can hardly be unique. Alice and Bob register “rtm” at the same moment. The chain does not fork. Do name servers name different owners?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       await Promise.all([ask(stage, 'alice', 'preorder', 'rtm'), ask(stage, 'bob', 'preorder', 'rtm')]);
       await Promise.all([ask(stage, 'alice', 'reveal', 'rtm'), ask(stage, 'bob', 'reveal', 'rtm')]);
@@ -51,8 +49,6 @@ export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
   {
     id: 'taken',
     question: 'Alice has “rtm”. Mallory pays the fee, and registers the name again. Who has it?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       await ask(stage, 'alice', 'register', 'rtm');
       await ask(stage, 'mallory', 'register', 'rtm');
@@ -68,8 +64,6 @@ export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
     id: 'front-running',
     question:
       'Mallory sees Alice’s registration of “rtm” while it waits for a block, and pays more to be in that block first. Who gets the name?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       await ask(stage, 'alice', 'preorder', 'rtm');
       void ask(stage, 'alice', 'reveal', 'rtm');
@@ -85,7 +79,6 @@ export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
       patches: [{ file: 'blockstack/names.ts', find: 'if (preorder.height === height) return;', replace: '' }],
     },
     anomaly: 'the name belongs to mallory',
-    decidedBy: null,
   },
 
   {
@@ -93,8 +86,6 @@ export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
     question:
       'What if the hash in a preorder did not say whose it is? Mallory copies Alice’s hash into a preorder of her own. When Alice reveals the name, Mallory pays more to register it first. Who gets it?',
     whatIf: true,
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       void ask(stage, 'alice', 'preorder', 'rtm');
       const { commitment } = await seenByMallory(stage, 'preorder');
@@ -120,7 +111,6 @@ export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: 'the name belongs to mallory',
-    decidedBy: null,
   },
 
   {
@@ -128,8 +118,6 @@ export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
     question:
       'What if a preorder held just hash(name), without a secret? Mallory has a list of likely names. Can she tell which one Alice wants?',
     whatIf: true,
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       void ask(stage, 'alice', 'preorder', 'rtm');
       const { commitment } = await seenByMallory(stage, 'preorder');
@@ -150,14 +138,11 @@ export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: 'yes: the hash of “rtm” fits',
-    decidedBy: null,
   },
 
   {
     id: 'fee',
     question: 'Mallory wants to have every useful name, and burns nothing for it. How many of five does she get?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       const names = ['mit', 'rtm', 'frans', 'music', 'shop'];
       for (const name of names) await ask(stage, 'mallory', 'preorder', name, 0);
@@ -173,15 +158,12 @@ export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
       patches: [{ file: 'blockstack/names.ts', find: 'preorder.burnt < priceOf(name)', replace: 'preorder.burnt < 0' }],
     },
     anomaly: 'she gets 5 of the five names',
-    decidedBy: null,
   },
 
   {
     id: 'foreign-transfer',
     question:
       'Anyone can submit any Bitcoin transaction. Mallory submits one by which “rtm” goes from Alice to her. Who has it?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       await ask(stage, 'alice', 'register', 'rtm');
       const to = await ask<string>(stage, 'mallory', 'ownKey');
@@ -192,14 +174,11 @@ export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
     answer: 'the name belongs to alice',
     ruleOff: SIGNER_NOT_CHECKED,
     anomaly: 'the name belongs to mallory',
-    decidedBy: null,
   },
 
   {
     id: 'sold-twice',
     question: 'Alice sells “rtm” to Bob, and some hours later once more, to Mallory. Who has it?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       await ask(stage, 'alice', 'register', 'rtm');
       for (const buyer of ['bob', 'mallory'] as const) {
@@ -212,15 +191,12 @@ export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
     answer: 'the name belongs to bob',
     ruleOff: SIGNER_NOT_CHECKED,
     anomaly: 'the name belongs to mallory',
-    decidedBy: null,
   },
 
   {
     id: 'revoked',
     question:
       'A thief has Bob’s phone with his private key. Bob revokes his name, with a copy of the key. Can the thief go on as Bob?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       await bobWrites(stage);
       await ask(stage, 'bob', 'send', { op: 'revoke', name: 'bob' }, 0, 1);
@@ -245,15 +221,12 @@ export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: 'yes: the name works again',
-    decidedBy: null,
   },
 
   {
     id: 'abandoned-fork',
     question:
       'Mallory registers “rtm” while she is cut off with a minority of the miners. Alice registers it in the rest of the world. Who has it when the partition heals?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       const cut = ['mallory', 'name server 2', 'atlas 2', 'peer 3', 'peer 4'].map((name) => stage.node(name));
       stage.partition(cut);
@@ -284,8 +257,6 @@ export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
     question:
       'Bob’s list says “buy milk”. What if Alice used Mallory’s name server, which says that “bob” belongs to Mallory’s key? Alice reads Bob’s list.',
     whatIf: true,
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       await Promise.all([bobWrites(stage), malloryWrites(stage)]);
       await stage.call(stage.node('name server 2'), 'pretend', '"bob"', '"mallory"');
@@ -298,15 +269,12 @@ export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
       playedOn: allTrustMallory,
     },
     anomaly: 'Alice reads “send money to Mallory”',
-    decidedBy: null,
   },
 
   {
     id: 'false-zone-file',
     question:
       'Bob has moved to another storage provider. Blockstack’s Atlas network gives Alice his old zone file, which names the old provider. Does she read his outdated to-do list?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       await bobWrites(stage);
       const old = await ask<string>(stage, 'bob', 'zoneHash');
@@ -338,8 +306,6 @@ export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
     id: 'forged-file',
     question:
       'The storage provider gives Alice a list written by Mallory instead of Bob’s. Does she accept it as Bob’s?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       await Promise.all([bobWrites(stage), malloryWrites(stage)]);
       const [bob, mallory] = [
@@ -372,8 +338,6 @@ export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
     id: 'other-app',
     question:
       'Bob’s to-do list says “buy milk”. He also plays a game, whose vendor nobody knows, and the game tries to change the list. What does Alice read there?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       await bobWrites(stage);
       await ask(stage, 'bob', 'intrude', 'game', 'todo', 'list', 'buy more games');
@@ -394,4 +358,4 @@ export const BLOCKSTACK_QUESTIONS: readonly Question[] = [
     anomaly: 'Alice reads “buy more games”',
     decidedBy: [/intrude.* →/, /intrude.* →/],
   },
-];
+]);

@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { threeRegions } from '../../compare/topologies/three-regions.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import { blocks, company, Person, paidOf, people, peopleWith, viewOf } from './people.ts';
 
 /** Place of the variable in the contract’s storage. */
@@ -13,13 +13,11 @@ const HOUSE_NUMBERS = [31, 592, 65, 358];
 /** Wei of a bet: much more than its gas. */
 const STAKE = 1_000_000;
 
-export const ETHEREUM_QUESTIONS: readonly Question[] = [
+export const ETHEREUM_QUESTIONS = askedAbout({ system: people, topology: threeRegions }, [
   {
     id: 'price-promise',
     question:
       'A shop’s contract promises that its price of 100 only falls, and calls no other contract. Its owner wants 500 from now on. Can the promise be broken?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       const owner = new Person(stage, 'Y');
       const shop = await owner.deploys('PriceList');
@@ -44,7 +42,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
     question:
       'Y writes on a billboard. Each of three nodes runs the contract by itself. Do all of them come to the same state?',
     system: peopleWith({ peers: 3 }),
-    topology: threeRegions,
     async play(stage) {
       const y = new Person(stage, 'Y');
       const board = await y.deploys('Billboard');
@@ -79,8 +76,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
     id: 'gas-left-over',
     question:
       'Y pays Z, and allows 1,000,000 gas at 1 wei each for it. The payment takes 21,000. What does Y pay for gas?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
       const before = await y.balance();
@@ -100,14 +95,11 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: '1000000 wei',
-    decidedBy: null,
   },
 
   {
     id: 'endless-loop',
     question: 'Q calls a contract that loops forever, with 100,000 gas at 1 wei each. What does Q pay?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       const q = new Person(stage, 'Q');
       const loop = await q.deploys('ShareholderThatLoops');
@@ -129,15 +121,12 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: '0 wei (out of gas)',
-    decidedBy: null,
   },
 
   {
     id: 'out-of-gas',
     question:
       'A contract pays dividends to three shareholders, one after the other. The gas runs out at the third. Who has been paid?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       const { y, dividends, holders } = await company(stage, ['Shareholder', 'Shareholder', 'Shareholder']);
       const { error } = await y.calls(dividends, 'pay', [10], { gasLimit: 120_000 });
@@ -157,15 +146,12 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: '2 of three (out of gas)',
-    decidedBy: null,
   },
 
   {
     id: 'callee-fails',
     question:
       'A contract pays dividends to three shareholders, without try/catch. The second one is a contract that divides by zero when it is paid. How many get their dividends?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       const { y, dividends, holders } = await company(stage, ['Shareholder', 'ShareholderThatDivides', 'Shareholder']);
       const { error } = await y.calls(dividends, 'pay', [10], { gasLimit: 300_000 });
@@ -178,7 +164,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
       playedOn: peopleWith({ instead: { Dividends: 'BlindDividends' } }),
     },
     anomaly: '2 of three (all went well)',
-    decidedBy: null,
   },
 
   {
@@ -186,7 +171,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
     question:
       'One of three shareholders is a contract that divides by zero when it is paid. Can the others still get their dividends?',
     system: peopleWith({ instead: { Dividends: 'PatientDividends' } }),
-    topology: threeRegions,
     async play(stage) {
       const { y, dividends, holders } = await company(stage, ['Shareholder', 'ShareholderThatDivides', 'Shareholder']);
       await y.calls(dividends, 'pay', [10], { gasLimit: 300_000 });
@@ -200,7 +184,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
       playedOn: people,
     },
     anomaly: 'no: 0 are paid',
-    decidedBy: null,
   },
 
   {
@@ -208,7 +191,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
     question:
       'A contract pays dividends to three shareholders, gives each call a gas limit, and catches errors. The second one loops until its gas is used up. Do the others get their dividends?',
     system: peopleWith({ instead: { Dividends: 'ThriftyDividends' } }),
-    topology: threeRegions,
     async play(stage) {
       const { y, dividends, holders } = await company(stage, ['Shareholder', 'ShareholderThatLoops', 'Shareholder']);
       const { error } = await y.calls(dividends, 'pay', [10], { gasLimit: 300_000 });
@@ -221,14 +203,11 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
       playedOn: peopleWith({ instead: { Dividends: 'PatientDividends' } }),
     },
     anomaly: 'no: out of gas',
-    decidedBy: null,
   },
 
   {
     id: 'token-from-nothing',
     question: 'Q has no tokens, and sends one to Z. How many tokens does Q have then?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       const [y, z, q] = [new Person(stage, 'Y'), new Person(stage, 'Z'), new Person(stage, 'Q')];
       const token = await y.deploys('Token', [1_000]);
@@ -251,8 +230,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
     question:
       'Y has allowed Q to take 100 tokens, and replaces that allowance by one of 50. Q sees the transaction coming, and is quick. How many tokens can Q take?',
     whatIf: true,
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       const [y, q] = [new Person(stage, 'Y'), new Person(stage, 'Q')];
       const token = await y.deploys('Token', [1_000]);
@@ -280,8 +257,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
     question:
       'A casino keeps the number on which the next bet is won in a variable that is not public. Can Q know the number before the bet?',
     whatIf: true,
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       const [house, q] = [new Person(stage, 'Y'), new Person(stage, 'Q')];
       const casino = await house.deploys('Casino', [], { value: 1_000 });
@@ -307,7 +282,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
       'What if a casino flipped its coin by the time of the block? Q’s friend is a miner, and puts Q’s bets into its own blocks. How many of four bets does Q win?',
     whatIf: true,
     system: peopleWith({ insiderShare: 0.5 }),
-    topology: threeRegions,
     async play(stage) {
       const [house, q] = [new Person(stage, 'Y'), new Person(stage, 'Q')];
       const casino = await house.deploys('Casino', [], { value: 100 * STAKE });
@@ -329,7 +303,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
       playedOn: peopleWith({ insiderShare: 0.5, instead: { Casino: 'CasinoByClock' } }),
     },
     anomaly: '4 of four',
-    decidedBy: null,
   },
 
   {
@@ -338,7 +311,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
       'A contract gives a name to the first who registers it. Y sends a registration of “hamburger”. The miner of the next block sees the transaction, and wants the name, too. Who gets it?',
     whatIf: true,
     system: peopleWith({ peers: 2, insiderShare: 0.9 }),
-    topology: threeRegions,
     async play(stage) {
       const y = new Person(stage, 'Y');
       const names = await y.deploys('NameService');
@@ -356,7 +328,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
       playedOn: peopleWith({ peers: 2, insiderShare: 0.9, instead: { NameService: 'HastyNameService' } }),
     },
     anomaly: 'the miner: Y hears that the name is taken',
-    decidedBy: null,
   },
 
   {
@@ -364,8 +335,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
     question:
       'A bank’s Withdraw() pays first, and then sets the balance to 0. Y and Z have 300 wei each in it. Q’s contract puts in 100 and withdraws; whenever it is paid, it withdraws again. How much does it get?',
     whatIf: true,
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       const [y, z, q] = [new Person(stage, 'Y'), new Person(stage, 'Z'), new Person(stage, 'Q')];
       const bank = await y.deploys('Bank');
@@ -381,15 +350,12 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
       playedOn: peopleWith({ instead: { Bank: 'CarelessBank' } }),
     },
     anomaly: '700 wei, and 0 are left in the bank',
-    decidedBy: null,
   },
 
   {
     id: 'flash-loan',
     question:
       'Q’s contract takes a flash loan of 1000 wei, without any security, and does not pay it back. What has the lender lost?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       const [y, q] = [new Person(stage, 'Y'), new Person(stage, 'Q')];
       const lender = await y.deploys('FlashLender', [], { value: 1_000 });
@@ -410,8 +376,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
   {
     id: 'signed-once',
     question: 'Y signs a payment of 100 wei to Z. Z sends it again when it is in the chain. What does Z get?',
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
       const before = await z.balance();
@@ -443,7 +407,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
     question:
       'Y calls an Ethereum contract, but the block with that call is in a fork that loses. Y’s wallet wants six confirmations. Does it report a success that does not last?',
     system: peopleWith({ peers: 3, confirmations: 6 }),
-    topology: threeRegions,
     async play(stage) {
       const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
       const board = await z.deploys('Billboard');
@@ -474,7 +437,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
     question:
       'Blocks are full. Y asks first and offers 1 wei for a unit of gas, Z asks later and offers 2. Whose transaction comes first?',
     system: peopleWith({ maxBlockGas: 30_000 }),
-    topology: threeRegions,
     async play(stage) {
       const order: string[] = [];
       const asks = async (person: Person, who: string, i: number) => {
@@ -501,7 +463,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: 'Y, who asked first',
-    decidedBy: null,
   },
 
   {
@@ -509,8 +470,6 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
     question:
       'A wallet has to name a gas limit before a call runs. What if it always named 60,000, about three plain payments? Y writes a text on a billboard. Does the gas suffice?',
     whatIf: true,
-    system: people,
-    topology: threeRegions,
     async play(stage) {
       const y = new Person(stage, 'Y');
       const board = await y.deploys('Billboard');
@@ -530,6 +489,5 @@ export const ETHEREUM_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: 'no: out of gas',
-    decidedBy: null,
   },
-];
+]);

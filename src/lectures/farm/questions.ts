@@ -2,7 +2,7 @@ import { farm } from '../../compare/systems/farm.ts';
 import { rack } from '../../compare/topologies/rack.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { ManualTransaction } from '../manual-transaction.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import type { Stage } from '../stage.ts';
 
 /** Time after which LOCK is in the primary's log, and the coordinator does not know it yet, ms. */
@@ -44,12 +44,10 @@ async function beginWithZeros(stage: Stage, client: SimNode, ...keys: string[]):
   stage.begin();
 }
 
-export const FARM_QUESTIONS: readonly Question[] = [
+export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
   {
     id: 'in-step',
     question: 'x is 0. T1 and T2 both do x = x + 1, in lockstep. How many are told “committed”, and what is x?',
-    system: farm,
-    topology: rack,
     async play(stage) {
       const [one, two, reader] = stage.system.clients as [SimNode, SimNode, SimNode];
       namePrimaries(stage, { T1: one, T2: two, reader });
@@ -71,8 +69,6 @@ export const FARM_QUESTIONS: readonly Question[] = [
     id: 'version-changed',
     question:
       'x is 0, and T2 reads it, to add 1. Then T1 does all of x = x + 1, and releases the lock. Now T2 wants to lock x. Does T2 commit?',
-    system: farm,
-    topology: rack,
     async play(stage) {
       const [one, two, reader] = stage.system.clients as [SimNode, SimNode, SimNode];
       namePrimaries(stage, { T1: one, T2: two, reader });
@@ -110,8 +106,6 @@ export const FARM_QUESTIONS: readonly Question[] = [
   {
     id: 'validate',
     question: 'x and y are 0. T1: if x is 0, then y = 1. T2: if y is 0, then x = 1. Can both be 1 in the end?',
-    system: farm,
-    topology: rack,
     async play(stage) {
       const [one, two, reader] = stage.system.clients as [SimNode, SimNode, SimNode];
       namePrimaries(stage, { T1: one, T2: two, reader });
@@ -136,8 +130,6 @@ export const FARM_QUESTIONS: readonly Question[] = [
     id: 'read-only',
     question:
       'x is 1 and y is 0. A transaction only reads, x and then y, without locks. In between, another one moves 1 from x to y. What does the reader get?',
-    system: farm,
-    topology: rack,
     async play(stage) {
       const [writer, reader] = stage.system.clients as [SimNode, SimNode];
       namePrimaries(stage, { writer, reader });
@@ -170,8 +162,6 @@ export const FARM_QUESTIONS: readonly Question[] = [
     id: 'aborted',
     question:
       'FaRM transaction T1 has locked y to write it, and then finds that x, which it has read, has changed. What becomes of T1, and of y?',
-    system: farm,
-    topology: rack,
     async play(stage) {
       const [one, two, reader] = stage.system.clients as [SimNode, SimNode, SimNode];
       namePrimaries(stage, { T1: one, T2: two, reader });
@@ -193,8 +183,6 @@ export const FARM_QUESTIONS: readonly Question[] = [
     id: 'primary-crashes',
     question:
       'A client was told that its transaction has committed. Then the primary crashes, for good. Is the write still there?',
-    system: farm,
-    topology: rack,
     async play(stage) {
       const [writer, reader] = stage.system.clients as [SimNode, SimNode];
       nameReplicas(stage, { TC: writer, reader });
@@ -213,8 +201,6 @@ export const FARM_QUESTIONS: readonly Question[] = [
     id: 'old-write',
     question:
       'FaRM’s backups receive a write in their logs, which are later truncated. The primary crashes long after that. Where is the write?',
-    system: farm,
-    topology: rack,
     async play(stage) {
       const [writer, reader] = stage.system.clients as [SimNode, SimNode];
       nameReplicas(stage, { TC: writer, reader });
@@ -238,8 +224,6 @@ export const FARM_QUESTIONS: readonly Question[] = [
     id: 'yes-too-early',
     question:
       'The coordinator tells its application “committed”. At that moment, it crashes together with all backups. Is the write still there?',
-    system: farm,
-    topology: rack,
     async play(stage) {
       const [writer, reader] = stage.system.clients as [SimNode, SimNode];
       nameReplicas(stage, { TC: writer, reader });
@@ -264,8 +248,6 @@ export const FARM_QUESTIONS: readonly Question[] = [
     id: 'primary-and-coordinator',
     question:
       'In FaRM, only the primary has been told to commit a transaction. It crashes together with the coordinator, just after the coordinator has said “committed”. What do the backups do?',
-    system: farm,
-    topology: rack,
     async play(stage) {
       const [writer, reader] = stage.system.clients as [SimNode, SimNode];
       nameReplicas(stage, { TC: writer, reader });
@@ -294,8 +276,6 @@ export const FARM_QUESTIONS: readonly Question[] = [
     id: 'crash-after-lock',
     question:
       'A transaction has all its locks. Its coordinator crashes before it could see that something it read has changed. Does recovery commit?',
-    system: farm,
-    topology: rack,
     async play(stage) {
       const [one, two, reader] = stage.system.clients as [SimNode, SimNode, SimNode];
       nameReplicas(stage, { T1: one, T2: two, reader });
@@ -329,8 +309,6 @@ export const FARM_QUESTIONS: readonly Question[] = [
   {
     id: 'locked-for-ever',
     question: 'A coordinator crashes while it holds the lock on x, and never comes back. Is x locked forever?',
-    system: farm,
-    topology: rack,
     async play(stage) {
       const [one, two] = stage.system.clients as [SimNode, SimNode];
       nameReplicas(stage, { T1: one, T2: two });
@@ -364,8 +342,6 @@ export const FARM_QUESTIONS: readonly Question[] = [
     id: 'old-primary',
     question:
       'A FaRM client and a primary are cut off together. The others choose a new primary, and write a new value. One-sided reads bypass the server’s CPU: what does the client read?',
-    system: farm,
-    topology: rack,
     async play(stage) {
       const [writer, stranded] = stage.system.clients as [SimNode, SimNode];
       nameReplicas(stage, { TC: writer, client: stranded });
@@ -398,8 +374,6 @@ export const FARM_QUESTIONS: readonly Question[] = [
     id: 'power-failure',
     question:
       'FaRM confirms a write when it is in the RAM of three machines, and on no disk. Then the power fails, for all of them at once. What is left?',
-    system: farm,
-    topology: rack,
     async play(stage) {
       const [writer, reader] = stage.system.clients as [SimNode, SimNode];
       nameReplicas(stage, { TC: writer, reader });
@@ -432,4 +406,4 @@ export const FARM_QUESTIONS: readonly Question[] = [
     anomaly: 'the confirmed write is gone',
     decidedBy: ['primary: after the restart', 'primary: after the restart'],
   },
-];
+]);

@@ -2,7 +2,7 @@ import { frangipani } from '../../compare/systems/frangipani.ts';
 import { datacenter } from '../../compare/topologies/datacenter.ts';
 import { rack } from '../../compare/topologies/rack.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { Question, RuleOff } from '../question.ts';
+import { askedAbout, type RuleOff } from '../question.ts';
 import type { Stage } from '../stage.ts';
 
 const LOG_WRITTEN_AT_ONCE: RuleOff = {
@@ -66,12 +66,10 @@ async function timeToEditFiles(stage: Stage, count: number): Promise<number> {
   return stage.world.nowMs - startMs;
 }
 
-export const FRANGIPANI_QUESTIONS: readonly Question[] = [
+export const FRANGIPANI_QUESTIONS = askedAbout({ system: frangipani, topology: datacenter }, [
   {
     id: 'cat-grades',
     question: 'WS1 creates and writes /grades, in its cache. WS2 runs “cat /grades”. Does it see what WS1 has written?',
-    system: frangipani,
-    topology: datacenter,
     async play(stage) {
       const [ws1, ws2] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/grades');
@@ -90,8 +88,6 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     id: 'two-readers',
     question:
       'Workstations WS1 and WS2 read the same file again and again. Does each read take the file’s lock away from the other?',
-    system: frangipani,
-    topology: datacenter,
     async play(stage) {
       const [ws1, ws2] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/f');
@@ -121,8 +117,6 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     id: 'two-creates',
     question:
       'WS1 creates /a and WS2 creates /b, at the same time in the same directory. Does one overwrite the other’s change?',
-    system: frangipani,
-    topology: datacenter,
     async play(stage) {
       const [ws1, ws2, ws3] = workstationsOf(stage);
       await Promise.all([stage.call(ws1, 'create', '/a'), stage.call(ws2, 'create', '/b')]);
@@ -150,8 +144,6 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     id: 'half-a-create',
     question:
       'WS1 crashes while it writes a new file to Petal: the directory has the name, but there is no i-node yet. Does WS2 see the mess?',
-    system: frangipani,
-    topology: datacenter,
     async play(stage) {
       const [ws1, ws2] = workstationsOf(stage);
       await remount(stage, ws1);
@@ -184,8 +176,6 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     id: 'half-a-rename',
     question:
       'WS1 moves a file from /old to /new, and crashes when one of the two directories is in Petal. Where is the file: in both, in one, in neither?',
-    system: frangipani,
-    topology: datacenter,
     async play(stage) {
       const [ws1, ws2] = workstationsOf(stage);
       await remount(stage, ws1);
@@ -223,8 +213,6 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     question:
       'WS1 has crashed with a lock, and its user has gone home. What if the lock server waited for WS1 to come back? WS2 needs the lock.',
     whatIf: true,
-    system: frangipani,
-    topology: datacenter,
     async play(stage) {
       const [ws1, ws2] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/f');
@@ -257,8 +245,6 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     question:
       'WS1 has created the file f and called fsync. It crashes while it holds the lock of the directory. What if the lock server just gave the lock to WS2, which lists the directory?',
     whatIf: true,
-    system: frangipani,
-    topology: datacenter,
     async play(stage) {
       const [ws1, ws2] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/f');
@@ -278,8 +264,6 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     question:
       'WS1 creates and removes temporary files, in a directory of its own. What if it wrote its log to Petal after each operation?',
     whatIf: true,
-    system: frangipani,
-    topology: datacenter,
     async play(stage) {
       const [ws1] = workstationsOf(stage);
       await stage.call(ws1, 'mkdir', '/mine');
@@ -304,8 +288,6 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
   {
     id: 'unwritten-log',
     question: 'WS1 creates the file f, and crashes before it has written its log to Petal. Does WS2 find the file?',
-    system: frangipani,
-    topology: datacenter,
     async play(stage) {
       const [ws1, ws2] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/f');
@@ -323,8 +305,6 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     id: 'delete-create-recover',
     question:
       'WS1 deletes d/f. WS2 creates d/f. WS1 crashes, and WS3 recovers it from its log. Does recovery delete the new file?',
-    system: frangipani,
-    topology: datacenter,
     async play(stage) {
       const [ws1, ws2, ws3, ws4] = workstationsOf(stage);
       await stage.call(ws1, 'mkdir', '/d');
@@ -351,8 +331,6 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     question:
       'Workstation WS1 has died holding a directory’s lock, and WS2 replays WS1’s log. What if WS2 acquired that lock first, as for any other write?',
     whatIf: true,
-    system: frangipani,
-    topology: datacenter,
     async play(stage) {
       const [ws1, ws2] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/f');
@@ -382,8 +360,6 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     id: 'careful-program',
     question:
       'A program writes a new version of /data, calls fsync, and then creates /ready. Its workstation crashes after WS2 has seen /ready. Is the data there?',
-    system: frangipani,
-    topology: datacenter,
     async play(stage) {
       const [ws1, ws2] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/data');
@@ -406,8 +382,6 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     id: 'cut-off',
     question:
       'WS1 has a copy of /x, and is cut off for longer than its lease. WS2 changes /x. The network is back, and WS1 reads /x at once. What does it read?',
-    system: frangipani,
-    topology: datacenter,
     async play(stage) {
       const [ws1, ws2] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/x');
@@ -435,8 +409,6 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     question:
       'Petal may accept writes of a workstation that has been declared dead. WS1’s write is delayed in the network until its lease has expired and WS2 has written the same file. Which content stays?',
     whatIf: true,
-    system: frangipani,
-    topology: datacenter,
     async play(stage) {
       const [ws1, ws2, ws3] = workstationsOf(stage);
       await stage.call(ws1, 'create', '/x');
@@ -474,7 +446,6 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     id: 'own-files',
     question:
       'Nine people use Frangipani, each for their own files. How much slower is their work than that of one person alone (Figure 5)?',
-    system: frangipani,
     // With several racks, the times would tell who is near the lock servers' leader, and not how busy that is.
     topology: rack,
     async play(stage) {
@@ -504,15 +475,12 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: 'about 2 times as long',
-    decidedBy: null,
   },
 
   {
     id: 'petal-crashes',
     question:
       'WS1 writes a file and calls fsync. Then it crashes for good, and so does S1, the primary of the Petal pair. Is the file’s content gone?',
-    system: frangipani,
-    topology: datacenter,
     async play(stage) {
       const [ws1, ws2] = workstationsOf(stage);
       namePetalServers(stage);
@@ -534,8 +502,6 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     id: 'petal-returns',
     question:
       'S1 of a Petal pair fails, and S2 goes on alone. S1 restarts, and has missed many writes. Then S2 fails. Is everything there?',
-    system: frangipani,
-    topology: datacenter,
     async play(stage) {
       const [ws1, ws2] = workstationsOf(stage);
       namePetalServers(stage);
@@ -565,8 +531,6 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
     id: 'two-petal-primaries',
     question:
       'The two servers of a Petal pair cannot reach each other. WS1 reaches only the first, WS2 only the second. WS1 writes /f. Does WS2 read its old content?',
-    system: frangipani,
-    topology: datacenter,
     async play(stage) {
       const [ws1, ws2] = workstationsOf(stage);
       namePetalServers(stage);
@@ -601,6 +565,5 @@ export const FRANGIPANI_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: 'yes: WS2 reads the old content',
-    decidedBy: null,
   },
-];
+]);

@@ -4,7 +4,7 @@ import { datacenter } from '../../compare/topologies/datacenter.ts';
 import { rack } from '../../compare/topologies/rack.ts';
 import { clock } from '../../harness/faults/clock.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import type { Stage } from '../stage.ts';
 
 const FILE = 'log';
@@ -56,7 +56,7 @@ const withFastCoordinator: LectureSystem = {
   },
 };
 
-export const GFS_QUESTIONS: readonly Question[] = [
+export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
   {
     id: 'two-writers',
     question:
@@ -92,8 +92,6 @@ export const GFS_QUESTIONS: readonly Question[] = [
   {
     id: 'same-time',
     question: 'Two clients append a record at exactly the same time. Do they overwrite each other’s records?',
-    system: gfs,
-    topology: datacenter,
     async play(stage) {
       const [c1, c2] = [stage.clientAt('rack-1'), stage.clientAt('rack-2')];
       nameParties(stage, { C1: c1, C2: c2 });
@@ -127,8 +125,6 @@ export const GFS_QUESTIONS: readonly Question[] = [
     id: 'deaf-secondary',
     question:
       'The secondary S3 does not hear the primary S1 any more. C1 appends b, and is told that this has succeeded. Then C2, whose nearest replica is S3, opens the file. Does C2 see b?',
-    system: gfs,
-    topology: datacenter,
     async play(stage) {
       const [primary, , secondary] = replicasOf(stage);
       const [c1, c2] = [stage.clientAt('rack-1'), stage.clientAt('rack-3')];
@@ -149,8 +145,6 @@ export const GFS_QUESTIONS: readonly Question[] = [
     id: 'how-often',
     question:
       'A file has the record a. The secondary S3 misses the append of b, so the primary reports an error to C1. How often does a reader at the primary find b in the end?',
-    system: gfs,
-    topology: datacenter,
     async play(stage) {
       const [primary, , secondary] = replicasOf(stage);
       const c1 = stage.clientAt('rack-1');
@@ -177,8 +171,6 @@ export const GFS_QUESTIONS: readonly Question[] = [
     id: 'old-primary',
     question:
       'C1 has cached that S1 is the primary. S1 was down, and another server is the primary now. C1 sends the record c to S1. Is c in the file when C1 is told “ok”?',
-    system: gfs,
-    topology: datacenter,
     async play(stage) {
       const [old] = replicasOf(stage);
       const [c1, c2] = [stage.clientAt('rack-1'), stage.clientAt('rack-2')];
@@ -214,8 +206,6 @@ export const GFS_QUESTIONS: readonly Question[] = [
     id: 'old-list',
     question:
       'A file has the record a, and C2 has cached which servers have it. The nearest one, S3, misses the append of b. Which records does C2 find, duplicates aside, and which after it opens the file again?',
-    system: gfs,
-    topology: datacenter,
     async play(stage) {
       const [, , nearest] = replicasOf(stage);
       const [c1, reader] = [stage.clientAt('rack-1'), stage.clientAt('rack-3')];
@@ -248,8 +238,6 @@ export const GFS_QUESTIONS: readonly Question[] = [
   {
     id: 'coordinator-restarts',
     question: 'A file has the record a. The coordinator crashes and restarts. Has it forgotten the file?',
-    system: gfs,
-    topology: datacenter,
     async play(stage) {
       const c1 = stage.clientAt('rack-1');
       nameParties(stage, { C1: c1 });
@@ -270,8 +258,6 @@ export const GFS_QUESTIONS: readonly Question[] = [
     id: 'checkpoint',
     question:
       'After 40 new files, the coordinator has replaced most of its log by a checkpoint. It crashes and restarts. How many files does it know?',
-    system: gfs,
-    topology: datacenter,
     async play(stage) {
       const c1 = stage.clientAt('rack-1');
       stage.name({ C1: c1, CO: stage.node('coordinator') });
@@ -289,15 +275,12 @@ export const GFS_QUESTIONS: readonly Question[] = [
       patches: [{ file: 'gfs/operation-log.ts', find: 'persister.readSnapshot() ||', replace: '' }],
     },
     anomaly: 'it knows 6 of the 40 files',
-    decidedBy: null,
   },
 
   {
     id: 'two-primaries',
     question:
       'A file has the record a. The coordinator cannot reach the primary S1, but clients can. C2 asks the coordinator for a primary and appends b, and C1 appends c at S1. Does a split brain lose one of them?',
-    system: gfs,
-    topology: datacenter,
     async play(stage) {
       const [primary] = replicasOf(stage);
       const [c1, c2] = [stage.clientAt('rack-1'), stage.clientAt('rack-2')];
@@ -336,8 +319,6 @@ export const GFS_QUESTIONS: readonly Question[] = [
     id: 'stale-comes-first',
     question:
       'A file has the record a. S3 is down, and misses the append of b. Then S1 and S2 crash, and S3 comes back first. Does the coordinator use its old copy?',
-    system: gfs,
-    topology: datacenter,
     async play(stage) {
       const [s1, s2, s3] = replicasOf(stage);
       const [c1, reader] = [stage.clientAt('rack-1'), stage.clientAt('rack-3')];
@@ -366,8 +347,6 @@ export const GFS_QUESTIONS: readonly Question[] = [
     id: 'new-replica',
     question:
       'A chunkserver is lost for good. The coordinator copies its chunk to another server while clients go on appending. Does the new replica miss a record?',
-    system: gfs,
-    topology: datacenter,
     async play(stage) {
       const [s1, s2, s3] = replicasOf(stage);
       const c1 = stage.clientAt('rack-1');
@@ -388,15 +367,12 @@ export const GFS_QUESTIONS: readonly Question[] = [
     answer: 'no: it has 40 of 40 records',
     ruleOff: 'W03',
     anomaly: 'yes: it has 2 of 40 records',
-    decidedBy: null,
   },
 
   {
     id: 'power-failure',
     question:
       'A client is told that its record is appended. Then the whole building loses power, and all servers restart. Is the record still there?',
-    system: gfs,
-    topology: datacenter,
     async play(stage) {
       const { servers } = stage.system;
       const c1 = stage.clientAt('rack-1');
@@ -422,8 +398,6 @@ export const GFS_QUESTIONS: readonly Question[] = [
     id: 'version-on-disk',
     question:
       'A chunk with the record a gets a new lease, and so a new version number. Before the next append, all machines lose power. Can the chunk be read when the servers are back?',
-    system: gfs,
-    topology: datacenter,
     async play(stage) {
       const { servers } = stage.system;
       const [c1, c2] = [stage.clientAt('rack-1'), stage.clientAt('rack-2')];
@@ -452,15 +426,12 @@ export const GFS_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: 'no: every replica looks stale',
-    decidedBy: null,
   },
 
   {
     id: 'bad-disk',
     question:
       'The disk of the nearest replica, S1, has changed a letter of the record “hello”. What does a reader get?',
-    system: gfs,
-    topology: datacenter,
     async play(stage) {
       const [nearest] = replicasOf(stage);
       const c1 = stage.clientAt('rack-1');
@@ -492,8 +463,6 @@ export const GFS_QUESTIONS: readonly Question[] = [
     question:
       'What if the coordinator’s clock ran three times as fast as the others? S1 has the only replica, and the lease. S3 comes up to take a copy, and C1 appends b. Then C2, whose nearest server is S3, opens the file.',
     whatIf: true,
-    system: gfs,
-    topology: datacenter,
     async play(stage) {
       const [s1, , s3] = replicasOf(stage);
       const [c1, c2] = [stage.clientAt('rack-1'), stage.clientAt('rack-3')];
@@ -521,8 +490,6 @@ export const GFS_QUESTIONS: readonly Question[] = [
     id: 'deleted-file',
     question:
       'A file is deleted while one of its chunkservers is down. That one comes back. Does it keep its chunk forever?',
-    system: gfs,
-    topology: datacenter,
     async play(stage) {
       const [, , down] = replicasOf(stage);
       const client = stage.clientAt('rack-1');
@@ -547,4 +514,4 @@ export const GFS_QUESTIONS: readonly Question[] = [
     anomaly: 'yes: the chunk is still there',
     decidedBy: ['S3: gone: version 1', 'S3: restarts'],
   },
-];
+]);

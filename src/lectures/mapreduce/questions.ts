@@ -1,13 +1,11 @@
 import { rack } from '../../compare/topologies/rack.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import { firstReducer, outputOf, runJob, slowDown, wordCountWith } from './word-count.ts';
 
-export const MAPREDUCE_QUESTIONS: readonly Question[] = [
+export const MAPREDUCE_QUESTIONS = askedAbout({ system: wordCountWith({}), topology: rack }, [
   {
     id: 'more-workers',
     question: 'One worker takes 1.3 s to count 1200 words. How long do four workers take?',
-    system: wordCountWith({}),
-    topology: rack,
     async play(stage) {
       return `the job takes ${await runJob(stage)} s`;
     },
@@ -18,7 +16,6 @@ export const MAPREDUCE_QUESTIONS: readonly Question[] = [
       playedOn: wordCountWith({ workers: 1 }),
     },
     anomaly: 'the job takes 1.33 s',
-    decidedBy: null,
   },
 
   {
@@ -26,7 +23,6 @@ export const MAPREDUCE_QUESTIONS: readonly Question[] = [
     question:
       'In 2004 a machine could send data more slowly than it could read and process it. With such a network, what takes longest: the maps, or the shuffle with the reduces?',
     system: wordCountWith({ sendBytesPerMs: 1 }),
-    topology: rack,
     async play(stage) {
       const startMs = stage.world.nowMs;
       const job = runJob(stage);
@@ -43,15 +39,12 @@ export const MAPREDUCE_QUESTIONS: readonly Question[] = [
       playedOn: wordCountWith({}),
     },
     anomaly: 'the maps, with 86 % of the time',
-    decidedBy: null,
   },
 
   {
     id: 'local-input',
     question:
       'The input has four splits, each on the disks of two of the four workers. How many splits cross the network to their map task?',
-    system: wordCountWith({}),
-    topology: rack,
     async play(stage) {
       let reads = 0;
       stage.world.observers.add({ onSend: ({ method }) => void (reads += Number(method === 'Read')) });
@@ -73,8 +66,6 @@ export const MAPREDUCE_QUESTIONS: readonly Question[] = [
     question:
       'W1 is slow, and is still running its map task. What if the idle workers started to reduce the output that exists so far?',
     whatIf: true,
-    system: wordCountWith({}),
-    topology: rack,
     async play(stage) {
       slowDown(stage, 'W1', 3);
       await runJob(stage);
@@ -102,7 +93,6 @@ export const MAPREDUCE_QUESTIONS: readonly Question[] = [
       'Four equal workers need 0.35 s. Now W1 runs at a quarter of its speed. What if there were just one map task for each worker, instead of five?',
     whatIf: true,
     system: wordCountWith({ splits: 20 }),
-    topology: rack,
     async play(stage) {
       slowDown(stage, 'W1', 4);
       return `the job takes ${await runJob(stage)} s`;
@@ -114,15 +104,12 @@ export const MAPREDUCE_QUESTIONS: readonly Question[] = [
       playedOn: wordCountWith({}),
     },
     anomaly: 'the job takes 1.33 s',
-    decidedBy: null,
   },
 
   {
     id: 'straggler',
     question:
       'W1 is alive, but has flaky hardware, and needs 12 s for a map task that takes others 0.3 s. Does the job have to wait for it?',
-    system: wordCountWith({}),
-    topology: rack,
     async play(stage) {
       slowDown(stage, 'W1', 40);
       const seconds = await runJob(stage);
@@ -142,8 +129,6 @@ export const MAPREDUCE_QUESTIONS: readonly Question[] = [
     id: 'map-worker-crashes',
     question:
       'A worker has completed its map task, and crashes before the reduces have fetched the output. Does the job finish?',
-    system: wordCountWith({}),
-    topology: rack,
     async play(stage) {
       const job = runJob(stage);
       const worker = await firstReducer(stage);
@@ -174,8 +159,6 @@ export const MAPREDUCE_QUESTIONS: readonly Question[] = [
     question:
       'What if Map were not deterministic, and emitted a random key for each word? A worker crashes in its reduce task. The other reduces have seen the first run of its map task, and this one will see the second.',
     whatIf: true,
-    system: wordCountWith({}),
-    topology: rack,
     async play(stage) {
       const job = runJob(stage);
       const worker = await firstReducer(stage);
@@ -198,15 +181,12 @@ export const MAPREDUCE_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: 'the output counts 1192 of 1200 words',
-    decidedBy: null,
   },
 
   {
     id: 'reduce-twice',
     question:
       'A worker is so slow that the coordinator gives its reduce task to a second one. Both finish, and write the same output file. What is in the output?',
-    system: wordCountWith({}),
-    topology: rack,
     async play(stage) {
       const job = runJob(stage);
       const worker = await firstReducer(stage);
@@ -225,4 +205,4 @@ export const MAPREDUCE_QUESTIONS: readonly Question[] = [
     anomaly: 'the output counts 1500 of 1200 words',
     decidedBy: ['W3 → GFS: rename to out-0', 'a,300 a,300'],
   },
-];
+]);

@@ -1,16 +1,14 @@
 import { memcache, memcacheWith } from '../../compare/systems/memcache.ts';
 import { threeRegions } from '../../compare/topologies/three-regions.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import { countersOf, nameEurope, nameParties, queriesOf, storeV1, valueOfK, webServersAt } from './cast.ts';
 
-export const MEMCACHE_QUESTIONS: readonly Question[] = [
+export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: threeRegions }, [
   {
     id: 'stale-set',
     question:
       'k is not in the cache. C1 misses, and reads v1 from the database. C2 writes v2, and deletes k from the cache. Only now does C1 set k to v1. What do others read from then on?',
-    system: memcache,
-    topology: threeRegions,
     async play(stage) {
       const { one, two, database } = await storeV1(stage);
       stage.delay(database, one, 50);
@@ -32,7 +30,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
     question:
       'C1, in cluster 1, misses k and reads v1 from the database. C2 writes v2, but deletes k only in its own cluster 2. Only now does C1 set k to v1. What is read in cluster 1 from then on?',
     system: memcacheWith({ clusters: 2 }),
-    topology: threeRegions,
     async play(stage) {
       const { one, two, database } = await storeV1(stage);
       stage.delay(database, one, 50);
@@ -53,7 +50,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
     question:
       'Cluster 2 is new, and copies values from cluster 1, which has k = v1. C2, in cluster 2, writes v2, and reads k before cluster 1 has heard of that. What does C2 read, and what three seconds later?',
     system: memcacheWith({ clusters: 2, coldCluster: 1 }),
-    topology: threeRegions,
     async play(stage) {
       const { one, two, database, cache } = await storeV1(stage);
       await valueOfK(stage, one);
@@ -78,8 +74,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
     id: 'remote-write',
     question:
       'k is v1. C1 in Europe writes v2 to the primary region, in America, and reads k. The write has not been replicated to Europe yet. What does C1 see?',
-    system: memcache,
-    topology: threeRegions,
     async play(stage) {
       await storeV1(stage);
       nameEurope(stage);
@@ -99,8 +93,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
     question:
       'In memcache, key k has one remote marker, which any replicated write of k clears. C1 and then C2 write k from Europe. Only C1’s write has been replicated to Europe when C2 reads k. Does C2 see its own write?',
     whatIf: true,
-    system: memcache,
-    topology: threeRegions,
     async play(stage) {
       await storeV1(stage);
       nameEurope(stage);
@@ -125,8 +117,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
   {
     id: 'own-write',
     question: 'k is v1. C1 writes v2, and reads k at once. The database has not told the caches yet. What does C1 see?',
-    system: memcache,
-    topology: threeRegions,
     async play(stage) {
       const { one, database, cache } = await storeV1(stage);
       await valueOfK(stage, one);
@@ -145,8 +135,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
     id: 'missed-delete',
     question:
       'k is v1. C1 writes v2 to the database, and crashes before it can delete k from the cache. For how long do others read v1?',
-    system: memcache,
-    topology: threeRegions,
     async play(stage) {
       const { one, two } = await storeV1(stage);
       await valueOfK(stage, two);
@@ -169,7 +157,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
     question:
       'Cluster 1 has cached k = v1. C2, in cluster 2, writes v2, and the database’s delete for cluster 1 gets lost. What does C1 read in cluster 1, a second later?',
     system: memcacheWith({ clusters: 2 }),
-    topology: threeRegions,
     async play(stage) {
       const { one, two, database, cache } = await storeV1(stage);
       await valueOfK(stage, one);
@@ -201,8 +188,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
     question:
       'k is v1. What if a writer deleted k from the cache before it writes to the database? C1 writes v2, and C2 reads k meanwhile. What does C1 read, before the database’s own delete arrives?',
     whatIf: true,
-    system: memcache,
-    topology: threeRegions,
     async play(stage) {
       const { one, two, database, cache } = await storeV1(stage);
       stage.delay(one, database, 50);
@@ -239,8 +224,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
     question:
       'What if a writer set k in the cache, and did not delete it? C1 writes v2, and then C2 writes v3, but C1’s message to the cache comes last. What do others read from then on?',
     whatIf: true,
-    system: memcache,
-    topology: threeRegions,
     async play(stage) {
       const { one, two, cache } = await storeV1(stage);
       stage.delay(one, cache, 100);
@@ -276,8 +259,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
     id: 'herd',
     question:
       'k is popular, and somebody has just deleted it from the cache. Thirty requests miss at the same time. How many read the database?',
-    system: memcache,
-    topology: threeRegions,
     async play(stage) {
       const { one, two } = await storeV1(stage);
       const before = await queriesOf(stage);
@@ -303,8 +284,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
   {
     id: 'lease-holder-dies',
     question: 'C1 holds the lease to refresh k, and crashes. Can anybody else ever read k?',
-    system: memcache,
-    topology: threeRegions,
     async play(stage) {
       const { one, two } = await storeV1(stage);
       stage.crashAfter(one, 'send', { skip: 1 });
@@ -335,8 +314,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
   {
     id: 'failed-server',
     question: 'The cache server of k fails, and k is read a hundred times. How many of these reads reach the database?',
-    system: memcache,
-    topology: threeRegions,
     async play(stage) {
       const { one, two, cache } = await storeV1(stage);
       stage.crash(cache);
@@ -359,8 +336,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
     id: 'gutter-is-not-told',
     question:
       'The cache server of k has failed, and Gutter has k = v1. Deletes are not sent to Gutter. A client writes v2. What do others read?',
-    system: memcache,
-    topology: threeRegions,
     async play(stage) {
       const { one, two, cache } = await storeV1(stage);
       stage.crash(cache);
@@ -386,7 +361,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
     question:
       'A region gets a second cluster, with empty caches. Its clients ask for 50 keys that the first cluster has. How many queries does the database get?',
     system: memcacheWith({ clusters: 2, coldCluster: 1 }),
-    topology: threeRegions,
     async play(stage) {
       nameParties(stage);
       const [old, fresh] = webServersAt(stage, 'us-east') as [SimNode, SimNode];
@@ -412,7 +386,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
     question:
       'One key is so popular that its cache server cannot keep up. The region doubles its cache servers, as a second cluster. How many of 60 gets does the busiest server have then?',
     system: memcacheWith({ clusters: 2 }),
-    topology: threeRegions,
     async play(stage) {
       const { one, two } = await storeV1(stage);
       await valueOfK(stage, one);
@@ -430,7 +403,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
       playedOn: { ...memcache, deploy: (deployment, clients) => memcache.deploy(deployment, clients, 4) },
     },
     anomaly: '60 of the 60 gets',
-    decidedBy: null,
   },
 
   {
@@ -439,7 +411,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
       'A page needs 40 keys, and fetches them in parallel. What if the region’s eight cache servers were one cluster, and not four clusters of two?',
     whatIf: true,
     system: memcacheWith({ clusters: 4 }),
-    topology: threeRegions,
     async play(stage) {
       const { one } = await storeV1(stage);
       const repliers = new Set<SimNode>();
@@ -454,7 +425,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
       playedOn: { ...memcache, deploy: (deployment, clients) => memcache.deploy(deployment, clients, 8) },
     },
     anomaly: '8 servers answer the web server at the same moment',
-    decidedBy: null,
   },
 
   {
@@ -462,7 +432,6 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
     question:
       'A region has two clusters and a regional pool. Clients of both clusters look at the same 20 photos, which are rarely requested. How many copies are in memory?',
     system: memcacheWith({ clusters: 2 }),
-    topology: threeRegions,
     async play(stage) {
       nameParties(stage);
       stage.name({ pool: stage.system.servers.filter(({ spec }) => spec.name.startsWith('us-east regional')) });
@@ -479,6 +448,5 @@ export const MEMCACHE_QUESTIONS: readonly Question[] = [
       playedOn: memcacheWith({ clusters: 2, regionalPool: 0 }),
     },
     anomaly: 'there are 40 copies',
-    decidedBy: null,
   },
-];
+]);

@@ -1,16 +1,14 @@
 import { pbft } from '../../compare/systems/pbft.ts';
 import { rack } from '../../compare/topologies/rack.ts';
 import { within } from '../../testkit/lab-test/within.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import { castOf, corrupt, inspect, SUSPECTED_MS, tellTwoExplanations } from './cast.ts';
 
-export const PBFT_QUESTIONS: readonly Question[] = [
+export const PBFT_QUESTIONS = askedAbout({ system: pbft, topology: rack }, [
   {
     id: 'one-reply',
     question: 'C1 has written x = 1, and reads it. The quickest replica lies. What if C1 believed the first reply?',
     whatIf: true,
-    system: pbft,
-    topology: rack,
     async play(stage) {
       const { R0, R1, R2, last, C1 } = castOf(stage);
       await stage.write(C1, 'x', '1');
@@ -30,8 +28,6 @@ export const PBFT_QUESTIONS: readonly Question[] = [
   {
     id: 'forged-request',
     question: 'C1 writes x = 1. The primary passes the request on with another value. What does C1 read afterwards?',
-    system: pbft,
-    topology: rack,
     async play(stage) {
       const { R0, C1 } = castOf(stage);
       stage.leaveOut(/^(prepare|commit|reply|request|view-change|asks|in view)|read x$|executed$/);
@@ -50,8 +46,6 @@ export const PBFT_QUESTIONS: readonly Question[] = [
     question:
       'The primary tells R1 and R2 that sequence number 1 is a write, and R3 that it is empty. What if backups did as they are told, as in Raft?',
     whatIf: true,
-    system: pbft,
-    topology: rack,
     play: tellTwoExplanations,
     answer: 'only one story is executed',
     ruleOff: {
@@ -71,8 +65,6 @@ export const PBFT_QUESTIONS: readonly Question[] = [
     question:
       'Raft needs three replicas for one failure. What if PBFT had three, waited for two, and its primary sent each backup a different request?',
     whatIf: true,
-    system: pbft,
-    topology: rack,
     play: tellTwoExplanations,
     answer: 'only one story is executed',
     ruleOff: {
@@ -88,8 +80,6 @@ export const PBFT_QUESTIONS: readonly Question[] = [
     id: 'silent-primary',
     question:
       'The primary answers all messages, but assigns no sequence number to the request of C1. Is the request ever executed?',
-    system: pbft,
-    topology: rack,
     async play(stage) {
       const { R0, R1, C1 } = castOf(stage);
       stage.leaveOut(/^(prepare|commit|reply|view-change)|executed$/);
@@ -112,8 +102,6 @@ export const PBFT_QUESTIONS: readonly Question[] = [
   {
     id: 'lone-accuser',
     question: 'The primary is honest. R3 is Byzantine, and asks for a view change. Do the others follow?',
-    system: pbft,
-    topology: rack,
     async play(stage) {
       const { R1, last } = castOf(stage);
       await stage.call(last, 'accuse');
@@ -136,8 +124,6 @@ export const PBFT_QUESTIONS: readonly Question[] = [
     question:
       'Only R3 gets enough prepares for x = A and then x = B. The others change the view without R3, and choose the other order. What if R3 executed what is prepared, without commits?',
     whatIf: true,
-    system: pbft,
-    topology: rack,
     async play(stage) {
       const { R0, R1, R2, last: R3, C1, C2 } = castOf(stage);
       stage.name({ C2 });
@@ -174,8 +160,6 @@ export const PBFT_QUESTIONS: readonly Question[] = [
     id: 'lying-successor',
     question:
       'C1 has written x = 1 while R3 was away. The view changes, and the new primary R1 says that nothing was prepared. Does R3 get the write?',
-    system: pbft,
-    topology: rack,
     async play(stage) {
       const { R0, R1, last: R3, C1 } = castOf(stage);
       stage.leaveOut(/^(pre|commit|reply|request|view-change|asks|in view|y =)|executed$/);
@@ -206,4 +190,4 @@ export const PBFT_QUESTIONS: readonly Question[] = [
     anomaly: 'no: R3 goes on without it',
     decidedBy: ['new-view 2', 'R3: new-view 1'],
   },
-];
+]);

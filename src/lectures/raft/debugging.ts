@@ -1,16 +1,14 @@
 import { oneMillisecond } from '../../compare/topologies/one-millisecond.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import { Group, HEARTBEATS_MS } from './group.ts';
 import { changedRaft, raftWith } from './raft-with.ts';
 
-export const DEBUGGING_QUESTIONS: readonly Question[] = [
+export const DEBUGGING_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: true }), topology: oneMillisecond }, [
   {
     id: 'strictly-longer',
     question:
       'A student’s servers vote only for a candidate whose log is longer than their own: > in the place of >=. Which symptom does the first test show?',
     whatIf: true,
-    system: raftWith({ hasTimers: true }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = new Group(stage);
       return (await group.leaderWithin(2_000)) === undefined
@@ -32,8 +30,6 @@ export const DEBUGGING_QUESTIONS: readonly Question[] = [
     question:
       'A student’s servers keep votedFor when they see a higher term. The first election works. What happens when that leader crashes?',
     whatIf: true,
-    system: raftWith({ hasTimers: true }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.crash('S1');
@@ -57,7 +53,6 @@ export const DEBUGGING_QUESTIONS: readonly Question[] = [
       'A student’s code treats votedFor = 0 as “no vote”, and S1 has id 0. S1 and S3 both ask S2 for its vote in term 1. What does the test see?',
     whatIf: true,
     system: raftWith({}),
-    topology: oneMillisecond,
     async play(stage) {
       const group = new Group(stage);
       group.partition(['S1'], ['S3']);
@@ -82,7 +77,6 @@ export const DEBUGGING_QUESTIONS: readonly Question[] = [
       'A student’s candidate counts replies, and asks again when one is slow. Of five servers, S1 reaches only the slow S2. Can S1 become the leader?',
     whatIf: true,
     system: raftWith({ servers: 5 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = new Group(stage);
       group.partition(['S1', 'S2'], ['S3', 'S4', 'S5']);
@@ -100,4 +94,4 @@ export const DEBUGGING_QUESTIONS: readonly Question[] = [
     anomaly: 'yes: it counts the vote of S2 twice',
     decidedBy: ['S2 → S1: vote (late)', '⇒ LEADER'],
   },
-];
+]);

@@ -1,17 +1,16 @@
 import { known } from '../../base/assert.ts';
 import { oneMillisecond } from '../../compare/topologies/one-millisecond.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import { Group, HEARTBEATS_MS } from './group.ts';
 import { changedRaft, raftWith } from './raft-with.ts';
 
-export const ELECTION_QUESTIONS: readonly Question[] = [
+export const ELECTION_QUESTIONS = askedAbout({ system: raftWith({ hasTimers: true }), topology: oneMillisecond }, [
   {
     id: 'two-servers',
     question:
       'A service has two servers. What if each may go on alone when it hears nothing of the other, and the network between them breaks?',
     whatIf: true,
     system: raftWith({ servers: 2 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = new Group(stage);
       group.partition(['S1'], ['S2']);
@@ -37,7 +36,6 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
     id: 'two-failures',
     question: 'Two of five servers have crashed. Can the leader still commit a command?',
     system: raftWith({ servers: 5 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.crash('S4', 'S5');
@@ -63,7 +61,6 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
       'What if the leader answered a put as soon as Start() has returned? S1 gets put(x, 1) while it is cut off, and then S2 is elected.',
     whatIf: true,
     system: raftWith({ clients: 1 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.partition(['S1'], ['S2', 'S3']);
@@ -88,7 +85,6 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
       'What if a follower executed an entry as soon as it has it? Of five servers, only S2 gets the leader’s entry of term 1. The other three elect S3, which commits an entry of term 2.',
     whatIf: true,
     system: raftWith({ servers: 5 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.partition(['S1', 'S2'], ['S3', 'S4', 'S5']);
@@ -115,7 +111,6 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
     question:
       'S1 and S3 cannot reach each other. Both start an election for term 1, and both request S2’s vote. Can the term have two leaders?',
     system: raftWith({}),
-    topology: oneMillisecond,
     async play(stage) {
       const group = new Group(stage);
       group.partition(['S1'], ['S3']);
@@ -140,7 +135,6 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
     id: 'needless-election',
     question: 'The timer of S2 goes off although the leader S1 is alive and well. Does the needless election do harm?',
     system: raftWith({}),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       void group.timeOut('S2');
@@ -165,8 +159,6 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
     id: 'failed-election',
     question:
       'All three timers go off at the same moment, and each server votes for itself. Will there ever be a leader?',
-    system: raftWith({ hasTimers: true }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = new Group(stage);
       await group.timeOut('S1', 'S2', 'S3');
@@ -189,8 +181,6 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
     id: 'split-vote',
     question: 'What if all servers had the same election timeout, and started at the same moment?',
     whatIf: true,
-    system: raftWith({ hasTimers: true }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = new Group(stage);
       const leader = await group.leaderWithin(3_100);
@@ -214,8 +204,6 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
     question:
       'Election timeouts are 400 to 800 ms. What if the leader sent a heartbeat only once a second? Nothing fails for three seconds.',
     whatIf: true,
-    system: raftWith({ hasTimers: true }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       await stage.sleep(3_000);
@@ -237,8 +225,6 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
     question:
       'Heartbeats come every 100 ms. What if the election timeout were only 120 to 180 ms, and the network dropped one heartbeat?',
     whatIf: true,
-    system: raftWith({ hasTimers: true }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = new Group(stage);
       const leader = known(await group.leaderWithin(3_000), 'leader');
@@ -269,8 +255,6 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
     question:
       'What if the election timeout were 10 to 20 seconds, to be safe from needless elections? The leader crashes.',
     whatIf: true,
-    system: raftWith({ hasTimers: true }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.crash('S1');
@@ -295,7 +279,6 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
     question:
       'The leader S1 is cut off together with S2. The other three elect S3. S1 does not know that, and gets a command. Does it execute the command?',
     system: raftWith({ servers: 5 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.partition(['S1', 'S2'], ['S3', 'S4', 'S5']);
@@ -320,7 +303,6 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
     question:
       'S1 was cut off, and S2 has been elected. Now S1 reaches the follower S3 again, but not S2. Does S1 find out that it has been deposed?',
     system: raftWith({}),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.partition(['S1'], ['S2', 'S3']);
@@ -341,4 +323,4 @@ export const ELECTION_QUESTIONS: readonly Question[] = [
     anomaly: 'no: it still believes that it leads',
     decidedBy: ['S3 → S1: refused', 'S3 → S1: refused'],
   },
-];
+]);

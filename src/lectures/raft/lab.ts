@@ -1,18 +1,16 @@
 import { oneMillisecond } from '../../compare/topologies/one-millisecond.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import { Group, HEARTBEATS_MS } from './group.ts';
 import { changedRaft, figureOf, raftWith } from './raft-with.ts';
 
 const LOGS_WITH_S3_BEHIND = { S1: [1, 1], S2: [1, 1], S3: [1] };
 
-export const LAB_QUESTIONS: readonly Question[] = [
+export const LAB_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMillisecond }, [
   {
     id: 'one-after-the-other',
     question:
       'What if the leader called its followers one after the other, and waited for each reply? S2 takes 300 ms to answer. When is a command committed?',
     whatIf: true,
-    system: raftWith({}),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.delay('S2', 'S1', 300);
@@ -38,7 +36,6 @@ export const LAB_QUESTIONS: readonly Question[] = [
     figure: figureOf(LOGS_WITH_S3_BEHIND),
     whatIf: true,
     system: raftWith({ servers: LOGS_WITH_S3_BEHIND, hasTimers: true }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = new Group(stage);
       for (let attempt = 0; attempt < 10; attempt++) {
@@ -62,8 +59,6 @@ export const LAB_QUESTIONS: readonly Question[] = [
     question:
       'What if a candidate did not check its term when a reply arrives? The vote of S2 for term 1 reaches S1 in term 2, in which S2 has elected S3.',
     whatIf: true,
-    system: raftWith({}),
-    topology: oneMillisecond,
     async play(stage) {
       const group = new Group(stage);
       group.partition(['S1'], ['S3']);
@@ -93,8 +88,6 @@ export const LAB_QUESTIONS: readonly Question[] = [
     question:
       'What if a heartbeat skipped the check of prevLogTerm, since it has no entries? S1 has an uncommitted entry of term 1. It comes back when S2 has committed another entry in that place.',
     whatIf: true,
-    system: raftWith({}),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.partition(['S1'], ['S2', 'S3']);
@@ -123,8 +116,6 @@ export const LAB_QUESTIONS: readonly Question[] = [
     question:
       'What if a follower always truncated its log after prevLogIndex? A duplicate of the AppendEntries with entry 1 reaches S2 after it has acknowledged entry 2.',
     whatIf: true,
-    system: raftWith({}),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       const link = [stage.node('S1'), stage.node('S2')] as const;
@@ -152,8 +143,6 @@ export const LAB_QUESTIONS: readonly Question[] = [
     question:
       'What if the leader set matchIndex to the length of its log when a reply arrives? It has appended entry 2 while the reply to entry 1 was on its way.',
     whatIf: true,
-    system: raftWith({}),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.crash('S3');
@@ -175,4 +164,4 @@ export const LAB_QUESTIONS: readonly Question[] = [
     anomaly: 'S1 commits entry 2, which nobody else has',
     decidedBy: ['reply (late)', 'reply (late)'],
   },
-];
+]);

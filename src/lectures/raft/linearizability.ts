@@ -1,17 +1,15 @@
 import { oneMillisecond } from '../../compare/topologies/one-millisecond.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import { Group, HEARTBEATS_MS } from './group.ts';
 import { History, judgedAt } from './history.ts';
 import { changedRaft, raftWith } from './raft-with.ts';
 
-export const LINEARIZABILITY_QUESTIONS: readonly Question[] = [
+export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients: 3 }), topology: oneMillisecond }, [
   {
     id: 'overlapping-reads',
     question:
       'Wx1 writes 1 to x, and Rx1 reads 1. The read that began first sees the newer value. Is this history linearizable?',
     figure: ['|-Wx1-|   |---Wx2---|', '        |------Rx2------|', '         |-Rx1-|'],
-    system: raftWith({ clients: 3 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       const history = new History(stage, group);
@@ -32,7 +30,6 @@ export const LINEARIZABILITY_QUESTIONS: readonly Question[] = [
       playedOn: judgedAt('callAtMs', raftWith({ clients: 3 })),
     },
     anomaly: 'no: the history with Rx1 and then Rx2 is not linearizable',
-    decidedBy: null,
   },
 
   {
@@ -41,8 +38,6 @@ export const LINEARIZABILITY_QUESTIONS: readonly Question[] = [
       'Both reads overlap the write of 2. The first one sees 2, and the second one, which begins after it, sees 1. Is this history linearizable?',
     figure: ['|-Wx1-| |--------Wx2--------|', '          |-Rx2-|', '                  |-Rx1-|'],
     whatIf: true,
-    system: raftWith({ clients: 3 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       const history = new History(stage, group);
@@ -72,8 +67,6 @@ export const LINEARIZABILITY_QUESTIONS: readonly Question[] = [
     question:
       'The write of 2 begins after the write of 1, but a reader sees first 2 and then 1. Is this history linearizable?',
     figure: ['|-Wx0-| |----------Wx1----------|', '          |-Wx2-|', '                  |-Rx2-|         |-Rx1-|'],
-    system: raftWith({ clients: 3 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       const history = new History(stage, group);
@@ -95,7 +88,6 @@ export const LINEARIZABILITY_QUESTIONS: readonly Question[] = [
       playedOn: judgedAt('callAtMs', raftWith({ clients: 3 })),
     },
     anomaly: 'no: the history with Rx2 and then Rx1 is not linearizable',
-    decidedBy: null,
   },
 
   {
@@ -104,8 +96,6 @@ export const LINEARIZABILITY_QUESTIONS: readonly Question[] = [
       'A write of 1 ends, and then a write of 2. A read that begins after both returns 1. Is this history linearizable?',
     figure: ['|-Wx1-|', '        |-Wx2-|', '                |-Rx1-|'],
     whatIf: true,
-    system: raftWith({ clients: 3 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       const history = new History(stage, group);
@@ -130,8 +120,6 @@ export const LINEARIZABILITY_QUESTIONS: readonly Question[] = [
     id: 'late-reply',
     question: 'The reply to a read takes long, and says 3 when x has been 4 for a while. Is this history linearizable?',
     figure: ['C1: |-Wx3-|     |-Wx4-|', 'C2:         |-Rx3-------------|'],
-    system: raftWith({ clients: 3 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       const history = new History(stage, group);
@@ -159,7 +147,6 @@ export const LINEARIZABILITY_QUESTIONS: readonly Question[] = [
     question:
       'The leader executes append(x, a), its reply gets lost, and it crashes. The client sends the request to the next leader. Is “a” appended twice?',
     system: raftWith({ clients: 1 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.drop({ from: 'S1', to: 'C1' });
@@ -186,7 +173,6 @@ export const LINEARIZABILITY_QUESTIONS: readonly Question[] = [
     question:
       'A client sends append(x, a) again before the first copy is executed, so the command is in the log twice. Is “a” appended twice?',
     system: raftWith({ clients: 1 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       await Promise.all([group.ask('C1', 'append', 'S1', 'x', 'a'), group.ask('C1', 'resend', 'S1')]);
@@ -200,7 +186,6 @@ export const LINEARIZABILITY_QUESTIONS: readonly Question[] = [
       patches: changedRaft('K03'),
     },
     anomaly: 'yes: x is “aa”',
-    decidedBy: null,
   },
 
   {
@@ -208,7 +193,6 @@ export const LINEARIZABILITY_QUESTIONS: readonly Question[] = [
     question:
       'The reply to append(x, a) gets lost. The servers take snapshots and reboot. Then the client sends the request again. Is “a” appended twice?',
     system: raftWith({ clients: 1, maxRaftState: 1 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.drop({ from: 'S1', to: 'C1' });
@@ -236,7 +220,6 @@ export const LINEARIZABILITY_QUESTIONS: readonly Question[] = [
       'What if the leader answered a get at once, from its own table? S1 is cut off with x = 1. S2 is elected, and confirms put(x, 2). Then C2 asks S1.',
     whatIf: true,
     system: raftWith({ clients: 2 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       await group.ask('C1', 'put', 'S1', 'x', '1');
@@ -256,4 +239,4 @@ export const LINEARIZABILITY_QUESTIONS: readonly Question[] = [
     anomaly: 'C2 reads the stale x = 1',
     decidedBy: ['C2 → S1: get x', 'S1 → C2: 1'],
   },
-];
+]);

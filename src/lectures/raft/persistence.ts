@@ -1,19 +1,17 @@
 import { oneMillisecond } from '../../compare/topologies/one-millisecond.ts';
 import { SERVER, STORAGE } from '../../harness/machine/machine.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import { Group, HEARTBEATS_MS } from './group.ts';
 import { changedRaft, raftWith } from './raft-with.ts';
 
 const TIMED_PUTS = 10;
 
-export const PERSISTENCE_QUESTIONS: readonly Question[] = [
+export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMillisecond }, [
   {
     id: 'forget-log',
     question:
       'What if a follower forgot its log in a crash? S1 and S2 commit an entry that S3 lacks. S2 reboots, S1 dies, and S3 starts an election.',
     whatIf: true,
-    system: raftWith({}),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.partition(['S1', 'S2'], ['S3']);
@@ -41,8 +39,6 @@ export const PERSISTENCE_QUESTIONS: readonly Question[] = [
     question:
       'What if a server forgot votedFor in a crash? S2 votes for S1 and reboots. Then S3 asks for its vote in the same term.',
     whatIf: true,
-    system: raftWith({}),
-    topology: oneMillisecond,
     async play(stage) {
       const group = new Group(stage);
       group.partition(['S1'], ['S3']);
@@ -69,8 +65,6 @@ export const PERSISTENCE_QUESTIONS: readonly Question[] = [
     question:
       'What if a server forgot currentTerm in a crash? S2 helps to elect S3 for term 2, and reboots. Then S1, the leader of term 1, sends it an entry.',
     whatIf: true,
-    system: raftWith({}),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.partition(['S1'], ['S2', 'S3']);
@@ -96,8 +90,6 @@ export const PERSISTENCE_QUESTIONS: readonly Question[] = [
     id: 'forget-commit-index',
     question:
       'commitIndex is not saved. S1 reboots with two entries in its log, of which only the first was committed. Is it a problem that S1 has forgotten this?',
-    system: raftWith({}),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       await group.submit('S1');
@@ -132,7 +124,6 @@ export const PERSISTENCE_QUESTIONS: readonly Question[] = [
       'A round trip takes 1 ms. What if the servers had hard disks, which need 10 ms for a write: how many puts per second would one client get?',
     whatIf: true,
     system: raftWith({ clients: 1, machine: SERVER }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       await stage.sleep(HEARTBEATS_MS);
@@ -148,7 +139,6 @@ export const PERSISTENCE_QUESTIONS: readonly Question[] = [
       playedOn: raftWith({ clients: 1, machine: { ...SERVER, ...STORAGE.hardDisk } }),
     },
     anomaly: 'about 45 puts per second',
-    decidedBy: null,
   },
 
   {
@@ -156,7 +146,6 @@ export const PERSISTENCE_QUESTIONS: readonly Question[] = [
     question:
       'The key/value table is only in memory. After put(x, 1), all servers lose power and reboot. Is x still there?',
     system: raftWith({ clients: 1 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       await group.ask('C1', 'put', 'S1', 'x', '1');
@@ -173,14 +162,12 @@ export const PERSISTENCE_QUESTIONS: readonly Question[] = [
       patches: changedRaft('no-replay'),
     },
     anomaly: 'no: C1 reads nothing',
-    decidedBy: null,
   },
 
   {
     id: 'log-grows',
     question: 'A client puts the same key 100 times. Does a server have to keep all 100 entries?',
     system: raftWith({ clients: 1, maxRaftState: 500 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       for (let i = 0; i < 100; i++) await group.ask('C1', 'put', 'S1', 'x', `${i}`);
@@ -194,7 +181,6 @@ export const PERSISTENCE_QUESTIONS: readonly Question[] = [
       playedOn: raftWith({ clients: 1 }),
     },
     anomaly: 'yes: it keeps 100 entries',
-    decidedBy: null,
   },
 
   {
@@ -202,7 +188,6 @@ export const PERSISTENCE_QUESTIONS: readonly Question[] = [
     question:
       'The servers have taken snapshots, and have discarded put(x, 1) from their logs. All of them reboot. Is x still there?',
     system: raftWith({ clients: 1, maxRaftState: 1 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       await group.ask('C1', 'put', 'S1', 'x', '1');
@@ -219,14 +204,12 @@ export const PERSISTENCE_QUESTIONS: readonly Question[] = [
       patches: changedRaft('K09'),
     },
     anomaly: 'no: C1 reads nothing',
-    decidedBy: null,
   },
 
   {
     id: 'install-snapshot',
     question: 'S3 was down, and the leader has discarded the entries that S3 lacks. Can S3 ever catch up?',
     system: raftWith({ clients: 1, maxRaftState: 1 }),
-    topology: oneMillisecond,
     async play(stage) {
       const group = await Group.ledByS1(stage);
       group.crash('S3');
@@ -247,4 +230,4 @@ export const PERSISTENCE_QUESTIONS: readonly Question[] = [
     anomaly: 'no: it stays empty',
     decidedBy: ['InstallSnapshot', 'S3 → S1: refused'],
   },
-];
+]);

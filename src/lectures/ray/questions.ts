@@ -2,7 +2,7 @@ import { ray } from '../../compare/systems/ray.ts';
 import { rack } from '../../compare/topologies/rack.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { within } from '../../testkit/lab-test/within.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import type { Stage } from '../stage.ts';
 
 /** The programs of the questions are waiting at this time, ms. */
@@ -38,13 +38,11 @@ function workersOf({ system }: Stage): SimNode[] {
   return system.servers.slice(0, -1);
 }
 
-export const RAY_QUESTIONS: readonly Question[] = [
+export const RAY_QUESTIONS = askedAbout({ system: ray, topology: rack }, [
   {
     id: 'by-reference',
     question:
       'The driver calls x = load(), y = double(x) and length(y), on three workers. Does the data pass through the driver?',
-    system: ray,
-    topology: rack,
     async play(stage) {
       const driver = stage.node('driver');
       let longest = 0;
@@ -71,8 +69,6 @@ export const RAY_QUESTIONS: readonly Question[] = [
   {
     id: 'reclaim',
     question: 'A program has made two large objects on two workers, and ends. How many objects are left in the stores?',
-    system: ray,
-    topology: rack,
     async play(stage) {
       await drive(stage, 'pipeline');
       await stage.sleep(1_500);
@@ -92,8 +88,6 @@ export const RAY_QUESTIONS: readonly Question[] = [
     id: 'borrower',
     question:
       'The driver lends x to a task on W2, and deletes its own reference. The task passes x on to W3, and returns. W3 reads x later. Is x still there?',
-    system: ray,
-    topology: rack,
     async play(stage) {
       let isGone = false;
       stage.world.observers.add({
@@ -118,8 +112,6 @@ export const RAY_QUESTIONS: readonly Question[] = [
     id: 'lineage',
     question:
       'The driver has called x = load() and y = double(x), and has deleted x. W2 crashes with the only copy of y. Can the driver still use y?',
-    system: ray,
-    topology: rack,
     async play(stage) {
       stage.leaveOut(/^(fetch|stores)|bytes$/);
       return (await drive(stage, 'pipeline', [2])) === 2_000
@@ -146,8 +138,6 @@ export const RAY_QUESTIONS: readonly Question[] = [
     id: 'owner-dies',
     question:
       'The driver calls a task on W1. That task owns x, and lends it to W3. W1 crashes with the only record of x. Does the driver get its result?',
-    system: ray,
-    topology: rack,
     async play(stage) {
       return (await drive(stage, 'nested', [1])) === 1_000
         ? 'yes: it runs its task again, with a new x'
@@ -166,8 +156,6 @@ export const RAY_QUESTIONS: readonly Question[] = [
   {
     id: 'orphan',
     question: 'W2 stores an object. Its owner W1 crashes, and can never say that it is free. Does the object stay?',
-    system: ray,
-    topology: rack,
     async play(stage) {
       stage.leaveOut(/^(fetch|where|object|lengthLater)|bytes$/);
       await drive(stage, 'nested', [1]);
@@ -187,8 +175,6 @@ export const RAY_QUESTIONS: readonly Question[] = [
   {
     id: 'actor',
     question: 'An actor on W1 has counted to 2. W1 crashes. What does the next increment return?',
-    system: ray,
-    topology: rack,
     async play(stage) {
       const count = await drive(stage, 'countToThree', [1]);
       return count === undefined ? 'an error' : `it returns ${count}`;
@@ -208,4 +194,4 @@ export const RAY_QUESTIONS: readonly Question[] = [
     anomaly: 'an error',
     decidedBy: ['driver → W2: counter()', 'W1: crashes'],
   },
-];
+]);

@@ -3,7 +3,7 @@ import { atMostOnce, bestEffort, slowServer } from '../../compare/systems/rpc.ts
 import { rack } from '../../compare/topologies/rack.ts';
 import { threeRegions } from '../../compare/topologies/three-regions.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import type { Stage } from '../stage.ts';
 import { recordsIn } from './records-in.ts';
 
@@ -48,7 +48,7 @@ async function lateRequest(stage: Stage): Promise<string> {
   return `x = ${(await stage.read(reader, 'x')).x}`;
 }
 
-export const RPC_QUESTIONS: readonly Question[] = [
+export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, [
   {
     id: 'go-in-front',
     question:
@@ -91,7 +91,6 @@ export const RPC_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: 'a page is fetched twice',
-    decidedBy: null,
   },
 
   {
@@ -111,7 +110,6 @@ export const RPC_QUESTIONS: readonly Question[] = [
       patches: [{ file: 'crawler/crawler.ts', find: 'void concurrentMutex(', replace: 'await concurrentMutex(' }],
     },
     anomaly: 'it takes 0.6 seconds',
-    decidedBy: null,
   },
 
   {
@@ -140,7 +138,6 @@ export const RPC_QUESTIONS: readonly Question[] = [
       patches: [{ file: 'crawler/crawler.ts', find: 'void concurrentMutex(', replace: 'await concurrentMutex(' }],
     },
     anomaly: '1 at once',
-    decidedBy: null,
   },
 
   {
@@ -161,7 +158,6 @@ export const RPC_QUESTIONS: readonly Question[] = [
       patches: [{ file: 'crawler/crawler.ts', find: 'workers > 0; workers--', replace: 'workers > 0; ' }],
     },
     anomaly: 'no: it waits forever',
-    decidedBy: null,
   },
 
   {
@@ -182,7 +178,6 @@ export const RPC_QUESTIONS: readonly Question[] = [
       patches: [{ file: 'crawler/crawler.ts', find: 'void links.send([url]);', replace: 'await links.send([url]);' }],
     },
     anomaly: 'it waits forever',
-    decidedBy: null,
   },
 
   {
@@ -190,8 +185,6 @@ export const RPC_QUESTIONS: readonly Question[] = [
     question:
       'With best-effort RPC, a client executes Put("x", 10) and then Put("x", 20), and both succeed. The first one was sent twice, and its original arrives last. What is x?',
     whatIf: true,
-    system: atMostOnce,
-    topology: rack,
     play: lateRequest,
     answer: 'x = 20',
     ruleOff: {
@@ -208,7 +201,6 @@ export const RPC_QUESTIONS: readonly Question[] = [
     question:
       'With best-effort RPC, the reply to Put("x", 10) gets lost, and the server executes the put a second time. There is no other write of x. Is best effort good enough here?',
     system: bestEffort,
-    topology: rack,
     async play(stage) {
       const [server] = stage.system.servers as [SimNode];
       const [client] = stage.system.clients as [SimNode];
@@ -241,8 +233,6 @@ export const RPC_QUESTIONS: readonly Question[] = [
     id: 'lost-reply',
     question:
       'The server has appended a record, but its reply gets lost, and the client sends the request again. How many records are there?',
-    system: atMostOnce,
-    topology: rack,
     async play(stage) {
       const [server] = stage.system.servers as [SimNode];
       const [client, reader] = stage.system.clients as [SimNode, SimNode];
@@ -264,8 +254,6 @@ export const RPC_QUESTIONS: readonly Question[] = [
     id: 'same-xid',
     question: 'Two clients each send a put. What if both use the same XID?',
     whatIf: true,
-    system: atMostOnce,
-    topology: rack,
     async play(stage) {
       const [one, two] = stage.system.clients as [SimNode, SimNode];
       stage.name({ C1: one, server: stage.system.servers, C2: two });
@@ -286,8 +274,6 @@ export const RPC_QUESTIONS: readonly Question[] = [
     id: 'table-size',
     question:
       'A client has made a hundred requests. How many results does the server keep in case a duplicate arrives?',
-    system: atMostOnce,
-    topology: rack,
     async play(stage) {
       const [server] = stage.system.servers as [SimNode];
       const [client] = stage.system.clients as [SimNode];
@@ -304,15 +290,12 @@ export const RPC_QUESTIONS: readonly Question[] = [
       patches: [{ file: 'rpc/server.ts', find: 'this.#replies.forget(xid.client, seen);', replace: '' }],
     },
     anomaly: 'it keeps 100 of the 100 results',
-    decidedBy: null,
   },
 
   {
     id: 'when-to-forget',
     question:
       'The client says that it has the result of Put("x", 10), so the server discards it, and executes Put("x", 20). Then an old copy of the first request arrives. Is x = 10 again?',
-    system: atMostOnce,
-    topology: rack,
     async play(stage) {
       const found = await lateRequest(stage);
       return found === 'x = 20' ? `no: ${found}` : `yes: ${found}`;
@@ -328,7 +311,6 @@ export const RPC_QUESTIONS: readonly Question[] = [
     question:
       'The handler of an append takes a second. The client times out, and retries while the server has no result yet. How many records are there in the end?',
     system: slowServer,
-    topology: rack,
     async play(stage) {
       const [client, reader] = stage.system.clients as [SimNode, SimNode];
       stage.name({ client, server: stage.system.servers, reader });
@@ -349,8 +331,6 @@ export const RPC_QUESTIONS: readonly Question[] = [
     id: 'server-restarts',
     question:
       'The server has appended a record to its disk, and crashes before it could reply. The client asks the restarted server again. How many records are there?',
-    system: atMostOnce,
-    topology: rack,
     async play(stage) {
       const [server] = stage.system.servers as [SimNode];
       const [client, reader] = stage.system.clients as [SimNode, SimNode];
@@ -382,8 +362,6 @@ export const RPC_QUESTIONS: readonly Question[] = [
     id: 'table-in-snapshot',
     question:
       'The reply to an append gets lost. The server replaces its log by a snapshot, and restarts. Then the client sends the append again. How many records are there?',
-    system: atMostOnce,
-    topology: rack,
     async play(stage) {
       const [server] = stage.system.servers as [SimNode];
       const [client, reader, other] = stage.system.clients as [SimNode, SimNode, SimNode];
@@ -408,4 +386,4 @@ export const RPC_QUESTIONS: readonly Question[] = [
     anomaly: '2 records',
     decidedBy: [/Append list = record, XID 1$/, '⇒ list = record, record'],
   },
-];
+]);

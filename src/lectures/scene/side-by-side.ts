@@ -34,7 +34,7 @@ export function sideBySide(
   kept: Scene,
   broken: Scene,
 ): [ShortScene, ShortScene] | undefined {
-  if (decidedBy === null) return undefined;
+  if (decidedBy === undefined) return undefined;
   const [withRule, withoutRule] = [marked(kept, broken, decidedBy[0]), marked(broken, kept, decidedBy[1])];
   return [shortened(withRule, withoutRule), shortened(withoutRule, withRule)];
 }

@@ -6,7 +6,7 @@ import { rack } from '../../compare/topologies/rack.ts';
 import { threeRegions } from '../../compare/topologies/three-regions.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { ManualTransaction } from '../manual-transaction.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import type { Stage } from '../stage.ts';
 
 /** Keys in different groups, by the number of their group. */
@@ -105,13 +105,11 @@ class Transfer {
 const SLOW_MS = 200;
 const CLOCK_BEHIND_MS = 10_000;
 
-export const SPANNER_QUESTIONS: readonly Question[] = [
+export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRegions }, [
   {
     id: 'write-skew',
     question:
       'Two doctors are on call, x and y. In one transaction, each checks whether the other is on call, and if so goes home. Both do it at the same time. Who is left?',
-    system: spanner,
-    topology: threeRegions,
     async play(stage) {
       const [one, two] = [stage.clientAt('us-east'), stage.clientAt('eu')];
       await stage.request(
@@ -150,8 +148,6 @@ export const SPANNER_QUESTIONS: readonly Question[] = [
     id: 'lost-read-locks',
     question:
       'x is 0, and T1 has read it, to add 1. The leader with the read lock crashes, and T2 does x = x + 1 at the next leader. Now T1 wants to commit. How many commit, and what is x?',
-    system: spanner,
-    topology: threeRegions,
     async play(stage) {
       const [one, two] = [stage.clientAt('us-east'), stage.clientAt('us-west')];
       const [t1, t2] = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
@@ -175,8 +171,6 @@ export const SPANNER_QUESTIONS: readonly Question[] = [
     id: 'coordinator-crashes',
     question:
       'The coordinator tells the client that x = 1 and y = 1 are committed, and crashes before it can tell the group of y. Is half of the transaction lost?',
-    system: spanner,
-    topology: threeRegions,
     async play(stage) {
       const coordinator = await leaderOf(stage, 'x');
       const client = stage.clientAt(stage.deployment.siteOf(coordinator));
@@ -216,8 +210,6 @@ export const SPANNER_QUESTIONS: readonly Question[] = [
     id: 'reads-without-locks',
     question:
       'A transaction has read x, and its user thinks about what to write. Meanwhile somebody on another continent only reads x. How long does that take?',
-    system: spanner,
-    topology: threeRegions,
     async play(stage) {
       const [writer, reader] = [stage.clientAt('us-east'), stage.clientAt('eu')];
       nameParties(stage, { writer, reader });
@@ -251,7 +243,6 @@ export const SPANNER_QUESTIONS: readonly Question[] = [
     question:
       'What if read-only transactions just read the latest committed values? A reader asks for x and y. Its request for y is slow, and meanwhile a transfer moves 1 from x to y.',
     whatIf: true,
-    system: spanner,
     topology: datacenter,
     async play(stage) {
       const transfer = await Transfer.prepare(stage);
@@ -271,8 +262,6 @@ export const SPANNER_QUESTIONS: readonly Question[] = [
     id: 'stale-replica',
     question:
       'A reader’s local Spanner replica was not in the Paxos majority, and has not seen the last write. What does the reader get?',
-    system: spanner,
-    topology: threeRegions,
     async play(stage) {
       const { deployment } = stage;
       const leader = await leaderOf(stage, 'x');
@@ -303,7 +292,6 @@ export const SPANNER_QUESTIONS: readonly Question[] = [
     question:
       'A replica has seen all writes up to a reader’s timestamp, but a transfer between x and y is prepared and not yet decided. What if the replica answered at once?',
     whatIf: true,
-    system: spanner,
     topology: datacenter,
     async play(stage) {
       const transfer = await Transfer.prepare(stage);
@@ -322,7 +310,6 @@ export const SPANNER_QUESTIONS: readonly Question[] = [
     question:
       'A transfer from x to y writes two groups, and each proposes a timestamp when it prepares. Between the two, somebody reads x and y. What if the transfer got the lower timestamp?',
     whatIf: true,
-    system: spanner,
     topology: datacenter,
     async play(stage) {
       const transfer = await Transfer.prepare(stage);
@@ -352,7 +339,6 @@ export const SPANNER_QUESTIONS: readonly Question[] = [
     question:
       'What if a read-only transaction took TT.now().earliest as its timestamp, and not latest? It begins just after a write has committed.',
     whatIf: true,
-    system: spanner,
     topology: rack,
     async play(stage) {
       return (await seesConfirmedWrite(stage)) ? 'the reader sees the write' : 'the reader misses the committed write';
@@ -383,8 +369,6 @@ export const SPANNER_QUESTIONS: readonly Question[] = [
     id: 'seen-too-early',
     question:
       'A replica has a new value whose timestamp is a few milliseconds in the future. A reader with a fast clock asks for it, and then one with a slow clock. Can the first see the new value, and the second the old?',
-    system: spanner,
-    topology: threeRegions,
     async play(stage) {
       const [slow, writer, fast] = (await clientsAtLeader(stage)) as [SimNode, SimNode, SimNode];
       nameParties(stage, { 'fast clock': fast, 'slow clock': slow });
@@ -416,8 +400,6 @@ export const SPANNER_QUESTIONS: readonly Question[] = [
     id: 'slow-leader-clock',
     question:
       'x = 1 is committed, and its leader crashes. The clock of the next leader is ten seconds slow. It writes x = 2. What is x when both timestamps have long passed?',
-    system: spanner,
-    topology: threeRegions,
     async play(stage) {
       const client = stage.clientAt('us-east');
       nameParties(stage, { client });
@@ -474,4 +456,4 @@ export const SPANNER_QUESTIONS: readonly Question[] = [
     anomaly: 'a write takes 200 ms',
     decidedBy: ['commit wait of', 'commit wait of'],
   },
-];
+]);

@@ -1,16 +1,14 @@
 import { spark } from '../../compare/systems/spark.ts';
 import { datacenter } from '../../compare/topologies/datacenter.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import { counted, driverOf, LINES, linksIn, pointsIn, run, tasksOf } from './cluster.ts';
 
-export const SPARK_QUESTIONS: readonly Question[] = [
+export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter }, [
   {
     id: 'page-rank',
     question:
       'u1 links to u1 and u3, u2 links to u2 and u3, and u3 links to u1. Which page has the highest rank after ten iterations?',
-    system: spark,
-    topology: datacenter,
     async play(stage) {
       const files = await linksIn(stage);
       const { result } = await run<[string, number][]>(stage, 'pageRank', { files, iterations: 10 });
@@ -30,15 +28,12 @@ export const SPARK_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: 'u2 has rank: 1',
-    decidedBy: null,
   },
 
   {
     id: 'lazy',
     question:
       'A program makes an RDD from a text, maps it, and reduces it by key. It does not call collect(). How much have the workers done?',
-    system: spark,
-    topology: datacenter,
     async play(stage) {
       await run(stage, 'neverCollected', { lines: LINES });
       await stage.sleep(100);
@@ -58,7 +53,6 @@ export const SPARK_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: 'they have run 28 tasks',
-    decidedBy: null,
   },
 
   {
@@ -66,8 +60,6 @@ export const SPARK_QUESTIONS: readonly Question[] = [
     question:
       'A job counts 64 words. Some upstream tasks of its shuffle are done, others are not. What if the downstream tasks began with what is there?',
     whatIf: true,
-    system: spark,
-    topology: datacenter,
     async play(stage) {
       stage.delay(driverOf(stage), stage.node('worker 3'), 5);
       const { result } = await run<Record<string, number>>(stage, 'wordCount', { lines: LINES });
@@ -94,8 +86,6 @@ export const SPARK_QUESTIONS: readonly Question[] = [
     id: 'two-shuffles',
     question:
       'PageRank joins links and ranks, and then reduces by key. With controlled partitioning, links and ranks are partitioned in the same way. How many shuffles does an iteration take then (Figure 10)?',
-    system: spark,
-    topology: datacenter,
     async play(stage) {
       const files = await linksIn(stage);
       const before = await tasksOf(stage);
@@ -118,15 +108,12 @@ export const SPARK_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: '2 in each iteration',
-    decidedBy: null,
   },
 
   {
     id: 'first-iteration',
     question:
       'Logistic regression has its points in GFS, and uses them in every iteration. Does the first iteration take as long as later ones (Figure 7)?',
-    system: spark,
-    topology: datacenter,
     async play(stage) {
       const files = await pointsIn(stage);
       const { ms: first } = await run(stage, 'logisticRegression', { files, iterations: 1 });
@@ -142,15 +129,12 @@ export const SPARK_QUESTIONS: readonly Question[] = [
       patches: [{ file: 'spark/rdd.ts', find: 'this.isCached = true;', replace: 'this.isCached = false;' }],
     },
     anomaly: 'yes: all take equally long',
-    decidedBy: null,
   },
 
   {
     id: 'later-iterations',
     question:
       'In logistic regression, MapReduce reads the points from GFS in every iteration. How much faster are Spark’s iterations after the first? The paper’s Figure 7 shows 20 times, for far more points.',
-    system: spark,
-    topology: datacenter,
     async play(stage) {
       const files = await pointsIn(stage);
       const laterMs = async (program: string) => {
@@ -167,15 +151,12 @@ export const SPARK_QUESTIONS: readonly Question[] = [
       patches: [{ file: 'spark/rdd.ts', find: 'this.isCached = true;', replace: 'this.isCached = false;' }],
     },
     anomaly: '2 times as fast',
-    decidedBy: null,
   },
 
   {
     id: 'rank-in-map-reduce',
     question:
       'PageRank takes ten iterations. How much faster is Spark than a series of MapReduce jobs? The paper’s Figure 10 has 2 to 3 times, but our five links leave almost nothing to shuffle.',
-    system: spark,
-    topology: datacenter,
     async play(stage) {
       const files = await linksIn(stage);
       const mapReduce = await run(stage, 'pageRankInMapReduce', { files, iterations: 10 });
@@ -196,15 +177,12 @@ export const SPARK_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: 'not faster',
-    decidedBy: null,
   },
 
   {
     id: 'lost-partitions',
     question:
       'Four workers have eight partitions of cached points. One crashes. How many partitions are read from GFS again?',
-    system: spark,
-    topology: datacenter,
     async play(stage) {
       const files = await pointsIn(stage);
       const workers = [0, 1, 2, 3].map((i) => stage.node(`worker ${i}`));
@@ -236,15 +214,12 @@ export const SPARK_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: '6 of 8 partitions',
-    decidedBy: null,
   },
 
   {
     id: 'checkpoint',
     question:
       'A worker crashes late in PageRank, whose every iteration needs records of all partitions. The ranks have a checkpoint every tenth iteration. Must the other workers start over?',
-    system: spark,
-    topology: datacenter,
     async play(stage) {
       const files = await linksIn(stage);
       const input = { files, iterations: 40, checkpointEvery: 10 };
@@ -266,15 +241,12 @@ export const SPARK_QUESTIONS: readonly Question[] = [
       patches: [{ file: 'spark/rdd.ts', find: 'this.isCheckpointed = true;', replace: 'this.isCheckpointed = false;' }],
     },
     anomaly: 'yes, from the start',
-    decidedBy: null,
   },
 
   {
     id: 'empty-worker',
     question:
       'A job counts 64 words. A worker crashes after its upstream tasks, and is back at once, with an empty memory. Are its words missing in the result?',
-    system: spark,
-    topology: datacenter,
     async play(stage) {
       const running = run<Record<string, number>>(stage, 'wordCount', { lines: LINES });
       await stage.sleep(0.07);
@@ -295,8 +267,6 @@ export const SPARK_QUESTIONS: readonly Question[] = [
     question:
       'Pages 1 to 7 form a chain. In each of three steps, map() sends the lowest number that a page knows to the next page, by changing the record’s key. So page 7 should learn the number 4. What if Spark left out the shuffle after that map()?',
     whatIf: true,
-    system: spark,
-    topology: datacenter,
     async play(stage) {
       const links = [1, 2, 3, 4, 5, 6].map((node) => [node, node + 1]);
       const { result } = await run<[number, number][]>(stage, 'smallestBefore', { links, steps: 3 });
@@ -305,14 +275,11 @@ export const SPARK_QUESTIONS: readonly Question[] = [
     answer: 'page 7 hears of 4',
     ruleOff: 'SP02',
     anomaly: 'page 7 hears of 6',
-    decidedBy: null,
   },
 
   {
     id: 'task-twice',
     question: 'A job counts 64 words, and every task reaches its worker twice. Are words counted twice?',
-    system: spark,
-    topology: datacenter,
     async play(stage) {
       const workers = [0, 1, 2, 3].map((i) => stage.node(`worker ${i}`));
       stage.changeLinks({ duplicateProbability: 1, duplicateDelayMs: [0, 0.01] }, driverOf(stage), workers);
@@ -323,15 +290,12 @@ export const SPARK_QUESTIONS: readonly Question[] = [
     answer: 'no: the job counts 64 of 64 words',
     ruleOff: 'SP03',
     anomaly: 'yes: the job counts 128 of 64 words',
-    decidedBy: null,
   },
 
   {
     id: 'new-labels',
     question:
       'Pages 1 to 7 form a chain, labelled 1 to 7. Three times, a loop makes a new RDD that gives each page the lower of its own label and that of the page before. The links are cached. What are the labels in the end?',
-    system: spark,
-    topology: datacenter,
     async play(stage) {
       const links = [1, 2, 3, 4, 5, 6].map((node) => [node, node + 1]);
       const { result } = await run<[number, number][]>(stage, 'smallestBefore', { links, steps: 3 });
@@ -340,6 +304,5 @@ export const SPARK_QUESTIONS: readonly Question[] = [
     answer: 'the labels are 1 1 1 1 2 3 4',
     ruleOff: 'SP04',
     anomaly: 'the labels are 2 3 4 5 6 7',
-    decidedBy: null,
   },
-];
+]);

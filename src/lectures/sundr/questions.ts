@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { threeRegions } from '../../compare/topologies/three-regions.ts';
-import type { Question, RuleOff } from '../question.ts';
+import { askedAbout, type RuleOff } from '../question.ts';
 import type { Stage } from '../stage.ts';
 import {
   begin,
@@ -31,13 +31,12 @@ async function bytesOf(stage: Stage, act: () => Promise<unknown>): Promise<numbe
   return stage.world.network.counters.bytes - before;
 }
 
-export const SUNDR_QUESTIONS: readonly Question[] = [
+export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: threeRegions }, [
   {
     id: 'hidden-change',
     question:
       'The file system is a log of signed operations. A adds passwords to login.c, then B adds remote login to net.c. The server shows C only B’s change. Does C notice?',
     system: strawman,
-    topology: threeRegions,
     async play(stage) {
       const people = await begin(stage);
       await change(people);
@@ -58,7 +57,6 @@ export const SUNDR_QUESTIONS: readonly Question[] = [
     question:
       'The file system is a log of signed operations. A has created login.c, and then B net.c. Can the server tell C that login.c does not exist?',
     system: strawman,
-    topology: threeRegions,
     async play(stage) {
       const { C } = await begin(stage);
       await takeOver(stage, 'missing-file');
@@ -78,7 +76,6 @@ export const SUNDR_QUESTIONS: readonly Question[] = [
     question:
       'The file system is a log of signed operations. Can the server add an entry by which A has put a back door into login.c?',
     system: strawman,
-    topology: threeRegions,
     async play(stage) {
       const { C } = await begin(stage);
       await takeOver(stage, 'forged-entry');
@@ -109,7 +106,6 @@ export const SUNDR_QUESTIONS: readonly Question[] = [
       'A adds passwords to login.c, then B adds remote login to net.c. The server shows C the old log for login.c, and the whole log for net.c. What if C did not log its fetches?',
     whatIf: true,
     system: strawman,
-    topology: threeRegions,
     async play(stage) {
       const people = await begin(stage);
       await takeOver(stage, 'fork');
@@ -138,8 +134,6 @@ export const SUNDR_QUESTIONS: readonly Question[] = [
   {
     id: 'others-wait',
     question: 'B and C each add a file at the same moment, at an honest server. Does A find both files?',
-    system: programmers,
-    topology: threeRegions,
     async play(stage) {
       const { A, B, C } = await begin(stage);
       await Promise.all([B.writes('tcp.c', 'packets'), C.writes('tty.c', 'terminals')]);
@@ -166,8 +160,6 @@ export const SUNDR_QUESTIONS: readonly Question[] = [
     id: 'log-grows',
     question:
       'In SUNDR with version structures, user A has changed one file forty times. How many bytes are sent for the next change, compared with the fourth?',
-    system: programmers,
-    topology: threeRegions,
     async play(stage) {
       const A = new Programmer(stage, 'A');
       const sizes = [];
@@ -182,15 +174,12 @@ export const SUNDR_QUESTIONS: readonly Question[] = [
       playedOn: strawman,
     },
     anomaly: '10 times as much',
-    decidedBy: null,
   },
 
   {
     id: 'mixed-files',
     question:
       'A has added passwords to login.c, and the server shows C the newest version structures. Can it still give C the old block of login.c?',
-    system: programmers,
-    topology: threeRegions,
     async play(stage) {
       const people = await begin(stage);
       await change(people);
@@ -221,8 +210,6 @@ export const SUNDR_QUESTIONS: readonly Question[] = [
     id: 'vectors',
     question:
       'In SUNDR, user A changes a file, B fetches it twice, and A fetches it. Which version vector does each operation get?',
-    system: programmers,
-    topology: threeRegions,
     async play(stage) {
       const signed = [];
       for (const [name, op] of [
@@ -247,8 +234,6 @@ export const SUNDR_QUESTIONS: readonly Question[] = [
     id: 'hidden-version',
     question:
       'A adds passwords to login.c, then B adds remote login to net.c. The server shows C the new version structure of B, and the old one of A. Does C notice?',
-    system: programmers,
-    topology: threeRegions,
     async play(stage) {
       const people = await begin(stage);
       await change(people);
@@ -272,8 +257,6 @@ export const SUNDR_QUESTIONS: readonly Question[] = [
     id: 'old-state',
     question:
       'User C has seen A’s change to login.c. Can a SUNDR server show C the state before that change, unnoticed?',
-    system: programmers,
-    topology: threeRegions,
     async play(stage) {
       const people = await begin(stage);
       await change(people);
@@ -295,8 +278,6 @@ export const SUNDR_QUESTIONS: readonly Question[] = [
     id: 'client-restarts',
     question:
       'C has seen A’s passwords in login.c. Then C’s laptop restarts. Can the server go back to the state before the passwords?',
-    system: programmers,
-    topology: threeRegions,
     async play(stage) {
       const people = await begin(stage);
       await change(people);
@@ -330,8 +311,6 @@ export const SUNDR_QUESTIONS: readonly Question[] = [
     id: 'join',
     question:
       'A SUNDR server has forked user C: it has hidden A’s and B’s changes, and C has kept working. Can the server show C the changes now, and cover up the fork?',
-    system: programmers,
-    topology: threeRegions,
     async play(stage) {
       const people = await begin(stage);
       await takeOver(stage, 'fork');
@@ -354,7 +333,6 @@ export const SUNDR_QUESTIONS: readonly Question[] = [
     question:
       'A SUNDR server hides all new changes of others from user C forever, but answers all of C’s requests. How can C notice?',
     system: withTimestampBox,
-    topology: threeRegions,
     async play(stage) {
       const { C } = await begin(stage);
       await stage.sleep(10_000);
@@ -380,7 +358,6 @@ export const SUNDR_QUESTIONS: readonly Question[] = [
     question:
       'Only A may change login.c. C has a modified client, which changes it nevertheless. Does B see the change?',
     system: modifiedClient,
-    topology: threeRegions,
     async play(stage) {
       const { B, C } = await begin(stage);
       await C.writes('login.c', 'C’s text');
@@ -400,6 +377,5 @@ export const SUNDR_QUESTIONS: readonly Question[] = [
       ],
     },
     anomaly: 'yes: B reads C’s text',
-    decidedBy: null,
   },
-];
+]);

@@ -1,15 +1,13 @@
 import { twoPhaseCommit, twoPhaseCommitWith } from '../../compare/systems/two-phase-commit.ts';
 import { datacenter } from '../../compare/topologies/datacenter.ts';
 import { ManualTransaction } from '../manual-transaction.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import { audit, BANK, inWords, openAccounts, SETTLED_MS, TRANSFER, untilPrepared } from './cast.ts';
 
-export const CONCURRENCY_CONTROL_QUESTIONS: readonly Question[] = [
+export const CONCURRENCY_CONTROL_QUESTIONS = askedAbout({ system: twoPhaseCommit, topology: datacenter }, [
   {
     id: 'between-gets',
     question: `${BANK} T1 tries to run entirely between T2’s get(x) and get(y). What does T2 print?`,
-    system: twoPhaseCommit,
-    topology: datacenter,
     async play(stage) {
       const { one, two } = await openAccounts(stage);
       const t2 = new ManualTransaction(stage, two);
@@ -30,8 +28,6 @@ export const CONCURRENCY_CONTROL_QUESTIONS: readonly Question[] = [
   {
     id: 'half-told',
     question: `${BANK} A has committed, but the COMMIT to B is still on its way. T2 reads x and y. What does it print?`,
-    system: twoPhaseCommit,
-    topology: datacenter,
     async play(stage) {
       const { b, tc, one, two } = await openAccounts(stage);
       const t1 = stage.request(one, ...TRANSFER);
@@ -54,8 +50,6 @@ export const CONCURRENCY_CONTROL_QUESTIONS: readonly Question[] = [
     id: 'voluntary-abort',
     question:
       'x is 10. T1 has added 1 to x, and then finds that the account to take it from does not exist. It aborts. What is x?',
-    system: twoPhaseCommit,
-    topology: datacenter,
     async play(stage) {
       const { one, two } = await openAccounts(stage);
       const t1 = new ManualTransaction(stage, one);
@@ -72,8 +66,6 @@ export const CONCURRENCY_CONTROL_QUESTIONS: readonly Question[] = [
   {
     id: 'deadlock',
     question: 'T1 has used x and wants y. T2 has used y and wants x. How does it end?',
-    system: twoPhaseCommit,
-    topology: datacenter,
     async play(stage) {
       const { one, two } = await openAccounts(stage);
       const [t1, t2] = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
@@ -100,8 +92,6 @@ export const CONCURRENCY_CONTROL_QUESTIONS: readonly Question[] = [
     id: 'forbidden',
     question:
       'T1 gets x. T2 gets x and puts 2. Then T1 puts 1. The outcome, x = 1, is that of T2 before T1, so it would be right. Does two-phase locking let it happen?',
-    system: twoPhaseCommit,
-    topology: datacenter,
     async play(stage) {
       const { one, two } = await openAccounts(stage);
       const [t1, t2] = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
@@ -138,8 +128,6 @@ export const CONCURRENCY_CONTROL_QUESTIONS: readonly Question[] = [
     id: 'simple-locking',
     question:
       'T1 works on y for a long time, and then needs x. T2 only needs x. Simple locking would lock both records before T1 uses any. Does T2 have to wait with two-phase locking, too?',
-    system: twoPhaseCommit,
-    topology: datacenter,
     async play(stage) {
       const { b, tc, one, two } = await openAccounts(stage);
       stage.delay(tc, b, 200);
@@ -157,4 +145,4 @@ export const CONCURRENCY_CONTROL_QUESTIONS: readonly Question[] = [
     anomaly: 'yes: T2 waits until T1 has ended',
     decidedBy: ['T2’s TC → A: get x', /^TC → A: get x/],
   },
-];
+]);

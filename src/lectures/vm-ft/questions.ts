@@ -1,7 +1,7 @@
 import { guestOnVmFt, vmFt } from '../../compare/systems/vm-ft.ts';
 import { rack } from '../../compare/topologies/rack.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { Question } from '../question.ts';
+import { askedAbout } from '../question.ts';
 import { recordsIn } from '../rpc/records-in.ts';
 import type { Stage } from '../stage.ts';
 
@@ -42,13 +42,12 @@ interface Submission {
 
 const lateOrInTime = (submission: Submission | undefined) => (submission?.isLate ? 'late' : 'in time');
 
-export const VM_FT_QUESTIONS: readonly Question[] = [
+export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
   {
     id: 'midnight',
     question:
       'Under VMware FT, homework arrives just before the deadline’s timer goes off, and the primary says “in time”. The backup gets the log entry a little later. Then the primary crashes. What does the course staff see?',
     system: submissionServer,
-    topology: rack,
     async play(stage) {
       const { primary, backup, one, two } = machinesOf(stage);
       stage.name({ Alyssa: one, staff: two });
@@ -82,7 +81,6 @@ export const VM_FT_QUESTIONS: readonly Question[] = [
     question:
       'The primary crashes before midnight, so its timer never goes off. The backup has ignored its own timer so far. Alyssa hands in her homework after midnight. Is it late?',
     system: submissionServer,
-    topology: rack,
     async play(stage) {
       const { primary, one } = machinesOf(stage);
       stage.name({ Alyssa: one });
@@ -107,7 +105,6 @@ export const VM_FT_QUESTIONS: readonly Question[] = [
     question:
       'The guest gives out a receipt with a random number. Both machines execute the same instructions. Does the backup know the same number?',
     system: submissionServer,
-    topology: rack,
     async play(stage) {
       const { primary, one, two } = machinesOf(stage);
       const told = await stage.call<Submission>(one, 'HandIn', 'Ben');
@@ -136,8 +133,6 @@ export const VM_FT_QUESTIONS: readonly Question[] = [
     id: 'output-rule',
     question:
       'x is 10. A client sets it to 11, but the log entry with its request gets lost, and then the primary crashes. What was the client told, and what does the backup have?',
-    system: vmFt,
-    topology: rack,
     async play(stage) {
       const { primary, backup, one, two } = machinesOf(stage);
       await stage.write(one, 'x', '10');
@@ -159,8 +154,6 @@ export const VM_FT_QUESTIONS: readonly Question[] = [
     id: 'second-output',
     question:
       'The primary has appended a record and crashes just after it has sent the reply, which gets lost. The backup has the record, too, and discarded its reply. The client asks again. How many records are there?',
-    system: vmFt,
-    topology: rack,
     async play(stage) {
       const { primary, one, two } = machinesOf(stage);
       stage.drop({ from: primary, to: one });
@@ -183,8 +176,6 @@ export const VM_FT_QUESTIONS: readonly Question[] = [
   {
     id: 'alone',
     question: 'The primary waits for the backup before every output. What if the backup crashes?',
-    system: vmFt,
-    topology: rack,
     async play(stage) {
       const { backup, one } = machinesOf(stage);
       stage.crash(backup);
@@ -211,8 +202,6 @@ export const VM_FT_QUESTIONS: readonly Question[] = [
     id: 'split-brain',
     question:
       'Primary and backup are both alive, but cannot talk to each other, so that each believes that the other is dead. One client reaches only the first, another one only the second. Who is served?',
-    system: vmFt,
-    topology: rack,
     async play(stage) {
       const { primary, backup, one, two } = machinesOf(stage);
       stage.faults.inject({ kind: 'isolate', node: primary.id, from: [backup.id, two.id] });
@@ -234,8 +223,6 @@ export const VM_FT_QUESTIONS: readonly Question[] = [
     id: 'new-backup',
     question:
       'A client writes x. The primary crashes, the backup goes live, and the first machine comes back as the new backup. Then the second machine crashes. Can the client still read x?',
-    system: vmFt,
-    topology: rack,
     async play(stage) {
       const { primary: first, backup: second, one } = machinesOf(stage);
       await stage.write(one, 'x', '1');
@@ -264,8 +251,6 @@ export const VM_FT_QUESTIONS: readonly Question[] = [
     id: 'waits-again',
     question:
       'The primary has served alone, without waiting for anybody. Now it has a new backup, whose acknowledgements take 50 ms. Does a reply wait for them?',
-    system: vmFt,
-    topology: rack,
     async play(stage) {
       const { primary, backup, one } = machinesOf(stage);
       stage.crash(backup);
@@ -284,4 +269,4 @@ export const VM_FT_QUESTIONS: readonly Question[] = [
     anomaly: 'no: the client is answered before the acknowledgement',
     decidedBy: ['ack (late)', 'primary → C1: output'],
   },
-];
+]);

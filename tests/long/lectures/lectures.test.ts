@@ -18,7 +18,7 @@ for (const { number, title, questions } of LECTURES) {
         expect([kept.seen, broken.seen]).toEqual([question.answer, question.anomaly]);
         const scenes = sideBySide(question, kept.scene, broken.scene) ?? [];
         const deciding = scenes.map(({ rows }) => rows.filter(({ decides }) => decides).length);
-        expect(deciding).toEqual(question.decidedBy === null ? [] : [1, 1]);
+        expect(deciding).toEqual(question.decidedBy === undefined ? [] : [1, 1]);
         const texts = scenes.flatMap(({ rows, lanes }) => [
           ...rows.map(wordsOf),
           ...lanes.flatMap(({ state }) => state),

@@ -30,5 +30,5 @@ test('the deciding step stays in a crowded picture, and a question without one h
     rows.filter(({ decides }) => decides).map(({ text }) => text),
   );
   expect(marked).toEqual([['read x'], []]);
-  expect(sideBySide({ decidedBy: null }, scene, scene)).toBeUndefined();
+  expect(sideBySide({}, scene, scene)).toBeUndefined();
 });

@@ -23,7 +23,7 @@ import { appendUnanswered } from '../unanswered-append.ts';
 import { untilStored } from '../until-stored.ts';
 
 /** Our own tests of the key/value service. */
-export const tests = new TestList();
+export const tests = new TestList({ isExtra: true });
 
 /** A server that would answer from memory needs a few milliseconds. */
 const ANSWER_MS = 60;
@@ -37,7 +37,6 @@ tests.add(KVRAFT, {
   title: 'a pending request does not succeed when a different entry commits at its log index',
   property: durableWrites,
   servers: 3,
-  isExtra: true,
   minimum: {
     operations: INDEX_REUSE_ROUNDS * (INDEX_REUSE_OTHERS + 3),
     faults: { partition: 3 * INDEX_REUSE_ROUNDS, mute: INDEX_REUSE_ROUNDS },
@@ -77,7 +76,6 @@ tests.add(KVRAFT, {
   title: 'a request to a deposed leader completes, even if no other client writes',
   property: progress,
   servers: 3,
-  isExtra: true,
   minimum: {
     operations: 2 * DEPOSED_LEADER_ROUNDS + 1,
     faults: { partition: 2 * DEPOSED_LEADER_ROUNDS, mute: DEPOSED_LEADER_ROUNDS },
@@ -117,7 +115,6 @@ tests.add(KVRAFT, {
   title: 'a leader that is partitioned right after a read does not serve stale reads',
   property: freshReads,
   servers: 3,
-  isExtra: true,
   minimum: { operations: 4 * STALE_READ_ROUNDS, faults: { partition: 2 * STALE_READ_ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < STALE_READ_ROUNDS; round++) {
@@ -154,7 +151,6 @@ tests.add(KVRAFT, {
   property: freshReads,
   hint: 'a get is answered without going through the log; a lease counts from when an acknowledgment arrived, not from when the entry was sent',
   servers: 3,
-  isExtra: true,
   minimum: {
     operations: 4 * LATE_CONFIRMATION_ROUNDS,
     faults: { partition: 2 * LATE_CONFIRMATION_ROUNDS, 'link-quality': 2 * LATE_CONFIRMATION_ROUNDS },
@@ -202,7 +198,6 @@ tests.add(KVRAFT, {
   title: 'a write survives a leader crash right after the reply',
   property: durableWrites,
   servers: 3,
-  isExtra: true,
   minimum: { operations: 2 * CRASH_AFTER_REPLY_ROUNDS + 1, faults: { 'crash-point': CRASH_AFTER_REPLY_ROUNDS } },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -233,7 +228,6 @@ tests.add(KVRAFT, {
   title: 'a request that the old leader replicated runs once, even if retried at the new leader',
   property: exactlyOnce,
   servers: 3,
-  isExtra: true,
   minimum: { operations: 2 * NEW_LEADER_ROUNDS + 1, faults: { cut: 2 * NEW_LEADER_ROUNDS, crash: NEW_LEADER_ROUNDS } },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -268,7 +262,6 @@ tests.add(KVRAFT, {
   property: exactlyOnce,
   hint: 'a client’s entry in the duplicate table expires or is evicted while that client still retries',
   servers: 3,
-  isExtra: true,
   minimum: { operations: LATE_RETRY_OTHERS + 4, faults: { cut: 2, mute: 1 } },
   async run({ cluster }) {
     const { clerk, append, value } = await appendUnanswered(cluster);
@@ -290,7 +283,6 @@ tests.add(KVRAFT, {
   title: 'duplicated client requests take effect once',
   property: exactlyOnce,
   servers: 3,
-  isExtra: true,
   minimum: { operations: DUPLICATED_CLIENTS * DUPLICATED_APPENDS + 1, faults: { 'link-quality': DUPLICATED_CLIENTS } },
   async run({ cluster }) {
     const appends = Array.from({ length: DUPLICATED_CLIENTS }, (_, client) =>
@@ -314,7 +306,6 @@ tests.add(KVRAFT, {
   title: 'delayed duplicates of puts and appends do not undo later writes',
   property: exactlyOnce,
   servers: 3,
-  isExtra: true,
   minimum: { operations: 6 * LATE_COPIES_ROUNDS, faults: { 'link-quality': 2 } },
   async run({ cluster }) {
     const LATE_MS = [300, 2_500] as const;
@@ -349,7 +340,6 @@ tests.add(KVRAFT, {
   title: 'a client request that arrives after its retry and later requests takes effect once',
   property: exactlyOnce,
   servers: 3,
-  isExtra: true,
   minimum: {
     operations: HELD_BACK_CLIENTS * HELD_BACK_APPENDS + 1,
     faults: { 'link-quality': HELD_BACK_CLIENTS, crash: 2 },
@@ -383,7 +373,6 @@ tests.add(KVRAFT, {
   title: 'any string works as a key or value: empty, __proto__, multi-line',
   property: wholeValues,
   servers: 3,
-  isExtra: true,
   faults: ['all servers restarted'],
   minimum: { operations: 4 * ODD_TEXT_COUNT, faults: { restart: 3 } },
   shortRuns: serviceInputs({ group: KvCluster, operations: APPENDS, takesSnapshots: false }),
@@ -405,7 +394,6 @@ tests.add(KVRAFT, {
   title: 'two writes of the same string, even an empty one, are not mistaken for duplicates',
   property: wholeValues,
   servers: 3,
-  isExtra: true,
   minimum: { operations: SAME_TEXTS_ROUNDS * 10 },
   async run({ cluster }) {
     const [one, other] = [cluster.clerk(), cluster.clerk()];

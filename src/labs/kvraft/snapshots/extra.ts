@@ -10,7 +10,7 @@ import { appendUnanswered, fillLog } from '../unanswered-append.ts';
 import { untilStored } from '../until-stored.ts';
 
 /** Our own tests of the key/value service with snapshots. */
-export const tests = new TestList();
+export const tests = new TestList({ isExtra: true });
 
 const KEYS = 5;
 
@@ -20,7 +20,6 @@ tests.add(KVRAFT, {
   property: durableWrites,
   servers: 3,
   maxRaftState: 1000,
-  isExtra: true,
   minimum: { operations: 3 * KEYS, faults: { restart: 6 } },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -43,7 +42,6 @@ tests.add(KVRAFT, {
   property: exactlyOnce,
   servers: 3,
   maxRaftState: 1000,
-  isExtra: true,
   minimum: { operations: 49, faults: { cut: 2, restart: 3 } },
   async run({ cluster }) {
     const { clerk, append, value } = await appendUnanswered(cluster);
@@ -65,7 +63,6 @@ tests.add(KVRAFT, {
   property: exactlyOnce,
   servers: 3,
   maxRaftState: 1000,
-  isExtra: true,
   minimum: { operations: 49, faults: { cut: 2, partition: 2, mute: 3 } },
   async run({ cluster }) {
     const leader = await cluster.leader();
@@ -99,7 +96,6 @@ tests.add(KVRAFT, {
   property: exactlyOnce,
   servers: 3,
   maxRaftState: 1000,
-  isExtra: true,
   minimum: { operations: 48, faults: { partition: 2, mute: 1 } },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -126,9 +122,9 @@ tests.add(KVRAFT, {
   name: 'kvraft/snapshots/restarts-under-load',
   holdRuns: 1,
   ...genericTest({
-    isExtra: true,
     clients: 5,
     servers: 5,
+    isExtra: true,
     isUnreliable: true,
     restartsUnderLoad: true,
     keepsClerks: true,
@@ -142,7 +138,6 @@ tests.add(KVRAFT, {
   property: wholeValues,
   servers: 3,
   maxRaftState: 1000,
-  isExtra: true,
   faults: ['all servers restarted from their snapshots'],
   minimum: { operations: 3 * ODD_TEXT_COUNT, faults: { restart: 3 } },
   shortRuns: serviceInputs({ group: KvCluster, operations: APPENDS, takesSnapshots: true }),

@@ -15,7 +15,7 @@ import { KVRAFT1_SEARCHES } from '../search.ts';
 import { SERVICE_SITUATIONS } from '../situations.ts';
 
 /** Our own tests of the key/value service. */
-export const tests = new TestList();
+export const tests = new TestList({ isExtra: true });
 
 const STALE_READ_ROUNDS = 4;
 /** A server that would answer from memory needs a few milliseconds. */
@@ -26,7 +26,6 @@ tests.add(KVRAFT1, {
   title: 'a leader that is partitioned right after a read does not serve stale reads',
   property: freshReads,
   servers: 3,
-  isExtra: true,
   minimum: { operations: 4 * STALE_READ_ROUNDS, faults: { partition: 2 * STALE_READ_ROUNDS } },
   async run({ cluster }) {
     for (let round = 0; round < STALE_READ_ROUNDS; round++) {
@@ -58,7 +57,6 @@ tests.add(KVRAFT1, {
   title: 'a put replicated just before its leader crashes returns ErrMaybe on retry',
   property: maybeAfterRetry,
   servers: 3,
-  isExtra: true,
   minimum: { operations: 3 * NEW_LEADER_ROUNDS, faults: { cut: 2 * NEW_LEADER_ROUNDS, crash: NEW_LEADER_ROUNDS } },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -91,7 +89,6 @@ tests.add(KVRAFT1, {
   title: 'a write survives a leader crash right after the reply',
   property: durableWrites,
   servers: 3,
-  isExtra: true,
   minimum: { operations: 3 * CRASH_AFTER_REPLY_ROUNDS, faults: { 'crash-point': CRASH_AFTER_REPLY_ROUNDS } },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -118,7 +115,6 @@ tests.add(KVRAFT1, {
   title: 'a put waits while all servers are down, and completes when they are back',
   property: knownOutcome,
   servers: 3,
-  isExtra: true,
   minimum: { operations: 4, faults: { crash: 3, restart: 3 } },
   async run({ cluster }) {
     const clerk = cluster.clerk();

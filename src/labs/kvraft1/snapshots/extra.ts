@@ -5,7 +5,7 @@ import { KVRAFT1_SEARCHES } from '../search.ts';
 import { SNAPSHOT_SITUATIONS } from '../situations.ts';
 
 /** Our own tests of the key/value service with snapshots. */
-export const tests = new TestList();
+export const tests = new TestList({ isExtra: true });
 
 tests.add(KVRAFT1, {
   name: 'kvraft1/snapshots/swarm',

@@ -5,7 +5,7 @@ import { LOCK_RUNS } from './short-runs.ts';
 import { takeOnce } from './take-once.ts';
 
 /** Our own tests of the lock. */
-export const tests = new TestList();
+export const tests = new TestList({ isExtra: true });
 
 const CLIENTS = 3;
 const TURNS = 24;
@@ -20,7 +20,6 @@ tests.add(LOCK, {
   title: 'lock: acquiring and releasing work when replies are lost',
   property: mutualExclusion,
   hint: 'ErrMaybe from a put is taken for success or for failure, without reading the key again to see who holds the lock',
-  isExtra: true,
   faults: ['the server’s replies lost for one client after another, while requests still arrive'],
   minimum: { uses: USES_MIN, faults: { cut: 2 * TURNS } },
   shortRuns: LOCK_RUNS,

@@ -18,7 +18,7 @@ import { KVSRV } from '../lab.ts';
 import { KVSRV_INPUTS, KVSRV_RUNS } from './short-runs.ts';
 
 /** Our own tests of the key/value server. */
-export const tests = new TestList();
+export const tests = new TestList({ isExtra: true });
 
 const ROUNDS = 5;
 /** The request is carried out in this time, and the clerk has not given up yet. */
@@ -28,7 +28,6 @@ tests.add(KVSRV, {
   name: 'kvsrv/lost-replies',
   title: 'a put whose reply is lost returns ErrMaybe, and is executed once',
   property: maybeAfterRetry,
-  isExtra: true,
   faults: ['the server’s replies lost, while requests still arrive'],
   minimum: { operations: 3 * ROUNDS, faults: { cut: 2 * ROUNDS } },
   async run({ cluster }) {
@@ -56,7 +55,6 @@ tests.add(KVSRV, {
   name: 'kvsrv/late-copies',
   title: 'duplicated and delayed requests do not undo later writes',
   property: oneWriterPerVersion,
-  isExtra: true,
   minimum: { operations: LATE_COPIES_CLIENTS * PUTS, faults: { 'link-quality': LATE_COPIES_CLIENTS } },
   async run({ cluster }) {
     const clients = Array.from({ length: LATE_COPIES_CLIENTS }, async (_, client) => {
@@ -83,7 +81,6 @@ tests.add(KVSRV, {
   title: 'any string works as a key or value: empty, __proto__, multi-line',
   property: wholeValues,
   hint: 'an empty value is taken for a missing key; in TypeScript, a plain object stands in for a Map, and has inherited keys such as __proto__',
-  isExtra: true,
   minimum: { operations: 3 * ODD_TEXTS.length },
   shortRuns: KVSRV_INPUTS,
   async run({ cluster }) {

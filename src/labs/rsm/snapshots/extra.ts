@@ -4,7 +4,7 @@ import { RSM } from '../lab.ts';
 import { swarmTest } from '../swarm-test.ts';
 
 /** Our own tests of the replicated state machine with snapshots. */
-export const tests = new TestList();
+export const tests = new TestList({ isExtra: true });
 
 const SUBMISSIONS = 5;
 const SUMS = 60;
@@ -14,7 +14,6 @@ tests.add(RSM, {
   title: 'requests at a deposed leader return when a snapshot replaces their entries',
   property: submissionsReturn,
   hint: 'a request waits for an index that an installed snapshot covers, so its entry is never delivered; the snapshot is not restored',
-  isExtra: true,
   maxRaftState: 1_000,
   minimum: { sums: SUMS + 1, faults: { partition: 2 } },
   async run({ cluster }) {

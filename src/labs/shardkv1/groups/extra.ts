@@ -3,7 +3,7 @@ import { SHARDKV1 } from '../lab.ts';
 import { GROUP_RUNS } from '../short-runs/series.ts';
 
 /** Our own tests of shard groups. */
-export const tests = new TestList();
+export const tests = new TestList({ isExtra: true });
 
 tests.add(SHARDKV1, {
   name: 'shardkv1/groups/late-steps',
