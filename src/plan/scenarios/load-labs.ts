@@ -38,9 +38,13 @@ export function loadLabs(
         hint: 'a submission’s lab never counts: keep yours and the config in another folder, and name it with --config',
       });
     if (!existsSync(main))
-      throw refusal('bad-config', `the config names the lab '${named}', but there is no ${shownPath(main)}`, {
-        hint: 'each entry of "labs" is a folder with a lab.ts, relative to the config',
-      });
+      throw refusal(
+        'bad-config',
+        `${shownPath(config.path ?? 'the config')} names the lab '${named}', but there is no ${shownPath(main)}`,
+        {
+          hint: 'each entry of "labs" is a folder with a lab.ts, relative to the config',
+        },
+      );
     const isOwn = isFrom(origins.own);
     const folders = { code: config.submissionFolder, staff: [homeOf(config), realPath(labFolder)] };
     const paths = [main, hidden].filter(existsSync).map(realPath);
