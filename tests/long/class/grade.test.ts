@@ -178,7 +178,7 @@ describe.skipIf(!HAS_SANDBOX)('labs grade', () => {
   it('verifies a run, and says so when a grade, the journal or the code is not what it was', async () => {
     const verify = () => labs(['verify', 'run', '--cells', '2', '--seed', '1'], { cwd: home });
     expect((await verify()).stdout).toMatchInlineSnapshot(`
-      "✓ journal  33 records, hash chain intact
+      "✓ journal  35 records, hash chain intact
       ✓ spec     the journal belongs to this spec
       ✓ code     the code of 8 submissions is what was graded
       ✓ grades   grades.csv, grades.json and 9 pages match the journal

@@ -81,9 +81,7 @@ describe('labs ci', () => {
       `
       [
         "::error file=raft/roles.ts,line=30,col=39,title=2A/many-elections (costs 2 points)::server 3 crashed: Error: a leader does not stand for election",
-        "::error title=2A/two-candidates [stricter] and 4 more tests (costs 6 points%2C 2 of them for later failures)::server 2 voted for two candidates in term 2",
-        "::notice title=labs::The test 2A/split-votes loses its points for a later failure: server 2 crashed: Error: a leader does not stand for election.",
-        "::notice title=labs::The test 2A/swarm loses its points for a later failure: two servers claim to be leader in term 3.",
+        "::error title=2A/two-candidates [stricter] and 4 more tests (costs 6 points)::server 2 voted for two candidates in term 2",
       ]
     `,
     );

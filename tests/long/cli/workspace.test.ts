@@ -67,7 +67,7 @@ describe('labs init', () => {
         32 │   this.env = env;
         34 │ }
 
-        expected  one of server 0, server 1, server 2 becomes leader within 5 s
+        expected  one of server 0, server 1, server 2 becomes leader within 4.8 s
         actual    none of them claims to be leader; server 0 is in term 0, server 1 is in term 0, server 2 is in term 0
         hint      a follower or candidate starts an election whenever its election timeout elapses without hearing from a leader (Figure 2, Followers and Candidates)
         fails     2A/initial-election; costs 2 points
