@@ -227,7 +227,8 @@ describe.skipIf(!HAS_SANDBOX)('labs grade', () => {
 
 describe.skipIf(!HAS_SANDBOX)('a class with names and secrets', () => {
   it('keeps held-out seeds and names out of what students see', async () => {
-    const home = workplace({ heldOutSeeds: 2 });
+    // Under this rule, a failed public seed does not make the held-out ones needless.
+    const home = workplace({ heldOutSeeds: 2, rule: { kind: 'proportional' } });
     writeFileSync(join(home, 'secret'), 'correct horse battery staple\n');
     writeFileSync(
       join(home, 'roster.csv'),

@@ -56,26 +56,26 @@ async function byCourseRules({ file, from, to }, names) {
 }
 
 describe('the course’s verdict', () => {
-  it('has a row of its own in the list for a test that only a stricter check fails, which a stricter test will pay for', async () => {
+  it('has a row of its own in the list for a test that only a stricter check fails', async () => {
     const { stdout, exitCode } = await test(
       buggyReference(followerDoesNotPersist),
       '3C/unreliable-agree',
       '3B/slow-service',
       '--reporter=list',
+      '--strict',
     );
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(/ok +3C\/unreliable-agree .*\n +FAIL +stricter 3C\/unreliable-agree@1v\d+ +persist before/);
     expect(stdout).toContain('stricter   3C/unreliable-agree passes the course’s checks: this is a stricter one');
-    expect(stdout).toMatch(/raft\.persist-before-reply is broken in 3C\/unreliable-agree, and will cost/);
     expect(stable(stdout).split('\n').slice(-2)).toEqual([
-      'The course’s tests: 1 of 1. Our stricter tests: 1 of 1. Our stricter checks fail in 1 of the course’s tests.',
-      '1 passed, 1 failed   2 of 2 points   N s',
+      'The course’s tests: 1 of 1. Our stricter tests: 0 of 1. Our stricter checks fail in 1 of the course’s tests.',
+      '0 passed, 2 failed   0 of 2 points   N s',
     ]);
   });
 
   it('fails a test in which an invariant notices first what the course’s tester notices later', async () => {
     const folder = buggyReference(followerDoesNotPersist);
-    const { runs } = await report(folder, '3C/persist-1', '3C/unreliable-agree');
+    const { runs } = await report(folder, '3C/persist-1', '3C/unreliable-agree', '--strict');
     expect(runs.map(({ goName, courseStatus, failure }) => [goName, courseStatus, failure.property])).toEqual([
       ['TestPersist13C', 'failed', 'persist before reply'],
       ['TestUnreliableAgree3C', 'passed', 'persist before reply'],
@@ -123,10 +123,10 @@ describe('the course’s verdict', () => {
 
   it('is complete with --bail, although a stricter check has failed', async () => {
     const tests = ['3C/unreliable-agree', '3C/figure-8-commit', '3B/basic-agree'];
-    const { stdout } = await test(buggyReference(followerDoesNotPersist), ...tests, '--bail');
+    const { stdout } = await test(buggyReference(followerDoesNotPersist), ...tests, '--bail', '--strict');
     expect(stdout.match(/✓ the course’s tests: 1 of 1 pass/g)).toHaveLength(2);
     expect(stdout).toContain('✗ labs found 1 bug, which the course’s tests miss\n');
-    expect(stdout).toMatch(/fails +3C\/unreliable-agree in a stricter run.*1 passed, 1 failed, 1 skipped/s);
+    expect(stdout).toMatch(/fails +3B\/basic-agree in a stricter run.*0 passed, 2 failed, 1 skipped/s);
   });
 
   it('refuses a test that is not in the suite', async () => {
@@ -241,7 +241,7 @@ describe('a task whose worker has ended before it could report', () => {
 });
 
 describe('Lab 2', () => {
-  it('gives no stricter points to a clerk that never calls its server', async () => {
+  it('gives no points to a clerk that never calls its server', async () => {
     const folder = buggyReference();
     writeFileSync(
       join(folder, 'kvsrv', 'clerk.ts'),
@@ -252,9 +252,7 @@ describe('Lab 2', () => {
       }`,
     );
     const { summary, runs } = await report(folder, '2');
-    const ofCourse = await report(folder, '2', '--suite', 'course');
-    expect(summary).toMatchObject({ passed: 0, points: 15, earned: ofCourse.summary.earned });
-    expect(runs.filter(({ suite, earned }) => suite === 'extra' && earned > 0)).toEqual([]);
+    expect(summary).toMatchObject({ passed: 0, points: 15, earned: 0 });
     expect(runs[0].failure.message).toBe('clerk 0 returned from put without an RPC to the server');
   });
 
@@ -295,7 +293,7 @@ describe('the page of a student', () => {
     const [name] = readdirSync(join(folder, 'out'), { recursive: true }).filter((path) => /ada.*html$/.test(path));
     const page = readFileSync(join(folder, 'out', name), 'utf8');
     expect(page.match(/raft\.ts:1/g)).toHaveLength(1);
-    expect(page).toContain('<b>−13</b> <a href="#problem">10 tests</a>');
+    expect(page).toContain('<b class="cost">−13</b> <bdi>the code does not build</bdi>');
   });
 });
 

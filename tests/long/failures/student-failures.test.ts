@@ -101,7 +101,7 @@ test('a stub whose start() returns index -1 as leader fails, and is not said to 
   const stub = inFile('raft.ts')('index: server.log.lastIndex,', 'index: -1,');
   const { status, failure } = await runReference(definedTest('raft/log/basic-agree'), [stub]);
   expect(status).toBe('failed');
-  expect(failure?.actual).toContain('index -1');
+  expect(failure?.actual).toContain('"index":-1');
   expect(`${failure?.message} ${failure?.hint}`).not.toMatch(/crash|stack/);
 });
 
@@ -113,7 +113,7 @@ test.each([
   ['get', store('return entry === undefined ?', 'return entry === undefined || entry.version === 2 ?')],
 ])('a %s that finds no key is not said to have returned a stale value', async (op, forgets) => {
   const { message, actual } = await failureWith('kvsrv/put-concurrent-reliable', forgets);
-  expect(actual).toMatch(/ErrNoKey|found no key/);
+  expect(actual).toMatch(/ErrNoKey|→ no value/);
   expect(message).toBe(`a ${op} did not find a key that an earlier put had created`);
 });
 
