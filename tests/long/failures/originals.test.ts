@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { known } from '../../../src/base/assert.ts';
+import { EDITION } from '../../../src/base/edition.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { OriginalRunner } from '../../../src/execution/go-test/original-runner.ts';
 import { explainRun } from '../../../src/failures/explain/explain-run.ts';
@@ -20,7 +21,7 @@ beforeAll(() => cpSync(packagePath('tests', 'go', 'council'), top, { recursive: 
 
 describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own test on the machine %s', (machine) => {
   const isWasm = machine === 'wasm';
-  const tokenOf = (name: string) => `council/${name}@1v${isWasm ? 5 : 6}`;
+  const tokenOf = (name: string) => `council/${name}@1v${EDITION}${isWasm ? '-wasm' : ''}`;
   const runner = new OriginalRunner({ limits: { memoryMb: 1_024, cpuS: 600 } });
   let originals: Originals;
   beforeAll(async () => {
@@ -101,7 +102,9 @@ describe.skipIf(!hasGo()).each(MACHINES)('the explanation of a handout’s own t
     test('code that is no Raft has the message, its line, races, output and a replay line', async () => {
       const { stdout } = await command('explain', tokenOf('TestNoRaft'));
       const told = stdout.replace(/1,500\.\d/, '1,500.1');
-      expect(told.replace(/v\d+ --tester.*/s, '').replaceAll(/goroutine \d+/g, 'goroutine')).toMatchInlineSnapshot(`
+      expect(
+        told.replace(/v\d+-wasm --tester.*/s, '').replaceAll(/goroutine \d+/g, 'goroutine'),
+      ).toMatchInlineSnapshot(`
         "The last output:
           1,500.1 ms  counted 1
         The code:

@@ -14,7 +14,7 @@ const UNSTABLE: readonly [RegExp, string][] = [
   [/^first failure: .*\n/gm, ''],
   [/ --go [\d.]+/g, ''],
   [/labs-demo-\w{6}/g, 'labs-demo'],
-  [/^\d+ of \d+ (verdicts|checks with plain Go).*\n/gm, ''],
+  [/^\d+ of \d+ (verdicts|runs$|checks with plain Go).*\n/gm, ''],
   [/(?<=^Specification\s+)[\da-f]{12}$/gm, 'DIGEST'],
   [/ +$/gm, ''],
 ];

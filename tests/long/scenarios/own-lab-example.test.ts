@@ -25,7 +25,8 @@ function copyOfCourse(): string {
 
 test('the example has sound types, and its tests pass the solution and catch the stubs and every bug', () => {
   succeed(TSC, course);
-  expect(succeed('labs selfcheck --reference-seeds 2 --jobs 1', course)).toMatchInlineSnapshot(`
+  // Standard error has the progress, which depends on the machine's speed.
+  expect(succeed('labs selfcheck --reference-seeds 2 --jobs 1 2>/dev/null', course)).toMatchInlineSnapshot(`
     "pb
       ✓ solution         passes 15 of 15 tests, in 30 runs
       ✓ stubs            fail 15 of 15 tests with points
