@@ -35,7 +35,7 @@ async function traced(built: Originals, top: string, request: Omit<OriginalReque
 describe.skipIf(lacksMachine)('the trace of a native service', () => {
   const top = join(realpathSync(mkdtempSync(join(tmpdir(), 'labs-'))), 'traced');
   const explain = (name: string, ...words: string[]) =>
-    labs(['explain', `kv/${name}@1v9`, ...words, '--course', 'handout'], { cwd: top });
+    labs(['explain', `kv/${name}@1`, ...words, '--course', 'handout'], { cwd: top });
   let built: Originals;
   let source: string[];
   beforeAll(async () => {

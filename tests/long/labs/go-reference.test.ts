@@ -13,7 +13,7 @@ const REFERENCE = packagePath('reference', 'go');
 
 describe.skipIf(!hasGo())('the Go reference', () => {
   test('a replay says when the run was seen with another version of Go, and that there is no debugger', () => {
-    const command = [packagePath('bin', 'labs.js'), 'replay', '2B/basic-agree@1v9', '--go', '1.2.3'];
+    const command = [packagePath('bin', 'labs.js'), 'replay', '2B/basic-agree@1', '--go', '1.2.3'];
     const cwd = packagePath('reference', 'go', 'src', 'raft');
     const { status, stderr } = spawnSync(process.execPath, command, { cwd, encoding: 'utf8' });
     expect(stderr.replace(/Go 1\.\d\d[\w.]*/, 'Go 1.x')).toBe(
