@@ -2,11 +2,11 @@
 const EVERY_MS = 5_000;
 
 /** Makes a function that prints a line about long work, unless the last one is recent. */
-export function progressPrinter(): (text: string) => void {
+export function progressPrinter(): (describe: () => string) => void {
   let toldAtMs = performance.now();
-  return (text) => {
+  return (describe) => {
     if (performance.now() - toldAtMs < EVERY_MS) return;
-    console.error(text);
+    console.error(describe());
     toldAtMs = performance.now();
   };
 }
@@ -20,7 +20,8 @@ export function* withProgress<Item>(items: Iterable<Item>, describe: (done: numb
   const print = progressPrinter();
   let done = 0;
   for (const item of items) {
-    print(describe(done++));
+    print(() => describe(done));
     yield item;
+    done++;
   }
 }

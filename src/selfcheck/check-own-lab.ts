@@ -24,7 +24,7 @@ export interface CheckOptions {
   /** For the stubs and the bugs. */
   seeds: PlanRequest['seeds'];
   solutionSeeds: number;
-  onProgress(text: string): void;
+  onProgress(describe: () => string): void;
 }
 
 /** The result for a lab's solution, for its stubs or for one of its bugs. */
@@ -53,7 +53,10 @@ export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnl
     const submission = await new TypeScriptSubmission(join(lab.folder, code), {}).load(entries, { patches });
     const plannedRuns = withSeeds(tests, { course, seed: 1, seeds });
     let done = 0;
-    const onRun = (): void => options.onProgress(`${++done} of ${plannedRuns.length} runs`);
+    const onRun = (): void => {
+      done++;
+      options.onProgress(() => `${done} of ${plannedRuns.length} runs`);
+    };
     return runPlan({ submission, plannedRuns, jobs, limits, rules, consoleFd: undefined, judges: true, onRun });
   }
 
