@@ -6,11 +6,11 @@ import { Nemesis } from '../../testkit/search/nemesis.ts';
 import type { Aim, SearchFault } from '../../testkit/search/search-fault.ts';
 import { CRASH_POINT_MS } from '../../testkit/search/search-faults.ts';
 import { Calls } from '../../testkit/search/services/calls.ts';
+import { disturb, drawLosses } from '../../testkit/search/services/rounds.ts';
 import { type AddedTest, Workload } from './workload.ts';
 
 /** The checker has to try the orders of the operations with the lab's own model. */
 const OPERATIONS_MAX = 40;
-const ROUND_MS = 6_000;
 /** A slow link or a reordered reply holds up a message for so long after the end of its round. */
 const UNDER_WAY_MS = 2_200;
 
@@ -66,11 +66,9 @@ export function prepareRandomFaults(world: World, test: AddedTest): PreparedTest
   });
   const others = (node: SimNode): SimNode[] => cluster.servers.filter((server) => server !== node);
 
-  async function disturb(): Promise<void> {
-    const [probability, endMs] = [random.pick([0, 0.1, 0.3, 0.5]), world.nowMs + ROUND_MS];
-    for (const direction of probability > 0 ? draws.some(['request', 'reply'] as const) : [])
-      cluster.intercept('drop', direction, world.nodes, world.nodes, { probability, count: 50 });
-    await nemesis.disturb({ events: random.pick([100, 300, 700]), work, isOver: () => world.nowMs >= endMs });
+  async function mixFaults(): Promise<void> {
+    drawLosses(cluster, draws, world.nodes, world.nodes);
+    await disturb(cluster, nemesis, { load: { work }, events: random.pick([100, 300, 700]) });
     await nemesis.heal();
   }
 
@@ -96,7 +94,7 @@ export function prepareRandomFaults(world: World, test: AddedTest): PreparedTest
     await workload.begin();
     for (let rounds = random.int(1, 3); rounds > 0; rounds--) {
       const crashesOne = recoveryMs !== undefined && mortal.length > 0 && random.chance(0.5);
-      await (crashesOne ? crashOne(random.pick([0, recoveryMs])) : disturb());
+      await (crashesOne ? crashOne(random.pick([0, recoveryMs])) : mixFaults());
       workload.restartCrashed();
       await cluster.soon(calls.returned());
       if (recoveryMs === undefined && random.chance(0.3)) cluster.restart(...mortal);

@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
 import { Contract, type Rule } from '../../contract/contract.ts';
 import { NETWORK } from '../../contract/network.ts';
-import { everyCallReturns, linearizability } from '../../contract/services.ts';
+import { linearizability } from '../../contract/services.ts';
 import type { LabRule } from '../../sdk/lab.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
 import type { DeclaredLab } from '../../testkit/lab-test/user-scenario.ts';
@@ -13,7 +13,7 @@ export const PROGRAM = 'labNode';
 const RULES: Record<(typeof OUR_RULES)[number], LabRule<unknown>> = {
   'tests-pass': { sentence: 'the assertions of the lab’s tests hold' },
   'every-call-returns': {
-    kind: everyCallReturns.kind as 'liveness',
+    kind: 'liveness',
     sentence: 'a call that a test waits for returns in time',
     hint: 'a lost request or reply is not retried; a node waits for one that is down',
   },

@@ -3,7 +3,7 @@ import type { OneServer } from '../../key-value/one-server.ts';
 import type { Draws } from '../draws.ts';
 import { Nemesis, type NemesisOptions } from '../nemesis.ts';
 import { ClientPool, type Workload } from './client-pool.ts';
-import { disturb, type Load } from './rounds.ts';
+import { disturb, drawLosses, type Load } from './rounds.ts';
 
 export interface OneServerSearch<Client> {
   workload: Workload<Client>;
@@ -32,11 +32,7 @@ export function searchOneServer<Client extends { readonly node: SimNode }>(
   };
   const play = async () => {
     for (let rounds = random.int(1, 3); rounds > 0; rounds--) {
-      // Lost messages are the main fault of these labs, so most rounds have many.
-      const probability = random.pick([0, 0.1, 0.3, 0.5]);
-      for (const direction of probability > 0 ? draws.some(['request', 'reply'] as const) : []) {
-        cluster.intercept('drop', direction, pool.nodes, servers, { probability, count: 50 });
-      }
+      drawLosses(cluster, draws, pool.nodes, servers);
       await disturb(cluster, nemesis, { load, events: random.pick([60, 150, 400]) });
       await nemesis.heal();
       load.rest();

@@ -1,6 +1,6 @@
 import { serversKeepUp } from '../../../contract/raft.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import type { Cluster } from '../../servers/cluster.ts';
+import type { Cluster, Nodes } from '../../servers/cluster.ts';
 import type { ServerGroup } from '../../servers/server-group.ts';
 import { premisesFor } from '../counterexamples/schedules.ts';
 import type { Draws } from '../draws.ts';
@@ -44,11 +44,18 @@ const CATCHING_UP = { attempts: 6, ms: 4_000 };
 const ASKS_MAX = 2;
 const QUIET_MS = 400;
 
+/** Draws how many of the RPCs between some nodes lose their request or their reply. Most rounds lose many. */
+export function drawLosses(cluster: Cluster, draws: Draws, callers: Nodes, callees: Nodes): void {
+  const probability = draws.random.pick([0, 0.1, 0.3, 0.5]);
+  for (const direction of probability > 0 ? draws.some(['request', 'reply'] as const) : [])
+    cluster.intercept('drop', direction, callers, callees, { probability, count: 50 });
+}
+
 /** Lets the nemesis and the clients work for so many events. */
 export function disturb(
   { world }: Cluster,
   nemesis: Nemesis,
-  { load, events }: { load: Load; events: number },
+  { load, events }: { load: Pick<Load, 'work' | 'ask'>; events: number },
 ): Promise<void> {
   const endMs = world.nowMs + ROUND_MS;
   return nemesis.disturb({
