@@ -36,10 +36,8 @@ export async function speed(solutions, labs) {
     const rows = Object.entries(TITLES).map(([key, title]) => [title, middle(key, 'realS'), middle(key, 'cpuS')]);
     return table([`${part}, median of ${some.length} solutions`, 'real time', 'CPU time'], rows);
   });
-  const passing = all.filter(({ native }) => native.exitCode === 0);
   const verdicts = all.flatMap(({ native, simulated }) => agreements(native, simulated));
   const figures = [
-    ['Parts that pass `go test` and also `labs test`', share(passing, ({ edited }) => edited.exitCode === 0)],
     ['Tests on which `labs go test` agrees with `go test`', share(verdicts, Boolean)],
     [
       'Memory of the largest worker of `labs test`',
@@ -76,7 +74,12 @@ async function timePart(student, subject, part) {
   edit();
   for (const key of ['edited', 'unchanged']) {
     const timing = await student.test([part]);
-    if (![0, EXIT.failed].includes(timing.exitCode)) throw noVerdict(key, `exit code ${timing.exitCode}`);
+    if (timing.exitCode === EXIT.failed) {
+      throw new LabsError('bad-subject', `${part} of '${subject.name}' fails labs test, so its run ends early`, {
+        hint: 'choose a solution that passes',
+      });
+    }
+    if (timing.exitCode !== 0) throw noVerdict(key, `exit code ${timing.exitCode}`);
     timings[key] = { ...timing, realS: timing.seconds };
   }
   timings.verdict = timings.edited.verdict;
