@@ -1,4 +1,4 @@
-import { type Scenario, type TestDefinition, TestList } from '../../testkit/verbs.ts';
+import { type TestDefinition, TestList } from '../../testkit/verbs.ts';
 import type { AppendClerk, KvappendCluster } from './cluster.ts';
 import { memoryIsFreed, oneAtATime } from './contract.ts';
 import { KVAPPEND, type KvappendScenario } from './lab.ts';
@@ -6,38 +6,24 @@ import { APPEND_FACTOR, LARGE_BYTES, LEFT_OVER_BYTES, TWO_APPENDS_BYTES } from '
 import { crowdOfReaders, crowdOfWriters, expectGrowth, type MemoryWork, SMALL_BYTES } from './memory.ts';
 
 /** The course's tests of the key/value server, in its order. */
-export const tests = new TestList();
+export const tests = new TestList(KVAPPEND, 'kvappend', { goName: 'Test<name><part>' });
 
 const ROUNDS = 3;
 const ROUND_MS = 1_000;
 /** Operations of a client in a round, at most. The course's clients do as many as they can. */
 const OPERATIONS = 40;
 
-tests.add(KVAPPEND, {
-  name: 'kvappend/basic',
-  goName: 'TestBasic<part>',
-  ...workloadTest({ title: 'one client: gets, puts and appends return the right values', clients: 1 }),
-});
-
-interface Workload extends Scenario {
-  title: string;
-  clients: number;
-  /** Absent: each client has a key of its own. */
-  isOneKey?: boolean;
-}
-
-function workloadTest({ clients, isOneKey = false, ...definition }: Workload): TestDefinition<KvappendScenario> {
+/** @param work what so many clients do. */
+function workloadTest(clients: number, work = useOwnKeys): Omit<TestDefinition<KvappendScenario>, 'title'> {
   return {
-    ...definition,
     property: oneAtATime,
     isLong: true,
-    isHistoryBeyondCourse: isOneKey,
     minimum: { operations: 2 * ROUNDS * clients },
-    async run({ cluster }) {
-      await (isOneKey ? appendToOneKey : useOwnKeys)(cluster, clients);
-    },
+    run: ({ cluster }) => work(cluster, clients),
   };
 }
+
+tests.add('basic', { title: 'one client: gets, puts and appends return the right values', ...workloadTest(1) });
 
 function eachClient(
   cluster: KvappendCluster,
@@ -83,41 +69,34 @@ async function appendToOneKey(cluster: KvappendCluster, clients: number): Promis
   if (hasOwnText || !isIntact) cluster.expectLinearizable();
 }
 
-tests.add(KVAPPEND, {
-  name: 'kvappend/concurrent',
-  goName: 'TestConcurrent<part>',
-  ...workloadTest({
-    title: 'many clients: concurrent gets, puts and appends are linearizable',
-    clients: 5,
-  }),
+tests.add('concurrent', {
+  title: 'many clients: concurrent gets, puts and appends are linearizable',
+  ...workloadTest(5),
 });
 
-tests.add(KVAPPEND, {
-  name: 'kvappend/unreliable',
-  goName: 'TestUnreliable<part>',
-  holdRuns: 1,
-  ...workloadTest({ title: 'unreliable net, many clients', clients: 5, isUnreliable: true }),
+tests.add('unreliable', { title: 'unreliable net, many clients', holdRuns: 1, isUnreliable: true, ...workloadTest(5) });
+
+tests.add('unreliable-one-key', {
+  title: 'concurrent append to same key, unreliable: exactly once on a lossy network',
+  isUnreliable: true,
+  isHistoryBeyondCourse: true,
+  ...workloadTest(5, appendToOneKey),
 });
 
-tests.add(KVAPPEND, {
-  name: 'kvappend/unreliable-one-key',
-  goName: 'TestUnreliableOneKey<part>',
-  ...workloadTest({
-    title: 'concurrent append to same key, unreliable: exactly once on a lossy network',
-    clients: 5,
-    isOneKey: true,
-    isUnreliable: true,
-  }),
-});
+function memoryTest(work: MemoryWork): Omit<TestDefinition<KvappendScenario>, 'title'> {
+  return {
+    property: memoryIsFreed,
+    isHistoryBeyondCourse: true,
+    minimum: { operations: 4 },
+    run: ({ cluster }) => expectGrowth(cluster, work),
+  };
+}
 
-tests.add(KVAPPEND, {
-  name: 'kvappend/mem-get',
-  goName: 'TestMemGet<part>',
+tests.add('mem-get', {
+  title: 'memory use get: the server keeps no copy of a value that a get returned',
   ...memoryTest({
-    title: 'memory use get: the server keeps no copy of a value that a get returned',
     growthBytesMax: LEFT_OVER_BYTES,
     isAtOnce: true,
-    checksGets: true,
     async work(one, other, { faults }) {
       faults.inject({ kind: 'network-mode', isReliable: false });
       await one.put('k', 'a'.repeat(LARGE_BYTES));
@@ -126,29 +105,13 @@ tests.add(KVAPPEND, {
       await one.put('k', '0');
     },
   }),
+  // Here the course's test looks at what the gets return.
+  isHistoryBeyondCourse: false,
 });
 
-type MemoryTest = MemoryWork & {
-  title: string;
-  /** Does the course's test look at what a get returns? */
-  checksGets?: boolean;
-};
-
-function memoryTest({ title, checksGets, ...work }: MemoryTest): TestDefinition<KvappendScenario> {
-  return {
-    title,
-    property: memoryIsFreed,
-    isHistoryBeyondCourse: !checksGets,
-    minimum: { operations: 4 },
-    run: ({ cluster }) => expectGrowth(cluster, work),
-  };
-}
-
-tests.add(KVAPPEND, {
-  name: 'kvappend/mem-put',
-  goName: 'TestMemPut<part>',
+tests.add('mem-put', {
+  title: 'memory use put: the server frees a value that a put has replaced',
   ...memoryTest({
-    title: 'memory use put: the server frees a value that a put has replaced',
     growthBytesMax: LEFT_OVER_BYTES,
     isAtOnce: true,
     async work(one, other) {
@@ -158,11 +121,9 @@ tests.add(KVAPPEND, {
   }),
 });
 
-tests.add(KVAPPEND, {
-  name: 'kvappend/mem-append',
-  goName: 'TestMemAppend<part>',
+tests.add('mem-append', {
+  title: 'memory use append: the server keeps few copies of appended data',
   ...memoryTest({
-    title: 'memory use append: the server keeps few copies of appended data',
     growthBytesMax: TWO_APPENDS_BYTES,
     isAtOnce: true,
     async work(one, other) {
@@ -172,27 +133,26 @@ tests.add(KVAPPEND, {
   }),
 });
 
-tests.add(KVAPPEND, {
-  name: 'kvappend/mem-put-many-clients',
+tests.add('mem-put-many-clients', {
+  title: 'memory use many put clients: the server keeps little state per client',
   goName: 'TestMemPutManyClients',
   isLong: true,
-  ...memoryTest({ title: 'memory use many put clients: the server keeps little state per client', ...crowdOfWriters }),
+  ...memoryTest(crowdOfWriters),
 });
 
-tests.add(KVAPPEND, {
-  name: 'kvappend/mem-get-many-clients',
+tests.add('mem-get-many-clients', {
+  title: 'memory use many get clients: the server keeps no state for readers',
   goName: 'TestMemGetManyClients',
   isLong: true,
-  ...memoryTest({ title: 'memory use many get clients: the server keeps no state for readers', ...crowdOfReaders }),
+  ...memoryTest(crowdOfReaders),
 });
 
 const MANY_APPENDS = 100;
 
-tests.add(KVAPPEND, {
-  name: 'kvappend/mem-many-appends',
+tests.add('mem-many-appends', {
+  title: 'memory use many appends: the server frees its replies to earlier appends',
   goName: 'TestMemManyAppends',
   ...memoryTest({
-    title: 'memory use many appends: the server frees its replies to earlier appends',
     growthBytesMax: APPEND_FACTOR * MANY_APPENDS * SMALL_BYTES,
     async work(one) {
       for (let n = 0; n < MANY_APPENDS; n++) await one.append('k', String(n).padEnd(SMALL_BYTES, '.'));

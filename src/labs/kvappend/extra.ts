@@ -4,14 +4,13 @@ import { KVAPPEND } from './lab.ts';
 import { KVAPPEND_INPUTS, KVAPPEND_RUNS } from './short-runs.ts';
 
 /** Our own tests of the key/value server. */
-export const tests = new TestList({ isExtra: true });
+export const tests = new TestList(KVAPPEND, 'kvappend', { isExtra: true });
 
 const WRITES = ['append', 'put'] as const;
 /** The request is carried out in this time. */
 const ARRIVAL_MS = 20;
 
-tests.add(KVAPPEND, {
-  name: 'kvappend/lost-replies',
+tests.add('lost-replies', {
   title: 'a write retried after a lost reply and another client’s write takes effect once',
   property: oneAtATime,
   faults: ['the server’s replies lost, while requests still arrive'],
@@ -36,8 +35,7 @@ tests.add(KVAPPEND, {
   },
 });
 
-tests.add(KVAPPEND, {
-  name: 'kvappend/odd-texts',
+tests.add('odd-texts', {
   title: 'any string works as a key or value, and the same string may be appended twice',
   property: oneAtATime,
   hint: 'a duplicate is recognized by its key and value, not by its request number; an empty value is taken for a missing one',

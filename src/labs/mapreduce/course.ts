@@ -15,12 +15,10 @@ import { expectParallelMaps, expectParallelReduces } from './parallelism.ts';
 import { seenTask } from './task-log.ts';
 
 /** The course's tests of MapReduce, in its order. */
-export const tests = new TestList();
+export const tests = new TestList(MAPREDUCE_COURSE, 'mapreduce', { goName: 'Test<name>' });
 
-tests.add(MAPREDUCE_COURSE, {
-  name: 'mapreduce/wc',
+tests.add('wc', {
   title: 'wc test: a word-count job writes the correct output',
-  goName: 'TestWc',
   holdRuns: 1,
   property: sequentialEquivalence,
   alsoAbout: [cleanOutput],
@@ -39,10 +37,8 @@ tests.add(MAPREDUCE_COURSE, {
   }),
 });
 
-tests.add(MAPREDUCE_COURSE, {
-  name: 'mapreduce/indexer',
+tests.add('indexer', {
   title: 'indexer test: an inverted-index job writes the correct output',
-  goName: 'TestIndexer',
   property: sequentialEquivalence,
   application: 'indexer',
   async run(tester) {
@@ -51,8 +47,7 @@ tests.add(MAPREDUCE_COURSE, {
   },
 });
 
-tests.add(MAPREDUCE_COURSE, {
-  name: 'mapreduce/map-parallelism',
+tests.add('map-parallelism', {
   title: 'map parallelism test: two workers run map tasks at the same time',
   goName: 'TestMapParallel',
   property: parallelMaps,
@@ -64,8 +59,7 @@ tests.add(MAPREDUCE_COURSE, {
   check: ({ cluster }) => expectParallelMaps(cluster),
 });
 
-tests.add(MAPREDUCE_COURSE, {
-  name: 'mapreduce/reduce-parallelism',
+tests.add('reduce-parallelism', {
   title: 'reduce parallelism test: workers run reduce tasks at the same time',
   goName: 'TestReduceParallel',
   property: parallelReduces,
@@ -77,10 +71,8 @@ tests.add(MAPREDUCE_COURSE, {
   check: ({ cluster }) => expectParallelReduces(cluster),
 });
 
-tests.add(MAPREDUCE_COURSE, {
-  name: 'mapreduce/job-count',
+tests.add('job-count', {
   title: 'job count test: without failures, each task runs exactly once',
-  goName: 'TestJobCount',
   property: runOnce,
   application: 'jobcount',
   mustRunOnce: true,
@@ -98,10 +90,8 @@ tests.add(MAPREDUCE_COURSE, {
   },
 });
 
-tests.add(MAPREDUCE_COURSE, {
-  name: 'mapreduce/early-exit',
+tests.add('early-exit', {
   title: 'early exit test: no worker or coordinator exits before the job is finished',
-  goName: 'TestEarlyExit',
   property: exitWhenFinished,
   alsoAbout: [processesExit],
   application: 'early_exit',
@@ -125,8 +115,7 @@ tests.add(MAPREDUCE_COURSE, {
   },
 });
 
-tests.add(MAPREDUCE_COURSE, {
-  name: 'mapreduce/crash',
+tests.add('crash', {
   title: 'crash test: the job finishes correctly although workers crash',
   goName: 'TestCrashWorker',
   points: 2,

@@ -15,10 +15,9 @@ import { testMinimalAgain } from './originals/test-minimal-again.ts';
 import { testMultiUpTo } from './originals/test-multi.ts';
 
 /** The sections of the course's TestBasic, and then those of its TestMulti. */
-export const tests = new TestList();
+export const tests = new TestList(SHARDCTRLER_COURSE, 'shardctrler');
 
-tests.add(SHARDCTRLER_COURSE, {
-  name: 'shardctrler/basic-leave-join',
+tests.add('basic-leave-join', {
   title: 'Basic leave/join (TestBasic)',
   sectionOf: 'TestBasic',
   property: membership,
@@ -32,8 +31,7 @@ tests.add(SHARDCTRLER_COURSE, {
   },
 });
 
-tests.add(SHARDCTRLER_COURSE, {
-  name: 'shardctrler/historical-queries',
+tests.add('historical-queries', {
   title: 'Historical queries (TestBasic): old configurations never change',
   sectionOf: 'TestBasic',
   property: immutableHistory,
@@ -63,8 +61,7 @@ tests.add(SHARDCTRLER_COURSE, {
 const FIRST = 503;
 const SECOND = 504;
 
-tests.add(SHARDCTRLER_COURSE, {
-  name: 'shardctrler/move',
+tests.add('move', {
   title: 'Move (TestBasic): a moved shard is assigned to the requested group',
   sectionOf: 'TestBasic',
   property: exactPlacement,
@@ -83,17 +80,14 @@ tests.add(SHARDCTRLER_COURSE, {
   },
 });
 
-tests.add(SHARDCTRLER_COURSE, {
-  name: 'shardctrler/concurrent-leave-join',
+tests.add('concurrent-leave-join', {
   title: 'Concurrent leave/join (TestBasic)',
   sectionOf: 'TestBasic',
   property: membership,
-  minimum: { configs: 0 },
   run: ({ tester }) => tester.play(testBasicUpTo('concurrent')),
 });
 
-tests.add(SHARDCTRLER_COURSE, {
-  name: 'shardctrler/minimal-transfers-after-joins',
+tests.add('minimal-transfers-after-joins', {
   title: 'Minimal transfers after joins (TestBasic, or TestMinimalAgain)',
   sectionOf: 'TestBasic',
   goNameIn: { 2024: 'TestMinimalAgain' },
@@ -104,8 +98,7 @@ tests.add(SHARDCTRLER_COURSE, {
   reviews: LATE_GIDS.length + 1,
 });
 
-tests.add(SHARDCTRLER_COURSE, {
-  name: 'shardctrler/minimal-transfers-after-leaves',
+tests.add('minimal-transfers-after-leaves', {
   title: 'Minimal transfers after leaves (TestBasic)',
   sectionOf: 'TestBasic',
   property: minimalTransfer,
@@ -115,8 +108,7 @@ tests.add(SHARDCTRLER_COURSE, {
   reviews: LATE_GIDS.length,
 });
 
-tests.add(SHARDCTRLER_COURSE, {
-  name: 'shardctrler/multi-leave-join',
+tests.add('multi-leave-join', {
   title: 'Multi-group join/leave (TestMulti)',
   sectionOf: 'TestMulti',
   property: membership,
@@ -130,41 +122,34 @@ tests.add(SHARDCTRLER_COURSE, {
   },
 });
 
-tests.add(SHARDCTRLER_COURSE, {
-  name: 'shardctrler/concurrent-multi-leave-join',
+tests.add('concurrent-multi-leave-join', {
   title: 'Concurrent multi leave/join (TestMulti)',
   sectionOf: 'TestMulti',
   property: membership,
-  minimum: { configs: 0 },
   run: ({ tester }) => tester.play(testMultiUpTo('concurrent')),
 });
 
 // As in the course's tester, needless moves do not fail the next two sections. The short runs look for them.
-tests.add(SHARDCTRLER_COURSE, {
-  name: 'shardctrler/minimal-transfers-after-multijoins',
+tests.add('minimal-transfers-after-multijoins', {
   title: 'Minimal transfers after multijoins (TestMulti)',
   sectionOf: 'TestMulti',
   property: membership,
-  minimum: { configs: 0 },
   run: ({ tester }) => tester.play(testMultiUpTo('lateJoin')),
   // Back to the last configuration that has no more groups than shards.
   reviews: 2,
 });
 
-tests.add(SHARDCTRLER_COURSE, {
-  name: 'shardctrler/minimal-transfers-after-multileaves',
+tests.add('minimal-transfers-after-multileaves', {
   title: 'Minimal transfers after multileaves (TestMulti)',
   sectionOf: 'TestMulti',
   property: membership,
-  minimum: { configs: 0 },
   run: ({ tester }) => tester.play(testMultiUpTo('lateLeave')),
   reviews: 3,
 });
 
 const ELECTION_MS = 10_000;
 
-tests.add(SHARDCTRLER_COURSE, {
-  name: 'shardctrler/same-config-on-servers',
+tests.add('same-config-on-servers', {
   title: 'Check Same config on servers (TestMulti): all replicas return the same one',
   sectionOf: 'TestMulti',
   property: replicaAgreement,

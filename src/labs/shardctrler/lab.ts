@@ -22,7 +22,7 @@ interface Administered {
 }
 
 export interface ShardCtrlerScenario extends Scenario {
-  minimum: Least<'configs'>;
+  minimum?: Least<'configs'>;
   /** Must every join and leave move as few shards as possible? */
   countsMoves?: boolean;
   run(context: Administered): Promise<void>;
@@ -79,7 +79,7 @@ function prepareGroup(world: World, scenario: Omit<ShardCtrlerScenario, 'run'>) 
   const administer = async (change: ShardCtrlerScenario['run'], phase: FinalPhase) => {
     await change({ cluster, admin, phase });
     await admin.reread(immutableHistory);
-    requireMinimum(minimumsOf(scenario.minimum, { configs: admin.history.length - 1 }, cluster.faults));
+    requireMinimum(minimumsOf(scenario.minimum ?? {}, { configs: admin.history.length - 1 }, cluster.faults));
   };
   const end = async (phase: FinalPhase) => {
     const clerk = cluster.clerk();

@@ -22,7 +22,7 @@ export async function regroupAfterMoves(admin: Admin): Promise<void> {
   }
 }
 
-const COUNTING_MOVES = { property: minimalTransfer, countsMoves: true, minimum: { configs: 0 } };
+const COUNTING_MOVES = { property: minimalTransfer, countsMoves: true };
 
 const oneByOne = situation(SHARDCTRLER, {
   ...COUNTING_MOVES,
@@ -62,7 +62,6 @@ const GIDS = [3, 9, 10, 42, 100, 1_001, 65_536, 2_000_000_000];
 export const longHistory: ShortRuns = situation(SHARDCTRLER, {
   what: 'groups join and leave dozens of times, and all servers restart',
   property: immutableHistory,
-  minimum: { configs: 0 },
   async run({ cluster, admin, phase }) {
     const groups: Groups = { ...(await admin.join({ 1: ['1a'], 2: ['2a'], 3: ['3a'] })).groups };
     const changes = phase.draw('operations', CHANGES);

@@ -5,20 +5,18 @@ import { appendToOwnKey, ClientLoad } from './client-load.ts';
 import type { ShardKvCluster } from './cluster.ts';
 import { shardProgress } from './contract.ts';
 import { KnownKeys } from './known-keys.ts';
-import { SHARDKV_COURSE } from './lab.ts';
+import { SHARDKV } from './lab.ts';
 import { DELETION_KEYS, HOT_KEYS, NEXT_ANSWER_MS, STORED_MAX_BYTES, VALUE_BYTES } from './limits.ts';
 
 /** The course's tests of the sharded service, in its order. */
-export const tests = new TestList();
+export const tests = new TestList(SHARDKV, 'shardkv', { goName: 'Test<name>', hasMainClerk: true });
 
 const CLIENTS = 10;
 
 const STATIC_KEYS = 10;
 
-tests.add(SHARDKV_COURSE, {
-  name: 'shardkv/static-shards',
+tests.add('static-shards', {
   title: 'static shards: with one group down, only the other group’s keys are served',
-  goName: 'TestStaticShards',
   goNameIn: { 2024: 'TestStaticShards5A' },
   property: shardsAreSpread,
   minimum: { operations: 3.5 * STATIC_KEYS, faults: { crash: 3, restart: 3 } },
@@ -73,10 +71,8 @@ async function askAll(cluster: ShardKvCluster, known: KnownKeys): Promise<void> 
 
 const JOIN_LEAVE_KEYS = 10;
 
-tests.add(SHARDKV_COURSE, {
-  name: 'shardkv/join-leave',
+tests.add('join-leave', {
   title: 'join then leave',
-  goName: 'TestJoinLeave',
   goNameIn: { 2024: 'TestJoinLeave5B' },
   property: durableWrites,
   minimum: { operations: 7 * JOIN_LEAVE_KEYS, faults: { crash: 3 } },
@@ -100,10 +96,8 @@ tests.add(SHARDKV_COURSE, {
 
 const SNAPSHOT_KEYS = 30;
 
-tests.add(SHARDKV_COURSE, {
-  name: 'shardkv/snapshot',
+tests.add('snapshot', {
   title: 'snapshots, join, and leave',
-  goName: 'TestSnapshot',
   goNameIn: { 2024: 'TestSnapshot5B' },
   property: durableWrites,
   maxRaftState: 1000,
@@ -134,10 +128,8 @@ tests.add(SHARDKV_COURSE, {
 
 const MISS_CHANGE_KEYS = 10;
 
-tests.add(SHARDKV_COURSE, {
-  name: 'shardkv/miss-change',
+tests.add('miss-change', {
   title: 'servers miss configuration changes',
-  goName: 'TestMissChange',
   goNameIn: { 2024: 'TestMissChange5B' },
   property: durableWrites,
   maxRaftState: 1000,
@@ -173,11 +165,9 @@ tests.add(SHARDKV_COURSE, {
   },
 });
 
-tests.add(SHARDKV_COURSE, {
-  name: 'shardkv/concurrent-1',
+tests.add('concurrent-1', {
   isLong: true,
   title: 'concurrent puts and configuration changes',
-  goName: 'TestConcurrent1',
   goNameIn: { 2024: 'TestConcurrent1_5B' },
   property: durableWrites,
   maxRaftState: 100,
@@ -213,11 +203,9 @@ tests.add(SHARDKV_COURSE, {
   },
 });
 
-tests.add(SHARDKV_COURSE, {
-  name: 'shardkv/concurrent-2',
+tests.add('concurrent-2', {
   isLong: true,
   title: 'more concurrent puts and configuration changes',
-  goName: 'TestConcurrent2',
   goNameIn: { 2024: 'TestConcurrent2_5B' },
   property: durableWrites,
   minimum: { operations: 3 * CLIENTS, faults: { crash: 6, restart: 6 } },
@@ -254,11 +242,9 @@ tests.add(SHARDKV_COURSE, {
 
 const DURATION_MS = 12_000;
 
-tests.add(SHARDKV_COURSE, {
-  name: 'shardkv/concurrent-3',
+tests.add('concurrent-3', {
   isLong: true,
   title: 'concurrent configuration change and restart',
-  goName: 'TestConcurrent3',
   goNameIn: { 2020: 'TestChallenge1Concurrent', 2024: 'TestConcurrent3_5B' },
   points: 2,
   property: durableWrites,
@@ -289,10 +275,8 @@ tests.add(SHARDKV_COURSE, {
 
 const UNRELIABLE_1_KEYS = 10;
 
-tests.add(SHARDKV_COURSE, {
-  name: 'shardkv/unreliable-1',
+tests.add('unreliable-1', {
   title: 'unreliable 1: writes survive joins and leaves on a lossy network',
-  goName: 'TestUnreliable1',
   goNameIn: { 2024: 'TestUnreliable1_5B' },
   property: durableWrites,
   maxRaftState: 100,
@@ -314,11 +298,9 @@ tests.add(SHARDKV_COURSE, {
   },
 });
 
-tests.add(SHARDKV_COURSE, {
-  name: 'shardkv/unreliable-2',
+tests.add('unreliable-2', {
   isLong: true,
   title: 'unreliable 2: concurrent appends survive shard moves on a lossy network',
-  goName: 'TestUnreliable2',
   goNameIn: { 2024: 'TestUnreliable2_5B' },
   property: durableWrites,
   maxRaftState: 100,
@@ -351,11 +333,9 @@ async function changeOnTheWay(cluster: ShardKvCluster): Promise<void> {
   await cluster.sleep(2_000);
 }
 
-tests.add(SHARDKV_COURSE, {
-  name: 'shardkv/unreliable-3',
+tests.add('unreliable-3', {
   isLong: true,
   title: 'unreliable 3: operations are linearizable as shards move on a lossy network',
-  goName: 'TestUnreliable3',
   goNameIn: { 2024: 'TestUnreliable3_5B' },
   points: 2,
   property: linearizability,
@@ -381,10 +361,8 @@ tests.add(SHARDKV_COURSE, {
   },
 });
 
-tests.add(SHARDKV_COURSE, {
-  name: 'shardkv/challenge-1-delete',
+tests.add('challenge-1-delete', {
   title: 'shard deletion (challenge 1)',
-  goName: 'TestChallenge1Delete',
   points: 2,
   isChallenge: true,
   property: shardDeletion,
@@ -433,10 +411,8 @@ tests.add(SHARDKV_COURSE, {
 
 const UNAFFECTED_KEYS = 10;
 
-tests.add(SHARDKV_COURSE, {
-  name: 'shardkv/challenge-2-unaffected',
+tests.add('challenge-2-unaffected', {
   title: 'unaffected shard access (challenge 2): shards that do not move stay available',
-  goName: 'TestChallenge2Unaffected',
   points: 2,
   isChallenge: true,
   property: unaffectedShards,
@@ -464,10 +440,8 @@ tests.add(SHARDKV_COURSE, {
 
 const PARTIAL_KEYS = 10;
 
-tests.add(SHARDKV_COURSE, {
-  name: 'shardkv/challenge-2-partial',
+tests.add('challenge-2-partial', {
   title: 'partial migration shard access (challenge 2): a shard is served once it arrives',
-  goName: 'TestChallenge2Partial',
   points: 2,
   isChallenge: true,
   property: unaffectedShards,

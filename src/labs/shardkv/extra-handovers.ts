@@ -1,6 +1,6 @@
 import { durableWrites, exactlyOnce, freshReads, linearizability } from '../../contract/services.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
-import { background, deafen, type LinkQuality, TestList, within } from '../../testkit/verbs.ts';
+import { background, deafen, type LinkQuality, perRound, TestList, within } from '../../testkit/verbs.ts';
 import { appendToOwnKey, ClientLoad } from './client-load.ts';
 import { GIDS, type Gid } from './cluster.ts';
 import { shardProgress } from './contract.ts';
@@ -8,12 +8,11 @@ import { KnownKeys } from './known-keys.ts';
 import { SHARDKV } from './lab.ts';
 
 /** Our own tests of requests and messages that cross the handover of a shard. */
-export const tests = new TestList({ isExtra: true });
+export const tests = new TestList(SHARDKV, 'shardkv', { isExtra: true });
 
 const KEYS = 10;
 
-tests.add(SHARDKV, {
-  name: 'shardkv/config-burst',
+tests.add('config-burst', {
   title: 'configurations that change faster than groups poll are all processed, in order',
   property: shardProgress,
   hint: 'a group skips a configuration, or adopts the next one before all shards of the previous one have arrived; it deletes a shard before the new owner has it',
@@ -52,8 +51,7 @@ tests.add(SHARDKV, {
 
 const CHANGES = 14;
 
-tests.add(SHARDKV, {
-  name: 'shardkv/writes-during-handover',
+tests.add('writes-during-handover', {
   isLong: true,
   title: 'reads and writes are linearizable while their shard is migrating',
   property: linearizability,
@@ -91,8 +89,7 @@ const CONFIG_MS = 250;
 /** A shard comes in this time. A group that gives up its calls sooner than they are answered has to wait for quick links. */
 const ARRIVAL_MS = 2_500;
 
-tests.add(SHARDKV, {
-  name: 'shardkv/old-owner',
+tests.add('old-owner', {
   title: 'a client with an old configuration gets no stale reads from a shard’s previous owner',
   property: freshReads,
   hint: 'the old owner still answers gets after it has applied the configuration that gives the shard away',
@@ -129,8 +126,7 @@ tests.add(SHARDKV, {
 
 const CROSSING_MOVES_ROUNDS = 4;
 
-tests.add(SHARDKV, {
-  name: 'shardkv/crossing-moves',
+tests.add('crossing-moves', {
   title: 'two groups that exchange shards do not deadlock',
   property: shardProgress,
   hint: 'two groups wait for each other, because neither answers while it waits for a shard',
@@ -158,8 +154,7 @@ tests.add(SHARDKV, {
 
 const CROSSING_HANDOVERS_ROUNDS = 4;
 
-tests.add(SHARDKV, {
-  name: 'shardkv/crossing-handovers',
+tests.add('crossing-handovers', {
   title: 'two groups that exchange shards recover from lost replies',
   property: shardProgress,
   hint: 'two groups wait for each other, because neither answers while it waits for a shard; a lost request is not retried; a duplicate is not acknowledged again',
@@ -192,15 +187,11 @@ tests.add(SHARDKV, {
 
 const AWAY_AGAIN_ROUNDS = 2;
 
-tests.add(SHARDKV, {
-  name: 'shardkv/away-again',
+tests.add('away-again', {
   title: 'a shard is not deleted by a late acknowledgment of its earlier migration',
   property: shardProgress,
   hint: 'a late acknowledgment of one migration deletes the data of a later one, because its configuration number is not checked',
-  minimum: {
-    operations: 2 * AWAY_AGAIN_ROUNDS,
-    faults: { cut: 4 * AWAY_AGAIN_ROUNDS, crash: 3 * AWAY_AGAIN_ROUNDS, restart: 3 * AWAY_AGAIN_ROUNDS },
-  },
+  minimum: perRound(AWAY_AGAIN_ROUNDS, { operations: 2, faults: { cut: 4, crash: 3, restart: 3 } }),
   async run({ cluster }) {
     /** A group takes a configuration in this time, and hands over a shard where it can. */
     const HANDOVER_MS = 700;
@@ -245,8 +236,7 @@ tests.add(SHARDKV, {
 
 const LATE_COPIES_ROUNDS = 5;
 
-tests.add(SHARDKV, {
-  name: 'shardkv/late-copies',
+tests.add('late-copies', {
   title: 'late duplicates of shard transfers and client requests do not overwrite newer data',
   property: durableWrites,
   hint: 'a late duplicate of a migration overwrites a shard that has already been installed and written to',
@@ -284,8 +274,7 @@ const LATE: readonly LinkQuality['change'][] = [
 ];
 const IN_TIME: LinkQuality['change'] = { duplicateProbability: 0, latencyMs: undefined };
 
-tests.add(SHARDKV, {
-  name: 'shardkv/outdated-copy',
+tests.add('outdated-copy', {
   title: 'a group waiting for a shard rejects that shard’s data from an earlier migration',
   property: durableWrites,
   hint: 'a group installs a copy of a shard from an earlier configuration, which lacks the writes since',
@@ -325,16 +314,12 @@ tests.add(SHARDKV, {
 
 const REFUSED_AT_APPLY_ROUNDS = 2;
 
-tests.add(SHARDKV, {
-  name: 'shardkv/refused-at-apply',
+tests.add('refused-at-apply', {
   title: 'an append rejected with ErrWrongGroup takes effect if retried after the shard returns',
   property: durableWrites,
   hint: 'an operation that was rejected with ErrWrongGroup is recorded in the duplicate table, so its retry is skipped',
   groups: 2,
-  minimum: {
-    operations: 10 * REFUSED_AT_APPLY_ROUNDS,
-    faults: { crash: 3 * REFUSED_AT_APPLY_ROUNDS, restart: 3 * REFUSED_AT_APPLY_ROUNDS },
-  },
+  minimum: perRound(REFUSED_AT_APPLY_ROUNDS, { operations: 10, faults: { crash: 3, restart: 3 } }),
   async run({ cluster }) {
     const CLIENTS = 5;
     await cluster.join(100);
@@ -360,8 +345,7 @@ tests.add(SHARDKV, {
   },
 });
 
-tests.add(SHARDKV, {
-  name: 'shardkv/retry-at-new-owner',
+tests.add('retry-at-new-owner', {
   title: 'a shard’s new owner does not reapply an append whose reply was lost',
   property: exactlyOnce,
   hint: 'the duplicate table does not migrate with the shard; the clerk takes a new request number when it retries at another group',
@@ -406,8 +390,7 @@ const RESTORE_CLIENTS = 6;
 const FILLERS = 40;
 const FILLER_CHARS = 150;
 
-tests.add(SHARDKV, {
-  name: 'shardkv/retry-after-restore',
+tests.add('retry-after-restore', {
   title: 'servers restarted from a snapshot do not reapply an append whose reply was lost',
   property: exactlyOnce,
   hint: 'a shard’s duplicate table is missing from the snapshot, or is not restored after a restart',

@@ -96,13 +96,10 @@ async function moveTexts(cluster: ShardKvCluster, phase: FinalPhase): Promise<vo
   await moveOddTexts(cluster, { from: 101, to: 100 });
 }
 
-const minimum = { operations: 0 };
-
 export const writesBehindConfig: ShortRuns = situation(SHARDKV, {
   what: 'clients append to a key while its shard leaves a group that commits slowly',
   property: linearizability,
   groups: 2,
-  minimum,
   run: ({ cluster }) => writeBehindConfig(cluster),
 });
 
@@ -112,7 +109,6 @@ export const SITUATIONS: readonly ShortRuns[] = [
     property: durableWrites,
     maxRaftState: 1_000,
     groups: 2,
-    minimum,
     run: ({ cluster, phase }) => moveTexts(cluster, phase),
   }),
   writesBehindConfig,
@@ -120,14 +116,12 @@ export const SITUATIONS: readonly ShortRuns[] = [
     what: 'all groups leave, their servers restart, and one group joins; the same steps without a restart lost no data',
     property: durableWrites,
     maxRaftState: 1,
-    minimum,
     run: ({ cluster, phase }) => withoutGroups(cluster, phase),
   }),
   situation(SHARDKV, {
     what: 'a group is down, and the gets that wait for it must return when it is back',
     property: shardsAreSpread,
     groups: 2,
-    minimum,
     run: ({ cluster }) => askEachHalf(cluster),
   }),
 ];

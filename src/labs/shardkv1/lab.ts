@@ -14,7 +14,7 @@ export interface Shardkv1Scenario extends Scenario {
   maxRaftState?: number;
   /** The number of groups that the test may use. */
   groups: number;
-  minimum: Least<'operations'>;
+  minimum?: Least<'operations'>;
   /** Group 1 runs and has all shards; the controller has stored the first configuration. */
   run(context: { cluster: Shardkv1Cluster; controller: Controller }): Promise<void>;
   /** Finishes a change that the scenario may have left unfinished, before the final phase reads all keys. */
@@ -28,7 +28,7 @@ export const SHARDKV1: Lab<Shardkv1Scenario> = {
   entry: SHARDKV1_ENTRY,
   progressUnder: { outage: groupShutdown, pause: controllerFailure },
   prepare(world, scenario) {
-    const { maxRaftState = -1, isUnreliable = false, groups, minimum } = scenario;
+    const { maxRaftState = -1, isUnreliable = false, groups, minimum = {} } = scenario;
     const cluster = new Shardkv1Cluster(world, { maxRaftState, isReliable: !isUnreliable, groups });
     return {
       async run() {

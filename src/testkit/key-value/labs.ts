@@ -22,7 +22,8 @@ export interface StoreScenario<Cluster> extends Scenario {
 }
 
 export interface ServiceScenario<Group> extends StoreScenario<Group> {
-  servers: number;
+  /** Absent: three. */
+  servers?: number;
   /** Absent: no snapshots. */
   maxRaftState?: number;
   /** Brings the test's situation about in the final phase, if the scenario has been too small for that. */
@@ -83,7 +84,7 @@ export function serviceLab<Group extends AnyGroup>(
     entry,
     prepare(world, scenario) {
       const { maxRaftState = -1, isUnreliable = false } = scenario;
-      const servers = world.variation.servers ?? scenario.servers;
+      const servers = world.variation.servers ?? scenario.servers ?? 3;
       const cluster = new makeGroup(world, { servers, isReliable: !isUnreliable, maxRaftState });
       const { expectLinearizable, requireWork } = checksOf(cluster, scenario);
       return {

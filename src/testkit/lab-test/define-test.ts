@@ -64,18 +64,3 @@ export function defineTest<LabScenario>(lab: Lab<LabScenario>, definition: Named
 export function scenario<LabScenario>(lab: Lab<LabScenario>, definition: NoInfer<LabScenario>): LabTest['prepare'] {
   return (world) => lab.prepare(world, definition);
 }
-
-/** The tests of a file, in the order in which they run. */
-export class TestList {
-  readonly all: LabTest[] = [];
-  readonly #shared: Pick<TestFacts, 'isExtra'>;
-
-  /** @param shared holds for all of them. */
-  constructor(shared: Pick<TestFacts, 'isExtra'> = {}) {
-    this.#shared = shared;
-  }
-
-  add<LabScenario>(lab: Lab<LabScenario>, definition: Named<LabScenario>): void {
-    this.all.push(defineTest(lab, { ...this.#shared, ...definition }));
-  }
-}

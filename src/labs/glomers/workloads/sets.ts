@@ -3,8 +3,12 @@ import { asValue } from '../../../checker/files/jepsen-values.ts';
 import { eventualSet } from '../../../checker/files/workloads/eventual-set.ts';
 import { goingOn } from '../../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
-import type { Figures } from '../../../testkit/lab-test/observations/maelstrom-words.ts';
-import { formatFigures, formatTime, formatValue } from '../../../testkit/lab-test/observations/maelstrom-words.ts';
+import {
+  type Figures,
+  formatFigures,
+  formatTime,
+  formatValue,
+} from '../../../testkit/lab-test/observations/maelstrom-words.ts';
 import type { Client } from '../client.ts';
 import { nothingInvented, reachesAll } from '../contract.ts';
 import { type Exchange, inOrder, seen, shown, shownClash, succeeded } from '../exchange.ts';

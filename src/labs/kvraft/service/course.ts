@@ -14,46 +14,25 @@ import { expectAppends } from '../expect-appends.ts';
 import { genericTest } from '../generic-test.ts';
 import { KVRAFT } from '../lab.ts';
 import { COMPLETION_MS } from '../limits.ts';
-import { speedTest } from '../speed-test.ts';
+import { SPEED_TEST } from '../speed-test.ts';
 
 /** The course's tests of the key/value service, in its order. */
-export const tests = new TestList();
+export const tests = new TestList(KVRAFT, 'kvraft/service', { goName: 'Test<name><part>' });
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/basic',
-  goName: 'TestBasic<part>',
-  ...genericTest({ clients: 1, servers: 5 }),
-});
+tests.add('basic', genericTest({ clients: 1 }));
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/speed',
-  goName: 'TestSpeed<part>',
-  isLong: true,
-  since: 2021,
-  ...speedTest(),
-});
+tests.add('speed', SPEED_TEST);
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/concurrent',
-  goName: 'TestConcurrent<part>',
-  ...genericTest({ clients: 5, servers: 5 }),
-});
+tests.add('concurrent', genericTest({}));
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/unreliable',
-  goName: 'TestUnreliable<part>',
-  ...genericTest({ clients: 5, servers: 5, isUnreliable: true }),
-});
+tests.add('unreliable', genericTest({ isUnreliable: true }));
 
 const CLIENTS = 5;
 const APPENDS = 10;
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/unreliable-one-key',
+tests.add('unreliable-one-key', {
   title: 'concurrent append to same key, unreliable: exactly once on a lossy network',
-  goName: 'TestUnreliableOneKey<part>',
   property: exactlyOnce,
-  servers: 3,
   isUnreliable: true,
   minimum: { operations: CLIENTS * APPENDS + 1 },
   async run({ cluster }) {
@@ -73,10 +52,8 @@ tests.add(KVRAFT, {
 
 const SILENCE_MS = 1_000;
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/one-partition',
+tests.add('one-partition', {
   title: 'progress in majority, no progress in minority, completion after heal',
-  goName: 'TestOnePartition<part>',
   property: noMinorityProgress,
   servers: 5,
   minimum: { operations: 9, faults: { partition: 2 } },
@@ -140,52 +117,24 @@ function watched<T>(clerk: KvClerk, call: (clerk: KvClerk) => Promise<T>): Watch
   return { clerk, promise, isDone: () => isDone };
 }
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/many-partitions-one-client',
-  goName: 'TestManyPartitionsOneClient<part>',
-  ...genericTest({ clients: 1, servers: 5, partitions: true }),
-});
+tests.add('many-partitions-one-client', genericTest({ clients: 1, partitions: true }));
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/many-partitions-many-clients',
-  goName: 'TestManyPartitionsManyClients<part>',
-  ...genericTest({ clients: 5, servers: 5, partitions: true }),
-});
+tests.add('many-partitions-many-clients', genericTest({ partitions: true }));
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/persist-one-client',
-  goName: 'TestPersistOneClient<part>',
-  ...genericTest({ clients: 1, servers: 5, restarts: true }),
-});
+tests.add('persist-one-client', genericTest({ clients: 1, restarts: true }));
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/persist-concurrent',
-  goName: 'TestPersistConcurrent<part>',
-  ...genericTest({ clients: 5, servers: 5, restarts: true }),
-});
+tests.add('persist-concurrent', genericTest({ restarts: true }));
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/persist-concurrent-unreliable',
-  goName: 'TestPersistConcurrentUnreliable<part>',
-  ...genericTest({ clients: 5, servers: 5, isUnreliable: true, restarts: true }),
-});
+tests.add('persist-concurrent-unreliable', genericTest({ isUnreliable: true, restarts: true }));
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/persist-partition',
-  goName: 'TestPersistPartition<part>',
-  ...genericTest({ clients: 5, servers: 5, restarts: true, partitions: true }),
-});
+tests.add('persist-partition', genericTest({ restarts: true, partitions: true }));
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/persist-partition-unreliable',
-  goName: 'TestPersistPartitionUnreliable<part>',
+tests.add('persist-partition-unreliable', {
   holdRuns: 1,
-  ...genericTest({ clients: 5, servers: 5, isUnreliable: true, restarts: true, partitions: true }),
+  ...genericTest({ isUnreliable: true, restarts: true, partitions: true }),
 });
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/persist-partition-unreliable-linearizable',
-  goName: 'TestPersistPartitionUnreliableLinearizable<part>',
+tests.add('persist-partition-unreliable-linearizable', {
   points: 2,
   ...genericTest({
     clients: 15,

@@ -6,6 +6,7 @@ import {
   background,
   ELECTION_MS,
   type KvClerk,
+  perRound,
   requireMinimum,
   serviceInputs,
   serviceSwarm,
@@ -23,7 +24,7 @@ import { appendUnanswered } from '../unanswered-append.ts';
 import { untilStored } from '../until-stored.ts';
 
 /** Our own tests of the key/value service. */
-export const tests = new TestList({ isExtra: true });
+export const tests = new TestList(KVRAFT, 'kvraft/service', { isExtra: true });
 
 /** A server that would answer from memory needs a few milliseconds. */
 const ANSWER_MS = 60;
@@ -32,11 +33,9 @@ const INDEX_REUSE_ROUNDS = 3;
 const INDEX_REUSE_OTHERS = 5;
 const HEARTBEATS_MS = 250;
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/index-reuse',
+tests.add('index-reuse', {
   title: 'a pending request does not succeed when a different entry commits at its log index',
   property: durableWrites,
-  servers: 3,
   minimum: {
     operations: INDEX_REUSE_ROUNDS * (INDEX_REUSE_OTHERS + 3),
     faults: { partition: 3 * INDEX_REUSE_ROUNDS, mute: INDEX_REUSE_ROUNDS },
@@ -71,11 +70,9 @@ tests.add(KVRAFT, {
 
 const DEPOSED_LEADER_ROUNDS = 2;
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/deposed-leader',
+tests.add('deposed-leader', {
   title: 'a request to a deposed leader completes, even if no other client writes',
   property: progress,
-  servers: 3,
   minimum: {
     operations: 2 * DEPOSED_LEADER_ROUNDS + 1,
     faults: { partition: 2 * DEPOSED_LEADER_ROUNDS, mute: DEPOSED_LEADER_ROUNDS },
@@ -110,12 +107,10 @@ tests.add(KVRAFT, {
 
 const STALE_READ_ROUNDS = 4;
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/stale-read',
+tests.add('stale-read', {
   title: 'a leader that is partitioned right after a read does not serve stale reads',
   property: freshReads,
-  servers: 3,
-  minimum: { operations: 4 * STALE_READ_ROUNDS, faults: { partition: 2 * STALE_READ_ROUNDS } },
+  minimum: perRound(STALE_READ_ROUNDS, { operations: 4, faults: { partition: 2 } }),
   async run({ cluster }) {
     for (let round = 0; round < STALE_READ_ROUNDS; round++) {
       const reader = cluster.clerk();
@@ -145,16 +140,11 @@ const LATE_CONFIRMATION_ROUNDS = 2;
 /** Requests reach every server in this time. */
 const ARRIVAL_MS = 20;
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/late-confirmation',
+tests.add('late-confirmation', {
   title: 'a deposed leader does not serve stale reads after delayed AppendEntries replies',
   property: freshReads,
   hint: 'a get is answered without going through the log; a lease counts from when an acknowledgment arrived, not from when the entry was sent',
-  servers: 3,
-  minimum: {
-    operations: 4 * LATE_CONFIRMATION_ROUNDS,
-    faults: { partition: 2 * LATE_CONFIRMATION_ROUNDS, 'link-quality': 2 * LATE_CONFIRMATION_ROUNDS },
-  },
+  minimum: perRound(LATE_CONFIRMATION_ROUNDS, { operations: 4, faults: { partition: 2, 'link-quality': 2 } }),
   async run({ cluster }) {
     /** The others have a new leader by then, and a write of its own. */
     const LATE_MS = 3_000;
@@ -193,11 +183,9 @@ tests.add(KVRAFT, {
 const CRASH_AFTER_REPLY_ROUNDS = 4;
 const CRASH_WITHIN_MS = 10_000;
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/crash-after-reply',
+tests.add('crash-after-reply', {
   title: 'a write survives a leader crash right after the reply',
   property: durableWrites,
-  servers: 3,
   minimum: { operations: 2 * CRASH_AFTER_REPLY_ROUNDS + 1, faults: { 'crash-point': CRASH_AFTER_REPLY_ROUNDS } },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -223,11 +211,9 @@ const NEW_LEADER_ROUNDS = 3;
 /** The entry reaches the followers in this time, and they do not miss their leader yet. */
 const REPLICATION_MS = 150;
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/retry-at-new-leader',
+tests.add('retry-at-new-leader', {
   title: 'a request that the old leader replicated runs once, even if retried at the new leader',
   property: exactlyOnce,
-  servers: 3,
   minimum: { operations: 2 * NEW_LEADER_ROUNDS + 1, faults: { cut: 2 * NEW_LEADER_ROUNDS, crash: NEW_LEADER_ROUNDS } },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -256,12 +242,10 @@ tests.add(KVRAFT, {
 const LATE_RETRY_OTHERS = 12;
 const PAUSE_MS = 1_500;
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/late-retry',
+tests.add('late-retry', {
   title: 'a retry is still detected as a duplicate after many other clients have written',
   property: exactlyOnce,
   hint: 'a client’s entry in the duplicate table expires or is evicted while that client still retries',
-  servers: 3,
   minimum: { operations: LATE_RETRY_OTHERS + 4, faults: { cut: 2, mute: 1 } },
   async run({ cluster }) {
     const { clerk, append, value } = await appendUnanswered(cluster);
@@ -278,11 +262,9 @@ tests.add(KVRAFT, {
 const DUPLICATED_CLIENTS = 3;
 const DUPLICATED_APPENDS = 20;
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/duplicated-requests',
+tests.add('duplicated-requests', {
   title: 'duplicated client requests take effect once',
   property: exactlyOnce,
-  servers: 3,
   minimum: { operations: DUPLICATED_CLIENTS * DUPLICATED_APPENDS + 1, faults: { 'link-quality': DUPLICATED_CLIENTS } },
   async run({ cluster }) {
     const appends = Array.from({ length: DUPLICATED_CLIENTS }, (_, client) =>
@@ -301,11 +283,9 @@ tests.add(KVRAFT, {
 
 const LATE_COPIES_ROUNDS = 10;
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/late-copies',
+tests.add('late-copies', {
   title: 'delayed duplicates of puts and appends do not undo later writes',
   property: exactlyOnce,
-  servers: 3,
   minimum: { operations: 6 * LATE_COPIES_ROUNDS, faults: { 'link-quality': 2 } },
   async run({ cluster }) {
     const LATE_MS = [300, 2_500] as const;
@@ -335,11 +315,9 @@ tests.add(KVRAFT, {
 const HELD_BACK_CLIENTS = 4;
 const HELD_BACK_APPENDS = 6;
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/held-back-requests',
+tests.add('held-back-requests', {
   title: 'a client request that arrives after its retry and later requests takes effect once',
   property: exactlyOnce,
-  servers: 3,
   minimum: {
     operations: HELD_BACK_CLIENTS * HELD_BACK_APPENDS + 1,
     faults: { 'link-quality': HELD_BACK_CLIENTS, crash: 2 },
@@ -368,11 +346,9 @@ tests.add(KVRAFT, {
   },
 });
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/odd-texts',
+tests.add('odd-texts', {
   title: 'any string works as a key or value: empty, __proto__, multi-line',
   property: wholeValues,
-  servers: 3,
   faults: ['all servers restarted'],
   minimum: { operations: 4 * ODD_TEXT_COUNT, faults: { restart: 3 } },
   shortRuns: serviceInputs({ group: KvCluster, operations: APPENDS, takesSnapshots: false }),
@@ -389,11 +365,9 @@ const SAME_TEXTS_ROUNDS = 3;
 const REPEATED = 'a duplicate is recognized by what it writes, not by client id and request number';
 const EMPTY = 'an empty string is taken for a missing value';
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/same-texts',
+tests.add('same-texts', {
   title: 'two writes of the same string, even an empty one, are not mistaken for duplicates',
   property: wholeValues,
-  servers: 3,
   minimum: { operations: SAME_TEXTS_ROUNDS * 10 },
   async run({ cluster }) {
     const [one, other] = [cluster.clerk(), cluster.clerk()];
@@ -427,13 +401,13 @@ async function expectText(cluster: KvCluster, clerk: KvClerk, { key, text, cause
   withCauses(new Map([[wholeValues, causes]]), () => cluster.fail(wholeValues, clerk.wrongValue(key, value, text)));
 }
 
-tests.add(KVRAFT, {
-  name: 'kvraft/service/swarm',
-  ...serviceSwarm({
+tests.add(
+  'swarm',
+  serviceSwarm({
     group: KvCluster,
     operations: APPENDS,
     search: KVRAFT_SEARCHES[0],
     takesSnapshots: false,
     situations: SERVICE_SITUATIONS,
   }),
-});
+);

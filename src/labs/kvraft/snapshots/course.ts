@@ -5,27 +5,26 @@ import {
   expectSmallSnapshots,
   type SimNode,
   settle,
+  type TestDefinition,
   TestList,
 } from '../../../testkit/verbs.ts';
 import type { KvCluster } from '../cluster.ts';
-import { genericTest } from '../generic-test.ts';
-import { KVRAFT } from '../lab.ts';
-import { speedTest } from '../speed-test.ts';
+import { type GenericTestOptions, genericTest } from '../generic-test.ts';
+import { KVRAFT, type KvScenario } from '../lab.ts';
+import { SPEED_TEST } from '../speed-test.ts';
+
+const maxRaftState = 1_000;
 
 /** The course's tests of the key/value service with snapshots, in its order. */
-export const tests = new TestList();
+export const tests = new TestList(KVRAFT, 'kvraft/snapshots', { goName: 'Test<name><part>', maxRaftState });
 
 const PUTS = 50;
 /** The log of all puts would be longer than a trimmed log may be. */
 const VALUE_CHARS = 150;
 
-tests.add(KVRAFT, {
-  name: 'kvraft/snapshots/snapshot-rpc',
+tests.add('snapshot-rpc', {
   title: 'InstallSnapshot RPC: a lagging server catches up from a snapshot',
-  goName: 'TestSnapshotRPC<part>',
   property: catchUpBySnapshot,
-  servers: 3,
-  maxRaftState: 1000,
   minimum: { operations: PUTS + 12, faults: { partition: 3 } },
   run: ({ cluster }) => lagAndCatchUp(cluster, { isLong: false }),
   async ensurePremise(cluster, phase) {
@@ -79,13 +78,9 @@ async function lagAndCatchUp(cluster: KvCluster, { isLong }: { isLong: boolean }
 
 const ROUNDS = 200;
 
-tests.add(KVRAFT, {
-  name: 'kvraft/snapshots/snapshot-size',
+tests.add('snapshot-size', {
   title: 'snapshot size is reasonable',
-  goName: 'TestSnapshotSize<part>',
   property: smallSnapshots,
-  servers: 3,
-  maxRaftState: 1000,
   minimum: { operations: 4 * ROUNDS },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -100,62 +95,37 @@ tests.add(KVRAFT, {
   },
 });
 
-tests.add(KVRAFT, {
-  name: 'kvraft/snapshots/speed',
-  goName: 'TestSpeed<part>',
-  isLong: true,
-  since: 2021,
-  ...speedTest({ maxRaftState: 1000 }),
-});
+tests.add('speed', SPEED_TEST);
 
-tests.add(KVRAFT, {
-  name: 'kvraft/snapshots/snapshot-recover',
-  goName: 'TestSnapshotRecover<part>',
-  ...genericTest({ clients: 1, servers: 5, restarts: true, maxRaftState: 1000 }),
-});
+function withSnapshots(options: GenericTestOptions): TestDefinition<KvScenario> {
+  return genericTest({ ...options, maxRaftState });
+}
 
-tests.add(KVRAFT, {
-  name: 'kvraft/snapshots/snapshot-recover-many-clients',
-  goName: 'TestSnapshotRecoverManyClients<part>',
-  ...genericTest({
-    clients: 20,
-    servers: 5,
-    restarts: true,
-    maxRaftState: 1000,
-    burst: { operations: 20, everyMs: 500 },
-  }),
-});
+tests.add('snapshot-recover', withSnapshots({ clients: 1, restarts: true }));
 
-tests.add(KVRAFT, {
-  name: 'kvraft/snapshots/snapshot-unreliable',
-  goName: 'TestSnapshotUnreliable<part>',
-  ...genericTest({ clients: 5, servers: 5, isUnreliable: true, maxRaftState: 1000 }),
-});
+tests.add(
+  'snapshot-recover-many-clients',
+  withSnapshots({ clients: 20, restarts: true, burst: { operations: 20, everyMs: 500 } }),
+);
 
-tests.add(KVRAFT, {
-  name: 'kvraft/snapshots/snapshot-unreliable-recover',
-  goName: 'TestSnapshotUnreliableRecover<part>',
-  ...genericTest({ clients: 5, servers: 5, isUnreliable: true, restarts: true, maxRaftState: 1000 }),
-});
+tests.add('snapshot-unreliable', withSnapshots({ isUnreliable: true }));
 
-tests.add(KVRAFT, {
-  name: 'kvraft/snapshots/snapshot-unreliable-recover-concurrent-partition',
-  goName: 'TestSnapshotUnreliableRecoverConcurrentPartition<part>',
-  ...genericTest({ clients: 5, servers: 5, isUnreliable: true, restarts: true, partitions: true, maxRaftState: 1000 }),
-});
+tests.add('snapshot-unreliable-recover', withSnapshots({ isUnreliable: true, restarts: true }));
 
-tests.add(KVRAFT, {
-  name: 'kvraft/snapshots/snapshot-unreliable-recover-concurrent-partition-linearizable',
-  goName: 'TestSnapshotUnreliableRecoverConcurrentPartitionLinearizable<part>',
+tests.add(
+  'snapshot-unreliable-recover-concurrent-partition',
+  withSnapshots({ isUnreliable: true, restarts: true, partitions: true }),
+);
+
+tests.add('snapshot-unreliable-recover-concurrent-partition-linearizable', {
   points: 2,
-  ...genericTest({
+  ...withSnapshots({
     clients: 15,
     servers: 7,
     isUnreliable: true,
     restarts: true,
     partitions: true,
     hasRandomKeys: true,
-    maxRaftState: 1000,
     burst: { operations: 15, everyMs: 400 },
   }),
 });

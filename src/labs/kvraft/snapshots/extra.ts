@@ -10,16 +10,13 @@ import { appendUnanswered, fillLog } from '../unanswered-append.ts';
 import { untilStored } from '../until-stored.ts';
 
 /** Our own tests of the key/value service with snapshots. */
-export const tests = new TestList({ isExtra: true });
+export const tests = new TestList(KVRAFT, 'kvraft/snapshots', { isExtra: true, maxRaftState: 1000 });
 
 const KEYS = 5;
 
-tests.add(KVRAFT, {
-  name: 'kvraft/snapshots/restart-after-trim',
+tests.add('restart-after-trim', {
   title: 'data trimmed from every log survives a restart',
   property: durableWrites,
-  servers: 3,
-  maxRaftState: 1000,
   minimum: { operations: 3 * KEYS, faults: { restart: 6 } },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -36,12 +33,9 @@ tests.add(KVRAFT, {
   },
 });
 
-tests.add(KVRAFT, {
-  name: 'kvraft/snapshots/retry-after-restore',
+tests.add('retry-after-restore', {
   title: 'servers restarted from snapshots still detect a duplicate request',
   property: exactlyOnce,
-  servers: 3,
-  maxRaftState: 1000,
   minimum: { operations: 49, faults: { cut: 2, restart: 3 } },
   async run({ cluster }) {
     const { clerk, append, value } = await appendUnanswered(cluster);
@@ -57,12 +51,9 @@ tests.add(KVRAFT, {
   },
 });
 
-tests.add(KVRAFT, {
-  name: 'kvraft/snapshots/retry-after-install',
+tests.add('retry-after-install', {
   title: 'a new leader detects a duplicate request known only from an installed snapshot',
   property: exactlyOnce,
-  servers: 3,
-  maxRaftState: 1000,
   minimum: { operations: 49, faults: { cut: 2, partition: 2, mute: 3 } },
   async run({ cluster }) {
     const leader = await cluster.leader();
@@ -90,12 +81,9 @@ tests.add(KVRAFT, {
   },
 });
 
-tests.add(KVRAFT, {
-  name: 'kvraft/snapshots/request-overtaken-by-snapshot',
+tests.add('request-overtaken-by-snapshot', {
   title: 'a deposed leader’s pending request runs once when a snapshot replaces its log entry',
   property: exactlyOnce,
-  servers: 3,
-  maxRaftState: 1000,
   minimum: { operations: 48, faults: { partition: 2, mute: 1 } },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -118,26 +106,14 @@ tests.add(KVRAFT, {
   },
 });
 
-tests.add(KVRAFT, {
-  name: 'kvraft/snapshots/restarts-under-load',
+tests.add('restarts-under-load', {
   holdRuns: 1,
-  ...genericTest({
-    clients: 5,
-    servers: 5,
-    isExtra: true,
-    isUnreliable: true,
-    restartsUnderLoad: true,
-    keepsClerks: true,
-    maxRaftState: 1000,
-  }),
+  ...genericTest({ isExtra: true, isUnreliable: true, restartsUnderLoad: true, keepsClerks: true, maxRaftState: 1000 }),
 });
 
-tests.add(KVRAFT, {
-  name: 'kvraft/snapshots/odd-texts-in-snapshots',
+tests.add('odd-texts-in-snapshots', {
   title: 'any string survives a snapshot, as a key and as a value',
   property: wholeValues,
-  servers: 3,
-  maxRaftState: 1000,
   faults: ['all servers restarted from their snapshots'],
   minimum: { operations: 3 * ODD_TEXT_COUNT, faults: { restart: 3 } },
   shortRuns: serviceInputs({ group: KvCluster, operations: APPENDS, takesSnapshots: true }),
@@ -151,7 +127,7 @@ tests.add(KVRAFT, {
   },
 });
 
-tests.add(KVRAFT, {
-  name: 'kvraft/snapshots/swarm',
-  ...serviceSwarm({ group: KvCluster, operations: APPENDS, search: KVRAFT_SEARCHES[1], takesSnapshots: true }),
-});
+tests.add(
+  'swarm',
+  serviceSwarm({ group: KvCluster, operations: APPENDS, search: KVRAFT_SEARCHES[1], takesSnapshots: true }),
+);

@@ -5,42 +5,23 @@ import { genericTest } from '../generic-test.ts';
 import { KVRAFT1_COURSE } from '../lab.ts';
 import { COMPLETION_MS } from '../limits.ts';
 import { expectEntry, putAtLeastOnce } from '../put-at-least-once.ts';
-import { speedTest } from '../speed-test.ts';
+import { SPEED_TEST } from '../speed-test.ts';
 
 /** The course's tests of the key/value service, in its order. */
-export const tests = new TestList();
+export const tests = new TestList(KVRAFT1_COURSE, 'kvraft1/service', { goName: 'Test<name><part>' });
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/service/basic',
-  goName: 'TestBasic<part>',
-  ...genericTest({ clients: 1, servers: 5 }),
-});
+tests.add('basic', genericTest({ clients: 1 }));
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/service/speed',
-  goName: 'TestSpeed<part>',
-  isLong: true,
-  ...speedTest(),
-});
+tests.add('speed', SPEED_TEST);
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/service/concurrent',
-  goName: 'TestConcurrent<part>',
-  ...genericTest({ clients: 5, servers: 5 }),
-});
+tests.add('concurrent', genericTest({}));
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/service/unreliable',
-  goName: 'TestUnreliable<part>',
-  ...genericTest({ clients: 5, servers: 5, isUnreliable: true }),
-});
+tests.add('unreliable', genericTest({ isUnreliable: true }));
 
 const SILENCE_MS = 1_000;
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/service/one-partition',
+tests.add('one-partition', {
   title: 'progress in majority, no progress in minority, completion after heal',
-  goName: 'TestOnePartition<part>',
   property: noMinorityProgress,
   servers: 5,
   isUnreliable: true,
@@ -79,58 +60,21 @@ tests.add(KVRAFT1_COURSE, {
   },
 });
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/service/many-partitions-one-client',
-  goName: 'TestManyPartitionsOneClient<part>',
-  ...genericTest({ clients: 1, servers: 5, partitions: true }),
-});
+tests.add('many-partitions-one-client', genericTest({ clients: 1, partitions: true }));
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/service/many-partitions-many-clients',
-  goName: 'TestManyPartitionsManyClients<part>',
-  ...genericTest({ clients: 5, servers: 5, partitions: true }),
-});
+tests.add('many-partitions-many-clients', genericTest({ partitions: true }));
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/service/persist-one-client',
-  goName: 'TestPersistOneClient<part>',
-  ...genericTest({ clients: 1, servers: 5, crashes: true }),
-});
+tests.add('persist-one-client', genericTest({ clients: 1, crashes: true }));
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/service/persist-concurrent',
-  goName: 'TestPersistConcurrent<part>',
-  ...genericTest({ clients: 5, servers: 5, crashes: true }),
-});
+tests.add('persist-concurrent', genericTest({ crashes: true }));
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/service/persist-concurrent-unreliable',
-  goName: 'TestPersistConcurrentUnreliable<part>',
-  ...genericTest({ clients: 5, servers: 5, isUnreliable: true, crashes: true }),
-});
+tests.add('persist-concurrent-unreliable', genericTest({ isUnreliable: true, crashes: true }));
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/service/persist-partition',
-  goName: 'TestPersistPartition<part>',
-  ...genericTest({ clients: 5, servers: 5, crashes: true, partitions: true }),
-});
+tests.add('persist-partition', genericTest({ crashes: true, partitions: true }));
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/service/persist-partition-unreliable',
-  goName: 'TestPersistPartitionUnreliable<part>',
-  ...genericTest({ clients: 5, servers: 5, isUnreliable: true, crashes: true, partitions: true }),
-});
+tests.add('persist-partition-unreliable', genericTest({ isUnreliable: true, crashes: true, partitions: true }));
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/service/persist-partition-unreliable-linearizable',
-  goName: 'TestPersistPartitionUnreliableLinearizable<part>',
+tests.add('persist-partition-unreliable-linearizable', {
   points: 2,
-  ...genericTest({
-    clients: 15,
-    servers: 7,
-    isUnreliable: true,
-    crashes: true,
-    partitions: true,
-    keys: 100,
-  }),
+  ...genericTest({ clients: 15, servers: 7, isUnreliable: true, crashes: true, partitions: true, keys: 100 }),
 });

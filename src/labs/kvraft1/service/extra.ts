@@ -3,6 +3,7 @@ import { durableWrites, freshReads, linearizability } from '../../../contract/se
 import {
   background,
   lastCall,
+  perRound,
   requireMinimum,
   serviceSwarm,
   TestList,
@@ -15,18 +16,16 @@ import { KVRAFT1_SEARCHES } from '../search.ts';
 import { SERVICE_SITUATIONS } from '../situations.ts';
 
 /** Our own tests of the key/value service. */
-export const tests = new TestList({ isExtra: true });
+export const tests = new TestList(KVRAFT1, 'kvraft1/service', { isExtra: true });
 
 const STALE_READ_ROUNDS = 4;
 /** A server that would answer from memory needs a few milliseconds. */
 const ANSWER_MS = 60;
 
-tests.add(KVRAFT1, {
-  name: 'kvraft1/service/stale-read',
+tests.add('stale-read', {
   title: 'a leader that is partitioned right after a read does not serve stale reads',
   property: freshReads,
-  servers: 3,
-  minimum: { operations: 4 * STALE_READ_ROUNDS, faults: { partition: 2 * STALE_READ_ROUNDS } },
+  minimum: perRound(STALE_READ_ROUNDS, { operations: 4, faults: { partition: 2 } }),
   async run({ cluster }) {
     for (let round = 0; round < STALE_READ_ROUNDS; round++) {
       const reader = cluster.clerk();
@@ -52,12 +51,10 @@ const NEW_LEADER_ROUNDS = 3;
 /** The entry reaches the followers in this time, and they do not miss their leader yet. */
 const REPLICATION_MS = 150;
 
-tests.add(KVRAFT1, {
-  name: 'kvraft1/service/retry-at-new-leader',
+tests.add('retry-at-new-leader', {
   title: 'a put replicated just before its leader crashes returns ErrMaybe on retry',
   property: maybeAfterRetry,
-  servers: 3,
-  minimum: { operations: 3 * NEW_LEADER_ROUNDS, faults: { cut: 2 * NEW_LEADER_ROUNDS, crash: NEW_LEADER_ROUNDS } },
+  minimum: perRound(NEW_LEADER_ROUNDS, { operations: 3, faults: { cut: 2, crash: 1 } }),
   async run({ cluster }) {
     const clerk = cluster.clerk();
     await cluster.write(clerk, 'k', 'start');
@@ -84,12 +81,10 @@ tests.add(KVRAFT1, {
 const CRASH_AFTER_REPLY_ROUNDS = 4;
 const CRASH_WITHIN_MS = 10_000;
 
-tests.add(KVRAFT1, {
-  name: 'kvraft1/service/crash-after-reply',
+tests.add('crash-after-reply', {
   title: 'a write survives a leader crash right after the reply',
   property: durableWrites,
-  servers: 3,
-  minimum: { operations: 3 * CRASH_AFTER_REPLY_ROUNDS, faults: { 'crash-point': CRASH_AFTER_REPLY_ROUNDS } },
+  minimum: perRound(CRASH_AFTER_REPLY_ROUNDS, { operations: 3, faults: { 'crash-point': 1 } }),
   async run({ cluster }) {
     const clerk = cluster.clerk();
     let crashes = 0;
@@ -110,11 +105,9 @@ tests.add(KVRAFT1, {
 
 const DOWN_MS = 8_000;
 
-tests.add(KVRAFT1, {
-  name: 'kvraft1/service/nobody-answers',
+tests.add('nobody-answers', {
   title: 'a put waits while all servers are down, and completes when they are back',
   property: knownOutcome,
-  servers: 3,
   minimum: { operations: 4, faults: { crash: 3, restart: 3 } },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -135,9 +128,9 @@ tests.add(KVRAFT1, {
   },
 });
 
-tests.add(KVRAFT1, {
-  name: 'kvraft1/service/swarm',
-  ...serviceSwarm({
+tests.add(
+  'swarm',
+  serviceSwarm({
     group: Kvraft1Cluster,
     operations: VERSIONS,
     search: KVRAFT1_SEARCHES[0],
@@ -145,4 +138,4 @@ tests.add(KVRAFT1, {
     situations: SERVICE_SITUATIONS,
     alsoAbout: [knownOutcome],
   }),
-});
+);

@@ -6,29 +6,28 @@ import {
   expectSmallSnapshots,
   type SimNode,
   settle,
+  type TestDefinition,
   TestList,
   type VersionedClerk,
 } from '../../../testkit/verbs.ts';
 import type { Kvraft1Cluster } from '../cluster.ts';
-import { genericTest } from '../generic-test.ts';
-import { KVRAFT1_COURSE } from '../lab.ts';
+import { type GenericTestOptions, genericTest } from '../generic-test.ts';
+import { KVRAFT1_COURSE, type Kvraft1Scenario } from '../lab.ts';
 import { type Entry, expectEntry, putAtLeastOnce } from '../put-at-least-once.ts';
-import { speedTest } from '../speed-test.ts';
+import { SPEED_TEST } from '../speed-test.ts';
+
+const maxRaftState = 1_000;
 
 /** The course's tests of the key/value service with snapshots, in its order. */
-export const tests = new TestList();
+export const tests = new TestList(KVRAFT1_COURSE, 'kvraft1/snapshots', { goName: 'Test<name><part>', maxRaftState });
 
 const SNAPSHOT_RPC_PUTS = 50;
 /** The log of all puts would be longer than a trimmed log may be. */
 const VALUE_CHARS = 150;
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/snapshots/snapshot-rpc',
+tests.add('snapshot-rpc', {
   title: 'InstallSnapshot RPC: a lagging server catches up from a snapshot',
-  goName: 'TestSnapshotRPC<part>',
   property: catchUpBySnapshot,
-  servers: 3,
-  maxRaftState: 1_000,
   minimum: { operations: SNAPSHOT_RPC_PUTS, faults: { partition: 3 } },
   async run({ cluster }) {
     const [first, second, third] = cluster.servers as [SimNode, SimNode, SimNode];
@@ -105,13 +104,9 @@ async function catchUpOnLongValues(cluster: Kvraft1Cluster, prefix = ''): Promis
 
 const SNAPSHOT_SIZE_PUTS = 400;
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/snapshots/snapshot-size',
+tests.add('snapshot-size', {
   title: 'snapshot size is reasonable',
-  goName: 'TestSnapshotSize<part>',
   property: smallSnapshots,
-  servers: 3,
-  maxRaftState: 1_000,
   minimum: { operations: 2 * SNAPSHOT_SIZE_PUTS },
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -125,59 +120,26 @@ tests.add(KVRAFT1_COURSE, {
   },
 });
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/snapshots/speed',
-  goName: 'TestSpeed<part>',
-  isLong: true,
-  ...speedTest({ maxRaftState: 1_000 }),
-});
+tests.add('speed', SPEED_TEST);
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/snapshots/snapshot-recover',
-  goName: 'TestSnapshotRecover<part>',
-  ...genericTest({ clients: 1, servers: 5, crashes: true, maxRaftState: 1_000 }),
-});
+function withSnapshots(options: GenericTestOptions): TestDefinition<Kvraft1Scenario> {
+  return genericTest({ ...options, maxRaftState });
+}
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/snapshots/snapshot-recover-many-clients',
-  goName: 'TestSnapshotRecoverManyClients<part>',
-  ...genericTest({
-    clients: 20,
-    servers: 5,
-    crashes: true,
-    maxRaftState: 1_000,
-  }),
-});
+tests.add('snapshot-recover', withSnapshots({ clients: 1, crashes: true }));
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/snapshots/snapshot-unreliable',
-  goName: 'TestSnapshotUnreliable<part>',
-  ...genericTest({ clients: 5, servers: 5, isUnreliable: true, maxRaftState: 1_000 }),
-});
+tests.add('snapshot-recover-many-clients', withSnapshots({ clients: 20, crashes: true }));
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/snapshots/snapshot-unreliable-recover',
-  goName: 'TestSnapshotUnreliableRecover<part>',
-  ...genericTest({ clients: 5, servers: 5, isUnreliable: true, crashes: true, maxRaftState: 1_000 }),
-});
+tests.add('snapshot-unreliable', withSnapshots({ isUnreliable: true }));
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/snapshots/snapshot-unreliable-recover-concurrent-partition',
-  goName: 'TestSnapshotUnreliableRecoverConcurrentPartition<part>',
-  ...genericTest({ clients: 5, servers: 5, isUnreliable: true, crashes: true, partitions: true, maxRaftState: 1_000 }),
-});
+tests.add('snapshot-unreliable-recover', withSnapshots({ isUnreliable: true, crashes: true }));
 
-tests.add(KVRAFT1_COURSE, {
-  name: 'kvraft1/snapshots/snapshot-unreliable-recover-concurrent-partition-linearizable',
-  goName: 'TestSnapshotUnreliableRecoverConcurrentPartitionLinearizable<part>',
+tests.add(
+  'snapshot-unreliable-recover-concurrent-partition',
+  withSnapshots({ isUnreliable: true, crashes: true, partitions: true }),
+);
+
+tests.add('snapshot-unreliable-recover-concurrent-partition-linearizable', {
   points: 2,
-  ...genericTest({
-    clients: 15,
-    servers: 7,
-    isUnreliable: true,
-    crashes: true,
-    partitions: true,
-    keys: 100,
-    maxRaftState: 1_000,
-  }),
+  ...withSnapshots({ clients: 15, servers: 7, isUnreliable: true, crashes: true, partitions: true, keys: 100 }),
 });

@@ -5,11 +5,11 @@ import { KVRAFT1_SEARCHES } from '../search.ts';
 import { SNAPSHOT_SITUATIONS } from '../situations.ts';
 
 /** Our own tests of the key/value service with snapshots. */
-export const tests = new TestList({ isExtra: true });
+export const tests = new TestList(KVRAFT1, 'kvraft1/snapshots', { isExtra: true });
 
-tests.add(KVRAFT1, {
-  name: 'kvraft1/snapshots/swarm',
-  ...serviceSwarm({
+tests.add(
+  'swarm',
+  serviceSwarm({
     group: Kvraft1Cluster,
     operations: VERSIONS,
     search: KVRAFT1_SEARCHES[1],
@@ -17,4 +17,4 @@ tests.add(KVRAFT1, {
     hasOddTexts: true,
     situations: SNAPSHOT_SITUATIONS,
   }),
-});
+);

@@ -15,14 +15,12 @@ import type { LockClient, LockCluster } from './lock-cluster.ts';
 import { takeOnce } from './take-once.ts';
 
 /** The course's tests of the lock, in its order. */
-export const tests = new TestList();
+export const tests = new TestList(LOCK_COURSE, 'kvsrv', { goName: 'Test<name>' });
 
 const WORK_MS = 2_000;
 
-tests.add(LOCK_COURSE, {
-  name: 'kvsrv/reliable-basic',
+tests.add('reliable-basic', {
   title: 'lock: a single Acquire and Release',
-  goName: 'TestReliableBasic',
   property: mutualExclusion,
   minimum: { uses: 2 },
   async run({ cluster }) {
@@ -45,10 +43,8 @@ const STEPS = [
   ['release', 'outer'],
 ] as const;
 
-tests.add(LOCK_COURSE, {
-  name: 'kvsrv/reliable-nested',
+tests.add('reliable-nested', {
   title: 'lock: one client, two locks',
-  goName: 'TestReliableNested',
   property: locksAreFree,
   hint: 'locks with different names use the same key',
   minimum: { uses: STEPS.length },
@@ -64,25 +60,13 @@ const HOLDER = 'l0';
 /** Clients may wait for each other for as long as one of them gets on in every such span. */
 const PROGRESS_MS = 10_000;
 
-tests.add(LOCK_COURSE, {
-  name: 'kvsrv/one-client-reliable',
-  goName: 'TestOneClientReliable',
-  ...lockClientsTest({ title: 'lock: 1 client', clients: 1 }),
-});
-
-interface RoundsOptions {
-  title: string;
-  clients: number;
-  isUnreliable?: boolean;
-}
+tests.add('one-client-reliable', lockClientsTest(1, 'lock: 1 client'));
 
 /** Clients take one lock in turn, and see by a key whether they are alone (Go: `runClients`). */
-function lockClientsTest(options: RoundsOptions): TestDefinition<LockScenario> {
-  const { clients, isUnreliable = false } = options;
+function lockClientsTest(clients: number, title: string): TestDefinition<LockScenario> {
   return {
-    title: options.title,
+    title,
     property: mutualExclusion,
-    isUnreliable,
     minimum: { uses: 2 },
     async run({ cluster }) {
       const endMs = cluster.world.nowMs + WORK_MS;
@@ -134,23 +118,14 @@ async function holdAlone(cluster: LockCluster, client: LockClient, clerk: Versio
   await put('', version + 1);
 }
 
-tests.add(LOCK_COURSE, {
-  name: 'kvsrv/many-clients-reliable',
-  goName: 'TestManyClientsReliable',
-  ...lockClientsTest({ title: 'lock: 10 clients', clients: 10 }),
-});
+tests.add('many-clients-reliable', lockClientsTest(10, 'lock: 10 clients'));
 
-tests.add(LOCK_COURSE, {
-  name: 'kvsrv/one-client-unreliable',
-  goName: 'TestOneClientUnreliable',
-  ...lockClientsTest({ title: 'lock: 1 client, unreliable net', clients: 1, isUnreliable: true }),
-});
+tests.add('one-client-unreliable', { ...lockClientsTest(1, 'lock: 1 client, unreliable net'), isUnreliable: true });
 
-tests.add(LOCK_COURSE, {
-  name: 'kvsrv/many-clients-unreliable',
-  goName: 'TestManyClientsUnreliable',
+tests.add('many-clients-unreliable', {
   holdRuns: 1,
-  ...lockClientsTest({ title: 'lock: 10 clients, unreliable net', clients: 10, isUnreliable: true }),
+  ...lockClientsTest(10, 'lock: 10 clients, unreliable net'),
+  isUnreliable: true,
   withHolds: scenario(LOCK, {
     isUnreliable: true,
     minimum: { uses: 20 },

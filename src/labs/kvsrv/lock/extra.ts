@@ -5,7 +5,7 @@ import { LOCK_RUNS } from './short-runs.ts';
 import { takeOnce } from './take-once.ts';
 
 /** Our own tests of the lock. */
-export const tests = new TestList({ isExtra: true });
+export const tests = new TestList(LOCK, 'kvsrv', { isExtra: true });
 
 const CLIENTS = 3;
 const TURNS = 24;
@@ -15,8 +15,7 @@ const USES_MIN = 4 * CLIENTS;
 const DEAF_MS = [5, 80] as const;
 const PAUSE_MS = [5, 40] as const;
 
-tests.add(LOCK, {
-  name: 'kvsrv/lock-lost-replies',
+tests.add('lock-lost-replies', {
   title: 'lock: acquiring and releasing work when replies are lost',
   property: mutualExclusion,
   hint: 'ErrMaybe from a put is taken for success or for failure, without reading the key again to see who holds the lock',

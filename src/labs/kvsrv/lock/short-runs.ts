@@ -2,16 +2,14 @@ import { atEveryPoint } from '../../../testkit/fault-points/at-every-point.ts';
 import { lostReply, lostRequest, MESSAGE_FAULTS, outage } from '../../../testkit/fault-points/message-faults.ts';
 import type { PointFault, PointRun } from '../../../testkit/fault-points/point-run.ts';
 import { situation } from '../../../testkit/fault-points/situation.ts';
-import type { SmallWorkload } from '../../../testkit/fault-points/small-workload.ts';
-import { watchRpcs } from '../../../testkit/fault-points/small-workload.ts';
+import { type SmallWorkload, watchRpcs } from '../../../testkit/fault-points/small-workload.ts';
 import { background } from '../../../testkit/lab-test/background.ts';
 import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
 import { runsOfSearch } from '../../../testkit/search/define-search.ts';
 import { lockSearch } from '../search.ts';
 import { mutualExclusion } from './contract.ts';
 import { LOCK } from './lab.ts';
-import type { LockClient } from './lock-cluster.ts';
-import { LockCluster } from './lock-cluster.ts';
+import { type LockClient, LockCluster } from './lock-cluster.ts';
 
 /** Everybody has retried and looked at the lock by then. */
 const HOLD_MS = 700;

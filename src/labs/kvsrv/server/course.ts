@@ -27,14 +27,12 @@ import { PUTS_MS } from '../limits.ts';
 import { expectFewKept, keptForCrowd } from '../memory.ts';
 
 /** The course's tests of the key/value server, in its order. */
-export const tests = new TestList();
+export const tests = new TestList(KVSRV_COURSE, 'kvsrv', { goName: 'Test<name>' });
 
 const CLIENTS = 10;
 
-tests.add(KVSRV_COURSE, {
-  name: 'kvsrv/reliable-put',
+tests.add('reliable-put', {
   title: 'one client and reliable Put',
-  goName: 'TestReliablePut',
   property: rightErrors,
   minimum: { operations: 5 },
   async run({ cluster }) {
@@ -49,11 +47,9 @@ tests.add(KVSRV_COURSE, {
 
 const WORK_MS = 400;
 
-tests.add(KVSRV_COURSE, {
-  name: 'kvsrv/put-concurrent-reliable',
+tests.add('put-concurrent-reliable', {
   isLong: true,
   title: 'many clients racing to put values to the same key',
-  goName: 'TestPutConcurrentReliable',
   holdRuns: 1,
   property: oneWriterPerVersion,
   minimum: { operations: 2 * CLIENTS },
@@ -100,11 +96,9 @@ function expectNoMaybe(cluster: KvsrvCluster): void {
 /** The test of 2025 allows 200 bytes for each client, and that of 2026 allows 10. An entry stands for 100 bytes. */
 const ENTRIES_PER_CLERK_IN_2025 = 2;
 
-tests.add(KVSRV_COURSE, {
-  name: 'kvsrv/mem-put-many-clients-reliable',
+tests.add('mem-put-many-clients-reliable', {
   isLong: true,
   title: 'memory use many put clients: the server keeps no state per client',
-  goName: 'TestMemPutManyClientsReliable',
   property: memoryless,
   minimum: { operations: 0 },
   isHistoryPartial: true,
@@ -119,10 +113,8 @@ tests.add(KVSRV_COURSE, {
 
 const PUTS = 100;
 
-tests.add(KVSRV_COURSE, {
-  name: 'kvsrv/unreliable-net',
+tests.add('unreliable-net', {
   title: 'one client, unreliable net',
-  goName: 'TestUnreliableNet',
   property: maybeAfterRetry,
   isUnreliable: true,
   minimum: { operations: 2 * PUTS },

@@ -8,6 +8,7 @@ import {
   known,
   ODD_TEXTS,
   type Put,
+  perRound,
   putNext,
   SWARM_FACTS,
   TestList,
@@ -18,18 +19,17 @@ import { KVSRV } from '../lab.ts';
 import { KVSRV_INPUTS, KVSRV_RUNS } from './short-runs.ts';
 
 /** Our own tests of the key/value server. */
-export const tests = new TestList({ isExtra: true });
+export const tests = new TestList(KVSRV, 'kvsrv', { isExtra: true });
 
 const ROUNDS = 5;
 /** The request is carried out in this time, and the clerk has not given up yet. */
 const ARRIVAL_MS = 20;
 
-tests.add(KVSRV, {
-  name: 'kvsrv/lost-replies',
+tests.add('lost-replies', {
   title: 'a put whose reply is lost returns ErrMaybe, and is executed once',
   property: maybeAfterRetry,
   faults: ['the server’s replies lost, while requests still arrive'],
-  minimum: { operations: 3 * ROUNDS, faults: { cut: 2 * ROUNDS } },
+  minimum: perRound(ROUNDS, { operations: 3, faults: { cut: 2 } }),
   async run({ cluster }) {
     const [clerk, other] = [cluster.clerk(), cluster.clerk()];
     for (let round = 0; round < ROUNDS; round++) {
@@ -51,8 +51,7 @@ const LATE_COPIES_CLIENTS = 4;
 const PUTS = 25;
 const LATE_MS = [0, 1_500] as const;
 
-tests.add(KVSRV, {
-  name: 'kvsrv/late-copies',
+tests.add('late-copies', {
   title: 'duplicated and delayed requests do not undo later writes',
   property: oneWriterPerVersion,
   minimum: { operations: LATE_COPIES_CLIENTS * PUTS, faults: { 'link-quality': LATE_COPIES_CLIENTS } },
@@ -76,8 +75,7 @@ tests.add(KVSRV, {
   },
 });
 
-tests.add(KVSRV, {
-  name: 'kvsrv/odd-texts',
+tests.add('odd-texts', {
   title: 'any string works as a key or value: empty, __proto__, multi-line',
   property: wholeValues,
   hint: 'an empty value is taken for a missing key; in TypeScript, a plain object stands in for a Map, and has inherited keys such as __proto__',
@@ -100,8 +98,7 @@ function valueUnder(key: number): string {
   return known(ODD_TEXTS[(key + 1) % ODD_TEXTS.length], `odd text after ${key}`);
 }
 
-tests.add(KVSRV, {
-  name: 'kvsrv/swarm',
+tests.add('swarm', {
   ...SWARM_FACTS,
   alsoAbout: [knownOutcome, memoryless],
   minimum: { operations: 10 },

@@ -10,7 +10,7 @@ import { RuleWatch } from '../../../testkit/servers/rules/rule-watch.ts';
 import type { RaftCluster } from '../cluster.ts';
 import type { Features } from '../features.ts';
 import { expectCaughtUp, PATIENTLY } from '../final-phases/expect-caught-up.ts';
-import { RAFT, VOLATILE_RAFT } from '../lab.ts';
+import { RAFT } from '../lab.ts';
 import { expectLeader } from '../search/bare-majority.ts';
 import { CommitReach } from '../search/commit-reach.ts';
 
@@ -24,7 +24,8 @@ export function raftRun(features: Features, servers: number, play: (run: RaftRun
   const { hasCommands, crashes, takesSnapshots } = features;
   const prepare: ShortRun['prepare'] = (world) => {
     let finalPhase: FinalPhase;
-    const prepared = (crashes ? RAFT : VOLATILE_RAFT).prepare(world, {
+    const prepared = RAFT.prepare(world, {
+      persists: crashes,
       servers,
       takesSnapshots,
       minimum: {},

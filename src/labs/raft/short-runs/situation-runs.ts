@@ -5,7 +5,7 @@ import type { ShortRun, ShortRuns } from '../../../testkit/lab-test/lab-test.ts'
 import type { RaftCluster } from '../cluster.ts';
 import type { Features } from '../features.ts';
 import { PATIENTLY } from '../final-phases/expect-caught-up.ts';
-import { RAFT, VOLATILE_RAFT } from '../lab.ts';
+import { RAFT } from '../lab.ts';
 import { LIMITS } from './raft-run.ts';
 
 const PATIENCE = 4;
@@ -39,7 +39,8 @@ export function situationRun(features: Features, situation: Situation): ShortRun
     // Servers learn of this when they boot.
     world.drawsOrder ||= drawsOrder;
     let stages: Stages;
-    const prepared = (crashes ? RAFT : VOLATILE_RAFT).prepare(world, {
+    const prepared = RAFT.prepare(world, {
+      persists: crashes,
       servers,
       takesSnapshots,
       minimum: {},

@@ -5,86 +5,52 @@ import { SNAPSHOT_INTERVAL } from '../snapshot-service.ts';
 import { expectSmallStates, type Interruption, ROUNDS, ROUNDS_LIMITS, snapshotRounds } from './snapshot-rounds.ts';
 
 /** The course's tests of log compaction, in its order. */
-export const tests = new TestList();
-
-tests.add(RAFT, {
-  name: 'raft/snapshots/snapshot-basic',
-  title: 'snapshots basic: servers trim their logs when the service takes snapshots',
-  goName: 'TestSnapshotBasic<part>',
-  omittedChecks: [],
-  property: logCompaction,
-  servers: 3,
+export const tests = new TestList(RAFT, 'raft/snapshots', {
+  goName: 'Test<name><part>',
   takesSnapshots: true,
+  submitsNumbers: true,
+  omittedChecks: [],
+});
+
+tests.add('snapshot-basic', {
+  title: 'snapshots basic: servers trim their logs when the service takes snapshots',
+  property: logCompaction,
   minimum: { commits: ROUNDS * 6 },
   run: ({ cluster }) => snapshotRounds(cluster),
 });
 
-tests.add(RAFT, {
-  name: 'raft/snapshots/snapshot-install',
-  goName: 'TestSnapshotInstall<part>',
-  omittedChecks: [],
-  ...snapshotInstallTest({ title: 'install snapshots (disconnect)', interruption: 'disconnect' }),
-});
-
-interface SnapshotInstallOptions {
-  title: string;
-  interruption: Interruption;
-  isUnreliable?: boolean;
-}
-
 /** A test in which one server after the other needs a snapshot of the leader. */
-function snapshotInstallTest({ interruption, ...definition }: SnapshotInstallOptions): TestDefinition<RaftScenario> {
-  const isCrash = interruption === 'crash';
+function installTest(interruption: Interruption, title: string): TestDefinition<RaftScenario> {
+  const interruptions = interruption === 'crash' ? { crashes: ROUNDS } : { faults: { isolate: ROUNDS } };
   return {
-    ...definition,
+    title,
     property: snapshotTransfer,
-    servers: 3,
     limits: ROUNDS_LIMITS,
-    takesSnapshots: true,
-    minimum: {
-      commits: ROUNDS * 8,
-      snapshotsInstalled: 10,
-      ...(isCrash ? { crashes: ROUNDS } : { faults: { isolate: ROUNDS } }),
-    },
+    minimum: { commits: ROUNDS * 8, snapshotsInstalled: 10, ...interruptions },
     run: ({ cluster }) => snapshotRounds(cluster, interruption),
   };
 }
 
-tests.add(RAFT, {
-  name: 'raft/snapshots/snapshot-install-unreliable',
-  goName: 'TestSnapshotInstallUnreliable<part>',
-  omittedChecks: [],
-  ...snapshotInstallTest({
-    title: 'install snapshots (disconnect+unreliable)',
-    interruption: 'disconnect',
-    isUnreliable: true,
-  }),
+tests.add('snapshot-install', installTest('disconnect', 'install snapshots (disconnect)'));
+
+tests.add('snapshot-install-unreliable', {
+  ...installTest('disconnect', 'install snapshots (disconnect+unreliable)'),
+  isUnreliable: true,
 });
 
-tests.add(RAFT, {
-  name: 'raft/snapshots/snapshot-install-crash',
-  goName: 'TestSnapshotInstallCrash<part>',
-  omittedChecks: [],
-  ...snapshotInstallTest({ title: 'install snapshots (crash)', interruption: 'crash' }),
-});
+tests.add('snapshot-install-crash', installTest('crash', 'install snapshots (crash)'));
 
-tests.add(RAFT, {
-  name: 'raft/snapshots/snapshot-install-unreliable-crash',
+tests.add('snapshot-install-unreliable-crash', {
+  ...installTest('crash', 'install snapshots (unreliable+crash)'),
   goName: 'TestSnapshotInstallUnCrash<part>',
-  omittedChecks: [],
-  ...snapshotInstallTest({ title: 'install snapshots (unreliable+crash)', interruption: 'crash', isUnreliable: true }),
+  isUnreliable: true,
 });
 
 const SNAPSHOT_ALL_CRASH_ROUNDS = 5;
 
-tests.add(RAFT, {
-  name: 'raft/snapshots/snapshot-all-crash',
+tests.add('snapshot-all-crash', {
   title: 'crash and restart all servers',
-  goName: 'TestSnapshotAllCrash<part>',
-  omittedChecks: [],
   property: leaderCompleteness,
-  servers: 3,
-  takesSnapshots: true,
   minimum: {
     commits: SNAPSHOT_ALL_CRASH_ROUNDS * (SNAPSHOT_INTERVAL / 2 + 2) + 1,
     crashes: 3 * SNAPSHOT_ALL_CRASH_ROUNDS,
@@ -108,15 +74,10 @@ tests.add(RAFT, {
   },
 });
 
-tests.add(RAFT, {
-  name: 'raft/snapshots/snapshot-init',
+tests.add('snapshot-init', {
   title: 'snapshot initialization after crash: the snapshot survives two restarts',
-  goName: 'TestSnapshotInit<part>',
-  omittedChecks: [],
   property: leaderCompleteness,
-  servers: 3,
   isUnreliable: true,
-  takesSnapshots: true,
   minimum: { commits: SNAPSHOT_INTERVAL + 4, crashes: 6 },
   async run({ cluster }) {
     for (let i = 0; i < SNAPSHOT_INTERVAL + 2; i++) await cluster.agree();

@@ -6,15 +6,13 @@ import { STATE_FACTOR } from '../limits.ts';
 import { Submitter } from '../submitter.ts';
 
 /** The course's tests of the replicated state machine with snapshots, in its order. */
-export const tests = new TestList();
+export const tests = new TestList(RSM_COURSE, 'kvraft1/snapshots', { goName: 'Test<name><part>' });
 
 const SUMS = 100;
 const MAX_RAFT_STATE = 1_000;
 
-tests.add(RSM_COURSE, {
-  name: 'kvraft1/snapshots/snapshot',
+tests.add('snapshot', {
   title: 'Test creating and restoring snapshot',
-  goName: 'TestSnapshot<part>',
   holdRuns: 1,
   property: logIsTrimmed,
   faults: ['all servers restarted from their snapshots'],

@@ -4,13 +4,12 @@ import { RSM } from '../lab.ts';
 import { swarmTest } from '../swarm-test.ts';
 
 /** Our own tests of the replicated state machine with snapshots. */
-export const tests = new TestList({ isExtra: true });
+export const tests = new TestList(RSM, 'kvraft1/snapshots', { isExtra: true });
 
 const SUBMISSIONS = 5;
 const SUMS = 60;
 
-tests.add(RSM, {
-  name: 'kvraft1/snapshots/overtaken-by-snapshot',
+tests.add('overtaken-by-snapshot', {
   title: 'requests at a deposed leader return when a snapshot replaces their entries',
   property: submissionsReturn,
   hint: 'a request waits for an index that an installed snapshot covers, so its entry is never delivered; the snapshot is not restored',
@@ -29,4 +28,4 @@ tests.add(RSM, {
   },
 });
 
-tests.add(RSM, { name: 'kvraft1/snapshots/rsm-swarm', ...swarmTest({ takesSnapshots: true }) });
+tests.add('rsm-swarm', swarmTest({ takesSnapshots: true }));

@@ -13,15 +13,12 @@ import { isMember, KEYS, ShardTester } from '../shard-tester.ts';
 import { joinAndLeave, workOnAllShards } from '../work-on-all-shards.ts';
 
 /** The course's tests of shard groups, in its order. */
-export const tests = new TestList();
+export const tests = new TestList(SHARDKV1_COURSE, 'shardkv1/groups', { goName: 'Test<name><part>' });
 
-tests.add(SHARDKV1_COURSE, {
-  name: 'shardkv1/groups/init-query',
+tests.add('init-query', {
   title: 'Init and Query: a new controller reads the stored initial configuration',
-  goName: 'TestInitQuery<part>',
   property: configChanges,
   groups: 0,
-  minimum: { operations: 0 },
   run: ({ cluster, controller }) => expectFirstConfig(cluster, controller),
   end(cluster, phase) {
     phase.stage('another controller reads the initial configuration');
@@ -41,10 +38,8 @@ async function expectFirstConfig(cluster: Shardkv1Cluster, controller: Controlle
   });
 }
 
-tests.add(SHARDKV1_COURSE, {
-  name: 'shardkv1/groups/static-one-shard-group',
+tests.add('static-one-shard-group', {
   title: 'one shard group',
-  goName: 'TestStaticOneShardGroup<part>',
   property: durableWrites,
   groups: 1,
   minimum: { operations: 3 * KEYS, faults: { crash: 1 } },
@@ -57,10 +52,8 @@ tests.add(SHARDKV1_COURSE, {
   },
 });
 
-tests.add(SHARDKV1_COURSE, {
-  name: 'shardkv1/groups/join-basic',
+tests.add('join-basic', {
   title: 'a group joins',
-  goName: 'TestJoinBasic<part>',
   property: shardsAreSpread,
   groups: 2,
   minimum: { operations: 3 * KEYS, faults: { crash: 6, restart: 6 } },
@@ -84,10 +77,8 @@ const VALUE_BYTES = 1_000;
  */
 const READS = 10;
 
-tests.add(SHARDKV1_COURSE, {
-  name: 'shardkv1/groups/delete-basic',
+tests.add('delete-basic', {
   title: 'delete: a group deletes the shards that have moved to another group',
-  goName: 'TestDeleteBasic<part>',
   property: shardDeletion,
   groups: 2,
   maxRaftState: 10_000,
@@ -103,10 +94,8 @@ tests.add(SHARDKV1_COURSE, {
   },
 });
 
-tests.add(SHARDKV1_COURSE, {
-  name: 'shardkv1/groups/join-leave-basic',
+tests.add('join-leave-basic', {
   title: 'basic groups join/leave',
-  goName: 'TestJoinLeaveBasic<part>',
   property: durableWrites,
   groups: 2,
   minimum: { operations: 4 * KEYS, faults: { crash: 9 } },
@@ -128,45 +117,37 @@ tests.add(SHARDKV1_COURSE, {
   },
 });
 
-tests.add(SHARDKV1_COURSE, {
-  name: 'shardkv1/groups/many-join-leave-reliable',
-  goName: 'TestManyJoinLeaveReliable<part>',
-  ...manyJoinLeaveTest({ title: 'many groups join/leave' }),
-});
+const JOINING = 8;
 
 /** Eight groups join, one of them is down for a while, and they leave (Go: `joinLeave5A`). */
-function manyJoinLeaveTest(options: { title: string; isUnreliable?: boolean }): TestDefinition<Shardkv1Scenario> {
-  const JOINING = 8;
-  return {
-    title: options.title,
-    property: durableWrites,
-    isUnreliable: options.isUnreliable ?? false,
-    groups: 1 + JOINING,
-    faults: ['one group down for a while', 'groups shut down when they have left'],
-    minimum: { operations: 3 * KEYS },
-    async run({ cluster, controller }) {
-      const tester = await ShardTester.withValues(cluster);
-      const gids = await tester.joinNew(controller, JOINING);
-      await tester.expectSharded(2);
-      await tester.expectValues();
-      await tester.leaveAll(controller, gids);
-      await tester.expectValues();
-    },
-  };
-}
+const MANY_JOIN_LEAVE: TestDefinition<Shardkv1Scenario> = {
+  title: 'many groups join/leave',
+  property: durableWrites,
+  groups: 1 + JOINING,
+  faults: ['one group down for a while', 'groups shut down when they have left'],
+  minimum: { operations: 3 * KEYS },
+  async run({ cluster, controller }) {
+    const tester = await ShardTester.withValues(cluster);
+    const gids = await tester.joinNew(controller, JOINING);
+    await tester.expectSharded(2);
+    await tester.expectValues();
+    await tester.leaveAll(controller, gids);
+    await tester.expectValues();
+  },
+};
 
-tests.add(SHARDKV1_COURSE, {
-  name: 'shardkv1/groups/many-join-leave-unreliable',
-  goName: 'TestManyJoinLeaveUnreliable<part>',
-  ...manyJoinLeaveTest({ title: 'many groups join/leave, unreliable net', isUnreliable: true }),
+tests.add('many-join-leave-reliable', MANY_JOIN_LEAVE);
+
+tests.add('many-join-leave-unreliable', {
+  ...MANY_JOIN_LEAVE,
+  title: 'many groups join/leave, unreliable net',
+  isUnreliable: true,
 });
 
 const SHUTDOWN_KEYS = 60;
 
-tests.add(SHARDKV1_COURSE, {
-  name: 'shardkv1/groups/shutdown',
+tests.add('shutdown', {
   title: 'shutdown: data survives a crash and restart of all groups',
-  goName: 'TestShutdown<part>',
   holdRuns: 1,
   property: durableWrites,
   groups: 3,
@@ -195,10 +176,8 @@ tests.add(SHARDKV1_COURSE, {
   }),
 });
 
-tests.add(SHARDKV1_COURSE, {
-  name: 'shardkv1/groups/progress-shutdown',
+tests.add('progress-shutdown', {
   title: 'running groups make progress while others are down',
-  goName: 'TestProgressShutdown<part>',
   property: unaffectedShards,
   groups: 5,
   minimum: { operations: KEYS, faults: { crash: 6 } },
@@ -225,11 +204,9 @@ const PROGRESS_GROUPS = 4;
 /** A join and a leave take at least 0.4 s, and go on while the gets do. */
 const ROUNDS_MAX = (2 * PROGRESS_GETS_MS) / 400 + 1;
 
-tests.add(SHARDKV1_COURSE, {
-  name: 'shardkv1/groups/progress-join',
+tests.add('progress-join', {
   isLong: true,
   title: 'progress during a configuration change',
-  goName: 'TestProgressJoin<part>',
   property: unaffectedShards,
   groups: 1 + PROGRESS_GROUPS + ROUNDS_MAX,
   minimum: { operations: KEYS + GETS_MIN },
@@ -293,11 +270,9 @@ async function expectEnoughGets(tester: ShardTester, values: KnownValues): Promi
 
 const WORK_MS = 20_000;
 
-tests.add(SHARDKV1_COURSE, {
-  name: 'shardkv1/groups/one-concurrent-clerk-reliable',
-  goName: 'TestOneConcurrentClerkReliable<part>',
+tests.add('one-concurrent-clerk-reliable', {
   holdRuns: 1,
-  ...concurrentClerksTest({ title: 'one concurrent clerk: it sends requests while groups join and leave', clients: 1 }),
+  ...concurrentClerksTest(1, 'one concurrent clerk: it sends requests while groups join and leave'),
   withHolds: scenario(SHARDKV1, {
     groups: 9,
     minimum: { operations: 10 },
@@ -305,21 +280,12 @@ tests.add(SHARDKV1_COURSE, {
   }),
 });
 
-interface ConcurrentClerksOptions {
-  title: string;
-  clients: number;
-  isUnreliable?: boolean;
-}
-
 /** Clients write one key while eight groups join and leave (Go: `concurrentClerk`). */
-function concurrentClerksTest(options: ConcurrentClerksOptions): TestDefinition<Shardkv1Scenario> {
-  const JOINING = 8;
-  const { clients, isUnreliable = false } = options;
+function concurrentClerksTest(clients: number, title: string): TestDefinition<Shardkv1Scenario> {
   return {
-    title: options.title,
+    title,
     property: linearizability,
     isLong: true,
-    isUnreliable,
     groups: 1 + JOINING,
     faults: ['groups shut down when they have left'],
     minimum: { operations: 2 * clients },
@@ -341,25 +307,15 @@ function concurrentClerksTest(options: ConcurrentClerksOptions): TestDefinition<
   };
 }
 
-tests.add(SHARDKV1_COURSE, {
-  name: 'shardkv1/groups/one-concurrent-clerk-unreliable',
-  goName: 'TestOneConcurrentClerkUnreliable<part>',
-  ...concurrentClerksTest({
-    title: 'one concurrent clerk, unreliable net: requests while groups join and leave',
-    clients: 1,
-    isUnreliable: true,
-  }),
+tests.add('one-concurrent-clerk-unreliable', {
+  ...concurrentClerksTest(1, 'one concurrent clerk, unreliable net: requests while groups join and leave'),
+  isUnreliable: true,
 });
 
-tests.add(SHARDKV1_COURSE, {
-  name: 'shardkv1/groups/many-concurrent-clerk-reliable',
-  goName: 'TestManyConcurrentClerkReliable<part>',
-  ...concurrentClerksTest({ title: 'many concurrent clerks', clients: 10 }),
-});
+tests.add('many-concurrent-clerk-reliable', concurrentClerksTest(10, 'many concurrent clerks'));
 
-tests.add(SHARDKV1_COURSE, {
-  name: 'shardkv1/groups/many-concurrent-clerk-unreliable',
-  goName: 'TestManyConcurrentClerkUnreliable<part>',
+tests.add('many-concurrent-clerk-unreliable', {
+  ...concurrentClerksTest(10, 'many concurrent clerks, unreliable net'),
+  isUnreliable: true,
   points: 2,
-  ...concurrentClerksTest({ title: 'many concurrent clerks, unreliable net', clients: 10, isUnreliable: true }),
 });

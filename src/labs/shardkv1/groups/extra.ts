@@ -3,10 +3,9 @@ import { SHARDKV1 } from '../lab.ts';
 import { GROUP_RUNS } from '../short-runs/series.ts';
 
 /** Our own tests of shard groups. */
-export const tests = new TestList({ isExtra: true });
+export const tests = new TestList(SHARDKV1, 'shardkv1/groups', { isExtra: true });
 
-tests.add(SHARDKV1, {
-  name: 'shardkv1/groups/late-steps',
+tests.add('late-steps', {
   ...SWARM_FACTS,
   title: 'lost, late and duplicated steps of a shard’s move do no harm',
   groups: 1,

@@ -8,17 +8,17 @@ import { KEYS, ShardTester, unlimited } from '../shard-tester.ts';
 import { OUTAGE_RUNS, RECOVERY_RUNS } from '../short-runs/series.ts';
 
 /** The course's tests of a controller that fails, in its order. */
-export const tests = new TestList();
+export const tests = new TestList(SHARDKV1_COURSE, 'shardkv1/recovery', {
+  goName: 'Test<name><part>',
+  omittedChecks: [],
+});
 
 const JOIN_LEAVE_KEYS = 60;
 /** A change whose groups all answer takes far less. */
 const HANGING_MS = 3_000;
 
-tests.add(SHARDKV1_COURSE, {
-  name: 'shardkv1/recovery/join-leave',
+tests.add('join-leave', {
   title: 'join/leave while a group is down',
-  goName: 'TestJoinLeave<part>',
-  omittedChecks: [],
   holdRuns: 1,
   property: changeWaitsForGroups,
   groups: 2,
@@ -67,7 +67,6 @@ tests.add(SHARDKV1_COURSE, {
       what: 'a group joins while the one that must give up shards is down',
       property: changeWaitsForGroups,
       groups: 2,
-      minimum: { operations: 0 },
       async run({ cluster, controller }) {
         await cluster.putAll(JOIN_LEAVE_KEYS);
         cluster.start(2);
@@ -105,11 +104,8 @@ async function changeWhileDown<T>(
 
 const TURNS = 5;
 
-tests.add(SHARDKV1_COURSE, {
-  name: 'shardkv1/recovery/recover-ctrler',
+tests.add('recover-ctrler', {
   title: 'recover controller: a new one completes an interrupted configuration change',
-  goName: 'TestRecoverCtrler<part>',
-  omittedChecks: [],
   points: 2,
   property: changesEnd,
   faults: ['controller partitioned permanently in the middle of a configuration change'],

@@ -1,8 +1,7 @@
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { PointFault, PointRun } from '../../../testkit/fault-points/point-run.ts';
-import type { DrawnEvent, SmallWorkload } from '../../../testkit/fault-points/small-workload.ts';
-import { watchRpcs } from '../../../testkit/fault-points/small-workload.ts';
+import { type DrawnEvent, type SmallWorkload, watchRpcs } from '../../../testkit/fault-points/small-workload.ts';
 import { StoreClients } from '../../../testkit/fault-points/store-clients.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
 import type { Controller } from '../controller.ts';

@@ -17,8 +17,6 @@ import { CONTROLLERS, LEAST_SHARE, MOST_WORK_MS } from '../limits.ts';
 import { KEYS } from '../shard-tester.ts';
 import { joinAndLeave, workOnAllShards } from '../work-on-all-shards.ts';
 
-const minimum = { operations: 0 };
-
 /** Writes keys in all shards, and lets a second group join. */
 async function spreadOverTwo(cluster: Shardkv1Cluster, controller: Controller) {
   const values = await cluster.putAll(KEYS);
@@ -30,7 +28,6 @@ const leaveUnderClerk = situation(SHARDKV1, {
   what: 'the group that served a clerk’s last request leaves and shuts down',
   property: shardProgress,
   groups: 2,
-  minimum,
   async run({ cluster, controller }) {
     const { values, config } = await spreadOverTwo(cluster, controller);
     const key = cluster.random.pick([...values.keys()]);
@@ -50,7 +47,6 @@ const undelayedGets = situation(SHARDKV1, {
   what: 'a third group joins and leaves without a pause, and gets must be half as fast as before',
   property: unaffectedShards,
   groups: 3,
-  minimum,
   async run({ cluster, controller }) {
     cluster.start(3);
     await expectUndelayedGets(cluster, { controller, gid: 3, ...(await spreadOverTwo(cluster, controller)) });
@@ -117,7 +113,6 @@ function busyShards(isUnreliable: boolean): ShortRuns {
     property: linearizability,
     isUnreliable,
     groups: 1 + JOINING,
-    minimum,
     run({ cluster, controller }) {
       const slowDown = (gid: number) => {
         if (!isUnreliable) cluster.group(gid).changeLinks({ latencyMs: SLOW_MS });
@@ -132,7 +127,6 @@ const staleVersion = situation(SHARDKV1, {
   what: 'a client sends a put with a stale version, on a network without faults',
   property: knownOutcome,
   groups: 1,
-  minimum,
   run: ({ cluster }) => certainRefusal(cluster),
 });
 
@@ -148,7 +142,6 @@ export const contest: ShortRuns = situation(SHARDKV1, {
   what: 'four controllers let a group each join and leave, without a pause',
   property: changesEnd,
   groups: 1 + CONTROLLERS,
-  minimum,
   async run({ cluster, controller }) {
     const values = await cluster.putAll(KEYS);
     const { num } = await cluster.changed(controller.query());
