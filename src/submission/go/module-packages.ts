@@ -1,17 +1,6 @@
-import {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import { realPath } from '../../base/real-path.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { addToCachedFolder, digestOf, findCached, openCachedFolder, writeCached } from '../cache.ts';
 import { moduleName } from '../glomers/go-module.ts';
@@ -22,6 +11,7 @@ import type { OriginalsTarget, StaffModules } from './go-target.ts';
 import { goList, SYSTEMS } from './go-test/go-list.ts';
 import { tagsFlag } from './go-test/go-package.ts';
 import { isIn, withLocalImports } from './module-file.ts';
+import { inWorkFolder } from './work-folder.ts';
 
 interface Request extends CompileRequest {
   target: OriginalsTarget;
@@ -71,8 +61,7 @@ async function checkOrCompile(request: Request, { staff, library, sandbox, onWai
   const mark = `go-imports-${digestOf(name, ...imports)}`;
   if (imports.length === 0 || (isWhole && findCached(mark) !== undefined)) return path;
   onWait('compiling the modules that the handout requires: this happens once');
-  const work = realPath(mkdtempSync(join(tmpdir(), 'labs-go-')));
-  try {
+  return inWorkFolder(async (work) => {
     const [root, keptCache] = [join(work, 'module'), join(work, 'packages')];
     writeImporter(root, staff, imports);
     mkdirSync(keptCache);
@@ -99,9 +88,7 @@ async function checkOrCompile(request: Request, { staff, library, sandbox, onWai
     const folder = addToCachedFolder(name, keptCache);
     if (isCompiled) writeCached(mark, '');
     return folder;
-  } finally {
-    rmSync(work, { recursive: true, force: true });
-  }
+  });
 }
 
 /** The packages outside the handout that a program needs, also through the handout's other packages. */

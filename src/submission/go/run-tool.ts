@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { HarnessBug } from '../../base/assert.ts';
 import { withoutOptimising } from '../../base/engine-options.ts';
@@ -16,6 +16,7 @@ import { readCached } from '../cache.ts';
 import { BREAKS_COMPILERS, unfinishedBuild } from '../unfinished-build.ts';
 import { isTested, unsupportedGo } from './go-versions.ts';
 import { FEW_THREADS, folderForPrograms, type Toolchain } from './toolchain.ts';
+import { inWorkFolderSync } from './work-folder.ts';
 
 /** The fields that `src/sdk/go/prepare` reads. */
 export type ToolRequest = Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
@@ -57,8 +58,7 @@ interface ToolRun {
 }
 
 function runNatively({ path, toolchain, root, request, substitutes }: ToolRun): Buffer[][] {
-  const work = mkdtempSync(join(folderForPrograms(toolchain), 'labs-go-'));
-  try {
+  return inWorkFolderSync((work) => {
     const program = join(work, 'prepare');
     writeFileSync(program, readCached(path), { mode: 0o700 });
     const input = JSON.stringify({
@@ -76,9 +76,7 @@ function runNatively({ path, toolchain, root, request, substitutes }: ToolRun): 
     const [table, file] = rows.at(-1)?.map(String) ?? [];
     if (table === 'unreadable') readFileSync(resolve(root, file ?? ''));
     throw troubleIn(String(stderr)) ?? toolFailure(signal ?? String(stderr), toolchain);
-  } finally {
-    rmSync(work, { recursive: true, force: true });
-  }
+  }, folderForPrograms(toolchain));
 }
 
 function runInProcess({ path, toolchain, root, request, substitutes }: ToolRun): Buffer[][] {

@@ -1,8 +1,7 @@
 /** The third-party modules of a handout. The staff's `go.mod` is trusted, so they are downloaded outside the sandbox. */
 
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
@@ -17,6 +16,7 @@ import { commonModulesFolder } from './common-modules.ts';
 import type { OriginalsTarget, StaffModules } from './go-target.ts';
 import { readModuleFile, writeModuleFile } from './module-file.ts';
 import { findToolchain, withoutAddresses } from './toolchain.ts';
+import { inWorkFolder } from './work-folder.ts';
 
 /** The folder in which a copy of a handout brings its modules to a machine without a network. It has the layout of a Go proxy. */
 export const CARRIED_MODULES = '.labs/modules';
@@ -97,8 +97,7 @@ function targetOf(root: string, local: StaffModules['localModules']): OriginalsT
 
 async function download(target: OriginalsTarget, cache: string, carried: string): Promise<string | undefined> {
   const toolchain = findToolchain();
-  const work = mkdtempSync(join(tmpdir(), 'labs-go-'));
-  try {
+  return inWorkFolder(async (work) => {
     const file = writeModuleFile(work, target, readModuleFile(target, toolchain, work), []);
     const folders = [carried, commonModulesFolder()].map((folder) => pathToFileURL(folder).href);
     const sources = { GOPROXY: [...folders, ...toolchain.proxies].join(), GONOPROXY: 'none', GOMODCACHE: cache };
@@ -126,7 +125,5 @@ async function download(target: OriginalsTarget, cache: string, carried: string)
     rmSync(cache, { recursive: true, force: true });
     mkdirSync(cache);
     return await complaintOf('download');
-  } finally {
-    rmSync(work, { recursive: true, force: true });
-  }
+  });
 }

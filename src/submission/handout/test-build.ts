@@ -1,11 +1,10 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import { realPath } from '../../base/real-path.ts';
 import { type GoFile, headOf, type TestBuild } from '../../config/handout/compiled-files.ts';
 import type { MachineName } from '../../testkit/lab-test/original.ts';
 import { goList, SYSTEMS } from '../go/go-test/go-list.ts';
+import { inWorkFolderSync } from '../go/work-folder.ts';
 
 /** Question → the numbers of the files that Go compiles. A command lists the same tests several times. */
 const answers = new Map<string, Set<number>>();
@@ -33,8 +32,7 @@ export function testBuild(machine: MachineName, isRace = false): TestBuild {
 
 /** Go sees copies, each in a package of its own. So one call serves any layout, and reads nothing else of untrusted code. */
 function compiledAmong(files: readonly GoFile[], isRace: boolean, env: Record<string, string>): Set<number> {
-  const root = realPath(mkdtempSync(join(tmpdir(), 'labs-go-')));
-  try {
+  return inWorkFolderSync((root) => {
     for (const [number, { name, text }] of files.entries()) {
       mkdirSync(join(root, `${number}`));
       writeFileSync(join(root, `${number}`, name), text);
@@ -42,7 +40,5 @@ function compiledAmong(files: readonly GoFile[], isRace: boolean, env: Record<st
     // The pattern matches no package whose only file is excluded. A malformed constraint stays, for the build to report.
     const packages = goList(root, ['-find', `-tags=${isRace ? 'race' : ''}`, './...'], env);
     return new Set(packages.flatMap(({ Dir }) => (Dir === undefined ? [] : Number(basename(Dir)))));
-  } finally {
-    rmSync(root, { recursive: true, force: true });
-  }
+  });
 }

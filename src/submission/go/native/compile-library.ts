@@ -1,10 +1,10 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { usualAnalyzers } from '../go-test/go-vet.ts';
 import { libraryOverlay } from '../overlay.ts';
 import { runGo } from '../run-go.ts';
 import type { Toolchain } from '../toolchain.ts';
+import { inWorkFolder } from '../work-folder.ts';
 
 export interface LibraryRequest {
   library: Readonly<Record<string, string>>;
@@ -21,28 +21,23 @@ const PROGRESS_EVERY_MS = 10_000;
 /** Compiles packages of the patched library into a build cache, and tells how far it has come. */
 export async function compileLibrary(toolchain: Toolchain, request: LibraryRequest): Promise<void> {
   const { library, packages, isVetted, env, onWait } = request;
-  const work = mkdtempSync(join(tmpdir(), 'labs-go-'));
-  let progress: NodeJS.Timeout | undefined;
-  try {
+  return inWorkFolder(async (work) => {
     const flags = ['-trimpath', '-buildvcs=false', '-overlay', libraryOverlay(work, library), ...request.flags];
     const options = { cwd: writeImporter(work, packages), env: { ...env, CGO_ENABLED: '' } };
     // No module can import an internal package, and a plugin is one package.
     const internal = flags.includes('-buildmode=plugin') ? [] : packages.filter((name) => name.includes('internal'));
     const count = { all: 0, begun: 0 };
     await runGo(toolchain, ['list', '-deps', ...flags, '.', ...internal], { ...options, onLine: () => count.all++ });
-    progress = setInterval(
+    const progress = setInterval(
       () => onWait(`compiling Go’s library: package ${count.begun} of ${count.all}`),
       PROGRESS_EVERY_MS,
     );
-    await runGo(toolchain, ['build', '-v', ...flags, '.', ...internal], { ...options, onLine: () => count.begun++ });
-    clearInterval(progress);
+    const build = ['build', '-v', ...flags, '.', ...internal];
+    await runGo(toolchain, build, { ...options, onLine: () => count.begun++ }).finally(() => clearInterval(progress));
     // The order of these flags is a part of Go's key, so it is that of `requireVetted`.
     if (isVetted)
       await runGo(toolchain, ['vet', ...usualAnalyzers(toolchain).map((name) => `-${name}`), ...flags], options);
-  } finally {
-    clearInterval(progress);
-    rmSync(work, { recursive: true, force: true });
-  }
+  });
 }
 
 /** Writes a program that imports packages, and returns its folder. */
