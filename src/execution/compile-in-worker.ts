@@ -1,5 +1,6 @@
 import { type Answer, resultOf } from '../sandbox/sandboxed-script.ts';
-import { type Compiled, type CompileRequest, compileGo } from '../submission/go/compile.ts';
+import { compileGo } from '../submission/go/compile.ts';
+import type { Compiled, CompileRequest } from '../submission/go/compile-request.ts';
 import type { WorkerSource } from './idle-workers.ts';
 
 export interface CompileMessage {

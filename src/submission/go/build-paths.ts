@@ -1,39 +1,14 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { isAbsolute, resolve, sep } from 'node:path';
-import type { ListedPackage } from './go-test/go-list.ts';
+import type { BuildPaths } from '../cached-build.ts';
+import { FILE_FIELDS, type ListedPackage } from './go-test/go-list.ts';
 import { ownName } from './overlay.ts';
 
-/** What a build has read and found. Paths are absolute. */
-export interface BuildPaths {
-  /** The files that Go has resolved the imports to, outside its library and its module cache. */
-  inputs: string[];
-  /** The folders of these packages. */
-  tried: string[];
-  /** Of a test binary: the names of its tests. */
-  tests: string[];
-  /** True if the build has shown that the usual analyzers of `go vet` find nothing. */
-  isVetted?: boolean;
-}
-
-/** Every kind of file that Go compiles (`go help list`). */
-export const FILE_FIELDS = [
-  'GoFiles',
-  'CgoFiles',
-  'IgnoredGoFiles',
-  'IgnoredOtherFiles',
-  'CFiles',
-  'CXXFiles',
-  'MFiles',
-  'FFiles',
-  'SwigFiles',
-  'SwigCXXFiles',
-  'SysoFiles',
-  'HFiles',
-  'SFiles',
-  'EmbedFiles',
-] as const;
-
-/** @param env the settings with which Go has listed the packages. */
+/**
+ * The files that Go has resolved the imports to, outside its library and its module cache, and their folders.
+ *
+ * @param env the settings with which Go has listed the packages.
+ */
 export function buildPaths(listed: readonly ListedPackage[], env: Readonly<Record<string, string>>): BuildPaths {
   const [testMain] = listed.flatMap(({ GoFiles = [] }) => GoFiles.filter(isAbsolute));
   const tests = testMain && readFileSync(testMain, 'utf8').match(/(?<=\{")Test[^"]*(?=", _x?test\.)/g);

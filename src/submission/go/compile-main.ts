@@ -2,7 +2,8 @@
 import { optimiseLate } from '../../base/engine-options.ts';
 import { answerRequest } from '../../sandbox/sandboxed-script.ts';
 import { requireOrdinaryFiles } from '../ordinary-files.ts';
-import { type CompileRequest, compileGo } from './compile.ts';
+import { compileGo } from './compile.ts';
+import type { CompileRequest } from './compile-request.ts';
 
 optimiseLate();
 void answerRequest(async (request: CompileRequest) => {

@@ -2,18 +2,9 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isCommonModule } from './common-modules.ts';
+import type { Build } from './compile-request.ts';
 import { type GoTarget, staffOf } from './go-target.ts';
-import { isIn, type ModuleFile, requiredByLocalModules, writeModuleFile } from './module-file.ts';
-import type { Toolchain } from './toolchain.ts';
-
-export interface ModuleRequest {
-  target: GoTarget;
-  module: ModuleFile;
-  toolchain: Toolchain;
-  workFolder: string;
-  commonModules: string;
-  isSandboxed: boolean;
-}
+import { isIn, requiredByLocalModules, writeModuleFile } from './module-file.ts';
 
 /** True for a module that even a sandbox has. */
 export function isAvailable(target: GoTarget, path: string): boolean {
@@ -28,7 +19,7 @@ export function isAvailable(target: GoTarget, path: string): boolean {
  * @param local those of these packages that are in the submission's own modules.
  */
 export function findModules(
-  { target, module, toolchain, workFolder, commonModules, isSandboxed }: ModuleRequest,
+  { target, module, toolchain, workFolder, commonModules, isSandboxed }: Build,
   outside: readonly string[],
   local: readonly string[],
 ): { flags: string[]; env: Record<string, string>; unoffered?: string | undefined } {
