@@ -1,6 +1,7 @@
 import { type Dirent, readdirSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { LabsError } from '../base/errors.ts';
+import { orNothing } from './or-nothing.ts';
 
 /** More files than a submission and its packages have. */
 const FILES_MAX = 200_000;
@@ -36,11 +37,7 @@ export function requireOrdinaryFiles(root: string): void {
 function isOrdinary(entry: Dirent, path: string): boolean {
   if (entry.isFile() || entry.isSocket()) return true;
   if (!entry.isSymbolicLink()) return false;
-  try {
-    const target = statSync(path);
-    return target.isFile() || target.isDirectory() || target.isSocket();
-  } catch {
-    // It leads nowhere: whoever imports it will hear of it.
-    return true;
-  }
+  const target = orNothing(() => statSync(path));
+  // A link may lead nowhere: whoever imports it will hear of it.
+  return target === undefined || target.isFile() || target.isDirectory() || target.isSocket();
 }

@@ -133,11 +133,8 @@ export function markUsed(...paths: string[]): void {
 }
 
 function setUsedAt(paths: readonly string[], time: Date): void {
-  try {
-    for (const path of paths) utimesSync(path, time, time);
-  } catch {
-    // Somebody else's cache: its owner prunes it.
-  }
+  // The cache may be somebody else's, whose owner prunes it.
+  for (const path of paths) orNothing(() => utimesSync(path, time, time));
 }
 
 /** Another process may have removed it meanwhile: then it was never used. */

@@ -1,4 +1,4 @@
-import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
@@ -84,7 +84,6 @@ async function checkOrCompile(request: Request, { staff, library, sandbox, onWai
       () => true,
       (error: unknown) => (error instanceof LabsError ? false : Promise.reject(error)),
     );
-    removeLinks(keptCache);
     const folder = addToCachedFolder(name, keptCache);
     if (isCompiled) writeCached(mark, '');
     return folder;
@@ -113,11 +112,4 @@ function writeImporter(root: string, staff: StaffModules, imports: readonly stri
   const lines = imports.map((name) => `import _ ${JSON.stringify(name)}`);
   writeFileSync(join(root, IMPORTER, 'main.go'), ['package main', ...lines, 'func main() {}\n'].join('\n'));
   writeFileSync(join(root, IMPORTER, 'main_test.go'), 'package main\n');
-}
-
-function removeLinks(folder: string): void {
-  for (const entry of readdirSync(folder, { withFileTypes: true })) {
-    if (entry.isDirectory()) removeLinks(join(folder, entry.name));
-    else if (entry.isSymbolicLink()) rmSync(join(folder, entry.name));
-  }
 }

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { Location, Message } from 'esbuild';
+import type { Location, Message, PartialMessage } from 'esbuild';
 import { type ErrorPlace, LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
 import { shownLine } from '../../base/shown-text.ts';
@@ -48,6 +48,11 @@ export function unofferedPackages(errors: readonly Message[]): LabsError | undef
   return new LabsError(UNOFFERED_PACKAGE, `the code needs ${listed} from npm, which the course does not offer`, {
     hint: `${instead}the staff can run \`npm install --ignore-scripts ${added}\` in the folder that "packages" in their config names, and grade again`,
   });
+}
+
+/** The result with which a plugin of the bundler refuses a file or an import. */
+export function refuse(text: string, note: string): { errors: PartialMessage[] } {
+  return { errors: [{ text, notes: [{ text: note }] }] };
 }
 
 interface DescribedError {

@@ -48,8 +48,7 @@ export async function buildSubmission(request: BuildRequest): Promise<BuiltBundl
     replacements[`raft of ${name}`] = { from: otherRaft, to: ownRaft };
   }
   const entryPath = replacements[entry.name]?.to ?? locate(entry);
-  const raftPath = companionPaths.raft;
-  const bundle = { entry, entryPath, root: folder, replacements, raftPath, companionPaths, patches, probed };
+  const bundle = { entry, entryPath, root: folder, replacements, companionPaths, patches, probed };
   const built = await bundleSubmission({ ...bundle, grading, top: isHandedIn || grading ? request.folder : undefined });
   const choices = decisive(request, folder);
   // The letter case of a module's name does not count, so any new name in these folders could win.

@@ -15,12 +15,10 @@ export interface BundleRequest {
   grading?: Grading | undefined;
   /** A module to take instead of the submission's own of the same lab, by lab name (`--with raft=…`). */
   replacements: Readonly<Record<string, ModuleReplacement>>;
-  /** The submission's Raft, for a lab that builds on it; absent: at one of the usual places, if anywhere. */
-  raftPath?: string | undefined;
   /** Changes of its source files; absent: none. */
   patches?: readonly SourcePatch[];
   probed?: readonly ProbedFile[] | undefined;
-  /** Modules of the entry's companions, by lab name; the others are at one of the usual places. */
+  /** Modules of the entry's companions and of its Raft, by lab name; the others are at one of the usual places. */
   companionPaths?: Readonly<Record<string, string>>;
 }
 

@@ -4,6 +4,7 @@ import type { Loader, OnLoadResult, Plugin } from 'esbuild';
 import { INPUT_BYTES_MAX, TOO_DEEP, tooDeepAt } from '../../base/read-input.ts';
 import { type ProbedFile, withProbes } from '../probed-file.ts';
 import { applyPatches, type SourcePatch } from '../source-patch.ts';
+import { refuse } from './build-error.ts';
 
 const SOURCE_BYTES_MAX = INPUT_BYTES_MAX['source file'];
 
@@ -57,8 +58,4 @@ export function sourceFiles(root: string, patches: readonly SourcePatch[], probe
       });
     },
   };
-}
-
-function refuse(text: string, note: string): OnLoadResult {
-  return { errors: [{ text, notes: [{ text: note }] }] };
 }

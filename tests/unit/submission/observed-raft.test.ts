@@ -45,7 +45,7 @@ async function effectsOf(files: Record<string, string>, entry = 'kvraft.js', raf
     entryPath: join(root, entry),
     root,
     replacements: {},
-    raftPath: raftPath === undefined ? undefined : join(root, raftPath),
+    companionPaths: raftPath === undefined ? {} : { raft: join(root, raftPath) },
   });
   expect(bundle.inputs.every((input) => !input.includes('labs-observed-raft'))).toBe(true);
   const host = new VmHost({ code: bundle.code, fileName: 'bundle.js' });

@@ -2,7 +2,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stateOf } from '../../cached-build.ts';
 import { needsVet } from '../go-target.ts';
-import { usualAnalyzers } from '../go-test/go-vet.ts';
+import { usualVetFlags } from '../go-test/go-vet.ts';
 import { goFiles } from '../source-files.ts';
 import { importPathOf, linkedPackages } from './build-plan.ts';
 import { type GoTools, ToolComplaint } from './go-tools.ts';
@@ -22,7 +22,7 @@ export async function vetDirectly(tools: GoTools): Promise<boolean> {
     .filter(({ folder }) => existsSync(folder));
   const lacksFacts = packages.some(({ imports }) => imports.some((id) => WITH_UNKNOWN_PRINTERS.includes(id)));
   if (!needsVet(target) || lacksFacts) return false;
-  const analyzers = usualAnalyzers(toolchain).map((name) => `-${name}`);
+  const flags = usualVetFlags(toolchain);
   const facts = new Map<string, string>();
   try {
     for (const planned of packages) {
@@ -47,7 +47,7 @@ export async function vetDirectly(tools: GoTools): Promise<boolean> {
       const inputs = () => [unit, [...files, ...unit.IgnoredFiles].map((path) => stateOf(path))];
       const output = await tools.output(planned, { kind: 'go-facts', inputs }, (path) => {
         writeFileSync(`${path}.cfg`, JSON.stringify({ ...unit, VetxOutput: path }));
-        return tools.run('vet', [...analyzers, `${path}.cfg`]);
+        return tools.run('vet', [...flags, `${path}.cfg`]);
       });
       facts.set(unit.ImportPath, output);
     }

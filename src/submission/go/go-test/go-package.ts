@@ -1,8 +1,9 @@
-import { accessSync, constants, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
 import { remembered } from '../../../base/remembered.ts';
 import { folderWith, localModules, moduleName } from '../../glomers/go-module.ts';
+import { orNothing } from '../../or-nothing.ts';
 import { NATIVE_TAGS } from '../native/native-build.ts';
 import { goFiles } from '../source-files.ts';
 import { findToolchain, remembering } from '../toolchain.ts';
@@ -39,6 +40,7 @@ export interface Constraints {
 const SUGGESTED_MAX = 8;
 /** Levels of folders in which tests are looked for: `src/github.com/course/raft` has four. */
 const DEPTH_MAX = 4;
+const IGNORED = /^([._]|(testdata|vendor|node_modules)$)/;
 
 /**
  * The packages that the arguments of `go test` mean: folders and import paths, in which `...` matches any text.
@@ -91,7 +93,11 @@ function rootsBelow(top: string): string[] {
   const own = folderWith('go.mod', top, undefined);
   const workFile = workFileOf(top);
   if (own !== undefined && workFile === undefined) return [own];
-  const roots = new Set([...foldersBelow(top)].filter((folder) => goFiles(folder).length > 0).map(rootOf));
+  const roots = new Set(
+    foldersBelow(top)
+      .filter((folder) => goFiles(folder).length > 0)
+      .map(rootOf),
+  );
   const used = own === undefined ? roots : new Set([own, ...Object.values(localModules(own, undefined, workFile))]);
   return [...roots].filter((root) => used.has(root));
 }
@@ -118,33 +124,21 @@ function suggestPackages(top: string): string {
 
 /** The packages with tests in a folder, and not far below it. */
 export function testedFolders(top: string): string[] {
-  return [...foldersBelow(top, DEPTH_MAX)].filter(hasTests);
+  return foldersBelow(top, DEPTH_MAX).filter(hasTests);
 }
 
 function hasTests(folder: string): boolean {
   return goFiles(folder).some((file) => file.endsWith('_test.go'));
 }
 
-function isReadable(folder: string): boolean {
-  try {
-    accessSync(folder, constants.R_OK);
-    return statSync(folder).isDirectory();
-  } catch {
-    return false;
-  }
-}
-
-/** A folder and those below it that Go looks into. */
-function* foldersBelow(folder: string, depth: number = Number.POSITIVE_INFINITY): Generator<string> {
-  if (!isReadable(folder)) return;
-  yield folder;
-  if (depth === 0) return;
-  const names = readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
-    entry.isDirectory() ? entry.name : [],
+/** A folder and those below it that Go looks into, as far as they can be read. */
+function foldersBelow(folder: string, depth: number = Number.POSITIVE_INFINITY): string[] {
+  const entries = orNothing(() => readdirSync(folder, { withFileTypes: true }));
+  if (entries === undefined) return [];
+  const names = entries.flatMap((entry) =>
+    depth > 0 && entry.isDirectory() && !IGNORED.test(entry.name) ? entry.name : [],
   );
-  for (const name of names.sort()) {
-    if (!/^([._]|(testdata|vendor|node_modules)$)/.test(name)) yield* foldersBelow(join(folder, name), depth - 1);
-  }
+  return [folder, ...names.sort().flatMap((name) => foldersBelow(join(folder, name), depth - 1))];
 }
 
 /** The folder with `go.mod`. Without one it is the `src` of a GOPATH, or else the folder with the package's neighbours. */

@@ -11,7 +11,7 @@ import { needsVet, type OriginalsTarget } from '../go-target.ts';
 import type { Toolchain } from '../toolchain.ts';
 import { goList, listModule, SYSTEMS } from './go-list.ts';
 import { tagsFlag } from './go-package.ts';
-import { usualAnalyzers } from './go-vet.ts';
+import { usualVetFlags } from './go-vet.ts';
 
 /** The flags and settings with which `go` finds a build's modules, and reads its unchanged files. */
 export interface PlainBuild {
@@ -66,8 +66,7 @@ export async function testsCompileForLinux(build: PlainBuild): Promise<boolean> 
 export async function requireVetted(build: PlainBuild): Promise<void> {
   const { root, studentFiles } = build.target;
   if (!needsVet(build.target) || !existsSync(join(root, 'go.mod'))) return;
-  const analyzers = usualAnalyzers(build.toolchain).map((name) => `-${name}`);
-  const findings = (await complaintOf(build, ['vet', ...analyzers])) ?? '';
+  const findings = (await complaintOf(build, ['vet', ...usualVetFlags(build.toolchain)])) ?? '';
   const places = [...findings.matchAll(FINDING)]
     .map(([, file = '', line, column, text = '']) => ({
       file: resolve(root, file),

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { usualAnalyzers } from '../go-test/go-vet.ts';
+import { usualVetFlags } from '../go-test/go-vet.ts';
 import { libraryOverlay } from '../overlay.ts';
 import { runGo } from '../run-go.ts';
 import type { Toolchain } from '../toolchain.ts';
@@ -35,8 +35,7 @@ export async function compileLibrary(toolchain: Toolchain, request: LibraryReque
     const build = ['build', '-v', ...flags, '.', ...internal];
     await runGo(toolchain, build, { ...options, onLine: () => count.begun++ }).finally(() => clearInterval(progress));
     // The order of these flags is a part of Go's key, so it is that of `requireVetted`.
-    if (isVetted)
-      await runGo(toolchain, ['vet', ...usualAnalyzers(toolchain).map((name) => `-${name}`), ...flags], options);
+    if (isVetted) await runGo(toolchain, ['vet', ...usualVetFlags(toolchain), ...flags], options);
   });
 }
 
