@@ -49,7 +49,7 @@ export function writeVscodeSettings(folder: string): string {
   }
   const usage = 'In VS Code, run the command "Tasks: Run Test Task".';
   const tasks: Settings = { file: 'tasks.json', version: '2.0.0', list: 'tasks', entry: testTask(folder), usage };
-  const wanted = findSubmission(folder).canInspect ? [tasks, LAUNCH] : [tasks];
+  const wanted = findSubmission(folder).language === 'Go' ? [tasks] : [tasks, LAUNCH];
   const pathOf = ({ file }: Settings) => join(folder, '.vscode', file);
   const advice = (each: Settings) =>
     `add this to the "${each.list}" of ${each.file}:\n${JSON.stringify(each.entry, null, 2)}`;

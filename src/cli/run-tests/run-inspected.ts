@@ -2,8 +2,7 @@ import inspector from 'node:inspector';
 import { pathToFileURL } from 'node:url';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
-import type { Player } from '../../execution/play-test.ts';
-import { playTest } from '../../execution/play-test.ts';
+import { type Player, playTest } from '../../execution/play-test.ts';
 import { ScheduledRuns } from '../../execution/schedule/scheduled-runs.ts';
 import { VmHost } from '../../harness/nodes/vm-host.ts';
 import { runsOf } from '../../plan/plan.ts';
@@ -19,9 +18,8 @@ import type { FinishedRun } from '../../verdict/run-result.ts';
 /** Waits for a debugger and makes the runs in this process, where breakpoints in the student's files are hit. */
 export async function runInspected(round: TestRound, address: string, listener: RoundListener): Promise<FinishedRun[]> {
   const { settings, workspace } = round.plan;
-  const { canInspect, language } = workspace.submission;
-  if (!canInspect) {
-    throw new LabsError('bad-option', `--inspect cannot debug a submission in ${language}`, {
+  if (workspace.submission.language === 'Go') {
+    throw new LabsError('bad-option', '--inspect cannot debug a submission in Go', {
       hint: '`labs explain TOKEN --line FILE:LINE` lists the events that ran a line, and `--at EVENT` shows the variables',
     });
   }

@@ -65,7 +65,7 @@ async function layerOf(
   const { test, seed } = plannedRun;
   const reference = findReference('labs');
   if (reference === undefined) return undefined;
-  if (!submission.canReplaceLabs || submission.folder.startsWith(reference)) return undefined;
+  if (submission.language !== 'TypeScript' || submission.folder.startsWith(reference)) return undefined;
   const outcomeWith = async (replaced: LabEntry): Promise<'passes' | 'fails alike' | 'unclear'> => {
     const substitutes = new Map([[replaced, reference]]);
     const plannedRuns = Array.from({ length: SEEDS }, (_, i) => ({ ...plannedRun, seed: seed + i }));

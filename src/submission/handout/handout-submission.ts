@@ -29,8 +29,6 @@ class HandoutSubmission implements Submission {
   readonly language = 'Go';
   readonly courseId = HANDOUT_COURSE;
   readonly slowness = 2;
-  readonly canInspect = false;
-  readonly canReplaceLabs = false;
   readonly folder: string;
   readonly #handout: Handout | undefined;
 

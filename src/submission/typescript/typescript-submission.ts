@@ -43,8 +43,6 @@ export class TypeScriptSubmission implements Submission {
   readonly language = 'TypeScript';
   readonly courseId = undefined;
   readonly slowness = 1;
-  readonly canInspect = true;
-  readonly canReplaceLabs = true;
   readonly goVersion = undefined;
   readonly folder: string;
   readonly #places: Places;
