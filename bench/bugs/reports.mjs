@@ -1,6 +1,6 @@
 // Decides what counts as the report of a bug.
 import { joinToken } from '../../dist/execution/token.js';
-import { placesIn } from '../../dist/submission/places-in.js';
+import { placesIn } from '../../dist/submission/stack-map.js';
 import { VERDICTS } from '../../dist/verdict/points.js';
 
 /**

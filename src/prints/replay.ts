@@ -1,11 +1,10 @@
 import { LabsError } from '../base/errors.ts';
 import type { Observed } from '../execution/test-runner.ts';
 import type { Bounds } from '../execution/work.ts';
-import type { SourceVersion } from '../failures/own-code/source-files.ts';
-import { SourceFiles } from '../failures/own-code/source-files.ts';
+import { SourceFiles, type SourceVersion } from '../failures/own-code/source-files.ts';
 import type { LoadedSubmission } from '../submission/loaded-submission.ts';
-import { placesIn } from '../submission/places-in.ts';
 import type { ProbedFile } from '../submission/probed-file.ts';
+import { placesIn } from '../submission/stack-map.ts';
 import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 import { endOf } from '../testkit/lab-test/test-run.ts';
 import { withReadings } from '../testkit/servers/noted-run/turns.ts';

@@ -6,7 +6,7 @@ import { shownLine } from '../base/shown-text.ts';
 import { wrapText } from '../base/wrap-text.ts';
 import { belowHeadline, headlineOf } from '../execution/go-test/headline-of.ts';
 import { joinToken } from '../execution/token.ts';
-import { placesIn } from '../submission/places-in.ts';
+import { placesIn } from '../submission/stack-map.ts';
 import { hasRunLines } from '../testkit/lab-test/excerpt.ts';
 import { splitAdvice, splitShortRun } from '../testkit/lab-test/failure.ts';
 import { wasStopped } from '../testkit/lab-test/only-repeats.ts';

@@ -1,4 +1,4 @@
-import { placesIn } from '../submission/places-in.ts';
+import { placesIn } from '../submission/stack-map.ts';
 import { PANIC_TITLE } from '../testkit/lab-test/test-run.ts';
 import type { FailureReport, TestReport } from './document.ts';
 

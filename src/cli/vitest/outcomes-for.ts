@@ -7,7 +7,7 @@ import type { FailureReport, ReportDocument } from '../../report/document.ts';
 import { reportText } from '../../report/formats/text.ts';
 import { type JudgedTest, judge } from '../../report/judgement.ts';
 import { placeIn } from '../../report/outcome-text.ts';
-import { placesIn } from '../../submission/places-in.ts';
+import { placesIn } from '../../submission/stack-map.ts';
 import { certaintyWords } from '../../testkit/lab-test/certainty.ts';
 import { raisedAt } from '../../testkit/lab-test/user-scenario.ts';
 import type { Frame, Outcome } from './messages.ts';

@@ -1,5 +1,4 @@
-import { placesIn } from '../../submission/places-in.ts';
-import type { SourcePlace } from '../../submission/stack-map.ts';
+import { placesIn, type SourcePlace } from '../../submission/stack-map.ts';
 import type { Remark } from '../../testkit/lab-test/failure.ts';
 import type { QuotedLine, RootCause } from '../../testkit/lab-test/root-cause.ts';
 

@@ -1,8 +1,7 @@
 import { uniqueBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import type { Misuse } from '../../harness/nodes/variables/typescript/promise-note.ts';
-import { placesIn } from '../../submission/places-in.ts';
-import type { StackMap } from '../../submission/stack-map.ts';
+import { placesIn, type StackMap } from '../../submission/stack-map.ts';
 import { isInPackage } from '../../submission/typescript/npm-packages.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';

@@ -2,7 +2,7 @@ import type { ErrorPlace } from '../../base/errors.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { withPause } from '../../execution/holds/pause-cause.ts';
-import { placesIn } from '../../submission/places-in.ts';
+import { placesIn } from '../../submission/stack-map.ts';
 import type { Certainty } from '../../testkit/lab-test/certainty.ts';
 import {
   type ProvedPlace,

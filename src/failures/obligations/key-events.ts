@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { promptReplication } from '../../contract/replicated.ts';
 import { describeHold } from '../../execution/holds/describe-blame.ts';
-import { placesIn } from '../../submission/places-in.ts';
+import { placesIn } from '../../submission/stack-map.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { hasVariables } from '../record/completeness.ts';

@@ -1,4 +1,4 @@
-import { placesIn } from '../../../submission/places-in.ts';
+import { placesIn } from '../../../submission/stack-map.ts';
 import { isOutputName } from '../../../testkit/lab-test/observations/output-files.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { TextId } from '../../../testkit/lab-test/observed-run/run-record.ts';
@@ -8,8 +8,7 @@ import { executionAt } from '../../slice/frames.ts';
 import { SlicedRun } from '../../slice/sliced-run.ts';
 import type { Trail } from '../../trail/trail.ts';
 import type { KeyEvent } from '../key-event.ts';
-import type { Obligation } from '../obligation.ts';
-import { cause, consequence, firstOf, mistake, seen, stepsOf } from '../obligation.ts';
+import { cause, consequence, firstOf, mistake, type Obligation, seen, stepsOf } from '../obligation.ts';
 import { operationsOnKey } from './keys.ts';
 
 /** No other file has the name of an output file. */

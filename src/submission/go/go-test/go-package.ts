@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
+import { basename, dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
 import { remembered } from '../../../base/remembered.ts';
+import { shownPath } from '../../../base/shown-path.ts';
 import { folderWith, localModules, moduleName } from '../../glomers/go-module.ts';
 import { orNothing } from '../../or-nothing.ts';
 import { NATIVE_TAGS } from '../native/native-build.ts';
@@ -10,7 +11,6 @@ import { findToolchain, remembering } from '../toolchain.ts';
 import { type ChosenModules, chosenModules, workFileOf } from './chosen-modules.ts';
 import { goList, type ListedPackage, type ModuleLister, moduleLister } from './go-list.ts';
 import type { MachineName } from './machines.ts';
-import { packageWord } from './package-word.ts';
 
 /** A folder of Go files, in a module or in a tree from before modules. */
 export interface GoPackage {
@@ -148,4 +148,10 @@ export function rootOf(folder: string): string {
   for (let at = folder; at !== dirname(at); at = dirname(at)) if (basename(at) === 'src') return at;
   const hasNeighbours = goFiles(folder).some((file) => readFileSync(join(folder, file), 'utf8').includes('"../'));
   return hasNeighbours ? dirname(folder) : folder;
+}
+
+/** A package's folder as an argument of `go test`, which takes a bare name for an import path. */
+export function packageWord(folder: string): string {
+  const path = shownPath(folder);
+  return path === '.' || isAbsolute(path) ? path : `./${path.replaceAll(sep, '/')}`;
 }
