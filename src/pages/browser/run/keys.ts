@@ -49,13 +49,6 @@ function actionFor(page: PageState, key: string): (() => void) | undefined {
         page.select(page.selected.value);
         focusWhenDrawn('.code .marked', '.code .ran');
       };
-    case '+':
-    case '=':
-      return () => page.zoom(0.5);
-    case '-':
-      return () => page.zoom(2);
-    case '0':
-      return () => page.zoom(Number.POSITIVE_INFINITY);
     case ' ':
       return () => {
         page.isPlaying.value = !page.isPlaying.value;
