@@ -2,9 +2,6 @@ import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/reco
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field, operationIn } from './describe-step.ts';
 
-/** JSON with a configuration of shards in it. */
-export const CONFIGURATION = /"shards":/i;
-
 /** The key that a step is about: of the operation that was called or returned, or of the message that arrived. */
 export function keyOf(run: RecordedRun, step: RecordedStep): string | undefined {
   const called = step.call ?? run.step(step.returns?.[0]?.calledAt)?.call;

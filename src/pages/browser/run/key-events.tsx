@@ -4,13 +4,11 @@ import { summarise } from '../../../failures/explain/summarise.ts';
 import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
 import type { CodeOfRun } from '../../../failures/own-code/code-of-run.ts';
 import { describeStep, field, nameOf } from '../../../failures/record/describe-step.ts';
-import type { Repetition } from '../../../failures/record/repetitions.ts';
 import { type LogEntry, stateAt } from '../../../failures/record/saved-state.ts';
 import { isOfRaft } from '../../../failures/source/is-of-raft.ts';
 import { showPath, showValue } from '../../../harness/nodes/variables/value.ts';
 import { NO_PLACE } from '../../../report/place-text.ts';
 import { certaintyWords } from '../../../testkit/lab-test/certainty.ts';
-import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { showScenarioLine } from '../../../testkit/lab-test/user-scenario.ts';
 import { Findings } from './findings.tsx';
@@ -24,9 +22,6 @@ import { useWidth } from './use-width.ts';
 const LONG_CHARS = 100;
 
 const ENTRIES_SHOWN = 4;
-
-const RATE_BARS = 48;
-const RATE_HEIGHT = 26;
 
 /** The head of the page: the sentence that says what went wrong, and the steps that prove it. */
 export function KeyEvents({ page }: { page: PageState }) {
@@ -137,9 +132,7 @@ function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEven
           {tag === '' ? null : <em>{tag}</em>}
         </span>
         <strong>{capital(text)}</strong>
-        {isRepeated && role === 'consequence' ? (
-          <RepetitionRate run={run} repetition={explanation.repetitions[0]!} />
-        ) : explanation.followed?.trail.isJob === false && page.code ? (
+        {explanation.followed?.trail.isJob === false && page.code ? (
           <ServiceFigure code={page.code} step={step} />
         ) : (
           <Figure page={page} step={step} named={keyEvent.index} />
@@ -256,31 +249,6 @@ function LogStrip({ name, log, index }: { name: string; log: readonly LogEntry[]
         );
       })}
       {log.length === 0 && shown.length === 0 ? <span class="cell none">empty</span> : null}
-    </span>
-  );
-}
-
-/** Shows how often something was repeated, over the whole run. */
-function RepetitionRate({ run, repetition }: { run: RecordedRun; repetition: Repetition }) {
-  const counts = Array.from({ length: RATE_BARS }, () => 0);
-  for (const event of repetition.events) {
-    const share = (run.step(event)?.atMs ?? 0) / Math.max(1, run.record.endMs);
-    counts[Math.min(RATE_BARS - 1, Math.floor(share * RATE_BARS))]! += 1;
-  }
-  const most = Math.max(...counts);
-  return (
-    <span class="figure">
-      <svg
-        class="rate"
-        viewBox={`0 0 ${RATE_BARS * 4} ${RATE_HEIGHT}`}
-        role="img"
-        aria-label={`${repetition.events.length} times`}
-      >
-        {counts.map((count, place) => {
-          const height = 1 + (count / most) * (RATE_HEIGHT - 2);
-          return <rect key={place} x={place * 4} width={3} y={RATE_HEIGHT - height} height={height} />;
-        })}
-      </svg>
     </span>
   );
 }

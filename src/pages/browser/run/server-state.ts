@@ -1,6 +1,4 @@
-import { field } from '../../../failures/record/describe-step.ts';
 import { stateAt } from '../../../failures/record/saved-state.ts';
-import { CONFIGURATION } from '../../../failures/record/writes.ts';
 import type { Json, RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 
@@ -42,28 +40,4 @@ export function fieldsAround(run: RecordedRun, { node, event }: RecordedStep): F
 function showField(value: Json | undefined): string {
   if (value === undefined || value === null) return 'none';
   return typeof value === 'string' ? value : JSON.stringify(value);
-}
-
-/** The last configuration of shards that a server had applied; undefined: none, as in all labs but the last. */
-export function configurationAt(run: RecordedRun, node: number, event: number): Json | undefined {
-  const { steps, texts } = run.record;
-  for (let place = run.positionAt(event); place >= 0; place--) {
-    const step = steps[place]!;
-    if (step.node !== node || step.applies === undefined) continue;
-    for (const { command } of [...step.applies].reverse()) {
-      const found = CONFIGURATION.test(texts[command] ?? '') ? findConfiguration(run.value(command)) : undefined;
-      if (found !== undefined) return found;
-    }
-  }
-  return undefined;
-}
-
-function findConfiguration(value: Json): Json | undefined {
-  if (typeof value !== 'object' || value === null) return undefined;
-  if (Array.isArray(field(value, 'shards'))) return value;
-  for (const inner of Object.values(value)) {
-    const found = findConfiguration(inner as Json);
-    if (found !== undefined) return found;
-  }
-  return undefined;
 }

@@ -4,9 +4,8 @@ import { showCommand } from '../../../failures/record/describe-step.ts';
 import { type LogEntry, type SavedState, stateAt } from '../../../failures/record/saved-state.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
-import { Configuration } from './configuration.tsx';
 import { termClass } from './format.ts';
-import { configurationAt, fieldsAround } from './server-state.ts';
+import { fieldsAround } from './server-state.ts';
 
 /** Entries shown before the first one that changed. */
 const CONTEXT = 3;
@@ -22,7 +21,6 @@ export function StateChange({ run, step }: { run: RecordedRun; step: RecordedSte
   const changed = fields.filter(({ before, after }) => before !== after);
   const same = fields.filter(({ before, after }) => before === after);
   const [before, after] = [stateAt(run, step.node, step.event - 1), stateAt(run, step.node, step.event)];
-  const config = configurationAt(run, step.node, step.event);
   const isSame = changed.length === 0 && JSON.stringify(before.log) === JSON.stringify(after.log);
   return (
     <section class="state">
@@ -49,11 +47,6 @@ export function StateChange({ run, step }: { run: RecordedRun; step: RecordedSte
       </p>
       {after.opaqueLength === undefined ? null : (
         <p class="faint">It has saved {showNumber(after.opaqueLength)} bytes, in a format that labs cannot decode.</p>
-      )}
-      {config === undefined ? null : (
-        <p class="value">
-          <Configuration config={config} />
-        </p>
       )}
       {before.logName === undefined && after.logName === undefined ? null : (
         <Log before={before} after={after} applied={run.appliedAt(step.node, step.event)} />
