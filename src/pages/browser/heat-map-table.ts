@@ -86,12 +86,14 @@ export function drawHeatMap(place: HTMLElement, data: HeatMapData): void {
     status,
   );
 
-  let order = columnOrders.course(data.tests);
+  let order: number[] = [];
   function showColumns(): void {
-    order = columnOrders[columns.value === 'hardest' ? 'hardest' : 'course'](data.tests);
+    order = [...data.tests.keys()];
     partLine.replaceChildren(element('td', { colspan: '2' }));
-    if (columns.value === 'hardest') partLine.append(element('th', { colspan: String(order.length) }, 'hardest first'));
-    else {
+    if (columns.value === 'hardest') {
+      order.sort((a, b) => (data.tests[a]?.hardness ?? 0) - (data.tests[b]?.hardness ?? 0));
+      partLine.append(element('th', { colspan: String(order.length) }, 'hardest first'));
+    } else {
       for (const { id, columns: span } of data.parts) {
         partLine.append(element('th', { scope: 'colgroup', colspan: String(span), title: id }, id));
       }
@@ -209,20 +211,13 @@ function legend(rows: readonly HeatMapRow[]): HTMLElement {
   return list;
 }
 
-/** The orders in which columns can be shown. */
-const columnOrders = {
-  course: (tests: readonly HeatMapTest[]): number[] => tests.map((_, column) => column),
-  hardest: (tests: readonly HeatMapTest[]): number[] =>
-    columnOrders.course(tests).sort((a, b) => (tests[a]?.hardness ?? 0) - (tests[b]?.hardness ?? 0)),
-};
-
 const CODES = Object.keys(CELLS);
 
 const NAME_ORDER = new Intl.Collator('en', { numeric: true });
 
 const rowOrders = {
   /** Incomplete submissions first, since somebody has to look at them; missing ones last. */
-  id: (a: HeatMapRow, b: HeatMapRow): number => urgency(a) - urgency(b) || NAME_ORDER.compare(a.id, b.id),
+  id: (a: HeatMapRow, b: HeatMapRow): number => URGENCY[a.status] - URGENCY[b.status] || NAME_ORDER.compare(a.id, b.id),
   /** Submissions without a score first. */
   score: (a: HeatMapRow, b: HeatMapRow): number => (a.score ?? -1) - (b.score ?? -1),
   test:
@@ -232,7 +227,3 @@ const rowOrders = {
 };
 
 const URGENCY: Readonly<Record<HeatMapRow['status'], number>> = { incomplete: 0, graded: 1, missing: 2 };
-
-function urgency({ status }: HeatMapRow): number {
-  return URGENCY[status];
-}

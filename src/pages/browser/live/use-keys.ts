@@ -24,3 +24,7 @@ function isTaken({ ctrlKey, metaKey, altKey, key, target, defaultPrevented }: Ke
   if (key === 'Enter' || key === ' ') return isIn('button, a, summary, input, select, dialog');
   return isIn(key.startsWith('Arrow') ? 'input, select, dialog' : '[type=search], [type=text], dialog');
 }
+
+export function toggle(flag: { value: boolean }): void {
+  flag.value = !flag.value;
+}

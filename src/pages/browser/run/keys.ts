@@ -1,3 +1,4 @@
+import { type Keys, toggle } from '../live/use-keys.ts';
 import type { PageState } from './page-state.ts';
 
 /** Moves through the run with the keys that the panel names. */
@@ -10,59 +11,39 @@ export function onKey(page: PageState, event: KeyboardEvent): void {
   if (event.key === 'Enter' && event.target.matches('a, summary, button:not(.step)')) return;
   // The page around a frame has its own use for this key.
   if (event.key === 'Escape' && !(page.isPanelOpen.value && matchMedia('(max-width: 760px)').matches)) return;
-  const action = actionFor(page, event.key);
+  const action = keysOf(page)[event.key];
   if (action === undefined) return;
   event.preventDefault();
   action();
 }
 
-function actionFor(page: PageState, key: string): (() => void) | undefined {
-  const go = (moment: number | undefined) => () => {
+function keysOf(page: PageState): Keys {
+  const { run, explanation, step, isPlaying, isPanelOpen } = page;
+  const go = (moment: number | undefined) => {
     if (moment !== undefined) page.select(moment, { opensPanel: false });
   };
-  const { run, explanation, step } = page;
-  const keyEvent = explanation.keyEvents[Number(key) - 1];
-  if (keyEvent !== undefined) return go(keyEvent.event);
-  switch (key) {
-    case 'ArrowDown':
-    case 'j':
-      return () => page.move(1);
-    case 'ArrowUp':
-    case 'k':
-      return () => page.move(-1);
-    case 'ArrowLeft':
-      return go(step && run.causeOf(step));
-    case 'ArrowRight':
-      return go(step && run.effectOf(step));
-    case 'l':
-      return () => page.moveToLeader(1);
-    case 'L':
-      return () => page.moveToLeader(-1);
-    case 'f':
-      return () => page.moveToFault(1);
-    case 'F':
-      return () => page.moveToFault(-1);
-    case 'e':
-      return go(page.firstMoment);
-    case 'p':
-      return () => {
-        page.select(page.selected.value);
-        focusWhenDrawn('.code .marked', '.code .ran');
-      };
-    case ' ':
-      return () => {
-        page.isPlaying.value = !page.isPlaying.value;
-      };
-    case 'Enter':
-    case 'Escape':
-      return () => {
-        page.isPanelOpen.value = key === 'Enter';
-      };
-    case '/':
-      return () => document.querySelector<HTMLInputElement>('.search')?.focus();
-    default:
-      return undefined;
-  }
+  return {
+    ...Object.fromEntries(explanation.keyEvents.map(({ event }, position) => [position + 1, () => go(event)])),
+    ArrowDown: () => page.move(1),
+    j: () => page.move(1),
+    ArrowUp: () => page.move(-1),
+    k: () => page.move(-1),
+    ArrowLeft: () => go(step && run.causeOf(step)),
+    ArrowRight: () => go(step && run.effectOf(step)),
+    l: () => page.moveToLeader(1),
+    L: () => page.moveToLeader(-1),
+    f: () => page.moveToFault(1),
+    F: () => page.moveToFault(-1),
+    e: () => go(page.firstMoment),
+    p() {
+      page.select(page.selected.value);
+      focusWhenDrawn('.code .marked', '.code .ran');
+    },
+    ' ': () => toggle(isPlaying),
+    Enter: () => (isPanelOpen.value = true),
+    Escape: () => (isPanelOpen.value = false),
+    '/': () => document.querySelector<HTMLInputElement>('.search')?.focus(),
+  };
 }
 
 /** Moves the focus to the first of these elements that is there once the present changes have been drawn. */

@@ -1,5 +1,5 @@
-import type { Keys } from '../live/use-keys.ts';
-import { focusRun, type StudentPage, toggle } from './page.ts';
+import { type Keys, toggle } from '../live/use-keys.ts';
+import { focusRun, type StudentPage } from './page.ts';
 
 /** The keys that work everywhere, also inside a run. */
 export function pageKeys(page: StudentPage): Keys {

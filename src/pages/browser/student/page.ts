@@ -151,7 +151,3 @@ export function keyOf({ test, seed, code, variation = {} }: RunRequest): string 
 export function isSame(a: RunRequest | undefined, b: RunRequest | undefined): boolean {
   return (a && keyOf(a)) === (b && keyOf(b));
 }
-
-export function toggle(flag: { value: boolean }): void {
-  flag.value = !flag.value;
-}

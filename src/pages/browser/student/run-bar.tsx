@@ -1,8 +1,9 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { RunView, Tab } from '../../student-data.ts';
+import { toggle } from '../live/use-keys.ts';
 import { titleBeside } from '../run/format.ts';
-import { isSame, keyOf, type StudentPage, toggle } from './page.ts';
+import { isSame, keyOf, type StudentPage } from './page.ts';
 import { STATE_WORDS } from './test-row.tsx';
 
 const COPIED_MS = 1_200;

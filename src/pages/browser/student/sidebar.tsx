@@ -1,8 +1,9 @@
 import { useState } from 'preact/hooks';
 import type { PartView, TestView } from '../../student-data.ts';
+import { toggle } from '../live/use-keys.ts';
 import { capital } from '../run/format.ts';
 import { moveInList } from './keys.ts';
-import { type StudentPage, toggle } from './page.ts';
+import type { StudentPage } from './page.ts';
 import { StatusLine } from './status.tsx';
 import { TestRow } from './test-row.tsx';
 
