@@ -4,8 +4,8 @@ import { showNumber } from '../../base/show-number.ts';
 import type { StudentView } from '../grading-data.ts';
 import { Overview, unconfirmedText } from './grading/overview.tsx';
 import { type GradingServer, Student } from './grading/student.tsx';
+import { address, goTo } from './live/address.ts';
 import { Server } from './live/server.ts';
-import { useAddress } from './live/use-address.ts';
 import { useKeys } from './live/use-keys.ts';
 import { counted } from './run/format.ts';
 
@@ -13,7 +13,6 @@ render(<App server={new Server()} />, document.getElementById('page') as HTMLEle
 
 /** The students at the left. At the right is what needs a look, or the student whom the address names. */
 function App({ server }: { server: GradingServer }) {
-  const [address, go] = useAddress();
   const [filter, setFilter] = useState('');
   const [isByScore, setByScore] = useState(false);
   const state = server.state.value;
@@ -25,9 +24,10 @@ function App({ server }: { server: GradingServer }) {
       failures.some(({ test }) => test === filter),
   );
   if (isByScore) listed.sort((a, b) => (a.score ?? -1) - (b.score ?? -1));
-  const open = students.find(({ key }) => key === address);
-  const move = (by: number) => go(listed[listed.findIndex(({ key }) => key === address) + by]?.key ?? address);
-  const keys = { n: () => move(1), N: () => move(-1), Escape: () => go('') };
+  const open = students.find(({ key }) => key === address.value);
+  const move = (by: number) =>
+    goTo(listed[listed.findIndex(({ key }) => key === address.value) + by]?.key ?? address.value);
+  const keys = { n: () => move(1), N: () => move(-1), Escape: () => goTo('') };
   useKeys({ ...keys, '/': () => document.querySelector('input')?.focus() });
   if (!state?.overview) return <p class="message">{state?.error}</p>;
   const { course, run, unfinished } = state.overview;

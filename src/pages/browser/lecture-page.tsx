@@ -3,16 +3,15 @@ import { useState } from 'preact/hooks';
 import type { LectureState } from '../lecture-data.ts';
 import { Answer, type LectureServer } from './lecture/answer.tsx';
 import { Ask } from './lecture/ask.tsx';
+import { address, goTo } from './live/address.ts';
 import { Server } from './live/server.ts';
-import { useAddress } from './live/use-address.ts';
 
 function App({ server }: { server: LectureServer }) {
-  const [address, setAddress] = useAddress();
   const lecture = server.state.value;
   if (lecture === undefined) return null;
   const names = lecture.questions.map(({ name }) => name);
-  const place = names.indexOf(names.includes(address) ? address : lecture.first);
-  const go = (by: number) => setAddress(names[place + by] ?? address);
+  const place = names.indexOf(names.includes(address.value) ? address.value : lecture.first);
+  const go = (by: number) => goTo(names[place + by] ?? address.value);
   return <Question key={place} server={server} lecture={lecture} place={place} go={go} />;
 }
 

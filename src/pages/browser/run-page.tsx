@@ -1,5 +1,6 @@
+import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { render } from 'preact';
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect } from 'preact/hooks';
 import type { RunPageData } from '../run-page-data.ts';
 import { KeyEvents } from './run/key-events.tsx';
 import { onKey } from './run/keys.ts';
@@ -10,13 +11,14 @@ import { PageState } from './run/page-state.ts';
 import { Panel } from './run/panel.tsx';
 import { offerControl } from './run/run-control.ts';
 import { Toolbar } from './run/toolbar.tsx';
+import { useWidth } from './run/use-width.ts';
 
 /** Time that an event is shown while the run plays. */
 const PLAY_MS = 700;
 
 /** These windows lack height. The overview moves above the panel, and in a small one the head's cards become a list. */
-const LAPTOP = '(min-width: 761px) and (max-height: 1000px)';
-const SMALL_LAPTOP = '(min-width: 761px) and (max-height: 860px)';
+const isLaptop = mediaSignal('(min-width: 761px) and (max-height: 1000px)');
+const isSmallLaptop = mediaSignal('(min-width: 761px) and (max-height: 860px)');
 
 async function readData(): Promise<RunPageData> {
   const packed = atob(document.getElementById('data')?.textContent ?? '');
@@ -31,29 +33,27 @@ void readData().then((data) => {
   root.replaceChildren();
   const page = new PageState(data);
   render(<App page={page} />, root);
+  addEventListener('keydown', (event) => onKey(page, event));
+  effect(() => {
+    const timer = page.isPlaying.value ? setInterval(() => page.move(1), PLAY_MS) : undefined;
+    return () => clearInterval(timer);
+  });
   offerControl(page);
 });
 
 function App({ page }: { page: PageState }) {
-  useLayoutEffect(() => {
-    const listen = (event: KeyboardEvent) => onKey(page, event);
-    addEventListener('keydown', listen);
-    return () => removeEventListener('keydown', listen);
-  }, [page]);
-  const isPlaying = page.isPlaying.value;
-  useEffect(() => {
-    if (!isPlaying) return undefined;
-    const timer = setInterval(() => page.move(1), PLAY_MS);
-    return () => clearInterval(timer);
-  }, [isPlaying, page]);
-  const deck = useDeckHeight();
-  const isOverviewAside = useMedia(LAPTOP);
-  const isShort = useMedia(SMALL_LAPTOP);
+  const deck = useWidth<HTMLDivElement>();
+  // The style needs the height of the part that always stays in view.
+  useLayoutEffect(
+    () => document.documentElement.style.setProperty('--deck', `${deck.ref.current?.offsetHeight}px`),
+    [deck.height],
+  );
+  const isOverviewAside = isLaptop.value;
   return (
-    <div class={`app ${isShort ? 'short' : ''}`}>
+    <div class={`app ${isSmallLaptop.value ? 'short' : ''}`}>
       <main>
         <KeyEvents page={page} />
-        <div class="deck" ref={deck}>
+        <div class="deck" ref={deck.ref}>
           {isOverviewAside ? null : <Overview page={page} />}
           <Toolbar page={page} />
         </div>
@@ -65,29 +65,9 @@ function App({ page }: { page: PageState }) {
   );
 }
 
-function useMedia(query: string): boolean {
-  const [matches, setMatches] = useState(() => matchMedia(query).matches);
-  useLayoutEffect(() => {
-    const media = matchMedia(query);
-    const look = () => setMatches(media.matches);
-    look();
-    media.addEventListener('change', look);
-    return () => media.removeEventListener('change', look);
-  }, [query]);
+function mediaSignal(query: string): ReadonlySignal<boolean> {
+  const media = matchMedia(query);
+  const matches = signal(media.matches);
+  media.addEventListener('change', () => (matches.value = media.matches));
   return matches;
-}
-
-/** Tells the style the height of the part that always stays in view. */
-function useDeckHeight() {
-  const ref = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    const deck = ref.current;
-    if (deck === null) return undefined;
-    const observer = new ResizeObserver(() => {
-      document.documentElement.style.setProperty('--deck', `${deck.offsetHeight}px`);
-    });
-    observer.observe(deck);
-    return () => observer.disconnect();
-  }, []);
-  return ref;
 }
