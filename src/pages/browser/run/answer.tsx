@@ -4,7 +4,7 @@ import { decisionFor } from '../../../failures/own-code/decision.ts';
 import type { Statement } from '../../../failures/own-code/own-code.ts';
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import { certaintyWords } from '../../../testkit/lab-test/certainty.ts';
-import { type CodeProps, Coloured, Place } from './source-line.tsx';
+import { type CodeProps, Quoted } from './source-line.tsx';
 import { Outcomes } from './statements.tsx';
 import { trailOfVariable } from './trail.ts';
 
@@ -18,14 +18,9 @@ export function Answer({ page, code, step }: CodeProps) {
   const decision =
     asked?.statement === undefined ? page.decisionIn(step) : decisionFor(code.ranIn(step), asked.statement);
   const quote = (statement: Statement, ran: readonly Ran[]) => (
-    <p key={statement} class="quoted">
-      <small>
-        <Place {...statement} data={page.data} />
-      </small>
-      <code>
-        <Coloured text={code.textOf(statement)} /> <Outcomes ran={ran} />
-      </code>
-    </p>
+    <Quoted key={statement} {...statement} text={code.textOf(statement)} data={page.data}>
+      <Outcomes ran={ran} />
+    </Quoted>
   );
   const quoted = decision?.shown.map((ran) => quote(ran.statement, [ran]));
   const toListing = (

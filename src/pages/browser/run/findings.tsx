@@ -1,12 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Guess } from '../../../failures/slice/suspect.ts';
 import type { History } from '../../../failures/trail/history.ts';
 import type { QuotedLine } from '../../../testkit/lab-test/root-cause.ts';
 import type { QuotedOnPage, RunPageData } from '../../run-page-data.ts';
 import { capital, formatMoment } from './format.ts';
 import type { PageState } from './page-state.ts';
-import { Coloured, Place, QuotedCode } from './source-line.tsx';
+import { Place, PlacedLine, QuotedCode } from './source-line.tsx';
 
 /** At most this many rows of a history are shown at once. */
 const ROWS_SHOWN = 5;
@@ -43,8 +42,11 @@ export function Findings({ page }: { page: PageState }) {
       )}
       {quoted.guesses.length === 0 ? null : (
         <Finding name="suspects" title="Guesses">
-          {quoted.guesses.map((suspect) => (
-            <Quote key={`${suspect.file}:${suspect.line}`} suspect={suspect} data={data} />
+          {quoted.guesses.map(({ file, line, text, note, values }) => (
+            <p key={`${file}:${line}`} class="quoted">
+              <PlacedLine {...{ file, line, text, note, data }} />
+              {values !== '' && <small>{values}</small>}
+            </p>
           ))}
         </Finding>
       )}
@@ -93,14 +95,7 @@ function LastMoments({ page }: { page: PageState }) {
 }
 
 function SeenLines({ lines, data }: { lines: readonly (QuotedLine & { role?: string })[]; data: RunPageData }) {
-  return lines.map(({ role, file, line, text, note }, position) => (
-    <code key={position} class="seen">
-      <span class="faint">
-        {role} <Place {...{ file, line, data }} />
-      </span>{' '}
-      <Coloured text={text} /> {note && <b>→ {note}</b>}
-    </code>
-  ));
+  return lines.map((line, position) => <PlacedLine key={position} {...line} data={data} />);
 }
 
 /** Opens each finding that leaves the diagram half of the window, until the reader opens or closes one. */
@@ -168,20 +163,5 @@ function HistoryRows({ page, rows }: { page: PageState; rows: History['rows'] })
         </button>
       )}
     </>
-  );
-}
-
-function Quote({ suspect, data }: { suspect: Guess; data: RunPageData }) {
-  const { file, line, text, note, values } = suspect;
-  return (
-    <p class="quoted">
-      <code>
-        <span class="faint">
-          <Place {...{ file, line, data }} />
-        </span>{' '}
-        <Coloured text={text} /> {note && <b>→ {note}</b>}
-      </code>
-      {values !== '' && <small>{values}</small>}
-    </p>
   );
 }

@@ -15,7 +15,7 @@ import { Findings } from './findings.tsx';
 import { asSentences, capital, formatMoment, formatSpan, letterOf, termClass, titleBeside } from './format.ts';
 import type { PageState } from './page-state.ts';
 import { fieldsAround } from './server-state.ts';
-import { Coloured, Place } from './source-line.tsx';
+import { PlacedLine } from './source-line.tsx';
 import { useWidth } from './use-width.ts';
 
 /** Length above which a headline has smaller letters. */
@@ -25,7 +25,7 @@ const ENTRIES_SHOWN = 4;
 
 /** The head of the page: the sentence that says what went wrong, and the steps that prove it. */
 export function KeyEvents({ page }: { page: PageState }) {
-  const { token, title, failure, hint } = page.data;
+  const { token, title, failure, hint, place, isExamined } = page.data;
   const { keyEvents } = page.explanation;
   if (failure === null) return <Passed page={page} />;
   return (
@@ -59,12 +59,10 @@ export function KeyEvents({ page }: { page: PageState }) {
           <Card key={position} page={page} keyEvent={keyEvent} position={position} />
         ))}
       </ol>
-      {!page.data.isExamined && page.data.place === undefined ? null : (
+      {!isExamined && place === undefined ? null : (
         <p class="fact proved">
           <span class="faint">Place</span>{' '}
-          <span>
-            <ProvedPlace page={page} />
-          </span>
+          {place === undefined ? <span>{NO_PLACE}</span> : <PlacedLine {...place} data={page.data} />}
         </p>
       )}
       {hint ? (
@@ -250,17 +248,5 @@ function LogStrip({ name, log, index }: { name: string; log: readonly LogEntry[]
       })}
       {log.length === 0 && shown.length === 0 ? <span class="cell none">empty</span> : null}
     </span>
-  );
-}
-
-/** The line that the run proves wrong. */
-function ProvedPlace({ page }: { page: PageState }) {
-  const { data } = page;
-  const { place } = data;
-  if (place === undefined) return NO_PLACE;
-  return (
-    <code>
-      <Place file={place.file} line={place.line} data={data} /> <Coloured text={place.text} />
-    </code>
   );
 }

@@ -1,6 +1,7 @@
+import type { ComponentChildren } from 'preact';
 import type { CodeOfRun } from '../../../failures/own-code/code-of-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
-import type { RunPageData } from '../../run-page-data.ts';
+import type { Frame, RunPageData } from '../../run-page-data.ts';
 import type { PageState } from './page-state.ts';
 
 /** The things that every view of the student's code in a step needs. */
@@ -58,21 +59,44 @@ export function Place({ file, line, data: { editorFolder } }: { file: string; li
   );
 }
 
+interface LineProps extends Frame {
+  data: RunPageData;
+}
+
+/** A line of source below its place. */
+export function Quoted({ text, children, ...place }: LineProps & { children?: ComponentChildren }) {
+  return (
+    <p class="quoted">
+      <small>
+        <Place {...place} />
+      </small>
+      <code>
+        <Coloured text={text} /> {children}
+      </code>
+    </p>
+  );
+}
+
+/** A line of source beside its place, with what it has done. */
+export function PlacedLine({ role, text, note, ...place }: LineProps & { role?: string; note?: string | undefined }) {
+  return (
+    <code>
+      <span class="faint">
+        {role} <Place {...place} />
+      </span>{' '}
+      <Coloured text={text} /> {note && <b>→ {note}</b>}
+    </code>
+  );
+}
+
 /** The calls in which the student's code has crashed or is stuck, at the event that ended the run. */
 export function Stack({ data, step }: { data: RunPageData; step: RecordedStep }) {
   if (step.event !== data.failure?.event || data.errorFrames.length === 0) return null;
   return (
     <section class="stack">
       <h2>Stack</h2>
-      {data.errorFrames.map(({ file, line, text }, place) => (
-        <p key={place} class="quoted">
-          <small>
-            <Place file={file} line={line} data={data} />
-          </small>
-          <code>
-            <Coloured text={text} />
-          </code>
-        </p>
+      {data.errorFrames.map((frame, place) => (
+        <Quoted key={place} {...frame} data={data} />
       ))}
     </section>
   );
