@@ -31,7 +31,7 @@ export function KeyEvents({ page }: { page: PageState }) {
   return (
     <header class={`head ${page.isAtStory ? '' : 'brief'}`}>
       <p class="test">
-        <b>{token}</b> <span>{titleBeside(token, title)}</span>
+        <b>{token}</b> <span class="one-line">{titleBeside(token, title)}</span>
       </p>
       <h1 class={failure.message.length > LONG_CHARS ? 'long' : ''}>
         <Clamped text={capital(failure.message)} />

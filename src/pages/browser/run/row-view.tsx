@@ -65,7 +65,7 @@ function Fold({ page, row, top, height, geometry }: Props<FoldRow>) {
         )}
       </svg>
       <span class="text">
-        <span>{text}</span>
+        <span class="one-line">{text}</span>
       </span>
     </button>
   );
@@ -133,7 +133,7 @@ function Step({ page, row, top, height, geometry }: Props<StepRow>) {
       {step.prints === undefined ? null : (
         <span class="prints" style={printsStyle(geometry, step.node)}>
           {step.prints.slice(0, PRINTS_SHOWN).map((print, place) => (
-            <code key={place} class={print.level} title={print.text}>
+            <code key={place} class={`one-line ${print.level}`} title={print.text}>
               {print.text}
             </code>
           ))}

@@ -90,7 +90,7 @@ function Score({ page }: { page: StudentPage }) {
       <p class="score" title="Points of the enabled parts">
         <b>{score.earned}</b> / {score.points} <span class="hidden">points</span>
       </p>
-      <progress aria-label="Runs" max={Math.max(1, total)} value={done} class={done === total ? 'done' : ''} />
+      {done < total && <progress aria-label="Runs" max={total} value={done} />}
     </div>
   );
 }
