@@ -128,7 +128,6 @@ export interface CauseView {
 /** The last save. */
 export interface Change {
   file: string;
-  atMs: number;
   /** Has the code of some lab become another? A comment leaves it the same. */
   hasEffect: boolean;
   /** Number of verdicts that were known, because the code had been the same before. */

@@ -37,3 +37,8 @@ export function action<Request>(
     );
   };
 }
+
+/** The error for a request whose run has nothing that the page could show. */
+export function nothingToShow(reason: string): LabsError {
+  return new LabsError('nothing-to-show', reason);
+}

@@ -1,12 +1,11 @@
 import { statSync } from 'node:fs';
 import * as z from 'zod';
-import { LabsError } from '../../base/errors.ts';
 import { classPages } from '../../class/pages/class-pages.ts';
 import { unitsOf } from '../../class/record/units.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
 import type { GradedRun, GradingActions, GradingState } from '../../pages/grading-data.ts';
 import { LruCache } from '../lru-cache.ts';
-import { type Action, action, type Site } from '../site.ts';
+import { type Action, action, nothingToShow, type Site } from '../site.ts';
 import { type GradedClass, gradingState, readGradedClass, runSoFar } from './graded-class.ts';
 import { type SandboxedRun, sandboxedRun } from './sandboxed-run.ts';
 
@@ -54,8 +53,7 @@ export function classSite(path: string, allowWeaker: boolean): Site {
     const unit =
       units.find((each) => now?.results.verdictOf(each.key)?.failure) ??
       units.find((each) => now && runSoFar(now.results, each.key)?.failure);
-    if (now === undefined || unit === undefined)
-      throw new LabsError('nothing-to-show', `this student has no failed run of '${test}'`);
+    if (now === undefined || unit === undefined) throw nothingToShow(`this student has no failed run of '${test}'`);
     const page = `run/${unit.key}`;
     const { isAsGraded, note } =
       runs.get(page) ?? runs.set(page, await sandboxedRun(now, unit, { allowWeaker, signal }));

@@ -1,7 +1,6 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { known } from '../../base/assert.ts';
-import { LabsError } from '../../base/errors.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
 import { LabCode } from '../../class/executors/lab-code.ts';
 import { plannedRunOfSpec } from '../../class/record/grade-spec.ts';
@@ -14,6 +13,7 @@ import { type Analyses, AnalysisProcess, LimitMet } from '../../round/analysis-p
 import type { StackMap } from '../../submission/stack-map.ts';
 import { isHidden } from '../../testkit/lab-test/lab-test.ts';
 import { shownFailure } from '../../testkit/lab-test/test-run.ts';
+import { nothingToShow } from '../site.ts';
 import { type GradedClass, runSoFar } from './graded-class.ts';
 
 /** A run whose messages are larger together is not recorded. */
@@ -40,16 +40,14 @@ export async function sandboxedRun(
   const { spec } = folder;
   const { limits } = spec;
   const graded = runSoFar(results, unit.key);
-  if ((graded?.bytes ?? 0) > BYTES_MAX)
-    throw new LabsError('nothing-to-show', 'the messages of this run are too large to draw');
-  if (graded?.realClock !== undefined)
-    throw new LabsError('nothing-to-show', 'the real clock decided this run, so it cannot be repeated');
+  if ((graded?.bytes ?? 0) > BYTES_MAX) throw nothingToShow('the messages of this run are too large to draw');
+  if (graded?.realClock !== undefined) throw nothingToShow('the real clock decided this run, so it cannot be repeated');
   const isolation = requireIsolation({ limits, isStrict: spec.host === 'process-per-node', allowWeaker });
   const plannedRun = plannedRunOfSpec(spec, unit);
   const { id, title, entry } = plannedRun.test;
   // A student may look at this screen in office hours.
   if (isHidden(plannedRun.test))
-    throw new LabsError('nothing-to-show', 'this test is hidden: `labs verify --student` prints its replay line');
+    throw nothingToShow('this test is hidden: `labs verify --student` prints its replay line');
   const submission = await new LabCode(join(folder.codeFolder, unit.submissionDigest), entry, {
     ...spec,
     staff: folder.handout,
@@ -63,10 +61,7 @@ export async function sandboxedRun(
     observations: { record },
   } = await runner.judge(plannedRun, 'steps').finally(() => runner.close());
   if (record === undefined)
-    throw new LabsError(
-      'nothing-to-show',
-      'this run cannot be shown: the process that ran the submission ended before sending its trace',
-    );
+    throw nothingToShow('this run cannot be shown: the process that ran the submission ended before sending its trace');
   const token = unit.isHeldOut ? id : tokenOf(plannedRun);
   const sources = { folder: submission.folder, texts: submission.texts, showFrom: submission.showFrom };
   // The replay line of a held-out seed is empty.
@@ -107,7 +102,7 @@ export async function pageWithinLimits(
   if (typeof explained === 'string') return { html: explained, note: undefined };
   const note = leftOutNote(explained.limit, replay);
   const html = await draw(true);
-  if (typeof html !== 'string') throw new LabsError('nothing-to-show', `this run is too large to draw: ${note}`);
+  if (typeof html !== 'string') throw nothingToShow(`this run is too large to draw: ${note}`);
   return { html, note };
 }
 

@@ -1,9 +1,9 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { childEnvironment } from '../../base/child-environment.ts';
 import { SHORT_LIVED_CODE } from '../../base/engine-options.ts';
-import { LabsError } from '../../base/errors.ts';
 import { packagePath } from '../../base/package-path.ts';
 import type { Played, PlayRequest } from '../../pages/lecture-data.ts';
+import { nothingToShow } from '../site.ts';
 
 /** With `isRuleOff`, the result is the page of that run. */
 export type PlayerRequest = PlayRequest & { isRuleOff?: boolean };
@@ -46,7 +46,7 @@ export class Player {
     });
     clearInterval(watch);
     child.removeAllListeners('exit');
-    if ('error' in answer) throw new LabsError('nothing-to-show', answer.error);
+    if ('error' in answer) throw nothingToShow(answer.error);
     return answer.result;
   }
 }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { ResultCache } from '../../execution/result-cache.ts';
 import type { LoadedSubmission } from '../../submission/loaded-submission.ts';
+import { orNothing } from '../../submission/or-nothing.ts';
 import { keyOf } from '../lru-cache.ts';
 
 /** The code of one lab at one moment. */
@@ -18,11 +19,8 @@ export interface LabBuild {
 export function labBuild(submission: LoadedSubmission, cache?: ResultCache): LabBuild {
   const texts = new Map<string, string>();
   for (const path of submission.inputs) {
-    try {
-      texts.set(path, submission.texts?.get(path) ?? readFileSync(path, 'utf8'));
-    } catch {
-      // The file has been deleted since the build, so the next build is on its way.
-    }
+    // If a file has been deleted since the build, the next build is on its way.
+    orNothing(() => texts.set(path, submission.texts?.get(path) ?? readFileSync(path, 'utf8')));
   }
   const code = keyOf(submission.entries.map(({ name }) => [name, submission.digestOf(name)]));
   return { submission, cache, code, id: keyOf(code, [...texts]), texts };

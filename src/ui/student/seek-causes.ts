@@ -6,19 +6,13 @@ import { hasFailed, isCurrent, plannedRunOf, type ResultGrid, type Slot } from '
 
 /** The slots of one lab whose failures or findings are about today's code, and have not been traced to their causes. */
 export function untraced(grid: ResultGrid): Slot[] {
-  const slots = grid
-    .activeRows()
-    .flatMap((row) => (row.lab.isStale ? [] : row.slots))
-    .filter((slot) => isCurrent(slot) && slot.run !== undefined && lacksCause(slot.run));
+  const slots = currentSlots(grid).filter(({ run }) => run !== undefined && lacksCause(run));
   return slots.filter(({ row }) => row.lab === slots[0]?.row.lab);
 }
 
 /** The first failure of a lab in which no failure has its cause yet. Its explanation comes before further runs. */
 export function firstUntraced(grid: ResultGrid): Slot | undefined {
-  const failed = grid
-    .activeRows()
-    .flatMap((row) => (row.lab.isStale ? [] : row.slots))
-    .filter((slot) => isCurrent(slot) && hasFailed(slot));
+  const failed = currentSlots(grid).filter(hasFailed);
   const traced = new Set(failed.flatMap(({ row, run }) => (run && lacksCause(run) ? [] : row.lab)));
   return failed.find(({ row }) => !traced.has(row.lab));
 }
@@ -41,6 +35,10 @@ export async function seekCauses(
     // A save may have brought a newer run meanwhile.
     if (run !== undefined && slot.code === build.code) grid.note(slot, build, withRootCauses(run));
   }
+}
+
+function currentSlots(grid: ResultGrid): Slot[] {
+  return grid.activeRows().flatMap((row) => (row.lab.isStale ? [] : row.slots.filter(isCurrent)));
 }
 
 function lacksCause({ failure, findings = [] }: RunResult): boolean {

@@ -73,11 +73,11 @@ export function studentSite(open: () => Project): Site {
     start(onChange) {
       tester.on('change', onChange);
       const ofTests = config.scenarioFiles?.flatMap(({ inputs }) => inputs) ?? [];
-      watcher = watchFolder([folder, ...(config.path === undefined ? [] : [config.path]), ...ofTests], (file, atMs) => {
+      watcher = watchFolder([folder, ...(config.path === undefined ? [] : [config.path]), ...ofTests], (file) => {
         const isOfScenario = tester.project.config.scenarioFiles?.some(({ inputs }) => inputs.includes(file));
         if (file === config.path || isOfScenario || basename(file) === CONFIG_NAME || isTestFile(file))
           reopen(onChange);
-        else tester.onSave(file, atMs);
+        else tester.onSave(file);
       });
       // A save between the first build and this moment would go unnoticed.
       watcher.once('ready', () => tester.update());

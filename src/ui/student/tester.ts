@@ -4,7 +4,7 @@ import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promi
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { IdleWorkers } from '../../execution/idle-workers.ts';
-import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
+import { TestRunner } from '../../execution/test-runner.ts';
 import type { Change } from '../../pages/student-data.ts';
 import { nextSearchSlot, noteSearched } from './idle-search.ts';
 import { type LabBuild, labBuild } from './lab-build.ts';
@@ -29,11 +29,12 @@ const OVERDUE_MAX = 2;
 export class Tester extends EventEmitter {
   readonly project: Project;
   readonly grid: ResultGrid;
-  readonly workers: Workers;
   readonly running = new Map<Slot, AbortController>();
   building: Lab | undefined;
   change: Change | undefined;
   isPaused = false;
+  /** The worker processes, which outlive a save. */
+  readonly #workers: IdleWorkers;
   /** Number of workers that the board leaves to questions of the page. */
   #lent = 0;
   /** Tests whose lab a question waits for. */
@@ -52,14 +53,14 @@ export class Tester extends EventEmitter {
     this.project = project;
     this.grid = new ResultGrid(project.plannedRunsAfter(new Map()), project.parts, project.rules);
     // A search takes turns with the student's code and the reference.
-    this.workers = new Workers(project.config.limits, Math.max(2, project.jobs));
+    this.#workers = new IdleWorkers(Math.max(2, project.jobs));
     this.#noteStubs();
   }
 
-  onSave(path: string, atMs: number): void {
+  onSave(path: string): void {
     const { grid } = this;
     const file = relative(this.project.folder, path);
-    this.change = { file, atMs, hasEffect: false, restored: 0 };
+    this.change = { file, hasEffect: false, restored: 0 };
     const isEdited = ({ entry }: Lab) => file.split(sep).some((name) => name.startsWith(entry.name));
     grid.labs = [...grid.labs.filter(isEdited), ...grid.labs.filter((lab) => !isEdited(lab))];
     for (const lab of grid.labs) lab.isStale = true;
@@ -132,9 +133,33 @@ export class Tester extends EventEmitter {
     }
   }
 
+  /**
+   * Gives a task a runner for a build at once, until the signal ends it.
+   *
+   * @throws LabsError when the code fails while it is loaded, and the reason of an aborted signal.
+   */
+  async withRunner<Result>(
+    { submission, cache }: LabBuild,
+    signal: AbortSignal,
+    task: (runner: TestRunner) => Promise<Result>,
+  ): Promise<Result> {
+    signal.throwIfAborted();
+    const { limits } = this.project.config;
+    const runner = new TestRunner({ submission, cache, limits, consoleFd: undefined, workers: this.#workers });
+    const stop = () => runner.close();
+    signal.addEventListener('abort', stop);
+    try {
+      return await task(runner);
+    } finally {
+      signal.removeEventListener('abort', stop);
+      stop();
+      signal.throwIfAborted();
+    }
+  }
+
   close(): void {
     this.#isClosed = true;
-    this.workers.close();
+    this.#workers.close();
   }
 
   /** While nothing else is to do, one worker finds the causes of failures, and then searches. */
@@ -142,7 +167,10 @@ export class Tester extends EventEmitter {
     if (this.isPaused || this.#seeksCauses) return;
     const slots = untraced(this.grid);
     if (slots.length > 0) void this.#seekCauses(slots);
-    else if (this.running.size === 0) this.#search();
+    else if (this.running.size === 0) {
+      const slot = nextSearchSlot(this.grid, this.project.language === 'Go');
+      if (slot !== undefined) void this.#run(slot);
+    }
   }
 
   /** @param slots of one lab. */
@@ -153,12 +181,6 @@ export class Tester extends EventEmitter {
     await seekCauses(this.grid, slots, build, this.project.explainerOf(build.submission));
     this.#seeksCauses = false;
     this.update();
-  }
-
-  /** Lets one worker search while nothing else is to do. */
-  #search(): void {
-    const slot = this.isPaused ? undefined : nextSearchSlot(this.grid, this.project.language === 'Go');
-    if (slot !== undefined) void this.#run(slot);
   }
 
   #isBuilt(lab: Lab): boolean {
@@ -234,7 +256,7 @@ export class Tester extends EventEmitter {
       this.update();
     }, OVERDUE_MS).unref();
     try {
-      const { run, work } = await this.workers.use(build, stop.signal, (runner) => runner.finish(plannedRunOf(slot)));
+      const { run, work } = await this.withRunner(build, stop.signal, (runner) => runner.finish(plannedRunOf(slot)));
       this.grid.note(slot, build, run, work);
       noteSearched(slot, this.grid, this.project.folder);
     } catch (error) {
@@ -244,49 +266,5 @@ export class Tester extends EventEmitter {
     this.#overdue.delete(slot);
     this.running.delete(slot);
     this.update();
-  }
-}
-
-/**
- * The worker processes of a page, which outlive a save. A task begins at once. It throws a LabsError when the code fails while
- * it is loaded, and the reason of an aborted signal.
- */
-class Workers {
-  readonly #limits: TestRunnerOptions['limits'];
-  readonly #workers: IdleWorkers;
-
-  /** @param size number of idle processes that are kept. */
-  constructor(limits: TestRunnerOptions['limits'], size: number) {
-    this.#limits = limits;
-    this.#workers = new IdleWorkers(size);
-  }
-
-  close(): void {
-    this.#workers.close();
-  }
-
-  /** Lends a runner for a build to a task, until the signal ends it. */
-  async use<Result>(
-    { submission, cache }: LabBuild,
-    signal: AbortSignal,
-    task: (runner: TestRunner) => Promise<Result>,
-  ): Promise<Result> {
-    signal.throwIfAborted();
-    const runner = new TestRunner({
-      submission,
-      cache,
-      limits: this.#limits,
-      consoleFd: undefined,
-      workers: this.#workers,
-    });
-    const stop = () => runner.close();
-    signal.addEventListener('abort', stop);
-    try {
-      return await task(runner);
-    } finally {
-      signal.removeEventListener('abort', stop);
-      stop();
-      signal.throwIfAborted();
-    }
   }
 }

@@ -1,5 +1,6 @@
 import { statfsSync, statSync } from 'node:fs';
 import { type FSWatcher, watch } from 'chokidar';
+import { orNothing } from '../../submission/or-nothing.ts';
 import { SCENARIO_SUFFIX } from '../../testkit/lab-test/user-scenario.ts';
 
 /** Time without changes after which a save is complete. Editors write a file in several steps. */
@@ -26,11 +27,8 @@ const SILENT_FILE_SYSTEMS = {
 const POLL_MS = 300;
 
 function sendsNoEvents(path: string): boolean {
-  try {
-    return process.platform === 'linux' && Object.values(SILENT_FILE_SYSTEMS).includes(statfsSync(path).type >>> 0);
-  } catch {
-    return false;
-  }
+  const type = process.platform === 'linux' ? orNothing(() => statfsSync(path).type >>> 0) : undefined;
+  return type !== undefined && Object.values(SILENT_FILE_SYSTEMS).includes(type);
 }
 
 /** True for a file whose change may add or remove tests. */
@@ -39,13 +37,13 @@ export function isTestFile(path: string): boolean {
 }
 
 /** Calls back when a source file at or below one of the paths has been saved, created or deleted. */
-export function watchFolder(paths: readonly string[], onSave: (file: string, atMs: number) => void): FSWatcher {
+export function watchFolder(paths: readonly string[], onSave: (file: string) => void): FSWatcher {
   const timers = new Map<string, NodeJS.Timeout>();
-  const look = (file: string, atMs: number, told?: string): void => {
+  const look = (file: string, told?: string): void => {
     const version = versionOf(file);
     if (version === told) return;
-    timers.set(file, setTimeout(look, SETTLED_MS, file, atMs, version));
-    if (!watcher.closed) onSave(file, atMs);
+    timers.set(file, setTimeout(look, SETTLED_MS, file, version));
+    if (!watcher.closed) onSave(file);
   };
   const watcher = watch([...paths], {
     ignoreInitial: true,
@@ -59,7 +57,7 @@ export function watchFolder(paths: readonly string[], onSave: (file: string, atM
   return watcher.on('all', (_, file) => {
     if (!SOURCE.test(file) && !paths.includes(file)) return;
     clearTimeout(timers.get(file));
-    timers.set(file, setTimeout(look, QUIET_MS, file, Date.now()));
+    timers.set(file, setTimeout(look, QUIET_MS, file));
   });
 }
 

@@ -42,7 +42,7 @@ describe.skipIf(!hasGo() || !MACHINES.includes('native'))('if our tests of Lab 1
     expect(await finalPage()).toMatchObject({ [`test ${STAND_IN}`]: { state: 'passed' }, status: { problems: [] } });
 
     rmSync(join(cwd, 'mr/embedded.go'));
-    tester.onSave(join(cwd, 'mr/embedded.go'), 0);
+    tester.onSave(join(cwd, 'mr/embedded.go'));
     const page = await finalPage();
     expect(page['test 1/wc'].state).toBe('passed');
     expect(page.parts[0].tests).not.toContain(STAND_IN);

@@ -31,7 +31,7 @@ describe('after a save', () => {
       for (const { row, seed } of tester.running.keys()) runs.add(`${row.test.id.slice(3)}@${seed}`);
     };
     writeFileSync(file, text);
-    tester.on('change', note).onSave(file, Date.now());
+    tester.on('change', note).onSave(file);
     for (;;) {
       const { status } = studentState(tester, []);
       if (status.building === undefined && status.done === status.total && !status.seeksCauses)
@@ -74,12 +74,12 @@ describe('after a save', () => {
 
   test('of two quick saves, the second counts', async () => {
     writeFileSync(file, `${broken}console.log(1);`);
-    tester.onSave(file, Date.now());
+    tester.onSave(file);
     expect(await save(correct)).toMatchObject({ runs: [], done: 4, next: undefined });
   });
 
   test('questions that wait for the same build all get it', async () => {
-    tester.onSave(file, Date.now());
+    tester.onSave(file);
     const row = tester.grid.rows[0]!;
     const builds = await Promise.all([1, 2].map(() => tester.buildOf(row, new AbortController().signal)));
     expect(builds.map((build) => build === row.lab.build)).toEqual([true, true]);
@@ -239,7 +239,7 @@ describe('while nothing is due', () => {
 
   test('a change begins the count anew, and a find gets a square', async () => {
     writeFileSync(file, readFileSync(file, 'utf8').replace(votesTwice.from, votesTwice.to));
-    tester.onSave(file, Date.now());
+    tester.onSave(file);
     await until(({ status }) => status.searched === 0);
     const { status } = await until((state) => state.status.next !== undefined);
     expect(status.next.test).toBe('2A/search');
