@@ -54,12 +54,25 @@ export async function watch(folder: string, { run, search, explain }: Actions): 
   let brokenAtMs = Number.POSITIVE_INFINITY;
   const changed = new Set<string>();
   const wishes = new Wishes();
-  const saves = new Saves(folder, (path) => {
+  const watchers: FSWatcher[] = [];
+  const watched = new Set<string>();
+
+  function onSave(path: string): void {
     // Reports are JSON, too. One that a round has written must not start the next round.
     if (path.endsWith('.json') && !last.inputs.includes(path) && !isSavedSince(path, brokenAtMs)) return;
     changed.add(path);
     setTimeout(() => changed.size > 0 && wishes.make('again'), QUIET_MS);
-  });
+  }
+
+  /** The inputs of a build may lie outside the folder. */
+  async function watchAlso(inputs: readonly string[]): Promise<void> {
+    const added = [folder, ...inputs].filter((path) => !watched.has(path) && existsSync(path));
+    if (added.length === 0) return;
+    for (const path of added) watched.add(path);
+    const watcher = watchFolder(added, onSave);
+    watchers.push(watcher);
+    await new Promise<void>((resolve) => watcher.once('ready', resolve));
+  }
 
   async function runRound(searches: boolean): Promise<void> {
     const [first] = changed;
@@ -89,14 +102,14 @@ export async function watch(folder: string, { run, search, explain }: Actions): 
   let hasFind = false;
   let idleSearch: Promise<void> | undefined;
   try {
-    await saves.include([]);
+    await watchAlso([]);
     for (let wish: Wish = 'again'; wish !== 'quit'; wish = await wishes.next(wish)) {
       if (wish === 'all' || wish === 'failed') isFailedOnly = wish === 'failed';
       await idleSearch;
       const searches: boolean = hasFind || wish === 'show find';
       await (wish === 'explain' ? explain().catch(printError) : runRound(searches));
       hasFind = searches && last.exitCode !== EXIT.passed;
-      await saves.include(last.inputs);
+      await watchAlso(last.inputs);
       if (changed.size > 0) wishes.make('again');
       if (last.exitCode === EXIT.passed && !searches && !wishes.hasWish) idleSearch = searchWhileIdle();
     }
@@ -104,33 +117,7 @@ export async function watch(folder: string, { run, search, explain }: Actions): 
   } finally {
     wishes.close();
     await idleSearch;
-    await saves.close();
-  }
-}
-
-/** Watches a folder, and the inputs of the last build, which may lie outside it. */
-class Saves {
-  readonly #folder: string;
-  readonly #onSave: (path: string) => void;
-  readonly #paths = new Set<string>();
-  readonly #watchers: FSWatcher[] = [];
-
-  constructor(folder: string, onSave: (path: string) => void) {
-    this.#folder = folder;
-    this.#onSave = onSave;
-  }
-
-  async include(inputs: readonly string[]): Promise<void> {
-    const added = [this.#folder, ...inputs].filter((path) => !this.#paths.has(path) && existsSync(path));
-    if (added.length === 0) return;
-    for (const path of added) this.#paths.add(path);
-    const watcher = watchFolder(added, this.#onSave);
-    this.#watchers.push(watcher);
-    await new Promise<void>((resolve) => watcher.once('ready', resolve));
-  }
-
-  async close(): Promise<void> {
-    await Promise.all(this.#watchers.map((watcher) => watcher.close()));
+    await Promise.all(watchers.map((watcher) => watcher.close()));
   }
 }
 

@@ -1,34 +1,37 @@
 import { join } from 'node:path';
+import { uniqueBy } from '../../base/group-by.ts';
 import { makeFolder } from '../../base/make-folder.ts';
-import { type ReplayContext, replayLine } from '../../execution/replay-line.ts';
-import { TestRunner, type TestRunnerOptions } from '../../execution/test-runner.ts';
+import { replayLine } from '../../execution/replay-line.ts';
+import { TestRunner } from '../../execution/test-runner.ts';
 import { tokenOf } from '../../execution/token.ts';
-import type { HintLevel } from '../../failures/explain/hint-for.ts';
 import { renderRunPage } from '../../pages/render-run-page.ts';
+import type { RunContext } from '../../report/document.ts';
+import { loadCode } from '../../round/load-code.ts';
+import type { TestRound } from '../../round/test-round.ts';
 import type { FinishedRun } from '../../verdict/run-result.ts';
 import { writeOutput } from '../output-file.ts';
 
 /**
  * Writes the page of a run for each test that failed, of its first run that did. Runs of which nothing is recorded have none,
  * because their process has ended.
- *
- * @returns the paths of the pages.
  */
 export async function writeRunPages(
   results: readonly FinishedRun[],
   folder: string,
-  { replay, hints, ...options }: Omit<TestRunnerOptions, 'consoleFd'> & { replay: ReplayContext; hints: HintLevel },
-): Promise<string[]> {
-  const failed = results.filter(({ run }) => run.failure !== null && run.events > 0);
-  const first = failed.filter(
-    ({ plannedRun }, place) => failed.findIndex((other) => other.plannedRun.test.id === plannedRun.test.id) === place,
-  );
-  if (first.length > 0) makeFolder(folder, 'name a folder that can be made with --html');
-  const submission = options.submission.withOwnVariables();
-  const runner = new TestRunner({ ...options, submission, consoleFd: undefined });
-  const paths: string[] = [];
+  { round, context }: { round: TestRound; context: RunContext },
+): Promise<void> {
+  const failed = results.flatMap(({ plannedRun, run }) => (run.failure && run.events > 0 ? plannedRun : []));
+  if (failed.length === 0) return;
+  makeFolder(folder, 'name a folder that can be made with --html');
+
+  const { workspace } = round.plan;
+  const { isolation } = round.tools;
+  const { limits, hints } = workspace.config;
+  const code = await loadCode(failed, { ...round.builds.options, cache: true }, workspace, isolation?.sandbox);
+  const submission = code.withOwnVariables();
+  const runner = new TestRunner({ submission, limits, isolation, consoleFd: undefined });
   try {
-    for (const { plannedRun } of first) {
+    for (const plannedRun of uniqueBy(failed, ({ test }) => test.id)) {
       const { run, observations } = await runner.judge(plannedRun, 'steps');
       const { failure } = run;
       const { record } = observations;
@@ -37,12 +40,11 @@ export async function writeRunPages(
       const token = tokenOf(plannedRun);
       const path = join(folder, `${token.replaceAll('/', '-')}.html`);
       const map = submission.sourceMap(entry.name);
-      const command = replayLine(plannedRun, replay, 'explain');
+      const command = replayLine(plannedRun, context.replay, 'explain');
       writeOutput(path, renderRunPage({ token, command, title, failure, hints, record, submission, map }));
-      paths.push(path);
+      console.error(`see it fail: ${path}`);
     }
   } finally {
     runner.close();
   }
-  return paths;
 }
