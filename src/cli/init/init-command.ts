@@ -72,8 +72,8 @@ async function write(
 ): Promise<string> {
   if (ci) return (await import('./write-workflow.ts')).writeWorkflow(folder, course);
   if (vscode) return (await import('./write-vscode-settings.ts')).writeVscodeSettings(folder);
-  if (exampleClass) return (await import('./write-example-class.ts')).writeExampleClass(folder);
-  if (exampleLab) return (await import('./write-example-lab.ts')).writeExampleLab(folder);
+  if (exampleClass) return (await import('./write-examples.ts')).writeExampleClass(folder);
+  if (exampleLab) return (await import('./write-examples.ts')).writeExampleLab(folder);
   if (lab) return (await import('./write-lab-workspace.ts')).writeLabWorkspace(folder, lab);
   return (await import('./run-init.ts')).runInit(folder, { isGo: go === true, course });
 }

@@ -1,4 +1,4 @@
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { packagePath } from '../../base/package-path.ts';
@@ -8,11 +8,11 @@ import { CONFIG_NAME } from '../../config/config-name.ts';
 import type { Course } from '../../labs/courses/course.ts';
 import { findCourse, UNNAMED_COURSE } from '../../labs/courses/registry.ts';
 import { examplesText } from '../help/add-examples.ts';
+import { instructionsOf } from '../help/instructions.ts';
 import { labsCommand } from '../labs-command.ts';
 import { placeWorkspace, requireRoom } from './place-workspace.ts';
 import { addSdk, addTool, copyTemplate } from './workspace-files.ts';
 import { GO_LAYOUTS } from './write-go-workspace.ts';
-import { writeInstructions } from './write-instructions.ts';
 import { writeTestFile } from './write-test-file.ts';
 
 const EXAMPLE = 'example.scenario.ts';
@@ -109,4 +109,11 @@ function numberOf({ name }: Course): string {
 /** The part with which Raft begins. */
 function electionPart({ parts }: Course): string {
   return parts.find(({ name }) => name === 'raft/election')?.id ?? '';
+}
+
+/** Writes the pages to which the stubs of a workspace point. */
+function writeInstructions(workspace: string, course: Course): void {
+  const folder = join(workspace, 'instructions');
+  mkdirSync(folder, { recursive: true });
+  for (const [name, page] of instructionsOf(course)) writeFileSync(join(folder, `${name}.md`), page);
 }

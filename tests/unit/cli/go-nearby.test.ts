@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { hasGoCodeNearby } from '../../../src/cli/doctor/check-go.ts';
+import { hasGoCodeNearby } from '../../../src/cli/doctor/run-doctor.ts';
 import { folderWith } from '../../cli/labs.ts';
 
 const handoutIn = (folder: string) => ({
