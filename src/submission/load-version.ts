@@ -1,10 +1,8 @@
 import { LabsError } from '../base/errors.ts';
 import type { LabEntry } from '../testkit/lab-test/lab-entry.ts';
 import { errorAtHome, stacksAtHome } from './home-paths.ts';
-import type { LabBundle } from './loaded-submission.ts';
-import { LoadedSubmission } from './loaded-submission.ts';
-import type { Copy } from './snapshot.ts';
-import { Snapshot } from './snapshot.ts';
+import { type LabBundle, LoadedSubmission } from './loaded-submission.ts';
+import { type Copy, Snapshot } from './snapshot.ts';
 import type { LoadOptions, Submission } from './submission.ts';
 import { BundleSourceMap } from './typescript/bundle-source-map.ts';
 
@@ -31,7 +29,7 @@ export async function loadVersion(
       return loadCopy(submission, labs, { ...options, snapshot: undefined }, copy);
     },
   );
-  return code.builtFrom(snapshot);
+  return code.with({ snapshot });
 }
 
 async function loadCopy(

@@ -1,5 +1,6 @@
 import { known } from '../base/assert.ts';
 import { withQuotes } from '../base/packed-text.ts';
+import { remembered } from '../base/remembered.ts';
 import { ERROR_MAX, shownText } from '../base/shown-text.ts';
 import type { Sandbox } from '../sandbox/sandbox.ts';
 import type { Remark } from '../testkit/lab-test/failure.ts';
@@ -68,8 +69,8 @@ export class LoadedSubmission {
   snapshot: Snapshot | undefined;
   /** The folder to which the paths of its stacks are relative; absent: the working directory. */
   showFrom: string | undefined;
+  readonly sourceMap = remembered((entry: string): StackMap => this.bundleOf(entry).readMap());
   readonly #bundles: ReadonlyMap<string, LabBundle>;
-  readonly #maps = new Map<string, StackMap>();
 
   /** @param bundles by the names of the labs. */
   constructor(
@@ -113,19 +114,13 @@ export class LoadedSubmission {
     const bundles = [...this.#bundles].map(
       ([entry, bundle]) => [entry, { ...bundle, env: variablesFor(bundle.inputs) }] as const,
     );
-    return new LoadedSubmission(this.folder, this.entries, new Map(bundles), this.wording)
-      .confinedTo(this.sandbox)
-      .builtFrom(this.snapshot);
+    const { folder, entries, wording, sandbox, snapshot } = this;
+    return new LoadedSubmission(folder, entries, new Map(bundles), wording).with({ sandbox, snapshot });
   }
 
-  shownFrom(folder: string): this {
-    this.showFrom = folder;
-    return this;
-  }
-
-  builtFrom(snapshot: Snapshot | undefined): this {
-    this.snapshot = snapshot;
-    return this;
+  /** Notes how the code was built. */
+  with(facts: Partial<Pick<LoadedSubmission, 'sandbox' | 'snapshot' | 'showFrom'>>): this {
+    return Object.assign(this, facts);
   }
 
   /** Path → the text that was built. */
@@ -133,23 +128,9 @@ export class LoadedSubmission {
     return this.snapshot?.texts;
   }
 
-  confinedTo(sandbox: Sandbox | undefined): this {
-    this.sandbox = sandbox;
-    return this;
-  }
-
   /** The source map that a debugger needs, as JSON. */
   mapText(entry: string): string {
     return known(this.#bundles.get(entry)?.map, `source map for '${entry}'`);
-  }
-
-  sourceMap(entry: string): StackMap {
-    let map = this.#maps.get(entry);
-    if (map === undefined) {
-      map = this.bundleOf(entry).readMap();
-      this.#maps.set(entry, map);
-    }
-    return map;
   }
 
   /**

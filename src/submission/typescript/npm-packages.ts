@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import satisfies from 'semver/functions/satisfies.js';
 import validRange from 'semver/ranges/valid.js';
+import { remembered } from '../../base/remembered.ts';
 import { folderTree } from '../folder-tree.ts';
 import { foldersAbove } from './folders-above.ts';
 import { asSettings, readSettings, type Settings } from './read-settings.ts';
@@ -32,7 +33,7 @@ export function packageOf(path: string): string {
 export class PackageLookup {
   readonly #top: string;
   readonly #packages: string | undefined;
-  readonly #dependencies = new Map<string, Map<string, string>>();
+  readonly #dependenciesIn = remembered(dependenciesIn);
   #offered: Map<string, Settings | undefined> | undefined;
   #own: Map<unknown, string> | undefined;
 
@@ -94,12 +95,6 @@ export class PackageLookup {
   #manifests(): Map<string, Settings | undefined> {
     this.#offered ??= this.#packages === undefined ? new Map() : manifestsIn(join(this.#packages, 'node_modules'));
     return this.#offered;
-  }
-
-  #dependenciesIn(folder: string): Map<string, string> {
-    const dependencies = this.#dependencies.get(folder) ?? dependenciesIn(folder);
-    this.#dependencies.set(folder, dependencies);
-    return dependencies;
   }
 }
 
