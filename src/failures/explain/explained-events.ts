@@ -4,7 +4,6 @@ import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-r
 import type { RecordedFault, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { KeyEvent, Touch } from '../obligations/key-event.ts';
 import { describeStep } from '../record/describe-step.ts';
-import type { Repetition } from '../record/repetitions.ts';
 import { groupName } from '../record/requests.ts';
 import { causesOf } from './causes.ts';
 import { neededFaults } from './needed-faults.ts';
@@ -55,8 +54,6 @@ export interface FoldRow {
   text: string;
   /** Did so little happen that the summary is not worth reading? */
   isRoutine: boolean;
-  /** The repetition inside that explains the failure, if there is one. */
-  repetition: { text: string; times: number } | undefined;
 }
 
 type Item = RecordedStep | FaultRow;
@@ -82,8 +79,6 @@ export interface Diagnosis<F extends Followed = Followed> {
   isHang: boolean;
   /** The steps that prove the failure, in the order of time. */
   keyEvents: readonly KeyEvent[];
-  /** Repetitions that went on until the end of a run that hung, and that a key event is a part of. The most frequent comes first. */
-  repetitions: readonly Repetition[];
   followed: F | undefined;
 }
 
@@ -92,7 +87,6 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
   readonly run: RecordedRun;
   readonly isHang: boolean;
   readonly keyEvents: readonly KeyEvent[];
-  readonly repetitions: readonly Repetition[];
   readonly followed: F | undefined;
   /** The faults that are told whatever else is left out. */
   readonly neededFaults: readonly FaultRow[];
@@ -110,7 +104,6 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
     this.run = run;
     this.isHang = diagnosis?.isHang ?? false;
     this.keyEvents = diagnosis?.keyEvents ?? [];
-    this.repetitions = diagnosis?.repetitions ?? [];
     this.followed = diagnosis?.followed;
     this.#items = inOrder(run);
     this.neededFaults = neededFaults(run, this.keyEvents, this.faults);
@@ -215,6 +208,8 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
     }
     const items = this.#items.slice(...span);
     const [first, last] = [items[0]!, known(items.at(-1), 'step in the fold')];
+    const steps = items.flatMap((item) => (isFault(item) ? [] : item));
+    const faults = items.flatMap((item) => (isFault(item) ? item.faults : []));
     return [
       {
         kind: 'fold',
@@ -224,10 +219,7 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
         lastMoment: momentOf(last),
         atMs: first.atMs,
         untilMs: last.atMs,
-        ...summarise(this.run, items.filter((item) => !isFault(item)) as RecordedStep[], {
-          faults: items.flatMap((item) => (isFault(item) ? item.faults : [])),
-          repetition: this.repetitions[0],
-        }),
+        ...summarise(this.run, steps, faults),
       },
     ];
   }

@@ -3,7 +3,6 @@ import { proofOf } from '../obligations/key-events.ts';
 import type { ToldFailure } from '../obligations/obligation.ts';
 import { namedIn } from '../obligations/obligation.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { findRepetitions } from '../record/repetitions.ts';
 import { fociOf } from '../trail/focus.ts';
 import { touchesOf } from '../trail/touches.ts';
 import { type Trail, trailOf } from '../trail/trail.ts';
@@ -23,21 +22,11 @@ export class Explanation extends ExplainedEvents<WholeTrail> {
 
 function diagnose(run: RecordedRun, failure: ToldFailure, code: ParsedCode | undefined): Diagnosis<WholeTrail> {
   // A run without a verdict accuses nobody.
-  if (failure.cause === 'repeats')
-    return { isHang: true, keyEvents: namedIn(failure), repetitions: [], followed: undefined };
-  const isHang = failure.kind === 'liveness';
-  const repetitions = isHang ? findRepetitions(run) : [];
-  const found = { repetition: repetitions[0], trail: trailOf(run, failure, code), code };
-  const { keyEvents, trail } = proofOf(run, failure, found);
-  // Healthy servers repeat things, too.
-  // And a repetition is beside the point when another mistake is known.
-  const isExplained = keyEvents.some(({ rule }) => rule !== undefined && rule !== 'go-back');
+  if (failure.cause === 'repeats') return { isHang: true, keyEvents: namedIn(failure), followed: undefined };
+  const { keyEvents, trail } = proofOf({ run, failure, code }, trailOf(run, failure, code));
   return {
-    isHang,
+    isHang: failure.kind === 'liveness',
     keyEvents,
-    repetitions: isExplained
-      ? []
-      : repetitions.filter(({ events }) => keyEvents.some(({ event }) => events.includes(event))),
     followed: trail && { trail, touches: touchesOf(trail, keyEvents), foci: fociOf(trail, keyEvents) },
   };
 }

@@ -2,13 +2,11 @@ import { showNumber } from '../../base/show-number.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedFault, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { nameOf } from '../record/describe-step.ts';
-import type { Repetition } from '../record/repetitions.ts';
 import { groupName } from '../record/requests.ts';
 
 interface Summary {
   text: string;
   isRoutine: boolean;
-  repetition: { text: string; times: number } | undefined;
 }
 
 /** This many events are worth a word, even if nothing else happened. */
@@ -17,13 +15,7 @@ const MANY_EVENTS = 60;
 const MANY_ELECTIONS = 3;
 
 /** Says what some steps hold, the most telling first: `1 leader elected · 3 faults · 44 events`. */
-export function summarise(
-  run: RecordedRun,
-  steps: readonly RecordedStep[],
-  { faults, repetition }: { faults: readonly RecordedFault[]; repetition: Repetition | undefined },
-): Summary {
-  const [first, last] = [steps[0]?.event ?? 0, steps.at(-1)?.event ?? -1];
-  const times = repetition?.events.filter((event) => event >= first && event <= last).length ?? 0;
+export function summarise(run: RecordedRun, steps: readonly RecordedStep[], faults: readonly RecordedFault[]): Summary {
   const leaders = steps.filter(({ role }) => role?.isLeader).length;
   const candidacies = leaders > 0 ? [] : steps.filter((step) => isCandidacy(run, step));
   const elections = candidacies.filter((step) => hasNoWinner(run, step)).length;
@@ -37,8 +29,7 @@ export function summarise(
   ];
   return {
     text: parts.join(' · '),
-    isRoutine: leaders + faults.length + times === 0 && elections < MANY_ELECTIONS && steps.length < MANY_EVENTS,
-    repetition: repetition === undefined || times === 0 ? undefined : { text: repetition.text, times },
+    isRoutine: leaders + faults.length === 0 && elections < MANY_ELECTIONS && steps.length < MANY_EVENTS,
   };
 }
 

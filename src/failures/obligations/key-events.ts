@@ -4,11 +4,9 @@ import { promptReplication } from '../../contract/replicated.ts';
 import { describeHold } from '../../execution/holds/describe-blame.ts';
 import { placesIn } from '../../submission/stack-map.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { hasVariables } from '../record/completeness.ts';
 import { describeStep, field, nameOf } from '../record/describe-step.ts';
 import { fileOperationsOf } from '../record/file-operations.ts';
-import type { Repetition } from '../record/repetitions.ts';
 import { holderOf } from '../slice/locks.ts';
 import { SlicedRun } from '../slice/sliced-run.ts';
 import { valueGiven } from '../slice/sources.ts';
@@ -19,16 +17,19 @@ import { longestPause } from '../trail/longest-pause.ts';
 import { touchesOf } from '../trail/touches.ts';
 import { namedReads, READ, type Trail } from '../trail/trail.ts';
 import type { KeyEvent } from './key-event.ts';
-import { asConsequence, consequence, firstOf, mistake, namedIn, stepsOf, type ToldFailure } from './obligation.ts';
+import {
+  asConsequence,
+  consequence,
+  type Facts,
+  firstOf,
+  mistake,
+  namedIn,
+  stepsOf,
+  type ToldFailure,
+} from './obligation.ts';
 import { brokenInRaft, brokenOnTrail } from './proofs.ts';
 import { focusEvidence } from './raft/focus-evidence.ts';
 import { anyRule } from './raft/step-rules.ts';
-
-interface Found {
-  repetition: Repetition | undefined;
-  trail: Trail | undefined;
-  code: ParsedCode | undefined;
-}
 
 /** The steps that show a failure, in the order of time, and the trail on which they lie unless Raft has failed. */
 interface Diagnosed {
@@ -36,13 +37,11 @@ interface Diagnosed {
   trail?: Trail | undefined;
 }
 
-/**
- * The steps that a failure's checker named, together with the mistake that made them possible, where it can be found in the run; or
- * else what was repeated until the end.
- */
-export function proofOf(run: RecordedRun, failure: ToldFailure, found: Found): Diagnosed {
+/** The steps that a failure's checker named, together with the mistake that made them possible, if the run shows it. */
+export function proofOf(facts: Facts, trail: Trail | undefined): Diagnosed {
+  const { run, failure } = facts;
   const unsent = readOfUnsent(run, failure);
-  const first = whileStuck(run, failure) ?? withMistake(run, failure, found);
+  const first = whileStuck(run, failure) ?? withMistake(facts, trail);
   // A step that looks wrong may have acted rightly on a message that was incomplete.
   const all = unsent ? merged(first.keyEvents.map(asConsequence), [unsent]) : first.keyEvents;
   const proof = { ...first, keyEvents: fromEarliest(all) };
@@ -84,8 +83,8 @@ function whileStuck(run: RecordedRun, { stuck, stack = '' }: ToldFailure): Diagn
   return { keyEvents: [{ ...mistake(run, step.event, what), isBlocked: true }] };
 }
 
-function withMistake(run: RecordedRun, failure: ToldFailure, { repetition, trail, code }: Found): Diagnosed {
-  const facts = { run, failure, code };
+function withMistake(facts: Facts, trail: Trail | undefined): Diagnosed {
+  const { run, failure } = facts;
   const isStep = ({ event }: KeyEvent) => run.step(event) !== undefined;
   // A server's last answer to a client may belong to an earlier operation.
   const isCurrent = ({ event, client }: KeyEvent) =>
@@ -105,9 +104,9 @@ function withMistake(run: RecordedRun, failure: ToldFailure, { repetition, trail
   if (run.record.original && inRaft?.every(({ role }) => role !== 'mistake')) inRaft.push(...(anyRule(facts) ?? []));
   const ofRaft = (each: KeyEvent): KeyEvent => (each.rule ? { ...each, isOfRaft: true } : each);
   if (inRaft?.length) return { keyEvents: merged(ending, inRaft.map(ofRaft)) };
-  const focused = named.map((each) => focusEvidence(run, failure, each));
-  const shown =
-    named.length > 0 ? focused : lastStep(run, failure, trail).map((each) => focusEvidence(run, failure, each));
+  const shown = (named.length > 0 ? named : lastStep(run, failure, trail)).map((each) =>
+    focusEvidence(run, failure, each),
+  );
   if (trail !== undefined) {
     const wrong = brokenOnTrail(trail)?.filter(isStep) ?? [];
     // The checker of a job names the tasks that were involved, and does not know that they were right.
@@ -118,9 +117,7 @@ function withMistake(run: RecordedRun, failure: ToldFailure, { repetition, trail
     return { keyEvents: withOrigins(judged, origins), trail };
   }
   const unproved = shown.some(({ role }) => role === 'mistake') ? undefined : anyRule(facts);
-  if (unproved !== undefined) return { keyEvents: merged(shown, unproved) };
-  if (repetition === undefined || shown.some(({ role }) => role === 'mistake')) return { keyEvents: inOrder(shown) };
-  return { keyEvents: merged(focused, repeated(run, repetition)) };
+  return { keyEvents: unproved ? merged(shown, unproved) : inOrder(shown) };
 }
 
 /** A checker takes a wrong result for the last server's answer. If no server has replied that, the clerk's return is told. */
@@ -181,14 +178,6 @@ function lastStep(run: RecordedRun, { event, thrown }: ToldFailure, trail: Trail
   const steps = run.record.steps.slice(0, run.positionAt(event) + 1);
   const last = run.step(touch?.event) ?? steps.findLast((step) => !describeStep(run, step).isRoutine) ?? steps.at(-1);
   return last === undefined ? [] : [keyEvent(run, last.event, 'consequence')];
-}
-
-/** The first time and the last. A refusal that repeats may be right, so neither is a mistake. */
-function repeated(run: RecordedRun, { events }: Repetition): KeyEvent[] {
-  return [
-    keyEvent(run, events[0]!, 'before'),
-    keyEvent(run, known(events.at(-1), 'event that repeats'), 'consequence'),
-  ];
 }
 
 function keyEvent(run: RecordedRun, event: number, role: KeyEvent['role']): KeyEvent {

@@ -100,20 +100,15 @@ test('a mistake that no checker sees is found in what servers save and send', as
   `);
 });
 
-test('a leader that repeats itself until the test gives up is one repetition', async () => {
+test('a leader that repeats itself until the test gives up is told once, with the number of times', async () => {
   const { run, recorded } = await record('raft/persistence/figure-8-commit', REPEATS_ITSELF);
   expect(run.failure?.kind).toBe('liveness');
-  const { repetitions, keyEvents } = new Explanation(recorded, run.failure as RunFailure);
+  const { keyEvents } = new Explanation(recorded, run.failure as RunFailure);
   expect(keyEvents.map(({ role, text }) => `${role}: ${text}`)).toMatchInlineSnapshot(`
     [
       "before: server 0 rejects AppendEntries from server 1 at index 2",
       "mistake: server 1 is rejected, and sends server 0 the same AppendEntries 3,239 times",
       "consequence: server 0 rejects the same AppendEntries from server 1 again, after 3,239 rejections",
-    ]
-  `);
-  expect(repetitions.map(({ text, events }) => `${text}: ${events.length} times`)).toMatchInlineSnapshot(`
-    [
-      "server 0 rejected the same AppendEntries from server 1: 3240 times",
     ]
   `);
 });

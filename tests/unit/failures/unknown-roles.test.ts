@@ -16,7 +16,7 @@ function toldWith(facts: Pick<RecordedStep, 'role'>) {
     stops: [],
     stacks: [],
   });
-  return [summarise(run, [step], { faults: [], repetition: undefined }).text, run.statusAt(1, 1).role?.isLeader];
+  return [summarise(run, [step], []).text, run.statusAt(1, 1).role?.isLeader];
 }
 
 test('a run whose roles are known tells that nobody leads', () => {

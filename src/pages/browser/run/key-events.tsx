@@ -1,5 +1,4 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { showNumber } from '../../../base/show-number.ts';
 import { summarise } from '../../../failures/explain/summarise.ts';
 import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
 import type { CodeOfRun } from '../../../failures/own-code/code-of-run.ts';
@@ -85,41 +84,24 @@ function Passed({ page: { data, run } }: { page: PageState }) {
       </p>
       <h1>{capital(data.title)}</h1>
       <p class="lead">
-        <b class="mark passed">passed</b> {summarise(run, steps, { faults, repetition: undefined }).text} ·{' '}
-        {formatMoment(endMs)}
+        <b class="mark passed">passed</b> {summarise(run, steps, faults).text} · {formatMoment(endMs)}
       </p>
     </header>
   );
 }
 
-function Lead({ page: { data, explanation, run } }: { page: PageState }) {
-  const [repetition] = explanation.repetitions;
+function Lead({ page: { data } }: { page: PageState }) {
   // The only property of a handout's test is that it passes, which would read as a claim here.
-  if (repetition === undefined && data.record.original) return null;
-  if (repetition === undefined) return <p class="lead">{capital(data.failure?.statement ?? '')}.</p>;
-  const { text, events } = repetition;
-  const since = formatMoment(run.step(events[0])?.atMs ?? 0);
-  return (
-    <p class="lead repeated">
-      {capital(text)}: {showNumber(events.length)} times, from {since} to the end.
-    </p>
-  );
+  return data.record.original ? null : <p class="lead">{capital(data.failure?.statement ?? '')}.</p>;
 }
-
-const REPEATED_TAGS = {
-  before: 'the first time',
-  mistake: 'it repeats itself',
-  consequence: 'the last time',
-};
 
 function Card({ page, keyEvent, position }: { page: PageState; keyEvent: KeyEvent; position: number }) {
   const { run, explanation, selected } = page;
   const { event, role, text, isUnlinked } = keyEvent;
   const step = run.step(event)!;
   const before = run.step(explanation.keyEvents[position - 1]?.event);
-  const isRepeated = explanation.repetitions.length > 0 && explanation.keyEvents.length > 1;
   const mistake = role === 'mistake' ? certaintyWords('step', keyEvent) : '';
-  const tag = isUnlinked ? 'perhaps unrelated' : isRepeated ? REPEATED_TAGS[role] : mistake;
+  const tag = isUnlinked ? 'perhaps unrelated' : mistake;
   return (
     <li class={`key-event ${isUnlinked ? 'unlinked' : role}`}>
       <button type="button" aria-pressed={selected.value === event} onClick={() => page.select(event)}>

@@ -89,7 +89,7 @@ function heightOf(row: Row, geometry: Geometry, page: PageState): number {
   if (row.kind === 'fold') {
     if (row.isRoutine) return row.untilMs - row.atMs >= 20 ? 22 : 12;
     if (!isNarrow) return 30;
-    return row.text.length + (row.repetition?.text.length ?? 0) > 56 ? 62 : 46;
+    return row.text.length > 56 ? 62 : 46;
   }
   if (row.kind === 'fault') return isNarrow ? 54 : 36;
   return (

@@ -1,4 +1,3 @@
-import { showTimes } from '../../../base/show-number.ts';
 import type { FaultRow, FoldRow, Row, StepRow } from '../../../failures/explain/explained-events.ts';
 import type { KeyEvent } from '../../../failures/obligations/key-event.ts';
 import { describeStep } from '../../../failures/record/describe-step.ts';
@@ -36,12 +35,11 @@ const placed = ({ top, height }: { top: number; height: number }) => ({
 
 function Fold({ page, row, top, height, geometry }: Props<FoldRow>) {
   const gapMs = row.untilMs - row.atMs;
-  const repeated = row.repetition && `${row.repetition.text}, ${showTimes(row.repetition.times)} more`;
-  const text = [...(repeated === undefined ? [] : [repeated]), row.text].join(' · ');
+  const { text } = row;
   return (
     <button
       type="button"
-      class={`row fold ${repeated === undefined ? '' : 'repeated'} ${row.isRoutine ? 'routine' : ''}`}
+      class={`row fold ${row.isRoutine ? 'routine' : ''}`}
       style={placed({ top, height })}
       aria-label={`Show ${text}`}
       title={row.isRoutine ? `Show ${text}` : ''}
