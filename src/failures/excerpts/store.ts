@@ -1,14 +1,13 @@
 import type { RecordedNode } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { isOfSpeed } from '../explain/record-for.ts';
-import { type Request, requestsOf } from '../record/requests.ts';
+import { requestsOf } from '../record/requests.ts';
 import { onlyAsks } from '../store/shard-groups.ts';
 import type { Trail } from '../trail/trail.ts';
 import { hasHangingCall } from '../waits/call-waits.ts';
-import { timeOf } from '../waits/wait.ts';
 import { ofLongestWait } from './longest-wait.ts';
 import type { Passage, PassagesByRole, Traced } from './passage.ts';
 import { ofRestore } from './restore.ts';
-import { refusalOf, withGuards, writerOf } from './service-lines.ts';
+import { refusalOf } from './service-lines.ts';
 import { ofStall } from './stall.ts';
 import { ofKeyStory } from './wrong-value.ts';
 
@@ -55,21 +54,7 @@ function ofRefusal(traced: Traced, { run }: Trail): Passage[] {
   const rest = ofWaits(traced, 'server').map((each, at) => (at === 0 ? { subjects: each.subjects } : each));
   const refusal = refusalOf(traced.sources.trace, request, `${run.name(request.to)} ${text}`);
   // Without the name of an error, the reply may be meant as a success, which the clerk fails to see.
-  return [...refusal, ...ofEffect(traced, request), ...rest, ...(request.err ? [] : ofWaits(traced, 'client'))];
-}
-
-/** The change of the key in the step that has first given a waiting clerk this reply. Later ones may only repeat a stored reply. */
-function ofEffect({ full, sources: { trace } }: Traced, { from, method, value }: Request): Passage[] {
-  const { operation, holdings = [] } = full.store?.trail ?? {};
-  const first = operation?.requests.find(
-    (each) => each.from === from && each.method === method && each.value === value,
-  );
-  const changes = holdings.filter(({ step }) => step.event === first?.replied && step.applies?.length === 1);
-  const writer = writerOf(trace, changes);
-  if (writer === undefined) return [];
-  const { node, event } = writer.step;
-  const lead = `${trace.run.name(node)} changes the key at ${timeOf(trace.run, event)}, when it first gives that reply`;
-  return withGuards(trace, writer, lead).slice(0, 1);
+  return [...refusal, ...rest, ...(request.err ? [] : ofWaits(traced, 'client'))];
 }
 
 function ofWaits(traced: Traced, kind: RecordedNode['kind']): Passage[] {

@@ -7,7 +7,7 @@ import type { Carrier } from '../store/carrier.ts';
 import type { Path, Write } from '../store/find-variables.ts';
 import type { GroupChange } from '../store/group-changes.ts';
 import type { KeyStory } from '../store/key-story.ts';
-import { copyOfFormerOwner, isInReply, isOverwrite } from '../store/missing-value.ts';
+import { copyOfFormerOwner, isInReply } from '../store/missing-value.ts';
 import { fieldOf } from '../store/shard-states.ts';
 import { framesOf } from '../waits/executed-lines.ts';
 import { timeOf } from '../waits/wait.ts';
@@ -30,31 +30,10 @@ export function ofKeyStory(trace: Trace, story: KeyStory, answer: Request | unde
     return [...ofRead(trace, answer, own ? fieldOf([own]) : tableOf(copy.path)), ...ofChange(trace, first)];
   }
   if (turn === undefined) return [];
-  if (turn.write && isOverwrite(turn)) return ofOverwrite(trace, turn, turn.write);
   const sender = ofSender(trace, turn.carrier, first.path);
   const [stored, changed] = [ofChange(trace, first), ofChange(trace, turn)];
   if (turn.carrier === undefined || isOneGroup(trace, first, turn)) return [...bothChanges(changed, stored), ...sender];
   return turn.carrier.left < first.step.event ? [...stored, ...sender, ...changed] : [...sender, ...changed, ...stored];
-}
-
-/** The change, and the clerk's line that has a word of the request. The clerk comes first unless that is the name of the call. */
-function ofOverwrite(trace: Trace, change: GroupChange, write: Write): Passage[] {
-  const { run } = trace;
-  const changed = ofChange(trace, change);
-  const request = write.requests.findLast(({ key }) => key !== undefined);
-  if (request === undefined) return changed;
-  const words = Object.values(run.value(request.args) ?? {}).filter((each) => typeof each === 'string');
-  const naming = serviceLinesIn(trace, run.step(write.call)).findLast(({ stmt }) =>
-    words.some((word) => word !== '' && mentions(stmt, word)),
-  );
-  const line = naming ?? senderOf(trace, request);
-  if (line === undefined) return changed;
-  const sent: Passage = {
-    lead: `${run.name(write.node)} runs this for that ${write.method}`,
-    subjects: [subjectOf(line)],
-  };
-  const isFaithful = [request.name, ...words].some((word) => word.toLowerCase() === write.method);
-  return changed.toSpliced(naming && !isFaithful ? 0 : 1, 0, sent);
 }
 
 function ofEmptyTransfer(trace: Trace, transfer: Carrier, path: Path): Passage[] {
@@ -62,7 +41,7 @@ function ofEmptyTransfer(trace: Trace, transfer: Carrier, path: Path): Passage[]
   return withGuards(trace, subjects[0]?.execution, `${lead} at ${timeOf(trace.run, transfer.left)}`);
 }
 
-/** The server's last line that reads the key's table, or the condition that skips such a line, and then the handler. */
+/** The server's last line that reads the key's table, or the condition that skips such a line. */
 function ofRead(trace: Trace, request: Request, table: string): Passage[] {
   const { run, program } = trace;
   const isOnTable = ({ stmt }: Execution) =>
@@ -75,9 +54,7 @@ function ofRead(trace: Trace, request: Request, table: string): Passage[] {
   // A step may apply the entries of several clerks.
   const isGuess = line && (line.step.event !== request.replied || (line.step.applies?.length ?? 0) > 1);
   const [main, ...others] = withGuards(trace, line, `${run.name(request.to)} runs this before it answers`);
-  const [handler] = serviceLinesIn(trace, run.step(request.arrived));
-  const arrival: Passage[] = handler ? [{ lead: 'The request arrives here', subjects: [subjectOf(handler)] }] : [];
-  return main ? [{ ...main, isGuess }, ...arrival, ...others] : [];
+  return main ? [{ ...main, isGuess }, ...others] : [];
 }
 
 /** The last statement of a handler, or of the function to which it only passes its request on. */

@@ -1,7 +1,6 @@
-import type { Certainty } from '../../testkit/lab-test/certainty.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { describeStep, field } from '../record/describe-step.ts';
+import { describeStep } from '../record/describe-step.ts';
 
 /** At most this many steps are told that led to a key event, one by the other. */
 const CHAIN_MAX = 5;
@@ -16,16 +15,10 @@ const ELECTION_MAX = 4;
  * The events that led to a key event, and are worth telling: what caused it, one step after the other; the beginning of the operation
  * that it ends; and the election that it wins.
  */
-export function causesOf(run: RecordedRun, { event, certainty }: { event: number; certainty?: Certainty }): number[] {
+export function causesOf(run: RecordedRun, event: number): number[] {
   const step = run.step(event);
   if (step === undefined) return [];
-  return [
-    ...chainTo(run, step),
-    ...(step.returns ?? []).map(({ calledAt }) => calledAt),
-    ...electionOf(run, step),
-    // One wrong vote alone elects nobody.
-    ...(certainty === 'guess' ? votesBeside(run, step) : []),
-  ];
+  return [...chainTo(run, step), ...(step.returns ?? []).map(({ calledAt }) => calledAt), ...electionOf(run, step)];
 }
 
 /** The sending of the message, the request for it, and so on; but not the setting of an election's timer. */
@@ -57,14 +50,4 @@ function electionOf(run: RecordedRun, { node, event, role }: RecordedStep): numb
     if (!describeStep(run, step).isRoutine) steps.push(step.event);
   }
   return [...steps.slice(0, ELECTION_MAX - 1), ...steps.slice(-1)];
-}
-
-/** The other votes for the candidate that a server votes for. */
-function votesBeside(run: RecordedRun, step: RecordedStep): number[] {
-  const message = run.messageOf(step);
-  if (message?.replied !== step.event || field(run.value(message.value), 'voteGranted') !== true) return [];
-  return run.record.messages.flatMap(({ from, args, value, replied }) => {
-    const isBeside = from === message.from && args === message.args && value === message.value;
-    return isBeside && replied !== undefined && replied !== step.event ? [replied] : [];
-  });
 }

@@ -246,7 +246,7 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
   /** The beginning of a run that passed: the first election step by step, then leaders, faults and finished work. */
   #outline(rowsMax: number): Set<number> {
     const elected = this.run.record.steps.find(({ role }) => role?.isLeader);
-    const election = new Set(elected === undefined ? [] : causesOf(this.run, elected));
+    const election = new Set(elected === undefined ? [] : causesOf(this.run, elected.event));
     const isWork = ({ node, event, returns, observes, applies }: RecordedStep) => {
       if (this.run.isClient(node)) return returns !== undefined;
       return applies === undefined ? observes !== undefined : this.run.statusAt(node, event).role?.isLeader;
@@ -278,14 +278,9 @@ export class ExplainedEvents<F extends Followed = Followed> implements Diagnosis
   /** The key events, what led to each of them, and the leaders and faults near these. */
   #choose(): Set<number> {
     if (this.keyEvents.length === 0 && this.run.record.original) return this.#ending();
-    const steps = new Set<number>();
-    for (const keyEvent of this.keyEvents) {
-      for (const cause of [keyEvent.event, ...causesOf(this.run, keyEvent)]) {
-        const place = this.#placeOf(cause);
-        if (place !== undefined) steps.add(place);
-      }
-    }
-    for (const { event } of this.followed?.foci ?? []) steps.add(known(this.#placeOf(event), 'step of a focus'));
+    const events = this.keyEvents.flatMap(({ event }) => [event, ...causesOf(this.run, event)]);
+    const foci = this.followed?.foci.map(({ event }) => event) ?? [];
+    const steps = new Set([...events, ...foci].flatMap((event) => this.#placeOf(event) ?? []));
     const told = new Set(steps);
     const inOrder = [...steps].sort((a, b) => a - b);
     for (const [position, from] of inOrder.entries()) {

@@ -36,7 +36,7 @@ export function suspectsOf(
     criteria.flatMap((each, place) => scaled(weight * power(LATER, place), leadsOf(sources, each, trustsRaft)));
   const ofWaits = waits.flatMap(({ criteria }, place) => inTurn(power(LATER, place / 2), criteria));
   const stacks = framesIn(worded(failure).stack).filter(({ length }) => length > 0);
-  const ofStacks = leadsOfStacks(sources, stacks, failure);
+  const ofStacks = leadsOfStacks(sources.trace, stacks, failure);
   const keyEventAt = (event: number) => explanation.keyEvents.find((each) => each.event === event);
   // An omission has no statement, so the waits say more about it than a step that is only near it.
   const decisive = explanation.decisiveEvents.map((event) => keyEventAt(event) ?? { event, isOmission: undefined });

@@ -7,10 +7,10 @@ import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-r
 import { hasVariables } from '../record/completeness.ts';
 import { describeStep, field, nameOf } from '../record/describe-step.ts';
 import { fileOperationsOf } from '../record/file-operations.ts';
-import { holderOf } from '../slice/locks.ts';
 import { SlicedRun } from '../slice/sliced-run.ts';
 import { valueGiven } from '../slice/sources.ts';
-import { endOf } from '../slice/trace.ts';
+import { type Execution, endOf, type Trace } from '../slice/trace.ts';
+import type { Stmt } from '../source/syntax.ts';
 import { changeOutOfOrder } from '../trail/config-changes.ts';
 import { VALUE_END_CHARS } from '../trail/holdings.ts';
 import { longestPause } from '../trail/longest-pause.ts';
@@ -30,6 +30,9 @@ import {
 import { brokenInRaft, brokenOnTrail } from './proofs.ts';
 import { focusEvidence } from './raft/focus-evidence.ts';
 import { anyRule } from './raft/step-rules.ts';
+
+/** At most this many goroutines may wait behind the one that holds a lock. */
+const WAITERS_MAX = 200;
 
 /** The steps that show a failure, in the order of time, and the trail on which they lie unless Raft has failed. */
 interface Diagnosed {
@@ -76,11 +79,19 @@ function whileStuck(run: RecordedRun, { stuck, stack = '' }: ToldFailure): Diagn
       places.some(({ file, line }) => line === stmt.line && basename(file) === basename(stmt.func.file)) &&
       trace.program.effectsOf(stmt).includes('lock'),
   );
-  const last = trace.stepsOf(stuck.node).at(-1);
-  const { step } = (last && holderOf(trace, endOf(last), locks)) ?? {};
+  const { step } = holderOf(trace, stuck.node, locks) ?? {};
   if (step === undefined) return undefined;
   const what = `${describeStep(run, step).text}, and gets stuck: ${stuck.how}`;
   return { keyEvents: [{ ...mistake(run, step.event, what), isBlocked: true }] };
+}
+
+/** The last goroutine of a server that has taken one of some locks, and gone on. */
+function holderOf(trace: Trace, node: number, locks: readonly Stmt[]): Execution | undefined {
+  const end = trace.stepsOf(node).at(-1);
+  let last = end && trace.lastBefore(endOf(end), locks);
+  for (let waiters = 0; last !== undefined && !trace.goesOn(last) && waiters < WAITERS_MAX; waiters++)
+    last = trace.lastBefore(last, locks);
+  return last;
 }
 
 function withMistake(facts: Facts, trail: Trail | undefined): Diagnosed {

@@ -4,32 +4,26 @@ import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-recor
 import type { FailureValues } from '../../testkit/lab-test/test-run.ts';
 import { actsForCaller } from '../source/acts-for-caller.ts';
 import { isHandouts } from '../source/is-handouts.ts';
-import { exprsOf, isOperation, operandsOf, type Stmt, subtreeOf } from '../source/syntax.ts';
-import { holderOf, whyHeld, whyUnlocked } from './locks.ts';
+import { exprsOf, isOperation, operandsOf, type Stmt } from '../source/syntax.ts';
+import { whyUnlocked } from './locks.ts';
 import { blame, examine, type Lead, scaled } from './question.ts';
-import type { Sources } from './sources.ts';
 import { byTime, type Execution, endOf, type Trace } from './trace.ts';
 
 const HELPER_STATEMENTS_MAX = 3;
 
-type Failed = Pick<FailureValues, 'event' | 'kind' | 'cause' | 'race' | 'holds'>;
+type Failed = Pick<FailureValues, 'event' | 'kind' | 'cause'>;
 
 /** The innermost frame is often a small function that indexes a list, and its callers have the wrong index. */
 const FRAMES_MAX = 4;
 
 /**
- * The questions about a failure that names its own places: a crash, a deadlock, a busy loop, a data race or a paused goroutine.
+ * The questions about a failure that names its own places. The excerpts already tell who holds a lock, races or is paused there.
  *
  * @param stacks each with its innermost frame first.
  */
-export function leadsOfStacks(sources: Sources, stacks: readonly (readonly SourcePlace[])[], failure: Failed): Lead[] {
-  const { trace } = sources;
+export function leadsOfStacks(trace: Trace, stacks: readonly (readonly SourcePlace[])[], failure: Failed): Lead[] {
   const { event } = failure;
-  // The place at which a function has returned with a lock comes before the stack of that Lock, and is no guess.
-  if (failure.cause === 'deadlock' && stacks[0]?.length === 1 && stacks.length > 1) {
-    const { kind = 'return' } = stmtAt(trace, stacks[0][0]!) ?? {};
-    if (['return', 'defer', 'go'].includes(kind)) return leadsOfStacks(sources, stacks.slice(1), failure);
-  }
+  const isCrash = failure.kind === 'crash' && failure.cause !== 'deadlock';
   return stacks.flatMap((stack, place) => {
     const stmts = stack.flatMap((frame) => stmtAt(trace, frame) ?? []).slice(0, FRAMES_MAX);
     // All frames of a stack are on one node.
@@ -38,17 +32,7 @@ export function leadsOfStacks(sources: Sources, stacks: readonly (readonly Sourc
     const [inner, ...outer] = frames.filter(({ stmt }) => stmt.kind !== 'go');
     if (inner === undefined) return [];
     const callers = outer.flatMap((each, depth): Lead[] => [blame(0.8 * power(0.7, depth), each)]);
-    if (failure.race !== undefined)
-      return [blame(1.5 - 0.1 * place, inner, 'races'), ...callers, ...scaled(0.7, examine(1, inner))];
-    if (failure.holds !== undefined && place >= stacks.length - failure.holds.length)
-      return scaled(place > 0 ? 0.7 : 0.9, ofPause(trace, inner));
-    const own = ofFrame(
-      sources,
-      inner,
-      place === 0 && stacks.length > 1,
-      failure.kind === 'crash' && failure.cause !== 'deadlock',
-    );
-    return scaled(power(0.6, place), [...own, ...callers]);
+    return scaled(power(0.6, place), [...ofFrame(trace, inner, isCrash), ...callers]);
   });
 }
 
@@ -66,33 +50,13 @@ export function isInAccessor(code: Pick<Trace, 'program'>, frame: SourcePlace): 
   return (stmtAt(code, frame)?.func.stmts.length ?? 0) <= HELPER_STATEMENTS_MAX;
 }
 
-function ofFrame(sources: Sources, execution: Execution, isHolder: boolean, isCrash: boolean): Lead[] {
-  const { trace } = sources;
-  const { program } = trace;
-  const { stmt, step } = execution;
-  const effects = program.effectsOf(stmt);
-  const end = endOf(trace.stepsOf(step.node).at(-1) ?? step);
-  // The end of a wait for a condition takes the lock, too.
-  if (isHolder && effects.some((each) => each === 'lock' || each === 'wait'))
-    return whyHeld(trace, holderOf(trace, end, [stmt]) ?? execution);
+function ofFrame(trace: Trace, execution: Execution, isCrash: boolean): Lead[] {
+  const { stmt } = execution;
+  const effects = trace.program.effectsOf(stmt);
   if (effects.includes('unlock')) return whyUnlocked(trace, execution);
-  const locking = stmt.func.stmts.filter((each) =>
-    program.effectsOf(each).some((one) => one === 'lock' || one === 'unlock'),
-  );
-  const [unpaired] = isCrash && stmt.kind === 'return' && locking.length === 1 ? locking : [];
-  if (unpaired?.kind === 'defer')
-    return [
-      blame(1.5, { ...execution, stmt: unpaired }, 'no Lock precedes it in this function'),
-      ...examine(0.8, execution),
-    ];
   if (!isCrash && (effects.includes('wait') || effects.includes('lock'))) return [blame(0.9, execution, 'blocks here')];
   if (effects.includes('exit') || stmt.text.startsWith('throw'))
     return [blame(stmt.parent === undefined ? 1.5 : 0.8, execution), [1, { kind: 'reach', execution }]];
-  // A busy loop is in a step that never ends, and so has no record.
-  if (stmt.kind === 'loop' && !isCrash)
-    return subtreeOf(stmt).map((each, place) =>
-      blame(power(0.95, place), { ...execution, stmt: each, outcome: undefined }, 'in the loop'),
-    );
   // An index out of range, or a division by zero, comes from these operands.
   const risky = exprsOf(stmt).flatMap((expr) =>
     expr.kind === 'index' ? [expr.index] : isOperation(expr, '[:]', '/', '%') ? operandsOf(expr).slice(1) : [],
@@ -106,18 +70,17 @@ function ofFrame(sources: Sources, execution: Execution, isHolder: boolean, isCr
   ];
 }
 
-/** A goroutine goes on after a pause with what it has checked or read before. */
-function ofPause(trace: Trace, execution: Execution): Lead[] {
-  const end = trace.endOfTurn(execution).position;
-  const next = trace
-    .executionsIn(execution.step)
-    .filter(
-      ({ position, stmt }) => position > execution.position && position < end && stmt.func === execution.stmt.func,
-    );
+/** A second Unlock fails because of the first. */
+function whyUnlocked(trace: Trace, execution: Execution): Lead[] {
+  const { func, kind } = execution.stmt;
+  const end = kind === 'defer' ? trace.endOfTurn(execution) : execution;
+  const unlocks = func.stmts.filter(
+    (stmt) => stmt !== execution.stmt && stmt.kind !== 'defer' && trace.program.effectsOf(stmt).includes('unlock'),
+  );
+  const first = trace.lastBefore(end, unlocks, { isOwn: true });
   return [
-    blame(0.8, execution, 'other goroutines run before this'),
-    [0.8, { kind: 'reach', execution }],
-    ...next.slice(0, FRAMES_MAX).flatMap((each, place) => examine(power(0.9, place + 1), each)),
+    blame(0.9, execution, 'unlocks a mutex that is not locked'),
+    ...(first ? [blame(0.85, first, 'has unlocked it')] : []),
   ];
 }
 

@@ -16,7 +16,6 @@ import type { Carrier } from './carrier.ts';
 import type { Write } from './find-variables.ts';
 import { type Path, stringsIn } from './find-variables.ts';
 import type { KeyChange, KeyStory } from './key-story.ts';
-import { isOverwrite } from './missing-value.ts';
 import { groupLabel } from './shard-groups.ts';
 
 const END_CHARS = 10;
@@ -88,7 +87,6 @@ export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory
       .flatMap(({ entry, store }) => (entry && write && !store ? rowOfEntry(run, entry, write) : []))
       .slice(0, ENTRIES_MAX),
     ...(leftBehind ? [rowOfTransfer(run, leftBehind.transfer)] : []),
-    ...(turn?.write && isOverwrite(turn) ? rowsOfCall(run, turn.write) : []),
   ];
   return {
     subject: `key ${shorten(key)}`,
@@ -112,15 +110,6 @@ function rowOfTransfer(run: RecordedRun, { request, isReply, from, left }: Carri
     ? `answers ${request.name} ${args} from ${groupLabel(run, request.from)} without that value: ${reply}`
     : `sends ${request.name} to ${groupLabel(run, request.to)} without that value: ${args}`;
   return { event: left, nodes: [from], text, isLoss: true, isInShort: true };
-}
-
-/** A client's call, beside the request that its clerk has made of it. */
-function rowsOfCall(run: RecordedRun, { call, node, method, args, requests }: Attempts): HistoryRow[] {
-  const request = requests.findLast(({ key }) => key !== undefined);
-  if (request === undefined) return [];
-  const sent = `${request.name} ${shorten(run.value(request.args), 2 * MESSAGE_CHARS)}`;
-  const text = `calls ${showCall(run.method(method), run.value(args))}, which it sends as ${sent}`;
-  return [{ event: call, nodes: [node], text, isInShort: true }];
 }
 
 export function describeEnd(run: RecordedRun, { method, args, value }: Attempts): string {
