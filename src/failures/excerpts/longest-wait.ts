@@ -20,7 +20,7 @@ export function ofLongestWait(trace: Trace): (Passage & { isSleep: boolean }) | 
       if (before === undefined || before.returns) return [];
       const message = step.told === 'reply' ? run.messageOf(step) : undefined;
       const sleeps = step.told === 'timer' ? serviceLinesIn(trace, before) : [];
-      const sleep = sleeps.find(({ stmt }) => program.effectsOf(stmt).includes('sleep') || /\bsleep\(/.test(stmt.text));
+      const sleep = sleeps.find(({ stmt }) => program.does(stmt, 'sleep') || /\bsleep\(/.test(stmt.text));
       const { stmt } = (message ? senderOf(trace, message) : sleep) ?? {};
       return stmt ? { node, stmt, ms: step.atMs - before.atMs, isSleep: message === undefined } : [];
     }),

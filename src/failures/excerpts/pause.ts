@@ -51,17 +51,9 @@ export function passagesOfPause(pause: Pause, site: Subject, lead: string | unde
   if (changes[0] === undefined) return [own];
   const meanwhile = `Meanwhile, ${trace.run.name(resumed.step.node)} changes ${changes.map(({ text }) => text).join(', and ')}`;
   const writer = state.writerOf(resumed, changes[0].path);
-  return writer === undefined
-    ? [{ ...own, context: meanwhile }]
-    : [
-        own,
-        {
-          lead: meanwhile,
-          isOtherSide: true,
-          subjects: [subjectOf(writer)],
-          context: messageBefore(trace.run, writer),
-        },
-      ];
+  if (writer === undefined) return [{ ...own, context: meanwhile }];
+  const context = messageBefore(trace.run, writer);
+  return [own, { lead: meanwhile, isOtherSide: true, subjects: [subjectOf(writer)], context }];
 }
 
 /** A goroutine may rely on a check of the function that has started it. */
@@ -72,17 +64,11 @@ function stmtsAround({ stmts, outer }: Func): Stmt[] {
 /** The fields that a statement's function and its callees name, each with the number of lines from its nearest use. */
 function distancesOfFields(program: Program, { func, line }: Stmt): Map<string, number> {
   const uses = stmtsAround(func).flatMap((stmt) => {
-    const called = program.callsIn(stmt).flatMap((call) => program.calleesOf(stmt, call));
     const distance = Math.abs(stmt.line - line);
+    const inCallees = program.calledBy(stmt).flatMap(({ stmts }) => stmts);
     const named = (stmts: readonly Stmt[], more: number) =>
       stmts.flatMap(exprsOf).map((expr) => [`.${lastName(expr)}`, distance + more] as const);
-    return [
-      ...named([stmt], 0),
-      ...named(
-        called.flatMap(({ stmts }) => stmts),
-        CALL_LINES,
-      ),
-    ];
+    return [...named([stmt], 0), ...named(inCallees, CALL_LINES)];
   });
   return new Map(uses.sort((a, b) => b[1] - a[1]));
 }

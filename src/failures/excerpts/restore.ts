@@ -26,7 +26,7 @@ export function ofRestore(trace: Trace, { divergences, marks, operation, key }: 
   );
   const lineIn = (step: RecordedStep | undefined, effect: Effect) => {
     const all = serviceLinesIn(trace, step);
-    const coder = all.findLast(({ stmt }) => program.effectsOf(stmt).includes(effect));
+    const coder = all.findLast(({ stmt }) => program.does(stmt, effect));
     const own = all.filter(({ stmt }) => stmt.func === coder?.stmt.func);
     const naming = own.findLast(({ stmt }) => names.some((name) => mentions(stmt, name)));
     return { line: naming ?? coder, isNamed: naming !== undefined };

@@ -27,7 +27,7 @@ export function writerOf(
   replicas: readonly { step: RecordedStep | undefined; site: number }[],
 ): Execution | undefined {
   const found = replicas.flatMap(({ step, site }) => {
-    const stmt = trace.stmtOf(trace.code.statementAt(site));
+    const stmt = trace.stmtAt(site);
     return serviceLinesIn(trace, step).findLast((each) => each.stmt === stmt) ?? [];
   });
   return found.find((each) => each.stmt === found[0]?.stmt && trace.ranOnce(each)) ?? found[0];
@@ -91,7 +91,7 @@ export function withGuards(trace: Trace, execution: Execution | undefined, lead:
 /** A condition, and the `return` of the last function that it has asked. */
 export function withPredicate(trace: Trace, condition: Execution, passage: Omit<Passage, 'subjects'>): Passage[] {
   const { stmt, step, position } = condition;
-  const asked = trace.program.callsIn(stmt).flatMap((call) => trace.program.calleesOf(stmt, call));
+  const asked = trace.program.calledBy(stmt);
   const end = trace.after(condition).position;
   const returned = serviceLinesIn(trace, step).findLast(
     (each) =>

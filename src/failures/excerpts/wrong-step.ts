@@ -91,10 +91,10 @@ function decidingFunction(sources: Sources, wrong: KeyEvent, suspect: Stmt | und
 
 /** Does a condition decide whether a variable is assigned, or whether its setter is called? */
 function guardsWrite({ trace: { program }, state }: Sources, condition: Stmt, variable: Path): boolean {
-  const writes = state.writesTo(state.packageOf(variable) ?? '', variable.slice(1));
-  const guardsAround = ({ stmt }: { stmt: Stmt }) => guardsOf(program, stmt).map((guard) => guard.stmt);
+  const writes = state.writersOf(state.packageOf(variable) ?? '', variable);
+  const guardsAround = (stmt: Stmt) => guardsOf(program, stmt).map((guard) => guard.stmt);
   const inSetters = writes.filter((write) => guardsAround(write).length === 0);
-  const calls = inSetters.flatMap(({ stmt }) => program.callSitesOf(stmt.func));
+  const calls = inSetters.flatMap(({ func }) => program.callSitesOf(func).map(({ stmt }) => stmt));
   return [...writes, ...calls].flatMap(guardsAround).includes(condition);
 }
 
@@ -110,7 +110,7 @@ function goroutinesOf(trace: Trace, { event, site = -1, effect }: KeyEvent): (nu
   const step = trace.run.step(event);
   if (step?.goroutines === undefined) return [];
   const all = trace.executionsIn(step);
-  const writer = trace.stmtOf(trace.code.statementAt(site));
+  const writer = trace.stmtAt(site);
   const acts = all.filter(({ stmt }) =>
     writer ? stmt === writer : trace.program.effectsOf(stmt).some((each) => each === effect),
   );
@@ -132,10 +132,8 @@ function subjectIn(
   const { trace } = sources;
   const step = trace.run.step(event);
   const ran = step ? trace.executionsIn(step).filter(isWanted) : [];
-  const [suspected] = suspectsThatRan(
-    traced,
-    full.suspects.filter((each) => each.event === event),
-  ).filter(({ execution }) => isWanted(execution));
+  const suspects = full.suspects.filter((each) => each.event === event);
+  const suspected = suspectsThatRan(traced, suspects).find(({ execution }) => isWanted(execution));
   const last = ran.findLast((each) => trace.writersIn(each.step).has(each.stmt)) ?? ran.at(-1);
   return suspected ?? (last && subjectOf(last));
 }
@@ -178,11 +176,9 @@ function deliveryIn(trace: Trace, { event }: Pick<KeyEvent, 'event'>, except?: S
   const step = trace.run.step(event);
   if (step === undefined || !(step.applies ?? step.installs)) return undefined;
   const sends = trace.program.stmts
-    .filter((stmt) => trace.program.effectsOf(stmt).includes('apply'))
+    .filter((stmt) => trace.program.does(stmt, 'apply'))
     // Go records lines, so a send within `go func() { … }()` shows as that statement.
-    .map((stmt) => (stmt.func.outer?.line === stmt.line && trace.isSilent(stmt) ? stmt.func.outer : stmt));
-  return trace.lastBefore(
-    endOf(step),
-    sends.filter((stmt) => stmt !== except),
-  );
+    .map((stmt) => (stmt.func.outer?.line === stmt.line && trace.isSilent(stmt) ? stmt.func.outer : stmt))
+    .filter((stmt) => stmt !== except);
+  return trace.lastBefore(endOf(step), sends);
 }

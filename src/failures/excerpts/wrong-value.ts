@@ -46,7 +46,7 @@ function ofRead(trace: Trace, request: Request, table: string): Passage[] {
   const { run, program } = trace;
   const isOnTable = ({ stmt }: Execution) =>
     [stmt, ...(stmt.kind === 'if' ? stmt.children : [])].some((each) => mentions(each, table)) &&
-    !stmt.func.stmts.some((each) => program.effectsOf(each).includes('encode'));
+    !stmt.func.stmts.some((each) => program.does(each, 'encode'));
   const read = stepsFor(trace, request)
     .flatMap((step) => serviceLinesIn(trace, step))
     .findLast(isOnTable);
@@ -61,7 +61,7 @@ function ofRead(trace: Trace, request: Request, table: string): Passage[] {
 function answererOf(trace: Trace, request: Request): Execution | undefined {
   const last = replierOf(trace, request);
   if (last === undefined || last.stmt.func.stmts.length > 1) return last;
-  const callees = trace.program.callsIn(last.stmt).flatMap((call) => trace.program.calleesOf(last.stmt, call));
+  const callees = trace.program.calledBy(last.stmt);
   const ran = serviceLinesIn(trace, trace.run.step(request.replied));
   return ran.findLast(({ stmt }) => callees.includes(stmt.func)) ?? last;
 }
@@ -141,7 +141,7 @@ function ofUnstored(trace: Trace, { ofKey, ofClerk, remembered }: KeyStory, writ
   if (request === undefined) return [];
   const lead = `${run.name(request.to)} runs this before it answers ${showCall(run.method(write.method), run.value(write.args))}`;
   const writers = [...ofKey.filter((each) => each.write), ...ofClerk];
-  const funcs = new Set(writers.map(({ site }) => trace.stmtOf(code.statementAt(site))?.func));
+  const funcs = new Set(writers.map(({ site }) => trace.stmtAt(site)?.func));
   const steps = stepsFor(trace, request);
   const applying = steps.findLast(({ applies }) =>
     applies?.some(({ command }) => run.record.texts[command]?.includes(write.text)),

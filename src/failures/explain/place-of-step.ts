@@ -23,7 +23,7 @@ export function placeOfStep({ trace, state }: Sources, wrong: KeyEvent): Executi
   if (step === undefined || wrong.unassigned || !PROVABLE.includes(wrong.rule)) return undefined;
   if (wrong.effect === 'remove') {
     // The step may begin after the removal, with the answer to that request.
-    const removals = trace.program.stmts.filter((stmt) => trace.program.effectsOf(stmt).includes('remove'));
+    const removals = trace.program.stmts.filter((stmt) => trace.program.does(stmt, 'remove'));
     const removal = trace.lastBefore(endOf(step), removals);
     return removal && deciderOf(trace, removal);
   }
@@ -31,8 +31,8 @@ export function placeOfStep({ trace, state }: Sources, wrong: KeyEvent): Executi
   const write = lastWriteIn(trace, wrong);
   // The record has only the last writer of a log, which may have appended after another statement has truncated.
   const { variable = [] } = wrong;
-  const writers = variable.length > 0 ? state.writesTo(state.packageOf(variable) ?? '', variable.slice(1)) : [];
-  if (writers.some(({ stmt }) => stmt !== write?.stmt && all.some((each) => each.stmt === stmt))) return undefined;
+  const writers = variable.length > 0 ? state.writersOf(state.packageOf(variable) ?? '', variable) : [];
+  if (writers.some((stmt) => stmt !== write?.stmt && all.some((each) => each.stmt === stmt))) return undefined;
   const decider = write && deciderOf(trace, write);
   if (decider === undefined || actsForCaller(decider.stmt.func)) return undefined;
   const guards = guardsOf(trace.program, decider.stmt).map(({ stmt }) => stmt);
@@ -42,7 +42,7 @@ export function placeOfStep({ trace, state }: Sources, wrong: KeyEvent): Executi
 /** The execution that has last changed what a step is accused of. */
 export function lastWriteIn(trace: Trace, { event, site, variable }: KeyEvent): Execution | undefined {
   const step = trace.run.step(event);
-  const writer = trace.stmtOf(trace.code.statementAt(site ?? changeOf(trace.run, event, variable)?.[2] ?? -1));
+  const writer = trace.stmtAt(site ?? changeOf(trace.run, event, variable)?.[2] ?? -1);
   return step && trace.executionsIn(step).findLast(({ stmt }) => stmt === writer && !stmt.func.isTopLevel);
 }
 
@@ -61,7 +61,7 @@ function asksPredicate(trace: Trace, execution: Execution): boolean {
   const asked = (stmt.condition ? callsIn(stmt.condition) : []).flatMap((call) => trace.program.calleesOf(stmt, call));
   const inside = trace.stmtsIn(step).slice(position + 1, trace.after(execution).position);
   const writers = trace.writersIn(step);
-  const isJudging = ({ stmts }: Func) => !stmts.some((each) => trace.program.effectsOf(each).includes('send'));
+  const isJudging = ({ stmts }: Func) => !stmts.some((each) => trace.program.does(each, 'send'));
   return (
     inside.some((each) => each && asked.includes(each.func) && isJudging(each.func)) &&
     !inside.some((each) => each && writers.has(each))

@@ -77,7 +77,7 @@ function whileStuck(run: RecordedRun, { stuck, stack = '' }: ToldFailure): Diagn
   const locks = trace.program.stmts.filter(
     (stmt) =>
       places.some(({ file, line }) => line === stmt.line && basename(file) === basename(stmt.func.file)) &&
-      trace.program.effectsOf(stmt).includes('lock'),
+      trace.program.does(stmt, 'lock'),
   );
   const { step } = holderOf(trace, stuck.node, locks) ?? {};
   if (step === undefined) return undefined;

@@ -39,7 +39,7 @@ export class ParsedCode extends CodeOfRun {
   hasEffect(step: RecordedStep, effect: Effect): boolean {
     return this.ranIn(step).some(({ statement }) => {
       const stmt = this.stmtOf(statement);
-      return stmt !== undefined && this.program.effectsOf(stmt).includes(effect);
+      return stmt !== undefined && this.program.does(stmt, effect);
     });
   }
 

@@ -3,7 +3,7 @@ import { isOfRaft } from '../source/is-of-raft.ts';
 import type { Program } from '../source/program.ts';
 import { packageOf } from '../source/program.ts';
 import { type Expr, isOperation, lastName, operandsOf, type Stmt } from '../source/syntax.ts';
-import { type Asked, type Lead, ofWrite } from './question.ts';
+import { type Asked, askValue, askWhyRan, type Lead, ofWrite } from './question.ts';
 import { isSameField, type Sources } from './sources.ts';
 import type { Path } from './state.ts';
 import { byTime, type Execution, endOf, type Moment, type Trace } from './trace.ts';
@@ -15,9 +15,8 @@ function sendsOn(program: Program, stmt: Stmt, channel: Expr): Stmt[] {
   const element = program.elementOf(stmt, channel);
   const sends = program.stmtsIn(packageOf(stmt.func)).filter((each) => {
     const other = channelOf(each);
-    return (
-      other !== undefined && (program.elementOf(each, other) ?? element) === (element ?? program.elementOf(each, other))
-    );
+    const type = other && program.elementOf(each, other);
+    return other !== undefined && (type === undefined || element === undefined || type === element);
   });
   const named = sends.filter(
     (each) => lastName(channel) !== '' && lastName(channelOf(each) ?? channel) === lastName(channel),
@@ -29,16 +28,12 @@ export function ofReceive({ trace }: Sources, { execution, until }: Asked<'value
   const { program } = trace;
   if (program.elementOf(execution.stmt, channel) === 'ApplyMsg' && !isOfRaft(execution.stmt.func)) {
     // A command comes out of the log as a leader has put it in.
-    const proposers = program
-      .stmtsIn(packageOf(execution.stmt.func))
-      .filter((stmt) => program.effectsOf(stmt).includes('propose'));
+    const proposers = program.stmtsIn(packageOf(execution.stmt.func)).filter((stmt) => program.does(stmt, 'propose'));
     const last = isSameField(path[0] ?? '', '.Command') ? lastAnywhere(trace, execution, proposers) : undefined;
     const [command] = last
       ? program.callsIn(last.stmt).filter((call) => program.effectsOfCall(last.stmt, call).includes('propose'))
       : [];
-    return last && command?.args[0]
-      ? [[0.6, { kind: 'value', execution: last, expr: command.args[0], path: path.slice(1) }]]
-      : [];
+    return last && command?.args[0] ? [askValue(0.6, last, command.args[0], path.slice(1))] : [];
   }
   const sent = trace.lastBefore(until ?? execution, sendsOn(program, execution.stmt, channel));
   const write = sent?.stmt.assignments.find(({ target }) => isOperation(target, '<-'));
@@ -48,27 +43,14 @@ export function ofReceive({ trace }: Sources, { execution, until }: Asked<'value
 /** A promise has the value with which its `resolve` was last called, which the student has kept as a value. */
 export function ofPromise(trace: Trace, { execution, until }: Asked<'value'>, path: Path): Lead[] {
   const { program } = trace;
-  const calls = program
-    .stmtsIn(packageOf(execution.stmt.func))
-    .flatMap((stmt) =>
-      program
-        .callsIn(stmt)
-        .flatMap((call) =>
-          program.effectsOfCall(stmt, call).includes('callback') && call.args.length === 1 ? { stmt, call } : [],
-        ),
-    );
-  const last = trace.lastBefore(
-    until ?? endOf(execution.step),
-    calls.map(({ stmt }) => stmt),
-    { since: execution },
-  );
-  const expr = calls.find(({ stmt }) => stmt === last?.stmt)?.call.args[0];
-  return last && expr
-    ? [
-        [1, { kind: 'value', execution: last, expr, path }],
-        [0.6, { kind: 'reach', execution: last }],
-      ]
-    : [];
+  const resolvingIn = (stmt: Stmt) =>
+    program
+      .callsIn(stmt)
+      .find((call) => program.effectsOfCall(stmt, call).includes('callback') && call.args.length === 1);
+  const stmts = program.stmtsIn(packageOf(execution.stmt.func)).filter(resolvingIn);
+  const last = trace.lastBefore(until ?? endOf(execution.step), stmts, { since: execution });
+  const expr = last && resolvingIn(last.stmt)?.args[0];
+  return last && expr ? [askValue(1, last, expr, path), askWhyRan(0.6, last)] : [];
 }
 
 /** The last execution on a node in any of its lives, or else on another node of its group. */

@@ -1,6 +1,6 @@
 import { type Program, packageOf } from '../source/program.ts';
 import { blockOf, type Func, lastName, parentsOf, type Stmt, subtreeOf } from '../source/syntax.ts';
-import { type Asked, blame, examine, finding, type Lead, scaled } from './question.ts';
+import { type Asked, askWhyRan, blame, examine, finding, type Lead, scaled } from './question.ts';
 import type { Sources } from './sources.ts';
 import { byTime, type Trace } from './trace.ts';
 
@@ -27,12 +27,9 @@ export function whyReached({ trace }: Sources, { execution, isLocal }: Asked<'re
   });
   const caller = isLocal ? undefined : trace.callerOf(execution)?.execution;
   // The start of a goroutine in an earlier step says nothing about what it does now.
-  if (
-    caller === undefined ||
-    (caller.step !== execution.step && (caller.step.told === 'boot' || caller.stmt.kind === 'go'))
-  )
-    return leads;
-  return [...leads, blame(0.8 * weight, caller), [0.85 * weight, { kind: 'reach', execution: caller }]];
+  const isStart = caller?.step.told === 'boot' || caller?.stmt.kind === 'go';
+  if (caller === undefined || (caller.step !== execution.step && isStart)) return leads;
+  return [...leads, blame(0.8 * weight, caller), askWhyRan(0.85 * weight, caller)];
 }
 
 /** The condition that has kept a statement from running. @see Ko & Myers 2008, the Whyline. */
@@ -75,18 +72,11 @@ export function whyMissing(sources: Sources, asked: Asked<'missing'>): Lead[] {
     const earlier = passed
       .slice(0, -1)
       .flatMap((each) => examine(each.last.outcome === !each.way ? 0.6 : 0.25, each.last));
-    return [
-      ...examine(1, last),
-      ...earlier,
-      [furthest.isExit ? 0.5 : 0.2, { kind: 'reach', execution: last, isLocal: true }],
-    ];
+    return [...examine(1, last), ...earlier, askWhyRan(furthest.isExit ? 0.5 : 0.2, last, { isLocal: true })];
   }
   const isInOldRound =
     parentsOf(stmt).some(({ kind }) => kind === 'loop') && visit !== undefined && byTime(visit, since) < 0;
-  return [
-    ...(isInOldRound ? [[0.6, { kind: 'reach', execution: visit, isLocal: true }] as const] : []),
-    ...ofCallers(sources, asked),
-  ];
+  return [...(isInOldRound ? [askWhyRan(0.6, visit, { isLocal: true })] : []), ...ofCallers(sources, asked)];
 }
 
 function ofCallers(sources: Sources, asked: Asked<'missing'>): Lead[] {
@@ -151,7 +141,7 @@ function exitsIn(program: Program, top: Stmt): Guard[] {
   const within = (stmt: Stmt) => [stmt, ...parentsOf(stmt)].filter((each) => each.at >= top.at);
   const leaves = (stmt: Stmt) =>
     stmt.kind === 'return' ||
-    program.effectsOf(stmt).includes('exit') ||
+    program.does(stmt, 'exit') ||
     (stmt.kind === 'jump' && !within(stmt).some(({ kind }) => kind === 'loop'));
   const isWaiting = top.kind === 'loop' && top.condition !== undefined && top.assignments.length === 0;
   const jumps = subtreeOf(top)

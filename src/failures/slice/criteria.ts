@@ -18,7 +18,7 @@ import {
 import type { Criterion } from './focus.ts';
 import { replierOf, senderOf, sendIn } from './messages.ts';
 import { notAssigned, notDecoded } from './omissions.ts';
-import { blame, examine, type Lead, ofWrite, scaled } from './question.ts';
+import { askValue, askWhyNotRun, askWhyRan, blame, examine, type Lead, ofWrite, scaled } from './question.ts';
 import { resultOf } from './returns.ts';
 import { isSameField, type Sources } from './sources.ts';
 import { type Execution, endOf, lastOfEach, type Trace } from './trace.ts';
@@ -50,11 +50,11 @@ export function leadsOf(sources: Sources, criterion: Criterion, trustsRaft: bool
 }
 
 function ofSite(trace: Trace, step: RecordedStep, { site = -1 }: Criterion): Lead[] {
-  const stmt = trace.stmtOf(trace.code.statementAt(site));
+  const stmt = trace.stmtAt(site);
   if (stmt === undefined) return [];
   const since = { step, position: 0 };
   const execution = trace.lastBefore(endOf(step), [stmt], { since });
-  return execution ? ofChange(trace, execution) : [[1, { kind: 'missing', stmt, since, until: endOf(step) }]];
+  return execution ? ofChange(trace, execution) : [askWhyNotRun(1, stmt, { since, until: endOf(step) })];
 }
 
 function ofChange({ program }: Trace, execution: Execution): Lead[] {
@@ -70,7 +70,7 @@ function ofVariable(sources: Sources, step: RecordedStep, { variable }: Criterio
   const name = variable && state.packageOf(variable);
   if (variable === undefined || name === undefined) return [];
   const [since, until] = [{ step, position: 0 }, endOf(step)];
-  const writes = [...new Set(state.writesTo(name, variable.slice(1)).map(({ stmt }) => stmt))];
+  const writes = state.writersOf(name, variable);
   const ran = trace.executionsIn(step).filter(({ stmt }) => writes.includes(stmt));
   // The path to a part of a large variable tells more than the statement that has stored the whole.
   const isPart = variable.some((segment) => segment.startsWith('[')) && variable.at(-1)?.startsWith('.') === true;
@@ -79,7 +79,7 @@ function ofVariable(sources: Sources, step: RecordedStep, { variable }: Criterio
     ...ran
       .toReversed()
       .flatMap((each, place) => scaled((isPart ? 0.5 : 1) * power(0.85, place), ofChange(trace, each))),
-    ...skipped.map((stmt): Lead => [isPart ? 0.3 : ran.length > 0 ? 0.6 : 1, { kind: 'missing', stmt, since, until }]),
+    ...skipped.map((stmt) => askWhyNotRun(isPart ? 0.3 : ran.length > 0 ? 0.6 : 1, stmt, { since, until })),
     ...(writes.some(({ func }) => trace.stmtsIn(step).some((stmt) => stmt?.func === func))
       ? []
       : notAssigned(trace, step, variable)),
@@ -96,24 +96,18 @@ function ofMethod(trace: Trace, step: RecordedStep, { method, field }: Criterion
   if (method === undefined) return [];
   const funcs = funcsNamed(trace, method);
   const own = trace.executionsIn(step).filter(({ stmt }) => funcs.includes(stmt.func));
-  const last =
-    own.at(-1) ??
-    trace.lastBefore(
-      endOf(step),
-      funcs.flatMap(({ stmts }) => stmts),
-    );
+  const stmts = funcs.flatMap((func) => func.stmts);
+  const last = own.at(-1) ?? trace.lastBefore(endOf(step), stmts);
   const isOver = last?.stmt.kind === 'return' || step.returns !== undefined;
   if (last !== undefined && isOver)
     return [...own.flatMap((each) => examine(0.6, each)), ...ofResult(last, method, field)];
   // It has not returned yet, or has had nothing to return.
-  const [called, returns] = [
-    trace.stepsOf(step.node).findLast(({ call, event }) => call && event <= step.event),
-    funcs.flatMap(({ stmts }) => stmts.filter(({ kind }) => kind === 'return')),
-  ];
+  const called = trace.stepsOf(step.node).findLast(({ call, event }) => call && event <= step.event);
+  const returns = stmts.filter(({ kind }) => kind === 'return');
   const since = { step: called ?? step, position: 0 };
   return [
     ...own.flatMap((each) => examine(0.6, each)),
-    ...returns.map((stmt): Lead => [0.9, { kind: 'missing', stmt, since, until: endOf(step) }]),
+    ...returns.map((stmt) => askWhyNotRun(0.9, stmt, { since, until: endOf(step) })),
   ];
 }
 
@@ -126,9 +120,9 @@ function ofResult(execution: Execution, method: string, field: string | undefine
   const paths = field === undefined ? all : isGo ? (place < 0 ? all : [[`#${place}`]]) : [[`.${field}`]];
   const values = paths.flatMap((each): Lead[] => {
     const { value, path } = resultOf(execution, each);
-    return value && execution.stmt.kind === 'return' ? [[0.95, { kind: 'value', execution, expr: value, path }]] : [];
+    return value && execution.stmt.kind === 'return' ? [askValue(0.95, execution, value, path)] : [];
   });
-  return [blame(1, execution), ...values, [0.95, { kind: 'reach', execution, isLocal: true }]];
+  return [blame(1, execution), ...values, askWhyRan(0.95, execution, { isLocal: true })];
 }
 
 function ofEffect(trace: Trace, step: RecordedStep, { effect, field, method }: Criterion, trustsRaft = false): Lead[] {
@@ -141,10 +135,8 @@ function ofEffect(trace: Trace, step: RecordedStep, { effect, field, method }: C
   const messages = (places: readonly number[] = []) => places.flatMap((place) => run.record.messages[place] ?? []);
   const is = (wanted: Criterion['effect']) => effect === wanted || effect === undefined;
   const replies = is('reply') ? messages(step.replies) : [];
-  const [reply, request] = [
-    replies.find(({ value }) => has(value)),
-    is('send') ? messages(step.sends).find(({ args }) => has(args)) : undefined,
-  ];
+  const reply = replies.find(({ value }) => has(value));
+  const request = is('send') ? messages(step.sends).find(({ args }) => has(args)) : undefined;
   if (reply !== undefined || (effect === undefined && request === undefined && replies.length > 0)) {
     const message = reply ?? replies[0]!;
     const value = fieldOf(run.value(message.value), 'reply') ?? run.value(message.value);
@@ -153,33 +145,29 @@ function ofEffect(trace: Trace, step: RecordedStep, { effect, field, method }: C
     const replier = replierOf(trace, message);
     // A reply without any content only confirms that the request has arrived.
     const isBlank = field === undefined && !/[1-9]|true|"[^",:]+"[,}\]]/.test(JSON.stringify(value) ?? '');
+    const weight = (paths.length > 2 ? 0.7 : 1) * (isBlank ? 0.4 : 1);
     return [
-      ...paths.map(
-        (each): Lead => [
-          (paths.length > 2 ? 0.7 : 1) * (isBlank ? 0.4 : 1),
-          { kind: 'message', message, side: 'reply', path: each },
-        ],
-      ),
-      ...(replier ? [[0.9, { kind: 'reach', execution: replier, isLocal: true }] as const] : []),
+      ...paths.map((each): Lead => [weight, { kind: 'message', message, side: 'reply', path: each }]),
+      ...(replier ? [askWhyRan(0.9, replier, { isLocal: true })] : []),
     ];
   }
   if (request !== undefined) {
     const execution = senderOf(trace, request);
     return [
       [field === undefined ? 0.7 : 1, { kind: 'message', message: request, side: 'request', path }],
-      ...(execution ? [[field === undefined ? 1 : 0.45, { kind: 'reach', execution }] as const] : []),
+      ...(execution ? [askWhyRan(field === undefined ? 1 : 0.45, execution)] : []),
     ];
   }
   if (effect === 'return' || effect === undefined) return ofReturn(trace, step, field);
   if (effect === 'reply' || effect === 'role') return [];
-  const all = trace.program.stmts.filter((stmt) => trace.program.effectsOf(stmt).includes(effect));
+  const all = trace.program.stmts.filter((stmt) => trace.program.does(stmt, effect));
   const stmts = all.filter(({ func }) => !trustsRaft || !isOfRaft(func));
   const executions = executionsOf(trace, step, stmts);
   if (executions.length > 0)
     return executions.flatMap((execution, place) => scaled(power(0.8, place), ofCall(execution, path)));
   const [since, until] = [{ step, position: 0 }, endOf(step)];
   return [
-    ...stmts.map((stmt): Lead => [0.9 / Math.sqrt(stmts.length), { kind: 'missing', stmt, since, until }]),
+    ...stmts.map((stmt) => askWhyNotRun(0.9 / Math.sqrt(stmts.length), stmt, { since, until })),
     ...(effect === 'decode' && trustsRaft ? notDecoded(trace, step) : []),
   ];
 }
@@ -191,23 +179,22 @@ function ofReturn(trace: Trace, step: RecordedStep, field: string | undefined): 
   const last = all.findLast(({ stmt }) => funcs.includes(stmt.func) && stmt.kind !== 'defer') ?? all.at(-1);
   if (last === undefined) return [];
   // A program that speaks on its standard output has its answer printed by a function that prints all others, too.
-  if (last.stmt.kind !== 'return' && trace.program.effectsOf(last.stmt).includes('print'))
-    return [...examine(0.9, last).slice(1), [0.9, { kind: 'reach', execution: last }]];
+  if (last.stmt.kind !== 'return' && trace.program.does(last.stmt, 'print'))
+    return [...examine(0.9, last).slice(1), askWhyRan(0.9, last)];
   // In Go, such a step ends in the loop that reads the next line.
-  const prints = all.filter(({ stmt }) => trace.program.effectsOf(stmt).includes('print'));
+  const prints = all.filter(({ stmt }) => trace.program.does(stmt, 'print'));
   if (speaksMaelstrom(trace.run) && last.stmt.kind !== 'return' && prints.length > 0)
-    return [...prints.slice(-1), ...prints.slice(0, 1)].map((each, place) => [
-      place === 0 ? 1.8 : 1.1,
-      { kind: 'reach', execution: { ...each, caller: trace.callerOf(each) } },
-    ]);
+    return [...prints.slice(-1), ...prints.slice(0, 1)].map((each, place) =>
+      askWhyRan(place === 0 ? 1.8 : 1.1, { ...each, caller: trace.callerOf(each) }),
+    );
   // A method may only pass on that another one has returned.
   const inner = all
     .filter(({ stmt }) => stmt.kind === 'return' && stmt.parent !== undefined && stmt.func !== last.stmt.func)
     .slice(-2);
   return [
-    ...inner.flatMap((execution): Lead[] => [[0.6, { kind: 'reach', execution, isLocal: true }]]),
+    ...inner.flatMap((execution): Lead[] => [askWhyRan(0.6, execution, { isLocal: true })]),
     ...ofResult(last, method, field),
-    ...(funcs.includes(last.stmt.func) ? [] : [[0.9, { kind: 'reach', execution: last }] as const]),
+    ...(funcs.includes(last.stmt.func) ? [] : [askWhyRan(0.9, last)]),
   ];
 }
 
@@ -226,11 +213,8 @@ function ofCall(execution: Execution, path: readonly string[]): Lead[] {
     .map((each) => (each.kind === 'operation' && each.operator === 'await' ? each.operands[0] : each))
     .flatMap((each) => (each?.kind === 'call' ? each.args : []));
   const expr = sent ?? argument;
-  if (path.length === 0 || expr === undefined) return [...examine(1, execution), [0.85, { kind: 'reach', execution }]];
-  return [
-    [1, { kind: 'value', execution, expr, path }],
-    [0.6, { kind: 'reach', execution }],
-  ];
+  if (path.length === 0 || expr === undefined) return [...examine(1, execution), askWhyRan(0.85, execution)];
+  return [askValue(1, execution, expr, path), askWhyRan(0.6, execution)];
 }
 
 /** The statements that could have had a missing effect. */
@@ -255,17 +239,14 @@ function ofMissing(trace: Trace, step: RecordedStep, criterion: Criterion): Lead
   const stmts = missingStmts(trace, step, criterion);
   const first = trace.stepsOf(step.node).find(({ event }) => event > (criterion.missing?.since ?? 0)) ?? step;
   const [since, until] = [{ step: first, position: 0 }, endOf(step)];
-  return stmts.map((stmt) => [1 / Math.sqrt(stmts.length), { kind: 'missing', stmt, since, until }]);
+  return stmts.map((stmt) => askWhyNotRun(1 / Math.sqrt(stmts.length), stmt, { since, until }));
 }
 
 /** The conditions of the goroutine that has got the step's message, the last ones first. */
 function ofChecks(trace: Trace, step: RecordedStep, trustsRaft: boolean, { site = -1 }: Criterion): Lead[] {
   const ran = trace.executionsIn(step).filter(({ stmt }) => !trustsRaft || isOfService(trace, step, stmt));
   // A check after the wrong write could not have prevented it.
-  const all = ran.slice(
-    0,
-    ran.findIndex(({ stmt }) => stmt === trace.stmtOf(trace.code.statementAt(site))) + 1 || undefined,
-  );
+  const all = ran.slice(0, ran.findIndex(({ stmt }) => stmt === trace.stmtAt(site)) + 1 || undefined);
   const first = all.find(({ stmt }) => stmt.condition !== undefined) ?? all[0];
   const own = all.filter((each) => first !== undefined && (trustsRaft || trace.turnAt(each) === trace.turnAt(first)));
   const depthOf = ({ position }: Execution) => trace.code.ranIn(step)[position]?.depth ?? 0;
@@ -281,7 +262,7 @@ function ofChecks(trace: Trace, step: RecordedStep, trustsRaft: boolean, { site 
     examine(0.8 * power(0.93, place) * (depthOf(each) > top ? 0.75 : 1), each),
   );
   // The step's first change is the one that a check should have prevented.
-  return change ? [...checks, [0.95, { kind: 'reach', execution: change, isLocal: true }]] : checks;
+  return change ? [...checks, askWhyRan(0.95, change, { isLocal: true })] : checks;
 }
 
 /** Could a condition have turned the message away? One that has only skipped some assignments could not. */
@@ -304,7 +285,7 @@ function ofReceiver(trace: Trace, { sends = [] }: RecordedStep): Lead[] {
   const message = trace.run.record.messages[sends.at(-1) ?? -1];
   const execution = message && senderOf(trace, message);
   const callee = execution && sendIn(trace, execution.stmt)?.callee;
-  return execution && callee?.kind === 'field' ? [[1.5, { kind: 'value', execution, expr: callee.of, path: [] }]] : [];
+  return execution && callee?.kind === 'field' ? [askValue(1.5, execution, callee.of)] : [];
 }
 
 /** Overlapping calls take turns in the step of the last one. The call that gets furthest there represents all. */
@@ -321,7 +302,7 @@ function furthestOfOverlap(trace: Trace, step: RecordedStep): Execution | undefi
 function ofBlocked(trace: Trace, step: RecordedStep): Lead[] {
   const first = furthestOfOverlap(trace, step) ?? trace.executionsIn(step)[0];
   const execution = first && trace.lastOfGoroutine(first, endOf(first.step));
-  return execution ? [...examine(1, execution), [1, { kind: 'reach', execution, isLocal: true }]] : [];
+  return execution ? [...examine(1, execution), askWhyRan(1, execution, { isLocal: true })] : [];
 }
 
 /** Without a focus: what a step has changed, answered and decided. A service's step often begins in Raft, which is not in question then. */
@@ -332,18 +313,14 @@ function ofWholeStep(trace: Trace, step: RecordedStep): Lead[] {
   const writers = trace.writersIn(step);
   const isChange = ({ stmt }: Execution) =>
     writers.has(stmt) && stmt.assignments.some(({ target }) => accessOf(target).path.length > 0);
-  const last = lastOfEach(own);
+  const leadsOfOne = (each: Execution) => {
+    if (isChange(each)) return scaled(0.8, ofChange(trace, each));
+    if (each.stmt.condition && each.stmt.kind !== 'loop') return examine(0.55, each);
+    return each.stmt.kind === 'return' ? [blame(0.3, each)] : [];
+  };
   const isOwnReply = !isService || step.applies !== undefined || all.every(({ stmt }) => !isOfRaft(stmt.func));
   return [
-    ...last.flatMap((each) =>
-      isChange(each)
-        ? scaled(0.8, ofChange(trace, each))
-        : each.stmt.condition && each.stmt.kind !== 'loop'
-          ? examine(0.55, each)
-          : each.stmt.kind === 'return'
-            ? [blame(0.3, each)]
-            : [],
-    ),
+    ...lastOfEach(own).flatMap(leadsOfOne),
     ...(step.replies && isOwnReply ? ofEffect(trace, step, { event: step.event, effect: 'reply' }) : []),
     ...(step.returns ? ofReturn(trace, step, undefined) : []),
   ];
@@ -352,8 +329,8 @@ function ofWholeStep(trace: Trace, step: RecordedStep): Lead[] {
 /** A service asks after each entry whether its log is too long, which has no part in the entry's result unless it is. */
 function isOfService({ program }: Trace, { persists }: RecordedStep, stmt: Stmt): boolean {
   if (persists?.some(({ snapshot }) => snapshot !== undefined)) return !isOfRaft(stmt.func);
-  const measures = (each: Stmt) => program.effectsOf(each).includes('measure');
-  const called = program.callsIn(stmt).flatMap((call) => program.calleesOf(stmt, call));
+  const measures = (each: Stmt) => program.does(each, 'measure');
+  const called = program.calledBy(stmt);
   return (
     !isOfRaft(stmt.func) && !measures(stmt) && !called.some(({ body }) => body.length === 1 && body.some(measures))
   );
@@ -365,7 +342,7 @@ function sourcesOfChance(sources: Sources, step: RecordedStep): Lead[] {
   const own = trace.executionsIn(step).filter(({ stmt }) => !isOfRaft(stmt.func));
   return lastOfEach(own).flatMap((execution) => {
     const { stmt } = execution;
-    if (trace.program.effectsOf(stmt).includes('chance')) return [blame(1.5, execution, 'is random')];
+    if (trace.program.does(stmt, 'chance')) return [blame(1.5, execution, 'is random')];
     const [over] = exprsOf(stmt).flatMap((expr) => (isOperation(expr, 'range', 'keys') ? operandsOf(expr) : []));
     return over !== undefined && stmt.func.file.endsWith('.go') ? [blame(1, execution)] : [];
   });

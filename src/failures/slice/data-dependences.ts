@@ -3,7 +3,17 @@ import { isOfRaft } from '../source/is-of-raft.ts';
 import { packageOf } from '../source/program.ts';
 import { ANY_INDEX, accessOf, type Call, type Expr, exprsOf, type Func, lastName } from '../source/syntax.ts';
 import { ofPromise, ofReceive } from './channels.ts';
-import { type Asked, blame, examine, type Lead, ofWrite, scaled } from './question.ts';
+import {
+  type Asked,
+  askValue,
+  askWhyNotRun,
+  askWhyRan,
+  blame,
+  examine,
+  type Lead,
+  ofWrite,
+  scaled,
+} from './question.ts';
 import { resultOf, returnOf } from './returns.ts';
 import { isSameField, type Source, type Sources } from './sources.ts';
 import type { Path } from './state.ts';
@@ -25,7 +35,7 @@ export function whyValue(sources: Sources, asked: Asked<'value'>): Lead[] {
 }
 
 function part(weight: number, { execution, until }: Asked<'value'>, expr: Expr, path: Path = []): Lead {
-  return [weight, { kind: 'value', execution, expr, path, until }];
+  return askValue(weight, execution, expr, path, until);
 }
 
 function ofBase(sources: Sources, asked: Asked<'value'>, base: Expr, path: Path): Lead[] {
@@ -96,12 +106,7 @@ function ofSource(
     case 'message':
       return source.side === 'request' && source.message.from === use.step.node ? [] : [[0.8, source]];
     case 'skipped':
-      return [
-        [
-          0.75 / Math.sqrt(skipped),
-          { kind: 'missing', stmt: source.stmt, since: source.since, until: use, isOwn: true },
-        ],
-      ];
+      return [askWhyNotRun(0.75 / Math.sqrt(skipped), source.stmt, { since: source.since, until: use, isOwn: true })];
     case 'unset': {
       // The assignment belongs with those of the other fields.
       const others = source.others.toSorted(byTime);
@@ -119,30 +124,21 @@ function ofSource(
     case 'argument': {
       const { execution, value, path } = source;
       // A call is quoted whole, but a literal by its fields.
-      const line = exprsOf(execution.stmt).some(({ kind }) => kind === 'composite' || kind === 'function')
-        ? value.line
-        : undefined;
-      return [
-        [
-          accessOf(value).path.length === 0 && accessOf(value).base.kind === 'name' ? 0.4 : 1,
-          { kind: 'blame', execution, line },
-        ],
-        [0.97, { kind: 'value', execution, expr: value, path }],
-      ];
+      const hasLiteral = exprsOf(execution.stmt).some(({ kind }) => kind === 'composite' || kind === 'function');
+      const line = hasLiteral ? value.line : undefined;
+      const isName = accessOf(value).path.length === 0 && accessOf(value).base.kind === 'name';
+      return [[isName ? 0.4 : 1, { kind: 'blame', execution, line }], askValue(0.97, execution, value, path)];
     }
-    case 'definition':
+    case 'definition': {
+      const { execution, write, path } = source;
+      const text = write.value?.text ?? '';
       // A constant that only names a state or an error is never wrong.
-      if (source.execution.stmt.func.isTopLevel && !/\d\d|\*/.test(source.write.value?.text ?? '')) return [];
+      if (execution.stmt.func.isTopLevel && !/\d\d|\*/.test(text)) return [];
       // A pattern in the header of a function only takes its argument apart.
-      if (
-        source.execution.stmt.func.params.includes(source.write.value?.text ?? '') &&
-        /^[[{]/.test(source.write.value?.text ?? '')
-      )
-        return ofWrite(source.execution, source.write, source.path, { until: use, control: 0 }).slice(1);
-      return ofWrite(source.execution, source.write, source.path, {
-        until: use,
-        control: source.write.declares ? 0 : 0.85,
-      });
+      if (execution.stmt.func.params.includes(text) && /^[[{]/.test(text))
+        return ofWrite(execution, write, path, { until: use, control: 0 }).slice(1);
+      return ofWrite(execution, write, path, { until: use, control: write.declares ? 0 : 0.85 });
+    }
   }
 }
 
@@ -184,7 +180,7 @@ function ofReturn(
   const isChosen = execution.stmt.func.stmts.filter(({ kind }) => kind === 'return').length > 1;
   return [
     blame(0.95, execution),
-    ...(value ? [[0.95, { kind: 'value', execution, expr: value, path, until: asked.until }] as const] : []),
-    [isChosen ? 1.2 : 0, { kind: 'reach', execution, isLocal: true }],
+    ...(value ? [askValue(0.95, execution, value, path, asked.until)] : []),
+    askWhyRan(isChosen ? 1.2 : 0, execution, { isLocal: true }),
   ];
 }

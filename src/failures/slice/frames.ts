@@ -6,7 +6,7 @@ import { actsForCaller } from '../source/acts-for-caller.ts';
 import { isHandouts } from '../source/is-handouts.ts';
 import { exprsOf, isOperation, operandsOf, type Stmt } from '../source/syntax.ts';
 import { whyUnlocked } from './locks.ts';
-import { blame, examine, type Lead, scaled } from './question.ts';
+import { askValue, askWhyRan, blame, examine, type Lead, scaled } from './question.ts';
 import { byTime, type Execution, endOf, type Trace } from './trace.ts';
 
 const HELPER_STATEMENTS_MAX = 3;
@@ -42,7 +42,7 @@ export function isInHelper(code: Pick<Trace, 'program'>, frame: SourcePlace): bo
   if (isHandouts({ name: '', file: frame.file }) || (stmt !== undefined && actsForCaller(stmt.func))) return true;
   if (stmt === undefined || stmt.func.params.length === 0 || stmt.func.stmts.length > HELPER_STATEMENTS_MAX)
     return false;
-  return stmt.func.receiver === undefined && code.program.effectsOf(stmt).includes('exit');
+  return stmt.func.receiver === undefined && code.program.does(stmt, 'exit');
 }
 
 /** A function this short only uses the index that its caller has chosen. */
@@ -56,7 +56,7 @@ function ofFrame(trace: Trace, execution: Execution, isCrash: boolean): Lead[] {
   if (effects.includes('unlock')) return whyUnlocked(trace, execution);
   if (!isCrash && (effects.includes('wait') || effects.includes('lock'))) return [blame(0.9, execution, 'blocks here')];
   if (effects.includes('exit') || stmt.text.startsWith('throw'))
-    return [blame(stmt.parent === undefined ? 1.5 : 0.8, execution), [1, { kind: 'reach', execution }]];
+    return [blame(stmt.parent === undefined ? 1.5 : 0.8, execution), askWhyRan(1, execution)];
   // An index out of range, or a division by zero, comes from these operands.
   const risky = exprsOf(stmt).flatMap((expr) =>
     expr.kind === 'index' ? [expr.index] : isOperation(expr, '[:]', '/', '%') ? operandsOf(expr).slice(1) : [],
@@ -65,8 +65,8 @@ function ofFrame(trace: Trace, execution: Execution, isCrash: boolean): Lead[] {
   return [
     blame(0.8, execution, isCrash ? 'fails here' : undefined),
     ...examine(risky.length > 0 ? 0.7 : 1, execution),
-    ...[...risky, ...targets].map((expr): Lead => [1, { kind: 'value', execution, expr, path: [] }]),
-    [0.9, { kind: 'reach', execution, isLocal: risky.length > 0 }],
+    ...[...risky, ...targets].map((expr) => askValue(1, execution, expr)),
+    askWhyRan(0.9, execution, { isLocal: risky.length > 0 }),
   ];
 }
 
@@ -75,7 +75,7 @@ function whyUnlocked(trace: Trace, execution: Execution): Lead[] {
   const { func, kind } = execution.stmt;
   const end = kind === 'defer' ? trace.endOfTurn(execution) : execution;
   const unlocks = func.stmts.filter(
-    (stmt) => stmt !== execution.stmt && stmt.kind !== 'defer' && trace.program.effectsOf(stmt).includes('unlock'),
+    (stmt) => stmt !== execution.stmt && stmt.kind !== 'defer' && trace.program.does(stmt, 'unlock'),
   );
   const first = trace.lastBefore(end, unlocks, { isOwn: true });
   return [

@@ -9,7 +9,7 @@ import type { Trace } from './trace.ts';
 export function isWorkOfHandler(trace: Trace, message: RecordedMessage, site: number): boolean {
   const step = trace.run.step(message.replied);
   const executions = step === undefined ? [] : trace.executionsIn(step);
-  const [stmt, handler] = [trace.stmtOf(trace.code.statementAt(site)), handlerOf(trace, message)];
+  const [stmt, handler] = [trace.stmtAt(site), handlerOf(trace, message)];
   const write = executions.findLast((each) => each.stmt === stmt);
   const writer = write && trace.goroutineAt(write);
   const handling = executions.find((each) => each.stmt.func === handler);
@@ -18,5 +18,5 @@ export function isWorkOfHandler(trace: Trace, message: RecordedMessage, site: nu
   // A handler may hand its request to an event loop, and wait until that has done the work.
   const own = executions.filter((each) => trace.goroutineAt(each) === goroutine);
   const last = own.findLast(({ position }) => position < write.position);
-  return last !== undefined && last !== own.at(-1) && trace.program.effectsOf(last.stmt).includes('wait');
+  return last !== undefined && last !== own.at(-1) && trace.program.does(last.stmt, 'wait');
 }

@@ -58,7 +58,7 @@ function traitsOf(sources: Sources, { blame: { execution, line, note, isProved }
   const exprs = exprsOf(stmt).filter((each) => line === undefined || each.line === line || stmt.line === stmt.lastLine);
   const has = (...operators: string[]) => exprs.some((each) => isOperation(each, ...operators));
   const effects = trace.program.effectsOf(stmt);
-  const isCall = !note && trace.program.callsIn(stmt).some((call) => trace.program.calleesOf(stmt, call).length > 0);
+  const isCall = !note && trace.program.calledBy(stmt).length > 0;
   const addsValue = exprs.some(({ kind, text }) => kind === 'operation' || kind === 'composite' || /^\d/.test(text));
   return {
     isConstant: stmt.kind === 'if' && trace.isSilent(stmt),

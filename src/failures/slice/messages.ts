@@ -1,6 +1,6 @@
 import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { Call, Expr, Stmt } from '../source/syntax.ts';
-import type { Asked, Lead } from './question.ts';
+import { type Asked, askValue, askWhyRan, type Lead } from './question.ts';
 import { handlerOf, type Sources } from './sources.ts';
 import { type Execution, endOf, type Trace } from './trace.ts';
 
@@ -12,26 +12,17 @@ export function whyMessage({ trace }: Sources, { message, side, path }: Asked<'m
   const isGo = execution.step.goroutines !== undefined;
   if (side === 'request') {
     const expr = sendIn(trace, stmt)?.args.at(isGo ? -2 : -1);
-    return expr ? [[1, { kind: 'value', execution, expr, path }]] : [];
+    return expr ? [askValue(1, execution, expr, path)] : [];
   }
-  if (!isGo)
-    return [
-      [
-        1,
-        {
-          kind: 'value',
-          execution,
-          expr: stmt.values[0] ?? nameIn(stmt, ''),
-          path,
-          until: endOf(trace.run.step(message.replied) ?? execution.step),
-        },
-      ],
-      [0.8, { kind: 'reach', execution, isLocal: true }],
-    ];
+  if (!isGo) {
+    const until = endOf(trace.run.step(message.replied) ?? execution.step);
+    const result = stmt.values[0] ?? nameIn(stmt, '');
+    return [askValue(1, execution, result, path, until), askWhyRan(0.8, execution, { isLocal: true })];
+  }
   const end = { ...execution, ...trace.endOfTurn(execution) };
   return [
-    [1, { kind: 'value', execution: end, expr: nameIn(stmt, stmt.func.params[1] ?? ''), path }],
-    [0.6, { kind: 'reach', execution, isLocal: true }],
+    askValue(1, end, nameIn(stmt, stmt.func.params[1] ?? ''), path),
+    askWhyRan(0.6, execution, { isLocal: true }),
   ];
 }
 
@@ -47,7 +38,7 @@ function nameIn({ at, line }: Stmt, text: string): Expr {
 export function senderOf(trace: Trace, message: RecordedMessage): Execution | undefined {
   const step = trace.run.step(message.sent);
   if (step?.sends === undefined) return undefined;
-  const calls = trace.executionsIn(step).filter(({ stmt }) => trace.program.effectsOf(stmt).includes('send'));
+  const calls = trace.executionsIn(step).filter(({ stmt }) => trace.program.does(stmt, 'send'));
   const place = step.sends.findIndex(
     (each) =>
       trace.run.record.messages[each]?.args === message.args && trace.run.record.messages[each]?.to === message.to,
@@ -57,13 +48,7 @@ export function senderOf(trace: Trace, message: RecordedMessage): Execution | un
 
 /** The last statement of the handler that has answered a message. */
 export function replierOf(trace: Trace, message: RecordedMessage): Execution | undefined {
-  const [step, handler] = [trace.run.step(message.replied), handlerOf(trace, message)];
-  return (
-    step &&
-    handler &&
-    trace.lastBefore(
-      endOf(step),
-      handler.stmts.filter(({ kind }) => kind !== 'defer'),
-    )
-  );
+  const step = trace.run.step(message.replied);
+  const stmts = handlerOf(trace, message)?.stmts.filter(({ kind }) => kind !== 'defer') ?? [];
+  return step && trace.lastBefore(endOf(step), stmts);
 }

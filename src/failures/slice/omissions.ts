@@ -28,12 +28,12 @@ export function notDecoded(trace: Trace, step: RecordedStep): Lead[] {
   const own = trace.executionsIn(step).filter(({ stmt }) => !isOfRaft(stmt.func));
   const sites = (step.changes ?? []).flatMap(([, , site]) => (isOfRaft(trace.code.statementAt(site)) ? [] : site));
   const place =
-    own.findLast(({ stmt }) => trace.program.effectsOf(stmt).includes('load')) ??
+    own.findLast(({ stmt }) => trace.program.does(stmt, 'load')) ??
     (step.told === 'boot' ? own.at(-1) : (firstOf(trace, step, sites) ?? own.at(-1)));
   return place ? [blame(1.3, place, 'the snapshot is not decoded after this')] : [];
 }
 
 function firstOf(trace: Trace, step: RecordedStep, sites: readonly number[]): Execution | undefined {
-  const stmts = new Set(sites.map((site) => trace.stmtOf(trace.code.statementAt(site))));
+  const stmts = new Set(sites.map((site) => trace.stmtAt(site)));
   return trace.executionsIn(step).find(({ stmt }) => stmts.has(stmt));
 }

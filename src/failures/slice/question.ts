@@ -9,13 +9,7 @@ export type Question =
   /** @property note the finding about it, if there is more than its having run. `isProved`: that finding is a defect, whatever has led to it. */
   | { kind: 'blame'; execution: Execution; line?: number | undefined; note?: string | undefined; isProved?: true }
   /** The origin of an expression's value. `until`: its calls have returned by then. */
-  | {
-      kind: 'value';
-      execution: Execution;
-      expr: Expr;
-      path: Path;
-      until?: Moment | undefined;
-    }
+  | { kind: 'value'; execution: Execution; expr: Expr; path: Path; until?: Moment | undefined }
   /** The origin of the value of a node's variable. */
   | { kind: 'variable'; moment: Moment; package: string; path: Path }
   /** The origin of the value in a field of a message. */
@@ -42,14 +36,23 @@ export function finding(weight: number, execution: Execution, note: string): Lea
   return [weight, { kind: 'blame', execution, note, isProved: true }];
 }
 
+export function askValue(weight: number, execution: Execution, expr: Expr, path: Path = [], until?: Moment): Lead {
+  return [weight, { kind: 'value', execution, expr, path, until }];
+}
+
+export function askWhyRan(weight: number, execution: Execution, { isLocal = false } = {}): Lead {
+  return [weight, { kind: 'reach', execution, isLocal }];
+}
+
+export function askWhyNotRun(weight: number, stmt: Stmt, period: Omit<Asked<'missing'>, 'kind' | 'stmt'>): Lead {
+  return [weight, { kind: 'missing', stmt, ...period }];
+}
+
 /** A statement, and the values that it has used. */
 export function examine(weight: number, execution: Execution, until?: Moment): Lead[] {
   const { condition, kind } = execution.stmt;
   const inputs = condition !== undefined && kind !== 'loop' ? [condition] : inputsOf(execution.stmt);
-  return [
-    blame(weight, execution),
-    ...inputs.map((expr): Lead => [0.9 * weight, { kind: 'value', execution, expr, path: [], until }]),
-  ];
+  return [blame(weight, execution), ...inputs.map((expr) => askValue(0.9 * weight, execution, expr, [], until))];
 }
 
 /** An assignment: the statement, its value, the element that it has chosen, and the reason why it ran. */
@@ -66,8 +69,8 @@ export function ofWrite(
   ];
   return [
     blame(isWhole && path.length > 0 ? 0.3 : 1, execution),
-    ...(value === undefined ? [] : [[0.92, { kind: 'value', execution, expr: value, path, until }] as const]),
-    ...indices.map((expr): Lead => [0.6, { kind: 'value', execution, expr, path: [] }]),
-    [control, { kind: 'reach', execution }],
+    ...(value === undefined ? [] : [askValue(0.92, execution, value, path, until)]),
+    ...indices.map((expr) => askValue(0.6, execution, expr)),
+    askWhyRan(control, execution),
   ];
 }

@@ -65,15 +65,11 @@ export class Sources {
     }
     const home = this.#homeOf(use, func);
     const start = (isLocal ? this.#runOf(home, declaration as Stmt) : undefined) ?? trace.entryOf(home);
-    const all = this.#definitions(declaration)(name.text).map((definition) => ({
-      ...definition,
-      execution: this.#runOf(
-        definition.stmt.func === func ? home : use,
-        definition.stmt,
-        start,
-        definition.stmt.func.outer === undefined,
-      ),
-    }));
+    const all = this.#definitions(declaration)(name.text).map((definition) => {
+      const { stmt } = definition;
+      const execution = this.#runOf(stmt.func === func ? home : use, stmt, start, stmt.func.outer === undefined);
+      return { ...definition, execution };
+    });
     const own = all.filter((each) => mayOverlap(each.path, path));
     const runs = own.flatMap(({ execution, ...rest }) => (execution ? { ...rest, execution } : []));
     const sources: Source[] = [];
@@ -146,12 +142,8 @@ export class Sources {
       const { callee } = trace.program.callsIn(execution.stmt).find(({ args }) => args.some(isIt)) ?? {};
       return callee?.kind === 'field' ? [{ kind: 'argument', execution, value: callee.of, path }] : [];
     }
-    const value =
-      place >= 0
-        ? call.args[place]
-        : call.callee.kind === 'field' && func.receiver?.name === name
-          ? call.callee.of
-          : undefined;
+    const receiver = call.callee.kind === 'field' && func.receiver?.name === name ? call.callee.of : undefined;
+    const value = place >= 0 ? call.args[place] : receiver;
     return value === undefined ? [] : [{ kind: 'argument', execution, value, path }];
   }
 

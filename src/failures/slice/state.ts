@@ -2,7 +2,7 @@ import { remembered } from '../../base/remembered.ts';
 import type { Change } from '../../harness/nodes/variables/changes.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { applyChange, noVariables, overlaps, type Variable, variableAt } from '../own-code/variable.ts';
-import { packageOf, type Write } from '../source/program.ts';
+import { packageOf } from '../source/program.ts';
 import { accessOf, type Expr, receiverOf, type Stmt } from '../source/syntax.ts';
 import { type Execution, endOf, type Moment, type Trace } from './trace.ts';
 
@@ -33,7 +33,7 @@ export class State {
     this.#trace.program.stmtsIn(name).flatMap((stmt) =>
       this.#trace.program.writesOf(stmt).flatMap((write) => {
         const { base, path } = accessOf(write.target);
-        return write.rpc === undefined && this.isBase(stmt, base) ? { stmt, write, fields: fieldsIn(path) } : [];
+        return write.rpc === undefined && this.isBase(stmt, base) ? { stmt, fields: fieldsIn(path) } : [];
       }),
     ),
   );
@@ -44,7 +44,7 @@ export class State {
       trace.run.record.steps.flatMap(({ changes = [] }) => changes.map(([path, , site]) => [site, path])),
     );
     for (const [site, changed] of sites) {
-      const stmt = trace.stmtOf(trace.code.statementAt(site));
+      const stmt = trace.stmtAt(site);
       if (stmt) this.#written.push({ path: changed, package: packageOf(stmt.func) });
       for (const { target } of stmt ? trace.program.writesOf(stmt) : []) {
         const { base, path } = accessOf(target);
@@ -65,9 +65,7 @@ export class State {
     const fit = ({ struct }: { struct: Variable }) => {
       const parts = [...(struct.parts ?? [])];
       if (declared.length > 0) return parts.filter(([name]) => declared.includes(name.slice(1))).length / parts.length;
-      const writers = parts.flatMap(
-        ([, { writer }]) => this.#trace.stmtOf(this.#trace.code.statementAt(writer.site)) ?? [],
-      );
+      const writers = parts.flatMap(([, { writer }]) => this.#trace.stmtAt(writer.site) ?? []);
       return writers.length === 0 || writers.some(({ func }) => packageOf(func) === packageOf(stmt.func)) ? 1 : 0;
     };
     const owners = this.#structs(node).filter(
@@ -85,11 +83,12 @@ export class State {
   }
 
   /** The statements of a package that may assign a variable, a part of it, or what holds it. */
-  writesTo(name: string, path: Path): { stmt: Stmt; write: Write }[] {
-    const wanted = fieldsIn(path);
-    return this.#writes(name).filter(
+  writersOf(name: string, variable: Path): Stmt[] {
+    const wanted = fieldsIn(variable.slice(1));
+    const writes = this.#writes(name).filter(
       ({ fields }) => wanted.includes(fields.at(-1) ?? '') || fields.includes(wanted.at(-1) ?? ''),
     );
+    return [...new Set(writes.map(({ stmt }) => stmt))];
   }
 
   /** A variable as it was at a moment, or else the nearest one around it. */
@@ -106,7 +105,7 @@ export class State {
     const end = path.findIndex((segment) => segment.startsWith('['));
     for (const [{ event }, change] of this.#changesOf(step.node, end < 0 ? path : path.slice(0, end))) {
       if (event < boot || event > step.event) continue;
-      const stmt = event === step.event ? trace.stmtOf(trace.code.statementAt(change[2])) : undefined;
+      const stmt = event === step.event ? trace.stmtAt(change[2]) : undefined;
       const isLater = stmt !== undefined && trace.stmtsIn(step).lastIndexOf(stmt) >= position;
       if (!isLater) applyChange(root, trace.code.variables.shown(change), event);
     }
@@ -117,7 +116,7 @@ export class State {
   writerOf(moment: Moment, path: Path): Execution | undefined {
     const trace = this.#trace;
     const { event, site = -1 } = this.at(moment, path)?.writer ?? {};
-    const [step, stmt] = [trace.run.step(event), trace.stmtOf(trace.code.statementAt(site))];
+    const [step, stmt] = [trace.run.step(event), trace.stmtAt(site)];
     return step && stmt && trace.lastBefore(step === moment.step ? moment : endOf(step), [stmt]);
   }
 

@@ -67,7 +67,7 @@ function follow(sources: Sources, leads: readonly Lead[], shareOf: (stmt: Stmt) 
 
 /** An endless loop, and an assertion that has held, are on the way to every statement after them. */
 function decidesNothing({ trace }: Sources, { stmt, outcome }: Blame['execution']): boolean {
-  const ends = (each: Stmt) => each.text.startsWith('throw') || trace.program.effectsOf(each).includes('exit');
+  const ends = (each: Stmt) => each.text.startsWith('throw') || trace.program.does(each, 'exit');
   if (stmt.kind === 'loop') return stmt.assignments.length === 0 && (stmt.condition?.text ?? 'true') === 'true';
   return stmt.kind === 'if' && outcome === false && stmt.children.length === 1 && stmt.children.every(ends);
 }

@@ -90,6 +90,11 @@ export class Trace {
     return this.#stepsOf.get(node) ?? [];
   }
 
+  /** The statement of a recorded write. */
+  stmtAt(site: number): Stmt | undefined {
+    return this.stmtOf(this.code.statementAt(site));
+  }
+
   stepsRunning(node: number, stmt: Stmt): readonly RecordedStep[] {
     return this.#stepsRunning(node)(stmt);
   }
@@ -115,7 +120,7 @@ export class Trace {
 
   /** The statements that have changed a variable in a step. */
   writersIn({ changes }: RecordedStep): ReadonlySet<Stmt | undefined> {
-    return new Set(changes?.map(([, , site]) => this.stmtOf(this.code.statementAt(site))));
+    return new Set(changes?.map(([, , site]) => this.stmtAt(site)));
   }
 
   /** A statement goes on after each of its calls, and counts once. */
@@ -179,10 +184,8 @@ export class Trace {
 
   /** The last execution of one of some statements before a moment, on its node and since its boot. */
   lastBefore(moment: Moment, stmts: readonly Stmt[], filter: Filter = {}): Execution | undefined {
-    let [last, since] = [
-      undefined as Execution | undefined,
-      filter.since ?? { step: this.bootOf(moment.step) ?? moment.step, position: 0 },
-    ];
+    let last: Execution | undefined;
+    let since = filter.since ?? { step: this.bootOf(moment.step) ?? moment.step, position: 0 };
     for (const stmt of stmts) {
       last = this.#lastOf(moment, stmt, { ...filter, since }) ?? last;
       since = last ?? since;
@@ -204,10 +207,8 @@ export class Trace {
       const { step, position } = this.lastBefore(moment, earlier, { isOwn: true }) ?? this.#beginOfCall(moment);
       return { step, position, stmt };
     }
-    const [before, [next]] = [
-      block.findLast((each) => each.at < stmt.at),
-      later.filter((each) => !this.isSilent(each)),
-    ];
+    const before = block.findLast((each) => each.at < stmt.at);
+    const next = later.find((each) => !this.isSilent(each));
     const anchor = next ?? before ?? parent;
     const found =
       anchor === undefined ? this.lastBefore(moment, stmt.func.stmts, filter) : this.lastRun(moment, anchor, filter);

@@ -1,35 +1,28 @@
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { packageOf } from '../source/program.ts';
 import { accessOf } from '../source/syntax.ts';
-import { type Asked, blame, examine, type Lead, ofWrite, scaled } from './question.ts';
+import { type Asked, askWhyNotRun, blame, examine, type Lead, ofWrite, scaled } from './question.ts';
 import type { Sources } from './sources.ts';
 import type { Path } from './state.ts';
 import { fieldsIn } from './state.ts';
-import { type Execution, endOf } from './trace.ts';
+import { type Execution, endOf, lastOfEach } from './trace.ts';
 
 /** Follows a variable to its last writer, and to the assignments that have not run since. @see Gyimóthy et al. 1999, relevant slicing. */
 export function whyVariable(sources: Sources, { moment, path, package: name }: Asked<'variable'>): Lead[] {
   const { trace, state } = sources;
-  const writes = state.writesTo(name, path.slice(1));
+  const stmts = state.writersOf(name, path);
   const recorded = state.writerOf(moment, path);
   // An assignment of the value that is there already changes nothing, and so has no record.
-  const latest = trace.lastBefore(
-    moment,
-    writes.map(({ stmt }) => stmt),
-    { since: recorded },
-  );
-  const writers = [
-    ...new Map([recorded, latest].flatMap((each) => (each ? [[each.stmt, each] as const] : []))).values(),
-  ];
+  const latest = trace.lastBefore(moment, stmts, { since: recorded });
+  const writers = lastOfEach([recorded, latest].filter((each) => each !== undefined));
   const boot = trace.bootOf(moment.step) ?? moment.step;
   const isInitial = writers.every((each) => each.step === boot);
-  const others = writes.filter(
-    ({ stmt }) => !writers.some((each) => each.stmt === stmt) && !trace.stmtsIn(boot).includes(stmt),
+  const skipped = stmts.filter(
+    (stmt) => !writers.some((each) => each.stmt === stmt) && !trace.stmtsIn(boot).includes(stmt),
   );
-  const skipped = [...new Set(others.map(({ stmt }) => stmt))];
   const since = recorded ?? { step: boot, position: 0 };
   const share = (isInitial ? 0.8 : 0.45) / Math.sqrt(skipped.length);
-  const weight = !isInitial ? 0.8 : boot.isRestart && others.length > 0 ? 0.7 : others.length > 0 ? 0.25 : 0.35;
+  const weight = !isInitial ? 0.8 : boot.isRestart && skipped.length > 0 ? 0.7 : skipped.length > 0 ? 0.25 : 0.35;
   return [
     ...writers.flatMap((execution) => {
       const own = trace.program.writesOf(execution.stmt);
@@ -43,8 +36,8 @@ export function whyVariable(sources: Sources, { moment, path, package: name }: A
         : examine(1, execution);
       return scaled(execution === recorded || recorded === undefined ? weight : 0.8 * weight, leads);
     }),
-    ...(isInitial && others.length > 0 ? scaled(0.8, notRestored(sources, boot, name, path)) : []),
-    ...skipped.map((stmt): Lead => [share, { kind: 'missing', stmt, since, until: moment }]),
+    ...(isInitial && skipped.length > 0 ? scaled(0.8, notRestored(sources, boot, name, path)) : []),
+    ...skipped.map((stmt) => askWhyNotRun(share, stmt, { since, until: moment })),
   ];
 }
 
@@ -60,7 +53,7 @@ export function notRestored({ trace, state }: Sources, boot: RecordedStep, name:
   const restoring = trace
     .executionsIn(boot)
     .filter(({ stmt }) => packageOf(stmt.func) === name && !trace.stmtsIn(first).includes(stmt));
-  const writers = state.writesTo(name, path.slice(1)).map(({ stmt }) => stmt);
+  const writers = state.writersOf(name, path);
   const stores = ({ stmt }: Execution) =>
     trace.program.writesOf(stmt).some(({ target }) => state.isBase(stmt, accessOf(target).base));
   const last = restoring.filter((each) => trace.turnAt(each) === 0).findLast(stores);

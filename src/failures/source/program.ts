@@ -123,6 +123,16 @@ export class Program {
     return own.length > 0 ? own : named.filter((each) => packageOf(each) !== packageOf(func) && !isOfRaft(func));
   }
 
+  /** The student's functions that any call of a statement may reach. */
+  calledBy(stmt: Stmt): Func[] {
+    return this.callsIn(stmt).flatMap((call) => this.calleesOf(stmt, call));
+  }
+
+  /** Has a statement one of these effects? */
+  does(stmt: Stmt, ...effects: Effect[]): boolean {
+    return this.effectsOf(stmt).some((effect) => effects.includes(effect));
+  }
+
   getterOf({ func }: Stmt, expr: Expr): Func | undefined {
     const named = expr.kind === 'field' ? this.#byName.get(expr.name) : undefined;
     return named?.find((each) => each.isGetter && each !== func && packageOf(each) === packageOf(func));
@@ -185,7 +195,7 @@ export class Program {
   }
 
   #findCallSites(func: Func): CallSite[] {
-    const sites = (func.name === '' ? (func.outer ? [func.outer] : []) : this.stmts)
+    return (func.name === '' ? (func.outer ? [func.outer] : []) : this.stmts)
       .filter(({ text }) => text.includes(func.name))
       .flatMap((stmt): CallSite[] => {
         const calls = this.callsIn(stmt).filter((call) => this.calleesOf(stmt, call).includes(func));
@@ -197,6 +207,5 @@ export class Program {
         const isUsed = isHanded || exprsOf(stmt).some((each) => this.getterOf(stmt, each) === func);
         return calls.length > 0 || !isUsed ? calls.map((call) => ({ stmt, call })) : [{ stmt, call: undefined }];
       });
-    return sites;
   }
 }

@@ -104,7 +104,7 @@ export function restoresIn(run: RecordedRun, code: ParsedCode): Set<RecordedStep
   const decodes = (step: RecordedStep) =>
     code.ranIn(step).some(({ statement }) => {
       const stmt = isOfRaft(statement) ? undefined : code.stmtOf(statement);
-      return stmt !== undefined && code.program.effectsOf(stmt).includes('decode');
+      return stmt !== undefined && code.program.does(stmt, 'decode');
     });
   for (const step of run.record.steps) {
     if (step.isRestart || step.installs) waiting.set(step.node, step);

@@ -66,7 +66,7 @@ function turnAfter(trace: Trace, { returned, failed }: RecordedMessage): Executi
   // With holds, the step may be that of another goroutine.
   const all = step === undefined || step.mayBeLate ? [] : trace.executionsIn(step);
   const own = all.filter((each) => trace.turnAt(each) === trace.turnAt(all[0]!) && !isHandouts(each.stmt.func));
-  const end = own.findIndex(({ stmt }, place) => place > 0 && trace.program.effectsOf(stmt).includes('send'));
+  const end = own.findIndex(({ stmt }, place) => place > 0 && trace.program.does(stmt, 'send'));
   return end < 0 ? own : own.slice(0, end);
 }
 
@@ -97,8 +97,7 @@ function isExit({ stmt, outcome }: Execution): boolean {
 /** The `return` of the function that a condition has asked. */
 export function returnOfPredicate(trace: Trace, condition: Execution): Execution | undefined {
   const { stmt, step, position } = condition;
-  const asked =
-    stmt.kind === 'if' ? trace.program.callsIn(stmt).flatMap((call) => trace.program.calleesOf(stmt, call)) : [];
+  const asked = stmt.kind === 'if' ? trace.program.calledBy(stmt) : [];
   const end = trace.after(condition).position;
   return trace
     .executionsIn(step)
@@ -123,7 +122,7 @@ function ofIdle(trace: Trace, wanted: readonly Stmt[], until: RecordedStep, sinc
 
 /** The sleep that a step has ended. */
 function ofSleeper(trace: Trace, step: RecordedStep): SeenLine[] {
-  const isSleep = (stmt: Stmt) => trace.program.effectsOf(stmt).includes('sleep');
+  const isSleep = (stmt: Stmt) => trace.program.does(stmt, 'sleep');
   const [first] = step.told === 'timer' ? trace.executionsIn(step) : [];
   // Go has one timer for all its goroutines, so the step that has set it says nothing there.
   const setter = step.goroutines === undefined ? trace.run.step(step.setBy) : undefined;

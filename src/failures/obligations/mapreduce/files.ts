@@ -55,7 +55,7 @@ function crashesElsewhere({ run, failure: { thrown, stack = '', event } }: Trail
   const { trace } = run.sources;
   const { stmt } = executionAt(trace, place, event) ?? {};
   if (stmt === undefined || stmt.text.startsWith('throw')) return false;
-  return !trace.program.effectsOf(stmt).some((effect) => ['read', 'remove', 'decode', 'exit'].includes(effect));
+  return !trace.program.does(stmt, 'read', 'remove', 'decode', 'exit');
 }
 
 function overwrite(run: RecordedRun, change: FileOperation): KeyEvent[] | undefined {
