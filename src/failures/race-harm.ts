@@ -7,6 +7,7 @@ import type { RunFailure } from '../testkit/lab-test/test-run.ts';
 import { withRemark } from '../testkit/lab-test/worded.ts';
 import type { PlannedRun } from '../verdict/planned-run.ts';
 import type { FinishedRun, RunResult } from '../verdict/run-result.ts';
+import { mapFailures } from './explain/record-for.ts';
 
 /** The events of all runs that one command repeats in search of harm. They take a second or two. */
 const EVENTS_MAX = 20_000;
@@ -66,12 +67,6 @@ async function harmOf(plannedRun: PlannedRun, swap: Hold, runner: TestRunner): P
 }
 
 function telling(result: FinishedRun, cause: string, harm: string): FinishedRun {
-  const told = <Each extends RunFailure>(each: Each): Each =>
-    each.race?.cause === cause ? withRemark(each, { text: harm }) : each;
-  const { run } = result;
-  const { failure, findings } = run;
-  return {
-    ...result,
-    run: { ...run, failure: failure && told(failure), ...(findings && { findings: findings.map(told) }) },
-  };
+  const told = (each: RunFailure) => (each.race?.cause === cause ? withRemark(each, { text: harm }) : each);
+  return { ...result, run: mapFailures(result.run, told) };
 }

@@ -1,11 +1,11 @@
 import { groupBy } from '../base/group-by.ts';
 import type { CodeOfRun } from '../failures/own-code/code-of-run.ts';
-import { noVariables, shapeOf } from '../failures/own-code/variable.ts';
+import { noVariables, type Path, shapeOf } from '../failures/own-code/variable.ts';
 import { isOfRaft } from '../failures/source/is-of-raft.ts';
 import { showPath } from '../harness/nodes/variables/value.ts';
 import type { RecordedRun } from '../testkit/lab-test/observed-run/recorded-run.ts';
 import type { Row } from './row.ts';
-import { type Path, VariableName } from './variable-name.ts';
+import { VariableName } from './variable-name.ts';
 import { changesIn, replace, ValueWords, type Write, withoutAliases, writeOf } from './writes.ts';
 
 export interface ChangeRow extends Row {

@@ -1,7 +1,5 @@
 import { remembered } from '../base/remembered.ts';
-import { nameIn, parsePath, type Variable } from '../failures/own-code/variable.ts';
-
-export type Path = readonly string[];
+import { nameIn, type Path, parsePath, type Variable } from '../failures/own-code/variable.ts';
 
 /** A name as a screen prints it: the end of a path, perhaps with a shortened key (`["ab…3"]`) or with ranges (`[4,6-9]`). */
 export class VariableName {

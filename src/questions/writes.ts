@@ -5,6 +5,7 @@ import {
   applyChange,
   asValue,
   noVariables,
+  type Path,
   shapeOf,
   type Variable,
   variableAt,
@@ -14,7 +15,6 @@ import { constantNames } from '../failures/store/constant-names.ts';
 import type { Change } from '../harness/nodes/variables/changes.ts';
 import { segmentOf, showChange, showPath, type Value } from '../harness/nodes/variables/value.ts';
 import type { RecordedStep } from '../testkit/lab-test/observed-run/run-record.ts';
-import type { Path } from './variable-name.ts';
 
 /** A change with both of its values. Undefined: there was no such variable, or there is none now. */
 export interface Write {

@@ -1,7 +1,14 @@
 import { LabsError } from '../base/errors.ts';
 import { TestRunner } from '../execution/test-runner.ts';
 import type { Explainer } from '../failures/explain/explainer.ts';
-import { boundsFor, courseRunOf, type Failed, isOfSpeed, replayOf } from '../failures/explain/record-for.ts';
+import {
+  boundsFor,
+  courseRunOf,
+  type Failed,
+  isOfSpeed,
+  mapFailures,
+  replayOf,
+} from '../failures/explain/record-for.ts';
 import type { Replay } from '../prints/replay.ts';
 import type { Cause } from '../report/causes.ts';
 import { type Excerpt, hasRunLines } from '../testkit/lab-test/excerpt.ts';
@@ -36,14 +43,8 @@ export async function addValues(round: TestRound, results: FinishedRun[], cause:
   };
   const excerpts = code && (await round.withExplainer(code, read).catch(onError));
   if (excerpts === undefined) return results;
-  const change = <Each extends RunFailure>(each: Each) =>
-    each === failure ? { ...each, rootCause: { ...rootCause, excerpts } } : each;
-  const run = {
-    ...shown.run,
-    failure: own ? change(own) : null,
-    ...(courseFailure && { courseFailure: change(courseFailure) }),
-    ...(shown.run.findings && { findings: findings.map(change) }),
-  };
+  const change = (each: RunFailure) => (each === failure ? { ...each, rootCause: { ...rootCause, excerpts } } : each);
+  const run = { ...mapFailures(shown.run, change), ...(courseFailure && { courseFailure: change(courseFailure) }) };
   return results.map((result) => (result === shown ? { ...shown, run } : result));
 }
 

@@ -1,10 +1,11 @@
-import { nameOf, showCall } from '../record/describe-step.ts';
+import type { Path } from '../own-code/variable.ts';
+import { nameOf, showOperation } from '../record/describe-step.ts';
 import { groupName, type Request } from '../record/requests.ts';
 import { replierOf, senderOf } from '../slice/messages.ts';
 import type { Execution, Trace } from '../slice/trace.ts';
 import { type Expr, exprsOf } from '../source/syntax.ts';
 import type { Carrier } from '../store/carrier.ts';
-import type { Path, Write } from '../store/find-variables.ts';
+import type { Write } from '../store/find-variables.ts';
 import type { GroupChange } from '../store/group-changes.ts';
 import type { KeyStory } from '../store/key-story.ts';
 import { copyOfFormerOwner, isInReply } from '../store/missing-value.ts';
@@ -136,10 +137,10 @@ function ofSender(trace: Trace, carrier: Carrier | undefined, ...paths: Path[]):
 
 /** No change shows the write. So this is the last condition on the clerk's table, or in the function that stores other writes. */
 function ofUnstored(trace: Trace, { ofKey, ofClerk, remembered }: KeyStory, write: Write): Passage[] {
-  const { run, code } = trace;
+  const { run } = trace;
   const request = write.requests.findLast(({ returned }) => returned !== undefined);
   if (request === undefined) return [];
-  const lead = `${run.name(request.to)} runs this before it answers ${showCall(run.method(write.method), run.value(write.args))}`;
+  const lead = `${run.name(request.to)} runs this before it answers ${showOperation(run, write)}`;
   const writers = [...ofKey.filter((each) => each.write), ...ofClerk];
   const funcs = new Set(writers.map(({ site }) => trace.stmtAt(site)?.func));
   const steps = stepsFor(trace, request);

@@ -1,5 +1,4 @@
 import { basename } from 'node:path';
-import { known } from '../../base/assert.ts';
 import { promptReplication } from '../../contract/replicated.ts';
 import { describeHold } from '../../execution/holds/describe-blame.ts';
 import { placesIn } from '../../submission/stack-map.ts';

@@ -1,6 +1,9 @@
 import type { Change } from '../../harness/nodes/variables/changes.ts';
 import { type Compound, segmentOf, type Value } from '../../harness/nodes/variables/value.ts';
 
+/** The way to a variable, such as `['.rf', '.log', '[3]']`. */
+export type Path = readonly string[];
+
 /** The last change of a variable, or of a part of it. */
 export interface Writer {
   event: number;

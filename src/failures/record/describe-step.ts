@@ -1,7 +1,8 @@
 import { cutMiddle } from '../../base/cut-middle.ts';
+import { remembered } from '../../base/remembered.ts';
 import { isLargeNumber } from '../../testkit/lab-test/observed-run/read-json.ts';
-import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import { type Json, oncePerRun, type RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
+import type { RecordedMessage, RecordedStep, TextId } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { describeLines, speaksMaelstrom } from './maelstrom-steps.ts';
 
 /** A step in words. */
@@ -16,19 +17,14 @@ export interface StepWords {
   isRoutine: boolean;
 }
 
-const known = new WeakMap<RecordedStep, StepWords>();
+const wordsIn = oncePerRun((run) => remembered((step: RecordedStep) => describe(run, step)));
 
 /**
  * Says what a node did in a step, in the vocabulary of the paper's Figure 2 and of the labs. Messages of another form are
  * shown as they are.
  */
 export function describeStep(run: RecordedRun, step: RecordedStep): StepWords {
-  let words = known.get(step);
-  if (words === undefined) {
-    words = describe(run, step);
-    known.set(step, words);
-  }
-  return words;
+  return wordsIn(run)(step);
 }
 
 function describe(run: RecordedRun, step: RecordedStep): StepWords {
@@ -337,6 +333,11 @@ export function showCall(method: string, args: Json): string {
     .join(', ')})`;
 }
 
+/** The same for a call that the test has made. */
+export function showOperation(run: RecordedRun, { method, args }: { method: string; args: TextId }): string {
+  return showCall(run.method(method), run.value(args));
+}
+
 function isWrongServer(value: Json): boolean {
   return typeof value === 'object' && value !== null && /Wrong(Leader|Group)/i.test(JSON.stringify(value));
 }
@@ -370,7 +371,7 @@ export function field(value: Json | undefined, name: string): Json | undefined {
   return spelled === undefined ? undefined : fields[spelled];
 }
 
-function asList(value: Json | undefined): readonly Json[] {
+export function asList(value: Json | undefined): readonly Json[] {
   return Array.isArray(value) ? value : [];
 }
 

@@ -1,3 +1,4 @@
+import { groupsOf } from '../../base/group-by.ts';
 import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { oncePerRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
@@ -53,6 +54,12 @@ const unreadKinds = oncePerRun((run): Record<'vote' | 'append', boolean> => {
 /** Are the requests of candidates understood, or those of leaders? Only then does it mean anything that one is missing. */
 export function understands(run: RecordedRun, kind: 'vote' | 'append'): boolean {
   return !unreadKinds(run)[kind];
+}
+
+/** The requests for votes among some calls, by candidate and term. */
+export function candidaciesIn(calls: readonly RaftCall[]): [RaftCall, ...RaftCall[]][] {
+  const votes = calls.filter(({ kind }) => kind === 'vote');
+  return groupsOf(votes, ({ from, term }) => `${from} ${term}`);
 }
 
 /** The sets of servers that call each other. */

@@ -1,6 +1,6 @@
 import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { field, operationIn } from './describe-step.ts';
+import { asList, field, operationIn } from './describe-step.ts';
 
 /** The key that a step is about: of the operation that was called or returned, or of the message that arrived. */
 export function keyOf(run: RecordedRun, step: RecordedStep): string | undefined {
@@ -11,8 +11,4 @@ export function keyOf(run: RecordedRun, step: RecordedStep): string | undefined 
     operationIn(run.value(step.applies?.at(-1)?.command))?.args[0],
   ];
   return candidates.find((key) => typeof key === 'string');
-}
-
-function asList(value: Json): readonly Json[] {
-  return Array.isArray(value) ? value : [];
 }

@@ -1,3 +1,4 @@
+import type { Path } from '../own-code/variable.ts';
 import { groupName } from '../record/requests.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import type { Program } from '../source/program.ts';
@@ -5,7 +6,6 @@ import { packageOf } from '../source/program.ts';
 import { type Expr, isOperation, lastName, operandsOf, type Stmt } from '../source/syntax.ts';
 import { type Asked, askValue, askWhyRan, type Lead, ofWrite } from './question.ts';
 import { isSameField, type Sources } from './sources.ts';
-import type { Path } from './state.ts';
 import { byTime, type Execution, endOf, type Moment, type Trace } from './trace.ts';
 
 /** The statements that send on a channel. Without types, those are the sends on a channel of the same name, or else of any. */

@@ -1,4 +1,5 @@
 import { power } from '../../base/portable-math.ts';
+import type { Path } from '../own-code/variable.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { packageOf } from '../source/program.ts';
 import { ANY_INDEX, accessOf, type Call, type Expr, exprsOf, type Func, lastName } from '../source/syntax.ts';
@@ -16,7 +17,6 @@ import {
 } from './question.ts';
 import { resultOf, returnOf } from './returns.ts';
 import { isSameField, type Source, type Sources } from './sources.ts';
-import type { Path } from './state.ts';
 import { byTime, endOf } from './trace.ts';
 
 /** Library functions whose result is an element of their receiver, holds their argument as one, or has the parts of their input. */

@@ -5,7 +5,6 @@ import type { FailureValues } from '../../testkit/lab-test/test-run.ts';
 import { actsForCaller } from '../source/acts-for-caller.ts';
 import { isHandouts } from '../source/is-handouts.ts';
 import { exprsOf, isOperation, operandsOf, type Stmt } from '../source/syntax.ts';
-import { whyUnlocked } from './locks.ts';
 import { askValue, askWhyRan, blame, examine, type Lead, scaled } from './question.ts';
 import { byTime, type Execution, endOf, type Trace } from './trace.ts';
 

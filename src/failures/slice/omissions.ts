@@ -1,10 +1,11 @@
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { Path } from '../own-code/variable.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { lastName } from '../source/syntax.ts';
 import type { Focus } from './focus.ts';
 import { blame, type Lead } from './question.ts';
 import { isSameField } from './sources.ts';
-import { fieldsIn, type Path } from './state.ts';
+import { fieldsIn } from './state.ts';
 import type { Execution, Trace } from './trace.ts';
 
 // A statement that nobody has written cannot be reached by a slice. These find the place at which it belongs.

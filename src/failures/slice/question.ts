@@ -1,7 +1,7 @@
 import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { Path } from '../own-code/variable.ts';
 import type { Write } from '../source/program.ts';
 import { accessOf, type Expr, inputsOf, isOperation, type Stmt } from '../source/syntax.ts';
-import type { Path } from './state.ts';
 import type { Execution, Moment } from './trace.ts';
 
 /** A question about a run. Its answer is a list of further questions, and in the end of statements to blame. */

@@ -1,5 +1,5 @@
+import type { Path } from '../own-code/variable.ts';
 import type { Call, Expr, Func } from '../source/syntax.ts';
-import type { Path } from './state.ts';
 import type { Execution, Moment, Trace } from './trace.ts';
 
 /** The `return` with which one of some functions has answered a call. @param until a moment at which the call is over. */

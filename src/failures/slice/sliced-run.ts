@@ -1,11 +1,11 @@
 import { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage, RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
+import type { Path } from '../own-code/variable.ts';
 import { whyValue } from './data-dependences.ts';
 import { whyMessage } from './messages.ts';
 import type { Lead } from './question.ts';
 import { Sources } from './sources.ts';
-import type { Path } from './state.ts';
 import { Trace } from './trace.ts';
 
 const QUESTIONS_MAX = 80;

@@ -1,5 +1,6 @@
 import { remembered } from '../../base/remembered.ts';
 import type { RecordedMessage } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { Path } from '../own-code/variable.ts';
 import { nameOf } from '../record/describe-step.ts';
 import type { Write } from '../source/program.ts';
 import {
@@ -12,7 +13,7 @@ import {
   isOperation,
   type Stmt,
 } from '../source/syntax.ts';
-import { type Path, State } from './state.ts';
+import { State } from './state.ts';
 import { byTime, type Execution, type Moment, type Trace } from './trace.ts';
 
 /** A place from which a variable has its value. `path` leads from the value there to the part that was asked for. */

@@ -1,12 +1,10 @@
 import { remembered } from '../../base/remembered.ts';
 import type { Change } from '../../harness/nodes/variables/changes.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { applyChange, noVariables, overlaps, type Variable, variableAt } from '../own-code/variable.ts';
+import { applyChange, noVariables, overlaps, type Path, type Variable, variableAt } from '../own-code/variable.ts';
 import { packageOf } from '../source/program.ts';
 import { accessOf, type Expr, receiverOf, type Stmt } from '../source/syntax.ts';
 import { type Execution, endOf, type Moment, type Trace } from './trace.ts';
-
-export type Path = readonly string[];
 
 /** Structs are looked for to this depth. */
 const DEPTH_MAX = 5;

@@ -1,9 +1,9 @@
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import type { Path } from '../own-code/variable.ts';
 import { packageOf } from '../source/program.ts';
 import { accessOf } from '../source/syntax.ts';
 import { type Asked, askWhyNotRun, blame, examine, type Lead, ofWrite, scaled } from './question.ts';
 import type { Sources } from './sources.ts';
-import type { Path } from './state.ts';
 import { fieldsIn } from './state.ts';
 import { type Execution, endOf, lastOfEach } from './trace.ts';
 

@@ -4,11 +4,9 @@ import { groupBy } from '../../base/group-by.ts';
 import { segmentOf, type Value } from '../../harness/nodes/variables/value.ts';
 import type { Json, RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { nameIn, shapeOf } from '../own-code/variable.ts';
+import { nameIn, type Path, shapeOf } from '../own-code/variable.ts';
 import { type Attempts, attemptsOf, type Request, requestsOf } from '../record/requests.ts';
 import { serviceChanges, VALUE_END_CHARS } from '../trail/holdings.ts';
-
-export type Path = readonly string[];
 
 /** A client's put or append. */
 export interface Write extends Attempts {

@@ -6,15 +6,16 @@ import { readJson } from '../../testkit/lab-test/observed-run/read-json.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import { showIdsIn } from '../obligations/services/request-ids.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { nameOf, shorten, showCall } from '../record/describe-step.ts';
+import type { Path } from '../own-code/variable.ts';
+import { nameOf, shorten, showCall, showOperation } from '../record/describe-step.ts';
 import type { Attempts } from '../record/requests.ts';
 import type { History, HistoryRow } from '../trail/history.ts';
-import { fatesOf } from '../trail/touches.ts';
+import { copiesOf } from '../trail/touches.ts';
 import type { Entry } from '../trail/trail.ts';
 import { timeOf } from '../waits/wait.ts';
 import type { Carrier } from './carrier.ts';
 import type { Write } from './find-variables.ts';
-import { type Path, stringsIn } from './find-variables.ts';
+import { stringsIn } from './find-variables.ts';
 import type { KeyChange, KeyStory } from './key-story.ts';
 import { groupLabel } from './shard-groups.ts';
 
@@ -70,11 +71,6 @@ export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory
       ...(short.has(change) && { isInShort: true }),
     };
   });
-  const heard = operation.requests.filter(({ err }) => err !== 'ErrWrongLeader');
-  const copies = fatesOf(run, heard).map((each) => ({
-    ...each,
-    nodes: [run.step(each.event)?.node ?? operation.node],
-  }));
   const ends = [...(write && write.call !== operation.call ? [write] : []), operation].flatMap((each) => {
     // The rows of a second store leave no room for the result.
     const isInShort = each === operation ? !again : first === undefined;
@@ -90,7 +86,7 @@ export function keyHistoryOf(run: RecordedRun, code: ParsedCode, story: KeyStory
   ];
   return {
     subject: `key ${shorten(key)}`,
-    rows: [...messages, ...changes, ...copies, ...ends].sort((a, b) => a.event - b.event),
+    rows: [...messages, ...changes, ...copiesOf(run, operation), ...ends].sort((a, b) => a.event - b.event),
   };
 }
 
@@ -112,9 +108,9 @@ function rowOfTransfer(run: RecordedRun, { request, isReply, from, left }: Carri
   return { event: left, nodes: [from], text, isLoss: true, isInShort: true };
 }
 
-export function describeEnd(run: RecordedRun, { method, args, value }: Attempts): string {
-  const result = run.value(value);
-  const call = showCall(run.method(method), run.value(args));
+export function describeEnd(run: RecordedRun, operation: Attempts): string {
+  const result = run.value(operation.value);
+  const call = showOperation(run, operation);
   return result === null ? `returns from ${call}` : `gets ${shorten(result, 44)} from ${call}`;
 }
 

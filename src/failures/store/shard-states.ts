@@ -6,13 +6,12 @@ import { SHARDS as SHARDS_SINCE_2025 } from '../../sdk/shardkv1.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { nameIn, partsOf, shapeOf, type Variable } from '../own-code/variable.ts';
+import { nameIn, type Path, partsOf, shapeOf, type Variable } from '../own-code/variable.ts';
 import { hasVariables } from '../record/completeness.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { serviceChanges } from '../trail/holdings.ts';
 import { isSharded } from '../trail/trail.ts';
 import { constantNames } from './constant-names.ts';
-import type { Path } from './find-variables.ts';
 import { serverGroupsOf } from './shard-groups.ts';
 
 /** A configuration, which has the fields of the handouts' type. */

@@ -4,7 +4,7 @@ import { type Facts, stepsOf } from '../obligations/obligation.ts';
 import { configsIn } from '../obligations/services/configurations.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import { type Difference, describeDifference } from '../own-code/variable-history.ts';
-import { shorten, showCall, showCommand } from '../record/describe-step.ts';
+import { shorten, showCommand, showOperation } from '../record/describe-step.ts';
 import { type FileOperation, fileOperationsOf, showFileOperation, textOf } from '../record/file-operations.ts';
 import { groupOf } from '../record/raft-calls.ts';
 import { taskAttemptsOf } from '../record/task-attempts.ts';
@@ -16,7 +16,7 @@ import type { History, HistoryRow } from './history.ts';
 import { holdingsOf } from './holdings.ts';
 import { changesOfIndex, indexOf } from './index-history.ts';
 import { statesOf } from './job-trail.ts';
-import { fatesOf } from './touches.ts';
+import { copiesOf } from './touches.ts';
 import type { Trail } from './trail.ts';
 
 interface Known extends Facts {
@@ -33,11 +33,8 @@ const ROWS_MAX = 60;
 /** The history of the file, task, key, configuration, request or log index that a failure names. */
 export function historyOf(known: Known): History | undefined {
   const { failure, trail, ofKey } = known;
-  if (ofKey !== undefined)
-    return nearestRows(
-      ofKey,
-      ofKey.rows.filter(({ isInShort }) => isInShort),
-    );
+  const inBrief = ofKey?.rows.filter(({ isInShort }) => isInShort) ?? [];
+  if (ofKey !== undefined) return nearestRows(ofKey, inBrief);
   if (trail !== undefined) return inShort(known, trail.isJob ? (ofFile(known) ?? ofTask(known)) : ofService(known));
   return failure.kind === 'crash' || failure.evidence.some(({ place }) => place)
     ? undefined
@@ -115,17 +112,12 @@ function ofService(known: Known): History | undefined {
   const { run, code, failure, trail } = known;
   const { operation, answer, key } = trail ?? {};
   if (operation === undefined) return undefined;
-  const { requests, method, args, end = failure.event } = operation;
-  const heard = requests.filter(({ err }) => err !== 'ErrWrongLeader');
-  const copies = fatesOf(run, heard).map((each) => ({
-    ...each,
-    nodes: [run.step(each.event)?.node ?? operation.node],
-  }));
+  const { end = failure.event } = operation;
   const list = typeof failure.subject === 'number' && answer && configsIn(code.variables.at(answer.to, end));
   const configs = list && holdingsOf(run, code, [[...list, `[${failure.subject}]`]]);
   if (configs) return ofChanges(known, `configuration ${failure.subject}`, configs);
-  const subject = key === undefined ? showCall(run.method(method), run.value(args)) : `key ${shorten(key)}`;
-  return { subject, rows: copies };
+  const subject = key === undefined ? showOperation(run, operation) : `key ${shorten(key)}`;
+  return { subject, rows: copiesOf(run, operation) };
 }
 
 /** The variable that a wrong step names, or from which that step or a crash has its value. Without either it would be a guess. */

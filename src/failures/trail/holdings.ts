@@ -10,14 +10,13 @@ import {
   nameIn,
   noVariables,
   overlaps,
+  type Path,
   type Variable,
   variableAt,
 } from '../own-code/variable.ts';
 import type { Difference } from '../own-code/variable-history.ts';
 import { hasVariables } from '../record/completeness.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
-
-type Path = readonly string[];
 
 /** A change after which a variable that holds the thing has another value, also compared with the time before a crash. */
 export interface Holding extends Difference {

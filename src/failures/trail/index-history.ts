@@ -3,7 +3,7 @@ import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-r
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import type { KeyEvent } from '../obligations/key-event.ts';
 import { firstOf, type ToldFailure } from '../obligations/obligation.ts';
-import { type Path, raftVariables } from '../obligations/raft/raft-variables.ts';
+import { raftVariables } from '../obligations/raft/raft-variables.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
 import {
   applyChange,
@@ -11,6 +11,7 @@ import {
   fieldsOf,
   noVariables,
   overlaps,
+  type Path,
   type Variable,
   variableAt,
 } from '../own-code/variable.ts';

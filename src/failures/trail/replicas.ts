@@ -9,6 +9,7 @@ import {
   asValue,
   noVariables,
   overlaps,
+  type Path,
   type Variable,
   variableAt,
   type Writer,
@@ -17,8 +18,6 @@ import { hasAllChanges } from '../record/completeness.ts';
 import { groupName } from '../record/requests.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import { serviceChanges } from './holdings.ts';
-
-type Path = readonly string[];
 
 /** A server at a moment at which its service has taken all entries up to an index, and no others. */
 export interface Replica {

@@ -4,8 +4,9 @@ import { showNumber } from '../../base/show-number.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { KeyEvent, Touch } from '../obligations/key-event.ts';
 import { field, showValue } from '../record/describe-step.ts';
-import { type Request, showRequest } from '../record/requests.ts';
+import { type Attempts, type Request, showRequest } from '../record/requests.ts';
 import { attemptAt, showReply, type TaskAttempt, taskAttemptsOf } from '../record/task-attempts.ts';
+import type { HistoryRow } from './history.ts';
 import type { Trail } from './trail.ts';
 
 /** A request that takes longer to arrive is called late. */
@@ -31,8 +32,14 @@ function ofKey({ run, operation, answer, requests, failure }: Trail): Touch[] {
   return [...tried.slice(0, 1), ...moved.slice(0, 3), ...tried.slice(1, 3)];
 }
 
+/** The requests of an operation as rows of a history, without those that a follower has turned away. */
+export function copiesOf(run: RecordedRun, { requests, node }: Attempts): HistoryRow[] {
+  const heard = requests.filter(({ err }) => err !== 'ErrWrongLeader');
+  return fatesOf(run, heard).map((each) => ({ ...each, nodes: [run.step(each.event)?.node ?? node] }));
+}
+
 /** One touch for all requests that have fared alike, at the last of them. */
-export function fatesOf(run: RecordedRun, requests: readonly Request[]): Required<Touch>[] {
+function fatesOf(run: RecordedRun, requests: readonly Request[]): Required<Touch>[] {
   const alike = groupBy(requests, ({ to, args, value, lost }) => `${to} ${args} ${value} ${lost?.what}`);
   const touches = [...alike.values()].map((same) => {
     const { event, text } = fateOf(run, known(same.at(-1), 'request'));

@@ -2,7 +2,8 @@ import { showNumber } from '../../base/show-number.ts';
 import type { Evidence } from '../../testkit/lab-test/evidence.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { showCall } from '../record/describe-step.ts';
+import { coordinatorOf, exitsOf } from '../obligations/mapreduce/job-steps.ts';
+import { showCall, showOperation } from '../record/describe-step.ts';
 import { groupOf } from '../record/raft-calls.ts';
 import { type Attempts, attemptsOf, groupName, pendingOf } from '../record/requests.ts';
 import type { Criterion } from '../slice/focus.ts';
@@ -69,17 +70,15 @@ export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
   const { node, event, call } = step;
   if (call === undefined) return [];
   if (isOfServer(call)) return [serverCallWait(run, step, call)];
-  const text = `has been in ${showCall(run.method(call.method), run.value(call.args))} since ${timeOf(run, event)}`;
+  const text = `has been in ${showOperation(run, call)} since ${timeOf(run, event)}`;
   const own = run.record.messages.filter(({ from, sent }) => from === node && sent >= event);
   // A client's earlier RPCs may have gone to a former leader or owner.
   const latest = Math.min(eventBeforeEnd(run, LATEST.ms), own.at(-LATEST.rpcs)?.sent ?? 0);
   const since = Math.min(Math.max(windowOf(run), run.isClient(node) ? latest : 0), own.at(-1)?.sent ?? 0);
   // A clerk rightly keeps asking for the configuration.
   const isPoll = ({ last }: Series) => configurationIn(run.value(last.value)) !== undefined;
-  const all = seriesOf(
-    run,
-    own.filter(({ sent }) => sent >= since),
-  );
+  const recent = own.filter(({ sent }) => sent >= since);
+  const all = seriesOf(run, recent);
   const polls = all.filter(isPoll);
   const isOfPolls = ({ last }: Series) =>
     polls.some((each) => each.last.method === last.method && groupName(run, each.last.to) === groupName(run, last.to));
@@ -98,16 +97,8 @@ export function callWaits(run: RecordedRun, step: RecordedStep): Wait[] {
     criteria.unshift({ event: first.last.sent, isMisdirected: true });
   const isCut = first.messages.length > 1 && own.some(({ sent }) => sent < since);
   const window = isCut ? `; in the last ${showNumber((run.record.endMs - msAt(run, since)) / 1_000, 0)} s` : '';
-  return [
-    {
-      node,
-      text: `${text}${window}: ${describeSeries(run, series)}`,
-      criteria,
-      sends: lastEnded(first),
-      call: seen,
-    },
-    ...others,
-  ];
+  const whole = `${text}${window}: ${describeSeries(run, series)}`;
+  return [{ node, text: whole, criteria, sends: lastEnded(first), call: seen }, ...others];
 }
 
 /** A clerk that has been refused again and again may only be backing off, so it gets more time. */
@@ -168,15 +159,8 @@ export function serverWaits(run: RecordedRun): Wait[] {
   // Two groups may be waiting for each other.
   const own = series.messages.filter(({ from }) => from === series.last.from);
   const text = `keeps waiting: ${describeSeries(run, [isPollingIdle ? { ...series, messages: own } : series])}`;
-  return [
-    {
-      node: series.last.from,
-      text,
-      sends: lastEnded(series),
-      criteria: series.end === 'answered' ? [] : reactionTo(run, series),
-    },
-    ...receiverOf(run, series),
-  ];
+  const criteria = series.end === 'answered' ? [] : reactionTo(run, series);
+  return [{ node: series.last.from, text, sends: lastEnded(series), criteria }, ...receiverOf(run, series)];
 }
 
 /** Is a refusal recent, and has the same request not been granted since? */
@@ -197,25 +181,16 @@ export function repeatWaits(run: RecordedRun, [named]: readonly Evidence[]): Wai
     ({ from, to, method, value, returned }) =>
       from === last.from && to === last.to && method === last.method && value === last.value && returned !== undefined,
   );
-  const series = seriesOf(run, alike).slice(0, 1);
-  const since = timeOf(run, alike[0]?.sent ?? last.sent);
-  return series.flatMap((each) => [
-    {
-      node: last.from,
-      text: `has repeated itself since ${since}: ${describeSeries(run, series)}`,
-      criteria: [],
-      sends: last,
-    },
-    ...receiverOf(run, each),
-  ]);
+  const [series] = seriesOf(run, alike);
+  if (series === undefined) return [];
+  const text = `has repeated itself since ${timeOf(run, alike[0]?.sent ?? last.sent)}: ${describeSeries(run, [series])}`;
+  return [{ node: last.from, text, criteria: [], sends: last }, ...receiverOf(run, series)];
 }
 
 /** The last worker that has ended by itself, and the reply on which it did. */
 function endedWaits(run: RecordedRun): Wait[] {
-  const { stops, faults, steps, messages } = run.record;
-  const stop = stops.findLast(
-    ({ node, event }) => !faults.some((fault) => fault.event === event && fault.groups.flat().includes(node)),
-  );
+  const { steps, messages } = run.record;
+  const stop = exitsOf(run).at(-1);
   const step = steps.findLast(({ node, event }) => node === stop?.node && event <= stop.event);
   if (step === undefined || run.statusAt(step.node, step.event).role?.term) return [];
   const series = seriesOf(run, messages.filter(({ from }) => from === step.node).slice(-1));
@@ -228,28 +203,19 @@ function endedWaits(run: RecordedRun): Wait[] {
 
 /** The coordinator of a job that is not finished. */
 export function coordinatorWaits(run: RecordedRun): Wait[] {
-  const node = run.record.nodes.findIndex(({ name }) => name === 'coordinator');
+  const node = coordinatorOf(run);
   if (node < 0 || !run.statusAt(node, Number.POSITIVE_INFINITY).isUp) return [];
-  return [
-    {
-      node,
-      text: 'has not reported that the job is done',
-      criteria: [{ event: lastEventOf(run, node), method: 'done' }],
-    },
-  ];
+  const criteria = [{ event: lastEventOf(run, node), method: 'done' }];
+  return [{ node, text: 'has not reported that the job is done', criteria }];
 }
 
 /** The statement that made a value which the test could not use: the result of a call, or else an ApplyMsg. */
 export function ignoredValueWaits(run: RecordedRun, [named]: readonly Evidence[]): Wait[] {
   const { node, event, call } = run.step(named?.event) ?? {};
-  if (node !== undefined && event !== undefined && call !== undefined)
-    return [
-      {
-        node,
-        text: `returns the index that the test waits for from ${run.method(call.method)}()`,
-        criteria: [{ event, method: call.method, field: 'index' }],
-      },
-    ];
+  if (node !== undefined && event !== undefined && call !== undefined) {
+    const text = `returns the index that the test waits for from ${run.method(call.method)}()`;
+    return [{ node, text, criteria: [{ event, method: call.method, field: 'index' }] }];
+  }
   const leader = run.record.steps.findLast(({ role }) => role?.isLeader)?.node;
   const criteria: Criterion[] = [{ event: lastEventOf(run, leader ?? -1), effect: 'apply', field: 'CommandValid' }];
   return leader === undefined ? [] : [{ node: leader, text: 'has delivered no valid ApplyMsg', criteria }];

@@ -1,11 +1,10 @@
-import { groupBy } from '../../base/group-by.ts';
 import { showNumber, showTimes } from '../../base/show-number.ts';
 import { MARK } from '../../harness/nodes/variables/line-log.ts';
 import { UNREAD } from '../../harness/nodes/variables/value.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { nameOf } from '../record/describe-step.ts';
-import { type RaftCall, raftCalls, understands } from '../record/raft-calls.ts';
+import { candidaciesIn, type RaftCall, raftCalls, understands } from '../record/raft-calls.ts';
 import { SlicedRun } from '../slice/sliced-run.ts';
 import { describeSeries, lastEnded, reactionTo, receiverOf, seriesOf } from './exchange.ts';
 import { type Group, liveGroups, notSending, TIMEOUT_MS_MAX } from './group.ts';
@@ -25,11 +24,10 @@ export function electionWaits(group: Group): Wait[] {
     run.changesOf(node).some(({ at, role }) => role?.isLeader && at > Math.max(since, overdue));
   if (present.some(hasLed)) return interruption(group);
   if (!understands(run, 'vote')) return [];
-  const votes = calls.filter(({ kind }) => kind === 'vote');
-  const elections = [...groupBy(votes, ({ from, term }) => `${from} ${term}`).values()];
+  const elections = candidaciesIn(calls);
   const won = wonInVain(group, elections);
   if (won !== undefined) return [won];
-  const idle = present.find((node) => !votes.some(({ from, sent }) => from === node && sent > overdue));
+  const idle = present.find((node) => !elections.flat().some(({ from, sent }) => from === node && sent > overdue));
   return [...(idle === undefined ? [] : [startsNoElection(group, idle)]), ...notWinning(group, elections)];
 }
 

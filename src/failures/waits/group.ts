@@ -60,10 +60,8 @@ export function notSending(
   { node, since, until }: { node: number; since: number; until?: number },
   kind: RaftCall['kind'],
 ): Criterion {
-  const like = raftCalls(run).flatMap((call) => (call.kind === kind ? call.sent : []));
-  const apart = raftCalls(run).flatMap((call) => (call.kind === kind ? [] : call.sent));
-  const others = new Set(apart);
-  const alone = new Set(like.filter((event) => !others.has(event)));
+  const others = new Set(raftCalls(run).flatMap((call) => (call.kind === kind ? [] : call.sent)));
+  const alone = new Set(raftCalls(run).flatMap(({ sent }) => (others.has(sent) ? [] : sent)));
   return {
     event: lastEventOf(run, node, until),
     effect: 'send',

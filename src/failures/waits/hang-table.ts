@@ -2,7 +2,7 @@ import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-r
 import type { FactTable, TableRow } from '../../testkit/lab-test/root-cause.ts';
 import type { RunFailure } from '../../testkit/lab-test/test-run.ts';
 import type { ParsedCode } from '../own-code/parsed-code.ts';
-import { showCall } from '../record/describe-step.ts';
+import { showOperation } from '../record/describe-step.ts';
 import { groupName } from '../record/requests.ts';
 import { configurationIn, onlyAsks, serverGroupsOf } from '../store/shard-groups.ts';
 import { shardStateOf, shardVariablesOf } from '../store/shard-states.ts';
@@ -56,7 +56,7 @@ export function hangTableOf(
       .slice(0, OTHERS_MAX)
       .map(({ node, text }) => ({ event: lastEventOf(run, node), who: run.name(node), text })),
   ];
-  const call = showCall(run.method(step.call.method), run.value(step.call.args));
+  const call = showOperation(run, step.call);
   const title = `${run.name(step.node)}’s ${call} of ${timeOf(run, step.event)}, still waiting at ${timeOf(run, END)}`;
   const isNamed = failure.evidence.some(({ node, client }) => (client ?? node) === step.node);
   return { title, rows, showsFailure: isNamed };

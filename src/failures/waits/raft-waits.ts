@@ -42,14 +42,8 @@ function logWaits(group: Group, leader: number): Wait[] {
   if (lacking !== undefined && present.filter(has).length * 2 <= group.servers.length)
     return followerWaits(group, { leader, follower: lacking });
   if (isHeldUp(run, leader)) return [];
-  return [
-    {
-      ...wait,
-      sends: calls.findLast(
-        (call) => call.from === leader && call.isAccepted && call.lastIndex >= last && call.returned !== undefined,
-      ),
-    },
-  ];
+  const acknowledged = calls.filter((call) => call.from === leader && call.isAccepted && call.lastIndex >= last);
+  return [{ ...wait, sends: acknowledged.findLast(({ returned }) => returned !== undefined) }];
 }
 
 /** Has the test's service not yet taken the server's last message? That wait is the test's doing. */
@@ -111,14 +105,8 @@ function followerWaits(
   const last = own.findLast(({ replied }) => replied !== undefined);
   if (last === undefined || last.sent < eventBeforeEnd(run, TIMEOUT_MS_MAX)) {
     const quiet = own.at(-1)?.sent ?? since;
-    const missing = notSending(run, { node: leader, since: quiet }, 'append');
-    return [
-      {
-        node: leader,
-        text: `is leader, and has sent ${name} nothing since ${timeOf(run, quiet)}`,
-        criteria: [missing],
-      },
-    ];
+    const text = `is leader, and has sent ${name} nothing since ${timeOf(run, quiet)}`;
+    return [{ node: leader, text, criteria: [notSending(run, { node: leader, since: quiet }, 'append')] }];
   }
   const text = `last sent ${name} ${showRequest(run, last)}`;
   const waits = committed === undefined ? [] : [notApplying(group, follower, `index ${committed} is committed`)];

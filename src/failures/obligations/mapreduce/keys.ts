@@ -5,7 +5,6 @@ import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-re
 import { shorten } from '../../record/describe-step.ts';
 import { type FileOperation, textOf, writesUpTo } from '../../record/file-operations.ts';
 import { attemptAt, showTask, type TaskAttempt, taskAttemptsOf } from '../../record/task-attempts.ts';
-import type { Effect } from '../../source/effects.ts';
 import type { Trail } from '../../trail/trail.ts';
 import type { KeyEvent } from '../key-event.ts';
 import type { Obligation } from '../obligation.ts';
@@ -44,14 +43,14 @@ export const reducesKeyOnce: Obligation<Trail> = (trail) => {
   if (shared !== undefined)
     return [reading(run, second.attempt, shared, `, which ${showTask(run, first.attempt)} has read, too`)];
   const what = `puts ${key} into ${two.naming.target}, but ${showTask(run, one.maker)} has put it into ${one.naming.target}`;
-  return [asMistake(partitioning(trail, two.maker, what))];
+  return [asMistake(cause(run, lastWriting(trail, two.maker), what, { effect: 'print' }))];
 };
 
 /** A reduce task needs one file from each map task. */
 function readsOneTaskTwice(trail: Trail, attempt: TaskAttempt): KeyEvent[] | undefined {
   const { run } = trail;
   const sources = sourcesOf(trail, attempt);
-  const all = productsOf(trail, 'map');
+  const all = productsOf(trail);
   return firstOf(sources, (source) => {
     if (sources.filter((each) => each === source).length > 1)
       return [asMistake(reading(run, attempt, source, ' twice'))];
@@ -75,14 +74,9 @@ function reading(run: RecordedRun, { files }: TaskAttempt, { naming: { target } 
   return cause(run, event, `reads ${target}${more}`, { effect: 'read' });
 }
 
-function partitioning(trail: Trail, map: TaskAttempt, what: string): KeyEvent {
-  return cause(trail.run, lastWith(trail, map, 'print'), what, { effect: 'print' });
-}
-
-/** The event of an attempt's last step with an effect, or else of its last call of the application. */
-function lastWith(trail: Trail, { steps }: TaskAttempt, effect: Effect): number {
-  const last =
-    steps.findLast((step) => trail.code?.hasEffect(step, effect)) ?? steps.findLast(({ observes }) => observes);
+/** The event of an attempt's last step that writes, or else of its last call of the application. */
+function lastWriting({ code }: Trail, { steps }: TaskAttempt): number {
+  const last = steps.findLast((step) => code?.hasEffect(step, 'print')) ?? steps.findLast(({ observes }) => observes);
   return (last ?? steps.at(-1))?.event ?? 0;
 }
 
@@ -109,7 +103,7 @@ export function operationsOnKey(trail: Trail): FileOperation[] {
 
 /** The files of map tasks that an attempt has read. */
 function sourcesOf(trail: Trail, { files }: TaskAttempt): Product[] {
-  const products = productsOf(trail, 'map');
+  const products = productsOf(trail);
   return files.flatMap(({ operation, name, event }) =>
     operation === 'read'
       ? (products.findLast(({ naming }) => naming.target === name && naming.event < event) ?? [])
@@ -119,32 +113,30 @@ function sourcesOf(trail: Trail, { files }: TaskAttempt): Product[] {
 
 const products = new WeakMap<Trail, Product[]>();
 
-/** The files that the tasks of one kind have left, in the order of time. The key is recognized as a word, in any encoding. */
-function productsOf(trail: Trail, kind: TaskAttempt['kind']): Product[] {
+/** The files that map tasks have left, in the order of time. The key is recognized as a word, in any encoding. */
+function productsOf(trail: Trail): Product[] {
+  const known = products.get(trail);
+  if (known !== undefined) return known;
   const { run, failure } = trail;
   const letter = '[\\p{L}\\d.-]';
   const key = String(failure.subject ?? '').replace(/[$(-+.?[-^{-}]/g, '\\$&');
   const word = new RegExp(`(?<!${letter})${key}(?!${letter})`, 'u');
-  const all =
-    products.get(trail) ??
-    taskAttemptsOf(run)
-      .flatMap((maker) => {
-        const left = new Map<string, FileOperation>();
-        for (const each of maker.files.filter(
-          ({ isChange, operation, isMissing }) => isChange && (operation === 'write' || !isMissing),
-        )) {
-          left.delete(each.name);
-          if (each.operation !== 'remove') left.set(each.target, each);
-        }
-        return [...left.values()].map((last) => {
-          const writes = writesUpTo(last.operation === 'write' ? last : last.lastWrite).filter(
-            ({ event }) => attemptAt(run, event) === maker,
-          );
-          const hasKey = key !== '' && writes.some((write) => word.test(textOf(run, write)));
-          return { maker, naming: last.operation === 'write' ? (writes[0] ?? last) : last, hasKey };
-        });
-      })
-      .sort((a, b) => a.naming.event - b.naming.event);
+  const maps = taskAttemptsOf(run).filter(({ kind }) => kind === 'map');
+  const all = maps.flatMap((maker) => {
+    const left = new Map<string, FileOperation>();
+    for (const each of maker.files) {
+      if (!each.isChange || (each.isMissing && each.operation !== 'write')) continue;
+      left.delete(each.name);
+      if (each.operation !== 'remove') left.set(each.target, each);
+    }
+    return [...left.values()].map((last) => {
+      const isWrite = last.operation === 'write';
+      const writes = writesUpTo(isWrite ? last : last.lastWrite).filter(({ event }) => attemptAt(run, event) === maker);
+      const hasKey = key !== '' && writes.some((write) => word.test(textOf(run, write)));
+      return { maker, naming: isWrite ? (writes[0] ?? last) : last, hasKey };
+    });
+  });
+  all.sort((a, b) => a.naming.event - b.naming.event);
   products.set(trail, all);
-  return all.filter(({ maker }) => maker.kind === kind);
+  return all;
 }

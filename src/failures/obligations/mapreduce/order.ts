@@ -32,11 +32,11 @@ export const runsGivenTask: Obligation<Trail> = ({ run }) => {
   });
 };
 
-/** The first condition that goes another way in a step than in all steps that hand out a task of one kind. */
-function partingFrom({ run, code }: Trail, kind: TaskAttempt['kind'], event: number): Focus {
+/** The first condition that goes another way in a step than in all steps that hand out a reduce task. */
+function partingFrom({ run, code }: Trail, event: number): Focus {
   if (code === undefined) return {};
   const ranAt = (at: number | undefined) => code.ranIn(run.step(at)!);
-  const usual = taskAttemptsOf(run).flatMap((each) => (each.kind === kind ? ranAt(each.given.replied) : []));
+  const usual = taskAttemptsOf(run).flatMap((each) => (each.kind === 'reduce' ? ranAt(each.given.replied) : []));
   const ran = ranAt(event);
   const parting = ran.find(({ statement, outcome }) => {
     const same = usual.filter((each) => each.statement === statement && each.outcome !== OUTCOME.none);
@@ -67,17 +67,14 @@ export const endsWhenDone: Obligation<Trail> = (trail) => {
 function endingOf(trail: Trail, { node, event }: { node: number; event: number }, state: string): KeyEvent[] {
   const { run } = trail;
   const order = run.record.messages.findLast(({ from, returned }) => from === node && returned !== undefined);
-  if (order?.replied !== undefined && order.returned !== undefined)
+  if (order?.replied !== undefined && order.returned !== undefined) {
+    const replies = `replies ${showReply(run, order)} to ${run.name(node)}${state}`;
     return [
       ...surplusReport(trail, order.replied),
-      cause(
-        run,
-        order.replied,
-        `replies ${showReply(run, order)} to ${run.name(node)}${state}`,
-        partingFrom(trail, 'reduce', order.replied),
-      ),
+      cause(run, order.replied, replies, partingFrom(trail, order.replied)),
       cause(run, order.returned, 'exits after this reply', { effect: 'return' }),
     ];
+  }
   const last = (node === coordinatorOf(run) && lastDone(trail, event)) || stepsOf(run, node, 0, event).at(-1);
   const what = node === coordinatorOf(run) ? `returns true from ${run.method('done')}()` : 'exits';
   return last === undefined

@@ -1,8 +1,8 @@
-import { groupsOf } from '../../../base/group-by.ts';
+import { groupsOf, uniqueBy } from '../../../base/group-by.ts';
 import { showTimes } from '../../../base/show-number.ts';
 import { isSeenLeader, type RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { nameOf, shorten } from '../../record/describe-step.ts';
-import { answeredCalls, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
+import { answeredCalls, candidaciesIn, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import { liveGroups } from '../../waits/group.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { asCause, cause, endOf, firstOf, mistake, msBetween, type Obligation, seen } from '../obligation.ts';
@@ -20,12 +20,10 @@ export const skipsItself: Obligation = ({ run }) =>
     const { from, to, arrived } = message;
     if (from !== to || arrived === undefined) return undefined;
     if (!run.knownRoleAt(to, arrived - 1).isLeader || run.knownRoleAt(to, arrived).isLeader) return undefined;
+    const receives = mistake(run, arrived, `receives its own ${nameOf(message)}, and steps down`, 'skip-self');
     return [
       cause(run, message.sent, `sends ${nameOf(message)} to itself`, { effect: 'send' }),
-      {
-        ...mistake(run, arrived, `receives its own ${nameOf(message)}, and steps down`, 'skip-self'),
-        isOmission: true,
-      },
+      { ...receives, isOmission: true },
     ];
   });
 
@@ -48,24 +46,17 @@ export const adoptsTermOfReply: Obligation = ({ run }) => {
       returned >= end && replyTerm > term && run.knownRoleAt(from, returned).term === term,
   );
   return firstOf(
-    groupsOf(unheeded, ({ from }) => from),
-    ([{ from, to, term, replyTerm, returned = 0 }]) => {
+    uniqueBy(unheeded, ({ from }) => from),
+    ({ from, to, term, replyTerm, returned = 0 }) => {
       const later = raftCalls(run).filter(
         (call) => call.from === from && call.term < replyTerm && msBetween(run, returned, call.sent) > TIMEOUT_MS_MIN,
       );
       if (!later.some((call) => run.knownRoleAt(from, call.sent).term === call.term)) return undefined;
-      return [
-        {
-          ...mistake(
-            run,
-            returned,
-            `sees term ${replyTerm} in a reply from ${run.name(to)}, but stays in term ${term}`,
-            'step-down',
-          ),
-          variable: raftVariables(run).currentTerm,
-          isUnchecked: true as const,
-        },
-      ];
+      return staysInTerm(
+        run,
+        returned,
+        `sees term ${replyTerm} in a reply from ${run.name(to)}, but stays in term ${term}`,
+      );
     },
   );
 };
@@ -82,10 +73,12 @@ export const adoptsTermOfRequest: Obligation = ({ run, failure }) => {
   const last = run.step(failure.event);
   if (!call || !(lasts || (last?.node === call.to && last.returns?.[0]?.method === 'getState'))) return undefined;
   const what = `answers ${nameOf(call)} of term ${call.term}, but stays in term ${run.knownRoleAt(call.to, call.replied).term}`;
-  return [
-    { ...mistake(run, call.replied, what, 'step-down'), variable: raftVariables(run).currentTerm, isUnchecked: true },
-  ];
+  return staysInTerm(run, call.replied, what);
 };
+
+function staysInTerm(run: RecordedRun, event: number, what: string): KeyEvent[] {
+  return [{ ...mistake(run, event, what, 'step-down'), variable: raftVariables(run).currentTerm, isUnchecked: true }];
+}
 
 /** A server that rejects a stale request tells its own term. */
 export const repliesWithTerm: Obligation = ({ run }) => {
@@ -143,13 +136,6 @@ export const electionsHaveWinner: Obligation = ({ run }) => {
     return firstOf([wrongVotes, askedInTurn, splitVotes, deniedVotes], (find) => find({ run, present, candidacies }));
   });
 };
-
-function candidaciesIn(calls: readonly RaftCall[]): [RaftCall, ...RaftCall[]][] {
-  return groupsOf(
-    calls.filter(({ kind }) => kind === 'vote'),
-    ({ from, term }) => `${from} ${term}`,
-  );
-}
 
 /** A rule for single steps is broken in election after election. */
 function wrongVotes({ run, present }: Vacancy): KeyEvent[] | undefined {
@@ -209,16 +195,9 @@ function splitVotes({ run, candidacies }: Vacancy): KeyEvent[] | undefined {
   // The first and the last of these elections may be incomplete.
   if (split.length < Math.max(TIMES_MIN, terms.length - 2)) return undefined;
   const [first, second] = [split[0]![0], split[0]![1]!];
+  const what = `starts an election at nearly the same time as ${run.name(first.from)}: the vote is split in ${split.length} of the last ${terms.length} terms`;
   return [
     seen(run, first.sent, `starts an election for term ${first.term}`),
-    {
-      ...mistake(
-        run,
-        second.sent,
-        `starts an election at nearly the same time as ${run.name(first.from)}: the vote is split in ${split.length} of the last ${terms.length} terms`,
-        'random-timeout',
-      ),
-      effect: 'chance',
-    },
+    { ...mistake(run, second.sent, what, 'random-timeout'), effect: 'chance' },
   ];
 }

@@ -16,6 +16,7 @@ import { stateAt } from '../../record/saved-state.ts';
 import type { Focus } from '../../slice/focus.ts';
 import type { KeyEvent } from '../key-event.ts';
 import {
+  asConsequence,
   cause,
   consequence,
   endOf,
@@ -175,14 +176,8 @@ function withoutBlame(
     ({ rule, node, term, event }) =>
       rule === 'only-leader-sends' && node === source.from && term === source.term && event <= source.sent,
   );
-  return [
-    ...(unelected === undefined ? sending : tell(run, unelected)),
-    unelected === undefined ? has : { ...has, role: 'consequence' },
-    {
-      ...seen(run, replied, `${rejects}: ${run.name(from)} says that this entry has term ${logTerm}`),
-      role: 'consequence',
-    },
-  ];
+  const refusal = consequence(run, replied, `${rejects}: ${run.name(from)} says that this entry has term ${logTerm}`);
+  return unelected ? [...tell(run, unelected), asConsequence(has), refusal] : [...sending, has, refusal];
 }
 
 /** The wrong step behind a refusal: the request is false, the follower has lost the entry, or the leader has skipped it. */

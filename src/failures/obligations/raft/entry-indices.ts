@@ -2,12 +2,12 @@ import { showPath, showValue } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
 import { marksIn } from '../../../testkit/servers/rules/marks.ts';
-import { asValue, overlaps, type Variable, variableAt } from '../../own-code/variable.ts';
+import { asValue, overlaps, type Path, type Variable, variableAt } from '../../own-code/variable.ts';
 import { entriesField, groupOf, type RaftCall, raftCalls } from '../../record/raft-calls.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { consequence, mistake, seen, stepsOf } from '../obligation.ts';
 import { type Damage, damageBy, goesOn } from './damage.ts';
-import { numberAt, type Path, raftVariables, withVariables } from './raft-variables.ts';
+import { numberAt, raftVariables, withVariables } from './raft-variables.ts';
 
 /** An entry that a step has put at another index than its leader did. */
 interface Misplaced {

@@ -1,7 +1,7 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { termIn } from '../../../testkit/servers/rules/vocabulary.ts';
-import { type Variable, variableAt } from '../../own-code/variable.ts';
+import { type Path, type Variable, variableAt } from '../../own-code/variable.ts';
 import { type AnsweredCall, answeredCalls, raftCalls } from '../../record/raft-calls.ts';
 import { isWorkOfHandler } from '../../slice/is-work-of-handler.ts';
 import { SlicedRun } from '../../slice/sliced-run.ts';
@@ -9,7 +9,7 @@ import { isSameField } from '../../slice/sources.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { mistake } from '../obligation.ts';
 import { type Damage, damageBy } from './damage.ts';
-import { hasSnapshots, numberAt, type Path, raftVariables, withVariables } from './raft-variables.ts';
+import { hasSnapshots, numberAt, raftVariables, withVariables } from './raft-variables.ts';
 import { modelOf } from './suspicions.ts';
 
 /** A follower's log variable after it has answered an AppendEntries. */

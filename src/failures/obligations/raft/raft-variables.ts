@@ -2,13 +2,19 @@ import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import { oncePerRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
-import { applyChange, fieldsOf, noVariables, overlaps, type Variable, variableAt } from '../../own-code/variable.ts';
+import {
+  applyChange,
+  fieldsOf,
+  noVariables,
+  overlaps,
+  type Path,
+  type Variable,
+  variableAt,
+} from '../../own-code/variable.ts';
 import { VariableHistory } from '../../own-code/variable-history.ts';
 import { hasAllChanges, hasVariables } from '../../record/completeness.ts';
 import { answeredCalls, groupOf, numberIn, type RaftCall, raftCalls, raftGroups } from '../../record/raft-calls.ts';
 import { SlicedRun } from '../../slice/sliced-run.ts';
-
-export type Path = readonly string[];
 
 /** A moment at which a message tells something about one of a server's variables. */
 interface Sample {

@@ -1,11 +1,11 @@
 import { showPath } from '../../../harness/nodes/variables/value.ts';
 import type { RecordedRun } from '../../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-record.ts';
-import { overlaps, type Variable } from '../../own-code/variable.ts';
+import { overlaps, type Path, type Variable } from '../../own-code/variable.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import { cause, consequence, firstOf, mistake, stepsOf } from '../obligation.ts';
 import { type Damage, damageBy } from './damage.ts';
-import { type Path, raftVariables, valueAt } from './raft-variables.ts';
+import { raftVariables, valueAt } from './raft-variables.ts';
 
 /** A variable, or a number in it, in two states. */
 interface Difference {

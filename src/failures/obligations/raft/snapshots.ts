@@ -34,7 +34,7 @@ export function* wrongSnapshots(run: RecordedRun): Generator<Damage> {
   const calls = raftCalls(run).filter(({ kind }) => kind === 'snapshot');
   const senders = new Map<number, Disk | undefined>(calls.map(({ sent }) => [sent, undefined]));
   const stops = new Set(run.record.stops.map(({ node, event }) => `${node} ${event}`));
-  const lastSteps = new Set(run.record.stops.map(({ node, event }) => lastEventOf(run, node, event)));
+  const lastSteps = new Set(run.record.stops.map(({ node, event }) => stepsOf(run, node, 0, event).at(-1)?.event));
   for (const [step, variables] of withVariables(run)) {
     const { node, event, persists, installs = [] } = step;
     const taken = snapshotTakenIn(run, step);
@@ -99,12 +99,6 @@ function forgottenSnapshot(run: RecordedRun, saving: number): KeyEvent | undefin
   if (path === undefined || restored === undefined || holds(restored.text)) return undefined;
   const what = `restarts with ${showPath(path.slice(1))} ${restored.text}, although it held the saved snapshot before`;
   return { ...mistake(run, boot.event, what, 'reload-snapshot'), variable: path, effect: 'load' };
-}
-
-function lastEventOf(run: RecordedRun, node: number, until: number): number | undefined {
-  let position = run.positionAt(until);
-  while (position >= 0 && run.record.steps[position]?.node !== node) position--;
-  return run.record.steps[position]?.event;
 }
 
 function afterSave(

@@ -75,13 +75,8 @@ function firstDamage(
   // A request for votes is judged by what its sender has later, which a later damage may have put there.
   const blamed = found.find(({ role, rule }) => role === 'mistake' && rule !== 'true-vote-request');
   const shown = (blamed ? [blamed] : [...found, ...failure.evidence]).filter(({ event }) => run.step(event));
-  const past =
-    shown.length === 0 || failure.kind === 'liveness'
-      ? undefined
-      : sliceOf(
-          run,
-          shown.map(({ event }) => event),
-        );
+  const events = shown.map(({ event }) => event);
+  const past = events.length === 0 || failure.kind === 'liveness' ? undefined : sliceOf(run, events);
   const isCause = ({ event, of: kind }: Damage) => {
     if (!of.includes(kind)) return false;
     if (failure.kind === 'liveness' && isBystander(run, run.step(event), shown)) return false;

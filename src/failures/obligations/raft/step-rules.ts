@@ -127,10 +127,8 @@ function pastOf(run: RecordedRun, failure: ToldFailure): Suspicion[] {
   const steps = stepsShowing(run, failure);
   const { suspicions = [] } = modelOf(run, steps.at(-1)?.node) ?? {};
   if (suspicions.length === 0) return [];
-  const slice = sliceOf(
-    run,
-    steps.map(({ event }) => event),
-  );
+  const events = steps.map(({ event }) => event);
+  const slice = sliceOf(run, events);
   return suspicions.filter(({ event }) => slice.has(event)).sort((a, b) => a.event - b.event);
 }
 

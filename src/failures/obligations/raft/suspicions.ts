@@ -4,14 +4,14 @@ import type { RecordedStep } from '../../../testkit/lab-test/observed-run/run-re
 import { checkStep } from '../../../testkit/servers/rules/check-step.ts';
 import { GroupModel } from '../../../testkit/servers/rules/group-model.ts';
 import type { Suspicion } from '../../../testkit/servers/rules/suspicion.ts';
-import { overlaps } from '../../own-code/variable.ts';
+import { overlaps, type Path } from '../../own-code/variable.ts';
 import { answeredCalls, groupOf, raftCalls, understands } from '../../record/raft-calls.ts';
 import { raftStepsOf } from '../../record/raft-steps.ts';
 import { stateAt } from '../../record/saved-state.ts';
 import type { Focus } from '../../slice/focus.ts';
 import type { KeyEvent } from '../key-event.ts';
 import { cause, consequence, firstOf, mistake, seen, stepsOf } from '../obligation.ts';
-import { lastName, type Path, raftVariables, slotOf, valueAt } from './raft-variables.ts';
+import { lastName, raftVariables, slotOf, valueAt } from './raft-variables.ts';
 
 const OF_DELIVERY = ['snapshot-in-turn', 'snapshot-at-start'];
 const OF_COUNTING = ['count-replicas', 'more-than-half'];
@@ -41,10 +41,7 @@ export function modelOf(run: RecordedRun, node: number | null | undefined): Grou
 export function tell(run: RecordedRun, suspicion: Suspicion): KeyEvent[] {
   const { event, what, rule, basis = [] } = suspicion;
   const before = basis.map((deed) => (OF_DELIVERY.includes(rule) ? cause : seen)(run, deed.event, deed.what));
-  const shown = {
-    ...mistake(run, event, what, rule),
-    ...focusOf(run, suspicion),
-  };
+  const shown = { ...mistake(run, event, what, rule), ...focusOf(run, suspicion) };
   const write = wrongWrite(run, suspicion);
   if (write === undefined) return [...before, shown];
   if (write.event === event) return [...before, { ...write, ...(write.rule === rule && { text: shown.text }) }];
@@ -159,16 +156,10 @@ export function overcountedMatch(
     const name = `${lastName(matchIndex)}${slotOf(run, { to })}`;
     const truth = `${run.name(to)} has acknowledged ${acknowledged > 0 ? `only index ${acknowledged}` : 'nothing'} in term ${term}`;
     const { event: written, site } = variable.writer;
-    if (written < elected)
-      return {
-        ...mistake(
-          run,
-          elected,
-          `becomes leader and leaves ${name} at ${variable.text}, although ${truth}`,
-          'count-replicas',
-        ),
-        variable: matchIndex,
-      };
+    if (written < elected) {
+      const leaves = `becomes leader and leaves ${name} at ${variable.text}, although ${truth}`;
+      return { ...mistake(run, elected, leaves, 'count-replicas'), variable: matchIndex };
+    }
     const answered = calls.find(({ returned }) => returned === written);
     const isRejected = answered?.isAccepted === false;
     const ofReply = answered?.kind === 'snapshot' ? 'match-snapshot' : 'match-sent';

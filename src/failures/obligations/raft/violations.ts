@@ -135,11 +135,8 @@ function skippedIndex(run: RecordedRun): Violation | undefined {
       if (run.record.endMs - (run.step(event)?.atMs ?? 0) > NOTICED_MS) return undefined;
       const before =
         last.event === event || last.index === 0 ? [] : [seen(run, last.event, `applies index ${last.index}`)];
-      const wrong = consequence(
-        run,
-        event,
-        `applies index ${index} ${last.index === 0 ? 'first' : `after index ${last.index}`}`,
-      );
+      const order = last.index === 0 ? 'first' : `after index ${last.index}`;
+      const wrong = consequence(run, event, `applies index ${index} ${order}`);
       return violation(applyOrder, { ...wrong, role: 'mistake' }, ...before);
     });
   });

@@ -20,14 +20,8 @@ export const readsThroughLog: Obligation<Trail> = ({ run, failure, answer, opera
     stepsOf(run, node, 0, replied).some(({ applies }) => (applies?.at(-1)?.index ?? 0) > run.appliedAt(to, replied)),
   );
   if (wrong === undefined || arrived !== replied || !isBehind || !READ.test(operation?.method ?? '')) return undefined;
-  return [
-    {
-      ...wrong,
-      text: `${wrong.text}, without going through the log`,
-      rule: 'read-through-log',
-      method: answer?.name.toLowerCase(),
-    },
-  ];
+  const text = `${wrong.text}, without going through the log`;
+  return [{ ...wrong, text, rule: 'read-through-log', method: answer?.name.toLowerCase() }];
 };
 
 /** A clerk returns no ErrVersion if an earlier request of the same put may have been executed. */

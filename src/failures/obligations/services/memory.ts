@@ -18,11 +18,8 @@ export const freesMemory: Obligation<Trail> = ({ run, code, failure }) => {
     .map(([path, table]) => ({ path, table, bytes: bytesOf(table) }))
     .sort((a, b) => b.bytes - a.bytes);
   const keys = [...new Set(requestsOf(run).map(({ key }) => `[${JSON.stringify(key)}]`))];
-  const {
-    path,
-    table,
-    bytes = 0,
-  } = tables.find((each) => !keys.some((key) => each.table.parts?.has(key))) ?? tables[0] ?? {};
+  const grown = tables.find((each) => !keys.some((key) => each.table.parts?.has(key))) ?? tables[0];
+  const { path, table, bytes = 0 } = grown ?? {};
   const parts = [...(table?.parts?.values() ?? [])];
   const largest = parts.sort((a, b) => bytesOf(a) - bytesOf(b)).at(-1);
   if (path === undefined || largest === undefined) return undefined;
