@@ -18,7 +18,7 @@ import type { FailureReport } from './document.ts';
 import { LAST_START } from './excerpt-paragraphs.ts';
 import { findingWords } from './findings.ts';
 import { failsWithHolds } from './judgement.ts';
-import { assertedRule } from './losses.ts';
+import { assertedRule, type Fact, factsIn } from './losses.ts';
 import { placeText } from './place-text.ts';
 import { codeIn, codeParagraphs, type QuotedCode } from './quoted-code.ts';
 import { testName } from './test-name.ts';
@@ -164,8 +164,6 @@ function withStep(code: QuotedCode): QuotedCode {
   return { ...code, excerpts: [{ ...first, lead: code.mistake }, ...others] };
 }
 
-type Row = [name: string, text: string];
-
 /** A row with a paragraph for each of its lines. The last line that is shown gets a mark if more follow. */
 function rowParagraphs(
   name: string,
@@ -220,7 +218,7 @@ function otherRunText({ run }: Cause): string {
 }
 
 /** The facts below a cause's source lines on a page. */
-export function causeRows(cause: Cause): Row[] {
+export function causeRows(cause: Cause): Fact[] {
   if (cause.severity !== 'error' || cause.course === undefined) return ownRows(cause);
   const { run, failure } = cause.course;
   return [
@@ -230,7 +228,7 @@ export function causeRows(cause: Cause): Row[] {
   ];
 }
 
-function ownRows(cause: Cause): Row[] {
+function ownRows(cause: Cause): Fact[] {
   const { rootCause, kind, message, expected, conditions, layer, hint, scenario } = cause.failure;
   const [actual, story] = splitShortRun(cause.failure.actual);
   const isOriginal = cause.failure.property === TEST_PASSES;
@@ -240,7 +238,7 @@ function ownRows(cause: Cause): Row[] {
   // Nobody needs to be told that code should not crash, hang or race.
   const isObvious = isOriginal || kind === 'crash' || kind === 'build' || cause.failure.stack.length > 0;
   const seen = kind === 'build' && actual === message ? undefined : isRepeated ? belowHeadline(actual) : actual;
-  return Object.entries({
+  return factsIn({
     step: rootCause?.mistake,
     rule: assertedRule(cause.failure),
     ...(!isTold && (isObvious || expected === '' ? { details: seen } : { expected, actual: seen })),
@@ -253,7 +251,7 @@ function ownRows(cause: Cause): Row[] {
     ...(cause.severity === 'error'
       ? { [labelOf(cause) === 'note' ? 'tests' : 'fails']: failsText(cause) }
       : { points: `none are lost: ${findingWords(cause.failure)}` }),
-  }).filter((row): row is [string, string] => Boolean(row[1]));
+  });
 }
 
 /**

@@ -135,17 +135,9 @@ function keepStatementsWhole(rows: readonly { line: ExcerptLine; own: Paragraph 
 
 function paragraphsOf(
   excerpt: Omit<Excerpt, 'context'> & { context: string | undefined },
-  {
-    paint,
-    columns = PIPE_COLUMNS,
-    place,
-    isMistakeKnown,
-    titlesAll,
-    width,
-    start,
-    isCompact,
-  }: ExcerptSetting & { width: number; start: number; isCompact: boolean },
+  setting: ExcerptSetting & { width: number; start: number; isCompact: boolean },
 ): CodeParagraph[] {
+  const { paint, columns = PIPE_COLUMNS, place, isMistakeKnown, titlesAll, width, start, isCompact } = setting;
   const { lead, file, line: main, lines, context } = excerpt;
   const paragraph = (text: string, order: number, under?: Paragraph, head = ''): CodeParagraph => ({
     head,

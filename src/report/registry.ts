@@ -44,12 +44,8 @@ export const REPORT_FORMATS: readonly ReportFormat[] = [
 export function findFormat(name: string): ReportFormat {
   const format = REPORT_FORMATS.find((candidate) => candidate.name === name);
   if (format !== undefined) return format;
-  throw new LabsError('unknown-reporter', `there is no reporter '${name}'`, {
-    hint: suggest(
-      name,
-      REPORT_FORMATS.map((candidate) => candidate.name),
-    ),
-  });
+  const names = REPORT_FORMATS.map((candidate) => candidate.name);
+  throw new LabsError('unknown-reporter', `there is no reporter '${name}'`, { hint: suggest(name, names) });
 }
 
 /**

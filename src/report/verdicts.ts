@@ -19,14 +19,12 @@ export function suiteCounts(runs: readonly TestReport[], year: number | undefine
   const hasPassed = ({ verdict }: JudgedTest): boolean => verdict === 'passed';
   const extra = testsOf('extra');
   const scenarios = extra.filter((test) => test.runs[0]?.isScenario);
+  const stricter = extra.filter((test) => !scenarios.includes(test));
   return {
     course: count(ports),
     ...(year && { year }),
     ...(handout.length > 0 && { handout: count(handout) }),
-    extra: count(
-      extra.filter((test) => !scenarios.includes(test)),
-      hasPassed,
-    ),
+    extra: count(stricter, hasPassed),
     ...(scenarios.length > 0 && { scenarios: count(scenarios, hasPassed) }),
     furtherFailures: ports.filter((test) => passes(test) && test.verdict === 'failed').length,
   };

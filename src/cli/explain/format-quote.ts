@@ -29,15 +29,6 @@ export function quoteOf(
   };
   if (values === '') return [quote];
   const head = ' '.repeat(Math.max(6, form.head.length));
-  return [
-    quote,
-    {
-      head,
-      text: shownLine(values, QUOTE_CHARS_MAX),
-      paint: 'cyan',
-      rank: ofValues,
-      rowsMax: 1,
-      under: quote,
-    },
-  ];
+  const shown = shownLine(values, QUOTE_CHARS_MAX);
+  return [quote, { head, text: shown, paint: 'cyan', rank: ofValues, rowsMax: 1, under: quote }];
 }

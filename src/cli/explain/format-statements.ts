@@ -44,15 +44,10 @@ export function formatStatements(
   const formatWrites = (writes: readonly Write[]) => {
     const shown = writes.slice(0, CHANGES_MAX[isWhole ? 'whole' : 'screen']);
     const more = writes.length > shown.length ? `, and ${writes.length - shown.length} more` : '';
-    return shown.map((write) =>
-      chalk.cyan(
-        hanging(
-          CHANGE_INDENT,
-          words.describe(write, { start: 0, isWhole }) + (write === shown.at(-1) ? more : ''),
-          4_000,
-        ),
-      ),
-    );
+    return shown.map((write) => {
+      const text = words.describe(write, { start: 0, isWhole }) + (write === shown.at(-1) ? more : '');
+      return chalk.cyan(hanging(CHANGE_INDENT, text, 4_000));
+    });
   };
   const writes = writesIn(step, code);
   const all = linesOf(code, step, writes, hidesRaft);

@@ -26,30 +26,25 @@ import type { PlannedRun } from '../../verdict/planned-run.ts';
 import { findRun } from '../find-run.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 import { terminalSpinner } from '../spinner.ts';
+import { badOption } from './check-questions.ts';
 import { type ExplainOptions, hasQuestion } from './explain-options.ts';
 import { hanging } from './format-code.ts';
 
 /** `labs explain PART --coverage` runs each test once, and tells the lines that none has reached. Returns the exit code. */
 export async function runCoverage(part: string, options: ExplainOptions): Promise<number> {
   const { html, lcov, coverprofile, suite } = options;
-  if (hasQuestion(options)) {
-    throw new LabsError('bad-option', '--coverage cannot be combined with --at, --var, --line or --rpc', {
-      hint: '--coverage measures all tests of a lab part; the other options inspect a single test run',
-    });
-  }
+  if (hasQuestion(options))
+    throw badOption(
+      '--coverage cannot be combined with --at, --var, --line or --rpc',
+      '--coverage measures all tests of a lab part; the other options inspect a single test run',
+    );
   for (const path of [html, lcov, coverprofile]) if (path !== undefined) checkOutput(path);
   const jobs = parseJobs(options.jobs);
   const workspace = openForPorts(options);
   const { course, limits } = workspace.config;
-  if (coverprofile !== undefined && !workspace.submission.language.includes('Go')) {
-    throw new LabsError(
-      'bad-option',
-      `--coverprofile is Go's format, but this code is in ${workspace.submission.language}`,
-      {
-        hint: 'use --lcov FILE',
-      },
-    );
-  }
+  const { language } = workspace.submission;
+  if (coverprofile !== undefined && !language.includes('Go'))
+    throw badOption(`--coverprofile is Go's format, but this code is in ${language}`, 'use --lcov FILE');
   const plannedRuns = /@|\.json$/.test(part)
     ? [findRun(course, part)]
     : planRuns({

@@ -2,7 +2,7 @@ import chalk from 'chalk';
 import { showNumber } from '../../base/show-number.ts';
 
 /** `2,100.3 ms #151  `, in columns. The number is the one that `--at` takes. */
-export function timeColumns(rows: readonly { atMs: number; event?: number | undefined }[]): string[] {
+function timeColumns(rows: readonly { atMs: number; event?: number | undefined }[]): string[] {
   const times = rows.map(({ atMs }) => `${showNumber(atMs)} ms`);
   const events = rows.map(({ event }) => (event === undefined ? '' : ` #${event}`));
   const [timeWidth, eventWidth] = [widthOf(times), widthOf(events)];

@@ -49,9 +49,8 @@ export interface ShrinkOptions {
 
 export interface Shrunk extends Candidate {
   run: RunResult;
-  /** Number of runs and of events so far. */
+  /** Number of runs so far. */
   runs: number;
-  events: number;
 }
 
 /** Ends a search that has reached a limit or was interrupted. */
@@ -88,7 +87,7 @@ class Search {
     this.#options = options;
     this.#signature = signatureOfRun(first);
     this.#events = first.events;
-    this.best = { ...options.from, run: first, runs: 1, events: first.events };
+    this.best = { ...options.from, run: first, runs: 1 };
   }
 
   async run(): Promise<void> {
@@ -129,7 +128,7 @@ class Search {
     const result = await this.#count(run(this.#mayGoOn(candidate)));
     if (!this.#isSame(result) || !isBetter(result)) return false;
     if (runCorrect !== undefined && this.#isSame(await this.#count(runCorrect(this.#mayGoOn(candidate))))) return false;
-    this.best = { ...candidate, run: result, runs: this.#runs, events: this.#events };
+    this.best = { ...candidate, run: result, runs: this.#runs };
     onProgress?.(this.best);
     return true;
   }
