@@ -1,8 +1,8 @@
 import { power } from '../../base/portable-math.ts';
+import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
 import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
 import { field as fieldOf } from '../record/describe-step.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
-import { simultaneousCalls } from '../record/simultaneous-calls.ts';
 import { RESULTS } from '../source/effects.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
 import {
@@ -346,4 +346,12 @@ function sourcesOfChance(sources: Sources, step: RecordedStep): Lead[] {
     const [over] = exprsOf(stmt).flatMap((expr) => (isOperation(expr, 'range', 'keys') ? operandsOf(expr) : []));
     return over !== undefined && stmt.func.file.endsWith('.go') ? [blame(1, execution)] : [];
   });
+}
+
+/** The calls of one method that a node gets at the moment of this one. If they overlap, all begin in the step of the last. */
+function simultaneousCalls(run: RecordedRun, { node, atMs, call }: RecordedStep): RecordedStep[] {
+  if (call === undefined) return [];
+  return run.record.steps.filter(
+    (each) => each.atMs === atMs && each.node === node && each.call?.method === call.method,
+  );
 }

@@ -1,15 +1,16 @@
 import { known } from '../../base/assert.ts';
 import { isHandouts } from '../source/is-handouts.ts';
-import type { Stmt } from '../source/syntax.ts';
+import { exprsOf, type Stmt } from '../source/syntax.ts';
 import { whyMissing, whyReached } from './control-dependences.ts';
 import { whyValue } from './data-dependences.ts';
-import { describeSuspect } from './describe-suspect.ts';
 import { type Blamed, likelihoodOf } from './likelihood.ts';
 import { whyMessage } from './messages.ts';
 import type { Asked, Lead, Question } from './question.ts';
 import type { Sources } from './sources.ts';
 import type { Suspect } from './suspect.ts';
 import { whyVariable } from './variables.ts';
+
+const TEXT_CHARS_MAX = 200;
 
 type Blame = Asked<'blame'>;
 
@@ -97,4 +98,31 @@ function keyOf(question: Exclude<Question, Blame>): string {
   const { step, stmt, caller } = question.execution;
   const part = kind === 'value' ? `${question.expr.at} ${question.expr.text} ${question.path.join('')}` : '';
   return `${kind} ${step.node} ${placeOf(stmt)} ${caller?.execution.stmt.at} ${part}`;
+}
+
+function describeSuspect(
+  sources: Sources,
+  { execution, line = execution.stmt.line, note, isProved }: Asked<'blame'>,
+): Suspect {
+  const { code } = sources.trace;
+  const { stmt, step } = execution;
+  const { file } = stmt.func;
+  const isPart = line !== stmt.line || stmt.lastLine === line;
+  const rest = stmt.text
+    .split('\n')
+    .slice(1)
+    .map((each) => each.replace(/(^|\s)\/\/.*/, '').trim());
+  const isLong = !isPart && !exprsOf(stmt).some(({ kind }) => kind === 'function');
+  const text = [code.textOf({ file, line }) || stmt.text, ...(isLong ? rest : [])].join(' ');
+  const { outcome } = execution;
+  return {
+    file,
+    line,
+    text: text.length > TEXT_CHARS_MAX ? `${text.slice(0, TEXT_CHARS_MAX)}…` : text,
+    event: step.event,
+    isProved,
+    ...(note === undefined
+      ? typeof outcome === 'boolean' && line === stmt.line && { note: outcome ? 'yes' : 'no' }
+      : { note }),
+  };
 }
