@@ -52,10 +52,11 @@ function ofSender(trace: Trace, message: RecordedMessage): SeenLine[] {
     isLeft(stmt) ? [] : parentsOf(stmt).filter(({ kind }) => kind === 'loop'),
   );
   const loop = loops.findLast(({ func }) => own.some(({ stmt }) => stmt.func === func)) ?? loops[0];
-  const conditions = lastConditions(own);
+  // In TypeScript, the reply may first resume a helper that only awaits it. The sender's own functions then run in a later turn.
+  const conditions = [own, own.length > 0 ? after : []].map(lastConditions).find(({ length }) => length > 0) ?? [];
   return [
     ...stackOf('sends', frames),
-    ...(conditions.length > 0 ? conditions : lastConditions(after)).map((each) => lineOf('then', each)),
+    ...conditions.map((each) => lineOf('then', each)),
     ...(loop ? [lineOf('loop', { stmt: loop })] : []),
   ];
 }
