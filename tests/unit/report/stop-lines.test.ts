@@ -9,6 +9,7 @@ import { makePlan } from '../../../src/plan/make-plan.ts';
 import { runContext } from '../../../src/plan/run-context.ts';
 import { causesOf } from '../../../src/report/causes.ts';
 import { makeDocument } from '../../../src/report/document.ts';
+import { closingText } from '../../../src/report/formats/list.ts';
 import { text } from '../../../src/report/formats/text.ts';
 import { stopLines } from '../../../src/report/stop-lines.ts';
 import { isPending, skippedResult } from '../../../src/verdict/run-result.ts';
@@ -119,4 +120,12 @@ test('a test is called fixed once, although its port has not run again', () => {
   fixedIn(reportOn({ 'TestReElection3A 1': FAILS, 're-election 1': FAILS }, { rules: PIPE }));
   expect(fixedIn(reportOn({ 'TestManyElections3A 1': FAILS }))).toEqual(['TestReElection3A']);
   expect(fixedIn(reportOn({}))).toEqual(['TestManyElections3A']);
+});
+
+test('the list of tests ends with the same verdict and command', () => {
+  const document = reportOn({ 'TestReElection3A 1': FAILS });
+  const lines = closingText(document, PLAIN, { ...CLOSING, hasStopped: true })
+    .trimEnd()
+    .split('\n');
+  expect(lines.slice(-linesOf(document).length)).toEqual(linesOf(document));
 });
