@@ -1,11 +1,9 @@
 import { LabsError } from '../base/errors.ts';
-import { firstNames } from '../base/first-names.ts';
+import { listIds } from '../base/first-names.ts';
 import type { LoadedConfig } from '../config/load-config.ts';
 import { namesOneTest, testsCalled } from '../config/names.ts';
 import { isSearch, type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import type { PlannedRun } from '../verdict/planned-run.ts';
-
-const TOLD_MAX = 5;
 
 /**
  * Decides which tests have to pass: those that are needed for full points, and those that were named one by one. Tests
@@ -32,10 +30,8 @@ export class Gate {
       const part = this.#parts[partOf(test.id)];
       return this.#named.has(test.id) || (isSearch(test) ? part : part?.tests[test.id]) !== undefined;
     };
-    const leftOut = [...new Set(plannedRuns.map(({ test }) => test))].flatMap((test) =>
-      isListed(test) ? [] : [test.id],
-    );
-    const told = firstNames(leftOut, TOLD_MAX).join(', ');
+    const leftOut = [...new Set(plannedRuns.map(({ test }) => test))].filter((test) => !isListed(test));
+    const told = listIds(leftOut);
     const listed = plannedRuns.filter(({ test }) => isListed(test));
     if (listed.length === 0) {
       throw new LabsError('no-points', `the config leaves out all tests that were asked for: ${told}`, {

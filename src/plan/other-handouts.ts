@@ -1,12 +1,11 @@
 import { join } from 'node:path';
 import { LabsError } from '../base/errors.ts';
-import { firstNames } from '../base/first-names.ts';
+import { listNames } from '../base/first-names.ts';
 import { shellWord } from '../base/shell-word.ts';
 import { shownPath } from '../base/shown-path.ts';
 import { handoutsBelow } from '../submission/code-folders.ts';
 import type { PlanCommand } from './options.ts';
-import type { Workspace } from './workspace.ts';
-import { labTreeOf, lacksCode } from './workspace.ts';
+import { labTreeOf, lacksCode, type Workspace } from './workspace.ts';
 
 const NAMES_MAX = 10;
 
@@ -23,7 +22,7 @@ export function otherHandoutNotes(command: PlanCommand, workspace: Workspace): s
     .filter((folder) => folder !== root && join(folder, 'src') !== root)
     .map((folder) => shownPath(folder));
   if (others[0] === undefined) return [];
-  const names = firstNames(others, NAMES_MAX).join(', ');
+  const names = listNames(others, NAMES_MAX);
   const hint = `go to the one that you mean, or name it: --submission ${shellWord(others[0])}`;
   if (root !== undefined || command === 'ci') return [`these handouts are not tested: ${names}; ${hint}`];
   throw new LabsError('several-folders', `there are several handouts below this folder: ${names}`, { hint });

@@ -1,4 +1,4 @@
-import { firstNames } from '../../base/first-names.ts';
+import { listIds, listNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { asideLines } from '../../report/asides.ts';
@@ -68,7 +68,7 @@ function unpassedWarnings(submissions: ClassDocument['submissions']): string[] {
   });
   if (ids.length === 0) return [];
   const them = ids.length === 1 ? 'this test' : 'these tests';
-  return [`nobody in the class passes ${firstNames(ids, TOLD_MAX).join(', ')}; try ${them} with your own solution`];
+  return [`nobody in the class passes ${listNames(ids)}; try ${them} with your own solution`];
 }
 
 /** The failures that plain Go does not confirm, with one example for each test, and the way to settle them. */
@@ -83,8 +83,8 @@ function refereeWarnings(
   );
   const byTest = groupBy(all, ({ id }) => id);
   const examples = [...byTest].slice(0, TOLD_MAX).map(([id, own]) => {
-    const students = firstNames([...new Set(own.map(({ student }) => student))], TOLD_MAX);
-    return `no verdict on ${id} for ${students.join(', ')}: ${shownLine(own[0].message)}`;
+    const students = listNames([...new Set(own.map(({ student }) => student))]);
+    return `no verdict on ${id} for ${students}: ${shownLine(own[0].message)}`;
   });
   if (examples.length === 0 || spec?.handout === undefined) return examples;
   if (run.passesSolution)
@@ -114,10 +114,7 @@ function asideWarnings(submissions: ClassDocument['submissions']): string[] {
   const all = submissions.flatMap(({ id, report }) =>
     asideLines(report.parts.flatMap(({ tests }) => tests)).map((line) => ({ id, line })),
   );
-  const lines = [...groupBy(all, ({ line }) => line)].map(([line, own]) => {
-    const ids = own.map(({ id }) => id);
-    return `${line} (${firstNames(ids, TOLD_MAX).join(', ')})`;
-  });
+  const lines = [...groupBy(all, ({ line }) => line)].map(([line, own]) => `${line} (${listIds(own)})`);
   return lines.length <= ASIDES_MAX ? lines : [...lines.slice(0, ASIDES_MAX), 'grades.csv has more such notes'];
 }
 
@@ -128,10 +125,8 @@ function mixture(
   versionsOf: (grade: SubmissionGrade) => string[],
 ): string | undefined {
   const versions = [...new Set(grades.flatMap(versionsOf))].sort();
-  const who = versions.map((version) => {
-    const ids = grades.filter((grade) => versionsOf(grade).includes(version)).map(({ id }) => id);
-    return `${program} ${version} (${firstNames(ids, TOLD_MAX).join(', ')})`;
-  });
+  const gradedWith = (version: string) => grades.filter((grade) => versionsOf(grade).includes(version));
+  const who = versions.map((version) => `${program} ${version} (${listIds(gradedWith(version))})`);
   return versions.length > 1 ? who.join(' and ') : undefined;
 }
 
@@ -163,11 +158,6 @@ function setUpWarnings(submissions: ClassDocument['submissions']): string[] {
     const detail = failure.kind === 'build' ? failure.actual : failure.hint;
     return [{ id, reason: [...new Set([failure.message, detail].filter(Boolean))].join('\n') }];
   });
-  return [...groupBy(blocked, ({ reason }) => reason)].slice(0, TOLD_MAX).map(([reason, all]) => {
-    const ids = firstNames(
-      all.map(({ id }) => id),
-      TOLD_MAX,
-    );
-    return `no verdict for ${ids.join(', ')}: ${reason}`;
-  });
+  const byReason = [...groupBy(blocked, ({ reason }) => reason)].slice(0, TOLD_MAX);
+  return byReason.map(([reason, own]) => `no verdict for ${listIds(own)}: ${reason}`);
 }

@@ -33,7 +33,6 @@ interface Mark {
   grade: SubmissionGrade;
 }
 
-const TESTS_TOLD_MAX = 3;
 const REASON_CHARS_MAX = 400;
 const ABSENT = 'not in the class';
 
@@ -115,10 +114,7 @@ function reasonsFor(old: Mark, now: Mark): string[] {
   return [
     causes.join(', ') || (question === undefined ? otherwise : 'a question'),
     points !== old.grade.points && `out of ${points} points instead of ${old.grade.points}`,
-    ...firstNames(
-      tests.map(({ id, before, after }) => `${id}: ${before} → ${after}`),
-      TESTS_TOLD_MAX,
-    ),
+    ...firstNames(tests.map(({ id, before, after }) => `${id}: ${before} → ${after}`)),
     ...(adjustments?.removed ?? []).map((line) => `no longer: ${line}`),
     question ?? (hasOtherCost && (late?.explanation ?? 'no late penalty')),
   ].filter((line) => typeof line === 'string');

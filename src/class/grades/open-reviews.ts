@@ -1,4 +1,4 @@
-import { firstNames } from '../../base/first-names.ts';
+import { listIds } from '../../base/first-names.ts';
 import { shellWord } from '../../base/shell-word.ts';
 import { WHOLE } from '../record/adjustment-targets.ts';
 import { isReviewed, openTests, unadjustedTests } from './adjusted-points.ts';
@@ -18,7 +18,6 @@ export const HOW_TO_ADJUST =
   'To adjust points, save a table with the columns id, test, points and reason, and run `labs grade --out RUN --adjustments FILE`.';
 
 const ACCEPT = 'if it is harmless, end this review with an adjustment of 0 points, and leave the column “test” empty';
-const TESTS_TOLD_MAX = 5;
 
 /** The reviews that no adjustment has ended, the most urgent first. A submission that is still being graded has none. */
 export function openReviews({ submissions, summary }: ClassDocument): Review[] {
@@ -56,14 +55,10 @@ function incomplete(grade: SubmissionGrade): Review {
       : '';
     return { id, what: 'incomplete', why: question ?? problem ?? '', remedy };
   }
-  const ids = firstNames(
-    open.map((test) => test.id),
-    TESTS_TOLD_MAX,
-  );
   return {
     id,
     what: 'incomplete',
-    why: [`no verdict in ${ids.join(', ')}`, problem].filter(Boolean).join('; '),
+    why: [`no verdict in ${listIds(open)}`, problem].filter(Boolean).join('; '),
     remedy: `see \`labs verify RUN --student ${shellWord(id)}\`; then remove the cause, or adjust ${open.length > 1 ? 'each test or its part: for ' : ''}${first.id}${open.length > 1 ? ',' : ':'} ${first.points} grants it, and 0 upholds the failure`,
   };
 }

@@ -1,12 +1,10 @@
-import { firstNames } from '../../base/first-names.ts';
+import { listNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { verdictOn } from '../../verdict/points.ts';
 import type { GradeSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import type { SubmissionGrade } from './class-document.ts';
-
-const TOLD_MAX = 5;
 
 /** The reasons for which the staff may want to read a submission, although its score stands. */
 export function secondLooks(grade: SubmissionGrade): string[] {
@@ -33,7 +31,7 @@ export function secondLooks(grade: SubmissionGrade): string[] {
       : [];
   });
   const edited = grade.editedTests
-    ? `has edited the tests, which changes no mark: ${firstNames(grade.editedTests, TOLD_MAX).join(', ')}`
+    ? `has edited the tests, which changes no mark: ${listNames(grade.editedTests)}`
     : [];
   return [grade.score === null ? [] : ofParts, edited].flat();
 }

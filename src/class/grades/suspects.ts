@@ -1,4 +1,4 @@
-import { firstNames } from '../../base/first-names.ts';
+import { listNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { TestReport } from '../../report/document.ts';
 import { VERDICTS } from '../../verdict/points.ts';
@@ -119,10 +119,8 @@ function testsWhere({ report }: SubmissionGrade, wanted: (test: TestReport) => b
   return [...new Set(report.parts.flatMap(({ tests }) => tests.filter(wanted).map(({ id }) => id)))];
 }
 
-const TOLD_MAX = 5;
-
 /** One line that names the ids; undefined when there are none. */
 function reason(what: string, ids: readonly string[]): string | undefined {
   if (ids.length === 0) return undefined;
-  return `${what}: ${firstNames(ids, TOLD_MAX).join(', ')}`;
+  return `${what}: ${listNames(ids)}`;
 }

@@ -1,4 +1,4 @@
-import { firstNames } from '../../base/first-names.ts';
+import { listIds } from '../../base/first-names.ts';
 import type { LatePolicy } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { timeOfEntry } from '../tables/stated-time.ts';
@@ -9,8 +9,8 @@ const TOLD_MAX = 10;
 /** Warnings about times that the late policy lacks, or that a platform contradicts. */
 export function timeWarnings(entries: readonly ClassEntry[], policy: LatePolicy | null): string[] {
   const about = (what: string, isMeant: (entry: ClassEntry) => boolean) => {
-    const ids = entries.filter((entry) => entry.digest !== '' && isMeant(entry)).map(({ id }) => id);
-    return ids.length === 0 ? [] : [`${what}: ${firstNames(ids, TOLD_MAX).join(', ')}`];
+    const meant = entries.filter((entry) => entry.digest !== '' && isMeant(entry));
+    return meant.length === 0 ? [] : [`${what}: ${listIds(meant, TOLD_MAX)}`];
   };
   const outdated = about(
     'the platform’s table has a later commit than the one that is graded',

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { firstNames } from '../../base/first-names.ts';
+import { listNames } from '../../base/first-names.ts';
 import type { Member } from '../people/join-rosters.ts';
 import { haveOtherNames, keysOf, shownPerson } from '../people/keys.ts';
 import { Register } from '../people/register.ts';
@@ -71,11 +71,10 @@ export function findOwners(
   }
   if (!members.some(({ isListed }) => isListed)) owners.push(...newOwners(strays.splice(0), owners));
   for (const owner of owners.filter(({ sources }) => sources.length > 1)) {
-    const places = firstNames(
-      owner.sources.map(({ shown }) => shown),
-      TOLD_MAX,
+    const places = owner.sources.map(({ shown }) => shown);
+    warn(
+      `${owner.id} has several submissions: ${listNames(places, TOLD_MAX)}; remove all but one, or give its path in a roster`,
     );
-    warn(`${owner.id} has several submissions: ${places.join(', ')}; remove all but one, or give its path in a roster`);
     owner.isUnclear = true;
   }
   // The platform's keys are kept for the gradebook.

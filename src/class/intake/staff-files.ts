@@ -1,7 +1,7 @@
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import { firstNames } from '../../base/first-names.ts';
+import { listNames } from '../../base/first-names.ts';
 import { matchesGlobs, nameFitting } from '../../base/globs.ts';
 import { isVendored } from '../../base/is-vendored.ts';
 import { shellWord } from '../../base/shell-word.ts';
@@ -28,7 +28,6 @@ export interface StaffFiles extends SubmissionFiles {
 
 /** The first bytes of a program for Linux, macOS and Windows. */
 const PROGRAMS = ['7f454c46', 'cffaedfe', '4d5a9000'];
-const TOLD_MAX = 5;
 
 /** @throws LabsError if the folder cannot be kept, or the patterns do not fit it. */
 export function readHandout({ folder, studentFiles }: HandoutPlace): StaffFiles {
@@ -37,7 +36,7 @@ export function readHandout({ folder, studentFiles }: HandoutPlace): StaffFiles 
   const layout = layoutOf(read.files, studentFiles ?? []);
   const paths = [...read.files.keys()];
   const packages = [...new Set(layout.sources.map(([path]) => posix.dirname(path)))];
-  const hint = `list them in quotes, as in --student-files ${shellWord(suggestedPattern(read))}, or under "studentFiles" in the config. Check each name: a student can replace any file that is listed. The packages are ${firstNames(packages, TOLD_MAX).join(', ')}`;
+  const hint = `list them in quotes, as in --student-files ${shellWord(suggestedPattern(read))}, or under "studentFiles" in the config. Check each name: a student can replace any file that is listed. The packages are ${listNames(packages)}`;
   const wanted = studentFiles?.filter((glob) => !glob.startsWith('!')) ?? [];
   if (wanted.length === 0)
     throw new LabsError('no-student-files', `labs cannot tell which files of ${shownPath(folder)} students write`, {

@@ -1,11 +1,9 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { firstNames } from '../../base/first-names.ts';
+import { listNames } from '../../base/first-names.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { packCoursePackages, unpackPackages } from '../../submission/typescript/course-packages.ts';
 import { packageOf } from '../../submission/typescript/npm-packages.ts';
-
-const TOLD_MAX = 5;
 
 /**
  * Copies the course's npm packages into a run folder, above the code of the submissions. There, replay lines find them as
@@ -27,7 +25,7 @@ export function takePackages(
     return [];
   }
   return [
-    `the course has changed or removed ${firstNames(changed, TOLD_MAX).join(', ')}, so the run keeps its own npm packages, and gets no new ones; \`labs regrade RUN\` grades everybody with today’s`,
+    `the course has changed or removed ${listNames(changed)}, so the run keeps its own npm packages, and gets no new ones; \`labs regrade RUN\` grades everybody with today’s`,
   ];
 }
 

@@ -1,5 +1,5 @@
 import { orError } from '../../base/errors.ts';
-import { firstNames } from '../../base/first-names.ts';
+import { listIds } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { suggest } from '../../base/suggest.ts';
@@ -48,7 +48,6 @@ interface OwnRow extends AdjustmentRow {
 }
 
 const COLUMNS = ['test', 'part', 'points', 'reason'] as const;
-const TOLD_MAX = 5;
 const REASON_CHARS_MAX = 60;
 const HEADER = 'expected the columns id, test, points and reason';
 
@@ -146,10 +145,7 @@ export function withAdjustments(
     losses.push(...texts.map((text) => ({ id: shownIds.get(entry.id) ?? entry.id, text })));
     return { ...rest, ...(adjustments.length > 0 && { adjustments }) };
   });
-  const warnings = [...groupBy(losses, ({ text }) => text)].map(([text, own]) => {
-    const ids = own.map(({ id }) => id);
-    return `for ${firstNames(ids, TOLD_MAX).join(', ')}, ${text}`;
-  });
+  const warnings = [...groupBy(losses, ({ text }) => text)].map(([text, own]) => `for ${listIds(own)}, ${text}`);
   return { entries: adjusted, warnings };
 }
 

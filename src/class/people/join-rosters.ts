@@ -1,5 +1,5 @@
 import { LabsError } from '../../base/errors.ts';
-import { firstNames } from '../../base/first-names.ts';
+import { listNames } from '../../base/first-names.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { keysOf, type Person, shownPerson } from './keys.ts';
 import { Register } from './register.ts';
@@ -41,8 +41,7 @@ export function joinRosters(
       if (entry.platformDeadline !== undefined) member.platformDeadline = entry.platformDeadline;
     }
     const added = pairs.flatMap(([{ id }, member]) => (member === undefined ? [id] : []));
-    if (place > 0 && added.length > 0)
-      warn(`only ${file} has these students: ${firstNames(added, TOLD_MAX).join(', ')}`);
+    if (place > 0 && added.length > 0) warn(`only ${file} has these students: ${listNames(added, TOLD_MAX)}`);
   }
   for (const [earlier, member] of paired(before, members, 'the run')) {
     const { id, student, isListed } = earlier;

@@ -16,7 +16,6 @@ interface Setting {
   config: LoadedConfig;
 }
 
-const TOLD_MAX = 5;
 /** Students' code may well need this many times what the solution needs. */
 const HEADROOM = 4;
 
@@ -34,7 +33,7 @@ export function solutionError(failures: readonly SolutionFailure[], setting: Set
     );
   }
   const count = `${failures.length} ${failures.length === 1 ? 'test' : 'tests'}`;
-  const lines = firstNames(failures.map(causeOf), TOLD_MAX);
+  const lines = firstNames(failures.map(causeOf));
   return new LabsError('bad-solution', [`your solution does not pass ${count}:`, ...lines].join('\n  '), {
     hint: remedies(failures, setting).join('\n'),
   });

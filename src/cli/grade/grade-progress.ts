@@ -1,5 +1,5 @@
 import type { Ora } from 'ora';
-import { firstNames } from '../../base/first-names.ts';
+import { listNames } from '../../base/first-names.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import type { ClassEntry } from '../../class/record/journal-record.ts';
 import type { Unit } from '../../class/record/units.ts';
@@ -10,7 +10,6 @@ type Start = Pick<ClassRunStart, 'units' | 'settled'> & Partial<Pick<ClassRunSta
 const UPDATE_EVERY_MS = { spinner: 250, lines: 15_000 } as const;
 /** Number of results after which the remaining time can be estimated. */
 const ESTIMATE_AFTER = 10;
-const TOLD_MAX = 3;
 
 /** Shows the progress of a class run on standard error. A terminal has a spinner; otherwise a line is printed now and then. */
 export class GradeProgress {
@@ -59,7 +58,7 @@ export class GradeProgress {
   #describe(): string {
     if (this.#plain !== undefined) {
       const { startMs, failures, left, students } = this.#plain;
-      const waiting = left === 0 ? '' : `; waiting for ${shownLine(firstNames(students, TOLD_MAX).join(', '))}`;
+      const waiting = left === 0 ? '' : `; waiting for ${shownLine(listNames(students))}`;
       return `${failures - left} of ${failures} checks with plain Go after ${Math.round((performance.now() - startMs) / 1_000)} s${waiting}`;
     }
     const { units, settled, outlook } = this.#start;

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { firstNames } from '../../base/first-names.ts';
+import { listNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { lookAtCode, lookAtEach } from '../../class/intake/class-code.ts';
 import { courseOfSpec } from '../../class/record/grade-spec.ts';
@@ -14,8 +14,6 @@ import { containsLab, folderOf } from '../../submission/go/lab-tree.ts';
 import { misfitOf } from '../../submission/go/signatures/misfit.ts';
 import { unknownMains } from '../../submission/go/unknown-mains.ts';
 import { isPortOf } from '../../testkit/lab-test/lab-test.ts';
-
-const TOLD_MAX = 5;
 
 /** Warnings for a class that is graded with our ports, if they do not fit the handout of most, or leave out somebody's code. */
 export function portsWarnings(
@@ -50,14 +48,14 @@ export function portsWarnings(
   const withMains = (labs.includes('mapreduce') ? withCode : [])
     .filter((entry) => lookAtCode(entry, codeFolder, (code) => hasOwnMain(labTreeOf(code))))
     .map(({ id }) => id);
-  const names = firstNames(unknown, TOLD_MAX).join(', ');
+  const names = listNames(unknown);
   return [
     ...(names === '' ? [] : [`most submissions have tests that labs does not know, and does not grade: ${names}`]),
     ...misfits.map((text) => `in most submissions, ${text}, so correct code may fail`),
     ...(withMains.length === 0
       ? []
       : [
-          `our tests of MapReduce run their own main programs instead of those of ${firstNames(withMains, TOLD_MAX).join(', ')}, which differ from MIT’s`,
+          `our tests of MapReduce run their own main programs instead of those of ${listNames(withMains)}, which differ from MIT’s`,
         ]),
   ].map((text) => `${text}; --handout DIR grades with the tests in your handout`);
 }

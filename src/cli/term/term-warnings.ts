@@ -12,8 +12,6 @@ import { partsCalled } from '../../config/names.ts';
 import { gradedPart } from '../../report/graded-part.ts';
 import { withSavedScenarios, withStaffScenarios } from '../grade/staff-scenarios.ts';
 
-const TOLD_MAX = 3;
-
 /** Warnings about runs that were graded under another policy than the config has now. */
 export function termWarnings(classes: ReadonlyMap<string, GradedClass>, config: LoadedConfig): string[] {
   const planned = new Map(assignmentsOf(config).map((assignment) => [assignment.id, assignment]));
@@ -38,7 +36,7 @@ export function termWarnings(classes: ReadonlyMap<string, GradedClass>, config: 
     const how = spec.edition === EDITION || isLateness ? '--recount' : '--late-policy config';
     return differences.length === 0
       ? []
-      : `${id} keeps the policy under which it was graded (${firstNames(differences, TOLD_MAX).join('; ')}); \`labs regrade TERM/${id} ${how}\` applies the config’s`;
+      : `${id} keeps the policy under which it was graded (${firstNames(differences).join('; ')}); \`labs regrade TERM/${id} ${how}\` applies the config’s`;
   });
   const isFree = config.grade.latePolicy === undefined;
   return [

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { type Dirent, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { firstNames } from '../../base/first-names.ts';
+import { listNames } from '../../base/first-names.ts';
 import { remembered } from '../../base/remembered.ts';
 import type { Original } from '../../testkit/lab-test/original.ts';
 import { compiledFiles, type GoFile, type TestBuild } from './compiled-files.ts';
@@ -88,9 +88,7 @@ export function describeLeftOut(tests: readonly ListedTest[], planned: readonly 
   return Object.entries(LEFT_OUT).flatMap(([reason, words]) => {
     const own = tests.filter((test) => test.leftOut === reason && !runs(test));
     const names = new Set(own.map((test) => (isBuilt(test) ? `${test.package}/*` : `${test.name} (${test.file})`)));
-    return names.size === 0
-      ? []
-      : `these tests are left out: ${firstNames([...names], NAMES_MAX).join(', ')}; ${words}`;
+    return names.size === 0 ? [] : `these tests are left out: ${listNames([...names], NAMES_MAX)}; ${words}`;
   });
 }
 

@@ -1,15 +1,13 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
-import { firstNames } from '../../base/first-names.ts';
+import { listNames } from '../../base/first-names.ts';
 import { realPath } from '../../base/real-path.ts';
 import { shownPath } from '../../base/shown-path.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
 import { partsCalled, testsOfPackage } from '../../config/names.ts';
 import { SCENARIO_SUFFIX } from '../../testkit/lab-test/user-scenario.ts';
-
-const FILES_TOLD = 5;
 
 /** Replaces each file or folder among the names of a command by the names of its scenarios. @throws LabsError if a file has none. */
 export function expandScenarioFiles(names: readonly string[], config: LoadedConfig): string[] {
@@ -48,10 +46,7 @@ export function skippedNotes(
 /** A sentence about the files that a command has not loaded; none if there are none. */
 export function submittedNote(paths: readonly string[] = []): string[] {
   if (paths.length === 0) return [];
-  const files = firstNames(
-    paths.map((path) => shownLine(shownPath(path))),
-    FILES_TOLD,
-  ).join(', ');
+  const files = listNames(paths.map((path) => shownLine(shownPath(path))));
   return [
     `Scenarios not run, because they are not this workspace’s own: ${files}. To try them in the sandbox, run \`labs test --host process\` in their folder.`,
   ];

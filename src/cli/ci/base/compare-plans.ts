@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { firstNames } from '../../../base/first-names.ts';
+import { listNames } from '../../../base/first-names.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { shownPath } from '../../../base/shown-path.ts';
 import type { PlannedTest } from '../../../plan/plan.ts';
@@ -12,8 +12,6 @@ import type { PlannedRun } from '../../../verdict/planned-run.ts';
 import { changedScenarioFiles, playsTheSame } from './base-scenarios.ts';
 import { changedTesterFiles, isTestFile } from './tester-files.ts';
 import type { Side } from './with-code.ts';
-
-const NAMES_MAX = 5;
 
 /** Rules whose values have an order, the most lenient first. */
 const LENIENT_FIRST: Readonly<Record<string, readonly unknown[]>> = {
@@ -80,7 +78,7 @@ export class PlanComparison {
     const lost = lostRuns(planned, twin);
     const seeds = lost.flatMap(({ seed, variation }) => (variation === undefined ? String(seed) : []));
     const noun = seeds.length === 1 ? 'seed' : 'seeds';
-    const runs = seeds.length === 0 ? 'some schedules' : `${noun} ${firstNames(seeds, NAMES_MAX).join(', ')}`;
+    const runs = seeds.length === 0 ? 'some schedules' : `${noun} ${listNames(seeds)}`;
     const shown = (value: unknown) => JSON.stringify(value) ?? 'the default';
     return [
       ...(lost.length === 0 ? [] : [`no longer run with ${runs}`]),

@@ -30,7 +30,7 @@ export function refuseGaps({ commit, tree }: Base, gaps: readonly Gap[]): void {
   const here = tree.checkoutPathOf(tree.workingFolder);
   const parts = gaps.map(({ path, nature }) => shownLine(`${shownPath(path, here)} is ${nature}`, 500));
   const remedies = [...new Set(gaps.map(({ remedy }) => remedy))];
-  throw new LabsError('no-base', `cannot restore the base ${commit}: ${firstNames(parts, GAPS_TOLD).join('; ')}`, {
+  throw new LabsError('no-base', `cannot restore the base ${commit}: ${firstNames(parts).join('; ')}`, {
     hint: remedies.slice(0, GAPS_TOLD).join('\n'),
   });
 }
