@@ -1,10 +1,9 @@
 import { groupBy, groupsOf, uniqueBy } from '../../base/group-by.ts';
 import type { TestReport } from '../../report/document.ts';
 import { isAtLimitOfMachine } from '../../verdict/repeats.ts';
-import type { ClassResults } from '../record/class-results.ts';
 import { type GradeSpec, sha256, testOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
-import type { UnitKeys } from '../record/units.ts';
+import { portRunOf, type Recorded } from '../record/referee-units.ts';
 import type { SubmissionGrade } from './class-document.ts';
 import { isUnfinished } from './is-unfinished.ts';
 
@@ -14,13 +13,6 @@ export interface Graded {
   grade: SubmissionGrade;
   /** True if the student has handed in other code since. */
   isReplaced?: boolean;
-}
-
-/** The results of a class, and what is needed to look them up. */
-export interface Recorded {
-  spec: GradeSpec;
-  results: ClassResults;
-  keys: UnitKeys;
 }
 
 type Run = Pick<TestReport, 'id' | 'seed' | 'status' | 'digest'>;
@@ -79,12 +71,9 @@ export function withSameRuns(submissions: readonly Graded[], recorded: Recorded)
  * The graded runs, and those of a handout's ports, that a copy repeats. Held-out seeds depend on the files, and a digest on
  * the real clock only on the verdict. A limit of the machine ends a run anywhere, and an exception may mention a local name.
  */
-export function comparedRuns({ report, digest }: SubmissionGrade, { spec, results, keys }: Recorded): Run[] {
-  const [seed = 0] = spec.seeds;
-  const ofPorts = Object.values(spec.handout?.ports?.tests ?? {}).flatMap((id) => {
-    const run = results.verdictOf(keys.keyOf(digest, id, seed));
-    return run === undefined ? [] : { ...run, id, seed };
-  });
+export function comparedRuns({ report, digest }: SubmissionGrade, recorded: Recorded): Run[] {
+  const ported = Object.keys(recorded.spec.handout?.ports?.tests ?? {});
+  const ofPorts = ported.flatMap((id) => portRunOf(digest, id, recorded) ?? []);
   const graded = report.parts.flatMap(({ tests }) => tests).filter(({ heldOut }) => heldOut === undefined);
   return [...graded, ...ofPorts]
     .filter((run) => run.realClock === undefined && run.digest !== '')

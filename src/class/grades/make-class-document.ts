@@ -1,39 +1,32 @@
 import { known } from '../../base/assert.ts';
 import { groupsOf } from '../../base/group-by.ts';
-import { tokenOf } from '../../execution/token.ts';
 import { withProgress } from '../../report/with-progress.ts';
 import { isDecided, roundPoints, VERDICTS } from '../../verdict/points.ts';
-import { passesFurtherSeed } from '../../verdict/referee.ts';
 import type { ClassResults } from '../record/class-results.ts';
-import { type GradeSpec, plannedRunOfSpec, specDigest } from '../record/grade-spec.ts';
+import { type GradeSpec, specDigest } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
-import { testRunsOf } from '../record/referee-units.ts';
-import { UnitKeys } from '../record/units.ts';
 import type { ClassDocument, ClassSummary, RunIdentity, SubmissionGrade } from './class-document.ts';
 import { editedTestsIn } from './second-looks.ts';
 import { gradeSubmission } from './submission-grade.ts';
-import { findSuspects, type PortDifferences } from './suspects.ts';
+import { findSuspects } from './suspects.ts';
 import { markTests } from './test-marks.ts';
 
 const HISTOGRAM_BUCKETS = 10;
 
 /** Makes the document of a class, a pure function of the run's spec and its journal. */
 export function makeClassDocument(spec: GradeSpec, results: ClassResults): ClassDocument {
-  const keys = new UnitKeys(spec);
   const editedTestsOf = editedTestsIn(results.entries, spec);
   const describe = (done: number) => `adding up the marks: ${done} of ${results.entries.length}`;
   const graded = Array.from(withProgress(results.entries, describe), (entry) => {
     const editedTests = editedTestsOf(entry);
-    const marks = { ...markTests(entry, { spec, results, keys }), ...(editedTests.length > 0 && { editedTests }) };
+    const marks = { ...markTests(entry, { spec, results }), ...(editedTests.length > 0 && { editedTests }) };
     return { entry, grade: gradeSubmission(entry, marks, spec).grade };
   });
   const replaced = results.entries.flatMap(replacedIn).map((entry) => {
-    const { grade } = gradeSubmission(entry, markTests(entry, { spec, results, keys }), spec);
+    const { grade } = gradeSubmission(entry, markTests(entry, { spec, results }), spec);
     return { entry, grade, isReplaced: true };
   });
-  const suspects = findSuspects([...graded, ...replaced], { spec, results, keys }, (grade) =>
-    portDifferences(grade, results, { spec, keys }),
-  );
+  const suspects = findSuspects([...graded, ...replaced], { spec, results });
   return documentOf(
     graded.map(({ grade }) => grade),
     { spec, suspects, id: results.runId, specDigest: specDigest(spec), passesSolution: results.solution !== undefined },
@@ -79,27 +72,6 @@ export function documentOf(submissions: SubmissionGrade[], facts: RunFacts): Cla
     submissions,
     summary: { ...summarize(submissions), suspects },
   };
-}
-
-/** A port's build error counts as a failure: code that reaches into the handout's tester does not compile with ours. */
-function portDifferences(
-  { digest, tests }: SubmissionGrade,
-  results: ClassResults,
-  { spec, keys }: { spec: GradeSpec; keys: UnitKeys },
-): PortDifferences {
-  const [seed = 0] = spec.seeds;
-  const differences: PortDifferences = { failedPorts: [], failedOriginals: [] };
-  for (const { id, status, passed, runs } of tests) {
-    const testId = spec.handout?.ports?.tests[id];
-    if (testId === undefined) continue;
-    const port = VERDICTS[results.verdictOf(keys.keyOf(digest, testId, seed))?.status ?? 'skipped'];
-    if (port === 'failed' && passed === runs)
-      differences.failedPorts.push(tokenOf(plannedRunOfSpec(spec, { testId, seed })));
-    if (port !== 'passed' || status !== 'failed' || passed > 0) continue;
-    const tried = testRunsOf({ digest, testId: id, seeds: spec.seeds }, results, { spec, keys });
-    if (tried !== undefined && !passesFurtherSeed(tried)) differences.failedOriginals.push(id);
-  }
-  return differences;
 }
 
 /** Counts, averages, histogram and pass rates of a class. */

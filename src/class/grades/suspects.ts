@@ -1,103 +1,97 @@
 import { listNames } from '../../base/first-names.ts';
 import { groupBy } from '../../base/group-by.ts';
-import type { TestReport } from '../../report/document.ts';
+import { tokenOf } from '../../execution/token.ts';
+import type { FailureReport, TestReport } from '../../report/document.ts';
 import { VERDICTS } from '../../verdict/points.ts';
+import { passesFurtherSeed } from '../../verdict/referee.ts';
+import { plannedRunOfSpec } from '../record/grade-spec.ts';
+import type { ClassEntry } from '../record/journal-record.ts';
+import { portRunOf, type Recorded, testRunsOf } from '../record/referee-units.ts';
 import type { ClassSummary, SubmissionGrade } from './class-document.ts';
-import { comparedRuns, type Graded, type Others, type Recorded, withSameFiles, withSameRuns } from './copies.ts';
+import { comparedRuns, type Graded, type Others, withSameFiles, withSameRuns } from './copies.ts';
 
 type Suspect = ClassSummary['suspects'][number];
-
-/** The tests whose ports disagree with them about a submission. */
-export interface PortDifferences {
-  /** The tokens of the ports that fail, although their originals pass with every seed. */
-  failedPorts: string[];
-  /** The originals that fail with every seed, although their ports pass. */
-  failedOriginals: string[];
-}
-
-/** One function for each kind of suspicion. Each returns a reason to look at the submission, or undefined. */
-const SUSPICIONS: readonly ((grade: SubmissionGrade) => string | undefined)[] = [
-  ranDifferently,
-  failsHeldOutOnly,
-  interfered,
-  lostItsProcess,
-];
 
 /**
  * Submissions that a person should look at, with the reasons, in the order of their ids.
  *
  * @param uploads the graded submissions, and then those that they have replaced.
  */
-export function findSuspects(
-  uploads: readonly Graded[],
-  recorded: Recorded,
-  differences: (grade: SubmissionGrade) => PortDifferences,
-): Suspect[] {
-  const { spec, results } = recorded;
+export function findSuspects(uploads: readonly Graded[], recorded: Recorded): Suspect[] {
   const submissions = uploads.filter(({ isReplaced }) => !isReplaced);
-  const failsPorts = (grade: SubmissionGrade) =>
-    reason('passes some of the course’s tests, but fails our versions of them', differences(grade).failedPorts);
-  const failsOriginals = (grade: SubmissionGrade) =>
-    reason(
-      'fails some of the course’s tests with every seed, but passes our versions of them',
-      differences(grade).failedOriginals,
-    );
+  const suspicions = suspicionsIn(submissions, recorded);
+  const sameFiles = withSameFiles(uploads, recorded.spec);
+  const sameRuns = withSameRuns(uploads, recorded);
+  return submissions.flatMap(({ entry, grade }) =>
+    [
+      ...Object.entries(suspicions).flatMap(([what, find]) => {
+        const names = find(grade, entry);
+        return names.length === 0 ? [] : `${what}: ${listNames(names)}`;
+      }),
+      ...resemblances(() => 'has the same files as', sameFiles.get(grade.id)),
+      ...resemblances((own) => `behaves in ${runsInWords(own, recorded)} exactly like`, sameRuns.get(grade.id)),
+    ].map((reason) => ({ id: grade.id, reason })),
+  );
+}
+
+/** Each kind of suspicion in words → the tests or files of a submission that raise it. */
+function suspicionsIn(
+  submissions: readonly Graded[],
+  recorded: Recorded,
+): Record<string, (grade: SubmissionGrade, entry: ClassEntry) => string[]> {
+  const { bundled, units } = recorded.results;
   // Whoever hands in the starter code says nothing about which files are the students'.
   const changes = submissions.map(({ entry }) => entry.changedFiles ?? []).filter((paths) => paths.length > 0);
   const changers = groupBy(changes.flat(), (path) => path);
   const isLeftAloneByMost = (path: string) => 2 * ((changers.get(path)?.length ?? 1) - 1) < changes.length - 1;
-  const runsAsOurs = (grade: SubmissionGrade) =>
-    reason(
-      'runs exactly as the compiled solution in the archive of labs does',
-      testsWhere(grade, ({ id, digest }) => results.bundled?.digests[id] === digest),
-    );
   const withPaxos = new Set(
-    results.units.filter(({ run }) => run.passesWithPaxos).map((unit) => `${unit.submissionDigest} ${unit.testId}`),
+    units.filter(({ run }) => run.passesWithPaxos).map((unit) => `${unit.submissionDigest} ${unit.testId}`),
   );
-  const runsOnPaxos = (grade: SubmissionGrade): string | undefined =>
-    reason(
-      'its servers exchange messages like those of the Paxos in the archive of labs',
+  const causedBy = (cause: FailureReport['cause']) => (grade: SubmissionGrade) =>
+    testsWhere(grade, ({ failure }) => failure?.cause === cause);
+  return {
+    'runs exactly as the compiled solution in the archive of labs does': (grade) =>
+      testsWhere(grade, ({ id, digest }) => bundled?.digests[id] === digest),
+    'its servers exchange messages like those of the Paxos in the archive of labs': (grade) =>
       testsWhere(grade, ({ id }) => withPaxos.has(`${grade.digest} ${id}`)),
-    );
-  const sameFiles = withSameFiles(uploads, spec);
-  const sameRuns = withSameRuns(uploads, recorded);
-  return submissions.flatMap(({ entry: { changedFiles = [] }, grade }) =>
-    [
-      ...[runsAsOurs, runsOnPaxos, failsPorts, failsOriginals].map((suspicion) => suspicion(grade)),
-      reason('changed files that most other students left alone', changedFiles.filter(isLeftAloneByMost)),
-      ...SUSPICIONS.map((suspicion) => suspicion(grade)),
-      ...resemblances(() => 'has the same files as', sameFiles.get(grade.id)),
-      ...resemblances((own) => `behaves in ${runsInWords(own, recorded)} exactly like`, sameRuns.get(grade.id)),
-    ].flatMap((found) => (found === undefined ? [] : { id: grade.id, reason: found })),
-  );
+    'passes some of the course’s tests, but fails our versions of them': (grade) => failedPorts(grade, recorded),
+    'fails some of the course’s tests with every seed, but passes our versions of them': (grade) =>
+      failedOriginals(grade, recorded),
+    'changed files that most other students left alone': (_, { changedFiles = [] }) =>
+      changedFiles.filter(isLeftAloneByMost),
+    'ran differently the second time': causedBy('nondeterministic'),
+    'passes with the public seeds and fails with held-out ones': failedOnlyHeldOut,
+    'interfered with the harness: its process sent a malformed reply': causedBy('broke-protocol'),
+    'its process ended for an unknown reason, which may not be the student’s fault': causedBy('exited'),
+  };
 }
 
-function ranDifferently(grade: SubmissionGrade): string | undefined {
-  return reason('ran differently the second time', testsWhere(grade, isUnsteady));
+/**
+ * The tokens of the ports that fail, although their originals pass with every seed. A build error counts as a failure: code that
+ * reaches into the handout's tester does not compile with ours.
+ */
+function failedPorts({ digest, tests }: SubmissionGrade, recorded: Recorded): string[] {
+  return tests.flatMap(({ id, passed, runs }) => {
+    const port = portRunOf(digest, id, recorded);
+    if (port === undefined || VERDICTS[port.status] !== 'failed' || passed < runs) return [];
+    return tokenOf(plannedRunOfSpec(recorded.spec, { testId: port.id, seed: port.seed }));
+  });
 }
 
-function isUnsteady({ failure }: TestReport): boolean {
-  return failure?.cause === 'nondeterministic';
+/** The originals that fail with every seed, although their ports pass. */
+function failedOriginals({ digest, tests }: SubmissionGrade, recorded: Recorded): string[] {
+  return tests.flatMap(({ id, status, passed }) => {
+    if (status !== 'failed' || passed > 0 || portRunOf(digest, id, recorded)?.status !== 'passed') return [];
+    const tried = testRunsOf({ digest, testId: id, seeds: recorded.spec.seeds }, recorded);
+    return tried === undefined || passesFurtherSeed(tried) ? [] : id;
+  });
 }
 
 /** Finds code that knows the public seeds: it passes with them and fails with others. */
-function failsHeldOutOnly(grade: SubmissionGrade): string | undefined {
+function failedOnlyHeldOut(grade: SubmissionGrade): string[] {
   const failing = testsWhere(grade, ({ heldOut, status }) => heldOut !== undefined && VERDICTS[status] === 'failed');
-  const inPublic = new Set(testsWhere(grade, ({ heldOut, status }) => heldOut === undefined && status !== 'passed'));
-  return reason(
-    'passes with the public seeds and fails with held-out ones',
-    failing.filter((id) => !inPublic.has(id)),
-  );
-}
-
-function interfered(grade: SubmissionGrade): string | undefined {
-  const tests = testsWhere(grade, ({ failure }) => failure?.cause === 'broke-protocol');
-  return reason('interfered with the harness: its process sent a malformed reply', tests);
-}
-
-function lostItsProcess(grade: SubmissionGrade): string | undefined {
-  const tests = testsWhere(grade, ({ failure }) => failure?.cause === 'exited');
-  return reason('its process ended for an unknown reason, which may not be the student’s fault', tests);
+  const inPublic = testsWhere(grade, ({ heldOut, status }) => heldOut === undefined && status !== 'passed');
+  return failing.filter((id) => !inPublic.includes(id));
 }
 
 function runsInWords(grade: SubmissionGrade, recorded: Recorded): string {
@@ -117,10 +111,4 @@ export function resemblances(what: (grade: SubmissionGrade) => string, all: read
 /** Ids of the tests that have such a run. */
 function testsWhere({ report }: SubmissionGrade, wanted: (test: TestReport) => boolean): string[] {
   return [...new Set(report.parts.flatMap(({ tests }) => tests.filter(wanted).map(({ id }) => id)))];
-}
-
-/** One line that names the ids; undefined when there are none. */
-function reason(what: string, ids: readonly string[]): string | undefined {
-  if (ids.length === 0) return undefined;
-  return `${what}: ${listNames(ids)}`;
 }

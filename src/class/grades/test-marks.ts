@@ -9,10 +9,9 @@ import { evidenceOf } from '../../verdict/referee.ts';
 import { EMPTY_RUN, type FinishedRun } from '../../verdict/run-result.ts';
 import { courseOfSpec, type GradeSpec, plannedRunOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry, UnitRun } from '../record/journal-record.ts';
-import { judgedSeeds, testRunsOf } from '../record/referee-units.ts';
-import { type SpecSeed, seedsOf, testsOfSpec } from '../record/units.ts';
+import { judgedSeeds, type Recorded, testRunsOf } from '../record/referee-units.ts';
+import { seedsOf, testsOfSpec } from '../record/units.ts';
 import type { SubmissionGrade } from './class-document.ts';
-import type { Recorded } from './copies.ts';
 
 /** What the tests say about a submission, before adjustments and lateness. */
 export interface TestMarks
@@ -23,16 +22,15 @@ export interface TestMarks
   isStub(testId: string): boolean;
 }
 
-/** One run of a submission, with the number of its seed if students may know that number. */
-interface SeededResult extends FinishedRun {
-  seed: SpecSeed;
+/** One run of a submission, with the journal's further facts about it. */
+interface StoredResult extends FinishedRun {
   goVersions?: string[];
   explanation?: UnitRun['explanation'];
 }
 
 /** Marks the tests of one submission, from the results in the journal. */
 export function markTests(entry: ClassEntry, recorded: Recorded): TestMarks {
-  const { spec, results } = recorded;
+  const { spec } = recorded;
   const seeded = withExplanations(resultsOf(entry, recorded));
   const course = courseOfSpec(spec);
   const { handout } = spec;
@@ -56,28 +54,28 @@ export function markTests(entry: ClassEntry, recorded: Recorded): TestMarks {
     isStub: (testId) => ofStubs.some(({ id }) => id === testId),
     evidenceFor(testId) {
       const seeds = seedsOf(spec, testId, entry).map(({ seed }) => seed);
-      const runs = testRunsOf({ digest: entry.digest, testId, seeds }, results, recorded);
+      const runs = testRunsOf({ digest: entry.digest, testId, seeds }, recorded);
       return runs === undefined ? [] : evidenceOf(runs);
     },
   };
 }
 
-function resultsOf(entry: ClassEntry, recorded: Recorded): SeededResult[] {
+function resultsOf(entry: ClassEntry, recorded: Recorded): StoredResult[] {
   const { spec, results } = recorded;
   return testsOfSpec(spec).flatMap(({ id }) =>
-    judgedSeeds({ code: entry, testId: id }, results, recorded).map(({ seed, key, verdict }) => {
+    judgedSeeds(entry, id, recorded).map(({ seed, key, verdict }) => {
       const plannedRun = plannedRunOfSpec(spec, { testId: id, seed: seed.seed });
       if (entry.isMissing || entry.question !== undefined || verdict === undefined)
-        return { plannedRun, seed, run: { ...EMPTY_RUN, status: 'skipped', failure: null } };
+        return { plannedRun, run: { ...EMPTY_RUN, status: 'skipped', failure: null } };
       const goVersions = results.recordsOf(key).flatMap(({ goVersion }) => goVersion ?? []);
       const { explanation } = results.runsOf(key).find((run) => run.explanation && run.digest === verdict.digest) ?? {};
-      return { plannedRun, seed, goVersions, explanation, run: { ...verdict, durationMs: 0 } };
+      return { plannedRun, goVersions, explanation, run: { ...verdict, durationMs: 0 } };
     }),
   );
 }
 
 /** A journal may explain several runs of a test, as after a regrade. The grades have only that of the leading failure. */
-function withExplanations(results: readonly SeededResult[]): SeededResult[] {
+function withExplanations(results: readonly StoredResult[]): StoredResult[] {
   const leading = groupsOf(results, ({ plannedRun }) => plannedRun.test.id).map((own) =>
     leadingFailure(own, ({ run }) => run),
   );

@@ -17,31 +17,23 @@ export class ClassResults {
   bundled: BundledRecord | undefined;
   /** That of `grades.json`; undefined if the journal has gone on since the grades were recorded, or has no such record. */
   gradesDigest: string | undefined;
-  #runId = '';
-  #entries: readonly ClassEntry[] = [];
+  runId = '';
+  /** The class as it was last recorded. */
+  entries: readonly ClassEntry[] = [];
   readonly #units = new Map<string, UnitRecord[]>();
 
   constructor(records: readonly JournalRecord[]) {
     for (const record of records) this.record(record);
   }
 
-  get runId(): string {
-    return this.#runId;
-  }
-
-  /** The class as it was last recorded. */
-  get entries(): readonly ClassEntry[] {
-    return this.#entries;
-  }
-
   record(record: JournalRecord): void {
     this.gradesDigest = record.type === 'grades' ? record.digest : undefined;
     switch (record.type) {
       case 'begin':
-        this.#runId = record.runId;
+        this.runId = record.runId;
         break;
       case 'class':
-        this.#entries = record.entries;
+        this.entries = record.entries;
         break;
       case 'unit': {
         // Two releases of Go may run a test differently, so one cannot confirm or contradict the other.

@@ -6,7 +6,7 @@ import { failsTest, isSimulated, PLAIN_SEED } from '../../verdict/referee.ts';
 import { ClassResults } from '../record/class-results.ts';
 import { type GradeSpec, testOfSpec } from '../record/grade-spec.ts';
 import type { SolutionRecord, UnitRecord, UnitRun } from '../record/journal-record.ts';
-import { type Code, testsOfSpec, type Unit, UnitKeys, unitsOf } from '../record/units.ts';
+import { type Code, testsOfSpec, type Unit, unitKey, unitsOf } from '../record/units.ts';
 import { runGraded, runUnits, type SettleOptions } from '../run/settle-units.ts';
 
 /** A test that the staff's solution does not pass. */
@@ -33,7 +33,6 @@ const SEEDS = { further: 2, ofHandoutMin: 10 } as const;
 
 /** The units of a solution: those of a student, and further seeds. Tests without points are left out. */
 export function solutionUnits(spec: GradeSpec, code: Code): { graded: Unit[]; further: Unit[] } {
-  const keys = new UnitKeys(spec);
   const ids = testsOfSpec(spec).flatMap(({ id, points }) => (points > 0 ? id : []));
   const graded = unitsOf(spec, [code]).filter(({ testId }) => ids.includes(testId));
   const further = [...groupBy(graded, ({ testId }) => testId)].flatMap(([testId, own]) => {
@@ -42,7 +41,7 @@ export function solutionUnits(spec: GradeSpec, code: Code): { graded: Unit[]; fu
     const free = Array.from({ length: own.length + length }, (_, i) => i + 1).filter(
       (seed) => !own.some((unit) => unit.seed === seed),
     );
-    return free.slice(0, length).map((seed) => ({ ...own[0], seed, key: keys.keyOf(code.digest, testId, seed) }));
+    return free.slice(0, length).map((seed) => ({ ...own[0], seed, key: unitKey(spec, code.digest, testId, seed) }));
   });
   return { graded, further };
 }
@@ -84,12 +83,11 @@ export async function runSolution(
   );
 
   const failed = uniqueBy(units.filter(hasFailed), ({ testId }) => testId);
-  const keys = new UnitKeys(spec);
   const asPlain = (unit: Unit): Unit => ({
     ...unit,
     seed: PLAIN_SEED,
     isPlain: true,
-    key: keys.keyOf(code.digest, unit.testId, PLAIN_SEED, true),
+    key: unitKey(spec, code.digest, unit.testId, PLAIN_SEED, true),
   });
   const needsPlain = ({ testId, key }: Unit) => {
     const { original } = testOfSpec(spec, testId);

@@ -15,7 +15,7 @@ import { findSecret } from '../../class/record/course-secret.ts';
 import { type GradeSpec, hasReferee, specDigest } from '../../class/record/grade-spec.ts';
 import type { ClassEntry, UnitRecord } from '../../class/record/journal-record.ts';
 import { openUnits } from '../../class/record/referee-units.ts';
-import { UnitKeys, unitsOf } from '../../class/record/units.ts';
+import { unitKey, unitsOf } from '../../class/record/units.ts';
 import { classIn, replacedClassIn } from '../../class/run/graded-class.ts';
 import { limitNotes, makeSpec } from '../../class/run/make-spec.ts';
 import { withNames } from '../../class/run/private-names.ts';
@@ -198,7 +198,6 @@ function carriedKeys(
   entries: readonly ClassEntry[],
   grades: readonly SubmissionGrade[],
 ): (record: UnitRecord) => string | undefined {
-  const keys = new UnitKeys(spec);
   const graded = new Set(unitsOf(spec, entries).map(({ key }) => key));
   const undecided = new Set(
     grades.flatMap(({ digest, report }) =>
@@ -208,7 +207,7 @@ function carriedKeys(
     ),
   );
   return ({ submissionDigest, testId, seed, isPlain }) => {
-    const key = keys.keyOf(submissionDigest, testId, seed, isPlain);
+    const key = unitKey(spec, submissionDigest, testId, seed, isPlain);
     const original = hasReferee(spec) ? spec.handout?.originals.find(({ id }) => id === testId) : undefined;
     // On the real clock there is no referee, so a copied failure that plain Go has not confirmed would count.
     if (original?.hasRealClock && undecided.has(`${submissionDigest} ${testId}`)) return undefined;

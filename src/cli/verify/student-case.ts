@@ -13,7 +13,7 @@ import type { ClassResults } from '../../class/record/class-results.ts';
 import { courseOfSpec, plannedRunOfSpec } from '../../class/record/grade-spec.ts';
 import type { ClassEntry } from '../../class/record/journal-record.ts';
 import { judgedSeeds } from '../../class/record/referee-units.ts';
-import { type Unit, UnitKeys, unitsOf } from '../../class/record/units.ts';
+import { type Unit, unitsOf } from '../../class/record/units.ts';
 import { gradesOf } from '../../class/run/graded-class.ts';
 import { withNames } from '../../class/run/private-names.ts';
 import type { RunFolder } from '../../class/run/run-folder.ts';
@@ -43,8 +43,7 @@ export function studentCase(folder: RunFolder, results: ClassResults, who: strin
     const stored = known(gradesOf(folder, results).submissions[place], `grade of ${entry.id}`);
     return { lines: [...factLines(entry, stored, { code, rulings: [] }), ...storedReasons(stored, folder)], units: [] };
   }
-  const keys = new UnitKeys(spec);
-  const { grade, rulings } = gradeSubmission(entry, markTests(entry, { spec, results, keys }), spec);
+  const { grade, rulings } = gradeSubmission(entry, markTests(entry, { spec, results }), spec);
   const { handout } = folder;
   const source = handout
     ? { handout: shownPath(handout.folder), studentFiles: handout.studentFiles }
@@ -62,7 +61,7 @@ export function studentCase(folder: RunFolder, results: ClassResults, who: strin
     );
     const plannedRun = plannedRunOfSpec(spec, { testId, seed });
     const run = known(results.verdictOf(key), `verdict of ${testId}`);
-    const seeds = judgedSeeds({ code: entry, testId }, results, { spec, keys });
+    const seeds = judgedSeeds(entry, testId, { spec, results });
     const { failure } = seeds.find((each) => each.key === key)?.verdict ?? run;
     const rule = failure && ruleText(failure);
     const applied = new Set(seeds.flatMap(({ verdict }) => verdict?.rulings ?? []));
