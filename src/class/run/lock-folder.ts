@@ -7,12 +7,12 @@ import { orElse } from '../../base/or-else.ts';
 export const LOCK_NAME = 'lock';
 
 /**
- * Keeps other processes from grading into a folder.
+ * Does work while no other process can grade into a folder, if there is one.
  *
- * @returns a function that releases the lock.
  * @throws LabsError when another process holds the lock.
  */
-export function lockFolder(folder: string): () => void {
+export async function whileLocked<T>(folder: string | undefined, work: () => Promise<T>): Promise<T> {
+  if (folder === undefined) return work();
   const path = join(folder, LOCK_NAME);
   const owner = ownerOf(path);
   if (owner !== undefined && isAlive(owner)) {
@@ -24,18 +24,10 @@ export function lockFolder(folder: string): () => void {
     if (owner !== undefined) rmSync(path, { force: true });
     writeFileSync(path, String(process.pid), { flag: 'wx' });
   }
-  return () => {
-    if (ownerOf(path) === process.pid) rmSync(path, { force: true });
-  };
-}
-
-/** Does work under the lock of a folder, if there is one. */
-export async function whileLocked<T>(folder: string | undefined, work: () => Promise<T>): Promise<T> {
-  const unlock = folder === undefined ? undefined : lockFolder(folder);
   try {
     return await work();
   } finally {
-    unlock?.();
+    if (ownerOf(path) === process.pid) rmSync(path, { force: true });
   }
 }
 

@@ -1,9 +1,12 @@
 import * as z from 'zod';
 import { LabsError } from '../../base/errors.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { readJsonText } from '../../base/read-input.ts';
 import { refuseNewer } from '../../base/refuse-newer.ts';
-import type { JournalRecord } from '../record/journal-record.ts';
+import type { ClassResults } from '../record/class-results.ts';
+import type { UnitRecord } from '../record/journal-record.ts';
 import type { Unit } from '../record/units.ts';
+import type { RunFolder } from './run-folder.ts';
 
 const timingsSchema = z.strictObject({
   version: z.literal(1),
@@ -22,39 +25,30 @@ export const NO_TIMINGS: Timings = { version: 1, testMs: {} };
 
 /** @throws LabsError when the file cannot be read, or does not hold times. */
 export function readTimings(path: string): Timings {
-  let value: unknown;
   try {
-    value = JSON.parse(readJsonText('file of a class run', path));
+    const value: unknown = JSON.parse(readJsonText('file of a class run', path));
+    refuseNewer(path, value, 1);
+    return timingsSchema.parse(value);
   } catch (cause) {
-    throw new LabsError('bad-timings', `cannot read the test durations in ${path}: ${(cause as Error).message}`, {
+    if (cause instanceof LabsError) throw cause;
+    const reason = cause instanceof z.ZodError ? z.prettifyError(cause) : (cause as Error).message;
+    throw new LabsError('bad-timings', `cannot read the test durations in ${path}: ${reason}`, {
       hint: '--timings expects the timings.json of an earlier run folder',
       cause,
     });
   }
-  refuseNewer(path, value, 1);
-  const result = timingsSchema.safeParse(value);
-  if (result.success) return result.data;
-  const [issue] = result.error.issues;
-  throw new LabsError(
-    'bad-timings',
-    `${path} does not hold the times of tests: ${issue?.path.join('.') || 'the whole file'}: ${issue?.message}`,
-    {
-      hint: '--timings expects the timings.json of an earlier run folder',
-    },
-  );
+}
+
+export function writeTimings(folder: RunFolder, { units }: ClassResults): void {
+  folder.write('timings.json', `${JSON.stringify(timingsOf(units), null, 2)}\n`);
 }
 
 /** The median time of each test over all its runs in a journal. */
-export function timingsOf(records: readonly JournalRecord[]): Timings {
-  const byTest = new Map<string, number[]>();
-  for (const record of records) {
-    if (record.type !== 'unit' || record.carriedFrom !== undefined || record.isPlain) continue;
-    const times = byTest.get(record.testId) ?? [];
-    times.push(record.durationMs);
-    byTest.set(record.testId, times);
-  }
-  const tests = [...byTest].sort(([a], [b]) => (a < b ? -1 : 1));
-  return { version: 1, testMs: Object.fromEntries(tests.map(([id, times]) => [id, median(times)])) };
+export function timingsOf(records: readonly UnitRecord[]): Timings {
+  const own = records.filter(({ carriedFrom, isPlain }) => carriedFrom === undefined && !isPlain);
+  const tests = [...groupBy(own, ({ testId }) => testId)].sort(([a], [b]) => (a < b ? -1 : 1));
+  const medians = tests.map(([id, runs]) => [id, median(runs.map(({ durationMs }) => durationMs))]);
+  return { version: 1, testMs: Object.fromEntries(medians) };
 }
 
 /** The expected time of a unit: the time of its test, or the median of all tests if its test is new. */

@@ -49,9 +49,8 @@ export async function gradeWithProgress(
   }
 }
 
-function printStart({ units, settled, cutBytes, changes }: ClassRunStart, folder: RunFolder): void {
+function printStart({ units, settled, cutBytes }: ClassRunStart, folder: RunFolder): void {
   if (cutBytes > 0) console.error(`the journal ended in the middle of a line: its last ${cutBytes} bytes were cut off`);
-  printNotes('note', changes);
   if (folder.spec.labsVersion !== labsVersion()) {
     printNotes('note', [
       `labs ${folder.spec.labsVersion} began this run; labs ${labsVersion()} has the same tests, and keeps its results`,
