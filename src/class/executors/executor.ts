@@ -17,7 +17,7 @@ export interface PendingUnit extends Unit {
 }
 
 /** The result of a unit, without real time. */
-export interface UnitResult {
+interface UnitResult {
   key: string;
   /** With the submission's stacks mapped. */
   run: UnitRun;
@@ -25,11 +25,18 @@ export interface UnitResult {
   goVersion?: string | undefined;
 }
 
-/** A run without what depends on the machine, and what no report shows; and how long it took, ms of CPU time. */
-export function asResult({ key }: Unit, { durationMs, courseRun: _, ...run }: RunResult): [UnitResult, number] {
+export interface TimedResult {
+  result: UnitResult;
+  /** CPU time. */
+  durationMs: number;
+}
+
+/** A run without what depends on the machine, and what no report shows. */
+export function asResult({ key }: Unit, { durationMs, courseRun: _, ...run }: RunResult): TimedResult {
   const { failure, findings } = run;
   const told = { failure: failure && worded(failure), ...(findings && { findings: findings.map(worded) }) };
-  return [{ key, run: { ...run, ...told, faults: [], losses: [], nodes: [] } }, Math.round(durationMs)];
+  const result = { key, run: { ...run, ...told, faults: [], losses: [], nodes: [] } };
+  return { result, durationMs: Math.round(durationMs) };
 }
 
 /**

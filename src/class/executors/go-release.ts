@@ -1,17 +1,12 @@
-import { LabsError } from '../../base/errors.ts';
 import { findToolchain } from '../../submission/go/toolchain.ts';
+import { orNothing } from '../../submission/or-nothing.ts';
 import { lookInFolder } from '../intake/class-code.ts';
 import { type GradeSpec, testOfSpec } from '../record/grade-spec.ts';
 import type { Unit } from '../record/units.ts';
 
 /** The release of Go with which this machine builds; undefined if it has none that works. */
 export function installedGo(): string | undefined {
-  try {
-    return findToolchain().version;
-  } catch (error) {
-    if (error instanceof LabsError) return undefined;
-    throw error;
-  }
+  return orNothing(() => findToolchain().version);
 }
 
 /** Makes a function that tells whether a unit's code is in Go, so that its verdict depends on the release of Go. */

@@ -40,7 +40,7 @@ export class LocalExecutor implements Executor {
     const needsGo = needsGoIn(this.#options.spec, this.#options.folderOf);
     const goVersion = units.some(needsGo) ? installedGo() : undefined;
     const report = (unit: Unit, run: RunResult) => {
-      const [result, durationMs] = asResult(unit, run);
+      const { result, durationMs } = asResult(unit, run);
       return onResult({ ...result, ...(needsGo(unit) && { goVersion }) }, durationMs);
     };
     return this.#pool.run(this.#byCode(units), report, isWanted);

@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
+import { groupsOf } from '../../base/group-by.ts';
 import { readJsonText } from '../../base/read-input.ts';
 import { refuseNewer } from '../../base/refuse-newer.ts';
 import { migratedGrades } from '../record/migration.ts';
@@ -30,11 +31,14 @@ export function readClassDocument(run: string): ClassDocument {
   const result = classSchema.safeParse(migratedGrades(value));
   if (!result.success) {
     const { issues } = result.error;
-    const lines = issues.slice(0, ISSUES_MAX).map(({ path: key, message }) => `  ${nameOf(key)}: ${message}`);
+    const lines = issues
+      .slice(0, ISSUES_MAX)
+      .map(({ path: key, message }) => `  ${key.join('.') || 'the whole file'}: ${message}`);
     if (issues.length > ISSUES_MAX) lines.push(`  … and ${issues.length - ISSUES_MAX} more`);
     throw malformed([`${path} does not hold the grades of a class:`, ...lines].join('\n'));
   }
-  refuseTwice(path, result.data);
+  const [twice] = groupsOf(result.data.submissions, ({ id }) => id).find((same) => same.length > 1) ?? [];
+  if (twice !== undefined) throw malformed(`${path} holds the submission ${JSON.stringify(twice.id)} twice`);
   return result.data;
 }
 
@@ -57,20 +61,8 @@ function parse(path: string, json: string): unknown {
   }
 }
 
-function refuseTwice(path: string, { submissions }: ClassDocument): void {
-  const seen = new Set<string>();
-  for (const { id } of submissions) {
-    if (seen.has(id)) throw malformed(`${path} holds the submission ${JSON.stringify(id)} twice`);
-    seen.add(id);
-  }
-}
-
 function malformed(message: string): LabsError {
   return new LabsError('bad-grades', message, {
     hint: `if \`labs grade\` wrote this file, repeat that command: it rebuilds ${GRADES_NAME} from its stored test results`,
   });
-}
-
-function nameOf(key: readonly PropertyKey[]): string {
-  return key.length === 0 ? 'the whole file' : key.map(String).join('.');
 }

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
-import { LabsError } from '../../base/errors.ts';
 import { withProgress } from '../../report/with-progress.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
+import { orNothing } from '../../submission/or-nothing.ts';
 import type { Places, Submission } from '../../submission/submission.ts';
 import { changedModules, hiddenSourceNotes } from '../../submission/typescript/hidden-sources.ts';
 import type { LabEntry } from '../../testkit/lab-test/lab-entry.ts';
@@ -110,11 +110,6 @@ export function lookAtEach<T>(
 
 /** The same for a folder that was handed in. */
 export function lookInFolder<T>(folder: string, places: Places, look: (code: Submission) => T): T | undefined {
-  try {
-    return look(findSubmission(folder, { ...places, isHandedIn: true }));
-  } catch (error) {
-    // The build of this submission will report what is wrong with it.
-    if (error instanceof LabsError || (error as NodeJS.ErrnoException).syscall !== undefined) return undefined;
-    throw error;
-  }
+  // The build of this submission will report what is wrong with it.
+  return orNothing(() => look(findSubmission(folder, { ...places, isHandedIn: true })));
 }

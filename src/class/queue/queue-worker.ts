@@ -6,10 +6,11 @@ import type { ProcessIsolation } from '../../execution/messages.ts';
 import { releaseCache } from '../../submission/cache.ts';
 import { PrivateFolder } from '../../submission/private-folder.ts';
 import { BuildBudget } from '../executors/build-budget.ts';
-import { asResult } from '../executors/executor.ts';
+import { asResult, type TimedResult } from '../executors/executor.ts';
 import { LabCode } from '../executors/lab-code.ts';
 import { UnitWorker } from '../executors/unit-worker.ts';
 import { handoutIn, testOfSpec } from '../record/grade-spec.ts';
+import type { Unit } from '../record/units.ts';
 import { CodeStore } from './code-store.ts';
 import type { Connection } from './connect.ts';
 import {
@@ -23,7 +24,6 @@ import {
   type Tools,
   type UnitJob,
   type UnitJobAnswer,
-  type UnitJobResult,
 } from './unit-job.ts';
 
 export interface QueueWorkerOptions {
@@ -34,7 +34,7 @@ export interface QueueWorkerOptions {
   /** Folder for the code of the submissions. */
   codeFolder: string;
   isolationOf: (spec: UnitJob['spec']) => ProcessIsolation | undefined;
-  onDone: (job: UnitJob, done: UnitJobResult) => void;
+  onDone: (unit: Unit, done: TimedResult) => void;
 }
 
 /** The staff's solution on this worker's disk. */
@@ -94,16 +94,15 @@ export class QueueWorker {
     );
     const id = randomUUID();
     const announce = () => {
-      if (redis.status === 'ready') Promise.all([announceWorker(redis, id, tools), this.#renewQueues()]).catch(tell);
+      if (redis.status === 'ready')
+        Promise.all([announceWorker(redis, id, tools), ...this.#workers.map((each) => renewQueue(redis, each))]).catch(
+          tell,
+        );
       this.#removeSolutions().catch(tell);
     };
     redis.on('ready', announce);
     this.#announcing = setInterval(announce, CHECK_MS);
     announce();
-  }
-
-  async #renewQueues(): Promise<void> {
-    await Promise.all(this.#workers.map((worker) => renewQueue(this.#options.connection.redis, worker)));
   }
 
   /** Finishes the units that are running, if Redis is there to take their results, and takes no more. */
@@ -163,12 +162,12 @@ export class QueueWorker {
   async #process(data: UnitJob, folder: string | undefined): Promise<UnitJobAnswer> {
     const { unit, spec } = data;
     const { codeFolder } = this.#options;
-    if (folder === undefined) return null;
-    if (spec.handout && (await this.#code.fetch(spec.handout.digest, codeFolder)) === undefined) return null;
+    if (folder === undefined) return [];
+    if (spec.handout && (await this.#code.fetch(spec.handout.digest, codeFolder)) === undefined) return [];
     const staff = handoutIn(spec, (digest) => join(codeFolder, digest));
     if (spec.handout && staff) await this.#code.fetchModules(spec.handout.digest, staff.folder);
     const packages = data.packages && (await this.#code.fetchPackages(data.packages));
-    if (data.packages && packages === undefined) return null;
+    if (data.packages && packages === undefined) return [];
     const { entry } = testOfSpec(spec, unit.testId);
     const name = `${folder} ${entry.name} ${data.packages} ${JSON.stringify(spec)}`;
     // A second run has to confirm a failure in a process that has not seen the first run.
@@ -182,17 +181,15 @@ export class QueueWorker {
         this.#options.isolationOf(spec),
         this.#simulators,
       );
-    const run = async (each: UnitJob['unit']): Promise<UnitJobResult> => {
-      const [result, durationMs] = asResult(each, await worker.run(each));
-      this.#options.onDone({ unit: each, spec }, { result, durationMs });
-      return { result, durationMs };
-    };
-    const done = await run(unit);
-    const companions: UnitJobResult[] = [];
-    for (const companion of data.companions ?? []) companions.push(await run(companion));
+    const results: TimedResult[] = [];
+    for (const each of [unit, ...(data.companions ?? [])]) {
+      const done = asResult(each, await worker.run(each));
+      this.#options.onDone(each, done);
+      results.push(done);
+    }
     if (unit.attempt === 1 && !this.#idle.has(name) && !this.#isClosed) this.#keep(name, worker);
     else worker.close();
-    return { ...done, companions };
+    return results;
   }
 
   #built(name: string, fresh: LabCode): LabCode {

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { keepGarbageSmall } from '../../base/engine-options.ts';
@@ -6,6 +5,7 @@ import { LabsError } from '../../base/errors.ts';
 import { orElse } from '../../base/or-else.ts';
 import { readInputLines } from '../../base/read-input.ts';
 import { withProgress } from '../../report/with-progress.ts';
+import { sha256 } from '../record/grade-spec.ts';
 import { checkRecord, type JournalRecord } from '../record/journal-record.ts';
 import { migratedRecord, type StoredFailure, storedFailure } from '../record/migration.ts';
 
@@ -153,7 +153,7 @@ export class Journal {
 }
 
 function hashOf(seq: number, prev: string, recordText: string): string {
-  return createHash('sha256').update(`${seq}\n${prev}\n${recordText}\n`).digest('hex');
+  return sha256(`${seq}\n${prev}\n${recordText}\n`);
 }
 
 /** @throws LabsError that names the line, unless it follows from the one before it. */

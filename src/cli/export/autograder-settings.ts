@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from 'node:util';
-import { LabsError, orError } from '../../base/errors.ts';
 import { uniqueBy } from '../../base/group-by.ts';
 import { readJsonText } from '../../base/read-input.ts';
 import type { GradeSpec } from '../../class/record/grade-spec.ts';
@@ -12,6 +11,7 @@ import type { Config } from '../../config/schema.ts';
 import { type OpenRequest, openConfig } from '../../plan/open-config.ts';
 import { requiredParts } from '../../plan/required-parts.ts';
 import { gradedPart } from '../../report/graded-part.ts';
+import { orNothing } from '../../submission/or-nothing.ts';
 import { withStaffScenarios } from '../grade/staff-scenarios.ts';
 
 /** A config as its file has it, without defaults. */
@@ -64,8 +64,7 @@ export function autograderSettings(names: readonly string[], request: OpenReques
 
 /** A list with a wrong name has no parts. The config's warnings say so. */
 function partsIn({ course }: LoadedConfig, names: readonly string[]): string[] {
-  const parts = orError(() => expandParts(course, names));
-  return parts instanceof LabsError ? [] : parts;
+  return orNothing(() => expandParts(course, names)) ?? [];
 }
 
 function areSame(some: readonly string[], others: readonly string[]): boolean {

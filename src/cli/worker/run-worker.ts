@@ -2,11 +2,13 @@ import { EXIT } from '../../base/exit-code.ts';
 import { labsVersion } from '../../base/labs-version.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { temporaryFolder } from '../../base/temporary-folder.ts';
+import type { TimedResult } from '../../class/executors/executor.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
 import { Connection } from '../../class/queue/connect.ts';
 import { QueueWorker } from '../../class/queue/queue-worker.ts';
-import type { UnitJob, UnitJobResult } from '../../class/queue/unit-job.ts';
-import { findIsolation, requireIsolation } from '../../execution/isolation.ts';
+import type { UnitJob } from '../../class/queue/unit-job.ts';
+import type { Unit } from '../../class/record/units.ts';
+import { requireIsolation } from '../../execution/isolation.ts';
 import { machineFor } from '../../plan/machine-for.ts';
 import { machineWithClock } from '../../plan/open-config.ts';
 import { parseJobs } from '../../plan/parse-count.ts';
@@ -24,13 +26,8 @@ export interface WorkerCommandOptions {
 }
 
 /** `labs worker` takes work from the queue until it is stopped. Returns the exit code. */
-export async function runWorker({
-  redis,
-  jobs,
-  machine,
-  realClock,
-  allowWeakerJail,
-}: WorkerCommandOptions): Promise<number> {
+export async function runWorker(options: WorkerCommandOptions): Promise<number> {
+  const { redis, jobs, machine, realClock, allowWeakerJail } = options;
   const atATime = parseJobs(jobs);
   const isolationOf = isolations(allowWeakerJail ?? false);
   const isNative =
@@ -58,11 +55,7 @@ export async function runWorker({
 
 /** Looks for the machine's sandbox once, and refuses to start when the sandbox is incomplete. */
 function isolations(allowWeaker: boolean): (spec: UnitJob['spec']) => ReturnType<typeof requireIsolation> {
-  const found = findIsolation({ limits: { memoryMb: 0, stepCpuMs: 0, cpuS: 0 }, isStrict: false });
-  const isolation = requireIsolation(
-    { limits: { memoryMb: 0, stepCpuMs: 0, cpuS: 0 }, isStrict: false, allowWeaker },
-    found,
-  );
+  const isolation = requireIsolation({ limits: { memoryMb: 0, stepCpuMs: 0, cpuS: 0 }, isStrict: false, allowWeaker });
   return ({ limits: { memoryMb, cpuS }, host }) => ({
     ...isolation,
     limits: { memoryMb, cpuS },
@@ -70,7 +63,7 @@ function isolations(allowWeaker: boolean): (spec: UnitJob['spec']) => ReturnType
   });
 }
 
-function tell({ unit }: UnitJob, { result, durationMs }: UnitJobResult): void {
+function tell(unit: Unit, { result, durationMs }: TimedResult): void {
   // The line leaves out the seed, because logs are shared, and students must not know every seed.
   const who = unit.submissionDigest.slice(0, 12);
   console.log(`${who} ${unit.testId} ${result.run.status} (${(durationMs / 1_000).toFixed(1)} s)`);

@@ -1,7 +1,8 @@
 import { mkdirSync } from 'node:fs';
-import { LabsError, orError } from '../../../base/errors.ts';
+import { LabsError } from '../../../base/errors.ts';
 import { realPath } from '../../../base/real-path.ts';
 import { shellWord } from '../../../base/shell-word.ts';
+import { orNothing } from '../../../submission/or-nothing.ts';
 import { git } from '../../git.ts';
 import { type Tree, temporaryTree } from './tree.ts';
 import { type Gap, usualRemote, writeCommit } from './write-commit.ts';
@@ -40,8 +41,7 @@ export function readBase(ref: string): Base {
 }
 
 export function findCommit(repository: string, ref: string): string | undefined {
-  const commit = orError(() => git(repository, ['rev-parse', '--verify', `${ref}^{commit}`]));
-  return commit instanceof LabsError ? undefined : commit;
+  return orNothing(() => git(repository, ['rev-parse', '--verify', `${ref}^{commit}`]));
 }
 
 /** The arguments of `git fetch` after which `ref` names a commit, even in a shallow clone of one branch. */

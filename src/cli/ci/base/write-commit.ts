@@ -125,8 +125,8 @@ class CommitWriter {
 
   /** Git may give up at the first file that it lacks, and leave that file empty. */
   #writeWhatIsThere(module: Module, entries: readonly Entry[], run: Run): void {
-    const listed = orError(() => run(['rev-list', '--objects', '--missing=print', `${module.commit}^{tree}`]));
-    const missing = new Set(listed instanceof LabsError ? [] : listed.match(/(?<=^\?)\w+/gm));
+    const listed = orNothing(() => run(['rev-list', '--objects', '--missing=print', `${module.commit}^{tree}`]));
+    const missing = new Set(listed?.match(/(?<=^\?)\w+/gm));
     const write = (some: readonly Entry[]) =>
       orError(() => run(['checkout-index', '--force', '-z', '--stdin'], some.map(({ name }) => name).join('\0')));
     const drop = ({ mode, name }: Entry, why: Pick<Gap, 'nature' | 'remedy'>): void => {
@@ -241,8 +241,7 @@ export function usualRemote(repository: string): string {
 
 /** Undefined if git fails. */
 function answerOf(folder: string, args: readonly string[]): string | undefined {
-  const answer = orError(() => git(folder, args));
-  return answer instanceof LabsError ? undefined : answer;
+  return orNothing(() => git(folder, args));
 }
 
 /** The hash of a file's content in Git LFS; undefined unless the file is a pointer. */
