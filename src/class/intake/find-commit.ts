@@ -14,7 +14,7 @@ type Files = ReadonlyMap<string, Buffer>;
 export interface Opened {
   folder: string;
   /** `gitFolder` has the archive's `.git` folders, at the paths that they have in it. */
-  archive?: { path: string; gitFolder: string; label: ArchiveLabel | undefined } | undefined;
+  archive?: { path: string; gitFolder: string; label: ArchiveLabel } | undefined;
   /** The student's clone, if the folder or the archive is only a part of it. */
   clone?: string | undefined;
   /** True for an archive that GitHub has made. A student can write any comment and any name. */

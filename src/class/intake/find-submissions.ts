@@ -13,7 +13,7 @@ import { asSubmission, type FoundSubmission, joinUploads, looksLikeDownload, typ
 import { gradescopeSubmissions } from './gradescope-export.ts';
 import { GRADESCOPE_LIST, platformName, studentsAmong, withKnownAddress } from './platform-name.ts';
 import { unpackInSandbox } from './read-in-sandbox.ts';
-import { SOURCE_KINDS } from './source-kinds.ts';
+import { nameOfWork } from './source-kinds.ts';
 import type { HandoutLayout } from './student-files.ts';
 
 export interface Search {
@@ -54,11 +54,7 @@ export async function findSubmissions(paths: readonly string[], search: Search):
   for (const path of named.values()) {
     const place = requirePlace(path);
     const isFolder = statsOf(path)?.isDirectory() === true;
-    if (isFolder && readable(path)?.length === 0) {
-      throw new LabsError('no-submission', `the folder ${path} is empty`, {
-        hint: 'give `labs grade` the folders that contain the students’ submissions',
-      });
-    }
+    if (isFolder && readable(path)?.length === 0) throw nothingThere(`the folder ${path} is empty`);
     const collection = isOwned(place, search)
       ? undefined
       : isFolder
@@ -175,10 +171,7 @@ function isOwned({ path, name, platform }: Place, { isStudent, layout, ownLabs =
 }
 
 function requirePlace(path: string): Place {
-  if (!existsSync(path))
-    throw new LabsError('no-submission', `${path} does not exist`, {
-      hint: 'give `labs grade` the folders that contain the students’ submissions',
-    });
+  if (!existsSync(path)) throw nothingThere(`${path} does not exist`);
   const place = placeAt(path);
   if (place !== undefined) return place;
   throw new LabsError('no-submission', `${path} is neither a folder nor an archive`, {
@@ -186,15 +179,19 @@ function requirePlace(path: string): Place {
   });
 }
 
+function nothingThere(message: string): LabsError {
+  const hint = 'give `labs grade` the folders that contain the students’ submissions';
+  return new LabsError('no-submission', message, { hint });
+}
+
 /** A file that has vanished, or a link to nowhere, is somebody's submission all the same. Reading it gives the reason. */
 function placeAt(path: string): Place | undefined {
   const stats = statsOf(path);
-  const kind = SOURCE_KINDS.find((candidate) =>
-    candidate.fits(path, stats ?? { isFile: () => true, isDirectory: () => false }),
-  );
-  const platform = platformName(basename(path));
-  const isWork = kind !== undefined || stats === undefined || (stats.isFile() && platform !== undefined);
-  return isWork ? { path, shown: path, name: kind?.nameOf(path) ?? basename(path), platform } : undefined;
+  if (stats !== undefined && !stats.isFile() && !stats.isDirectory()) return undefined;
+  const file = basename(path);
+  const [name, platform] = [stats?.isDirectory() ? file : nameOfWork(file), platformName(file)];
+  const isWork = name !== undefined || stats === undefined || platform !== undefined;
+  return isWork ? { path, shown: path, name: name ?? file, platform } : undefined;
 }
 
 /** The names in a folder, without hidden ones; undefined if it cannot be read. */

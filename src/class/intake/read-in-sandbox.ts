@@ -14,11 +14,15 @@ import { type Download, type Unpacked, UPLOAD_BYTES_MAX } from './unpack-downloa
 /** A worktree may belong to a shared clone, which may borrow from another. */
 const REPOSITORIES_MAX = 4;
 
+/** Relative paths, each with a text. */
+const byPath = z.array(z.tuple([z.string().refine(staysInside), z.string()]));
+const unpackedSchema = z.union([z.object({ problems: byPath }), z.object({ tops: z.array(z.string()) })]);
+
 const answerSchema = z.object({
-  /** Relative path and content, Base64, in the order of the paths. */
-  files: z.array(z.tuple([z.string().refine(staysInside), z.string()])).max(FILES_MAX),
+  /** Their contents are in Base64, and they are in the order of the paths. */
+  files: byPath.max(FILES_MAX),
   leftOut: z.array(z.string()),
-  isArranged: z.boolean(),
+  isArranged: z.boolean().optional(),
   absentCode: z.array(z.string()).optional(),
   handouts: z.array(z.string()).optional(),
   testFiles: testFilesSchema.optional(),
@@ -53,24 +57,15 @@ export async function readInSandbox(
     // Base64 takes a third more, and names come on top.
     answerBytes: 2 * BYTES_MAX,
   } as const;
-  try {
-    const { files, absentRepositories, ...facts } = await askScript(sandbox, script, upload, answerSchema);
-    const more = absentRepositories.filter((folder) => !repositories.includes(folder) && isRepository(folder));
-    if (more.length > 0 && repositories.length + more.length <= REPOSITORIES_MAX)
-      return await readInSandbox(upload, sandbox, [...repositories, ...more]);
-    const contents = new Map(files.map(([name, base64]) => [name, Buffer.from(base64, 'base64')]));
-    return { files: contents, digest: digestOf(contents), ...facts };
-  } catch (error) {
-    if (!(error instanceof ProgramFailed)) throw error;
-    throw new LabsError(
-      'unreadable-submission',
-      `the submission cannot be read: the program that reads it ${error.message}`,
-      {
-        hint: 'submit a folder or an archive of plain source files',
-        cause: error,
-      },
-    );
-  }
+  const hint = 'submit a folder or an archive of plain source files';
+  const { files, absentRepositories, ...facts } = await askScript(sandbox, script, upload, answerSchema).catch(
+    failedReader('unreadable-submission', 'the submission cannot be read', hint),
+  );
+  const more = absentRepositories.filter((folder) => !repositories.includes(folder) && isRepository(folder));
+  if (more.length > 0 && repositories.length + more.length <= REPOSITORIES_MAX)
+    return readInSandbox(upload, sandbox, [...repositories, ...more]);
+  const contents = new Map(files.map(([name, base64]) => [name, Buffer.from(base64, 'base64')]));
+  return { files: contents, digest: digestOf(contents), ...facts };
 }
 
 /** A student may have chosen the path, so it must lead to a folder of Git, and through no link. */
@@ -90,27 +85,17 @@ export async function unpackInSandbox(download: Download, sandbox: Sandbox): Pro
     limits: { dataMb: 1_024, cpuS: 600, fileBytes: 2 * UPLOAD_BYTES_MAX, openFiles: 1_024 },
     realMs: 3_600_000,
   } as const;
-  try {
-    return await askScript(
-      sandbox,
-      script,
-      download,
-      z.union([
-        z.object({ problems: z.array(z.tuple([z.string().refine(staysInside), z.string()])) }),
-        z.object({ tops: z.array(z.string()) }),
-      ]),
-    );
-  } catch (error) {
-    if (!(error instanceof ProgramFailed)) throw error;
-    throw new LabsError(
-      'bad-download',
-      `${download.path} cannot be unpacked: the program that reads it ${error.message}`,
-      {
-        hint: 'unpack it yourself, and name the folder',
-        cause: error,
-      },
-    );
-  }
+  return askScript(sandbox, script, download, unpackedSchema).catch(
+    failedReader('bad-download', `${download.path} cannot be unpacked`, 'unpack it yourself, and name the folder'),
+  );
+}
+
+/** Turns the failure of the reading program into the user's error. */
+function failedReader(code: string, what: string, hint: string): (cause: unknown) => never {
+  return (cause) => {
+    if (!(cause instanceof ProgramFailed)) throw cause;
+    throw new LabsError(code, `${what}: the program that reads it ${cause.message}`, { hint, cause });
+  };
 }
 
 export function staysInside(path: string): boolean {

@@ -13,23 +13,11 @@ async function read(upload: Upload): Promise<ReadAnswer> {
   const scratch = mkdtempSync(join(tmpdir(), 'labs-unpacked-'));
   const absentRepositories = new Set<string>();
   try {
-    const {
-      files,
-      leftOut,
-      isArranged = false,
-      handouts,
-      absentCode,
-      commit,
-      testFiles,
-    } = await readUpload({ ...upload, onAbsentRepository: (folder) => absentRepositories.add(folder) }, scratch);
+    const onAbsentRepository = (folder: string) => absentRepositories.add(folder);
+    const { files, links: _, ...facts } = await readUpload({ ...upload, onAbsentRepository }, scratch);
     return {
+      ...facts,
       files: [...files].map(([name, content]) => [name, content.toString('base64')]),
-      leftOut,
-      isArranged,
-      testFiles,
-      handouts,
-      absentCode,
-      commit,
       absentRepositories: [...absentRepositories],
     };
   } catch (error) {

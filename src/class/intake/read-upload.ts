@@ -1,4 +1,4 @@
-import { mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
@@ -10,7 +10,7 @@ import { OverLimit, TooLarge } from './archive/archive-entry.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import { findCommit, type Opened } from './find-commit.ts';
 import { studentsAmong } from './platform-name.ts';
-import { SOURCE_KINDS, type SourceKind, unusable } from './source-kinds.ts';
+import { openUpload, unusable } from './source-kinds.ts';
 import { findStudentFiles, type HandoutLayout } from './student-files.ts';
 import { inOrder, readSubmission, type SubmissionFiles, TOLD_MAX } from './submission-files.ts';
 import { embedsFiles, withoutLitter } from './without-litter.ts';
@@ -84,11 +84,8 @@ async function findCode(
   scratch: string,
   { depth, absent }: { depth: number; absent: Set<string> },
 ): Promise<SubmissionFiles> {
-  const stats = statSync(path);
-  const kind = SOURCE_KINDS.find((candidate) => candidate.fits(path, stats));
-  if (kind === undefined) throw new LabsError('no-submission', `${path} is neither a folder nor an archive`);
   mkdirSync(scratch, { recursive: true });
-  const { read, notUnpacked, opened: unpacked } = await readWithinLimits(kind, { path, signs, layout }, scratch);
+  const { read, notUnpacked, opened: unpacked } = await readWithinLimits({ path, signs, layout }, scratch);
   const source = { ...unpacked, clone, isFromGitHub, onAbsentRepository };
   for (const each of read.absentCode ?? []) absent.add(each);
   const all = hasCanvasNumbers ? { ...read, ...inOrder(withoutCanvasNumbers(read.files)) } : read;
@@ -161,7 +158,6 @@ async function findCode(
 
 /** Reads the whole upload, or, if that is too large, only the files that a build or a test can read. */
 async function readWithinLimits(
-  kind: SourceKind,
   upload: Upload,
   scratch: string,
 ): Promise<{ read: SubmissionFiles; notUnpacked: string[]; opened: Opened }> {
@@ -169,8 +165,8 @@ async function readWithinLimits(
   for (const [attempt, isWanted] of [undefined, ...withoutLitter(upload.layout)].entries()) {
     try {
       const isRead = isWanted && ((path: string) => isWanted(path) || listsSubmodules(path));
-      const opened = await kind.open(upload.path, join(scratch, `unpacked-${attempt}`), isRead);
-      const { folder, leftOut, links = [] } = opened;
+      const opened = await openUpload(upload.path, join(scratch, `unpacked-${attempt}`), isRead);
+      const { folder, leftOut, links } = opened;
       const all = readSubmission(folder, isRead);
       const read = {
         ...all,

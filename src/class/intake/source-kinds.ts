@@ -1,4 +1,4 @@
-import type { Stats } from 'node:fs';
+import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { archiveEnding, extractArchive } from './archive/extract-archive.ts';
@@ -8,27 +8,6 @@ import { keepGitFiles } from './git/keep-git-files.ts';
 import { BYTES_MAX, DEPTH_MAX, FILES_MAX, IGNORED_FOLDERS } from './submission-files.ts';
 import type { IsWanted } from './without-litter.ts';
 
-/** A form in which a submission is handed in. */
-export interface SourceKind {
-  fits(path: string, stats: Pick<Stats, 'isFile' | 'isDirectory'>): boolean;
-  /** The submission's name, from that of its file. */
-  nameOf(path: string): string;
-  /**
-   * A folder with its files, and the names of those that were left out, with the reasons.
-   *
-   * @param scratch a folder that does not exist yet, for what has to be unpacked.
-   * @param isWanted chooses the files to unpack; absent: all.
-   * @throws LabsError when it cannot be opened.
-   */
-  open(path: string, scratch: string, isWanted?: IsWanted): Promise<Opened & { leftOut: string[]; links?: string[] }>;
-}
-
-const folder: SourceKind = {
-  fits: (_, stats) => stats.isDirectory(),
-  nameOf: (path) => basename(path),
-  open: (path) => Promise.resolve({ folder: path, leftOut: [] }),
-};
-
 export const ARCHIVE_LIMITS: ArchiveLimits = {
   files: FILES_MAX,
   fileBytes: BYTES_MAX,
@@ -36,25 +15,6 @@ export const ARCHIVE_LIMITS: ArchiveLimits = {
   pathChars: 400,
   depth: DEPTH_MAX,
   ignoredFolders: IGNORED_FOLDERS,
-};
-
-const archive: SourceKind = {
-  fits: (path, stats) => stats.isFile() && archiveEnding(path) !== undefined,
-  nameOf: (path) => basename(path).slice(0, -(archiveEnding(path) ?? '').length),
-  async open(path, scratch, isWanted) {
-    const links: string[] = [];
-    const opened: Opened['archive'] = { path, gitFolder: `${scratch}-git`, label: undefined };
-    const leftOut = await extractArchive(path, scratch, {
-      ...ARCHIVE_LIMITS,
-      ...(isWanted && { isWanted }),
-      onLink: (link) => void links.push(link),
-      onIgnored: keepGitFiles(opened.gitFolder),
-      onLabel: (label) => {
-        opened.label = label;
-      },
-    });
-    return { folder: scratch, leftOut, links, archive: opened };
-  },
 };
 
 const OTHER_ARCHIVE = /\.(rar|7z|tar\.(xz|bz2|zst|lz4?)|txz|tbz2?|xz|bz2|gz|zst)$/i;
@@ -69,15 +29,33 @@ export function unusable(name: string): string | undefined {
   return undefined;
 }
 
-/** Work in a form that cannot be graded. It is a submission all the same, so that its student hears of it. */
-const unusableFile: SourceKind = {
-  fits: (path, stats) => stats.isFile() && unusable(path) !== undefined,
-  nameOf: (path) => basename(path).replace(OTHER_ARCHIVE, '').replace(CODE, ''),
-  open(path) {
-    const name = basename(path);
-    return Promise.reject(new LabsError('unusable-submission', `the submission ${name} is ${unusable(name)}`));
-  },
-};
+/** A submission's name, from that of its file; undefined for a file that holds nobody's work. */
+export function nameOfWork(file: string): string | undefined {
+  const ending = archiveEnding(file);
+  if (ending !== undefined) return file.slice(0, -ending.length);
+  // Work in a form that cannot be graded is a submission all the same, so that its student hears of it.
+  return unusable(file) && file.replace(OTHER_ARCHIVE, '').replace(CODE, '');
+}
 
-/** One line per kind. */
-export const SOURCE_KINDS: readonly SourceKind[] = [folder, archive, unusableFile];
+/**
+ * A folder with a submission's files, and the names of those that were left out, with the reasons.
+ *
+ * @param scratch a folder that does not exist yet, for what has to be unpacked.
+ * @param isWanted chooses the files to unpack; undefined: all.
+ * @throws LabsError when it cannot be opened.
+ */
+export async function openUpload(
+  path: string,
+  scratch: string,
+  isWanted: IsWanted | undefined,
+): Promise<Opened & { leftOut: string[]; links: string[] }> {
+  const [stats, name] = [statSync(path), basename(path)];
+  if (stats.isDirectory()) return { folder: path, leftOut: [], links: [] };
+  if (!stats.isFile() || nameOfWork(name) === undefined)
+    throw new LabsError('no-submission', `${path} is neither a folder nor an archive`);
+  if (unusable(name)) throw new LabsError('unusable-submission', `the submission ${name} is ${unusable(name)}`);
+  const gitFolder = `${scratch}-git`;
+  const limits = { ...ARCHIVE_LIMITS, isWanted, onIgnored: keepGitFiles(gitFolder) };
+  const { label, ...omitted } = await extractArchive(path, scratch, limits);
+  return { folder: scratch, ...omitted, archive: { path, gitFolder, label } };
+}

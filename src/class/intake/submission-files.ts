@@ -31,7 +31,7 @@ export interface SubmissionFiles {
   /** See `absentCodeIn`. */
   absentCode?: string[] | undefined;
   /** True if Go files came without their folders, and have been put into them. */
-  isArranged?: boolean;
+  isArranged?: boolean | undefined;
   /** Its copies of the course's tests, as in a `ClassEntry`. */
   testFiles?: [name: string, digest: string][] | undefined;
   /** Present if the upload has several copies of the handout: their folders. */
@@ -44,19 +44,10 @@ export interface SubmissionFiles {
  *
  * @throws LabsError for a submission that is too large, or cannot be read.
  */
-export function readSubmission(folder: string, isWanted?: (path: string) => boolean): SubmissionFiles {
-  return readFiles(folder, isWanted, false);
-}
-
-/** The same for a handout, or for any folder that a run has kept. Its `vendor` folders do not count towards its size. */
-export function readWithVendor(folder: string, isWanted?: (path: string) => boolean): SubmissionFiles {
-  return readFiles(folder, isWanted, true);
-}
-
-function readFiles(
+export function readSubmission(
   folder: string,
-  isWanted: ((path: string) => boolean) | undefined,
-  trustsVendor: boolean,
+  isWanted?: (path: string) => boolean,
+  trustsVendor = false,
 ): SubmissionFiles {
   const files = new Map<string, Buffer>();
   const leftOut: string[] = [];
@@ -66,14 +57,14 @@ function readFiles(
 
   function visit(place: Buffer, path: string, depth: number): void {
     if (depth > DEPTH_MAX) throw tooLarge(`folders are nested more than ${DEPTH_MAX} deep`);
-    for (const entry of read(() => readdirSync(place, { withFileTypes: true, encoding: 'buffer' }))) {
+    for (const entry of readdirSync(place, { withFileTypes: true, encoding: 'buffer' })) {
       const own = textOrBytes(entry.name);
       const name = path === '' ? own : `${path}/${own}`;
       const inside = Buffer.concat([place, SEPARATOR, entry.name]);
       if (entry.isDirectory()) {
         if (!IGNORED_FOLDERS.has(own)) visit(inside, name, depth + 1);
       } else if (entry.isFile()) {
-        if (read(() => isWanted?.(name) ?? true)) add(inside, name);
+        if (isWanted?.(name) ?? true) add(inside, name);
       } else {
         if (entry.isSymbolicLink()) links.push(name);
         leftOut.push(`${name} (${entry.isSymbolicLink() ? 'a link' : 'not a file'})`);
@@ -85,16 +76,22 @@ function readFiles(
     const sum = trustsVendor && isVendored(name) ? vendored : own;
     if (++sum.files > sum.max.files) throw tooLarge(`it has more than ${sum.max.files} files${sum.where}`);
     // The size first: a file of many gigabytes must not be read to find that out.
-    sum.bytes += read(() => statSync(place)).size;
+    sum.bytes += statSync(place).size;
     if (sum.bytes > sum.max.bytes) throw tooLarge(`its files${sum.where} have more than ${sum.max.bytes / 1e6} MB`);
-    files.set(
-      name,
-      read(() => readFileSync(place)),
-    );
+    files.set(name, readFileSync(place));
   }
 
-  visit(Buffer.from(folder), '', 0);
+  try {
+    visit(Buffer.from(folder), '', 0);
+  } catch (error) {
+    throw error instanceof LabsError ? error : unreadable(error);
+  }
   return { ...inOrder(files), links, leftOut: firstNames(leftOut.sort(), TOLD_MAX) };
+}
+
+/** The same for a handout, or for any folder that a run has kept. Its `vendor` folders do not count towards its size. */
+export function readWithVendor(folder: string, isWanted?: (path: string) => boolean): SubmissionFiles {
+  return readSubmission(folder, isWanted, true);
 }
 
 /** The files in the order of their paths, with their digest. */
@@ -122,14 +119,6 @@ export function digestOf(files: ReadonlyMap<string, Buffer>): string {
   const hash = createHash('sha256');
   for (const [path, content] of files) hash.update(`${path}\0${content.length}\0`).update(content);
   return hash.digest('hex');
-}
-
-function read<T>(action: () => T): T {
-  try {
-    return action();
-  } catch (cause) {
-    throw unreadable(cause);
-  }
 }
 
 /** An error of the file system as a problem of one submission. */

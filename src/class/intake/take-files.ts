@@ -71,23 +71,16 @@ export async function takeFiles(
       signs: [...SIGNS, ...signsOf(ownLabs), ...configured],
       hasCanvasNumbers: platform === 'Canvas' && place === joined,
     };
-    const {
-      leftOut,
-      handouts,
-      commit,
-      absentCode = [],
-      isArranged: isArrangedNow,
-      testFiles: edited,
-      ...read
-    } = await readInSandbox(upload, sandbox);
+    const read = await readInSandbox(upload, sandbox);
+    const { leftOut, handouts, commit, absentCode = [] } = read;
     // Up to 0.5.0 a run kept only the files that are graded. The same upload must not become a new one.
     const graded = layout && inOrder(gradedFiles(read.files, layout));
     const older = before.find((entry) => entry.digest === graded?.digest && entry.changedFiles === undefined);
     // Up to 0.9.0 it kept the platform's files, too.
     const own = before.some((entry) => entry.digest === read.digest) ? read : inOrder(withoutPlatformFiles(read.files));
     const { files, digest } = graded && older ? graded : own;
-    const isArranged = isArrangedNow || older?.isArranged;
-    const testFiles = edited ?? testFilesIn(files);
+    const isArranged = read.isArranged || older?.isArranged;
+    const testFiles = read.testFiles ?? testFilesIn(files);
     const folder = join(codeFolder, digest);
     if (!existsSync(folder)) storeFiles(files, folder);
     return {

@@ -1,22 +1,20 @@
 import { mkdir, rename, rm } from 'node:fs/promises';
 import { LabsError } from '../../../base/errors.ts';
-import { type ArchiveReader, EntryRefused } from './archive-entry.ts';
+import { type ArchiveEntry, type ArchiveLabel, EntryRefused } from './archive-entry.ts';
 import { readTar } from './read-tar.ts';
 import { readZip } from './read-zip.ts';
 import { type ArchiveLimits, SafeFolder } from './safe-folder.ts';
 
-/** One line per form. */
-const FORMS: readonly { endings: readonly string[]; read: ArchiveReader }[] = [
-  { endings: ['.tar', '.tar.gz', '.tgz'], read: readTar },
-  { endings: ['.zip'], read: readZip },
-];
+const ENDINGS = ['.tar', '.tar.gz', '.tgz', '.zip'];
 
 /** The limits of an archive whose unwanted entries are read, but not unpacked. */
 const WITH_LITTER = { totalBytes: 1_000_000_000, files: 100_000 } as const;
 
+type Extracted = Pick<SafeFolder, 'leftOut' | 'links'> & { label: ArchiveLabel };
+
 /** The ending of an archive's name that we can open, in lower case; undefined for any other file. */
 export function archiveEnding(path: string): string | undefined {
-  return FORMS.flatMap(({ endings }) => endings).find((ending) => path.toLowerCase().endsWith(ending));
+  return ENDINGS.find((ending) => path.toLowerCase().endsWith(ending));
 }
 
 /**
@@ -24,38 +22,31 @@ export function archiveEnding(path: string): string | undefined {
  * there completely afterwards, or not at all. Only files and folders are made, only below `destination`, without the
  * archive's owners, permissions and times. Archives inside are files like any other.
  *
- * @returns the names of harmless entries that were left out, with the reasons.
  * @throws LabsError that names the entry and what is wrong with it.
  */
-export async function extractArchive(path: string, destination: string, limits: ArchiveLimits): Promise<string[]> {
+export async function extractArchive(path: string, destination: string, limits: ArchiveLimits): Promise<Extracted> {
   const ending = archiveEnding(path);
-  const form = FORMS.find(({ endings }) => ending !== undefined && endings.includes(ending));
-  if (form === undefined) {
+  if (ending === undefined) {
     throw new LabsError('bad-archive', `labs cannot open ${path}`, {
-      hint: `expected a name that ends in ${FORMS.flatMap(({ endings }) => endings).join(', ')}`,
+      hint: `expected a name that ends in ${ENDINGS.join(', ')}`,
     });
   }
   const partial = `${destination}.partial`;
   await rm(partial, { recursive: true, force: true });
   await mkdir(partial, { recursive: true });
+  const folder = new SafeFolder(partial, limits);
+  let name = '';
+  const receive = (entry: ArchiveEntry) => {
+    name = entry.name;
+    return folder.take(entry);
+  };
   try {
-    const folder = new SafeFolder(partial, limits);
-    let name = '';
-    const label = await form
-      .read(
-        path,
-        (entry) => {
-          name = entry.name;
-          return folder.take(entry);
-        },
-        limits.isWanted ? WITH_LITTER : limits,
-      )
-      .catch((error: unknown) => {
-        throw refused(path, name, error);
-      });
-    limits.onLabel?.(label);
+    const read = ending === '.zip' ? readZip : readTar;
+    const label = await read(path, receive, limits.isWanted ? WITH_LITTER : limits).catch((error: unknown) => {
+      throw refused(path, name, error);
+    });
     await rename(partial, destination);
-    return folder.leftOut;
+    return { leftOut: folder.leftOut, links: folder.links, label };
   } finally {
     await rm(partial, { recursive: true, force: true });
   }

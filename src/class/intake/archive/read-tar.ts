@@ -8,6 +8,14 @@ const BLOCK_BYTES = 512;
 /** Headers, long names and padding of one entry need no more than this. */
 const OVERHEAD_BYTES = 8 * BLOCK_BYTES;
 const GZIP = [0x1f, 0x8b] as const;
+const KINDS: Partial<Record<ReadEntry['type'], ArchiveEntry['kind']>> = {
+  File: 'file',
+  OldFile: 'file',
+  ContiguousFile: 'file',
+  Directory: 'folder',
+  SymbolicLink: 'link',
+  Link: 'link',
+};
 
 /** A tar archive, compressed by gzip or not. */
 export const readTar: ArchiveReader = async (path, receive, { totalBytes, files }) => {
@@ -58,21 +66,5 @@ async function firstBytes(path: string): Promise<Buffer> {
 
 function asEntry(entry: ReadEntry): ArchiveEntry {
   const sameAs = entry.type === 'Link' ? entry.linkpath : undefined;
-  return { name: entry.path, kind: kindOf(entry.type), sameAs, sizeBytes: entry.size, content: () => entry };
-}
-
-function kindOf(type: ReadEntry['type']): ArchiveEntry['kind'] {
-  switch (type) {
-    case 'File':
-    case 'OldFile':
-    case 'ContiguousFile':
-      return 'file';
-    case 'Directory':
-      return 'folder';
-    case 'SymbolicLink':
-    case 'Link':
-      return 'link';
-    default:
-      return 'device';
-  }
+  return { name: entry.path, kind: KINDS[entry.type] ?? 'device', sameAs, sizeBytes: entry.size, content: () => entry };
 }

@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { mkdir, open } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { type ArchiveEntry, type ArchiveLabel, EntryRefused, OverLimit } from './archive-entry.ts';
+import { type ArchiveEntry, EntryRefused, OverLimit } from './archive-entry.ts';
 
 /** Limits for the contents of an archive. */
 export interface ArchiveLimits {
@@ -17,12 +17,9 @@ export interface ArchiveLimits {
   /** Folders of these names are left out wherever they are, and whatever is in them. */
   ignoredFolders: ReadonlySet<string>;
   /** Chooses the files to unpack by their paths; absent: all. The others count towards no limit. */
-  isWanted?: (path: string) => boolean;
-  /** Gets the path of each link that is left out. */
-  onLink?: (path: string) => void;
+  isWanted?: ((path: string) => boolean) | undefined;
   /** Gets each entry of the ignored folders, with its path. */
   onIgnored?: (path: string, entry: ArchiveEntry) => Promise<void>;
-  onLabel?: (label: ArchiveLabel) => void;
 }
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is refused
@@ -42,6 +39,8 @@ export class SafeFolder {
   readonly #written = new Map<string, string>();
   /** Links, devices and names that not every system can store, with the reasons. */
   readonly leftOut: string[] = [];
+  /** The paths of the links among them. */
+  readonly links: string[] = [];
   #files = 0;
   #totalBytes = 0;
 
@@ -60,7 +59,7 @@ export class SafeFolder {
     if (entry.kind === 'link' || entry.kind === 'device') {
       const first = entry.sameAs === undefined ? undefined : this.#written.get(entry.sameAs);
       if (first !== undefined) return this.take({ ...entry, kind: 'file', content: () => createReadStream(first) });
-      if (entry.kind === 'link') this.#limits.onLink?.(segments.join('/'));
+      if (entry.kind === 'link') this.links.push(segments.join('/'));
       this.leftOut.push(`${segments.join('/')} (${entry.kind === 'link' ? 'a link' : 'not a file'})`);
       return;
     }
