@@ -77,7 +77,6 @@ function summaryLines(document: ClassDocument, points: number, paint: ChalkInsta
   const most = Math.max(...histogram.map(({ count }) => count), 1);
   const hardest = countedTests(document)
     .filter(({ passed, of }) => passed < of)
-    .sort((a, b) => a.passed / a.of - b.passed / b.of)
     .slice(0, HARDEST_TOLD);
   return [
     `${paint.bold(counts.join(', '))}${mean === null ? '' : `   mean ${mean}, median ${median} of ${points}`}`,

@@ -35,11 +35,9 @@ export function compareClasses(before: ClassDocument, after: ClassDocument): Cla
   });
   const changes = both.filter(isChanged);
   const by = (change: GradeChange) => (change.after ?? Number.NaN) - (change.before ?? Number.NaN);
-  const lowered = changes.filter((change) => by(change) < 0).sort((a, b) => by(a) - by(b));
-  const raised = changes.filter((change) => by(change) > 0).sort((a, b) => by(b) - by(a));
   return {
-    lowered,
-    raised,
+    lowered: changes.filter((change) => by(change) < 0).sort((a, b) => by(a) - by(b)),
+    raised: changes.filter((change) => by(change) > 0).sort((a, b) => by(b) - by(a)),
     other: changes.filter((change) => !(by(change) < 0 || by(change) > 0)),
     onlyBefore: before.submissions.filter(({ id }) => !second.has(id)).map(({ id }) => id),
     onlyAfter: after.submissions.filter(({ id }) => !first.has(id)).map(({ id }) => id),

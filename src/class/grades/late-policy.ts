@@ -24,15 +24,20 @@ export function decideLateness(policy: LatePolicy, submittedAtMs: number, extens
   const daysBeyond = daysLate - lateDaysUsed;
   const isTooLate = policy.maxDays !== undefined && daysLate > policy.maxDays;
   const factor = isTooLate ? 0 : Math.max(0, round(1 - daysBeyond * policy.penaltyPerDay));
-  const deadline = `the deadline, ${deadlineText(policy, deadlineMs)}${extensionText(extension)}`;
+  const isExtended = (extension?.deadlineMs ?? extension?.days) !== undefined;
+  const deadline = `the deadline, ${deadlineText(policy, deadlineMs)}${isExtended ? ' (extended)' : ''}`;
   if (daysLate === 0) {
     const when = lateByMs === 0 ? `before ${deadline}` : `within ${policy.graceMinutes} minutes after ${deadline}`;
     return { lateByMs, lateDaysUsed, lateDaysLeft, factor, explanation: `on time: submitted ${when}` };
   }
+  const penalty =
+    daysBeyond === 0
+      ? 'no penalty'
+      : `${days(daysBeyond, lateDaysUsed > 0 ? 'further ' : '')} at ${percent(policy.penaltyPerDay)} each: ${percent(factor)} of the points count`;
   const sentences = [
     `${days(daysLate)} late (partial days count): submitted after ${deadline}`,
     ...(lateDaysUsed === 0 ? [] : [`${days(lateDaysUsed, 'late ')} used, ${lateDaysLeft} left`]),
-    consequence(policy, { isTooLate, daysBeyond, factor, lateDaysUsed }),
+    isTooLate ? `work that is more than ${days(policy.maxDays ?? 0)} late gets no points` : penalty,
   ];
   return { lateByMs, lateDaysUsed, lateDaysLeft, factor, explanation: sentences.join('; ') };
 }
@@ -75,29 +80,11 @@ export function deadlineOf(policy: LatePolicy, extension: Extension | null): num
   );
 }
 
-function consequence(
-  { penaltyPerDay, maxDays }: LatePolicy,
-  {
-    isTooLate,
-    daysBeyond,
-    factor,
-    lateDaysUsed,
-  }: { isTooLate: boolean; daysBeyond: number; factor: number; lateDaysUsed: number },
-): string {
-  if (isTooLate) return `work that is more than ${days(maxDays ?? 0)} late gets no points`;
-  if (daysBeyond === 0) return 'no penalty';
-  return `${days(daysBeyond, lateDaysUsed > 0 ? 'further ' : '')} at ${percent(penaltyPerDay)} each: ${percent(factor)} of the points count`;
-}
-
 /** In the time zone of the class, or else with the offset that the staff have written. */
 function deadlineText({ timeZone, deadline }: LatePolicy, ms: number): string {
   const time = DateTime.fromMillis(ms, { zone: timeZone ?? DateTime.fromISO(deadline, { setZone: true }).zone });
   const clock = time.toISOTime({ includeOffset: false, suppressSeconds: true, suppressMilliseconds: true });
   return `${time.toISODate()} ${clock} ${time.zoneName}`;
-}
-
-function extensionText(extension: Extension | null): string {
-  return extension?.deadlineMs !== undefined || extension?.days !== undefined ? ' (extended)' : '';
 }
 
 function days(count: number, kind = ''): string {

@@ -1,15 +1,19 @@
+import { groupBy, groupsOf } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { shownLine } from '../../base/shown-text.ts';
 import { html, type Markup } from '../../pages/markup.ts';
 import { renderPage } from '../../pages/render-page.ts';
+import { brokenRule } from '../../report/losses.ts';
 import { machineNote } from '../../report/machine-note.ts';
+import { sumPoints } from '../../verdict/points.ts';
 import type { ClassDocument, ClassSummary } from '../grades/class-document.ts';
 import { countedTests, hasHistogram } from '../grades/class-figures.ts';
 import { classWarnings } from '../grades/class-warnings.ts';
+import { changeText, lossesOf } from '../grades/lost-points.ts';
 import { shownTitle } from '../grades/shown-title.ts';
-import { brokenRules } from './broken-rules.ts';
+import { shownPerson } from '../people/keys.ts';
 import { heatMap } from './heat-map.ts';
-import { adjustmentsSection, needsALook, secondLookSection } from './needs-a-look.ts';
+import { adjustmentsSection, type Link, needsALook, secondLookSection } from './needs-a-look.ts';
 import { fact, runFacts } from './run-facts.ts';
 
 const HISTOGRAM_WIDTH = 720;
@@ -28,20 +32,21 @@ export function classPage(document: ClassDocument, hrefs: ReadonlyMap<string, st
   const { run, summary } = document;
   const machine = machineNote(...document.submissions.map(({ report }) => report));
   const waived = [...new Set(document.submissions.flatMap((grade) => grade.waived ?? []))].join(', ');
+  const link = linkTo(document, hrefs);
   const body = html`<header>
 <h1>${run.course}</h1>
-${tiles(summary, document)}
+${tiles(document)}
 ${runFacts(run, document.submissions, waived ? [fact('Waived rules', waived)] : [])}${machine === undefined ? undefined : html`<p>${machine}</p>`}${classWarnings(document).map((warning) => html`<p><b>Warning:</b> ${warning}</p>`)}
 </header>
 <main>
-${needsALook(document, hrefs)}${secondLookSection(document, hrefs)}${adjustmentsSection(document, hrefs)}
+${needsALook(document, link)}${secondLookSection(document, link)}${adjustmentsSection(document, link)}
 ${hasHistogram(summary) ? histogram(summary) : undefined}
 <section aria-labelledby="map">
 <h2 id="map">Tests × submissions</h2>
 <noscript><p>The map needs JavaScript. The pages of the submissions, in the folder <code>submissions</code>, do not.</p></noscript>
 <div id="heat-map"></div>
 </section>
-${brokenRules(document, hrefs)}${passRates(document)}
+${brokenRules(document, link)}${passRates(document)}
 </main>`;
   return renderPage({
     title: `${run.course} · ${shownLine(run.id)}`,
@@ -51,10 +56,8 @@ ${brokenRules(document, hrefs)}${passRates(document)}
   });
 }
 
-function tiles(
-  { submissions, graded, incomplete, missing, mean, median }: ClassSummary,
-  document: ClassDocument,
-): Markup {
+function tiles(document: ClassDocument): Markup {
+  const { submissions, graded, incomplete, missing, mean, median } = document.summary;
   const points = Math.max(0, ...document.submissions.map((submission) => submission.points));
   const score = (value: number | null) => (value === null ? '–' : showNumber(value, 2));
   const all: readonly (readonly [string, string])[] = [
@@ -144,4 +147,43 @@ function shareBar(share: number): Markup {
 
 function percent(share: number): string {
   return `${(share * 100).toFixed(0)} %`;
+}
+
+function linkTo({ submissions }: ClassDocument, hrefs: ReadonlyMap<string, string>): Link {
+  const names = new Map(submissions.map((grade) => [grade.id, shownPerson(grade)]));
+  return (id) => {
+    const name = html`<bdi>${shownLine(names.get(id) ?? id)}</bdi>`;
+    return hrefs.has(id) ? html`<a href="${hrefs.get(id)}">${name}</a>` : name;
+  };
+}
+
+/** The rules that have failed tests, the one that most students break first. */
+function brokenRules(document: ClassDocument, link: Link): Markup | undefined {
+  const losses = document.submissions.flatMap((grade) =>
+    lossesOf(grade).flatMap(({ kind, points, tests }) => {
+      const failure = tests[0]?.run?.failure;
+      const rule = failure && brokenRule(failure);
+      return kind === 'error' && rule ? { grade, points, rule } : [];
+    }),
+  );
+  const totalOf = (some: typeof losses) => sumPoints(some.map(({ points }) => points));
+  const rules = groupsOf(losses, ({ rule }) => rule.id)
+    .map((own) => ({ rule: own[0].rule, points: totalOf(own), students: [...groupBy(own, ({ grade }) => grade)] }))
+    .sort((a, b) => b.students.length - a.students.length || b.points - a.points);
+  if (rules.length === 0) return undefined;
+  const rows = rules.map(({ rule, points, students }) => {
+    const names = students.map(
+      ([grade, own]) => html`${link(grade.id)} (${changeText({ kind: 'error', points: totalOf(own) }, grade)}) `,
+    );
+    return html`
+<tr><th scope="row"><b>${rule.name}</b>: ${rule.statement} <span class="id">${rule.id}</span></th><td>${students.length}</td><td>${names}</td><td>${showNumber(points, 2)}</td></tr>`;
+  });
+  return html`<section aria-labelledby="rules">
+<h2 id="rules">Broken rules</h2>
+<div class="scroll"><table class="rules">
+<thead><tr><th scope="col">Rule</th><th scope="col">Students</th><th scope="col">Who</th><th scope="col">Points, before adjustments</th></tr></thead>
+<tbody>${rows}
+</tbody></table></div>
+<p>To make a rule a warning for everybody, add its id to <code>waive</code> in the config, and run <code>labs regrade RUN --recount</code>. A test that cannot continue after that rule still fails.</p>
+</section>`;
 }

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { groupBy } from '../../base/group-by.ts';
 
 /** Longest stem of a file name. */
 const STEM_MAX = 60;
@@ -12,23 +13,16 @@ const DEVICE = /^(con|prn|aux|nul|com\d|lpt\d|conin\$|conout\$)($|\.)/i;
  * a part of its hash in its name. So all names differ, even where case does not count.
  */
 export function pageNames(ids: readonly string[]): Map<string, string> {
-  const count = new Map<string, number>();
-  for (const id of ids) count.set(id.toLowerCase(), (count.get(id.toLowerCase()) ?? 0) + 1);
-  const isPlain = (id: string) => stemOf(id) === id && count.get(id.toLowerCase()) === 1;
+  const alike = groupBy(ids, (id) => id.toLowerCase());
+  const isPlain = (id: string) => stemOf(id) === id && alike.get(id.toLowerCase())?.length === 1;
   const taken = new Set(ids.filter(isPlain).map((id) => id.toLowerCase()));
-  const stems = new Map<string, string>();
-  for (const id of ids) {
-    if (isPlain(id)) {
-      stems.set(id, id);
-      continue;
-    }
-    let salt = id;
-    let stem = `${stemOf(id)}-${hashOf(salt)}`;
-    while (taken.has(stem.toLowerCase())) stem = `${stemOf(id)}-${hashOf((salt += '\0'))}`;
+  const freeStem = (id: string, salt = ''): string => {
+    const stem = `${stemOf(id)}-${hashOf(id + salt)}`;
+    if (taken.has(stem.toLowerCase())) return freeStem(id, `${salt}\0`);
     taken.add(stem.toLowerCase());
-    stems.set(id, stem);
-  }
-  return new Map([...stems].map(([id, stem]) => [id, `${stem}.html`]));
+    return stem;
+  };
+  return new Map(ids.map((id) => [id, `${isPlain(id) ? id : freeStem(id)}.html`]));
 }
 
 function stemOf(id: string): string {

@@ -12,15 +12,7 @@ interface NamedRun {
 /** A map from test to its runs, known seeds before held-out ones. */
 export function runsOf({ report }: SubmissionGrade): Map<string, NamedRun[]> {
   const all = report.parts.flatMap(({ tests }) => tests);
-  return new Map(
-    [...groupBy(all, ({ id }) => id)].map(([id, runs]) => [
-      id,
-      runs
-        .sort((a, b) => (a.heldOut ?? 0) - (b.heldOut ?? 0))
-        .map((run) => ({
-          run,
-          name: run.heldOut === undefined ? `seed ${run.seed}` : `held-out seed ${run.heldOut}`,
-        })),
-    ]),
-  );
+  const named = (run: TestReport) => ({ run, name: run.heldOut ? `held-out seed ${run.heldOut}` : `seed ${run.seed}` });
+  const inOrder = (runs: TestReport[]) => runs.sort((a, b) => (a.heldOut ?? 0) - (b.heldOut ?? 0));
+  return new Map([...groupBy(all, ({ id }) => id)].map(([id, runs]) => [id, inOrder(runs).map(named)]));
 }

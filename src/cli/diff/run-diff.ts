@@ -26,20 +26,13 @@ export function runDiff(before: string, after: string, { reporter }: { reporter:
 }
 
 function comparisonText({ lowered, raised, other, onlyBefore, onlyAfter, unchanged }: ClassComparison): string {
+  const shown = (ids: readonly string[]) => ids.map((id) => shownLine(id));
   return [
     ...section('lowered', lowered.map(changeText), chalk.red),
     ...section('raised', raised.map(changeText), chalk.green),
     ...section('changed otherwise', other.map(changeText), chalk.yellow),
-    ...section(
-      'only in the first run',
-      onlyBefore.map((id) => shownLine(id)),
-      chalk.yellow,
-    ),
-    ...section(
-      'only in the second run',
-      onlyAfter.map((id) => shownLine(id)),
-      chalk.yellow,
-    ),
+    ...section('only in the first run', shown(onlyBefore), chalk.yellow),
+    ...section('only in the second run', shown(onlyAfter), chalk.yellow),
     `${lowered.length} lowered, ${raised.length} raised, ${unchanged} unchanged`,
   ].join('\n');
 }
