@@ -7,8 +7,8 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { packagePath } from '../dist/base/package-path.js';
+import { writeFiles } from '../dist/class/autograders/archives.js';
 import { gradescopeAutograder } from '../dist/class/autograders/autograder.js';
-import { writeFiles } from '../dist/class/autograders/write-files.js';
 import { memoryBytes, processTree } from './process-tree.mjs';
 import { sized } from './sized.mjs';
 

@@ -1,11 +1,10 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { finished } from 'node:stream/promises';
+import { dirname, join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { create } from 'tar';
 import { ZipFile } from 'yazl';
 import type { AutograderFile } from './autograder.ts';
-import { writeFiles } from './write-files.ts';
 
 /** The timestamp of every entry of an archive. A constant makes the same files give the same bytes. */
 const NO_TIME = new Date(Date.UTC(2022, 0, 1));
@@ -19,10 +18,7 @@ export async function zip(files: readonly AutograderFile[]): Promise<Buffer> {
     archive.addBuffer(content, path, { mode: isExecutable ? 0o100755 : 0o100644, ...NO_ZIP_TIME });
   }
   archive.end();
-  const chunks: Buffer[] = [];
-  archive.outputStream.on('data', (chunk: Buffer) => chunks.push(chunk));
-  await finished(archive.outputStream as NodeJS.ReadableStream);
-  return Buffer.concat(chunks);
+  return buffer(archive.outputStream);
 }
 
 /** An uncompressed tar archive of the files. */
@@ -38,5 +34,15 @@ export async function tarball(files: readonly AutograderFile[]): Promise<Buffer>
     return readFileSync(file);
   } finally {
     rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** Writes files below a folder, which is created if it does not exist. */
+export function writeFiles(folder: string, files: readonly AutograderFile[]): void {
+  for (const { path, content, isExecutable } of files) {
+    const target = join(folder, path);
+    mkdirSync(dirname(target), { recursive: true });
+    writeFileSync(target, content);
+    chmodSync(target, isExecutable ? 0o755 : 0o644);
   }
 }

@@ -34,62 +34,50 @@ export const HANDOUT_NAME = 'handout';
 export interface AutograderFile {
   path: string;
   content: Buffer;
-  isExecutable: boolean;
+  isExecutable?: boolean;
 }
 
 /** The files of Gradescope's autograder, which belong at the root of its zip. */
 export function gradescopeAutograder(parts: AutograderParts): AutograderFile[] {
-  return [
-    template('gradescope', 'setup.sh', { isExecutable: true }),
-    template('gradescope', 'run_autograder', { isExecutable: true }),
-    ...shared(parts),
-  ];
+  return [template('gradescope', 'setup.sh'), template('gradescope', 'run_autograder'), ...shared(parts)];
 }
 
 /** The files of Classroom 50's autograder: a folder `CLASSROOM/autograders/ASSIGNMENT` of the course's repository. */
 export function classroom50Autograder(parts: AutograderParts): AutograderFile[] {
-  return [template('classroom50', 'autograder.py', { isExecutable: true }), ...shared(parts)];
+  return [template('classroom50', 'autograder.py'), ...shared(parts)];
 }
 
 /** The files of Autolab's `autograde.tar`; its Makefile is beside the archive. */
 export function autolabAutograder(parts: AutograderParts): { makefile: AutograderFile; archive: AutograderFile[] } {
-  const files = [template('autolab', 'grade.sh', { isExecutable: true }), ...shared(parts)];
+  const files = [template('autolab', 'grade.sh'), ...shared(parts)];
   return {
-    makefile: template('autolab', 'autograde-Makefile', { isExecutable: false }),
+    makefile: template('autolab', 'autograde-Makefile'),
     archive: files.map((file) => ({ ...file, path: `autograde/${file.path}` })),
   };
 }
 
-function shared({
-  config,
-  handout,
-  scenarios = new Map(),
-  packages,
-  parts,
-  tool,
-  nodeVersion,
-  goVersion = '',
-  allowsWeakerSandbox,
-  timeoutS,
-  refereeS,
-}: AutograderParts): AutograderFile[] {
-  const sandbox = allowsWeakerSandbox ? 'ALLOW_WEAKER_SANDBOX=1\n' : '';
-  const settings = `LABS_PARTS="${parts.join(' ')}"\nNODE_VERSION=${nodeVersion}\nGO_VERSION=${goVersion}\nTIMEOUT_S=${timeoutS}\nREFEREE_S=${refereeS ?? ''}\n${sandbox}`;
+function shared(parts: AutograderParts): AutograderFile[] {
+  const { config, tool, packages, scenarios = [], handout = [] } = parts;
+  const settings = [
+    `LABS_PARTS="${parts.parts.join(' ')}"`,
+    `NODE_VERSION=${parts.nodeVersion}`,
+    `GO_VERSION=${parts.goVersion ?? ''}`,
+    `TIMEOUT_S=${parts.timeoutS}`,
+    `REFEREE_S=${parts.refereeS ?? ''}`,
+    ...(parts.allowsWeakerSandbox ? ['ALLOW_WEAKER_SANDBOX=1'] : []),
+  ];
   return [
-    { path: 'grading.config.json', content: Buffer.from(config), isExecutable: false },
-    { path: 'labs.env', content: Buffer.from(settings), isExecutable: false },
-    { path: 'labs.tgz', content: tool, isExecutable: false },
-    ...(packages ? [{ path: PACKAGES_ARCHIVE, content: packages, isExecutable: false }] : []),
-    template('.', 'warm-up.sh', { isExecutable: true }),
-    ...[...scenarios].map(([path, content]) => ({ path, content, isExecutable: false })),
-    ...[...(handout ?? [])].map(([path, content]) => ({
-      path: `${HANDOUT_NAME}/${path}`,
-      content,
-      isExecutable: false,
-    })),
+    { path: 'grading.config.json', content: Buffer.from(config) },
+    { path: 'labs.env', content: Buffer.from(`${settings.join('\n')}\n`) },
+    { path: 'labs.tgz', content: tool },
+    ...(packages ? [{ path: PACKAGES_ARCHIVE, content: packages }] : []),
+    template('.', 'warm-up.sh'),
+    ...[...scenarios].map(([path, content]) => ({ path, content })),
+    ...[...handout].map(([path, content]) => ({ path: `${HANDOUT_NAME}/${path}`, content })),
   ];
 }
 
-function template(system: string, path: string, { isExecutable }: { isExecutable: boolean }): AutograderFile {
-  return { path, content: readFileSync(packagePath('templates', system, path)), isExecutable };
+function template(system: string, path: string): AutograderFile {
+  const content = readFileSync(packagePath('templates', system, path));
+  return { path, content, isExecutable: content.toString().startsWith('#!') };
 }

@@ -5,10 +5,10 @@ import type { SubmissionGrade } from '../grades/class-document.ts';
 import { differingKinds, foldedKey, shownPerson } from '../people/keys.ts';
 import { type PersonRow, peopleIn } from '../people/people-in-table.ts';
 import type { Match } from '../people/register.ts';
-import { CANVAS_ASSIGNMENT, lettersOf } from '../tables/columns.ts';
+import { CANVAS_ASSIGNMENT, lettersOf, meaningOf } from '../tables/columns.ts';
 import { numberIn, type Row, type Table } from '../tables/table.ts';
 import { type FilledCells, type FilledExport, type FillOptions, fillGradebook, type Sheet } from './fill-gradebook.ts';
-import { type Gradebook, keyOf } from './gradebook.ts';
+import type { Gradebook } from './gradebook.ts';
 
 export interface CanvasRequest extends Pick<FillOptions, 'scale'> {
   /** The assignment's column in Canvas' export: its whole header, its name alone, or its number. */
@@ -97,9 +97,7 @@ function studentColumns(table: Table): [position: number, name: string][] {
     name === 'ID' ? table.column('canvas_id') : cells.findIndex((cell) => lettersOf(cell) === lettersOf(name));
   const has = (name: string): boolean => positionOf(name) >= 0;
   if (!['ID', 'SIS User ID', 'SIS Login ID'].some(has)) {
-    throw table.wrong(
-      table.header,
-      undefined,
+    throw table.wrongHeader(
       `Canvas needs the columns Student, ID and Section of its own export, but the columns are ${shownLine(cells.join(', '))}`,
       'export the gradebook from Canvas again, and keep its first columns',
     );
@@ -123,7 +121,7 @@ function assignmentHeader(header: string): string {
 function fillColumn(table: Table, { submissions }: Gradebook, request: CanvasRequest): FilledColumn {
   if (table.kind !== 'export of Canvas' && table.kind !== 'table') {
     const hint = 'use `labs export moodle` for Moodle, and `labs export csv` for other platforms';
-    throw table.wrong(table.header, undefined, `expected the export of Canvas, but got the ${table.kind}`, hint);
+    throw table.wrongHeader(`expected the export of Canvas, but got the ${table.kind}`, hint);
   }
   const column = assignmentColumn(table.header.cells, request.assignment);
   const people = peopleIn(table);
@@ -167,13 +165,10 @@ function byColumn(
       return { kind: 'unclear', people: rows, reason: `several students have the same '${key}'` };
     if (!differingKinds(grade.student, person.student).includes('canvas_id'))
       return { kind: 'found', person, by: 'key' };
-    return {
-      kind: 'unclear',
-      people: rows,
-      reason: `it matches ${shownPerson(person)}, who has a different ID in Canvas`,
-    };
+    const reason = `it matches ${shownPerson(person)}, who has a different ID in Canvas`;
+    return { kind: 'unclear', people: rows, reason };
   });
-  if (matches.every(({ kind }) => kind === 'unknown')) throw nobody({ key, by: by ?? 'id' }, ours, theirs);
+  if (matches.every(({ kind }) => kind === 'unknown')) throw nobody(key, by ?? 'id', ours, theirs);
   return matches;
 }
 
@@ -201,25 +196,20 @@ function assignmentColumn(header: readonly string[], wanted: string): number {
 function keyColumnOf(header: readonly string[], key: string): number {
   const position = header.indexOf(key);
   if (position >= 0) return position;
+  const keys = header.filter((name) => /^(ID|SIS .*|Student)$/.test(name));
   throw new LabsError('unknown-column', `Canvas' export has no column '${key}'`, {
-    hint: `use --key to name the column that identifies students; ${suggest(
-      key,
-      header.filter((name) => /^(ID|SIS .*|Student)$/.test(name)),
-    )}`,
+    hint: `use --key to name the column that identifies students; ${suggest(key, keys)}`,
   });
 }
 
-function nobody(
-  { key, by }: { key: string; by: string },
-  ours: readonly string[],
-  theirs: readonly string[],
-): LabsError {
-  const some = (keys: readonly string[]) =>
-    keys
-      .filter((text) => text !== '')
-      .slice(0, 3)
-      .join(', ') || 'none';
+function nobody(key: string, by: string, ours: readonly string[], theirs: readonly string[]): LabsError {
+  const some = (keys: readonly string[]) => keys.filter(Boolean).slice(0, 3).join(', ') || 'none';
   return new LabsError('no-match', `column '${key}' of Canvas' export matches no graded student`, {
     hint: `the column has ${some(theirs)}; the ${by} of graded students is ${some(ours)}. Choose another column with --key, or another field of your roster with --by`,
   });
+}
+
+/** The text that identifies a student: the submission's id, or the value of a column of the roster. */
+function keyOf({ id, student }: SubmissionGrade, by: string): string {
+  return by === 'id' ? id : (student[by] ?? student[meaningOf(by) ?? by] ?? '');
 }

@@ -1,5 +1,4 @@
 import type { ClassDocument, SubmissionGrade } from '../grades/class-document.ts';
-import { meaningOf } from '../tables/columns.ts';
 
 /** The part of a class document from which gradebooks are made. */
 export type Gradebook = Pick<ClassDocument, 'run' | 'submissions'>;
@@ -9,11 +8,6 @@ export interface CappedScore {
   student: string;
   score: number;
   maximum: number;
-}
-
-/** The text that identifies a student: the submission's id, or the value of a column of the roster. */
-export function keyOf({ id, student }: SubmissionGrade, by: string): string {
-  return by === 'id' ? id : (student[by] ?? student[meaningOf(by) ?? by] ?? '');
 }
 
 /** The reason for which a student gets no mark in a platform's gradebook; undefined if there is a mark. */

@@ -27,12 +27,7 @@ export function fillMoodleWorksheet(
   if (table.kind !== 'worksheet of Moodle' || table.column('grade') < 0 || maximum === '') {
     const hint =
       'choose "Download grading worksheet" in an assignment that is graded in points, with Moodle set to English';
-    throw table.wrong(
-      table.header,
-      undefined,
-      'expected the columns Identifier, Grade and Maximum Grade, with points in the last',
-      hint,
-    );
+    throw table.wrongHeader('expected the columns Identifier, Grade and Maximum Grade, with points in the last', hint);
   }
   if (numberIn(maximum) === undefined)
     throw table.wrong(first ?? table.header, 'maximum_grade', `expected the assignment’s points, but got '${maximum}'`);

@@ -60,7 +60,7 @@ export function readAdjustments(file: string, term?: TermRows): Adjustments {
   const table = Table.read(file);
   if (term === undefined) requireOneAssignment(table);
   const people = rowsFor(table, peopleIn(table), term);
-  const refuse = (what: string) => table.wrong(table.header, undefined, what, HEADER);
+  const refuse = (what: string) => table.wrongHeader(what, HEADER);
   const lacking = (['points', 'reason'] as const).find((meaning) => table.column(meaning) < 0);
   if (lacking !== undefined) throw refuse(`no column is called ${lacking}`);
   const used = [...PERSON_COLUMNS, ...COLUMNS, ...(term ? (['assignment'] as const) : [])].map((each) =>

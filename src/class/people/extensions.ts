@@ -62,8 +62,7 @@ export function readExtensions(file: string, policy: TimeContext['policy'], term
   const grantsNothing = COLUMNS.every((meaning) => table.column(meaning) < 0);
   if (grantsNothing) table.notes.add(`no extensions are granted, because no column is called ${COLUMNS.join(' or ')}`);
   const wrong = grantsNothing ? unknown[0] : unknown.find(isMeant);
-  if (wrong !== undefined)
-    throw table.wrong(table.header, undefined, `the column '${wrong}' is unknown`, suggest(wrong, COLUMNS));
+  if (wrong !== undefined) throw table.wrongHeader(`the column '${wrong}' is unknown`, suggest(wrong, COLUMNS));
   if (unknown.length > 0) table.notes.add(`columns that are not used: ${unknown.join(', ')}`);
   requireEachOnce(table, people);
   const entries = people.map((person) => ({ ...person, extension: extensionIn(table, person.row, policy) }));

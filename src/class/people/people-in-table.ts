@@ -39,11 +39,9 @@ const NOTHING = /^([-–—]*|#?N\/A|NULL)$/i;
 export function peopleIn(table: Table): PersonRow[] {
   const names = table.header.cells.map((name) => name.toLowerCase()).filter((name) => name !== '');
   const twice = table.kind === 'table' ? names.find((name, i) => names.indexOf(name) !== i) : undefined;
-  if (twice !== undefined) throw table.wrong(table.header, undefined, `two columns are called '${twice}'`);
+  if (twice !== undefined) throw table.wrongHeader(`two columns are called '${twice}'`);
   if (IDENTIFYING.every((meaning) => table.column(meaning) < 0)) {
-    throw table.wrong(
-      table.header,
-      undefined,
+    throw table.wrongHeader(
       `no column identifies the student; the columns are ${shownLine(names.join(', '))}`,
       `the header needs one of id, name, ${KEY_KINDS.join(', ')}`,
     );
@@ -57,8 +55,7 @@ export function peopleIn(table: Table): PersonRow[] {
 
 /** @throws LabsError if the table has no rows, or somebody is among these people twice. */
 export function requireEachOnce(table: Table, people: readonly PersonRow[]): void {
-  if (peopleIn(table).length === 0)
-    throw table.wrong(table.header, undefined, 'the table has no rows below its header');
+  if (peopleIn(table).length === 0) throw table.wrongHeader('the table has no rows below its header');
   const lines = new Map<string, number>();
   for (const { id, row } of people) {
     if (lines.has(id)) throw table.wrong(row, 'id', `'${id}' is already in line ${lines.get(id)}`);

@@ -128,6 +128,11 @@ export class Table {
     return new LabsError('bad-table', `${this.file}:${line}${place}: ${what}`, { hint });
   }
 
+  /** The same for a mistake in the header. */
+  wrongHeader(what: string, hint?: string): LabsError {
+    return this.wrong(this.header, undefined, what, hint);
+  }
+
   /**
    * The text of the header and of the rows in `changes`, with some cells replaced, for a platform's strict reader. It begins
    * with the header, has commas or semicolons and one kind of line end, and its rows are equally long. The other cells keep
@@ -192,14 +197,10 @@ function refuseHuge(file: string, lines: readonly string[]): void {
   const isWide = (line: string) =>
     line.length >= TABLE_COLUMNS_MAX &&
     SEPARATORS.some((separator) => line.split(separator, TABLE_COLUMNS_MAX + 1).length > TABLE_COLUMNS_MAX);
-  const [count, unit] =
-    lines.length > TABLE_LINES_MAX
-      ? [TABLE_LINES_MAX, 'lines']
-      : lines.some(isWide)
-        ? [TABLE_COLUMNS_MAX, 'columns']
-        : [];
-  if (count !== undefined)
-    throw new BeyondLimit(file, `a table may have at most ${showNumber(count)} ${unit}, and it has more`);
+  const beyond = (count: number, unit: string) =>
+    new BeyondLimit(file, `a table may have at most ${showNumber(count)} ${unit}, and it has more`);
+  if (lines.length > TABLE_LINES_MAX) throw beyond(TABLE_LINES_MAX, 'lines');
+  if (lines.some(isWide)) throw beyond(TABLE_COLUMNS_MAX, 'columns');
 }
 
 /** The header is the line in which some separator shows the most known columns. Autolab's first row is the last resort. */

@@ -1,10 +1,9 @@
-import { readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { LabsError } from '../../base/errors.ts';
 import { matchesGlobs } from '../../base/globs.ts';
-import { makeFolder } from '../../base/make-folder.ts';
+import { makeEmptyFolder, makeFolder } from '../../base/make-folder.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
-import { tarball, zip } from '../../class/autograders/archives.ts';
+import { tarball, writeFiles, zip } from '../../class/autograders/archives.ts';
 import {
   type AutograderFile,
   type AutograderParts,
@@ -13,14 +12,18 @@ import {
   gradescopeAutograder,
   HANDOUT_NAME,
 } from '../../class/autograders/autograder.ts';
-import { writeFiles } from '../../class/autograders/write-files.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
+import { LocalExecutor } from '../../class/executors/local-executor.ts';
 import { type HandoutPlace, readHandout } from '../../class/intake/staff-files.ts';
+import { makeSpec } from '../../class/run/make-spec.ts';
 import { describeLeftOut } from '../../config/handout/list-tests.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
+import { findIsolation } from '../../execution/isolation.ts';
+import { usualJobs } from '../../execution/usual-jobs.ts';
 import { OWN_COURSE } from '../../labs/courses/registry.ts';
 import { noteYear } from '../../plan/note-year.ts';
 import { machineWithClock, openConfig } from '../../plan/open-config.ts';
+import type { ConfigOptions } from '../../plan/options.ts';
 import { parseCount } from '../../plan/parse-count.ts';
 import { gradedPart } from '../../report/graded-part.ts';
 import { findSubmission } from '../../submission/find-submission.ts';
@@ -31,16 +34,16 @@ import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
 import { PACKAGES_ARCHIVE, packCoursePackages } from '../../submission/typescript/course-packages.ts';
 import { isHidden, partOf } from '../../testkit/lab-test/lab-test.ts';
 import type { MachineName, Original } from '../../testkit/lab-test/original.ts';
+import type { Presets } from '../../testkit/lab-test/policy.ts';
 import { sumPoints } from '../../verdict/points.ts';
 import { checkHandoutOptions } from '../grade/take-handout.ts';
 import { describeHandout } from '../grade/try-before-class.ts';
-import { solutionPath } from '../grade/try-solution.ts';
+import { solutionPath, trySolution } from '../grade/try-solution.ts';
 import { packTool } from '../pack-tool.ts';
 import { type AutograderSettings, autograderSettings } from './autograder-settings.ts';
 import { carryScenarios } from './carry-scenarios.ts';
 import { describeMachine, type GradingSystem, likelyMachine } from './describe-machine.ts';
 import { describeTimeout, limitWarnings, PLATFORMS, sizeWarnings, timeoutSOf } from './platform-limits.ts';
-import { tryInAutograder } from './try-in-autograder.ts';
 
 /** The staff's own Node may no longer get security fixes. Ours is that of `tests/node-24`, and gives the same runs. */
 const MAINTAINED_NODE = '24.21.0';
@@ -49,30 +52,24 @@ const ANOTHER_PLACE = 'name another place with --out';
 const MINUTES_MAX = 1_440;
 
 /** The options as commander delivers them. */
-export interface AutograderOptions {
-  config?: string;
-  course?: string;
-  handout?: string;
-  studentFiles?: string[];
-  machine?: MachineName;
-  realClock?: boolean;
+export interface AutograderOptions extends Omit<ConfigOptions, keyof Presets> {
   allowWeakerSandbox?: boolean;
   solution?: string;
   timeout?: string;
   out: string;
 }
 
-/** `labs export gradescope` */
-export async function exportGradescope(parts: readonly string[], options: AutograderOptions): Promise<void> {
+export const EXPORTS = { gradescope: exportGradescope, classroom50: exportClassroom50, autolab: exportAutolab };
+
+async function exportGradescope(parts: readonly string[], options: AutograderOptions): Promise<void> {
   const { out } = options;
   makeFolder(dirname(out), ANOTHER_PLACE);
   const content = await zip(gradescopeAutograder(await autograderParts('gradescope', parts, options)));
-  write(dirname(out), [{ path: basename(out), content, isExecutable: false }]);
+  write(dirname(out), [{ path: basename(out), content }]);
   console.log(`Wrote ${out}. In Gradescope: Configure Autograder, Zip file upload.`);
 }
 
-/** `labs export classroom50` */
-export async function exportClassroom50(parts: readonly string[], options: AutograderOptions): Promise<void> {
+async function exportClassroom50(parts: readonly string[], options: AutograderOptions): Promise<void> {
   makeEmptyFolder(options.out);
   const contents = await autograderParts('classroom50', parts, options);
   const files = classroom50Autograder(contents);
@@ -89,12 +86,11 @@ export async function exportClassroom50(parts: readonly string[], options: Autog
   console.log(`Wrote ${options.out}. Copy it to CLASSROOM/autograders/ASSIGNMENT of the classroom's repository.`);
 }
 
-/** `labs export autolab` */
-export async function exportAutolab(parts: readonly string[], options: AutograderOptions): Promise<void> {
+async function exportAutolab(parts: readonly string[], options: AutograderOptions): Promise<void> {
   makeEmptyFolder(options.out);
   const { makefile, archive } = autolabAutograder(await autograderParts('autolab', parts, options));
   const content = await tarball(archive);
-  write(options.out, [makefile, { path: 'autograde.tar', content, isExecutable: false }]);
+  write(options.out, [makefile, { path: 'autograde.tar', content }]);
   console.log(
     `Wrote ${options.out}. In Autolab: upload both files in the assignment's autograder settings; name its problems like the parts.`,
   );
@@ -105,19 +101,10 @@ async function autograderParts(
   names: readonly string[],
   options: AutograderOptions,
 ): Promise<AutograderParts> {
-  const { course, handout, studentFiles, realClock } = options;
+  const { config: path, course, handout, studentFiles, realClock } = options;
   const machine = machineWithClock(options.machine, realClock);
   const courseOf = () => findSubmission(process.cwd(), { labs: LAB_ENTRIES }).courseId;
-  const request = {
-    path: options.config,
-    skipsOurs: true,
-    course,
-    courseOf,
-    handout,
-    studentFiles,
-    machine,
-    realClock,
-  };
+  const request = { path, skipsOurs: true, course, courseOf, handout, studentFiles, machine, realClock };
   const settings = autograderSettings(names, request);
   const { config, assignment, parts, runs, written } = settings;
   const minutes =
@@ -260,14 +247,6 @@ function pinnedGo(): string | undefined {
   return version === undefined || isTested(version) ? version : NEWEST_GO;
 }
 
-function makeEmptyFolder(folder: string): void {
-  makeFolder(folder, ANOTHER_PLACE);
-  if (readdirSync(folder).length === 0) return;
-  throw new LabsError('not-empty', `${folder} is not empty`, {
-    hint: 'name a new folder with --out: labs overwrites nothing',
-  });
-}
-
 function write(folder: string, files: readonly AutograderFile[]): void {
   try {
     writeFiles(folder, files);
@@ -281,4 +260,42 @@ function write(folder: string, files: readonly AutograderFile[]): void {
       },
     );
   }
+}
+
+/**
+ * Runs the staff's solution as an autograder will run a submission. The code is trusted, so it needs no complete sandbox.
+ *
+ * @param config with the machine of the autograder.
+ */
+function tryInAutograder(
+  path: string,
+  { parts, runs }: AutograderSettings,
+  config: LoadedConfig,
+): ReturnType<typeof trySolution> {
+  // An autograder has neither held-out seeds nor a late policy.
+  const grade = {
+    ...config.grade,
+    heldOutSeeds: 0,
+    rule: { kind: 'all' },
+    latePolicy: undefined,
+    partCpuS: undefined,
+    limits: runs.limits,
+    seeds: runs.usualSeeds === undefined ? runs.seeds : undefined,
+  } as const;
+  const spec = makeSpec({ config: { ...config, grade }, parts, host: 'process', secret: undefined });
+  const { isolation, missing } = findIsolation({ limits: spec.limits, isStrict: false });
+  return trySolution(path, {
+    spec,
+    config,
+    handout: config.handout && readHandout(config.handout),
+    triesHandout: true,
+    sandbox: isolation.sandbox,
+    executorIn: (codeFolder) =>
+      new LocalExecutor({
+        spec,
+        folderOf: (digest) => join(codeFolder, digest),
+        jobs: usualJobs(),
+        isolation: missing.length === 0 ? isolation : undefined,
+      }),
+  });
 }

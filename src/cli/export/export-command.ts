@@ -2,13 +2,13 @@ import { Command, Option } from 'commander';
 import { addHandoutOptions } from '../config-options.ts';
 import type { GradingSystem } from './describe-machine.ts';
 import type { AutograderOptions } from './export-autograder.ts';
-import type { CanvasOptions, CsvExportOptions, MoodleOptions } from './export-gradebook.ts';
+import type { CanvasOptions, ExportOptions, MoodleOptions } from './export-gradebook.ts';
 import { PLATFORMS } from './platform-limits.ts';
 
 /** `labs export WHAT` */
 export function exportCommand(): Command {
   const command = new Command('export').description('export gradebooks and autograders');
-  for (const subcommand of [csv(), canvas(), moodle(), gradescope(), classroom50(), autolab()]) {
+  for (const subcommand of [csv(), canvas(), moodle(), ...autograders()]) {
     // Commander does not pass the settings of a parent on by itself.
     command.addCommand(subcommand.copyInheritedSettings(command).exitOverride());
   }
@@ -24,7 +24,7 @@ function csv(): Command {
     .argument('<run>', RUN)
     .option(OUT, 'file to write (default: standard output)')
     .option('--bom', 'begin with a byte order mark, for Excel')
-    .action(async (run: string, options: CsvExportOptions) => {
+    .action(async (run: string, options: ExportOptions) => {
       const { exportCsv } = await import('./export-gradebook.ts');
       exportCsv(run, options);
     });
@@ -77,35 +77,25 @@ function moodle(): Command {
     });
 }
 
-function gradescope(): Command {
-  return autograder('gradescope', 'create an autograder for Gradescope, as a zip')
-    .option('--out <file>', 'file to write', 'gradescope-autograder.zip')
-    .option(
-      '--allow-weaker-sandbox',
-      'with --machine native: grade even without namespaces, where student code can reach the network',
-    )
-    .action(async (parts: string[], options: AutograderOptions) => {
-      const { exportGradescope } = await import('./export-autograder.ts');
-      await exportGradescope(parts, options);
-    });
-}
-
-function classroom50(): Command {
-  return autograder('classroom50', 'create an autograder for Classroom 50, as a folder')
-    .option('--out <dir>', 'new folder to write', 'classroom50-autograder')
-    .action(async (parts: string[], options: AutograderOptions) => {
-      const { exportClassroom50 } = await import('./export-autograder.ts');
-      await exportClassroom50(parts, options);
-    });
-}
-
-function autolab(): Command {
-  return autograder('autolab', 'create an autograder for Autolab: autograde-Makefile and autograde.tar')
-    .option('--out <dir>', 'new folder to write', 'autolab-autograder')
-    .action(async (parts: string[], options: AutograderOptions) => {
-      const { exportAutolab } = await import('./export-autograder.ts');
-      await exportAutolab(parts, options);
-    });
+function autograders(): Command[] {
+  return [
+    autograder('gradescope', 'create an autograder for Gradescope, as a zip')
+      .option('--out <file>', 'file to write', 'gradescope-autograder.zip')
+      .option(
+        '--allow-weaker-sandbox',
+        'with --machine native: grade even without namespaces, where student code can reach the network',
+      ),
+    autograder('classroom50', 'create an autograder for Classroom 50, as a folder').option(
+      '--out <dir>',
+      'new folder to write',
+      'classroom50-autograder',
+    ),
+    autograder('autolab', 'create an autograder for Autolab: autograde-Makefile and autograde.tar').option(
+      '--out <dir>',
+      'new folder to write',
+      'autolab-autograder',
+    ),
+  ];
 }
 
 function autograder(name: GradingSystem, description: string): Command {
@@ -121,5 +111,9 @@ function autograder(name: GradingSystem, description: string): Command {
     .option(
       '--course <year>',
       'year of the labs, such as 2026 (default: from the config, or detected from the code in this folder)',
-    );
+    )
+    .action(async (parts: string[], options: AutograderOptions) => {
+      const { EXPORTS } = await import('./export-autograder.ts');
+      await EXPORTS[name](parts, options);
+    });
 }

@@ -2,6 +2,7 @@ import { dirname, join, resolve } from 'node:path';
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
 import { EXIT } from '../../base/exit-code.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { noteNoEffect, printNotes } from '../../base/print-notes.ts';
 import { ERROR_MAX, shownLine } from '../../base/shown-text.ts';
 import { type CanvasRequest, fillCanvasExport, fillCanvasTerm } from '../../class/gradebooks/canvas-csv.ts';
@@ -22,25 +23,19 @@ import type { TermDocument } from '../../class/term/term-document.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { writeOutput } from '../output-file.ts';
 
-interface OutOptions {
+export interface ExportOptions {
   out?: string;
-}
-
-export interface CsvExportOptions extends OutOptions {
   bom?: boolean;
-}
-
-interface FillOptions extends OutOptions {
   dryRun?: boolean;
 }
 
-export interface MoodleOptions extends CsvExportOptions, FillOptions {
+export interface MoodleOptions extends ExportOptions {
   roster?: string;
   scale?: boolean;
   by: 'email' | 'id';
 }
 
-export interface CanvasOptions extends Omit<CanvasRequest, 'assignment'>, FillOptions {
+export interface CanvasOptions extends Omit<CanvasRequest, 'assignment'>, ExportOptions {
   roster: string;
   assignment?: string;
 }
@@ -49,7 +44,7 @@ export interface CanvasOptions extends Omit<CanvasRequest, 'assignment'>, FillOp
 type TitledGradebook = Gradebook & { title: string | undefined };
 
 /** `labs export csv` */
-export function exportCsv(run: string, { out, bom: hasBom = false }: CsvExportOptions): void {
+export function exportCsv(run: string, { out, bom: hasBom = false }: ExportOptions): void {
   const folder = TermFolder.find(run);
   const term = folder?.readDocument();
   printNotes('warning', folder?.runs().flatMap(({ spec }) => recountWarnings(spec)) ?? []);
@@ -87,10 +82,8 @@ export function exportMoodle(run: string, options: MoodleOptions): number {
     return EXIT.passed;
   }
   write(moodleCsv(gradebook, request), out);
-  for (const reason of new Set(gradebook.submissions.flatMap((grade) => whyNoMark(grade) ?? []))) {
-    const ids = gradebook.submissions.filter((grade) => whyNoMark(grade) === reason).map(({ id }) => id);
-    printNotes('note', [`left out (${reason}): ${ids.join(', ')}`]);
-  }
+  for (const [reason, grades] of groupBy(gradebook.submissions, whyNoMark))
+    if (reason !== undefined) printNotes('note', [`left out (${reason}): ${grades.map(({ id }) => id).join(', ')}`]);
   return EXIT.passed;
 }
 
@@ -109,11 +102,8 @@ export function exportCanvas(run: string, options: CanvasOptions): number {
   });
   const first = known(titled[0], 'gradebook');
   const ofTerm = isTerm ? fillCanvasTerm(table, titled, options) : undefined;
-  const exitCode = deliver(
-    ofTerm ?? fillCanvasExport(table, first, { ...options, assignment: first.title }),
-    table,
-    options,
-  );
+  const filled = ofTerm ?? fillCanvasExport(table, first, { ...options, assignment: first.title });
+  const exitCode = deliver(filled, table, options);
   warnOfLeftOut(ofTerm?.leftOut ?? []);
   // Canvas also penalizes work that a late day or an extension has excused here.
   if (gradebooks.some(({ submissions }) => submissions.some(({ late }) => late !== null)))
@@ -139,7 +129,7 @@ function forOneAssignment(what: string, term: string): LabsError {
 function deliver(
   { text, changes, leftAlone, reviewItems, capped }: FilledExport,
   table: Table,
-  { out, dryRun }: FillOptions,
+  { out, dryRun }: ExportOptions,
 ): number {
   const changed = changes.filter(({ before, after }) => numberIn(before) !== numberIn(after));
   noteNoEffect(dryRun && out, '--out', 'with --dry-run');
@@ -149,22 +139,13 @@ function deliver(
     console.log(`${changed.length} of ${changes.length} scores would change`);
   } else {
     write(text, out);
-    const replaced = changed.filter(({ before }) => before !== '');
-    printNotes(
-      'note',
-      replaced.map(({ student, before, after }) => `replaces a score of ${student}: ${before} → ${after}`),
-    );
+    for (const { student, before, after } of changed)
+      if (before !== '') printNotes('note', [`replaces a score of ${student}: ${before} → ${after}`]);
   }
   warnOfCaps(capped, 'to give them the rest, use an extra credit item in Moodle');
   printNotes('note', table.describe([]));
-  printNotes(
-    'note',
-    [...leftAlone].map(([reason, students]) => `left alone (${reason}): ${students.join(', ')}`),
-  );
-  printNotes(
-    'warning',
-    reviewItems.map((question) => `no score is written for ${question}`),
-  );
+  for (const [reason, students] of leftAlone) printNotes('note', [`left alone (${reason}): ${students.join(', ')}`]);
+  for (const question of reviewItems) printNotes('warning', [`no score is written for ${question}`]);
   if (reviewItems.length === 0) return EXIT.passed;
   console.error(
     'hint:  give `labs grade` a roster with their id and their canvas_id, login or email; for Canvas, --key names one column to trust',
@@ -225,9 +206,7 @@ function readGradebooks(path: string): TitledGradebook[] {
   }
   return runs.map((run) => {
     const gradebook = readGradebook(run);
-    return {
-      ...gradebook,
-      submissions: withNames(gradebook.submissions, dirname(findGrades(run))) ?? gradebook.submissions,
-    };
+    const { submissions } = gradebook;
+    return { ...gradebook, submissions: withNames(submissions, dirname(findGrades(run))) ?? submissions };
   });
 }

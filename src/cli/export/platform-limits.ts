@@ -1,5 +1,5 @@
 import type { AutograderFile } from '../../class/autograders/autograder.ts';
-import type { LoadedConfig } from '../../config/load-config.ts';
+import type { Config } from '../../config/schema.ts';
 import { jobMemoryMb } from '../../sandbox/sandbox.ts';
 import type { GradingSystem } from './describe-machine.ts';
 
@@ -45,11 +45,7 @@ export function describeTimeout(system: GradingSystem, minutes: number): string 
  */
 export function limitWarnings(
   system: GradingSystem,
-  {
-    minutes,
-    limits,
-    solutionMs = 0,
-  }: { minutes: number; limits: LoadedConfig['limits']; solutionMs?: number | undefined },
+  { minutes, limits, solutionMs = 0 }: { minutes: number; limits: Config['limits']; solutionMs?: number | undefined },
 ): string[] {
   const { name, marginS, memoryMb = Number.POSITIVE_INFINITY } = PLATFORMS[system];
   // A limits.memoryMb that fits the default container could fail correct code, so only a larger container is advised.

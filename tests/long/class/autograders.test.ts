@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { fromBuffer } from 'yauzl';
 import { packagePath } from '../../../src/base/package-path.ts';
+import { writeFiles } from '../../../src/class/autograders/archives.ts';
 import {
   type AutograderParts,
   autolabAutograder,
   classroom50Autograder,
   gradescopeAutograder,
 } from '../../../src/class/autograders/autograder.ts';
-import { writeFiles } from '../../../src/class/autograders/write-files.ts';
 import { limitWarnings, sizeWarnings } from '../../../src/cli/export/platform-limits.ts';
 import { folderWith, labs, raftModule } from '../../cli/labs.ts';
 import { hasGo } from '../../go/has-go.ts';
@@ -346,7 +346,7 @@ describe('labs export', () => {
       return stderr.trimEnd();
     };
     expect(await refusal('gradescope', '2X')).toMatch(/^error: there is no part '2X'/);
-    expect(await refusal('classroom50', '2A', '--out', '.')).toMatch(/^error: . is not empty/);
+    expect(await refusal('classroom50', '2A', '--out', '.')).toMatch(/^error: . exists and is not an empty folder/);
     expect(await refusal('csv', 'nowhere')).toMatch(/^error: cannot read nowhere: ENOENT/);
     expect(await refusal('csv', '.')).toMatch(
       /^error: grades.json does not hold the grades of a class:\n {2}version: /,
