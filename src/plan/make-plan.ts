@@ -1,19 +1,22 @@
+import { join } from 'node:path';
 import { LabsError, orError } from '../base/errors.ts';
+import { listNames } from '../base/first-names.ts';
 import { groupBy } from '../base/group-by.ts';
+import { shellWord } from '../base/shell-word.ts';
+import { shownPath } from '../base/shown-path.ts';
 import { findAssignment } from '../config/assignments.ts';
 import { describeLeftOut } from '../config/handout/list-tests.ts';
 import { requestedTests } from '../execution/plan.ts';
 import { seekingRaces } from '../execution/seeking-races.ts';
 import { HANDOUT_COURSE } from '../labs/courses/original-course.ts';
-import type { LabTest } from '../testkit/lab-test/lab-test.ts';
-import { partOf } from '../testkit/lab-test/lab-test.ts';
+import { handoutsBelow } from '../submission/code-folders.ts';
+import { type LabTest, partOf } from '../testkit/lab-test/lab-test.ts';
 import type { PlannedRun } from '../verdict/planned-run.ts';
 import { chooseTests } from './choose-tests.ts';
 import { Gate } from './gate.ts';
 import { ALL_BEGUN, notBegun } from './not-begun.ts';
 import { noteYear } from './note-year.ts';
 import type { PlanCommand, TestOptions } from './options.ts';
-import { otherHandoutNotes } from './other-handouts.ts';
 import type { Plan, PlannedTest } from './plan.ts';
 import { pointToGoTest, unknownPackageNotes } from './point-to-go-test.ts';
 import { requiredParts } from './required-parts.ts';
@@ -21,8 +24,7 @@ import { runsFor, runsOfOriginals, runsOfStandIns, withOriginals } from './runs-
 import { expandScenarioFiles, submittedNote } from './scenarios/names.ts';
 import { originsFor } from './scenarios/origins.ts';
 import { settingsFor } from './settings.ts';
-import type { Workspace } from './workspace.ts';
-import { labTreeOf, openWorkspace } from './workspace.ts';
+import { labTreeOf, lacksCode, openWorkspace, type Workspace } from './workspace.ts';
 
 /** What the names of a command mean in a workspace. */
 interface Choice {
@@ -35,6 +37,8 @@ interface Choice {
 
 type Setting = Pick<Plan, 'workspace' | 'settings'>;
 type Selection = Pick<Plan, 'tests'> & Partial<Pick<Plan, 'standIns' | 'notBegun' | 'notes'>>;
+
+const NAMES_MAX = 10;
 
 /**
  * Turns the names and options of a command, and the config, into its plan. Nothing is built.
@@ -187,4 +191,23 @@ function plannedTests(
     points: config.parts[partOf(test.id)]?.tests[test.id] ?? 0,
     isRequired: isRequired(test),
   }));
+}
+
+/**
+ * A note on the handouts below a workspace's folder that a command does not test.
+ *
+ * @throws LabsError if it has no other code to test. `labs ci` writes its reports all the same, and `labs list` needs no code.
+ */
+function otherHandoutNotes(command: PlanCommand, workspace: Workspace): string[] {
+  const { submission } = workspace;
+  const root = labTreeOf(submission)?.root;
+  if (command === 'list' || (root === undefined && !lacksCode(workspace))) return [];
+  const others = handoutsBelow(submission.folder)
+    .filter((folder) => folder !== root && join(folder, 'src') !== root)
+    .map((folder) => shownPath(folder));
+  if (others[0] === undefined) return [];
+  const names = listNames(others, NAMES_MAX);
+  const hint = `go to the one that you mean, or name it: --submission ${shellWord(others[0])}`;
+  if (root !== undefined || command === 'ci') return [`these handouts are not tested: ${names}; ${hint}`];
+  throw new LabsError('several-folders', `there are several handouts below this folder: ${names}`, { hint });
 }

@@ -3,7 +3,9 @@ import { dirname, resolve } from 'node:path';
 import { LabsError } from '../base/errors.ts';
 import { isOutside } from '../base/is-outside.ts';
 import { noteNoEffect, printNotes } from '../base/print-notes.ts';
+import { realPath } from '../base/real-path.ts';
 import { shownPath } from '../base/shown-path.ts';
+import { shownText } from '../base/shown-text.ts';
 import type { LoadedConfig } from '../config/load-config.ts';
 import type { HintLevel } from '../failures/explain/hint-for.ts';
 import { ownLabsOf } from '../labs/courses/course.ts';
@@ -19,12 +21,10 @@ import type { Submission } from '../submission/submission.ts';
 import { TYPESCRIPT } from '../submission/typescript/typescript-submission.ts';
 import { machineFor } from './machine-for.ts';
 import { machineWithClock, type OpenRequest, openConfig } from './open-config.ts';
-import type { CodeOptions } from './options.ts';
-import { wantsSandbox } from './options.ts';
-import { refuseWideSubmission } from './refuse-wide-submission.ts';
+import { type CodeOptions, type ScenarioOrigins, wantsSandbox } from './options.ts';
 import { addScenarios } from './scenarios/add-scenarios.ts';
 import { findScenarioFiles } from './scenarios/find-files.ts';
-import { originsFor } from './scenarios/origins.ts';
+import { originsFor, topOfCode } from './scenarios/origins.ts';
 
 /** The config and the submission that a command works on. */
 export interface Workspace {
@@ -188,4 +188,21 @@ export function codeFolderOf({ submission }: Workspace): string {
       hint: 'name the folder with your code: --submission DIR',
     });
   return realpathSync.native(labTreeOf(submission)?.moduleFolder ?? folder);
+}
+
+/**
+ * Code can import everything in its folder. With `"submission": "/"`, a student's config would open the whole computer to her code.
+ * A folder beside the config's holds none of her code.
+ *
+ * @throws LabsError if the folder of the code contains more than the config's author has written.
+ */
+function refuseWideSubmission({ path, submissionFolder }: LoadedConfig, origins: ScenarioOrigins): void {
+  if (path === undefined || !origins.isCodeFromConfig) return;
+  const home = dirname(path);
+  const top = realPath(topOfCode(realPath(submissionFolder)));
+  const ofAuthor = [topOfCode(home), ...(origins.aroundConfig ?? origins.own ?? [])];
+  const isAllowed = ofAuthor.some((folder) => !isOutside(realPath(folder), top));
+  if (isAllowed || isOutside(top, realPath(home))) return;
+  const message = `"submission" in ${shownPath(path)} would let sandboxed code import everything in ${top}, above the config's own folder`;
+  throw new LabsError('bad-config', shownText(message), { hint: 'name the folder of the code with --submission DIR' });
 }

@@ -3,8 +3,7 @@ import { shownLine } from '../../base/shown-text.ts';
 import { portsName } from '../../report/verdicts.ts';
 import type { ClassDocument, ClassSummary, SubmissionGrade } from './class-document.ts';
 import { countedTests, hasHistogram } from './class-figures.ts';
-import { isUnfinished } from './is-unfinished.ts';
-import { HOW_TO_ADJUST, needsReview, openReviews } from './open-reviews.ts';
+import { HOW_TO_ADJUST, isUnfinished, needsReview, openReviews } from './open-reviews.ts';
 import { shownTitle } from './shown-title.ts';
 
 const HARDEST_TOLD = 5;

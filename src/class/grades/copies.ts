@@ -5,7 +5,7 @@ import { type GradeSpec, sha256, testOfSpec } from '../record/grade-spec.ts';
 import type { ClassEntry } from '../record/journal-record.ts';
 import { portRunOf, type Recorded } from '../record/referee-units.ts';
 import type { SubmissionGrade } from './class-document.ts';
-import { isUnfinished } from './is-unfinished.ts';
+import { isUnfinished } from './open-reviews.ts';
 
 /** A submission with its grade. */
 export interface Graded {

@@ -8,7 +8,7 @@ import type { ClassEntry } from '../record/journal-record.ts';
 import { timeOfEntry } from '../tables/stated-time.ts';
 import type { ClassDocument, SubmissionGrade } from './class-document.ts';
 import { changeOf } from './compare-classes.ts';
-import { isUnfinished } from './is-unfinished.ts';
+import { isUnfinished } from './open-reviews.ts';
 
 /** A class at one moment. */
 export interface GradedClass {

@@ -3,7 +3,6 @@ import { shellWord } from '../../base/shell-word.ts';
 import { WHOLE } from '../record/adjustment-targets.ts';
 import { isReviewed, openTests, unadjustedTests } from './adjusted-points.ts';
 import type { ClassDocument, SubmissionGrade } from './class-document.ts';
-import { isUnfinished } from './is-unfinished.ts';
 
 /** Something that the staff should look at. Only an `incomplete` submission has no score until then. */
 export interface Review {
@@ -61,4 +60,13 @@ function incomplete(grade: SubmissionGrade): Review {
     why: [`no verdict in ${listIds(open)}`, problem].filter(Boolean).join('; '),
     remedy: `see \`labs verify RUN --student ${shellWord(id)}\`; then remove the cause, or adjust ${open.length > 1 ? 'each test or its part: for ' : ''}${first.id}${open.length > 1 ? ',' : ':'} ${first.points} grants it, and 0 upholds the failure`,
   };
+}
+
+/** True while some run of a submission is still to come. In a run that has ended, only a missing shard leaves such runs. */
+export function isUnfinished({ status, question, report }: SubmissionGrade): boolean {
+  return (
+    status === 'incomplete' &&
+    question === undefined &&
+    report.parts.some(({ tests }) => tests.some((test) => test.status === 'skipped'))
+  );
 }

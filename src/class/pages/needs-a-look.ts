@@ -2,8 +2,7 @@ import { shownLine, shownText } from '../../base/shown-text.ts';
 import { html, type Markup } from '../../pages/markup.ts';
 import { adjustmentLines, isReviewed } from '../grades/adjusted-points.ts';
 import type { ClassDocument } from '../grades/class-document.ts';
-import { isUnfinished } from '../grades/is-unfinished.ts';
-import { HOW_TO_ADJUST, needsReview, openReviews, type Review } from '../grades/open-reviews.ts';
+import { HOW_TO_ADJUST, isUnfinished, needsReview, openReviews, type Review } from '../grades/open-reviews.ts';
 import { secondLooks } from '../grades/second-looks.ts';
 
 /** Makes a student's name a link to their page. */

@@ -6,7 +6,7 @@ import { LabsError } from '../../base/errors.ts';
 import { orElse } from '../../base/or-else.ts';
 import { packagePath } from '../../base/package-path.ts';
 import { shellWord } from '../../base/shell-word.ts';
-import { withExpiringScripts } from './expiring-scripts.ts';
+import { KEPT_S } from './unit-job.ts';
 
 const CONNECT_MS = 5_000;
 /** A connection is made anew if an answer takes this long. Workers wait for a job for 10 s at most. */
@@ -20,6 +20,27 @@ interface Address {
   shown: string;
   password: string;
 }
+
+/** Hides Lua's `redis` behind one that gives an expiry to each new key. A command that moves an item has two keys. */
+const PRELUDE = `
+local redis = (function(real)
+  local function expire(key)
+    if type(key) == 'string' and key:sub(1, 5) == 'bull:' and real.call('TTL', key) == -1 then
+      real.call('EXPIRE', key, ${KEPT_S})
+    end
+  end
+  local function expiring(call)
+    return function(command, ...)
+      local reply = call(command, ...)
+      local key, target = ...
+      expire(key)
+      expire(target)
+      return reply
+    end
+  end
+  return setmetatable({ call = expiring(real.call), pcall = expiring(real.pcall) }, { __index = real })
+end)(redis)
+`;
 
 /** A connection to Redis or Valkey, which is restored by itself after a loss. No message about it has the password. */
 export class Connection {
@@ -169,4 +190,14 @@ export function installCommand(root: string): string {
       : `pnpm add --dir ${shellWord(project)} ${packages}`;
   if (existsSync(join(project, 'package.json'))) return `npm install --prefix ${shellWord(project)} ${packages}`;
   return `npm install --global --prefix ${shellWord(basename(project) === 'lib' ? dirname(project) : project)} ${packages}`;
+}
+
+/**
+ * Makes each key of BullMQ expire from its first write. BullMQ has no option for that, and a process may be killed before
+ * its next command. But BullMQ writes through scripts, which Redis runs in one step.
+ */
+function withExpiringScripts(redis: Redis): Redis {
+  const define = redis.defineCommand.bind(redis);
+  redis.defineCommand = (name, script) => define(name, { ...script, lua: PRELUDE + script.lua });
+  return redis;
 }

@@ -1,22 +1,26 @@
 import { isAbsolute, join, resolve } from 'node:path';
 import chalk from 'chalk';
+import { LabsError, orError } from '../../base/errors.ts';
 import { makeFolder } from '../../base/make-folder.ts';
 import { printNotes } from '../../base/print-notes.ts';
 import { shownPath } from '../../base/shown-path.ts';
-import type { LoadedConfig } from '../../config/load-config.ts';
+import { type LoadedConfig, usualParts } from '../../config/load-config.ts';
+import { testsCalled } from '../../config/names.ts';
+import { chooseTests } from '../../plan/choose-tests.ts';
 import { makePlan } from '../../plan/make-plan.ts';
+import { notBegun } from '../../plan/not-begun.ts';
 import type { TestOptions } from '../../plan/options.ts';
 import { parseCount } from '../../plan/parse-count.ts';
 import type { Plan } from '../../plan/plan.ts';
 import { skippedNotes, submittedNote } from '../../plan/scenarios/names.ts';
 import { originsFor } from '../../plan/scenarios/origins.ts';
-import { openWorkspace } from '../../plan/workspace.ts';
+import { openWorkspace, type Workspace } from '../../plan/workspace.ts';
 import { keepTests, withoutWithheld } from '../../report/combine-documents.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import type { ReportFacts } from '../../report/facts.ts';
 import { judge } from '../../report/judgement.ts';
 import { distrustWorkingDirectory } from '../../submission/go/toolchain.ts';
-import { isHidden } from '../../testkit/lab-test/lab-test.ts';
+import { isHidden, partOf } from '../../testkit/lab-test/lab-test.ts';
 import { refuseSubmitted } from '../grade/staff-scenarios.ts';
 import { isStream } from '../output-file.ts';
 import { checkFiles, printReport, reportFacts, writeReports } from '../reports.ts';
@@ -27,7 +31,6 @@ import { reportToGithub, withoutCommands } from './github-actions.ts';
 import { inFolder } from './in-folder.ts';
 import { jobLog, stubsOf, withHeartbeat } from './job-log.ts';
 import { type CiResult, explainingIn, type Review, requiredIds, runPlan, withNeededStandIns } from './run-plan.ts';
-import { unrequiredPartsNote } from './unrequired-parts.ts';
 
 /** The options as commander delivers them. */
 export interface CiOptions extends Omit<TestOptions, 'inspect' | 'watch' | 'checkDeterminism'> {
@@ -178,4 +181,22 @@ function standardReports({ reports }: CiOptions): string[] {
     `markdown=${join(reports, 'summary.md')}`,
     `json=${join(reports, 'report.json')}`,
   ];
+}
+
+/** A sentence about the begun parts in which a regression would pass; none if each has a required test. */
+export function unrequiredPartsNote(workspace: Workspace, required: ReadonlySet<string>): string[] {
+  const { config } = workspace;
+  const present = orError(() => testsCalled(config.course, chooseTests([], undefined, workspace)));
+  if (present instanceof LabsError) return [];
+  const runs = present.map((test) => ({ test, seed: config.seed }));
+  const stubs = new Set(notBegun(runs, [], {}, workspace).plannedRuns);
+  const begun = new Set(runs.flatMap((run) => (stubs.has(run) ? [] : partOf(run.test.id))));
+  for (const id of required) begun.delete(partOf(id));
+  const usual = usualParts(config);
+  const parts = config.course.parts.map(({ id }) => id).filter((id) => begun.has(id) && usual.includes(id));
+  if (parts.length === 0) return [];
+  const subject = parts.length === 1 ? `Part ${parts[0]} is` : `Parts ${parts.join(', ')} are`;
+  // We do not know the stubs of the staff's own labs.
+  const state = config.handout === undefined ? 'begun, but not required' : 'not required';
+  return [`${subject} ${state}. Add each finished part to ci.parts, or to this command if it names the parts.`];
 }

@@ -13,7 +13,7 @@ import { RunFolder } from '../../class/run/run-folder.ts';
 import { judge } from '../../report/judgement.ts';
 import { type Conclusion, concludeRun, type Term } from './conclude-run.ts';
 import type { GradePlan } from './grade-plan.ts';
-import { INTERRUPTED } from './grade-with-progress.ts';
+import { INTERRUPTED } from './grade-progress.ts';
 import type { RunEnd } from './run-plan.ts';
 
 /** Brings the term up to date, and prints the grades and their changes. Returns the exit code. */

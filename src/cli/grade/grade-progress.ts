@@ -77,3 +77,6 @@ function duration(ms: number): string {
   const minutes = Math.ceil(seconds / 60);
   return minutes < 90 ? `${minutes} min` : `${(minutes / 60).toFixed(1)} h`;
 }
+
+/** The exit code with which a shell reports a process that SIGINT has ended. */
+export const INTERRUPTED = 130;

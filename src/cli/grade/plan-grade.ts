@@ -1,15 +1,23 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { noEffect } from '../../base/print-notes.ts';
-import { isUnfinished } from '../../class/grades/is-unfinished.ts';
 import { withJudgedResults } from '../../class/grades/judged-results.ts';
+import type { GradedClass } from '../../class/grades/mark-changes.ts';
+import { isUnfinished } from '../../class/grades/open-reviews.ts';
+import { type Adjustments, readAdjustments } from '../../class/people/adjustments.ts';
+import { type Extensions, readExtensions } from '../../class/people/extensions.ts';
+import { findStudent } from '../../class/people/find-student.ts';
+import { requireOneAssignment } from '../../class/people/people-in-table.ts';
+import { type Roster, readRoster } from '../../class/people/roster.ts';
 import { findSecret } from '../../class/record/course-secret.ts';
-import { courseOfSpec, type GradeSpec } from '../../class/record/grade-spec.ts';
+import { courseOfSpec, type GradeSpec, type LatePolicy } from '../../class/record/grade-spec.ts';
+import type { ClassEntry } from '../../class/record/journal-record.ts';
 import { classIn, resultsIn } from '../../class/run/graded-class.ts';
 import { limitNotes } from '../../class/run/make-spec.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
 import { parseShard } from '../../class/run/shard.ts';
 import { NO_TIMINGS, readTimings } from '../../class/run/timings.ts';
+import { assignmentsOf } from '../../config/assignments.ts';
 import { describeLeftOut } from '../../config/handout/list-tests.ts';
 import { COURSES, findCourse } from '../../labs/courses/registry.ts';
 import { yearNotes } from '../../plan/note-year.ts';
@@ -19,7 +27,6 @@ import type { GradeOptions } from './grade-options.ts';
 import type { GradePlan, Submissions } from './grade-plan.ts';
 import { continuedSpec, gradeSpecFor } from './grade-spec-for.ts';
 import { rulesNotes } from './rules-notes.ts';
-import { readTables, studentsCalled } from './staff-tables.ts';
 import { checkHandoutOptions } from './take-handout.ts';
 import { solutionPath } from './try-solution.ts';
 import { isolationFor, planWorkers } from './workers.ts';
@@ -155,4 +162,29 @@ function sealedNotes({ labsVersion }: GradeSpec, options: GradeOptions): string[
     `labs ${labsVersion} graded this run with other tests, and their marks stand`,
     'the run keeps its own settings; `labs regrade RUN --recount` applies the config’s late policy',
   ];
+}
+
+/** Reads the tables that the options name. The notes say how they were understood. */
+function readTables(
+  options: GradeOptions,
+  { assignment, config }: Target,
+  policy: LatePolicy | null,
+): { rosters: Roster[]; extensions: Extensions[]; adjustments: Adjustments[]; notes: string[] } {
+  const rows = assignment === undefined ? undefined : { assignments: assignmentsOf(config), current: assignment };
+  const rosters = (options.roster ?? []).map((file) => readRoster(file, policy, rows));
+  const extensions = (options.extensions ?? []).map((file) => readExtensions(file, policy, rows));
+  const adjustments = (options.adjustments ?? []).map((file) => readAdjustments(file, rows));
+  if (rows === undefined) requireOneAssignment(...[...extensions, ...adjustments].map(({ table }) => table));
+  const notes = [...rosters, ...extensions, ...adjustments].flatMap((table) => table.notes);
+  return { rosters, extensions, adjustments, notes };
+}
+
+/** The students whom an option names, by a pseudonym or by any of their keys. */
+function studentsCalled(
+  names: string | undefined,
+  entries: readonly ClassEntry[],
+  graded: GradedClass | undefined,
+): ClassEntry[] {
+  const shownIds = graded?.document.submissions.map(({ id }) => id) ?? [];
+  return (names?.split(',') ?? []).map((text) => entries[shownIds.indexOf(text)] ?? findStudent(entries, text));
 }

@@ -10,8 +10,7 @@ import { submissionAt } from '../../class/intake/find-submissions.ts';
 import { keepHandout, type StaffFiles } from '../../class/intake/staff-files.ts';
 import { takeFiles } from '../../class/intake/take-files.ts';
 import { takePackages } from '../../class/intake/take-packages.ts';
-import type { GradeSpec } from '../../class/record/grade-spec.ts';
-import { courseOfSpec } from '../../class/record/grade-spec.ts';
+import { courseOfSpec, type GradeSpec } from '../../class/record/grade-spec.ts';
 import { solutionError } from '../../class/trials/solution-error.ts';
 import { passesAll, runSolution, type SolutionTrial, solutionUnits } from '../../class/trials/solution-trial.ts';
 import type { LoadedConfig } from '../../config/load-config.ts';
@@ -19,8 +18,7 @@ import { ownLabsOf } from '../../labs/courses/course.ts';
 import type { Sandbox } from '../../sandbox/sandbox.ts';
 import { PrivateFolder } from '../../submission/private-folder.ts';
 import { terminalSpinner } from '../spinner.ts';
-import { GradeProgress } from './grade-progress.ts';
-import { INTERRUPTED } from './grade-with-progress.ts';
+import { GradeProgress, INTERRUPTED } from './grade-progress.ts';
 
 interface TrialSetting {
   spec: GradeSpec;

@@ -1,6 +1,7 @@
-import { join, resolve } from 'node:path';
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { LabsError } from '../../base/errors.ts';
+import { LabsError, orError } from '../../base/errors.ts';
 import { noEffect } from '../../base/print-notes.ts';
 import { installedGo } from '../../class/executors/go-release.ts';
 import type { SubmissionGrade } from '../../class/grades/class-document.ts';
@@ -12,7 +13,7 @@ import { readHandout } from '../../class/intake/staff-files.ts';
 import { findStudent } from '../../class/people/find-student.ts';
 import { ClassResults } from '../../class/record/class-results.ts';
 import { findSecret } from '../../class/record/course-secret.ts';
-import { type GradeSpec, hasReferee, specDigest } from '../../class/record/grade-spec.ts';
+import { type GradeSpec, hasReferee, sha256, specDigest } from '../../class/record/grade-spec.ts';
 import type { ClassEntry, UnitRecord } from '../../class/record/journal-record.ts';
 import { openUnits } from '../../class/record/referee-units.ts';
 import { unitKey, unitsOf } from '../../class/record/units.ts';
@@ -34,7 +35,6 @@ import { rulesNotes } from '../grade/rules-notes.ts';
 import { solutionPath } from '../grade/try-solution.ts';
 import { planWorkers } from '../grade/workers.ts';
 import { checkMachine } from '../require-machine.ts';
-import { interruptedRegrade, originOf } from './interrupted-regrade.ts';
 import { isWholeRegrade } from './regrade-config.ts';
 import type { RegradeOptions } from './regrade-options.ts';
 import { checkMarking, regradeSpec } from './regrade-spec.ts';
@@ -214,4 +214,27 @@ function carriedKeys(
     const mayBeReferees = original !== undefined && entries.some(({ digest }) => digest === submissionDigest);
     return graded.has(key) || mayBeReferees ? key : undefined;
   };
+}
+
+/** A text that is the same for the same command on the same old run. @param head the hash of that run's journal. */
+export function originOf(head: string, spec: GradeSpec, { only, students, where, recount }: RegradeOptions): string {
+  return sha256(JSON.stringify([head, specDigest(spec), only, students, where, recount]));
+}
+
+/**
+ * The folder in which the same regrade has been interrupted; undefined if there is none.
+ *
+ * @param stem the path of that folder without its number.
+ */
+function interruptedRegrade(stem: string, origin: string): string | undefined {
+  const parent = dirname(stem);
+  const names = existsSync(parent) ? readdirSync(parent).filter((name) => name.startsWith(`${basename(stem)}-`)) : [];
+  return names.map((name) => join(parent, name)).find((path) => orError(() => isInterrupted(path, origin)) === true);
+}
+
+function isInterrupted(path: string, origin: string): boolean {
+  const folder = RunFolder.find(path);
+  if (folder?.origin !== origin || existsSync(join(path, 'timings.json'))) return false;
+  // The staff may have corrected the new run since, and the old run's students must not replace that.
+  return folder.readJournal().records.filter(({ type }) => type === 'class').length <= 1;
 }

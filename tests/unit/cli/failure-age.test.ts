@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { failureAge } from '../../../src/cli/ci/base/failure-age.ts';
+import { failureAge } from '../../../src/cli/ci/base/compare-failures.ts';
 
 it.each([
   [5, 5, 0, 5, 'new'],

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { LabsError } from '../../../src/base/errors.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
-import { withLostPorts } from '../../../src/cli/ci/base/lost-ports.ts';
+import { withLostPorts } from '../../../src/cli/ci/base/judge-change.ts';
 import { checkoutTree, temporaryTree } from '../../../src/cli/ci/base/tree.ts';
 import { isolationIn } from '../../../src/execution/isolation.ts';
 import { makePlan } from '../../../src/plan/make-plan.ts';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { hasOtherPackages } from '../../../src/cli/ci/base/lend-packages.ts';
-import { unrequiredPartsNote } from '../../../src/cli/ci/unrequired-parts.ts';
+import { unrequiredPartsNote } from '../../../src/cli/ci/run-ci.ts';
 import { placeWorkspace } from '../../../src/cli/init/place-workspace.ts';
 import { workflowFor } from '../../../src/cli/init/workflow-for.ts';
 import { openWorkspace } from '../../../src/plan/workspace.ts';

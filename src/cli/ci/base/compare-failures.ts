@@ -1,3 +1,4 @@
+import { exp, log } from '../../../base/portable-math.ts';
 import { shownLine } from '../../../base/shown-text.ts';
 import type { PlannedTest } from '../../../plan/plan.ts';
 import type { ComparedTest, RunCounts } from '../../../report/base-schema.ts';
@@ -8,7 +9,6 @@ import type { PlannedRun } from '../../../verdict/planned-run.ts';
 import { VERDICTS } from '../../../verdict/points.ts';
 import type { FinishedRun, RunResult } from '../../../verdict/run-result.ts';
 import type { PlanResult } from '../run-plan.ts';
-import { failureAge } from './failure-age.ts';
 import { OUT_OF_TIME, playQuietly } from './play-quietly.ts';
 import type { Side } from './with-code.ts';
 
@@ -41,6 +41,9 @@ export interface Comparison {
   /** True if some of the base's code does not build. */
   hasUnbuiltBase: boolean;
 }
+
+/** If both sides fail equally often, one look at their counts blames the change at most this often. */
+const SIGNIFICANCE = 0.01;
 
 /**
  * Runs failing tests on the base's code: first with the same seeds, and then with further ones as far as needed. One proof of a
@@ -179,4 +182,35 @@ function furtherRuns(sample: Sample, side: 'change' | 'base', count: number): Pl
     .filter((seed) => !used.has(seed))
     .slice(0, Math.max(0, count - sample[side].length))
     .map((seed) => ({ ...run, seed }));
+}
+
+/**
+ * Tells whether a change has caused a test's failures. An edit can change the runs of all seeds, so a seed that passes on the
+ * base proves nothing by itself: only the rates of failure can be compared.
+ */
+export function failureAge(change: RunCounts, base: RunCounts): ComparedTest['age'] {
+  if (base.runs === 0) return 'unknown';
+  if (chanceOfExcess(change, base) <= SIGNIFICANCE) return 'new';
+  return base.failed > 0 ? 'old' : 'rare';
+}
+
+/** The chance that at least so many of all failures fall on the change's runs: Fisher's exact test, one-sided. */
+function chanceOfExcess(change: RunCounts, base: RunCounts): number {
+  const failed = change.failed + base.failed;
+  const ways = logChoose(change.runs, change.failed) + logChoose(base.runs, base.failed);
+  let logChance = ways - logChoose(change.runs + base.runs, failed);
+  let chance = 0;
+  for (let own = change.failed; own <= Math.min(failed, change.runs); own++) {
+    chance += exp(logChance);
+    // The next term moves one failure from the base to the change.
+    const others = failed - own;
+    logChance += log(((change.runs - own) * others) / ((own + 1) * (base.runs - others + 1)));
+  }
+  return chance;
+}
+
+function logChoose(n: number, k: number): number {
+  let sum = 0;
+  for (let i = 0; i < k; i++) sum += log((n - i) / (i + 1));
+  return sum;
 }

@@ -1,6 +1,11 @@
 import { existsSync } from 'node:fs';
+import { join, relative, sep } from 'node:path';
 import { LabsError } from '../../../base/errors.ts';
+import { uniqueBy } from '../../../base/group-by.ts';
+import { shellWord } from '../../../base/shell-word.ts';
 import { shownPath } from '../../../base/shown-path.ts';
+import { unbuiltRun } from '../../../execution/unbuilt-run.ts';
+import { isInCi } from '../../../plan/allows-cache.ts';
 import { type Plan, withOnlyTests } from '../../../plan/plan.ts';
 import { skippedNotes } from '../../../plan/scenarios/names.ts';
 import type { ComparedTest } from '../../../report/base-schema.ts';
@@ -8,6 +13,9 @@ import { joinDocuments, keepTests } from '../../../report/combine-documents.ts';
 import type { ReportDocument } from '../../../report/document.ts';
 import { judge } from '../../../report/judgement.ts';
 import { outcomesOf } from '../../../report/test-outcome.ts';
+import { judgeResult } from '../../../verdict/judge-results.ts';
+import { type FinishedRun, isPending } from '../../../verdict/run-result.ts';
+import { git } from '../../git.ts';
 import { inFolder } from '../in-folder.ts';
 import {
   type CiResult,
@@ -24,9 +32,8 @@ import { type Comparison, compareFailures, hasFailed } from './compare-failures.
 import { PlanComparison } from './compare-plans.ts';
 import { gapsInCode, refuseGaps } from './gaps.ts';
 import { hasOtherPackages, lendPackages } from './lend-packages.ts';
-import { withLostPorts } from './lost-ports.ts';
-import type { Base } from './read-base.ts';
-import { replaySetup } from './replay-setup.ts';
+import { playQuietly } from './play-quietly.ts';
+import { type Base, findCommit } from './read-base.ts';
 import { contentOf } from './tester-files.ts';
 import { checkoutTree } from './tree.ts';
 import { type Side, withCode } from './with-code.ts';
@@ -50,6 +57,15 @@ interface Pass extends PlanResult {
   /** The edited scenarios that do not pass. The report has the base's versions under their ids. */
   failedEdits?: readonly string[];
 }
+
+const LOST = {
+  problem: 'our tests no longer build',
+  hint: 'the base requires our tests of this lab, too, so undo the edit that keeps them from building',
+};
+const UNTRIED = {
+  problem: 'our tests do not build, and could not be tried on the base',
+  hint: 'run the job again: the course’s tests may decide alone only if ours do not build on the base either',
+};
 
 /** Runs all that the base or the change requires, and tells for each failure whether the base has it, too. */
 export async function judgeChange(plan: Plan, given: Job): Promise<CiResult> {
@@ -215,4 +231,55 @@ async function compareWithBase(pass: Pass, required: ReadonlySet<string>, base: 
   const { tests, hasUnbuiltBase } = await compareFailures(sides, pass);
   if (hasUnbuiltBase) refuseGaps(base, gapsInCode(base, sides.base.plan.workspace, sides.base.tree));
   return tests;
+}
+
+/**
+ * The commands after which replay lines work in another clone, beginning at its top. CI may have tested a merge commit that no
+ * branch has. None of the commands overwrites an uncommitted edit.
+ *
+ * @param ruleFiles the files of the checkout in place of which the base's versions were used.
+ */
+function replaySetup({ repository, commit }: Base, ruleFiles: readonly string[]): string[] {
+  const head = findCommit(repository, 'HEAD');
+  if (head === undefined) return [];
+  const wordOf = (path: string) => shellWord(`./${relative(repository, path).replaceAll(sep, '/')}`);
+  const committed = git(repository, ['diff-tree', '-r', '-z', '--name-only', head, commit]).split('\0');
+  const files = committed
+    .map((name) => join(repository, name))
+    .filter((path) => ruleFiles.includes(path))
+    .map(wordOf);
+  const isElsewhere = isInCi() || git(repository, ['rev-parse', '--abbrev-ref', 'HEAD']) === 'HEAD';
+  const needed = files.length === 0 ? head : `${head} ${commit}`;
+  const commands = [
+    isElsewhere ? `git fetch origin ${needed} && git switch --detach ${head}` : [],
+    files.length > 0 ? `git diff-tree --binary HEAD ${commit} -- ${files.join(' ')} | git apply` : [],
+  ].flat();
+  return commands.length === 0 || process.cwd() === repository
+    ? commands
+    : [...commands, `cd ${wordOf(process.cwd())}`];
+}
+
+/**
+ * Our tests are normally skipped if only the course's tests build. Unless the base has the same trouble, they are undecided
+ * instead: otherwise a change could get rid of them by renaming a method.
+ */
+export async function withLostPorts(
+  base: Side,
+  { results, isolation }: Pick<PlanResult, 'results' | 'isolation'>,
+): Promise<FinishedRun[]> {
+  const skipped = new Set(
+    results.flatMap(({ plannedRun, run }) => (run.skipReason === 'no-port' ? plannedRun.test.id : [])),
+  );
+  const wanted = base.plan.tests.filter(({ test, isRequired }) => isRequired && skipped.has(test.id));
+  const trials = uniqueBy(wanted, ({ test }) => test.entry).map((each) => ({ ...each, runs: each.runs.slice(0, 1) }));
+  const { results: onBase } = await playQuietly(base, trials, { isolation });
+  const tried = onBase.filter(({ run }) => !isPending(run) && run.status !== 'harness-error');
+  return results.map((result) => {
+    const planned = wanted.find(({ test }) => test.id === result.plannedRun.test.id);
+    const trial = tried.find(({ plannedRun }) => plannedRun.test.entry === planned?.test.entry);
+    if (planned === undefined || trial?.run.failure?.kind === 'build') return result;
+    const { problem, hint } = trial ? LOST : UNTRIED;
+    const run = unbuiltRun(`${problem}\n${result.run.whyNoPort}`, { hint });
+    return judgeResult({ ...result, run }, { isLostSinceBase: true });
+  });
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sealedSuspects } from '../../../../src/class/grades/sealed-suspects.ts';
+import { sealedSuspects } from '../../../../src/class/grades/sealed-grades.ts';
 
 const STORED = [
   { id: 'ann', reason: 'ran differently the second time: 2A/re-election' },
