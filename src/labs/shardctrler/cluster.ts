@@ -1,7 +1,7 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
-import type { ShardCtrlerOptions } from '../../sdk/programs/shardctrler.ts';
-import type { ShardCtrlerClerkOptions } from '../../sdk/programs/shardctrler-clerk.ts';
+import type { ClerkOptions } from '../../sdk/programs/clerk.ts';
+import type { ShardCtrlerOptions } from '../../sdk/programs/kvserver.ts';
 import { observingBeyondCourse } from '../../testkit/lab-test/checks.ts';
 import { AnswerLog } from '../../testkit/servers/answer-log.ts';
 import { type Cluster, idsOf } from '../../testkit/servers/cluster.ts';
@@ -25,7 +25,7 @@ export class CtrlerCluster extends ServerGroup {
 
   /** A clerk that knows all servers, in random order. */
   clerk(name = `clerk ${this.#clerks++}`): CtrlerClerk {
-    const options: ShardCtrlerClerkOptions = { servers: idsOf(this.random.shuffle(this.servers)) };
+    const options: ClerkOptions = { servers: idsOf(this.random.shuffle(this.servers)) };
     const node = this.world.addNode({ name, program: 'shardctrlerClerk', options, isClient: true });
     this.world.boot(node);
     return new CtrlerClerk(this.world, node, { commits: this.#commits, answers: this.#answers });

@@ -1,9 +1,25 @@
 import type { Peer, RpcHandlers } from '../rpc.ts';
 import type { NodeRuntime } from '../runtime.ts';
 
-/** The ends of connections to the given nodes, as a submission sees them. */
+/** The end of a connection to a node, as a submission sees it. */
+export function makePeer(runtime: Pick<NodeRuntime, 'rpc'>, nodeId: number): Peer {
+  return { call: (method, args) => runtime.rpc(nodeId, checkedMethod(method), args) };
+}
+
 export function makePeers(runtime: Pick<NodeRuntime, 'rpc'>, nodeIds: readonly number[]): Peer[] {
-  return nodeIds.map((id) => ({ call: (method, args) => runtime.rpc(id, checkedMethod(method), args) }));
+  return nodeIds.map((id) => makePeer(runtime, id));
+}
+
+/** Server names, as configurations carry them → node ids. */
+export type ServerDirectory = Readonly<Record<string, number>>;
+
+/** Ends for servers named in a configuration (Go: `make_end`). */
+export function endMaker(runtime: Pick<NodeRuntime, 'rpc'>, directory: ServerDirectory): (name: string) => Peer {
+  return (name) => {
+    const id = Object.hasOwn(directory, name) ? directory[name] : undefined;
+    if (id === undefined) throw new Error(`makeEnd: no server is called ${JSON.stringify(name)}`);
+    return makePeer(runtime, id);
+  };
 }
 
 function checkedMethod(method: unknown): string {
@@ -27,4 +43,11 @@ export function handleRpc(services: Readonly<Record<string, RpcHandlers>>, fullN
   }
   const offered = Object.values(services).flatMap((handlers) => Object.keys(handlers ?? {}));
   throw new Error(`this server has no RPC method '${fullName}'; it has ${offered.join(', ') || 'none'}`);
+}
+
+/** Makes a call of the harness on an object that the submission has made. @param name that of the object, for messages. */
+export function callMethod(name: string, object: object, method: string, args: readonly unknown[]): unknown {
+  const member = (object as Record<string, unknown>)[method];
+  if (typeof member !== 'function') throw new TypeError(`${name}.${method} is not a function`);
+  return member.apply(object, args);
 }

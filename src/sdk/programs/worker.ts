@@ -2,7 +2,7 @@ import type { FileSystem, KeyValue, RunWorker } from '../mapreduce.ts';
 import type { NodeRuntime, Program, ProgramFactory } from '../runtime.ts';
 import type { Application, ApplicationProcess } from './applications/application.ts';
 import { APPLICATIONS, type ApplicationName } from './applications/registry.ts';
-import { makePeers } from './peers.ts';
+import { makePeer } from './peers.ts';
 
 export type TaskKind = 'map' | 'reduce';
 
@@ -41,7 +41,7 @@ export function workerProgram(exports: { runWorker: RunWorker }): ProgramFactory
     }
 
     const work = exports.runWorker({
-      coordinator: makePeers(runtime, [coordinator])[0]!,
+      coordinator: makePeer(runtime, coordinator),
       pid,
       files: sharedFileSystem(runtime),
       map(fileName, content): Promise<KeyValue[]> {

@@ -2,7 +2,7 @@ import { everyCallReturns } from '../../contract/services.ts';
 import type { LinkQuality } from '../../harness/faults/link-quality.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
-import type { KvsrvClerkOptions } from '../../sdk/programs/kvsrv-clerk.ts';
+import type { KvsrvClerkOptions } from '../../sdk/programs/clerk.ts';
 import { observingBeyondCourse } from '../lab-test/checks.ts';
 import { AnswerLog } from '../servers/answer-log.ts';
 import { Cluster } from '../servers/cluster.ts';
