@@ -1,6 +1,6 @@
 import { sequentialEquivalence } from '../../contract/mapreduce.ts';
 import type { World } from '../../harness/world.ts';
-import type { ApplicationName } from '../../sdk/programs/applications/registry.ts';
+import type { ApplicationName } from '../../sdk/programs/applications.ts';
 import type { Lab } from '../../testkit/lab-test/define-test.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';

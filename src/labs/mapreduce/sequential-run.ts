@@ -1,4 +1,4 @@
-import type { Application } from '../../sdk/programs/applications/application.ts';
+import type { Application } from '../../sdk/programs/applications.ts';
 import type { TextFile } from './texts.ts';
 
 /**

@@ -1,7 +1,7 @@
 import type { FileSystem, KeyValue, RunWorker } from '../mapreduce.ts';
 import type { NodeRuntime, Program, ProgramFactory } from '../runtime.ts';
-import type { Application, ApplicationProcess } from './applications/application.ts';
-import { APPLICATIONS, type ApplicationName } from './applications/registry.ts';
+import type { ApplicationProcess } from './applications.ts';
+import { APPLICATIONS, type ApplicationName } from './applications.ts';
 import { makePeer } from './peers.ts';
 
 export type TaskKind = 'map' | 'reduce';
@@ -22,7 +22,7 @@ export interface WorkerOptions {
 export function workerProgram(exports: { runWorker: RunWorker }): ProgramFactory {
   return (runtime: NodeRuntime<WorkerOptions>): Program => {
     const { coordinator, pid, application, holds } = runtime.options;
-    const { map, reduce, disturbMap, disturbReduce }: Application = APPLICATIONS[application];
+    const { map, reduce, disturbMap, disturbReduce } = APPLICATIONS[application];
     const process = processOf(runtime);
     const gates = new Map(holds.map((kind) => [kind, makeGate()]));
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sequentialRun } from '../../../src/labs/mapreduce/sequential-run.ts';
 import { inputTexts } from '../../../src/labs/mapreduce/texts.ts';
-import { APPLICATIONS, type ApplicationName } from '../../../src/sdk/programs/applications/registry.ts';
+import { APPLICATIONS, type ApplicationName } from '../../../src/sdk/programs/applications.ts';
 
 const FILES = [
   { name: 'tom.txt', content: 'Fair is foul, and foul is fair:\nHover thro’ the fog' },

@@ -1,6 +1,6 @@
 import { known } from '../../../base/assert.ts';
 import type { World } from '../../../harness/world.ts';
-import type { ApplicationName } from '../../../sdk/programs/applications/registry.ts';
+import type { ApplicationName } from '../../../sdk/programs/applications.ts';
 import { Draws } from '../../../testkit/search/draws.ts';
 import type { JobOptions } from '../cluster.ts';
 import { inputTexts, type TextFile } from '../texts.ts';
