@@ -1,6 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { RandomStream } from '../../base/random.ts';
-import type { StrategyName } from '../../harness/strategies/registry.ts';
+import type { StrategyName } from '../../harness/network/strategies.ts';
 import type { LabTest } from '../../testkit/lab-test/lab-test.ts';
 import type { PlannedRun } from '../../verdict/planned-run.ts';
 import { isFailure, type RunResult } from '../../verdict/run-result.ts';

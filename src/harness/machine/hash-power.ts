@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { log } from '../../base/portable-math.ts';
 import type { RandomStream } from '../../base/random.ts';
+import { remembered } from '../../base/remembered.ts';
 import type { SimNode } from '../nodes/sim-node.ts';
 import type { Observer } from '../observer.ts';
 import type { World } from '../world.ts';
@@ -26,7 +27,7 @@ export class HashPower implements Observer {
   readonly #world: World;
   readonly #secret: string;
   readonly #hashesPerMs = new Map<SimNode, number>();
-  readonly #streams = new Map<SimNode, RandomStream>();
+  readonly #streamOf = remembered(({ spec }: SimNode) => this.#world.stream(`hash power of ${spec.name}`));
   readonly #searches = new Map<SimNode, Search>();
 
   constructor(world: World) {
@@ -75,12 +76,6 @@ export class HashPower implements Observer {
 
   #nonceFor(challenge: string, target: string): string {
     return createHash('sha256').update(`${this.#secret} ${challenge} ${target}`).digest('hex');
-  }
-
-  #streamOf(node: SimNode): RandomStream {
-    let stream = this.#streams.get(node);
-    if (stream === undefined) this.#streams.set(node, (stream = this.#world.stream(`hash power of ${node.spec.name}`)));
-    return stream;
   }
 }
 

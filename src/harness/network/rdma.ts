@@ -1,18 +1,13 @@
+import { remembered } from '../../base/remembered.ts';
 import { ProtocolViolation } from '../nodes/protocol.ts';
 import type { SimNode } from '../nodes/sim-node.ts';
 import type { DeviceAnswer, Observer } from '../observer.ts';
 import type { World } from '../world.ts';
 
-/** The times of one-sided operations, ms. Lecture 14: 5 µs each, more than ten million per second at one target. */
-export interface RdmaTiming {
-  /** From the issuing card to the target's, and back. */
-  oneWayMs: number;
-  /** The time that the target's card needs for each operation. */
-  cardMs: number;
-}
-
-export const RDMA_TIMING: RdmaTiming = { oneWayMs: 0.0024, cardMs: 0.0001 };
-
+/** From the issuing card to the target's, and back. Lecture 14: a one-sided operation takes 5 µs. */
+const ONE_WAY_MS = 0.0024;
+/** The time that the target's card needs for each operation. Lecture 14: it does more than ten million per second. */
+const CARD_MS = 0.0001;
 /** A card gives up on a machine that does not answer after this time, ms. */
 const UNREACHABLE_MS = 0.5;
 
@@ -44,12 +39,14 @@ export class RdmaFabric implements Observer {
   /** Payload of both. */
   bytes = 0;
   readonly #world: World;
-  readonly #timing: RdmaTiming;
-  readonly #memories = new Map<SimNode, RegisteredMemory>();
+  readonly #memoryOf = remembered<SimNode, RegisteredMemory>(() => ({
+    cells: new Map(),
+    logs: new Map(),
+    cardFreeAtMs: 0,
+  }));
 
-  constructor(world: World, timing: RdmaTiming = RDMA_TIMING) {
+  constructor(world: World) {
     this.#world = world;
-    this.#timing = timing;
   }
 
   onObserve(node: SimNode, topic: string, value: string): void {
@@ -77,7 +74,7 @@ export class RdmaFabric implements Observer {
       const answer: DeviceAnswer = this.#isReachable(node, target)
         ? { value: this.#perform(target, operation, name, record) }
         : { error: `${target.spec.name} cannot be reached` };
-      const afterMs = 'value' in answer ? this.#timing.oneWayMs : UNREACHABLE_MS;
+      const afterMs = 'value' in answer ? ONE_WAY_MS : UNREACHABLE_MS;
       if (node.isAlive) this.#world.answer(node, requestId, answer, afterMs);
     });
   }
@@ -85,8 +82,8 @@ export class RdmaFabric implements Observer {
   /** Acts when the operation has arrived at the target's card and all earlier operations are done. */
   #atCardOf(target: SimNode, leavesInMs: number, action: () => void): void {
     const memory = this.#memoryOf(target);
-    const arrivesAtMs = this.#world.nowMs + leavesInMs + this.#timing.oneWayMs;
-    memory.cardFreeAtMs = Math.max(memory.cardFreeAtMs, arrivesAtMs) + this.#timing.cardMs;
+    const arrivesAtMs = this.#world.nowMs + leavesInMs + ONE_WAY_MS;
+    memory.cardFreeAtMs = Math.max(memory.cardFreeAtMs, arrivesAtMs) + CARD_MS;
     this.#world.scheduler.scheduleTask(memory.cardFreeAtMs - this.#world.nowMs, action);
   }
 
@@ -128,14 +125,5 @@ export class RdmaFabric implements Observer {
       to.isAlive &&
       [network.link(from.id, to.id), network.link(to.id, from.id)].every((link) => link.isEnabled && !link.isCut)
     );
-  }
-
-  #memoryOf(node: SimNode): RegisteredMemory {
-    let memory = this.#memories.get(node);
-    if (memory === undefined) {
-      memory = { cells: new Map(), logs: new Map(), cardFreeAtMs: 0 };
-      this.#memories.set(node, memory);
-    }
-    return memory;
   }
 }

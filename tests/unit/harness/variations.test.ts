@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { FaultInjector } from '../../../src/harness/faults/injector.ts';
-import { STRATEGIES } from '../../../src/harness/strategies/registry.ts';
+import { STRATEGIES } from '../../../src/harness/network/strategies.ts';
 import { lossId, type Variation } from '../../../src/harness/variation.ts';
 import { simulate } from './small-world.ts';
 import { round, Wire } from './wire.ts';
@@ -49,8 +49,8 @@ test('every other strategy changes when messages arrive, the same way each time,
 
 /** The delays that a strategy adds to the requests of a wire, ms. */
 function added(name: keyof typeof STRATEGIES): number[] {
-  const reordering = STRATEGIES[name].create(new Wire(7).scheduler.stream(name));
-  return Array.from({ length: 10_000 }, () => round(reordering.delayMs(0, 1)));
+  const reordering = STRATEGIES[name](new Wire(7).scheduler.stream(name));
+  return Array.from({ length: 10_000 }, () => round(reordering(0, 1)));
 }
 
 test('delays are few and long; priorities last, but for a few changes', () => {

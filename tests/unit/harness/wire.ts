@@ -1,5 +1,4 @@
 import { Network } from '../../../src/harness/network/network.ts';
-import { LABRPC } from '../../../src/harness/network/profile.ts';
 import { EVENT } from '../../../src/harness/nodes/protocol.ts';
 import { SimNode } from '../../../src/harness/nodes/sim-node.ts';
 import { ObserverList } from '../../../src/harness/observer.ts';
@@ -25,7 +24,7 @@ export class Wire {
 
   constructor(seed: number, variation: Variation = {}) {
     this.scheduler = new Scheduler(seed);
-    this.network = new Network(LABRPC, this.scheduler, new ObserverList(), variation);
+    this.network = new Network(this.scheduler, new ObserverList(), variation);
     const [client, server] = [0, 1].map((id) => {
       const node = new SimNode(id, { name: `node ${id}`, program: 'none', options: null }, new Disk());
       node.isAlive = true;
