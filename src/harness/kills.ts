@@ -1,5 +1,5 @@
 import type { Holds } from './holds.ts';
-import { FieldReader } from './nodes/effects/field-reader.ts';
+import { loggedAt, notesOf } from './nodes/effects/field-reader.ts';
 import { NOTE } from './nodes/effects/format.ts';
 import { HOLD_LEVEL } from './nodes/hold.ts';
 import type { Host } from './nodes/host.ts';
@@ -40,17 +40,11 @@ export function kill(node: SimNode, host: Host, world: KillingWorld): PanicAfter
   const notes = host.kill?.(node.id, node.clock?.localMs(world.nowMs) ?? world.nowMs) ?? '';
   try {
     world.raceLog?.add(node, false, world.event, world.nowMs, notes);
-    for (const reader = new FieldReader(notes); !reader.isAtEnd; ) {
-      const letter = reader.letter();
-      reader.integer();
-      if (letter === NOTE.error) return new PanicAfterKill(node, { ...JSON.parse(reader.rest()) }, world);
-      const isHold = letter === NOTE.log && reader.word() === HOLD_LEVEL;
-      const text = reader.rest();
-      if (isHold) world.holds.add(node, String(JSON.parse(text)));
-    }
+    for (const hold of loggedAt(HOLD_LEVEL, notes)) world.holds.add(node, hold);
+    const [panic] = notesOf(NOTE.error, notes);
+    return panic && new PanicAfterKill(node, { ...JSON.parse(panic.text) }, world);
   } catch (error) {
     if (!(error instanceof ProtocolViolation || error instanceof SyntaxError)) throw error;
     return new PanicAfterKill(node, { message: error.message, stack: '' }, world);
   }
-  return undefined;
 }

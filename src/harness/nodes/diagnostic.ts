@@ -1,5 +1,7 @@
-import { FieldReader } from './effects/field-reader.ts';
+import { loggedAt } from './effects/field-reader.ts';
 import { NOTE } from './effects/format.ts';
+
+const KINDS = ['warning', 'standstill', 'locked', 'unplaced', 'exit', 'ignored', 'unsent', 'goroutines'] as const;
 
 /** Something that a node's program knows to be wrong with itself. Programs are asked when a run has failed. */
 export interface Diagnostic {
@@ -10,7 +12,7 @@ export interface Diagnostic {
    * `locked`: a lock's owner cannot release it any more, but nobody has waited for it long enough for a `standstill`.
    * `goroutines`: `stack` has all goroutines, as Go's runtime prints them.
    */
-  kind: 'warning' | 'standstill' | 'locked' | 'unplaced' | 'exit' | 'ignored' | 'unsent' | 'goroutines';
+  kind: (typeof KINDS)[number];
   /** One sentence, without a name for the node. */
   message: string;
   actual: string;
@@ -49,22 +51,13 @@ export function goroutinesNote(dump: string): string {
 
 /** The diagnostics among a step's notes. What a node says is hostile until proven otherwise. */
 export function diagnosticsIn(notes: string): Diagnostic[] {
-  const diagnostics: Diagnostic[] = [];
-  for (const reader = new FieldReader(notes); !reader.isAtEnd; ) {
-    const isLog = reader.letter() === NOTE.log;
-    reader.integer();
-    if (isLog && reader.word() === LEVEL) diagnostics.push(readDiagnostic(reader.rest()));
-    else reader.rest();
-  }
-  return diagnostics;
+  return loggedAt(LEVEL, notes).map(readDiagnostic);
 }
 
 function readDiagnostic(json: string): Diagnostic {
-  const { kind, message, actual, hint, stack, field, loop } = JSON.parse(String(JSON.parse(json)));
+  const { kind, message, actual, hint, stack, field, loop } = JSON.parse(json);
   return {
-    kind: ['standstill', 'locked', 'unplaced', 'exit', 'ignored', 'unsent', 'goroutines'].includes(kind)
-      ? kind
-      : 'warning',
+    kind: KINDS.includes(kind) ? kind : 'warning',
     message: String(message),
     actual: String(actual),
     hint: String(hint),

@@ -1,5 +1,5 @@
 import { ProtocolViolation } from '../protocol.ts';
-import { LIMIT } from './format.ts';
+import { LIMIT, NOTE } from './format.ts';
 
 const NEWLINE = 10;
 
@@ -112,4 +112,21 @@ export class FieldReader {
   #refuse(what: string): never {
     throw new ProtocolViolation(`the node sent ${what} in ${JSON.stringify(this.line())}`);
   }
+}
+
+/** The notes of a step that have this letter (`NOTE`). @throws ProtocolViolation for any note that cannot be read. */
+export function notesOf(letter: string, notes: string): { position: number; text: string }[] {
+  const found = [];
+  for (const reader = new FieldReader(notes); !reader.isAtEnd; ) {
+    const isWanted = reader.letter() === letter;
+    const note = { position: reader.integer(), text: reader.rest() };
+    if (isWanted) found.push(note);
+  }
+  return found;
+}
+
+/** The texts that a step has logged at one level. */
+export function loggedAt(level: string, notes: string): string[] {
+  const entries = notesOf(NOTE.log, notes).filter(({ text }) => text.startsWith(`${level}\t`));
+  return entries.map(({ text }) => String(JSON.parse(text.slice(level.length + 1))));
 }

@@ -1,5 +1,5 @@
 import { ProtocolViolation } from '../protocol.ts';
-import { FieldReader } from './field-reader.ts';
+import { FieldReader, notesOf } from './field-reader.ts';
 import { EFFECT, type Effects, LIMIT, NOTE } from './format.ts';
 
 /** Receives a step's effects in order; returns false to discard the rest of the step (a crash between two effects). */
@@ -125,12 +125,5 @@ export interface Place {
 
 /** The places that a step's notes tell, in the order of the effects. */
 export function placesOf(notes: string): Place[] {
-  const places: Place[] = [];
-  for (const reader = new FieldReader(notes); !reader.isAtEnd; ) {
-    const letter = reader.letter();
-    const position = reader.integer();
-    const rest = reader.rest();
-    if (letter === NOTE.place) places.push({ position, stack: String(JSON.parse(rest)) });
-  }
-  return places;
+  return notesOf(NOTE.place, notes).map(({ position, text }) => ({ position, stack: String(JSON.parse(text)) }));
 }

@@ -1,4 +1,4 @@
-import { FieldReader } from '../effects/field-reader.ts';
+import { notesOf } from '../effects/field-reader.ts';
 import { NOTE } from '../effects/format.ts';
 import type { Change } from './changes.ts';
 import { ENTRIES_MAX, entryOf } from './line-log.ts';
@@ -46,18 +46,13 @@ const DEPTH_MAX = 4 * READ_MAX.depth;
 /** The note among those of a step, with its length. A node in a sandbox may say anything, so a malformed note counts as none. */
 export function readCodeNote(notes: string): (CodeNote & { chars: number }) | undefined {
   try {
-    for (const reader = new FieldReader(notes); !reader.isAtEnd; ) {
-      const isCode = reader.letter() === NOTE.code;
-      reader.integer();
-      const json = reader.rest();
-      if (!isCode) continue;
-      const note: unknown = JSON.parse(json);
-      return isNote(note) ? { ...note, chars: json.length } : undefined;
-    }
+    const text = notesOf(NOTE.code, notes)[0]?.text ?? 'null';
+    const note: unknown = JSON.parse(text);
+    return isNote(note) ? { ...note, chars: text.length } : undefined;
   } catch {
     // The run's failure tells of notes that cannot be read.
+    return undefined;
   }
-  return undefined;
 }
 
 function isNote(note: unknown): note is CodeNote {

@@ -1,4 +1,4 @@
-import { FieldReader } from '../../effects/field-reader.ts';
+import { notesOf } from '../../effects/field-reader.ts';
 import { NOTE } from '../../effects/format.ts';
 import { isPanic } from '../describe-panic.ts';
 import { USER_ID } from '../files/file-calls.ts';
@@ -137,15 +137,11 @@ export class GoProcess extends GoProgram {
   /** Notices an end that Go's runtime could not announce, such as an overflow of the stack. */
   noticeCrash(): void {
     const notes = this.takeNotes();
-    for (const reader = new FieldReader(notes); !reader.isAtEnd && this.exitCode === undefined; ) {
-      const isError = reader.letter() === NOTE.error;
-      reader.integer();
-      const note = reader.rest();
-      if (!isError) continue;
-      const text = `fatal error: ${(JSON.parse(note) as { message: string }).message}\n`;
-      this.command.print(text);
-      this.#reportCrash(text);
-      this.exitCode = CRASHED;
-    }
+    const error = notes === '' ? undefined : notesOf(NOTE.error, notes)[0];
+    if (error === undefined || this.exitCode !== undefined) return;
+    const text = `fatal error: ${(JSON.parse(error.text) as { message: string }).message}\n`;
+    this.command.print(text);
+    this.#reportCrash(text);
+    this.exitCode = CRASHED;
   }
 }
