@@ -59,10 +59,15 @@ export function parseFileOperation(operation: string, json: string): FileRequest
   return { operation, first: args[0] ?? '', second: args[1] ?? '', at };
 }
 
-/** @throws ProtocolViolation for a name that leads to another directory. */
-export function requirePlainNames({ operation, first, second }: FileRequest, json: string): void {
-  const names = [first, second].slice(0, operation === 'write' ? 1 : ARGUMENT_COUNTS[operation]);
-  if (!names.every((name) => FILE_NAME.test(name))) throw malformed(operation, json);
+/** The same for the directory of nodes in TypeScript, which has no folders, and only writes of whole files. */
+export function parsePlainOperation(operation: string, json: string): FileRequest {
+  const request = parseFileOperation(operation, json);
+  const names = [request.first, request.second].slice(
+    0,
+    operation === 'write' ? 1 : ARGUMENT_COUNTS[request.operation],
+  );
+  if (request.at !== undefined || !names.every((name) => FILE_NAME.test(name))) throw malformed(operation, json);
+  return request;
 }
 
 /** The arguments of a request; none unless they are a list. */

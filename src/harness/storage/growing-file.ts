@@ -1,8 +1,6 @@
 /** A write in progress: the file receives its text at a steady pace. */
 export interface FileWrite {
   readonly text: string;
-  /** The place in the file where the text begins. */
-  readonly at: number;
   readonly startMs: number;
   readonly endMs: number;
   /** The part of the text that is in the file already, in UTF-16 units. */
@@ -27,21 +25,13 @@ export class GrowingFile {
     return this.#content;
   }
 
-  /**
-   * Begins to write at a place in the file, or behind all that others write.
-   *
-   * @param at undefined: the file is emptied first.
-   */
-  beginWrite(text: string, startMs: number, endMs: number, at?: number | 'end'): FileWrite {
+  /** Empties the file, and begins to write. */
+  beginWrite(text: string, startMs: number, endMs: number): FileWrite {
     this.contentAt(startMs);
-    if (at === undefined) this.#content = '';
-    const write = { text, at: at === 'end' ? this.#end : (at ?? 0), startMs, endMs, written: 0 };
+    this.#content = '';
+    const write = { text, startMs, endMs, written: 0 };
     this.#writes.add(write);
     return write;
-  }
-
-  get #end(): number {
-    return Math.max(this.#content.length, ...[...this.#writes].map(({ at, text }) => at + text.length));
   }
 
   /** Ends a write that is complete, or whose writer has crashed: then the file ends where the write was. */
@@ -51,13 +41,13 @@ export class GrowingFile {
   }
 
   #advance(write: FileWrite, nowMs: number): void {
-    const { text, at, startMs, endMs, written } = write;
+    const { text, startMs, endMs, written } = write;
     const progress = Math.min(1, (nowMs - startMs) / (endMs - startMs));
     const end = Math.floor(text.length * progress);
     if (end <= written) return;
     // If another writer has emptied the file meanwhile, a hole remains before the text that is written now.
-    const before = this.#content.slice(0, at + written).padEnd(at + written, '\0');
-    this.#content = before + text.slice(written, end) + this.#content.slice(at + end);
+    const before = this.#content.slice(0, written).padEnd(written, '\0');
+    this.#content = before + text.slice(written, end) + this.#content.slice(end);
     write.written = end;
   }
 }

@@ -1,9 +1,10 @@
+import { remembered } from '../../base/remembered.ts';
 import { ProtocolViolation } from '../nodes/protocol.ts';
 import type { SimNode } from '../nodes/sim-node.ts';
 import type { DeviceAnswer } from '../observer.ts';
 import type { World } from '../world.ts';
 import { FileDelays } from './file-delays.ts';
-import { type FileRequest, parseFileOperation, requirePlainNames, type SharedFolder } from './file-operation.ts';
+import { type FileRequest, parsePlainOperation, type SharedFolder } from './file-operation.ts';
 import { type FileWrite, GrowingFile } from './growing-file.ts';
 
 /** Beyond these limits a write fails, as on a disk that is full. */
@@ -25,7 +26,7 @@ export class SharedFiles implements SharedFolder {
   readonly #delays: FileDelays;
   readonly #files = new Map<string, GrowingFile>();
   /** Writes in progress, by writer. */
-  readonly #writes = new Map<SimNode, Map<FileWrite, GrowingFile>>();
+  readonly #writesOf = remembered((_writer: SimNode) => new Map<FileWrite, GrowingFile>());
   readonly #lastWriters = new WeakMap<GrowingFile, SimNode>();
   #charsWritten = 0;
 
@@ -53,27 +54,26 @@ export class SharedFiles implements SharedFolder {
 
   onRequest(node: SimNode, requestId: number, name: string, args: string): void {
     if (!node.isAlive) return;
-    const request = parseFileOperation(name, args);
-    requirePlainNames(request, args);
+    const request = parsePlainOperation(name, args);
     const { operation, first, second } = request;
     this.onOperation?.(node, operation, first, second);
     if (!node.isAlive) return;
     const result = this.#perform(node, requestId, request);
-    if (result !== 'later') this.#world.answer(node, requestId, result, this.#duration(node, ''));
+    if (result !== 'later') this.#world.answer(node, requestId, result, this.#delays.drawMs(node, 0));
   }
 
   onStop(node: SimNode): void {
-    const writes = this.#writes.get(node);
-    for (const [write, file] of writes ?? []) file.endWrite(write, this.#world.nowMs);
-    writes?.clear();
+    const writes = this.#writesOf(node);
+    for (const [write, file] of writes) file.endWrite(write, this.#world.nowMs);
+    writes.clear();
   }
 
-  #perform(node: SimNode, requestId: number, { operation, first, second, at }: FileRequest): DeviceAnswer | 'later' {
+  #perform(node: SimNode, requestId: number, { operation, first, second }: FileRequest): DeviceAnswer | 'later' {
     switch (operation) {
       case 'read':
         return this.#read(node, requestId, first);
       case 'write':
-        return this.#write(node, requestId, first, second, at);
+        return this.#write(node, requestId, first, second);
       case 'rename':
         return this.#rename(first, second);
       case 'remove':
@@ -90,14 +90,14 @@ export class SharedFiles implements SharedFolder {
     const file = this.#files.get(name);
     if (file === undefined) return { error: `there is no file '${name}' to read` };
     const { incarnation } = node;
-    this.#world.scheduler.scheduleTask(this.#duration(node, file.contentAt(this.#world.nowMs)), () => {
+    this.#world.scheduler.scheduleTask(this.#delays.drawMs(node, file.contentAt(this.#world.nowMs).length), () => {
       if (!node.isAlive || node.incarnation !== incarnation) return;
       this.#world.answer(node, requestId, { value: file.contentAt(this.#world.nowMs) }, 0);
     });
     return 'later';
   }
 
-  #write(node: SimNode, requestId: number, name: string, text: string, at: FileRequest['at']): DeviceAnswer | 'later' {
+  #write(node: SimNode, requestId: number, name: string, text: string): DeviceAnswer | 'later' {
     const known = this.#files.get(name);
     this.#charsWritten += text.length;
     if (this.#charsWritten > MAX_CHARS_WRITTEN || (known === undefined && this.#files.size >= MAX_FILES)) {
@@ -107,8 +107,8 @@ export class SharedFiles implements SharedFolder {
     this.#files.set(name, file);
     this.#lastWriters.set(file, node);
     const { nowMs } = this.#world;
-    const durationMs = this.#duration(node, text);
-    const write = file.beginWrite(text, nowMs, nowMs + durationMs, at);
+    const durationMs = this.#delays.drawMs(node, text.length);
+    const write = file.beginWrite(text, nowMs, nowMs + durationMs);
     const writes = this.#writesOf(node);
     writes.set(write, file);
     this.#world.scheduler.scheduleTask(durationMs, () => {
@@ -125,18 +125,5 @@ export class SharedFiles implements SharedFolder {
     this.#files.delete(from);
     this.#files.set(to, file);
     return { value: null };
-  }
-
-  #writesOf(node: SimNode): Map<FileWrite, GrowingFile> {
-    let writes = this.#writes.get(node);
-    if (writes === undefined) {
-      writes = new Map();
-      this.#writes.set(node, writes);
-    }
-    return writes;
-  }
-
-  #duration(node: SimNode, text: string): number {
-    return this.#delays.drawMs(node, text.length);
   }
 }

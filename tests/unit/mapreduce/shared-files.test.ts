@@ -155,20 +155,10 @@ test.each([
   ['read', ['..'], `malformed arguments of the file operation 'read': [".."]`],
   ['write', ['x', 1], `malformed arguments of the file operation 'write': ["x",1]`],
   ['write', ['x', 'y', '-1'], `malformed arguments of the file operation 'write': ["x","y","-1"]`],
+  ['write', ['x', 'y', 'end'], `malformed arguments of the file operation 'write': ["x","y","end"]`],
   ['rename', ['x', ''], `malformed arguments of the file operation 'rename': ["x",""]`],
 ])('%s %j breaks the protocol', async (operation, args, message) => {
   const run = withFiles(({ process, ask }) => ask(process('a'), operation, ...(args as string[])));
   await expect(run).rejects.toThrow(NodeError);
   await expect(run).rejects.toThrow(message);
-});
-
-test('a write at a place in the file keeps the rest; two that append at the same time both have room', async () => {
-  await withFiles(async ({ files, process, ask }) => {
-    const [a, b] = [process('a'), process('b')];
-    files.put('x', 'one two three');
-    await ask(a, 'write', 'x', 'TWO', '4');
-    expect(files.read('x')).toBe('one TWO three');
-    await Promise.all([ask(a, 'write', 'x', ' four', 'end'), ask(b, 'write', 'x', ' five', 'end')]);
-    expect([' four five', ' five four']).toContain(files.read('x')?.slice('one TWO three'.length));
-  });
 });
