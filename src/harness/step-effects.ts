@@ -34,6 +34,8 @@ interface ChangedWorld {
   readonly scheduler: Scheduler;
   readonly holds: Holds;
   readonly survives: ((crash: NodeError) => boolean) | undefined;
+  readonly isLogging: boolean;
+  log(node: string, level: string, text: string): void;
   stop(node: SimNode): void;
   diagnosticsOf(node: SimNode): Diagnostic[];
   completeCall(node: SimNode, callId: number, value: string): void;
@@ -48,11 +50,9 @@ export class StepEffects implements EffectSink {
   readonly #crashPoints = new Set<CrashPoint>();
   #node!: SimNode;
   #incarnation = 0;
-  #onLog: ((node: SimNode, level: string, text: string) => void) | undefined;
 
-  constructor(world: ChangedWorld, onLog: ((node: SimNode, level: string, text: string) => void) | undefined) {
+  constructor(world: ChangedWorld) {
     this.#world = world;
-    this.#onLog = onLog;
   }
 
   /** The sink for effects of this node, until the next call. */
@@ -160,19 +160,13 @@ export class StepEffects implements EffectSink {
   }
 
   log(level: string, text: string): boolean {
-    if (level === HOLD_LEVEL) {
-      this.#world.holds.add(this.#node, String(parse(text)));
-      return true;
+    const world = this.#world;
+    if (level === HOLD_LEVEL) world.holds.add(this.#node, String(parse(text)));
+    else if (level === NOTICE_LEVEL) world.observers.onNotice?.(this.#node, String(parse(text)));
+    else if (world.isLogging) {
+      const plain = String(parse(text)).replaceAll(COLOURS, '');
+      world.log(this.#node.spec.name, shownLine(level), shownText(plain, Number.POSITIVE_INFINITY));
     }
-    if (level === NOTICE_LEVEL) {
-      this.#world.observers.onNotice?.(this.#node, String(parse(text)));
-      return true;
-    }
-    this.#onLog?.(
-      this.#node,
-      shownLine(level),
-      shownText(String(parse(text)).replaceAll(COLOURS, ''), Number.POSITIVE_INFINITY),
-    );
     return true;
   }
 

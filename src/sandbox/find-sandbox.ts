@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { machineTrouble, troubleIn } from '../base/machine-trouble.ts';
 import { orElse } from '../base/or-else.ts';
 import { packagePath } from '../base/package-path.ts';
-import { READY } from './ready.ts';
 import { type ChildLimits, childCommand, type Sandbox, type SandboxParts } from './sandbox.ts';
 
 /** A part of the sandbox that this machine does not have. */
@@ -25,7 +24,7 @@ export interface FoundSandbox {
 
 const TRIAL_LIMITS: ChildLimits = { memoryMb: 128, cpuS: 10 };
 const TRIAL_MS = 20_000;
-/** The frame is a length, a number and two empty texts. */
+/** A child's first frame is a length, the number 0 and two empty texts. */
 const READY_FRAME_BYTES = 16;
 const NOT_INSTALLED = 'it is not installed';
 const APPARMOR_SETTING = 'apparmor_restrict_unprivileged_userns';
@@ -71,7 +70,7 @@ function attempt(sandbox: Sandbox): string | undefined {
   if (error !== undefined) {
     return (error as NodeJS.ErrnoException).code === 'ENOENT' ? NOT_INSTALLED : error.message;
   }
-  if (status === 0 && stdout.length === READY_FRAME_BYTES && stdout.readUInt32LE(4) === READY) return undefined;
+  if (status === 0 && stdout.length === READY_FRAME_BYTES && stdout.readUInt32LE(4) === 0) return undefined;
   const said = stderr.toString('utf8').trim().split('\n')[0] ?? '';
   // prlimit starts bubblewrap, so it is prlimit that misses it.
   if (status === 127 && said.startsWith('prlimit:')) return NOT_INSTALLED;

@@ -2,16 +2,13 @@ import { readFileSync } from 'node:fs';
 import { brokenInstallation, machineTrouble } from '../../base/machine-trouble.ts';
 import { packagePath } from '../../base/package-path.ts';
 
-let source: string | undefined;
-
 /**
  * The prelude as one script, made by `npm run build` from `prelude/`.
  *
  * @throws LabsError when the build has not run.
  */
 export function preludeSource(): string {
-  source ??= readScript('prelude.js');
-  return source;
+  return readScript('prelude.js');
 }
 
 /** The same for `variables/typescript/instrument-bundle.ts`, with its parser. */

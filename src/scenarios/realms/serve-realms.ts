@@ -1,6 +1,5 @@
 import { promiseHooks } from 'node:v8';
 import { FrameReader, FrameWriter } from '../../harness/nodes/process/frames.ts';
-import { READY } from '../../sandbox/ready.ts';
 import type { Realm, RealmOwner } from '../protocol.ts';
 import { TO_CHILD, type Turn } from './turns.ts';
 import { openVmRealm } from './vm-realm.ts';
@@ -22,7 +21,7 @@ export function serveRealms(): void {
   const reader = new FrameReader(STDIN);
   const writer = new FrameWriter(STDOUT);
   let realm: Realm | undefined;
-  let frames: number = READY;
+  let frames = 0;
   let batches = 0;
   let quietBatches = 0;
   let mayHaveQueued = false;

@@ -153,18 +153,11 @@ function describeLock(
 function readLockEvent(paragraph: string): LockEvent[] {
   const [head = '', ...frames] = paragraph.split('\n');
   const [kind = '', goroutine = '', since] = head.split(' ');
+  if (kind === '') return [];
   const stack = studentStack(frames.join('\n'));
   // The harness, too, waits for a lock when it asks who leads: students look for their own goroutines.
-  return kind === ''
-    ? []
-    : [
-        {
-          kind,
-          goroutine,
-          since: Number(since),
-          stack: kind !== 'has' && kind !== 'returned' && isOurQuestion(stack.split('\n')) ? '' : stack,
-        },
-      ];
+  const isOurs = kind !== 'has' && kind !== 'returned' && isOurQuestion(stack.split('\n'));
+  return [{ kind, goroutine, since: Number(since), stack: isOurs ? '' : stack }];
 }
 
 const LOOP: Stall = {

@@ -1,25 +1,10 @@
 import type { Outbox } from '../effects/outbox.ts';
+import { define } from './define.ts';
 import { withoutHostFrames } from './stack.ts';
 
 type Log = (...args: unknown[]) => void;
 
 const LEVELS = ['log', 'info', 'debug', 'warn', 'error', 'trace'] as const;
-const OTHERS = [
-  'assert',
-  'clear',
-  'count',
-  'countReset',
-  'dir',
-  'dirxml',
-  'group',
-  'groupCollapsed',
-  'groupEnd',
-  'table',
-  'time',
-  'timeEnd',
-  'timeLog',
-  'timeStamp',
-] as const;
 
 /**
  * Replaces the inspector's console. With an `outbox` (`labs test --verbose`), output is noted there. Without one,
@@ -27,10 +12,9 @@ const OTHERS = [
  */
 export function installConsole(global: typeof globalThis, outbox: Pick<Outbox, 'log'> | undefined): void {
   const nothing = () => {};
-  const methods = outbox === undefined ? {} : loggingMethods(global, outbox);
-  const console: Record<string, Log> = {};
-  for (const name of [...LEVELS, ...OTHERS]) console[name] = methods[name] ?? nothing;
-  Object.defineProperty(global, 'console', { value: console, writable: true, configurable: true });
+  const console = loggingMethods(global, outbox ?? { log: nothing });
+  if (outbox === undefined) for (const name of Object.keys(console)) console[name] = nothing;
+  define(global, 'console', console);
 }
 
 function loggingMethods(global: typeof globalThis, outbox: Pick<Outbox, 'log'>): Record<string, Log> {
@@ -61,6 +45,7 @@ function loggingMethods(global: typeof globalThis, outbox: Pick<Outbox, 'log'>):
       else if (typeof first === 'string') write('warn', [`Assertion failed: ${first}`, ...rest]);
       else write('warn', ['Assertion failed:', ...args]);
     },
+    clear() {},
     count(label = 'default') {
       const count = (counts.get(`${label}`) ?? 0) + 1;
       counts.set(`${label}`, count);

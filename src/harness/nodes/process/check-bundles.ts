@@ -1,7 +1,6 @@
 import { type BundleError, readBundleError } from '../bundle-error.ts';
 import { isGo } from '../host-for.ts';
 import type { Bundle } from '../vm-host.ts';
-import type { Child } from './child.ts';
 import type { ChildPool } from './child-pool.ts';
 import { BrokenChannel } from './frames.ts';
 import type { Death } from './nodes-died.ts';
@@ -20,7 +19,8 @@ export async function checkBundles(pool: ChildPool, bundles: ReadonlyMap<string,
   const errors: LoadError[] = [];
   for (const [entry, bundle] of bundles) {
     try {
-      const notes = check(child, bundle);
+      child.requestFor(REQUEST.check, bundle);
+      const { notes } = child.exchange();
       if (notes !== '') errors.push({ entry, ...readBundleError(notes) });
     } catch (error) {
       if (!(error instanceof BrokenChannel)) throw error;
@@ -32,11 +32,6 @@ export async function checkBundles(pool: ChildPool, bundles: ReadonlyMap<string,
   if ([...bundles.values()].every(isGo)) pool.putBackUnused(child);
   else child.close();
   return errors;
-}
-
-function check(child: Child, bundle: Bundle): string {
-  child.requestFor(REQUEST.check, bundle);
-  return child.exchange().notes;
 }
 
 function inWords(death: Death): string {

@@ -15,9 +15,7 @@ export interface ChildPoolOptions extends Omit<ChildOptions, 'pipes'> {
  * with the next test. If that child dies then, an earlier test may be the reason.
  */
 export class ChildPool {
-  readonly #options: ChildOptions;
-  readonly #sparesWanted: number;
-  readonly #isReusing: boolean;
+  readonly #options: ChildOptions & ChildPoolOptions;
   readonly #spares: Child[] = [];
   readonly #used: Child[] = [];
   /** The children that have been given back at least once. */
@@ -26,10 +24,8 @@ export class ChildPool {
   /** Number of children that were killed from outside since a run has last ended without a repetition. */
   #killed = 0;
 
-  constructor({ spares, isReusing, ...options }: ChildPoolOptions) {
+  constructor(options: ChildPoolOptions) {
     this.#options = { ...options, pipes: new PipeMaker() };
-    this.#sparesWanted = spares;
-    this.#isReusing = isReusing;
   }
 
   /** A child that has served before, or else a new one. */
@@ -37,13 +33,13 @@ export class ChildPool {
     const used = this.#used.pop();
     if (used !== undefined) return used;
     const child = this.#spares.shift() ?? new Child(this.#options);
-    while (this.#spares.length < this.#sparesWanted) this.#spares.push(new Child(this.#options));
+    while (this.#spares.length < this.#options.spares) this.#spares.push(new Child(this.#options));
     return child;
   }
 
   /** @param child still runs. */
   giveBack(child: Child): void {
-    if (!this.#isReusing) {
+    if (!this.#options.isReusing) {
       child.close();
       return;
     }
