@@ -28,9 +28,7 @@ const GRACE_MS = 300;
 /** Time without work after which a worker ends, and gives its memory back. */
 export const REST_MS = 10 * 60_000;
 
-const GIVEN_BACK = {
-  death: { report: undefined, isOutOfMemory: false, description: 'the worker process was given back' },
-} as const;
+const GIVEN_BACK = { death: { description: 'the worker process was given back' } } as const;
 
 /** True if a worker has answered with an error of its own, which earlier work may have caused. It is not used again. */
 export function hasFailedItself(outcome: Exchange<unknown>): boolean {

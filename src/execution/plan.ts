@@ -41,50 +41,29 @@ export function planRuns(request: PlanRequest): PlannedRun[] {
 export function requestedTests({ course, parts, pattern, suite }: Omit<PlanRequest, 'seed' | 'seeds'>): LabTest[] {
   const tests = ofSuite(testsCalled(course, parts), suite);
   const wanted = pattern === undefined ? tests : tests.filter(({ id }) => matches(id, pattern));
+  if (wanted.length > 0) return wanted;
   if (tests.length === 0 && course.unlisted !== undefined) {
-    throw new LabsError(
-      'unknown-test',
-      `the handout has no test for ${parts.join(', ')}, and our tests do not fit it`,
-      {
-        hint: '`labs list` shows its tests',
-      },
-    );
+    const message = `the handout has no test for ${parts.join(', ')}, and our tests do not fit it`;
+    throw new LabsError('unknown-test', message, { hint: '`labs list` shows its tests' });
   }
-  if (wanted.length === 0) {
-    throw new LabsError(
-      'unknown-test',
-      `no test of ${[...new Set(tests.map(({ id }) => partOf(id)))].join(', ')} matches '${pattern}'`,
-      {
-        hint: suggest(
-          pattern ?? '',
-          tests.map(({ id }) => id),
-        ),
-      },
-    );
-  }
-  return wanted;
+  const ids = tests.map(({ id }) => id);
+  throw new LabsError('unknown-test', `no test of ${[...new Set(ids.map(partOf))].join(', ')} matches '${pattern}'`, {
+    hint: suggest(pattern ?? '', ids),
+  });
 }
 
 export function withSeeds(
   tests: readonly LabTest[],
   { course, seed, seeds }: Pick<PlanRequest, 'course' | 'seed' | 'seeds'>,
 ): PlannedRun[] {
-  const length = (test: LabTest) =>
-    typeof seeds === 'number'
-      ? seeds
-      : seeds({
-          seeds: test.isSearch ? NAMED_SEARCH_SEEDS : usualSeeds(test, course),
-        });
+  const length = (test: LabTest) => (typeof seeds === 'number' ? seeds : seeds({ seeds: usualSeeds(test, course) }));
   return tests.flatMap((test) => Array.from({ length: length(test) }, (_, i) => ({ test, seed: seed + i })));
 }
 
-function usualSeeds({ id, original }: LabTest, { parts }: Course): number {
-  return original
-    ? 1
-    : known(
-        parts.find((part) => part.id === partOf(id)),
-        `part of ${id}`,
-      ).seeds;
+function usualSeeds({ id, original, isSearch }: LabTest, { parts }: Course): number {
+  if (isSearch) return NAMED_SEARCH_SEEDS;
+  const part = parts.find((each) => each.id === partOf(id));
+  return original ? 1 : known(part, `part of ${id}`).seeds;
 }
 
 /** @throws LabsError if none of the tests is in the suite. */

@@ -1,6 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
-import { orElse } from '../base/or-else.ts';
+import { systemText } from '../sandbox/process-tree.ts';
 
 /** The limits of a machine or container; Infinity where there is none. */
 export interface Room {
@@ -23,11 +22,11 @@ export function usualJobs({ cores, memoryBytes, threads }: Room = roomHere()): n
 
 /** Node reports the host's cores for a container that has less than one. */
 function roomHere(): Room {
-  const cgroup = (name: string) => textOf(`/sys/fs/cgroup/${name}`);
+  const cgroup = (name: string) => systemText(`/sys/fs/cgroup/${name}`);
   const [quota, period] = (
     cgroup('cpu.max') || `${cgroup('cpu/cpu.cfs_quota_us')} ${cgroup('cpu/cpu.cfs_period_us')}`
   ).split(' ');
-  const processes = /^Max processes +(\d+)/m.exec(textOf('/proc/self/limits'))?.[1];
+  const processes = /^Max processes +(\d+)/m.exec(systemText('/proc/self/limits'))?.[1];
   return {
     cores: Math.min(availableParallelism(), limit(Number(quota) / Number(period))),
     memoryBytes: Math.min(limit(process.constrainedMemory()), totalmem() * OWN_SHARE),
@@ -37,8 +36,4 @@ function roomHere(): Room {
 
 function limit(value: number): number {
   return value > 0 ? value : Number.POSITIVE_INFINITY;
-}
-
-function textOf(path: string): string {
-  return orElse(() => readFileSync(path, 'utf8').trim(), '');
 }

@@ -1,9 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { machineTrouble, troubleIn } from '../base/machine-trouble.ts';
-import { orElse } from '../base/or-else.ts';
 import { packagePath } from '../base/package-path.ts';
-import { type ChildLimits, childCommand, type Sandbox, type SandboxParts } from './sandbox.ts';
+import { systemText } from './process-tree.ts';
+import { type ChildLimits, childCommand, type Sandbox } from './sandbox.ts';
 
 /** A part of the sandbox that this machine does not have. */
 export interface MissingPart {
@@ -44,15 +43,14 @@ function lookForSandbox(): FoundSandbox {
   const main = packagePath('dist', 'sandboxed-node.cjs');
   const libraries = process.platform === 'linux' ? sharedLibraries() : [];
   const missing: MissingPart[] = [];
-  const parts: SandboxParts = { hasBubblewrap: false, hasLimits: false };
-  const limits = attempt({ hasBubblewrap: false, hasLimits: true, main, libraries });
-  if (limits === undefined) parts.hasLimits = true;
+  const sandbox: Sandbox = { hasBubblewrap: false, hasLimits: false, main, libraries };
+  const limits = attempt({ ...sandbox, hasLimits: true });
+  if (limits === undefined) sandbox.hasLimits = true;
   else missing.push(withoutLimits(limits));
-  const bubblewrap =
-    process.platform === 'linux' ? attempt({ ...parts, hasBubblewrap: true, main, libraries }) : 'it needs Linux';
-  if (bubblewrap === undefined) parts.hasBubblewrap = true;
+  const bubblewrap = process.platform === 'linux' ? attempt({ ...sandbox, hasBubblewrap: true }) : 'it needs Linux';
+  if (bubblewrap === undefined) sandbox.hasBubblewrap = true;
   else missing.push(withoutBubblewrap(bubblewrap));
-  return { sandbox: { ...parts, main, libraries }, missing };
+  return { sandbox, missing };
 }
 
 /** The reason why no child starts in this sandbox; undefined when one does. @throws MachineTrouble */
@@ -95,7 +93,7 @@ function withoutBubblewrap(reason: string): MissingPart {
       system: process.platform,
       isInstalled: reason !== NOT_INSTALLED,
       version: spawnSync('bwrap', ['--version'], { encoding: 'utf8', timeout: TRIAL_MS }).stdout ?? '',
-      isRestricted: isRestrictedByAppArmor(),
+      isRestricted: systemText(`/proc/sys/kernel/${APPARMOR_SETTING}`) === '1',
     }),
   };
 }
@@ -129,10 +127,6 @@ function linuxFor(system: NodeJS.Platform): string {
   const way =
     system === 'win32' ? 'WSL 2' : 'a virtual machine or a container, such as those of Docker Desktop or Lima';
   return `grade on Linux, for example in ${way}`;
-}
-
-function isRestrictedByAppArmor(): boolean {
-  return orElse(() => readFileSync(`/proc/sys/kernel/${APPARMOR_SETTING}`, 'utf8').trim() === '1', false);
 }
 
 function withoutLimits(reason: string): MissingPart {

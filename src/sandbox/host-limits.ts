@@ -1,14 +1,11 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { usageOf } from './process-tree.ts';
+import { systemText, usageOf } from './process-tree.ts';
 
 /** The number of files that a process of a native test may have open. */
 export const OPEN_FILES_MAX = 4_096;
 
 /** The hard limit of this process, which no child may raise. */
 export function openFilesAllowed(): number {
-  const path = '/proc/self/limits';
-  const limits = existsSync(path) ? readFileSync(path, 'utf8') : '';
-  return Number(/^Max open files +\S+ +(\d+)/m.exec(limits)?.[1] ?? Number.POSITIVE_INFINITY);
+  return Number(/^Max open files +\S+ +(\d+)/m.exec(systemText('/proc/self/limits'))?.[1] ?? Number.POSITIVE_INFINITY);
 }
 
 /** Sentences about the limits of native tests that do not hold here. It measures this process in the same way as a test. */

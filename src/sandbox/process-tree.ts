@@ -14,6 +14,11 @@ const STOPPED_CHECKS = 4;
 /** Node waits for ever, and has used less CPU time than this, if it cannot start its threads. */
 const START_CPU_MS = 50;
 
+/** A file of /proc or /sys, without the space around its text. It is empty where the system does not tell. */
+export function systemText(path: string): string {
+  return orElse(() => readFileSync(path, 'utf8').trim(), '');
+}
+
 /**
  * CPU time used so far by a process and by the processes that it has started, ms. Where /proc does not tell, some or
  * all of these processes are missing from the sum.
@@ -95,7 +100,7 @@ export function usageOf(pid: number, strays: readonly number[] = []): Usage {
   const usage = { cpuMs: 0, bytes: 0, processes: 0 };
   for (const each of new Set([...treeOf(pid), ...strays])) {
     const fields = orElse(() => statOf(each), []);
-    const status = orElse(() => readFileSync(`/proc/${each}/status`, 'utf8'), '');
+    const status = systemText(`/proc/${each}/status`);
     const isAlive = fields.length > 0 && fields[0] !== 'Z';
     for (const ticks of fields.slice(11, 15)) usage.cpuMs += Number(ticks) * MS_PER_TICK;
     for (const [, kb] of status.matchAll(/^(?:RssAnon|RssShmem|VmSwap):\s*(\d+)/gm)) usage.bytes += 1_024 * Number(kb);
@@ -106,8 +111,8 @@ export function usageOf(pid: number, strays: readonly number[] = []): Usage {
 
 /** The resident memory of some processes, with their mapped files. 0 where /proc does not tell. */
 export function residentMb(pids: readonly number[]): number {
-  const kbOf = (each: number) => /^VmRSS:\s*(\d+)/m.exec(readFileSync(`/proc/${each}/status`, 'utf8'))?.[1] ?? 0;
-  return pids.reduce((sum, each) => sum + orElse(() => Number(kbOf(each)), 0), 0) / 1_024;
+  const kbOf = (each: number) => Number(/^VmRSS:\s*(\d+)/m.exec(systemText(`/proc/${each}/status`))?.[1] ?? 0);
+  return pids.reduce((sum, each) => sum + kbOf(each), 0) / 1_024;
 }
 
 /** Tells whether all threads of a process, and of those that it has started, wait for something else than a core or a disk. */

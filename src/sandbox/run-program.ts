@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { lackedMemory, troubleIn } from '../base/machine-trouble.ts';
-import { watchProcess } from './process-tree.ts';
+import { killEach, watchProcess } from './process-tree.ts';
 import { programCommand, type Sandbox, type SandboxedProgram, signalBehind } from './sandbox.ts';
 
 /** Beside the limits of its processes. */
@@ -39,22 +39,26 @@ const TIME_CHECKS = 10;
  * @returns its standard output.
  * @throws ProgramFailed when it reaches a limit, or ends with anything but 0.
  */
-export function runProgram(sandbox: Sandbox, program: SandboxedProgram & RunLimits, input: string): Promise<Buffer> {
+export async function runProgram(
+  sandbox: Sandbox,
+  program: SandboxedProgram & RunLimits,
+  input: string,
+): Promise<Buffer> {
   const { limits, realMs, outputBytes } = program;
   const { file, args, env } = programCommand(sandbox, program);
   // A group of its own, so that whatever it has started ends with it.
   const child = spawn(file, args, { env: { PATH: process.env.PATH, ...env }, detached: true });
+  const { pid } = child;
   // A program that has not started may have no pipes.
-  if (child.pid === undefined) {
-    return once(child, 'error').then(([error]: Error[]) => {
-      throw new ProgramFailed('not-started', `does not start: ${error?.message}`, error);
-    });
+  if (pid === undefined) {
+    const [error] = (await once(child, 'error')) as [Error];
+    throw new ProgramFailed('not-started', `does not start: ${error.message}`, error);
   }
   watchProcess(child);
   let reason: ProgramFailed | undefined;
   const end = (fault: ProgramFault, why: string) => {
     reason ??= new ProgramFailed(fault, why);
-    endGroup(child.pid);
+    killEach([-pid]);
   };
   const output: Buffer[] = [];
   let length = 0;
@@ -64,8 +68,7 @@ export function runProgram(sandbox: Sandbox, program: SandboxedProgram & RunLimi
     else end('limit', `gave more than ${outputBytes / 1e6} MB`);
   });
   let said = '';
-  child.stderr.setEncoding('utf8');
-  child.stderr.on('data', (text: string) => {
+  child.stderr.setEncoding('utf8').on('data', (text: string) => {
     said = (said + text).slice(-SAID_CHARS_MAX);
   });
   // It may end before it has read everything: how it ended tells more.
@@ -93,13 +96,4 @@ export function runProgram(sandbox: Sandbox, program: SandboxedProgram & RunLimi
       fail(fault, `ended with ${how}${said === '' ? '' : `: ${said.trim()}`}`, trouble);
     });
   });
-}
-
-function endGroup(pid: number | undefined): void {
-  if (pid === undefined) return;
-  try {
-    process.kill(-pid, 'SIGKILL');
-  } catch {
-    // It has ended meanwhile.
-  }
 }

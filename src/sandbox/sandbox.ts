@@ -5,18 +5,12 @@ import { FIXED_LOCALE } from '../base/child-environment.ts';
 import { SHORT_LIVED_CODE } from '../base/engine-options.ts';
 import { openFilesAllowed } from './host-limits.ts';
 
-/**
- * The parts of a sandbox, which leaves a child process nothing but its pipes. Each part is used where the machine has it.
- */
-export interface SandboxParts {
+/** A sandbox as data. It leaves a child process nothing but its pipes, and has each part that the machine has. */
+export interface Sandbox {
   /** bubblewrap: no files but the child's own, no network, no other processes. */
   hasBubblewrap: boolean;
   /** prlimit (util-linux): bounds on memory, CPU time and files. */
   hasLimits: boolean;
-}
-
-/** A sandbox as data, from which the command of a child is made. */
-export interface Sandbox extends SandboxParts {
   /** The script that a child runs, absolute. */
   main: string;
   /** Files that Node itself needs, at their own paths. */
@@ -118,7 +112,6 @@ export function jobMemoryMb(limits: { memoryMb: number }): number {
 /** The command that starts a child in this sandbox. Its standard input and output are its only way out. */
 export function childCommand(sandbox: Sandbox, limits: ChildLimits): ChildCommand {
   const { main } = sandbox;
-  const { cpuS } = limits;
   const node = sandbox.hasBubblewrap ? `${HOME}/node` : process.execPath;
   const script = sandbox.hasBubblewrap ? `${HOME}/main.cjs` : main;
   return programCommand(sandbox, {
@@ -129,12 +122,7 @@ export function childCommand(sandbox: Sandbox, limits: ChildLimits): ChildComman
       { path: process.execPath, at: node, as: 'readable' },
       { path: main, at: script, as: 'readable' },
     ],
-    limits: {
-      dataMb: childDataMb(limits),
-      cpuS,
-      fileBytes: STDERR_BYTES_MAX,
-      openFiles: OPEN_FILES_MAX,
-    },
+    limits: { dataMb: childDataMb(limits), cpuS: limits.cpuS, fileBytes: STDERR_BYTES_MAX, openFiles: OPEN_FILES_MAX },
   });
 }
 

@@ -16,9 +16,7 @@ const MISSED_WHILE_BUSY_MAX = 60;
 /** A new background process is tried so often, with these pauses. */
 const [TRIES, PAUSE_MS] = [300, 10];
 
-const GONE = {
-  death: { report: undefined, isOutOfMemory: false, description: 'the background process does not answer' },
-} as const;
+const GONE = { death: { description: 'the background process does not answer' } } as const;
 
 /** The workers of the background process, which is started if there is none. If it fails, its workers seem to die. */
 export class BackgroundWorkers implements WorkerSource {

@@ -1,12 +1,13 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { lstatSync, mkdirSync, readdirSync, readFileSync, readlinkSync, rmSync } from 'node:fs';
+import { lstatSync, mkdirSync, readdirSync, readlinkSync, rmSync } from 'node:fs';
 import { getPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buildId } from '../../base/build-id.ts';
 import { childEnvironment } from '../../base/child-environment.ts';
 import { orElse } from '../../base/or-else.ts';
 import { packagePath } from '../../base/package-path.ts';
+import { systemText } from '../../sandbox/process-tree.ts';
 
 /** On macOS the path of a socket has at most so many bytes. */
 const PATH_BYTES_MAX = 103;
@@ -31,24 +32,22 @@ export function socketPath(): string | undefined {
 function inheritance(): unknown[] {
   const outputOf = (command: string, ...args: string[]) =>
     spawnSync(command, args, { encoding: 'utf8', env: childEnvironment() }).stdout;
-  const limits = ofLinux('/proc/self/limits');
+  const limits = systemText('/proc/self/limits');
   // Each window of a terminal may have a control group of its own, so its limits count and not its name.
-  const group = /^0::(.*)/m.exec(ofLinux('/proc/self/cgroup'))?.[1];
+  const group = /^0::(.*)/m.exec(systemText('/proc/self/cgroup'))?.[1];
   return [
     // The priority of input and output is in no file of /proc.
     limits === '' ? outputOf('sh', '-c', 'ulimit -a; ulimit -H -a; umask') : [limits, outputOf('ionice')],
     getPriority(),
-    ofLinux('/proc/self/status').match(/^(Umask|Gid|Groups|CapEff|NoNewPrivs|Seccomp|Cpus_allowed|Mems_allowed):.*/gm),
+    systemText('/proc/self/status').match(
+      /^(Umask|Gid|Groups|CapEff|NoNewPrivs|Seccomp|Cpus_allowed|Mems_allowed):.*/gm,
+    ),
     // The policy of the scheduler, which `chrt` sets.
-    ofLinux('/proc/self/stat').split(') ').at(-1)?.split(' ').slice(37, 39),
-    ofLinux('/proc/self/oom_score_adj'),
-    ['mnt', 'net', 'user'].map((kind) => ofLinux(`/proc/self/ns/${kind}`, readlinkSync)),
-    GROUP_LIMITS.map((name) => ofLinux(`/sys/fs/cgroup${group}/${name}`)),
+    systemText('/proc/self/stat').split(') ').at(-1)?.split(' ').slice(37, 39),
+    systemText('/proc/self/oom_score_adj'),
+    ['mnt', 'net', 'user'].map((kind) => orElse(() => readlinkSync(`/proc/self/ns/${kind}`), '')),
+    GROUP_LIMITS.map((name) => systemText(`/sys/fs/cgroup${group}/${name}`)),
   ];
-}
-
-function ofLinux(path: string, read: (path: string, encoding: 'utf8') => string = readFileSync): string {
-  return orElse(() => read(path, 'utf8'), '');
 }
 
 /** Removes the sockets of all builds, and tells whether there were any. A background process ends when its socket is gone. */

@@ -3,47 +3,46 @@ import { dirname } from 'node:path';
 import { realPathOf } from '../../submission/go/go-test/machine-files.ts';
 import type { Originals } from '../../submission/go/go-test/originals.ts';
 import { type Companions, functionOf, isSubtest } from '../../testkit/lab-test/original.ts';
-import { isCutOff, type OriginalVerdict } from './judge-original.ts';
+import { isCutOff } from './judge-original.ts';
 import type { BinaryEnd, TestEnd, Together } from './messages.ts';
+import type { OriginalRun } from './original-run.ts';
 import { PackageBudget } from './package-budget.ts';
 
-type Verdict = OriginalVerdict & { end: BinaryEnd };
-
 /** The ways to start a package's test binary as plain Go. */
-export interface Processes<Run> {
-  alone(name: string, limitMs: number): Promise<Run>;
+interface Processes {
+  alone(name: string, limitMs: number): Promise<OriginalRun>;
   /** The result of a test for which no time is left. */
-  unstarted(name: string): Run;
+  unstarted(name: string): OriginalRun;
   /**
    * Undefined if a program does not build, which only some of the tests may need.
    *
    * @param chosen the names for `-test.run`.
    */
-  together(chosen: readonly string[], together: Together): Promise<Process<Run> | undefined>;
+  together(chosen: readonly string[], together: Together): Promise<Process | undefined>;
 }
 
-interface Process<Run> {
+interface Process {
   end: BinaryEnd;
   /** Judges a test by its own end, or else by that of the process. */
-  judge(name: string, own?: TestEnd): Run;
+  judge(name: string, own?: TestEnd): OriginalRun;
 }
 
 /**
  * Runs tests of a package as plain Go, in one process and in their order. If that process ends during a test, the tests after it
  * get a new one.
  */
-export class PlainPackage<Run extends Verdict> {
+export class PlainPackage {
   readonly #originals: Originals;
   readonly #names: readonly string[];
-  readonly #processes: Processes<Run>;
+  readonly #processes: Processes;
   readonly #budget: PackageBudget;
-  readonly #runs = new Map<string, Run>();
+  readonly #runs = new Map<string, OriginalRun>();
   /** The ungraded functions that have not failed so far. */
   readonly #ungraded: Set<string>;
   /** The tests that have passed in a process in which another one has failed. */
   readonly #unchecked: string[] = [];
 
-  constructor(originals: Originals, companions: Companions, processes: Processes<Run>) {
+  constructor(originals: Originals, companions: Companions, processes: Processes) {
     const { names, ungraded = [] } = companions;
     this.#originals = originals;
     this.#names = names;
@@ -53,7 +52,7 @@ export class PlainPackage<Run extends Verdict> {
     for (const name of names) this.#ungraded.delete(functionOf(name));
   }
 
-  async run(): Promise<Map<string, Run>> {
+  async run(): Promise<Map<string, OriginalRun>> {
     // A subtest may need its ungraded siblings, too.
     let chosen = [...new Set(this.#names.map(functionOf))];
     let hasSiblings = this.#names.some(isSubtest);
@@ -71,7 +70,7 @@ export class PlainPackage<Run extends Verdict> {
     return this.#runs;
   }
 
-  async #take({ end, judge }: Process<Run>): Promise<void> {
+  async #take({ end, judge }: Process): Promise<void> {
     const { tests = [] } = end;
     const open = this.#open();
     if (tests.length === 0) for (const name of open) this.#runs.set(name, judge(name));
@@ -106,7 +105,7 @@ export class PlainPackage<Run extends Verdict> {
     }
   }
 
-  async #start(chosen: readonly string[], graded: readonly string[]): Promise<Process<Run> | undefined> {
+  async #start(chosen: readonly string[], graded: readonly string[]): Promise<Process | undefined> {
     if (this.#budget.isOver) return undefined;
     const ungraded = this.#ungradedBefore(graded);
     const process = await this.#processes.together([...ungraded, ...chosen], {

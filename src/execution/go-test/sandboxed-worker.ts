@@ -178,7 +178,7 @@ export class SandboxedWorker implements Worker {
   #die(reason: string, facts: Partial<WorkerDeath> = {}): void {
     const description = `the sandboxed process has ended (${reason})`;
     const cause = this.#isReady || facts.isInterrupted ? facts : { trouble: notStarted(description).toJSON() };
-    this.#death ??= { report: undefined, isOutOfMemory: false, description, ...cause };
+    this.#death ??= { description, ...cause };
     this.#child.kill('SIGKILL');
     this.#receive?.({ death: this.#death });
   }
