@@ -1,6 +1,5 @@
 /** The programs that serve no RPCs. The harness asks each for one operation after the other. */
 
-import type * as kvappend from '../kvappend.ts';
 import type { ClerkEnv } from '../kvraft.ts';
 import type * as kvsrv from '../kvsrv.ts';
 import type { Lock, MakeLock } from '../lock.ts';
@@ -35,7 +34,7 @@ export interface ShardClientOptions {
 const CROWD_VALUE_CHARS = 1_000;
 
 /** @param make returns the object whose methods the harness calls. */
-function client<Options>(make: (runtime: NodeRuntime<Options>) => object, name = 'clerk'): ProgramFactory {
+export function client<Options>(make: (runtime: NodeRuntime<Options>) => object, name = 'clerk'): ProgramFactory {
   return (runtime: NodeRuntime<Options>): Program => {
     const made = make(runtime);
     return {
@@ -70,18 +69,6 @@ export function kvsrvCrowdProgram(exports: { makeClerk: kvsrv.MakeClerk }): Prog
   }));
 }
 
-/** A process with any number of clerks, each of which makes the same call. */
-export function kvappendCrowdProgram(exports: { makeClerk: kvappend.MakeClerk }): ProgramFactory {
-  return client<KvsrvClerkOptions>((runtime) => ({
-    async get(key: string, _value: string, clerks: number): Promise<void> {
-      for (let i = 0; i < clerks; i++) await exports.makeClerk(kvsrvEnv(runtime)).get(key);
-    },
-    async put(key: string, value: string, clerks: number): Promise<void> {
-      for (let i = 0; i < clerks; i++) await exports.makeClerk(kvsrvEnv(runtime)).put(key, value);
-    },
-  }));
-}
-
 /** A client that takes locks, each by its name. */
 export function lockClientProgram(exports: { makeClerk: kvsrv.MakeClerk; makeLock: MakeLock }): ProgramFactory {
   return client<KvsrvClerkOptions>((runtime) => {
@@ -99,7 +86,7 @@ export function lockClientProgram(exports: { makeClerk: kvsrv.MakeClerk; makeLoc
   });
 }
 
-function kvsrvEnv(runtime: NodeRuntime<KvsrvClerkOptions>): kvsrv.ClerkEnv {
+export function kvsrvEnv(runtime: NodeRuntime<KvsrvClerkOptions>): kvsrv.ClerkEnv {
   return { server: makePeer(runtime, runtime.options.server) };
 }
 
