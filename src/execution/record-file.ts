@@ -14,7 +14,10 @@ type Line = [name: (typeof LISTS)[number], entries: never[]] | [name: 'code', co
 export function storeRecord(record: RunRecord, folder: string): RunRecord {
   if (record.restIn !== undefined) return record;
   const restIn = join(folder, `${randomUUID()}.jsonl`);
-  const write = (name: Line[0], value: unknown) => appendFileSync(restIn, `${JSON.stringify([name, value])}\n`);
+  // Node 24 also ends a line at the separators of Unicode, which JSON leaves as they are.
+  const escaped = (json: string) => json.replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029');
+  const write = (name: Line[0], value: unknown) =>
+    appendFileSync(restIn, `${escaped(JSON.stringify([name, value]))}\n`);
   write('code', record.code);
   for (const name of LISTS)
     for (let from = 0; from < record[name].length; from += ENTRIES_PER_LINE)
