@@ -8,7 +8,6 @@ import type { World } from '../world.ts';
 
 interface Search {
   requestId: number;
-  incarnation: number;
   challenge: string;
   target: string;
 }
@@ -46,7 +45,7 @@ export class HashPower implements Observer {
     if (operation === 'pow.search') {
       const [challenge, target] = JSON.parse(args) as [string, string];
       this.#supersede(node);
-      this.#begin(node, { requestId, incarnation: node.incarnation, challenge, target });
+      this.#begin(node, { requestId, challenge, target });
     } else if (operation === 'pow.check') {
       const [challenge, target, nonce] = JSON.parse(args) as [string, string, string];
       this.#world.answer(node, requestId, { value: nonce === this.#nonceFor(challenge, target) }, 0);

@@ -74,38 +74,32 @@ export function levelLanguage(global: typeof globalThis): void {
 
 const LOCALE = 'en-US';
 
+/** The methods whose first argument is a locale. */
+const TAKE_LOCALE: readonly (readonly [prototype: object, ...methods: string[]])[] = [
+  [String.prototype, 'toLocaleLowerCase', 'toLocaleUpperCase'],
+  [Number.prototype, 'toLocaleString'],
+  [BigInt.prototype, 'toLocaleString'],
+  [Date.prototype, 'toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'],
+];
+
 /** Calls that name no locale use `LOCALE`. The machine's own locale would order and print differently. */
 function pinLocale(global: typeof globalThis): void {
   const { apply } = Reflect;
-  const text = global.String.prototype;
-  const { localeCompare, toLocaleLowerCase, toLocaleUpperCase } = text;
+  const { localeCompare } = global.String.prototype;
   // An assignment leaves the replaced members not enumerable.
-  Object.assign(text, {
+  Object.assign(global.String.prototype, {
     localeCompare(this: string, that: string, locales: string = LOCALE, options?: object) {
       return apply(localeCompare, this, [that, locales, options]);
     },
-    toLocaleLowerCase(this: string, locales: string = LOCALE) {
-      return apply(toLocaleLowerCase, this, [locales]);
-    },
-    toLocaleUpperCase(this: string, locales: string = LOCALE) {
-      return apply(toLocaleUpperCase, this, [locales]);
-    },
   });
-  for (const prototype of [global.Number.prototype, global.BigInt.prototype, global.Date.prototype]) {
-    const { toLocaleString: original } = prototype as { toLocaleString(): string };
-    Object.assign(prototype, {
-      toLocaleString(this: unknown, locales: unknown = LOCALE, options?: unknown) {
-        return apply(original, this, [locales, options]);
-      },
-    });
+  for (const [prototype, ...names] of TAKE_LOCALE) {
+    for (const name of names) {
+      const original = Reflect.get(prototype, name);
+      Object.assign(prototype, {
+        [name](this: unknown, locales: unknown = LOCALE, options?: unknown) {
+          return apply(original, this, [locales, options]);
+        },
+      });
+    }
   }
-  const { toLocaleDateString, toLocaleTimeString } = global.Date.prototype;
-  Object.assign(global.Date.prototype, {
-    toLocaleDateString(this: Date, locales: string = LOCALE, options?: object) {
-      return apply(toLocaleDateString, this, [locales, options]);
-    },
-    toLocaleTimeString(this: Date, locales: string = LOCALE, options?: object) {
-      return apply(toLocaleTimeString, this, [locales, options]);
-    },
-  });
 }
