@@ -123,11 +123,7 @@ function forTest({ tests, names, options }: Choice, setting: Setting): Selection
   const skipsStubs = !options.watch || (stubs.hasStopped && stubs.plannedRuns.length < runs.length);
   const skipped = new Set(skipsStubs ? stubs.plannedRuns : []);
   const begun = runs.filter((each) => !skipped.has(each));
-  return {
-    tests: plannedTests(withOriginals(begun, runsOfOriginals(begun, setting), setting.workspace, names), setting),
-    standIns: plannedTests(runsOfStandIns(begun, setting), setting),
-    notBegun: skipsStubs ? stubs : ALL_BEGUN,
-  };
+  return { ...withHandoutTests({ runs: begun, names }, setting), notBegun: skipsStubs ? stubs : ALL_BEGUN };
 }
 
 function forCi({ tests, names, options }: Choice, setting: Setting): Selection {
@@ -142,12 +138,7 @@ function forCi({ tests, names, options }: Choice, setting: Setting): Selection {
     optionalFiles?.some(({ script }) => script === scenario?.script)
       ? gate.isNamed(id)
       : gate.counts(id) || (scenario !== undefined && scenario.points === undefined);
-  const planned = (all: PlannedRun[]) => plannedTests(all, setting, isRequired);
-  return {
-    tests: planned(withOriginals(runs, runsOfOriginals(required, setting), setting.workspace, names)),
-    standIns: planned(runsOfStandIns(required, setting)),
-    notes,
-  };
+  return { ...withHandoutTests({ runs, ports: required, names }, setting, isRequired), notes };
 }
 
 /** The page offers all parts. The tests that `labs test` would run come first. */
@@ -164,14 +155,18 @@ function forPage({ tests, names }: Choice, setting: Setting): Selection {
   });
   const isNamed = ({ id }: LabTest) => names.length > 0 && parts.has(partOf(id));
   const runs = [...named, ...runsFor(all, setting).filter(({ test }) => !taken.has(test) && !isNamed(test))];
-  return {
-    tests: plannedTests(
-      withOriginals(runs, runsOfOriginals(runs, setting), setting.workspace, names),
-      setting,
-      isNamed,
-    ),
-    standIns: plannedTests(runsOfStandIns(runs, setting), setting, isNamed),
-  };
+  return withHandoutTests({ runs, names }, setting, isNamed);
+}
+
+/** Our runs, and those of the handout's tests for which `ports` stand. */
+function withHandoutTests(
+  { runs, ports = runs, names }: { runs: PlannedRun[]; ports?: PlannedRun[]; names: readonly string[] },
+  setting: Setting,
+  isRequired?: (test: LabTest) => boolean,
+): Selection {
+  const all = withOriginals(runs, runsOfOriginals(ports, setting), setting.workspace, names);
+  const standIns = runsOfStandIns(ports, setting);
+  return { tests: plannedTests(all, setting, isRequired), standIns: plannedTests(standIns, setting, isRequired) };
 }
 
 /** A list has no search, and needs no Go. */

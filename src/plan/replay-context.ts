@@ -16,45 +16,27 @@ export function replayContext(
 ): ReplayContext {
   const keys = overridesForAnyConfig(goVersion !== undefined);
   return {
-    submission: options.submission,
-    config: options.config,
-    course: isForOthers ? config.course.id : options.course,
-    handout: options.handout,
-    studentFiles: options.studentFiles,
-    host: options.host === 'process' && !isForOthers ? options.host : undefined,
-    with: options.with,
+    ...codeNamedBy(options),
+    ...(isForOthers && { course: config.course.id, host: undefined }),
     go: goVersion,
     overrides: keys.filter((key) => isForOthers || config[key] !== undefined),
   };
 }
 
 /** The options that a further command in this folder needs for the same code, the same tests and the same checks. */
-export function sameCodeOptions({
-  submission,
-  config,
-  course,
-  handout,
-  studentFiles,
-  with: substitutes,
-  machine,
-  realClock,
-  host,
-  ...presets
-}: CodeOptions): string[] {
-  const overrides = overridesForAnyConfig(true).filter((key) => key !== 'suite' && presets[key] !== undefined);
+export function sameCodeOptions(options: CodeOptions): string[] {
+  const { machine, realClock, suite } = options;
+  const overrides = overridesForAnyConfig(true).filter((key) => key !== 'suite' && options[key] !== undefined);
   return [
     ...(machine === undefined ? [] : ['--machine', machine]),
     ...(realClock ? ['--real-clock'] : []),
-    ...(presets.suite === undefined ? [] : ['--suite', presets.suite]),
-    ...replayOptions(policyOf({ ...presets, suite: undefined }), {
-      submission,
-      config,
-      course,
-      handout,
-      studentFiles,
-      host: host === 'process' ? host : undefined,
-      with: substitutes,
-      overrides,
-    }),
+    ...(suite === undefined ? [] : ['--suite', suite]),
+    ...replayOptions(policyOf({ ...options, suite: undefined }), { ...codeNamedBy(options), overrides }),
   ];
+}
+
+function codeNamedBy(options: CodeOptions): Omit<ReplayContext, 'overrides'> {
+  const { submission, config, course, handout, studentFiles } = options;
+  const host = options.host === 'process' ? options.host : undefined;
+  return { submission, config, course, handout, studentFiles, host, with: options.with };
 }

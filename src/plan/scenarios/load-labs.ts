@@ -34,16 +34,16 @@ export function loadLabs(
     const isFrom = (folders: readonly string[] | undefined): boolean =>
       [main, hidden, config.path ?? main].some((path) => liesInAny(folders, path));
     if (isFrom(origins.submissions))
-      throw refusal('untrusted-lab', `the lab ${shownPath(labFolder)} or its config lies among the submitted files`, {
-        hint: 'a submission’s lab never counts: keep yours and the config in another folder, and name it with --config',
-      });
+      throw refusal(
+        'untrusted-lab',
+        `the lab ${shownPath(labFolder)} or its config lies among the submitted files`,
+        'a submission’s lab never counts: keep yours and the config in another folder, and name it with --config',
+      );
     if (!existsSync(main))
       throw refusal(
         'bad-config',
         `${shownPath(config.path ?? 'the config')} names the lab '${named}', but there is no ${shownPath(main)}`,
-        {
-          hint: 'each entry of "labs" is a folder with a lab.ts, relative to the config',
-        },
+        'each entry of "labs" is a folder with a lab.ts, relative to the config',
       );
     const isOwn = isFrom(origins.own);
     const folders = { code: config.submissionFolder, staff: [homeOf(config), realPath(labFolder)] };
@@ -89,10 +89,6 @@ function stubsIn(folder: string): { path: string; way: string; digest: string }[
     }));
 }
 
-function refusal(
-  code: string,
-  message: string,
-  { hint = '`labs help own-lab` shows how to write a lab' } = {},
-): LabsError {
+function refusal(code: string, message: string, hint = '`labs help own-lab` shows how to write a lab'): LabsError {
   return new LabsError(code, shownText(message), { hint });
 }
