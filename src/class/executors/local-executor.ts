@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/group-by.ts';
 import { IdleWorkers } from '../../execution/idle-workers.ts';
 import type { ProcessIsolation } from '../../execution/messages.ts';
 import { type TaskGroup, WorkerPool } from '../../execution/worker-pool.ts';
@@ -57,28 +58,19 @@ export class LocalExecutor implements Executor {
   /** The units in groups that the same code runs, in the order of the units. */
   #byCode(units: readonly Unit[]): TaskGroup<Unit, RunResult>[] {
     const { spec, folderOf, isolation } = this.#options;
-    const groups = new Map<string, TaskGroup<Unit, RunResult>>();
     const earlier = this.#codes;
+    const entryOf = ({ testId }: Unit) => testOfSpec(spec, testId).entry;
     const codes = new Map<string, LabCode>();
-    for (const unit of units) {
-      const { entry } = testOfSpec(spec, unit.testId);
-      const name = `${unit.submissionDigest} ${entry.name}`;
+    const byName = groupBy(units, (unit) => `${unit.submissionDigest} ${entryOf(unit).name}`);
+    const groups = [...byName].map(([name, tasks]) => {
+      const codeSpec = { ...spec, budget: this.#budget, staff: handoutIn(spec, folderOf) };
       const code =
-        codes.get(name) ??
-        earlier.get(name)?.again() ??
-        new LabCode(folderOf(unit.submissionDigest), entry, {
-          ...spec,
-          budget: this.#budget,
-          staff: handoutIn(spec, folderOf),
-        });
+        earlier.get(name)?.again() ?? new LabCode(folderOf(tasks[0].submissionDigest), entryOf(tasks[0]), codeSpec);
       codes.set(name, code);
-      const startWorker = () => new UnitWorker(code, spec.limits, isolation, this.#simulators);
-      const group = groups.get(name) ?? { tasks: [], startWorker };
-      groups.set(name, group);
-      group.tasks.push(unit);
-    }
+      return { tasks, startWorker: () => new UnitWorker(code, spec.limits, isolation, this.#simulators) };
+    });
     const isSameBatch = [...codes.keys()].every((name) => earlier.has(name));
     this.#codes = isSameBatch ? new Map([...earlier, ...codes]) : codes;
-    return [...groups.values()];
+    return groups;
   }
 }

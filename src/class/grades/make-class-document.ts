@@ -43,7 +43,7 @@ function replacedIn({ id, student, groupPseudonym, slowness, replaced = [] }: Cl
     .map(({ times: _, ...code }) => ({ ...person, ...plain, ...code }));
 }
 
-interface RunFacts extends Pick<RunIdentity, 'id' | 'specDigest'>, Pick<ClassSummary, 'suspects'> {
+export interface RunFacts extends Pick<RunIdentity, 'id' | 'specDigest'>, Pick<ClassSummary, 'suspects'> {
   spec: GradeSpec;
   passesSolution: boolean;
 }

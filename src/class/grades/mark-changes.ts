@@ -86,26 +86,23 @@ function daysOf({ grade: { late, score } }: Mark): number {
 }
 
 /** The facts behind a mark, each with the words for its change. */
-const CAUSES: readonly (readonly [string, (mark: Mark) => unknown])[] = [
-  ['different code', ({ entry }) => entry.digest],
-  ['a different submission time', ({ entry }) => timeOfEntry(entry)],
-  [
-    'a different extension',
-    ({ entry: { extension: own, platformDeadline } }) => [own?.deadlineMs, own?.days, platformDeadline],
-  ],
-  [
-    'different late days in earlier assignments',
-    ({ entry }) => Math.max(entry.extension?.lateDaysUsed ?? 0, entry.term?.lateDaysMin ?? 0),
-  ],
-  ['a change to "excused"', ({ entry }) => entry.student.excused === 'yes'],
-  ['different adjustments', ({ entry }) => decisionsOf(entry.adjustments)],
-  ['a different late policy', ({ spec }) => spec.latePolicy],
-  ['other points', ({ spec }) => spec.parts.map(({ tests }) => tests.map(({ id, points }) => [id, points]))],
-  ['another rule', ({ spec }) => spec.rule],
-];
+const CAUSES: Readonly<Record<string, (mark: Mark) => unknown>> = {
+  'different code': ({ entry }) => entry.digest,
+  'a different submission time': ({ entry }) => timeOfEntry(entry),
+  'a different extension': ({ entry }) => [entry.extension?.deadlineMs, entry.extension?.days, entry.platformDeadline],
+  'different late days in earlier assignments': ({ entry }) =>
+    Math.max(entry.extension?.lateDaysUsed ?? 0, entry.term?.lateDaysMin ?? 0),
+  'a change to "excused"': ({ entry }) => entry.student.excused === 'yes',
+  'different adjustments': ({ entry }) => decisionsOf(entry.adjustments),
+  'a different late policy': ({ spec }) => spec.latePolicy,
+  'other points': ({ spec }) => spec.parts.map(({ tests }) => tests.map(({ id, points }) => [id, points])),
+  'another rule': ({ spec }) => spec.rule,
+};
 
 function reasonsFor(old: Mark, now: Mark): string[] {
-  const causes = CAUSES.filter(([, factOf]) => !isDeepStrictEqual(factOf(old), factOf(now))).map(([words]) => words);
+  const causes = Object.entries(CAUSES).flatMap(([words, fact]) =>
+    isDeepStrictEqual(fact(old), fact(now)) ? [] : words,
+  );
   const { late, question, score, points } = now.grade;
   const areScored = old.grade.score !== null && score !== null;
   const { tests = [], adjustments } = areScored ? changeOf(old.grade, now.grade) : {};

@@ -6,17 +6,10 @@ import type { ClassEntry } from '../record/journal-record.ts';
 import type { ClassDocument, ClassSummary, SubmissionGrade } from './class-document.ts';
 import { type Graded, othersAmong } from './copies.ts';
 import { withJudgedResults } from './judged-results.ts';
-import { documentOf } from './make-class-document.ts';
+import { documentOf, type RunFacts } from './make-class-document.ts';
 import { gradeSubmission } from './submission-grade.ts';
 import { resemblances } from './suspects.ts';
 import type { TestMarks } from './test-marks.ts';
-
-/** A run of another edition. */
-export interface SealedRun {
-  id: string;
-  spec: GradeSpec;
-  specDigest: string;
-}
 
 type Suspects = ClassSummary['suspects'];
 type Copies = Omit<StoredCopy, 'names'> & { ids: Set<string> };
@@ -25,13 +18,13 @@ type Copies = Omit<StoredCopy, 'names'> & { ids: Set<string> };
 type Marked = Graded & { storedId: string | undefined };
 
 /**
- * The grades of a sealed run, from the marks that its own edition has stored. A student without such marks stays incomplete.
+ * The grades of a run of another edition, from the marks that it has stored. A student without such marks stays incomplete.
  *
  * @param stored undefined if the run was interrupted before it wrote any grades.
  * @param keepsGrades true if the stored grades stay whole. Otherwise the entries' adjustments and times are applied again.
  */
 export function sealedGrades(
-  { id, spec, specDigest }: SealedRun,
+  { id, spec, specDigest }: Pick<RunFacts, 'id' | 'spec' | 'specDigest'>,
   entries: readonly ClassEntry[],
   { stored, keepsGrades = false }: { stored: ClassDocument | undefined; keepsGrades?: boolean },
 ): ClassDocument {

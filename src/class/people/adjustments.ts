@@ -108,21 +108,14 @@ export function withAdjustments(
   { spec, pseudonyms = new Map() }: { spec: GradeSpec; pseudonyms?: ReadonlyMap<string, string> },
 ): { entries: ClassEntry[]; warnings: string[] } {
   const register = new Register(entries);
+  const ids = entries.map(({ id }) => id);
   const given = files.flatMap(({ rows }) => {
     const own = rows.flatMap((row) => {
-      const student = studentIn(
-        row,
-        register,
-        entries.find(({ id }) => id === (pseudonyms.get(row.id) ?? keysOf(row).id)),
-      );
+      const exact = entries.find(({ id }) => id === (pseudonyms.get(row.id) ?? keysOf(row).id));
+      const student = exact ?? studentIn(row, register);
       const members = student ? [student] : register.membersOf(row.id);
-      if (members.length === 0) {
-        const hint = suggest(
-          row.id,
-          entries.map(({ id }) => id),
-        );
-        throw row.table.wrong(row.row, 'id', `the class has no student or group '${row.id}'`, hint);
-      }
+      if (members.length === 0)
+        throw row.table.wrong(row.row, 'id', `the class has no student or group '${row.id}'`, suggest(row.id, ids));
       return members.map(
         (entry): OwnRow => ({ ...row, entry, targetId: targetIn(row, entry, spec), isOfGroup: !student }),
       );
@@ -224,12 +217,7 @@ function inOrder(adjustments: readonly Adjustment[]): Adjustment[] {
   return adjustments.toSorted((a, b) => Number(!a.target) - Number(!b.target) || (keyOf(a) < keyOf(b) ? -1 : 1));
 }
 
-function studentIn(
-  row: AdjustmentRow,
-  register: Register<ClassEntry>,
-  exact: ClassEntry | undefined,
-): ClassEntry | undefined {
-  if (exact !== undefined) return exact;
+function studentIn(row: AdjustmentRow, register: Register<ClassEntry>): ClassEntry | undefined {
   const byColumns = register.find(keysOf(row));
   // A column "student" is read as names, but may hold any key.
   const match = byColumns.kind === 'unknown' && row.id === row.student.name ? register.find({ id: row.id }) : byColumns;

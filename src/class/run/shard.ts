@@ -34,37 +34,28 @@ export function parseShard(text: string, environment: Readonly<Record<string, st
   if (explicit !== null) return checked({ index: Number(explicit[1]), count: Number(explicit[2]) }, text);
   const auto = /^auto(?:\/(\d+))?$/.exec(text);
   if (auto === null) throw badShard(text);
+  const refusal = (problem: string, hint: string) =>
+    new LabsError('bad-shard', `--shard ${text}: ${problem}`, { hint });
   for (const { name, index, first, count } of SCHEDULERS) {
     const number = environment[index];
     if (number === undefined) continue;
     const total = auto[1] ?? environment[count];
     if (total === undefined) {
-      throw new LabsError(
-        'bad-shard',
-        `--shard ${text}: ${name} gives the number of this job (${index}=${number}), but not the number of jobs`,
-        {
-          hint: `add it: --shard auto/COUNT, or set ${count}`,
-        },
-      );
+      const problem = `${name} gives the number of this job (${index}=${number}), but not the number of jobs`;
+      throw refusal(problem, `add it: --shard auto/COUNT, or set ${count}`);
     }
     // `--array=5` repeats one task, and `--array=1-7:2` some: Slurm's count is then not that of the shards.
     const [least, most] = [Number(environment.SLURM_ARRAY_TASK_MIN), Number(environment.SLURM_ARRAY_TASK_MAX)];
     const isPart = most - least + 1 !== Number(total) || (least > 1 && least === most);
     if (name === 'Slurm' && most >= 0 && isPart && (auto[1] === undefined || least > 1)) {
-      throw new LabsError(
-        'bad-shard',
-        `--shard ${text}: Slurm’s array from ${least} to ${most} seems to hold only some of the shards`,
-        {
-          hint: 'give the numbers yourself: --shard $SLURM_ARRAY_TASK_ID/COUNT',
-        },
-      );
+      const problem = `Slurm’s array from ${least} to ${most} seems to hold only some of the shards`;
+      throw refusal(problem, 'give the numbers yourself: --shard $SLURM_ARRAY_TASK_ID/COUNT');
     }
     const start = typeof first === 'number' ? first : Number(environment[first] ?? 0);
     return checked({ index: Number(number) - start + 1, count: Number(total) }, `${number} of ${total} (${name})`);
   }
-  throw new LabsError('bad-shard', `--shard ${text}: the environment does not contain the number of this job`, {
-    hint: `expected one of ${SCHEDULERS.map(({ index }) => index).join(', ')}; or give it yourself: --shard 2/8`,
-  });
+  const hint = `expected one of ${SCHEDULERS.map(({ index }) => index).join(', ')}; or give it yourself: --shard 2/8`;
+  throw refusal('the environment does not contain the number of this job', hint);
 }
 
 function checked(shard: Shard, text: string): Shard {

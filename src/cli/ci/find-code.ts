@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { LabsError, orError } from '../../base/errors.ts';
 import { firstNames } from '../../base/first-names.ts';
@@ -20,6 +20,7 @@ import type { Workspace } from '../../plan/workspace.ts';
 import type { ReportDocument } from '../../report/document.ts';
 import { handoutsBelow } from '../../submission/code-folders.ts';
 import { SIGNS } from '../../submission/find-submission.ts';
+import { folderTree } from '../../submission/folder-tree.ts';
 import { LAB_ENTRIES } from '../../submission/lab-entries.ts';
 import { signsOf } from '../../submission/typescript/typescript-submission.ts';
 import { type HandIn, reviewItemOf } from '../../verdict/hand-in.ts';
@@ -106,8 +107,10 @@ function reviewBy(ofUpload: HandIn, byLab: ReadonlyMap<string, HandIn>): FoundCo
 }
 
 function foundCode(copy: string, submission: string): Omit<FoundCode, 'withReview'> {
-  const candidates = groupBy(filesBelow(submission), (path) => basename(path));
-  const files = filesBelow(copy).map((path) => {
+  // A name that is not UTF-8 cannot be looked up again.
+  const paths = folderTree(submission, (folder) => !IGNORED_FOLDERS.has(basename(folder))).files.filter(existsSync);
+  const candidates = groupBy(paths, (path) => basename(path));
+  const files = folderTree(copy).files.map((path) => {
     const [name, content] = [relative(copy, path), readFileSync(path)];
     const equal = (candidates.get(basename(name)) ?? []).filter(
       (each) => statSync(each).size === content.length && readFileSync(each).equals(content),
@@ -131,15 +134,4 @@ function foundCode(copy: string, submission: string): Omit<FoundCode, 'withRevie
     return field === 'file' ? originalOf(value) : value.replaceAll(places, originalOf);
   };
   return { copy, folder, withOriginalPaths: (document) => JSON.parse(JSON.stringify(document), replace) };
-}
-
-/** Links are not followed. */
-function filesBelow(folder: string): string[] {
-  if (!statSync(folder).isDirectory()) return [];
-  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    const path = join(folder, entry.name);
-    // A name that is not UTF-8 cannot be looked up again.
-    if (entry.isSymbolicLink() || IGNORED_FOLDERS.has(entry.name) || !existsSync(path)) return [];
-    return entry.isFile() ? [path] : filesBelow(path);
-  });
 }

@@ -46,12 +46,7 @@ export async function concludeRun(
   if (term === undefined)
     return { folder, document: after.document, changes: before && markChanges(before, after), warnings: [] };
   // The hand-outs may have decided the course in the meantime.
-  const config = openConfig({
-    path: term.config.path,
-    course: courseOfSpec(folder.spec).id,
-    savedHandout: folder.handout,
-    names: 'lenient',
-  });
+  const config = termConfig(term.config.path, folder);
   const { classes, changes } = await settleTerm(term.folder, config);
   const { assignment = '' } = folder.spec;
   const settled = known(classes.get(assignment), `class of ${assignment}`);
@@ -70,4 +65,9 @@ export async function concludeRun(
 
 export function termFiles({ path }: TermFolder): string {
   return `the term: ${shownPath(join(path, 'grades.csv'))}, report/index.html`;
+}
+
+/** The config of a term, for the course and the handout of one of its runs. */
+export function termConfig(path: string | undefined, { spec, handout }: RunFolder): LoadedConfig {
+  return openConfig({ path, course: courseOfSpec(spec).id, savedHandout: handout, names: 'lenient' });
 }

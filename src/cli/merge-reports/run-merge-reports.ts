@@ -1,15 +1,13 @@
 import { join } from 'node:path';
 import { noteNoEffect } from '../../base/print-notes.ts';
 import type { GradedClass } from '../../class/grades/mark-changes.ts';
-import { courseOfSpec } from '../../class/record/grade-spec.ts';
 import { classIn, gradedClass } from '../../class/run/graded-class.ts';
 import { mergeRuns } from '../../class/run/merge-runs.ts';
 import { RunFolder } from '../../class/run/run-folder.ts';
 import { TermFolder } from '../../class/term/term-folder.ts';
 import { findAssignment } from '../../config/assignments.ts';
-import { openConfig } from '../../plan/open-config.ts';
 import { printEnd } from '../grade/conclude-plan.ts';
-import { concludeRun, inTerm, type Term } from '../grade/conclude-run.ts';
+import { concludeRun, inTerm, type Term, termConfig } from '../grade/conclude-run.ts';
 
 export interface MergeReportsOptions {
   out: string;
@@ -39,12 +37,7 @@ export async function runMergeReports(paths: readonly string[], options: MergeRe
 
 function termFor(run: RunFolder | undefined, options: MergeReportsOptions): Term | undefined {
   if (run?.spec.assignment === undefined) return undefined;
-  const config = openConfig({
-    path: options.config,
-    course: courseOfSpec(run.spec).id,
-    savedHandout: run.handout,
-    names: 'lenient',
-  });
+  const config = termConfig(options.config, run);
   findAssignment(config, run.spec.assignment);
   return { folder: TermFolder.prepare(options.out), config };
 }
