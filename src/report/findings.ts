@@ -19,7 +19,7 @@ const FINDING_WORDS: Readonly<Record<FindingReason, string>> = {
   suspicion: 'labs cannot be sure that this is a bug, and it did no harm in this run',
   forgiven: 'it works here, but it can fail the course’s tests',
   holds: 'grading pauses no goroutines, and labs does not know whether this test allows for pauses',
-  'unmatched filter': 'the scenario may test less than it should',
+  'unmatched filter': 'the test may check less than it should',
   minor: 'this rule is minor, so it fails only the tests that are about it',
   waived: 'your course has made this rule a warning',
 };

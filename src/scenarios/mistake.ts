@@ -29,6 +29,6 @@ export function loopGuard(limit: number, what: string, nowMs: () => number): () 
 export function endlessLoop(count: number, what: string): Mistake {
   return new Mistake(
     `a loop made ${count.toLocaleString('en')} ${what} without letting time pass`,
-    'the servers run only while the scenario waits: use `await` with until() or sleep()',
+    'the servers run only while the test waits: use `await` with until() or sleep()',
   );
 }

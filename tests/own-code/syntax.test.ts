@@ -55,3 +55,9 @@ test('a message quotes no probe', async () => {
     "Cannot destructure property 'a' of '(…)' as it is undefined.",
   );
 });
+
+test('a promise is read without a guess at a missing await, because correct code keeps promises, too', () => {
+  const lines = [];
+  new ReadingProbes(1, { log: (_, text) => lines.push(text) }).read(0, () => Promise.resolve());
+  expect(lines).toEqual([expect.stringMatching(/^0.a promise$/)]);
+});

@@ -78,7 +78,7 @@ export function listScripts(
     command: { ...command, args: [...command.args, 'list'] },
     request: scripts,
     schema: listing,
-    hint: 'code outside of a scenario must end quickly, and must not throw',
+    hint: 'code outside of a test must end quickly, and must not throw',
   });
 }
 

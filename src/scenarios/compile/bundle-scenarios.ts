@@ -32,7 +32,7 @@ const IMPORT_RULES: Plugin = {
       const notes = [
         { text: 'it can import labs/scenario, labs/lab, node:assert, and your own files by relative paths' },
       ];
-      return { errors: [{ text: `a scenario cannot import '${path}'`, notes }] };
+      return { errors: [{ text: `a test cannot import '${path}'`, notes }] };
     });
   },
 };
@@ -46,8 +46,8 @@ function dataOnlyIn(folders: readonly string[]): Plugin {
     setup({ onLoad }) {
       onLoad({ filter: /./ }, ({ path }) => {
         if (SOURCE_FILE.test(path) || folders.some((folder) => !isOutside(folder, path))) return undefined;
-        const notes = [{ text: 'copy the file into the scenario’s folder' }];
-        return { errors: [{ text: `in the sandbox, a scenario cannot import ${basename(path)} from there`, notes }] };
+        const notes = [{ text: 'copy the file into the test’s folder' }];
+        return { errors: [{ text: `in the sandbox, a test cannot import ${basename(path)} from there`, notes }] };
       });
     },
   };
@@ -115,7 +115,7 @@ function buildProblem(error: Partial<BuildFailure>): LoadProblem {
   if (first === undefined) throw error;
   const { text, notes, location } = first;
   return {
-    message: text.replace(/ is currently not supported with .*/, ' is not allowed in a file of scenarios'),
+    message: text.replace(/ is currently not supported with .*/, ' is not allowed in a file of tests'),
     hint: notes[0]?.text ?? '',
     at: location ? { file: location.file, ...quoteLine(location.lineText, location.line) } : undefined,
   };

@@ -1,3 +1,4 @@
+import { isOfKind } from './cluster.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { atEveryPoint } from '../../testkit/fault-points/at-every-point.ts';
@@ -115,8 +116,7 @@ function crashOf(end: 'sender' | 'receiver', { faults: { crash = [] } }: AddedTe
   const nodeAt = ({ node, server = node }: Point): SimNode => (end === 'sender' ? node : server);
   return {
     what: end === 'sender' ? 'the sender crashes' : 'the receiver crashes right after its reply',
-    // A node's name begins with its kind.
-    fits: (point) => crash.some((kind) => kind === nodeAt(point).spec.name.split(' ')[0]),
+    fits: (point) => crash.some((kind) => isOfKind(nodeAt(point), kind)),
     async strike(point, workload, run) {
       const { cluster } = workload;
       cluster.crashAfter(nodeAt(point), end === 'sender' ? 'send' : 'reply', { withinMs: HANDLED_MS });

@@ -1,3 +1,4 @@
+import { anomalyIn } from '../../testkit/lab-test/observations/anomalies.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { accept, type Model, type Operation, reject } from 'porcupine-ts';
 import { known } from '../../base/assert.ts';
@@ -19,7 +20,7 @@ const BUDGET = { maxSteps: 200_000 };
 const SHOWN_MAX = 5;
 
 /** @throws PropertyViolated when a history is not linearizable under a lab's model, and Inconclusive when the checker cannot tell. */
-export function expectModel(calls: readonly Call[], lab: DeclaredLab, code: LabCode): void {
+export function expectModel(calls: readonly Call[], lab: DeclaredLab, code: LabCode, budget = BUDGET): void {
   const { initial, isPerKey } = known(lab.model, 'model');
   const keyOf = ({ args }: Input): string => (isPerKey ? JSON.stringify(JSON.parse(args)[0] ?? null) : '');
   /** The results that the model has given for each operation, in any order that was tried. */
@@ -36,15 +37,20 @@ export function expectModel(calls: readonly Call[], lab: DeclaredLab, code: LabC
     partitionKey: keyOf,
     stateKey: (state) => state,
   };
-  const verdict = checkLinearizable(model, calls, BUDGET);
+  const verdict = checkLinearizable(model, calls, budget);
   if (verdict.outcome === 'ok') return;
   const rule = ruleOf(lab, 'linearizability');
   if (verdict.outcome === 'unknown') throw new Inconclusive(DURING_RUN.hardHistory, rule, verdict.reason);
-  const { wrong, others } = shortestIllegalPast(model, calls, BUDGET);
+  const { wrong, others } = shortestIllegalPast(model, calls, budget);
   const earlier = others.filter(({ input }) => keyOf(input) === keyOf(wrong.input));
-  const allowed = [...(results.get(wrong.input) ?? [])]
-    .filter((output) => checkLinearizable(model, [...earlier, { ...wrong, output }], BUDGET).outcome === 'ok')
-    .map((each) => cut(each));
+  const trials = [...(results.get(wrong.input) ?? [])].map((output) => ({
+    output,
+    outcome: checkLinearizable(model, [...earlier, { ...wrong, output }], budget).outcome,
+  }));
+  const allowed = trials.filter(({ outcome }) => outcome === 'ok').map(({ output }) => cut(output));
+  // If the checker has run out of steps, an earlier operation may be the wrong one, or further results may be right.
+  if (allowed.length === 0) throw new PropertyViolated(rule, anomalyIn([], 'no-order'));
+  const isComplete = allowed.length <= SHOWN_MAX && trials.every(({ outcome }) => outcome !== 'unknown');
   const { clientId, input, output = '' } = wrong;
   const lines = [...earlier.toSorted((a, b) => a.callAt - b.callAt).slice(-SHOWN_MAX), wrong].map(showOperation);
   throw new PropertyViolated(rule, {
@@ -53,7 +59,7 @@ export function expectModel(calls: readonly Call[], lab: DeclaredLab, code: LabC
     method: input.method,
     args: cut(input.args),
     result: cut(output),
-    allowed: allowed.length > SHOWN_MAX || allowed.length === 0 ? [...allowed.slice(0, SHOWN_MAX), '…'] : allowed,
+    allowed: isComplete ? allowed : [...allowed.slice(0, SHOWN_MAX), '…'],
     remarks: [{ text: lines.join('\n') }],
     evidence: [evidence('consequence', wrong.metadata as Sighting, `ends the ${input.method} of ${clientId}`)],
   });

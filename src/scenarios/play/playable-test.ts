@@ -60,7 +60,7 @@ function prepare(world: World, scenario: UserScenario, openRealm: OpenRealm): Pr
       await before?.();
       const alarm = world.scheduler.scheduleTask(limitMs, () => context.waits.onTimeLimit(limitMs));
       try {
-        await driver.play(openRealm, driver.strict(`a scenario of ${partOf(name)}`, verbs));
+        await driver.play(openRealm, driver.strict(`a test of ${partOf(name)}`, verbs));
       } catch (error) {
         if (!isAssertion(error)) throw error;
         // If the history is wrong, too, that failure can be traced to the solution's code.

@@ -9,9 +9,9 @@ import type { Words } from '../../testkit/lab-test/observations/kind.ts';
 import { Mistake } from '../mistake.ts';
 
 export const SCENARIO_WORKS: Property = {
-  name: 'the scenario works',
+  name: 'the test works',
   kind: 'vacuous',
-  statement: 'a scenario gives a verdict only if it can run to its end',
+  statement: 'a test gives a verdict only if it can run to its end',
 };
 
 /** The end of a run whose scenario has a mistake. */

@@ -43,7 +43,7 @@ export class Conditions {
     if (!isAssertion(error) || this.#lastAnswers.get(condition) !== undefined) return error;
     const mistake = new Mistake(
       'an assertion fails in the condition of until(), which has not yet returned true or false',
-      'until() does not repeat a failed assertion: return false while the scenario has to wait',
+      'until() does not repeat a failed assertion: return false while the test has to wait',
     );
     return Object.assign(mistake, { stack: error.stack });
   }

@@ -26,7 +26,7 @@ export function loadScript(
   const atTopLevel = <Args extends unknown[], Result>(call: string, declare: (...args: Args) => Result) =>
     bridge.offer(
       (...args: Args): Result => {
-        if (isLoaded) throw new Mistake(`${call} is called inside a scenario`, 'call it at the top level of the file');
+        if (isLoaded) throw new Mistake(`${call} is called inside a test`, 'call it at the top level of the file');
         return declare(...args);
       },
       { kind: 'needs-line' },

@@ -39,7 +39,7 @@ export function simulationVerbs(context: Context, lastingFault: () => string | u
       const deadlineMs = world.nowMs + duration(withinMs);
       waits.deadlines.set(call, deadlineMs);
       const judge = (): Promise<never> => {
-        const message = `the scenario’s condition did not come true within ${withinMs / 1000} s`;
+        const message = `the test’s condition did not come true within ${withinMs / 1000} s`;
         const doubt = bridge.enter('doubt', condition, call);
         const failure = Array.isArray(doubt)
           ? new Mistake(String(doubt[0]), String(doubt[1]))

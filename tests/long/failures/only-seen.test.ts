@@ -61,7 +61,7 @@ test('a worker that has crashed is not said to be busy', async () => {
   expect(screen).not.toContain('busy');
 });
 
-test('a put that lacks an await is not said to return null, and its promise is explained', async () => {
+test('a put that lacks an await is not said to return null, and its promise is named', async () => {
   const cwd = buggyReference(
     inFile('kvsrv/clerk.ts')(
       "const { reply, isRetry } = await ask<PutReply>('Put', { key, value, version });",
@@ -71,7 +71,7 @@ test('a put that lacks an await is not said to return null, and its promise is e
   await labs(['test', 'TestReliablePut', '--course', '2026'], { cwd });
   const { stdout } = await labs(['explain'], { cwd });
   expect(stdout).toMatch(/returns nothing from put.*returned nothing \(undefined or null\)/s);
-  expect(stdout).toContain('reply = a promise (its value needs await)');
+  expect(stdout).toContain('reply = a promise');
 });
 
 test('after a build error, labs explain does not claim that labs test has never run', async () => {

@@ -376,7 +376,7 @@ test.for([
   ["scenario('raft/log/mine', { servers: 100 }, async () => {});", 'from 3 to 9'],
   ["scenario('raft/snapshots/mine', { maxRaftState: 100 }, async () => {});", "no option 'maxRaftState'"],
   ["scenario('raft/log/mine', { minimum: { comits: 1 } }, async () => {});", "no option 'comits'"],
-  ['const port = Math.random(); console.log(port);', 'outside of a scenario'],
+  ['const port = Math.random(); console.log(port);', 'outside of a test'],
   ['while (true) {}', 'without letting time pass'],
 ])('a file with %s does not load', async ([text, words]) => {
   expect(await compile(IMPORTS + text)).toMatchObject({ message: expect.stringContaining(words), at: { line: 2 } });

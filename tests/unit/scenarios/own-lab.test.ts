@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { TestRunner } from '../../../src/execution/test-runner.ts';
+import { isOfKind } from '../../../src/scenarios/own-lab/cluster.ts';
+import { expectModel } from '../../../src/scenarios/own-lab/expect-model.ts';
 import { entryOf } from '../../../src/scenarios/own-lab/record.ts';
 import { scenarioTest } from '../../../src/scenarios/with-scenarios.ts';
 import { TypeScriptSubmission } from '../../../src/submission/typescript/typescript-submission.ts';
@@ -99,6 +101,18 @@ describe('a lab’s own test', () => {
     expect([status, failure.rule]).toEqual(['failed', `register.${rule}`]);
   });
 
+  test.for([
+    'await cluster.until(() => false);',
+    'cluster.lader();',
+    'setTimeout(() => {});',
+    'for (;;);',
+    "lab.test('agree/inner', async () => {});",
+    'await cluster.until(() => assert.fail());',
+  ])('is not called a scenario: %s', async (body) => {
+    const { message, hint, property, statement } = (await play({ body })).failure;
+    expect([message, hint, property, statement].join('\n')).not.toContain('scenario');
+  });
+
   test('can pause a clerk for longer than a call may take', async () => {
     const body = `const slow = cluster.clerk();
       const late = slow.propose('a', 'x');
@@ -161,4 +175,37 @@ test('the added tests pass a solution that polls', async () => {
   const change = ["crash: ['acceptor']", "crash: ['acceptor'], recoveryMs: 45000"];
   const bug = ['const save =', 'setInterval(() => {}, 1); const save ='];
   expect((await play({ name: 'every-point', change, bug })).failure).toBeNull();
+});
+
+test('the kind of a node does not depend on its name', () => {
+  const node = { id: 1, spec: { name: 'backup 0', options: { peers: { backup: [0], primary: [1] } } } };
+  expect(['backup', 'primary', 'absent'].filter((kind) => isOfKind(node, kind))).toEqual(['primary']);
+});
+
+test('a checker that runs out of steps blames no right result, and omits no allowed one without saying so', () => {
+  const lab = { name: 'sum', title: 'A sum', nodes: {}, parts: {}, model: { initial: 0 } };
+  const code = {
+    step(before, { args }) {
+      const sum = String(Number(before) + JSON.parse(args)[0]);
+      return { state: sum, result: sum };
+    },
+  };
+  const metadata = { event: 1, node: { id: 0, spec: { name: 'server' } } };
+  const add = (amount, sum, returnAt) => {
+    const input = { method: 'add', args: `[${amount}]` };
+    return { clientId: `clerk ${amount}`, input, output: `${sum}`, callAt: 0, returnAt, metadata };
+  };
+  // The wrong result comes first, while the others are pending and may have taken effect in any order.
+  const calls = [add(0, -1, 1), ...[1, 2, 4, 8, 16].map((amount) => add(amount, 2 * amount - 1, 1 + amount))];
+  const kinds = new Set();
+  for (let maxSteps = 1; maxSteps < 3_000; maxSteps *= 2) {
+    try {
+      expectModel(calls, lab, code, { maxSteps });
+    } catch ({ details: { observation } }) {
+      kinds.add(observation?.kind);
+      if (observation?.kind !== 'wrong-result') continue;
+      expect([observation.node, observation.allowed.at(-1)]).toEqual(['clerk 0', '…']);
+    }
+  }
+  expect([...kinds]).toEqual([undefined, 'not-linearizable', 'wrong-result']);
 });

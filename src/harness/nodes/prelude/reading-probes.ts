@@ -55,7 +55,7 @@ export class ReadingProbes extends Probes {
     if (typeof value === 'function') return UNREAD;
     if (typeof value !== 'object' || value === null) return String(value);
     if (value instanceof Error) return `${value.name}: ${value.message}`;
-    if (value instanceof Promise) return 'a promise (its value needs await)';
+    if (value instanceof Promise) return 'a promise';
     if (value instanceof Date) return `Date ${value.getTime()}`;
     if (ArrayBuffer.isView(value)) return `${value.byteLength} bytes`;
     if (depth === DEPTH_MAX || this.#valuesLeft-- <= 0) return UNREAD;
