@@ -34,3 +34,14 @@ export function expectFields<Options>(given: Options, fields: Fields<Options>): 
     expectValue(isRight(value), `${expected} for '${key}'`, value);
   }
 }
+
+/** A value from a lab's realm as JSON. `JSON.stringify` would lose a Map without a word. @throws Mistake */
+export function jsonOf(value: unknown, what: string): string {
+  const plain = (_: string, each: unknown): unknown => {
+    const isNode = Object.getOwnPropertyDescriptor(each ?? {}, 'isRunning')?.get !== undefined;
+    const isPlain = Array.isArray(each) || (each?.constructor === Object && !isNode);
+    expectValue(isPlain || !(each instanceof Object), `only JSON in ${what}`, each);
+    return each;
+  };
+  return JSON.stringify(value, plain) ?? 'null';
+}

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { refusedRequest } from '../../src/testkit/lab-test/observed-run/refused-request.ts';
+import { refusedRequest } from '../../src/testkit/servers/refusals.ts';
 
 test.each([
   ['Raft.AppendEntries', '{"Term":2,"Success":false,"Conflict":true}', 'AppendEntries'],

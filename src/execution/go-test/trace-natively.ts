@@ -4,8 +4,8 @@ import { optimiseEarly } from '../../base/engine-options.ts';
 import type { Originals } from '../../submission/go/go-test/originals.ts';
 import { wrongResultIn } from '../../testkit/key-value/wrong-result.ts';
 import { endOfHangWindow } from '../../testkit/lab-test/hang-window.ts';
+import { clientOperations } from '../../testkit/lab-test/observations/queries.ts';
 import type { RunRecord } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { clientOperations } from '../../testkit/servers/noted-run/client-operations.ts';
 import type { BinaryRun } from './messages.ts';
 import type { OriginalRun } from './original-run.ts';
 

@@ -1,7 +1,8 @@
 import type { PutAnswer, VersionedKvInput, VersionedKvOutput, VersionedValue } from 'porcupine-ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
-import { ServiceGroup, type ServiceGroupOptions, type ServiceRecords } from '../../testkit/key-value/service-group.ts';
+import type { ServiceRecords } from '../../testkit/key-value/recorded-clerk.ts';
+import { ServiceGroup, type ServiceGroupOptions } from '../../testkit/key-value/service-group.ts';
 import { expectVersionsLinearizable } from '../../testkit/key-value/versioned/expect-linearizable.ts';
 import { watchMaybes } from '../../testkit/key-value/versioned/maybe-check.ts';
 import { VersionedClerk } from '../../testkit/key-value/versioned/versioned-clerk.ts';

@@ -1,4 +1,3 @@
-import { isOfKind } from './cluster.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { atEveryPoint } from '../../testkit/fault-points/at-every-point.ts';
@@ -12,6 +11,7 @@ import {
 } from '../../testkit/fault-points/small-workload.ts';
 import type { PreparedTest, ShortRuns } from '../../testkit/lab-test/lab-test.ts';
 import { someOf } from '../../testkit/search/draws.ts';
+import { isOfKind } from './cluster.ts';
 import { ruleOf } from './record.ts';
 import { type AddedTest, Workload } from './workload.ts';
 

@@ -1,4 +1,3 @@
-import { anomalyIn } from '../../testkit/lab-test/observations/anomalies.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { accept, type Model, type Operation, reject } from 'porcupine-ts';
 import { known } from '../../base/assert.ts';
@@ -6,6 +5,7 @@ import { checkLinearizable, shortestIllegalPast } from '../../checker/check-line
 import { DURING_RUN } from '../../testkit/lab-test/during-run.ts';
 import { evidence, type Sighting } from '../../testkit/lab-test/evidence.ts';
 import { Inconclusive, PropertyViolated } from '../../testkit/lab-test/failure.ts';
+import { anomalyIn } from '../../testkit/lab-test/observations/anomalies.ts';
 import { showCall } from '../../testkit/lab-test/observations/calls.ts';
 import { cut } from '../../testkit/lab-test/observations/queries.ts';
 import type { DeclaredLab } from '../../testkit/lab-test/user-scenario.ts';

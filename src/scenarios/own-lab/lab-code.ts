@@ -3,14 +3,13 @@ import type { Rule } from '../../contract/contract.ts';
 import type { Random } from '../../sdk/lab.ts';
 import { goingOn } from '../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { expectValue } from '../expect-value.ts';
+import { expectValue, jsonOf } from '../expect-value.ts';
 import { Mistake } from '../mistake.ts';
 import type { Driver } from '../play/driver.ts';
 import { quoting } from '../play/verdicts.ts';
 import type { Complaint } from '../protocol.ts';
 import { checkedComplaint } from '../realms/load-script.ts';
 import { type Definition, expectOperation } from './definition.ts';
-import { jsonOf } from './json-of.ts';
 
 /** A call of a node's method. Its list of arguments is JSON. */
 export interface Input {

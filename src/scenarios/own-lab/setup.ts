@@ -1,6 +1,7 @@
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { isPaused } from '../../harness/obstacles/majority.ts';
 import type { DeclaredLab, UserScenario } from '../../testkit/lab-test/user-scenario.ts';
+import { jsonOf } from '../expect-value.ts';
 import { Mistake } from '../mistake.ts';
 import type { Setup } from '../play/context.ts';
 import type { Call, Driver } from '../play/driver.ts';
@@ -9,7 +10,6 @@ import { expose } from '../verbs/expose.ts';
 import { CHECKED_OPERATIONS, oneAtATime } from '../verbs/lab-verbs.ts';
 import { setupOf } from '../verbs/setup.ts';
 import { OwnCluster } from './cluster.ts';
-import { jsonOf } from './json-of.ts';
 import { LabCode } from './lab-code.ts';
 
 /** The cluster of a test that a lecturer has written. */

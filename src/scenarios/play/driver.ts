@@ -174,7 +174,9 @@ export class Driver {
     const { scenarios, lab } = loadScript(bridge, script, {
       complain: (complaint) => this.#onComplaint(complaint),
       random: () => random.float(),
-      log: world.isLogging ? (level, text) => world.log(this.#scenario.lab ? 'test' : 'scenario', level, text) : undefined,
+      log: world.isLogging
+        ? (level, text) => world.log(this.#scenario.lab ? 'test' : 'scenario', level, text)
+        : undefined,
     });
     this.lab = lab;
     return scenarios;

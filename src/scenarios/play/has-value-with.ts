@@ -1,8 +1,10 @@
+import { orElse } from '../../base/or-else.ts';
 import { textOfBytes, unpackedBytes } from '../../base/packed-text.ts';
-import { parseJson } from './raft-methods.ts';
 
 /** Such a text looks the same in a message of any language. */
 const NEVER_ESCAPED = /^[\w -]*$/;
+
+const parseJson = (text: string): unknown => orElse(() => JSON.parse(text), undefined);
 
 /** Searches the strings in a message, but not the names of its fields. A string may be JSON itself, as a snapshot is. */
 export function hasValueWith(json: string, text: string): boolean {

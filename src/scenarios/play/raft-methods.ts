@@ -1,20 +1,21 @@
+import { orElse } from '../../base/or-else.ts';
 import type { Rpc } from '../../harness/network/rpc.ts';
 import { EFFECT } from '../../harness/nodes/effects/format.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../harness/observer.ts';
 import type { RaftState } from '../../sdk/raft.ts';
-import { TAG } from '../../testkit/servers/rules/vocabulary.ts';
+import { withoutType } from '../../testkit/lab-test/go-names.ts';
+import { contentsOf } from '../../testkit/servers/invariants/learned/contents.ts';
 
 const METHODS = ['RequestVote', 'AppendEntries', 'InstallSnapshot'] as const;
 type RaftMethod = (typeof METHODS)[number];
 
 const ROLE = new RegExp(`^${EFFECT.role}(\\d+)\\t([01])$`, 'gm');
-/** A program can invent any number of messages, and nest them without end. */
+/** A program can invent any number of messages. */
 const SHAPES_MAX = 256;
-const DEPTH_MAX = 3;
 
 interface Shape {
-  /** The names of the fields, and the values of tags and flags. */
+  /** Equal for the requests of one kind. */
   key: string;
   hasList: boolean;
   hasEntries: boolean;
@@ -68,7 +69,7 @@ export class RaftMethods implements Observer {
   }
 
   #byContent({ from, method, args }: Rpc): RaftMethod | undefined {
-    const shape = shapeOf(parseJson(args));
+    const shape = shapeOf(args);
     // A server reports its role at the end of a step, after the first messages in that role.
     const [, term, leads] = [...this.#world.stepEffects.matchAll(ROLE)].at(-1) ?? [];
     const role = term === undefined ? this.#roles.get(from) : { term: Number(term), isLeader: leads === '1' };
@@ -93,36 +94,15 @@ export class RaftMethods implements Observer {
   }
 }
 
-/** In Go, a method is called `Raft.AppendEntries`. */
-export function withoutType(method: string): string {
-  return method.slice(method.lastIndexOf('.') + 1);
-}
-
-/** Undefined for a text that is no JSON. */
-export function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
-
-function shapeOf(args: unknown): Shape {
-  const shape: Shape = { key: '', hasList: false, hasEntries: false, hasData: false };
-  const visit = (value: unknown, depth: number): void => {
-    if (value === null || (Array.isArray(value) && depth > 0)) {
-      shape.hasList = true;
-      shape.hasEntries ||= Boolean(value?.length);
-    } else if (typeof value === 'object') {
-      for (const [name, field] of depth < DEPTH_MAX ? Object.entries(value) : []) {
-        shape.key += ` ${name}`;
-        visit(field, depth + 1);
-      }
-    } else if (typeof value === 'string' && value !== '' && !TAG.test(value)) {
-      shape.hasData = true;
-      shape.key += '=…';
-    } else if (typeof value !== 'number') shape.key += `=${value}`;
+function shapeOf(args: string): Shape {
+  const value: unknown = orElse(() => JSON.parse(args), undefined);
+  const { shape, lists, others, hasData } = contentsOf(value instanceof Object ? value : { value });
+  // Go writes an empty list as null.
+  const hasList = lists.length > 0 || [...others.values()].includes(null);
+  return {
+    key: `${shape} ${hasList} ${hasData}`,
+    hasList,
+    hasEntries: lists.some(({ length }) => length > 0),
+    hasData,
   };
-  visit(args, 0);
-  return shape;
 }

@@ -65,7 +65,7 @@ export class ScenarioFaults {
     const needed = groups.flatMap((servers) => majorityOf(this.#cluster.world, servers));
     for (const node of [...nodes, ...needed]) {
       if (!node.isAlive) return `${node.spec.name} is down`;
-      const other = needed.find((server) => !this.#reaches(node, server));
+      const other = needed.find((server) => !reaches(this.#cluster.world, node, server));
       if (other !== undefined) return `${node.spec.name} is cut off from ${other.spec.name}`;
     }
     return undefined;
@@ -93,15 +93,11 @@ export class ScenarioFaults {
   #smallerSides(): SimNode[][] {
     const sides: SimNode[][] = [];
     for (const node of this.#cluster.world.nodes) {
-      const side = sides.find((each) => each.every((other) => this.#reaches(node, other)));
+      const side = sides.find((each) => each.every((other) => reaches(this.#cluster.world, node, other)));
       if (side === undefined) sides.push([node]);
       else side.push(node);
     }
     return largestLast(sides, this.groups.flat()).slice(0, -1);
-  }
-
-  #reaches(from: SimNode, to: SimNode): boolean {
-    return reaches(this.#cluster.world, from, to);
   }
 }
 

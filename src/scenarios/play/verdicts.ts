@@ -14,10 +14,15 @@ export const SCENARIO_WORKS: Property = {
   statement: 'a test gives a verdict only if it can run to its end',
 };
 
+/** The end of a run for which the scenario may be to blame. */
+export function doubtfulScenario({ message, expected, actual, hint = '' }: Words): Inconclusive {
+  const details = { cause: 'broken-scenario', expected, actual, hint } as const;
+  return new Inconclusive(DURING_RUN.doubtfulScenario, SCENARIO_WORKS, message, details);
+}
+
 /** The end of a run whose scenario has a mistake. */
 export function brokenScenario({ message, hint }: Mistake): Inconclusive {
-  const details = { cause: 'broken-scenario', expected: '', actual: '', hint } as const;
-  return new Inconclusive(DURING_RUN.doubtfulScenario, SCENARIO_WORKS, `the test cannot go on: ${message}`, details);
+  return doubtfulScenario({ message: `the test cannot go on: ${message}`, expected: '', actual: '', hint });
 }
 
 /** Quotes the words that a user has given to a check, if there are any. @param check `an invariant`. */
@@ -40,12 +45,8 @@ export function hinderedWait(
   faults: string,
   actual: string = 'the scenario went on once labs had ended its faults',
 ): Inconclusive {
-  return new Inconclusive(DURING_RUN.doubtfulScenario, SCENARIO_WORKS, `${verb}() times out while ${faults}`, {
-    cause: 'broken-scenario',
-    expected: '',
-    actual,
-    hint: `if correct code gets past such a fault, the solution has a bug; otherwise ${REMEDY}`,
-  });
+  const hint = `if correct code gets past such a fault, the solution has a bug; otherwise ${REMEDY}`;
+  return doubtfulScenario({ message: `${verb}() times out while ${faults}`, expected: '', actual, hint });
 }
 
 /**

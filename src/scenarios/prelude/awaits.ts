@@ -2,10 +2,32 @@ import { define } from '../../harness/nodes/prelude/define.ts';
 import { Mistake } from '../mistake.ts';
 import { type Complaint, SCRIPT_NAME } from '../protocol.ts';
 import { assertionDetails, impossibleComparison, isAssertion, showValue } from './assertions.ts';
-import { Call } from './call.ts';
 
 const FRAME = new RegExp(`${SCRIPT_NAME}:(\\d+)`, 'g');
 const SEARCHES = ['every', 'filter', 'find', 'findIndex', 'findLast', 'findLastIndex', 'some'] as const;
+
+/** The promise of a verb. It notices whether the scenario awaits it, and never rejects: a failure ends the run instead. */
+export class Call<Result = unknown> extends Promise<Result> {
+  verb = '';
+  line: number | undefined;
+  /** The number of calls that had returned when this one was made. */
+  returnsBefore = 0;
+  isAwaited = false;
+  settle: (result: Result) => void = () => {};
+
+  static override get [Symbol.species](): PromiseConstructor {
+    return Promise;
+  }
+
+  // biome-ignore lint/suspicious/noThenProperty: `await` calls this method of a subclass.
+  override then<Value = Result, Caught = never>(
+    onValue?: ((value: Result) => Value | PromiseLike<Value>) | null,
+    onError?: ((reason: unknown) => Caught | PromiseLike<Caught>) | null,
+  ): Promise<Value | Caught> {
+    this.isAwaited = true;
+    return super.then(onValue, onError);
+  }
+}
 
 /** Follows a scenario's promises, to tell a failed assertion from a forgotten `await`. */
 export class Awaits {

@@ -3,8 +3,7 @@
 import { define } from '../../harness/nodes/prelude/define.ts';
 import { Mistake } from '../mistake.ts';
 import { CONDITION, DISCARD, type Operation, type Services } from '../protocol.ts';
-import { Awaits } from './awaits.ts';
-import type { Call } from './call.ts';
+import { Awaits, type Call } from './awaits.ts';
 import { type Condition, Conditions } from './conditions.ts';
 import { installGlobals } from './globals.ts';
 import { Stubs } from './stubs.ts';

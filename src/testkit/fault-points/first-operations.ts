@@ -1,10 +1,10 @@
 import { linearizability } from '../../contract/services.ts';
-import type { Reader } from '../key-value/read-without-minorities.ts';
-import type { Operations, Store } from './store.ts';
+import type { Reader, Service } from '../key-value/read-without-minorities.ts';
+import type { Operations } from './store.ts';
 
 /** Plays the simplest operations, one at a time. The run ends at the first wrong result, so its history is short. */
 export async function firstOperations<Clerk extends Reader>(
-  cluster: Store<Clerk>['cluster'],
+  cluster: Service<Clerk>,
   operations: Operations<Clerk>,
 ): Promise<void> {
   for (const operate of operations.basics(cluster.clerk(), cluster.clerk())) {

@@ -1,19 +1,12 @@
 import type { Rpc } from '../../harness/network/rpc.ts';
-import type { Reader } from '../key-value/read-without-minorities.ts';
+import type { Reader, Service } from '../key-value/read-without-minorities.ts';
 import type { VersionedClerk } from '../key-value/versioned/versioned-clerk.ts';
 import type { AppendingClerk } from '../search/services/workloads.ts';
-import type { Cluster } from '../servers/cluster.ts';
 import type { ServerGroup } from '../servers/server-group.ts';
 
 /** A key/value service of any lab, on one server, one group or several. */
 export interface Store<Clerk extends Reader> {
-  cluster: Cluster & {
-    readonly history: { readonly completed: number };
-    readonly maxRaftState?: number;
-    clerk(): Clerk;
-    soon<T>(promise: Promise<T>): Promise<T>;
-    expectLinearizable(): void;
-  };
+  cluster: Service<Clerk>;
   operations: Operations<Clerk>;
   groups(): readonly ServerGroup[];
   shards?: Shards;

@@ -17,7 +17,7 @@ export interface Expectation {
   /** The property that does not hold when a client waits for too long. */
   property: Rule;
   /** A limit that the test itself sets. Absent: see {@link awaitAnswer}. */
-  withinMs?: number;
+  withinMs?: number | undefined;
 }
 
 /** Waits for something that clients do and nothing hinders. @throws PropertyViolated when it takes too long. */

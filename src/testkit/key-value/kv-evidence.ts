@@ -1,4 +1,5 @@
-import type { KvOperation } from '../../checker/kv-history.ts';
+import { versionedKvModel } from 'porcupine-ts';
+import type { KvOperation, VersionedOperation } from '../../checker/kv-history.ts';
 import { abbreviate } from '../../harness/trace/abbreviate.ts';
 import { type Evidence, evidence, type Sighting } from '../lab-test/evidence.ts';
 import { showEnd } from '../lab-test/observations/anomalies.ts';
@@ -37,7 +38,8 @@ export function kvEvidence(
       const copies = isTwice ? copiesOf(operation.input.value, logs) : [];
       return copies.length > 1 ? copies : events === undefined ? [] : [acknowledged(operation, events.returned)];
     }
-    return events === undefined ? [] : [answered(operation, events, isTwice)];
+    const value = `${callOf(operation.input)} with ${showEnd(operation.output ?? '')}`;
+    return events === undefined ? [] : [answered(isTwice ? 'consequence' : 'mistake', events, value)];
   });
   return steps.sort((a, b) => a.event - b.event).slice(-SHOWN_MAX);
 }
@@ -46,13 +48,24 @@ function acknowledged({ input }: KvOperation, returned: Sighting): Evidence {
   return evidence('before', returned, `is told that its ${callOf(input)} is done`);
 }
 
-function answered(
-  { input, output = '' }: KvOperation,
-  { returned, answer }: OperationEvents,
-  isTwice: boolean,
-): Evidence {
-  const role = isTwice ? 'consequence' : 'mistake';
-  const value = `${callOf(input)} with ${showEnd(output)}`;
+/**
+ * The same for a store with versions: the returns of the operations that clash.
+ *
+ * @param culprits the surprising one comes last.
+ * @param isEither true if any of them may be the wrong one.
+ */
+export function versionedEvidence(culprits: readonly VersionedOperation[], isEither: boolean): Evidence[] {
+  const steps = culprits.flatMap(({ input, output, metadata }, at) => {
+    const events = metadata as OperationEvents | undefined;
+    if (events === undefined) return [];
+    const what = `${versionedKvModel.describeOperation?.(input, output)}`;
+    if (!isEither && at === culprits.length - 1) return [answered('mistake', events, what)];
+    return [evidence(isEither ? 'consequence' : 'before', events.returned, `returns from ${what}`)];
+  });
+  return steps.sort((a, b) => a.event - b.event);
+}
+
+function answered(role: Evidence['role'], { returned, answer }: OperationEvents, value: string): Evidence {
   if (answer === undefined) return evidence(role, returned, `returns from ${value}`);
   const applied = answer.applied === undefined ? '' : `, having applied up to index ${answer.applied}`;
   return evidence(role, answer, `answers ${returned.node.spec.name}’s ${value}${applied}`);

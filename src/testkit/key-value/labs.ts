@@ -8,7 +8,7 @@ import { lagOf } from '../servers/lag.ts';
 import type { OneServer } from './one-server.ts';
 import { slownessOf } from './pace.ts';
 import { expectConsensus, expectSnapshot } from './premises.ts';
-import { type Reader, readWithoutMinorities } from './read-without-minorities.ts';
+import { type Reader, readWithoutMinorities, type Service } from './read-without-minorities.ts';
 import type { AnyGroup, ServiceGroupOptions } from './service-group.ts';
 import { expectSizes } from './sizes.ts';
 
@@ -33,13 +33,8 @@ export interface ServiceScenario<Group> extends StoreScenario<Group> {
 /** A few values of this length fill a log. */
 const FILLER_CHARS = 500;
 
-interface ReadableServer extends OneServer {
-  readonly history: OneServer['history'] & { operations(): readonly { input: { key: string } }[] };
-  clerk(): Reader;
-}
-
 /** A key/value server on one machine. The whole history must be linearizable at the end of a test. */
-export function oneServerLab<Cluster extends ReadableServer>(
+export function oneServerLab<Cluster extends OneServer & Service>(
   entry: LabEntry,
   LabCluster: new (world: World, options: { isReliable: boolean }) => Cluster,
 ): Lab<StoreScenario<Cluster>> {

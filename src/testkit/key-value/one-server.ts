@@ -1,13 +1,18 @@
-import { everyCallReturns } from '../../contract/services.ts';
+import { everyCallReturns, serverHasTheData } from '../../contract/services.ts';
 import type { LinkQuality } from '../../harness/faults/link-quality.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { Observer } from '../../harness/observer.ts';
 import type { World } from '../../harness/world.ts';
 import type { KvsrvClerkOptions } from '../../sdk/programs/clerk.ts';
 import { observingBeyondCourse } from '../lab-test/checks.ts';
+import { evidence } from '../lab-test/evidence.ts';
+import { PropertyViolated } from '../lab-test/failure.ts';
 import { AnswerLog } from '../servers/answer-log.ts';
 import { Cluster } from '../servers/cluster.ts';
-import { AsksServer } from './asks-server.ts';
 import { type Expectation, expectSoon } from './expect-soon.ts';
+
+/** A clerk knows that a version is outdated once it has seen a later one. */
+const KNOWN_WITHOUT_ASKING = '"ErrVersion"';
 
 /** A key/value server on one machine and its clients, whichever operations these have. */
 export abstract class OneServer extends Cluster {
@@ -21,7 +26,7 @@ export abstract class OneServer extends Cluster {
     this.server = world.addNode({ name: 'server', program, options: {} });
     this.answers = new AnswerLog(world, []);
     world.observers.add(this.answers);
-    world.observers.add(observingBeyondCourse(world, 'further check', new AsksServer(world, this.server)));
+    world.observers.add(observingBeyondCourse(world, 'further check', asksServer(world, this.server)));
     world.network.isReliable = isReliable;
     world.boot(this.server);
   }
@@ -37,13 +42,7 @@ export abstract class OneServer extends Cluster {
   /** Waits for something that clients do and nothing hinders. @throws PropertyViolated when it takes too long. */
   soon<T>(promise: Promise<T>, withinMs?: number): Promise<T> {
     const { world, history } = this;
-    return expectSoon(promise, {
-      world,
-      history,
-      answers: this.answers,
-      property: everyCallReturns,
-      ...(withinMs === undefined ? {} : { withinMs }),
-    });
+    return expectSoon(promise, { world, history, answers: this.answers, property: everyCallReturns, withinMs });
   }
 
   /** Changes how the requests of a client travel. */
@@ -53,4 +52,25 @@ export abstract class OneServer extends Cluster {
 
   /** @throws PropertyViolated when the history so far is not linearizable. */
   abstract expectLinearizable(): void;
+}
+
+/** Checks that a client has sent at least one RPC for each operation that has returned. */
+function asksServer(world: World, server: SimNode): Observer {
+  /** Client → its RPCs, less its operations that have returned. */
+  const credits = new Map<SimNode, number>();
+  return {
+    onSend: ({ from }) => void credits.set(from, (credits.get(from) ?? 0) + 1),
+    onReturn(node, method, _args, value) {
+      if (node === server || value === KNOWN_WITHOUT_ASKING) return;
+      const credit = credits.get(node) ?? 0;
+      credits.set(node, Math.max(0, credit - 1));
+      if (credit > 0) return;
+      throw new PropertyViolated(serverHasTheData, {
+        kind: 'returned-without-rpc',
+        node: node.spec.name,
+        method,
+        evidence: [evidence('mistake', { node, event: world.event }, `returns from ${method}, and has sent no RPC`)],
+      });
+    },
+  };
 }

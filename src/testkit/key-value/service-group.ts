@@ -11,6 +11,7 @@ import { CommitCheck } from '../servers/commit-check.ts';
 import { ServerGroup } from '../servers/server-group.ts';
 import { expectSoon } from './expect-soon.ts';
 import type { Reader } from './read-without-minorities.ts';
+import type { ServiceRecords } from './recorded-clerk.ts';
 
 export interface ServiceGroupOptions {
   servers: number;
@@ -19,13 +20,6 @@ export interface ServiceGroupOptions {
   maxRaftState: number;
   /** Lower limits of single servers, by their number. */
   lowerLimits?: readonly number[];
-}
-
-/** The records that all clerks of a group share. */
-export interface ServiceRecords<Input, Output> {
-  history: KvHistory<Input, Output>;
-  commits: CommitCheck;
-  answers: AnswerLog;
 }
 
 /** A correct group gets over a change of the network in this time (Go: `electionTimeout`). */
@@ -85,8 +79,7 @@ export abstract class ServiceGroup<
   /** Waits for something that clients do and nothing hinders. @throws PropertyViolated when it takes too long. */
   soon<T>(promise: Promise<T>, withinMs?: number): Promise<T> {
     const { world, history } = this;
-    const expectation = { world, history, answers: this.#answers, property: progress };
-    return expectSoon(promise, withinMs === undefined ? expectation : { ...expectation, withinMs });
+    return expectSoon(promise, { world, history, answers: this.#answers, property: progress, withinMs });
   }
 }
 

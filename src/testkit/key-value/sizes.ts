@@ -3,7 +3,7 @@ import { logIsTrimmed, smallSnapshots, snapshotsOnlyWhenAsked } from '../../cont
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { goingOn } from '../lab-test/checks.ts';
-import { type FailureDetails, PropertyViolated } from '../lab-test/failure.ts';
+import { PropertyViolated } from '../lab-test/failure.ts';
 
 /** Entries come in while a snapshot is made, so the state may be this many times `maxRaftState`. */
 export const SLACK = 8;
@@ -19,9 +19,17 @@ function limitOf(maxRaftState: number): number {
   return SLACK * Math.max(maxRaftState, LEAST_LIMIT_BYTES);
 }
 
-function failOrWarn(world: World, rule: Rule, details: FailureDetails): void {
+/** @param limit has `maxRaftState` if it follows from that. */
+function expectAtMost(
+  world: World,
+  rule: Rule,
+  { disk, spec }: SimNode,
+  limit: { part: 'state' | 'snapshot'; mostBytes: number; maxRaftState?: number },
+): void {
+  const bytes = limit.part === 'state' ? disk.stateSizeBytes : disk.snapshotSizeBytes;
   goingOn(world, () => {
-    throw new PropertyViolated(rule, details);
+    if (bytes > limit.mostBytes)
+      throw new PropertyViolated(rule, { kind: 'saves-too-much', nodes: [spec.name], bytes, ...limit });
   });
 }
 
@@ -32,29 +40,11 @@ export function isTrimmed({ maxRaftState, servers }: Servers): boolean {
 
 /** @throws PropertyViolated when a running server at rest keeps a longer log than it should, or a needless snapshot. */
 export function expectSizes({ world, maxRaftState, servers }: Servers & { world: World }): void {
-  const limit = limitOf(maxRaftState);
-  for (const { disk, spec, isAlive } of servers) {
-    if (!isAlive) continue;
-    if (maxRaftState < 0 && disk.snapshot !== '') {
-      failOrWarn(world, snapshotsOnlyWhenAsked, {
-        kind: 'saves-too-much',
-        nodes: [spec.name],
-        part: 'snapshot',
-        bytes: disk.snapshotSizeBytes,
-        mostBytes: 0,
-        maxRaftState,
-      });
-    }
-    if (maxRaftState > 0 && disk.stateSizeBytes > limit) {
-      failOrWarn(world, logIsTrimmed, {
-        kind: 'saves-too-much',
-        nodes: [spec.name],
-        part: 'state',
-        bytes: disk.stateSizeBytes,
-        mostBytes: limit,
-        maxRaftState,
-      });
-    }
+  for (const server of servers.filter(({ isAlive }) => isAlive)) {
+    if (maxRaftState < 0)
+      expectAtMost(world, snapshotsOnlyWhenAsked, server, { part: 'snapshot', mostBytes: 0, maxRaftState });
+    if (maxRaftState > 0)
+      expectAtMost(world, logIsTrimmed, server, { part: 'state', mostBytes: limitOf(maxRaftState), maxRaftState });
   }
 }
 
@@ -63,14 +53,6 @@ export const SNAPSHOT_BYTES = 500;
 
 /** @throws PropertyViolated when a server's snapshot of one key, which one client has written, is large. */
 export function expectSmallSnapshots({ world, servers }: { world: World; servers: readonly SimNode[] }): void {
-  for (const { disk, spec } of servers) {
-    if (disk.snapshotSizeBytes <= SNAPSHOT_BYTES) continue;
-    failOrWarn(world, smallSnapshots, {
-      kind: 'saves-too-much',
-      nodes: [spec.name],
-      part: 'snapshot',
-      bytes: disk.snapshotSizeBytes,
-      mostBytes: SNAPSHOT_BYTES,
-    });
-  }
+  for (const server of servers)
+    expectAtMost(world, smallSnapshots, server, { part: 'snapshot', mostBytes: SNAPSHOT_BYTES });
 }

@@ -2,9 +2,9 @@ import { HistoryError } from 'porcupine-ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { KvOperation, VersionedOperation } from '../../checker/kv-history.ts';
 import { Inconclusive, PropertyViolated } from '../lab-test/failure.ts';
-import type { RunRecord } from '../lab-test/observed-run/run-record.ts';
+import { clientOperations, parsed } from '../lab-test/observations/queries.ts';
+import type { RecordedStep, RunRecord } from '../lab-test/observed-run/run-record.ts';
 import type { RunFailure } from '../lab-test/test-run.ts';
-import { type ClientOperation, clientOperations } from '../servers/noted-run/client-operations.ts';
 import { expectLinearizable } from './expect-linearizable.ts';
 import { expectVersionsLinearizable } from './versioned/expect-linearizable.ts';
 
@@ -42,10 +42,10 @@ interface UncheckedOperation {
 
 /** Undefined if the clients are not those of a key/value service. */
 function historyOf(record: RunRecord): UncheckedOperation[] | undefined {
-  const { nodes, texts, messages } = record;
+  const { nodes, messages } = record;
   const sent = groupBy(messages, ({ from }) => from);
   const nodeOf = (id: number) => ({ id, spec: { name: nodes[id]?.name } });
-  const eventsOf = ({ node, event }: ClientOperation['called'], end: number) => {
+  const eventsOf = ({ node, event }: RecordedStep, end: number) => {
     const last = sent.get(node)?.findLast(({ sent, returned = end + 1 }) => sent >= event && returned <= end);
     const answer = last?.replied && { event: last.replied, node: nodeOf(last.to), client: nodeOf(node) };
     return { returned: { event: end, node: nodeOf(node) }, answer };
@@ -53,11 +53,11 @@ function historyOf(record: RunRecord): UncheckedOperation[] | undefined {
   const history: UncheckedOperation[] = [];
   for (const { called, method, args, returned, result } of clientOperations(record)) {
     if (WRITES_NO_KEY.test(method)) continue;
-    const list = read(texts[args]);
+    const list = parsed(args);
     if (!Array.isArray(list) || !SIGNATURES.test(`${method} ${list.map((each) => typeof each)}`)) return undefined;
     const [key, value, version] = list;
     // An operation whose result cannot be read counts as pending.
-    const output = read(texts[result ?? -1]);
+    const output = parsed(result);
     const end = returned &&
       output !== undefined && {
         returnAt: returned.event,
@@ -68,9 +68,4 @@ function historyOf(record: RunRecord): UncheckedOperation[] | undefined {
     history.push({ ...operation, ...end });
   }
   return history;
-}
-
-/** Undefined for a text that the record has cut. */
-function read(json = '…'): unknown {
-  return json.endsWith('…') ? undefined : JSON.parse(json);
 }

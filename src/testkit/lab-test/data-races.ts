@@ -1,4 +1,5 @@
 import { known } from '../../base/assert.ts';
+import { groupBy } from '../../base/group-by.ts';
 import { showNumber } from '../../base/show-number.ts';
 import { noDataRace } from '../../contract/all-labs.ts';
 import type { RacingAccess } from '../../harness/nodes/data-race.ts';
@@ -8,7 +9,7 @@ import type { Variation } from '../../harness/variation.ts';
 import { DURING_RUN } from './during-run.ts';
 import { type Evidence, evidence } from './evidence.ts';
 import { naming } from './failure.ts';
-import { counts } from './policy.ts';
+import { counts } from './finding.ts';
 import { blamedFirst, lineOf, raceAdvice } from './race-advice.ts';
 import { type Ruled, ruled } from './ruled.ts';
 import type { Finding } from './test-run.ts';
@@ -59,12 +60,7 @@ export function withRaces<Run extends Ruled>(run: Run, log: RaceLog | undefined,
  * So the races that one function is to blame for are one finding.
  */
 function byCause(races: readonly SeenRace[]): [key: string, races: SeenRace[]][] {
-  const causes = new Map<string, SeenRace[]>();
-  for (const race of races) {
-    const key = `data race ${causeOf(race)}`;
-    causes.set(key, [...(causes.get(key) ?? []), race]);
-  }
-  return [...causes].slice(0, RACES_MAX);
+  return [...groupBy(races, (race) => `data race ${causeOf(race)}`)].slice(0, RACES_MAX);
 }
 
 function causeOf(race: SeenRace): string {

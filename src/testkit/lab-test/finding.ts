@@ -1,44 +1,49 @@
+import type { Policy } from '../../harness/variation.ts';
 import { DURING_RUN, type Named } from './during-run.ts';
 
-/**
- * Reasons for which a violation does not fail a test.
- *
- * - `further check`: the course's tester lacks the check, and only the course's verdict was asked for.
- * - `later part`: the check belongs to a later part of the lab.
- * - `advice`: the check demands more than the hand-out, or the failure needs a fault that the course never has.
- * - `data race`: the course's grading does not look for data races either.
- * - `after Kill`: the server had left the run already, so the test could go on.
- * - `suspicion`: a step seems to break a rule of Raft, but the run shows no harm.
- * - `forgiven`: the code works in the simulation, but may not with the course's own tester and files.
- * - `holds`: a handout's test fails with holds, but its deadlines may be too short for them.
- * - `unmatched filter`: a filter of a user's scenario has caught no message.
- * - `minor`: the rule is minor, and the test is not about it.
- * - `waived`: the staff have made the rule a warning.
- */
-export const FINDING_REASONS = [
-  'further check',
-  'later part',
-  'advice',
-  'data race',
-  'after Kill',
-  'suspicion',
-  'forgiven',
-  'holds',
-  'unmatched filter',
-  'minor',
-  'waived',
-] as const;
+interface Reason {
+  /** The ruling by which a violation in a run becomes such a finding. */
+  ruling?: Named;
+  /** Tells whether the violation fails its run instead. Absent: never. */
+  counts?(policy: Policy): boolean;
+}
 
-export type FindingReason = (typeof FINDING_REASONS)[number];
+const isStrict = ({ checks }: Policy): boolean => checks === 'strict';
 
-/** The ruling by which a violation in a run has become a finding. */
-export const FINDING_RULINGS: Readonly<Partial<Record<FindingReason, Named>>> = {
-  'further check': DURING_RUN.courseChecksOnly,
-  'later part': DURING_RUN.laterPart,
-  advice: DURING_RUN.onlyWarns,
-  'after Kill': DURING_RUN.onlyWarns,
-  suspicion: DURING_RUN.onlyWarns,
-  forgiven: DURING_RUN.onlyWarns,
-  minor: DURING_RUN.minor,
-  waived: DURING_RUN.waived,
-};
+/** Reasons for which a violation does not fail a test. */
+const REASONS = {
+  /** The course's tester lacks the check, and only the course's verdict was asked for. */
+  'further check': { ruling: DURING_RUN.courseChecksOnly, counts: ({ checks }) => checks !== 'course' },
+  /** The check belongs to a later part of the lab. */
+  'later part': { ruling: DURING_RUN.laterPart, counts: isStrict },
+  /** The check demands more than the hand-out, or the failure needs a fault that the course never has. */
+  advice: { ruling: DURING_RUN.onlyWarns, counts: isStrict },
+  /** The course's grading does not look for data races either. */
+  'data race': { counts: ({ races }) => races === 'failure' },
+  /** The server had left the run already, so the test could go on. */
+  'after Kill': { ruling: DURING_RUN.onlyWarns, counts: isStrict },
+  /** A step seems to break a rule of Raft, but the run shows no harm. */
+  suspicion: { ruling: DURING_RUN.onlyWarns },
+  /** The code works in the simulation, but may not with the course's own tester and files. */
+  forgiven: { ruling: DURING_RUN.onlyWarns },
+  /** A handout's test fails with holds, but its deadlines may be too short for them. */
+  holds: {},
+  /** A filter of a user's scenario has caught no message. */
+  'unmatched filter': {},
+  /** The rule is minor, and the test is not about it. */
+  minor: { ruling: DURING_RUN.minor, counts: isStrict },
+  /** The staff have made the rule a warning. */
+  waived: { ruling: DURING_RUN.waived },
+} satisfies Record<string, Reason>;
+
+export type FindingReason = keyof typeof REASONS;
+export const FINDING_REASONS = Object.keys(REASONS) as FindingReason[];
+
+/** Tells whether a violation fails its run. Otherwise it is a finding, with this reason. */
+export function counts(reason: FindingReason, policy: Policy): boolean {
+  return factsOf(reason).counts?.(policy) ?? false;
+}
+
+export function factsOf(reason: FindingReason): Reason {
+  return REASONS[reason];
+}

@@ -1,8 +1,8 @@
 import { shownLine } from '../../base/shown-text.ts';
 import { noSharedVariables, originalHandout } from '../../contract/all-labs.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
-import type { Observer } from '../../harness/observer.ts';
-import type { Clock } from './evidence.ts';
+import type { World } from '../../harness/world.ts';
+import { placeOf } from './explain-end.ts';
 import { naming } from './failure.ts';
 import type { Finding } from './test-run.ts';
 
@@ -20,42 +20,38 @@ interface Writes {
 
 type Words = Pick<Finding, 'rule' | 'property' | 'statement' | 'message' | 'expected' | 'actual' | 'hint'>;
 
-/** Collects what works in the simulation, but not with the course's tester. The notices come from `src/sdk/go/node`. */
-export class Forgiven implements Observer {
-  readonly findings: Finding[] = [];
-  readonly #writes = new Map<string, Writes>();
-  readonly #clock: Clock;
+/**
+ * Collects what works in the simulation, but not with the course's tester. The notices come from `src/sdk/go/node`.
+ *
+ * @returns the list that gets the findings.
+ */
+export function watchForgiven(world: World): Finding[] {
+  const findings: Finding[] = [];
+  const allWrites = new Map<string, Writes>();
 
-  constructor(clock: Clock) {
-    this.#clock = clock;
+  function add(key: string, what: string, place: string, words: Words): void {
+    if (findings.length >= FINDINGS_MAX || findings.some((finding) => finding.key === key)) return;
+    const stack = place === '' ? '' : `    at ${what} (${place})`;
+    findings.push({ ...words, kind: 'safety', reason: 'forgiven', key, ...placeOf(world), stack });
   }
 
-  onNotice(node: SimNode, text: string): void {
+  function onNotice(node: SimNode, text: string): void {
     const fields = text.slice(0, NOTICE_CHARS_MAX).split('\t');
     const [kind, place = '', name = '', detail = '', hash = ''] = fields.map((field) => shownLine(field));
-    if (kind === 'change') this.#add(`changed ${name} ${detail}`, 'this line', place, changedFile(name, detail));
+    if (kind === 'change') add(`changed ${name} ${detail}`, 'this line', place, changedFile(name, detail));
     if (kind !== 'variable') return;
     const part = `${place} ${name} ${detail}`;
-    const writes = this.#writes.get(part) ?? { first: node, hash, hasVaried: false };
-    if (this.#writes.size < PARTS_MAX) this.#writes.set(part, writes);
+    const writes = allWrites.get(part) ?? { first: node, hash, hasVaried: false };
+    if (allWrites.size < PARTS_MAX) allWrites.set(part, writes);
     if (node !== writes.first) writes.other ??= node;
     // It does no harm if all servers write one and the same value.
     writes.hasVaried ||= hash !== writes.hash;
     if (writes.other === undefined || !writes.hasVaried) return;
-    this.#add(
-      `shared ${place} ${name}`,
-      `the variable ${name}`,
-      place,
-      sharedVariable(name, writes.first, writes.other),
-    );
+    add(`shared ${place} ${name}`, `the variable ${name}`, place, sharedVariable(name, writes.first, writes.other));
   }
 
-  #add(key: string, what: string, place: string, words: Words): void {
-    if (this.findings.length >= FINDINGS_MAX || this.findings.some((finding) => finding.key === key)) return;
-    const { nowMs: atMs, event } = this.#clock;
-    const stack = place === '' ? '' : `    at ${what} (${place})`;
-    this.findings.push({ ...words, kind: 'safety', reason: 'forgiven', key, atMs, event, stack, evidence: [] });
-  }
+  world.observers.add({ onNotice });
+  return findings;
 }
 
 function sharedVariable(name: string, first: SimNode, other: SimNode): Words {

@@ -28,3 +28,8 @@ export function withGoNames(sentence: string): string {
     name === undefined ? whole : (NAMES.get(name) ?? (call === '' ? name : goMethod(name))) + call,
   );
 }
+
+/** In Go, the method of an RPC is called `Raft.AppendEntries`. */
+export function withoutType(method: string): string {
+  return method.slice(method.lastIndexOf('.') + 1);
+}

@@ -43,57 +43,46 @@ export function isOfLiveness(error: unknown): error is PropertyViolated {
  * Judges a hang in a stricter test by experiment. A run only notes the faults that may excuse its hang. The judge then asks for
  * the same run with `waitsAgain`, which ends these faults, and passes if the wait ends then. The faults under which the test
  * demands progress stay, so code that waits for their end still fails.
+ *
+ * @returns undefined unless faults may excuse the error. `excuse` names them, and `waitAgain` rejects if the hang outlasts them.
  */
-export class HangExperiment {
-  /** The faults that may excuse the run's hang, in words; undefined if there are none. */
-  excuse: string | undefined;
-  readonly #world: World;
-  readonly #test: LabTest;
-  readonly #phase: FinalPhase;
+export function hangExperiment(
+  error: unknown,
+  world: World,
+  test: LabTest,
+  phase: FinalPhase,
+): { excuse: string; waitAgain(): Promise<void> } | undefined {
+  const declared = { ...IN_EVERY_TEST, ...test.progressUnder };
+  const isUndeclared = ({ kind }: Obstacle) => declared[kind] === undefined || !world.demands(declared[kind]);
+  const hang = isStricter(test, phase) ? hangBehind(error, world) : undefined;
+  const excuses = hang?.obstacles.filter(isUndeclared) ?? [];
+  if (hang === undefined || excuses.length === 0) return undefined;
+  return {
+    excuse: excuses.map(({ text }) => text).join('; '),
+    async waitAgain() {
+      world.budget.limits.virtualMs = Math.ceil(world.nowMs) + EXPERIMENT_MS;
+      world.budget.limits.events += world.event;
+      endObstacles(world, obstaclesIn(world).filter(isUndeclared));
+      await world.run(hang.again).catch((next: unknown) => {
+        throw isOfLiveness(next) || next instanceof BudgetExceeded ? error : next;
+      });
+    },
+  };
+}
 
-  constructor(world: World, test: LabTest, phase: FinalPhase) {
-    this.#world = world;
-    this.#test = test;
-    this.#phase = phase;
-  }
+/** The course's tests demand what they wait for. The search, scenarios, jobs and standalone programs allow for their faults themselves. */
+function isStricter({ isExtra, isSearch, scenario, entry }: LabTest, phase: FinalPhase): boolean {
+  const hasOwnLimits = isSearch || scenario !== undefined || entry.isOnOneMachine || entry.standalone !== undefined;
+  return !hasOwnLimits && (isExtra || phase.hasBegun);
+}
 
-  /** Resolves if the error is a hang that the end of the faults has ended. Otherwise it rejects. */
-  async waitAgain(error: unknown): Promise<void> {
-    const world = this.#world;
-    const hang = this.#isStricter ? this.#hangBehind(error) : undefined;
-    const excuses = this.#undeclared(hang?.obstacles ?? []);
-    if (hang === undefined || excuses.length === 0) throw error;
-    this.excuse = excuses.map(({ text }) => text).join('; ');
-    if (!world.variation.waitsAgain) throw error;
-    world.budget.limits.virtualMs = Math.ceil(world.nowMs) + EXPERIMENT_MS;
-    world.budget.limits.events += world.event;
-    endObstacles(world, this.#undeclared(obstaclesIn(world)));
-    await world.run(hang.again).catch((next: unknown) => {
-      throw isOfLiveness(next) || next instanceof BudgetExceeded ? error : next;
-    });
-  }
-
-  /** The course's tests demand what they wait for. The search, scenarios, jobs and standalone programs allow for their faults themselves. */
-  get #isStricter(): boolean {
-    const { isExtra, isSearch, scenario, entry } = this.#test;
-    const hasOwnLimits = isSearch || scenario !== undefined || entry.isOnOneMachine || entry.standalone !== undefined;
-    return !hasOwnLimits && (isExtra || this.#phase.hasBegun);
-  }
-
-  #undeclared(obstacles: readonly Obstacle[]): Obstacle[] {
-    const declared = { ...IN_EVERY_TEST, ...this.#test.progressUnder };
-    return obstacles.filter(({ kind }) => declared[kind] === undefined || !this.#world.demands(declared[kind]));
-  }
-
-  #hangBehind(error: unknown): Hang | undefined {
-    if (error instanceof PropertyViolated) return hangs.get(error);
-    const world = this.#world;
-    if (!(error instanceof BudgetExceeded && error.status === 'timeout') || world.variation.endAtMs !== undefined)
-      return undefined;
-    const hanging = world.pendingCalls.filter(({ sinceMs }) => world.nowMs - sinceMs >= HANGING_MS);
-    const again = async () => {
-      while (world.pendingCalls.some((call) => hanging.includes(call))) await world.sleep(POLL_MS);
-    };
-    return hanging.length === 0 ? undefined : { obstacles: obstaclesIn(world), again };
-  }
+function hangBehind(error: unknown, world: World): Hang | undefined {
+  if (error instanceof PropertyViolated) return hangs.get(error);
+  if (!(error instanceof BudgetExceeded && error.status === 'timeout') || world.variation.endAtMs !== undefined)
+    return undefined;
+  const hanging = world.pendingCalls.filter(({ sinceMs }) => world.nowMs - sinceMs >= HANGING_MS);
+  const again = async () => {
+    while (world.pendingCalls.some((call) => hanging.includes(call))) await world.sleep(POLL_MS);
+  };
+  return hanging.length === 0 ? undefined : { obstacles: obstaclesIn(world), again };
 }

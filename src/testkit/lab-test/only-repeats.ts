@@ -5,6 +5,7 @@ import { abbreviate } from '../../harness/trace/abbreviate.ts';
 import { DURING_RUN } from './during-run.ts';
 import { evidence } from './evidence.ts';
 import { Inconclusive } from './failure.ts';
+import { withoutType } from './go-names.ts';
 
 const makesProgress: Property = {
   name: 'makes progress',
@@ -14,7 +15,7 @@ const makesProgress: Property = {
 
 /** The end of a run for which nobody wants to wait. It has no verdict, because such a run may still pass. */
 export function onlyRepeats({ last: { from, to, method }, count, reply, event }: Series): Inconclusive {
-  const name = method.slice(method.lastIndexOf('.') + 1);
+  const name = withoutType(method);
   return new Inconclusive(
     DURING_RUN.onlyRepeats,
     makesProgress,

@@ -1,6 +1,7 @@
 import { noDeadlock } from '../../contract/all-labs.ts';
-import type { Diagnostic } from '../../harness/nodes/diagnostic.ts';
+import { type Diagnostic, NAN_DELAY } from '../../harness/nodes/diagnostic.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import type { World } from '../../harness/world.ts';
 import { naming } from './failure.ts';
 import type { HeldUp } from './lab-test.ts';
 import type { RunFailure } from './test-run.ts';
@@ -20,6 +21,28 @@ const NO_DEADLOCK = naming(noDeadlock);
 
 /** Warnings shown of a failure: all servers run the same code. */
 const WARNINGS_MAX = 3;
+const STACK_CHARS_MAX = 4_000;
+
+type NodesDiagnostic = Diagnostic & { node: SimNode };
+
+/** @returns a list that gets the run's first timer with the delay NaN. It fires at once, so the failure is usually a storm somewhere else. */
+export function watchNanDelays(world: World): NodesDiagnostic[] {
+  const diagnostics: NodesDiagnostic[] = [];
+  world.observers.add({
+    onNotice(node, text) {
+      if (diagnostics.length > 0 || !text.startsWith(NAN_DELAY)) return;
+      diagnostics.push({
+        node,
+        kind: 'warning',
+        message: `${node.spec.name} set a timer with the delay NaN, which counts as 1 ms`,
+        actual: '',
+        hint: 'a timer has the delay NaN, and fires at once; look for an undefined operand, such as a constant that a circular import reads too early',
+        stack: text.slice(NAN_DELAY.length, STACK_CHARS_MAX),
+      });
+    },
+  });
+  return diagnostics;
+}
 
 /**
  * A failure with what the nodes' programs know to be wrong with themselves. A program that cannot go on is the reason why
@@ -27,7 +50,7 @@ const WARNINGS_MAX = 3;
  */
 export function withDiagnostics(
   failure: RunFailure,
-  diagnostics: readonly (Diagnostic & { node: SimNode })[],
+  diagnostics: readonly NodesDiagnostic[],
   { heldUp = [], commits = 0, isService = false }: Circumstances = {},
 ): RunFailure {
   const standstills = diagnostics.filter(({ kind }) => kind === 'standstill');

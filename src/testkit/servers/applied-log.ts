@@ -213,16 +213,10 @@ export class AppliedLog implements Observer {
 
   #advance(node: SimNode, last: readonly number[] | undefined, first?: number): void {
     const { nowMs, event } = this.#clock;
-    let applied = this.#applied.get(node);
-    if (applied === undefined) {
-      applied = { first, last, atMs: nowMs, events: [] };
-      this.#applied.set(node, applied);
-    }
-    applied.first = first;
-    applied.last = last;
-    applied.atMs = nowMs;
+    const events = this.#applied.get(node)?.events ?? [];
+    this.#applied.set(node, { first, last, atMs: nowMs, events });
     const [index] = last ?? [];
-    if (index !== undefined) applied.events[index] = event;
+    if (index !== undefined) events[index] = event;
   }
 
   #outOfOrder(node: SimNode, lastApplied: number, what: string): Evidence[] {

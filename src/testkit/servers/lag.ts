@@ -47,7 +47,7 @@ export function lagOf(group: ServerGroup): Lag | undefined {
     ...describeRefusals(servers),
   ];
   if (parts.length === 0) return undefined;
-  return { text: parts.join('; '), evidence: evidenceOf(mostRefused(servers), behind[0] ?? ahead[0]) };
+  return { text: parts.join('; '), evidence: refusalEvidence(servers) ?? lastApply(behind[0] ?? ahead[0]) };
 }
 
 /** The same for several groups, of which only those are told that refuse something or have fallen apart. */
@@ -98,25 +98,17 @@ function describeRefusals(servers: readonly Progress[]): string[] {
   });
 }
 
-function mostRefused(servers: readonly Progress[]): Progress | undefined {
-  return servers
-    .filter(({ refusals }) => refusals !== undefined)
-    .sort((a, b) => (b.refusals?.count ?? 0) - (a.refusals?.count ?? 0))[0];
+function lastApply(last: Progress | undefined): Evidence[] {
+  if (last === undefined || last.index === 0) return [];
+  const { server: node, event, index } = last;
+  return [evidence('before', { node, event }, `applies index ${index}, and nothing after it`)];
 }
 
-function evidenceOf(refusing: Progress | undefined, last: Progress | undefined): Evidence[] {
-  if (refusing?.refusals === undefined) {
-    return last === undefined || last.index === 0
-      ? []
-      : [
-          evidence(
-            'before',
-            { node: last.server, event: last.event },
-            `applies index ${last.index}, and nothing after it`,
-          ),
-        ];
-  }
-  const { server: node, refusals } = refusing;
+/** The steps of the server that has refused most; undefined if none has refused much. */
+function refusalEvidence(servers: readonly Progress[]): Evidence[] | undefined {
+  const [most] = servers.toSorted((a, b) => (b.refusals?.count ?? 0) - (a.refusals?.count ?? 0));
+  if (most?.refusals === undefined) return undefined;
+  const { server: node, refusals } = most;
   const { method, same, from } = refusals;
   const [count, what] = same.count < REFUSALS_MIN ? [refusals.count, method] : [same.count, `the same ${method}`];
   const [firstIn, firstFrom] =

@@ -1,7 +1,7 @@
 import type { Rpc } from '../../harness/network/rpc.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Clock } from '../lab-test/evidence.ts';
-import { refusedRequest } from '../lab-test/observed-run/refused-request.ts';
+import { withoutType } from '../lab-test/go-names.ts';
 
 /** The requests that one server has refused since it last got on. */
 export interface Refusals {
@@ -60,24 +60,24 @@ export class RefusalLog {
     const { event, nowMs } = this.#clock;
     const question = `${from.id} ${/"prevLogIndex":\s*(\d+)/i.exec(args)?.[1] ?? event}`;
     const known = log.get(to);
-    if (known === undefined) {
-      const same = { question, count: 1, firstIn: event, askedAgainIn: 0 };
-      log.set(to, {
-        method: name,
-        count: 1,
-        sinceMs: nowMs,
-        firstIn: event,
-        lastIn: event,
-        firstFrom: from,
-        from,
-        same,
-      });
-      return;
-    }
-    known.count++;
-    known.lastIn = event;
-    known.from = from;
-    if (known.same.question === question) known.same.count++;
-    else known.same = { question, count: 1, firstIn: event, askedAgainIn: 0 };
+    const same =
+      known?.same.question === question ? known.same : { question, count: 0, firstIn: event, askedAgainIn: 0 };
+    same.count++;
+    const before = known ?? { method: name, count: 0, sinceMs: nowMs, firstIn: event, firstFrom: from };
+    log.set(to, { ...before, count: before.count + 1, lastIn: event, from, same });
   }
+}
+
+/** Longer replies carry data, and refuse nothing. */
+const REFUSAL_CHARS_MAX = 200;
+const REQUESTS = ['AppendEntries', 'RequestVote'] as const;
+
+/**
+ * The request of Raft that a reply refuses; undefined for any other reply. A reply without the fields of Figure 2 refuses if all its
+ * flags are false.
+ */
+export function refusedRequest(method: string, reply: string): (typeof REQUESTS)[number] | undefined {
+  if (reply.length > REFUSAL_CHARS_MAX || !reply.includes('false')) return undefined;
+  const [, flag = String(reply.includes('true'))] = /"(?:success|voteGranted)":\s*(true|false)/i.exec(reply) ?? [];
+  return flag === 'false' ? REQUESTS.find((each) => each === withoutType(method)) : undefined;
 }

@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sizeOf } from '../../../src/testkit/lab-test/observed-run/saved-text.ts';
-import { SavedTexts } from '../../../src/testkit/lab-test/observed-run/saved-texts.ts';
+import { SavedTexts, sizeOf } from '../../../src/testkit/lab-test/observed-run/saved-text.ts';
 import { TextTable } from '../../../src/testkit/lab-test/observed-run/text-table.ts';
 
 const SEED = 6824;

@@ -1,19 +1,15 @@
 import { knownOutcome } from '../../../contract/kvsrv.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import { namedCall } from '../../lab-test/observations/calls.ts';
-import type { Cluster } from '../../servers/cluster.ts';
+import type { Service } from '../read-without-minorities.ts';
 import type { VersionedClerk } from './versioned-clerk.ts';
 
 const KEY = 'refused';
 
-interface VersionedService extends Cluster {
-  readonly servers: readonly SimNode[];
-  clerk(): VersionedClerk;
-  soon<T>(promise: Promise<T>): Promise<T>;
-}
-
 /** Expects ErrVersion for a put whose only request was refused. ErrMaybe would fit every history, so no checker minds it. */
-export async function certainRefusal(cluster: VersionedService): Promise<void> {
+export async function certainRefusal(
+  cluster: Service<VersionedClerk> & { servers: readonly SimNode[] },
+): Promise<void> {
   const clerk = cluster.clerk();
   for (const value of ['first', 'second']) await cluster.soon(clerk.overwrite(KEY, value));
   let requests = 0;

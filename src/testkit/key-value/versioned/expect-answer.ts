@@ -6,11 +6,8 @@ import { asJson, namedCall } from '../../lab-test/observations/calls.ts';
 import type { Observation } from '../../lab-test/observations/observation.ts';
 import { resultOf } from '../last-call.ts';
 import { besideNearestWrite } from '../nearest-write.ts';
+import type { Service } from '../read-without-minorities.ts';
 import type { VersionedClerk } from './versioned-clerk.ts';
-
-interface Service {
-  soon<T>(promise: Promise<T>): Promise<T>;
-}
 
 export type Put = Parameters<VersionedClerk['put']>;
 
@@ -31,7 +28,7 @@ export function failPut(clerk: VersionedClerk, put: Put, answer: PutAnswer, expe
 
 /** @throws PropertyViolated when a put that nobody competes with gets another answer. */
 export async function expectAnswer(
-  service: Service,
+  service: Pick<Service, 'soon'>,
   clerk: VersionedClerk,
   put: Put,
   expected: PutAnswer,
@@ -57,7 +54,7 @@ export function failGet({ node }: VersionedClerk, key: string, found: VersionedV
  * @throws PropertyViolated when a get of the key returns something else.
  */
 export async function expectFound(
-  service: Service,
+  service: Pick<Service, 'soon'>,
   clerk: VersionedClerk,
   { key, ...expected }: VersionedValue & { key: string },
   judge?: () => void,

@@ -8,8 +8,8 @@ import { durableWrites, freshReads, linearizability, wholeValues } from '../../.
 import { DURING_RUN } from '../../lab-test/during-run.ts';
 import { Inconclusive, PropertyViolated, withCauses } from '../../lab-test/failure.ts';
 import { type AnomalyName, anomalyIn } from '../../lab-test/observations/anomalies.ts';
+import { versionedEvidence } from '../kv-evidence.ts';
 import { besideNearestWrite } from '../nearest-write.ts';
-import { versionedEvidence } from './versioned-evidence.ts';
 
 /** The rule that each anomaly breaks. */
 const RULES = {
@@ -54,6 +54,7 @@ export function expectVersionsLinearizable(operations: readonly VersionedOperati
   if (verdict.outcome === 'unknown') throw new Inconclusive(DURING_RUN.hardHistory, linearizability, verdict.reason);
   const anomaly = explain(operations, verdict);
   const property = RULES[anomaly];
+  const culprits = verdict.culprits.map((place) => known(operations[place], `operation ${place}`));
   const places = new Set([...verdict.witness, ...verdict.culprits]);
   const shown = asReturned.filter((_, place) => places.has(place));
   const nearest = anomaly === 'value-of-no-put' ? besideNearestPut(operations, verdict) : undefined;
@@ -61,9 +62,9 @@ export function expectVersionsLinearizable(operations: readonly VersionedOperati
   const isEither = isContradictedByGet(operations, verdict);
   withCauses(new Map(isEither ? [[property, `${STALE_GET}; ${property.hint}`]] : []), () => {
     throw new PropertyViolated(property, {
-      ...anomalyIn(shown, anomaly, operations[verdict.culprits.at(-1) ?? -1]?.input.op),
+      ...anomalyIn(shown, anomaly, culprits.at(-1)?.input.op),
       remarks: [{ text: nearest ?? verdict.reason, isSummary: true }],
-      evidence: versionedEvidence(operations, verdict.culprits, isEither),
+      evidence: versionedEvidence(culprits, isEither),
     });
   });
 }

@@ -5,16 +5,10 @@ import { background } from '../../lab-test/background.ts';
 import { asJson, namedCall } from '../../lab-test/observations/calls.ts';
 import type { Observation } from '../../lab-test/observations/observation.ts';
 import { within } from '../../lab-test/within.ts';
-import type { Cluster } from '../../servers/cluster.ts';
+import type { Service } from '../read-without-minorities.ts';
 import { type Put, wrongAnswer } from './expect-answer.ts';
 import { type AnswerCounts, noAnswers } from './put-next.ts';
 import type { VersionedClerk } from './versioned-clerk.ts';
-
-export interface RacedService extends Cluster {
-  clerk(): VersionedClerk;
-  soon<T>(promise: Promise<T>): Promise<T>;
-  expectLinearizable(): void;
-}
 
 export interface Race {
   clients: number;
@@ -40,7 +34,7 @@ export class RacingClients {
   readonly counts: AnswerCounts;
   /** Resolves when all clients have finished. */
   readonly done: Promise<unknown>;
-  readonly #service: RacedService;
+  readonly #service: Service<VersionedClerk>;
   readonly #keys: readonly string[];
   readonly #endMs: number;
   readonly #lastPauseEndMs: number;
@@ -48,7 +42,7 @@ export class RacingClients {
   #isHurried = false;
   readonly #pausing = new Set<(value: unknown) => void>();
 
-  constructor(service: RacedService, { clients, keys, forMs, putsPerSecond, counts = noAnswers() }: Race) {
+  constructor(service: Service<VersionedClerk>, { clients, keys, forMs, putsPerSecond, counts = noAnswers() }: Race) {
     const { world, random } = service;
     const count = world.variation.clients ?? clients;
     this.counts = counts;
@@ -127,7 +121,7 @@ export class RacingClients {
  * @param isExact true if nothing was lost, so that no put that returned ErrMaybe may have taken effect.
  */
 export async function expectPutsCounted(
-  service: RacedService,
+  service: Service<VersionedClerk>,
   clerk: VersionedClerk,
   { key, counts, isExact }: { key: string; counts: AnswerCounts; isExact: boolean },
 ): Promise<void> {

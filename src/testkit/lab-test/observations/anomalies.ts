@@ -9,9 +9,9 @@ import {
   type VersionedOperation,
 } from '../../../checker/kv-history.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
-import { aCall, fieldsOf, isCut } from './calls.ts';
+import { aCall } from './calls.ts';
 import { kind } from './kind.ts';
-import { type Call, callsOf, ROUNDING_MS } from './queries.ts';
+import { type Call, callsOf, endedCalls, fieldsOf, isCut, ROUNDING_MS } from './queries.ts';
 
 type Op = 'get' | 'put' | 'append';
 
@@ -237,9 +237,8 @@ export const ANOMALIES = {
     },
     holdsIn: (seen, run) => {
       const { key, text } = seen;
-      const calls = callsOf(run);
       const returned = (method: Op, ...args: string[]) =>
-        calls.findLast((call) => call.returned && call.method === method && call.args === JSON.stringify(args));
+        endedCalls(run, method).findLast((call) => call.args === JSON.stringify(args));
       const result = returned('get', key)?.result;
       if (result === undefined || returned('append', key, text) === undefined) return false;
       if (isCut(result)) return true;

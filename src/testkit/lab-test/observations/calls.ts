@@ -2,9 +2,21 @@
 
 import { isWhole } from '../is-whole.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
-import { showReturned } from '../show-returned.ts';
 import { kind, type NodeName, seconds } from './kind.ts';
-import { type Call, callsOf, cut, idsOf, isSameText, ROUNDING_MS } from './queries.ts';
+import {
+  type Call,
+  callsOf,
+  cut,
+  type EndedCall,
+  endedCalls,
+  fieldsOf,
+  idsOf,
+  isCut,
+  isSameText,
+  ROUNDING_MS,
+} from './queries.ts';
+
+const RESULT_CHARS_MAX = 200;
 
 /** A call that the test has made. */
 export interface NamedCall {
@@ -34,11 +46,6 @@ export function isCall({ method, args }: Omit<NamedCall, 'node'>, call: Call): b
   return call.method === method && isSameText(call.args, args);
 }
 
-/** JSON that has been cut cannot be parsed. */
-export function isCut(json: string): boolean {
-  return json.endsWith('…');
-}
-
 /** Tells whether a recorded result is the one that a check names. */
 export function isResult(result: string, recorded: string): boolean {
   if (isSameText(result, recorded) || isCut(recorded)) return true;
@@ -53,19 +60,10 @@ function hasPart(whole: unknown, part: unknown): boolean {
   return Object.entries(part).every(([name, field]) => hasPart(fieldsOf(whole)[name], field));
 }
 
-export function fieldsOf(value: unknown): Record<string, unknown> {
-  return Object(value);
-}
-
-type EndedCall = Call & { returned: NonNullable<Call['returned']>; result: string };
-
 /** The recorded calls that fit a named one, and have returned. */
 export function returnsOf(seen: NamedCall & { result?: string }, run: RecordedRun): EndedCall[] {
-  return callsOf(run, seen.node).filter(
-    (call): call is EndedCall =>
-      call.result !== undefined &&
-      isCall(seen, call) &&
-      (seen.result === undefined || isResult(seen.result, call.result)),
+  return endedCalls(run, seen.method, seen.node).filter(
+    (call) => isCall(seen, call) && (seen.result === undefined || isResult(seen.result, call.result)),
   );
 }
 
@@ -73,6 +71,11 @@ export function returnsOf(seen: NamedCall & { result?: string }, run: RecordedRu
 export function rpcsOf({ node, called, returned }: Call, { record }: RecordedRun) {
   const end = returned?.event ?? Number.POSITIVE_INFINITY;
   return record.messages.filter(({ from, sent }) => from === node && sent >= called.event && sent <= end);
+}
+
+/** It has come as JSON, which has one word for `null` and `undefined`. */
+export function showReturned(json: string): string {
+  return json === 'null' ? 'nothing (undefined or null)' : json.slice(0, RESULT_CHARS_MAX);
 }
 
 /** `client 1 called get("k"), which returned "v"`. */
@@ -94,7 +97,7 @@ interface Form {
 }
 
 /** What a method must return. */
-const FORMS = {
+export const RESULT_FORMS = {
   string: {
     words: "a string, which is '' if the key has no value",
     fits: (result) => typeof result === 'string',
@@ -157,14 +160,14 @@ export const CALLS = {
       (isCut(seen.result) || !seen.allowed.includes(seen.result)) && returnsOf(seen, run).length > 0,
   }),
 
-  'malformed-result': kind<ReturnedCall & { form: keyof typeof FORMS }>({
+  'malformed-result': kind<ReturnedCall & { form: keyof typeof RESULT_FORMS }>({
     words: (seen) => {
-      const { words, hint }: Form = FORMS[seen.form];
+      const { words, hint }: Form = RESULT_FORMS[seen.form];
       const message = `${aCall(seen.method)} by ${seen.node} returned a malformed result`;
       return { message, expected: words, actual: showReturn(seen), hint };
     },
     holdsIn: (seen, run) =>
-      returnsOf(seen, run).some(({ result }) => isCut(result) || !FORMS[seen.form].fits(JSON.parse(result))),
+      returnsOf(seen, run).some(({ result }) => isCut(result) || !RESULT_FORMS[seen.form].fits(JSON.parse(result))),
   }),
 
   'returned-while-down': kind<NamedCall & { result?: string; down: readonly NodeName[] }>({

@@ -2,7 +2,7 @@
 
 import type { Config } from '../../../sdk/shardctrler.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
-import { type Call, callsOf } from './queries.ts';
+import { type Call, callsOf, endedCalls, parsed } from './queries.ts';
 
 /** A dozen groups with their servers fit in. */
 const KEPT_CHARS = 2_000;
@@ -69,18 +69,12 @@ export function showChange(change: SeenChange): string {
   return `the ${change.op} of ${change.gids.length === 1 ? 'group' : 'groups'} ${change.gids.join(', ')}`;
 }
 
-/** Undefined for a text that the record has cut. */
-export function parsed(json: string): unknown {
-  return json.endsWith('…') ? undefined : JSON.parse(json || 'null');
-}
-
 /** A query that has returned a configuration. */
 export type Answer = Call & { config: Config; returnedAt: number };
 
 export function answersOf(run: RecordedRun): Answer[] {
-  return callsOf(run).flatMap((call) => {
-    if (call.method !== 'query' || call.returned === undefined) return [];
-    const config = parsed(call.result ?? '') as Config | null | undefined;
+  return endedCalls(run, 'query').flatMap((call) => {
+    const config = parsed(call.result) as Config | null | undefined;
     const isConfig = Array.isArray(config?.shards) && typeof config.groups === 'object';
     return isConfig ? { ...call, config, returnedAt: call.returned.event } : [];
   });

@@ -16,15 +16,11 @@ import {
   showConfig,
   wholeOf,
 } from './config-values.ts';
-import { type Kind, kind, type NodeName } from './kind.ts';
-import { callsOf, idsOf, ROUNDING_MS } from './queries.ts';
+import { kind, kindUnless, type NodeName } from './kind.ts';
+import { callsOf, endedCalls, idsOf, isCut, ROUNDING_MS } from './queries.ts';
 
 /** A configuration that the record has cut may be any one. */
-function configKind<Values>({ words, holdsIn }: Kind<Values>): Kind<Values> {
-  const hasCutAnswer = (run: RecordedRun) =>
-    callsOf(run).some(({ method, result }) => method === 'query' && result?.endsWith('…'));
-  return kind({ words, holdsIn: (values, run) => holdsIn(values, run) || hasCutAnswer(run) });
-}
+const configKind = kindUnless((run) => endedCalls(run, 'query').some(({ result }) => isCut(result)));
 
 function showQuery(asked: number | undefined): string {
   return asked === undefined ? 'a query' : `query(${asked})`;

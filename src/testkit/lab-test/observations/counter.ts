@@ -2,16 +2,12 @@
 
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import { kind, type NodeName, seconds } from './kind.ts';
-import { callsOf, idsOf, isSameText, ROUNDING_MS } from './queries.ts';
+import { callsOf, endedCalls, fieldsOf, idsOf, isSameText, parsed, ROUNDING_MS } from './queries.ts';
 
 /** The calls of `submit` that have returned. */
 function outcomesOf(run: RecordedRun, node?: NodeName) {
-  return callsOf(run, node).flatMap(({ method, called, returned, result }) => {
-    if (method !== 'submit' || returned === undefined || result === undefined) return [];
-    const { err, value } = Object(result.endsWith('…') ? null : JSON.parse(result)) as {
-      err?: unknown;
-      value?: unknown;
-    };
+  return endedCalls(run, 'submit', node).map(({ called, returned, result }) => {
+    const { err, value } = fieldsOf(parsed(result));
     return { called, returned, isOk: err === 'OK', sum: err === 'OK' ? value : undefined };
   });
 }

@@ -26,7 +26,7 @@ function wasIn({ node, term }: InTerm, run: RecordedRun, since?: number): boolea
   return rolesOf(run, node, since).some((role) => role.term === term);
 }
 
-function isShown({ node, term, isLeader }: ShownRole, run: RecordedRun): boolean {
+export function isShown({ node, term, isLeader }: ShownRole, run: RecordedRun): boolean {
   const last = stepsOf(run, node).findLast(({ role }) => role !== undefined)?.role;
   return term === undefined || (last?.term === term && last.isLeader === isLeader);
 }

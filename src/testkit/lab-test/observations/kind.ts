@@ -21,6 +21,11 @@ export function kind<Values>(definition: Kind<Values>): Kind<Values> {
   return definition;
 }
 
+/** Makes kinds whose verifiers need more than some records have. Such a record refutes nothing. */
+export function kindUnless(hasGaps: (run: RecordedRun) => boolean): typeof kind {
+  return ({ words, holdsIn }) => ({ words, holdsIn: (values, run) => hasGaps(run) || holdsIn(values, run) });
+}
+
 /** The name of a node, such as `server 2`. */
 export type NodeName = string;
 

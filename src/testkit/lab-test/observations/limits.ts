@@ -3,28 +3,17 @@
 import { Disk } from '../../../harness/storage/disk.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import { kind, type NodeName, type Words } from './kind.ts';
-import { callsOf, idsOf } from './queries.ts';
-
-/** What a node has saved last. */
-function diskOf(run: RecordedRun, id: number): Disk {
-  const { steps, texts } = run.record;
-  const saves = steps.flatMap(({ node, persists }) => (node === id && persists) || []);
-  const disk = new Disk();
-  disk.write(run.savedAt(id, Infinity), texts[saves.findLast((save) => save.snapshot !== undefined)?.snapshot ?? -1]);
-  return disk;
-}
+import { endedCalls, idsOf, isCut, savedSnapshot } from './queries.ts';
+import { lastIndexIn } from './raft-queries.ts';
 
 type SavedPart = 'state' | 'snapshot' | 'both';
 
 /** The most that a node can have saved. A text that the record has cut may have had any length. */
 function savedBytes(run: RecordedRun, name: NodeName, part: SavedPart): number {
-  const size = (text: string, bytes: number) => (text.endsWith('…') ? Infinity : bytes);
   const sizes = idsOf(run, name).map((id) => {
-    const { state, stateSizeBytes, snapshot, snapshotSizeBytes } = diskOf(run, id);
-    return (
-      (part === 'snapshot' ? 0 : size(state, stateSizeBytes)) +
-      (part === 'state' ? 0 : size(snapshot, snapshotSizeBytes))
-    );
+    const disk = new Disk();
+    disk.write(part === 'snapshot' ? '' : run.savedAt(id, Infinity), part === 'state' ? '' : savedSnapshot(run, id));
+    return isCut(disk.state) || isCut(disk.snapshot) ? Infinity : disk.stateSizeBytes + disk.snapshotSizeBytes;
   });
   return Math.max(0, ...sizes);
 }
@@ -35,12 +24,9 @@ function countInstalls({ record }: RecordedRun): number {
   let count = 0;
   for (const { node, isRestart, installs = [], applies = [] } of record.steps) {
     if (isRestart) reached.set(node, Infinity);
-    const before = applies.reduce((most, { index }) => Math.max(most, index), reached.get(node) ?? 0);
+    const before = lastIndexIn(applies, reached.get(node));
     if (installs.some(({ index }) => index > before)) count++;
-    reached.set(
-      node,
-      installs.reduce((most, { index }) => Math.max(most, index), before),
-    );
+    reached.set(node, lastIndexIn(installs, before));
   }
   return count;
 }
@@ -55,7 +41,7 @@ function namesIn({ record }: RecordedRun, topic: string): string[] {
 const DEMANDED = {
   'installed snapshots': countInstalls,
   'puts that returned ErrMaybe': (run: RecordedRun) =>
-    callsOf(run).filter(({ method, result }) => method === 'put' && result === '"ErrMaybe"').length,
+    endedCalls(run, 'put').filter(({ result }) => result === '"ErrMaybe"').length,
   'files given to map': (run: RecordedRun, among: readonly string[]) => {
     const mapped = namesIn(run, 'map-end');
     return among.filter((path) => mapped.includes(JSON.stringify(path))).length;
@@ -116,7 +102,7 @@ function measureTraffic(seen: Traffic, run: RecordedRun): number {
   if (seen.measure !== 'bytes') return arrivals.length;
   const size = (event: number | undefined, id = -1) => {
     const text = ((event ?? 0) > seen.since && texts[id]) || '';
-    return text.endsWith('…') ? Infinity : Buffer.byteLength(text);
+    return isCut(text) ? Infinity : Buffer.byteLength(text);
   };
   return messages.reduce((sum, { sent, args, replied, value }) => sum + size(sent, args) + size(replied, value), 0);
 }
@@ -173,7 +159,7 @@ export const LIMITS = {
       actual: `no snapshot, and ${nodes.length === 1 ? '' : 'up to '}${stateBytes} bytes of Raft state`,
     }),
     holdsIn: ({ nodes, stateBytes }, run) =>
-      nodes.every((name) => idsOf(run, name).some((id) => diskOf(run, id).snapshot === '')) &&
+      nodes.every((name) => idsOf(run, name).some((id) => savedSnapshot(run, id) === '')) &&
       nodes.some((name) => savedBytes(run, name, 'state') >= stateBytes),
   }),
 

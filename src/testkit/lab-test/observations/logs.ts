@@ -2,9 +2,18 @@
 
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import { isResult } from './calls.ts';
+import { isShown } from './elections.ts';
 import { kind, type NodeName, seconds, usualCauses } from './kind.ts';
-import { callsOf, isSameText, stepsOf } from './queries.ts';
-import { answersOf, deliveredIn, hasUnseenStart, isCutOff, mayHaveReached, sinceBoot } from './raft-queries.ts';
+import { callsOf, endedCalls, isSameText, stepsOf } from './queries.ts';
+import {
+  answersOf,
+  deliveredIn,
+  hasUnseenStart,
+  isCutOff,
+  lastIndexIn,
+  mayHaveReached,
+  sinceBoot,
+} from './raft-queries.ts';
 
 /** The command is JSON, which may be cut. */
 type Entry = { index: number; command: string };
@@ -263,15 +272,10 @@ export const LOGS = {
       actual: `${node} still leads term ${term}, and no server has applied more than index ${reached}`,
       hint: 'a leader sends entries again until the followers have them, also after a call has failed (Raft §5.3)',
     }),
-    holdsIn: ({ node, term, index, reached }, run) => {
-      const role = stepsOf(run, node).findLast((step) => step.role)?.role;
-      return (
-        role?.isLeader === true &&
-        role.term === term &&
-        answersOf(run, 'start', node).some((each) => each.index === index) &&
-        run.record.steps.every(({ applies = [] }) => applies.every((each) => each.index <= reached))
-      );
-    },
+    holdsIn: ({ node, term, index, reached }, run) =>
+      isShown({ node, term, isLeader: true }, run) &&
+      answersOf(run, 'start', node).some((each) => each.index === index) &&
+      run.record.steps.every(({ applies = [] }) => lastIndexIn(applies) <= reached),
   }),
 
   'misplaced-command': kind<Applied & { promised: number }>({
@@ -329,9 +333,6 @@ export const LOGS = {
             expected: `start() on the leader returns index ${wanted} and isLeader true`,
             actual: `start() returned ${result}`,
           },
-    holdsIn: ({ node, result }, run) =>
-      callsOf(run, node).some(
-        (call) => call.method === 'start' && call.result !== undefined && isResult(result, call.result),
-      ),
+    holdsIn: ({ node, result }, run) => endedCalls(run, 'start', node).some((call) => isResult(result, call.result)),
   }),
 };

@@ -1,7 +1,7 @@
 // What the verifiers ask about a recorded run.
 
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
-import type { RecordedStep } from '../observed-run/run-record.ts';
+import type { RecordedStep, RunRecord } from '../observed-run/run-record.ts';
 import type { NodeName } from './kind.ts';
 
 /** A record has its times to the microsecond. */
@@ -14,18 +14,32 @@ export function cut(text: string): string {
   return text.length > KEPT_CHARS ? `${text.slice(0, KEPT_CHARS)}…` : text;
 }
 
+/** JSON that has been cut cannot be parsed. */
+export function isCut(json: string): boolean {
+  return json.endsWith('…');
+}
+
+/** Undefined for a text that is absent, or has been cut. */
+export function parsed(json: string | undefined): unknown {
+  return !json || isCut(json) ? undefined : JSON.parse(json);
+}
+
+export function fieldsOf(value: unknown): Record<string, unknown> {
+  return Object(value);
+}
+
 /** Compares two texts as far as neither has been cut, by {@link cut} or by the record. */
 export function isSameText(a: string, b: string): boolean {
-  const begins = (short: string, long: string) => short.endsWith('…') && long.startsWith(short.slice(0, -1));
+  const begins = (short: string, long: string) => isCut(short) && long.startsWith(short.slice(0, -1));
   return a === b || begins(a, b) || begins(b, a);
 }
 
 /** Several nodes may have one name, one after the other. */
-export function idsOf({ record }: RecordedRun, name: NodeName): number[] {
+export function idsOf({ record }: Pick<RecordedRun, 'record'>, name: NodeName): number[] {
   return record.nodes.flatMap((node, id) => (node.name === name ? id : []));
 }
 
-export function stepsOf(run: RecordedRun, name: NodeName): RecordedStep[] {
+export function stepsOf(run: Pick<RecordedRun, 'record'>, name: NodeName): RecordedStep[] {
   const ids = idsOf(run, name);
   return run.record.steps.filter(({ node }) => ids.includes(node));
 }
@@ -42,7 +56,7 @@ export interface Call {
 }
 
 /** The calls of one node, or else of all, in their order. */
-export function callsOf(run: RecordedRun, name?: NodeName): Call[] {
+export function callsOf(run: Pick<RecordedRun, 'record'>, name?: NodeName): Call[] {
   const { texts, steps: all } = run.record;
   const steps = name === undefined ? all : stepsOf(run, name);
   const ends = new Map(
@@ -55,4 +69,21 @@ export function callsOf(run: RecordedRun, name?: NodeName): Call[] {
     const result = end && texts[end.value];
     return { node, method: call.method, args: texts[call.args] ?? '', called, returned: end?.step, result };
   });
+}
+
+export type EndedCall = Call & { returned: RecordedStep; result: string };
+
+/** The calls of one method that have returned. */
+export function endedCalls(run: RecordedRun, method: string, name?: NodeName): EndedCall[] {
+  return callsOf(run, name).filter((call): call is EndedCall => call.method === method && call.result !== undefined);
+}
+
+export function clientOperations(record: RunRecord): Call[] {
+  return callsOf({ record }).filter(({ node }) => record.nodes[node]?.kind === 'client');
+}
+
+/** The snapshot that a node has saved last; empty: none. */
+export function savedSnapshot({ record: { steps, texts } }: RecordedRun, id: number): string {
+  const saves = steps.flatMap(({ node, persists = [] }) => (node === id ? persists : []));
+  return texts[saves.findLast(({ snapshot }) => snapshot !== undefined)?.snapshot ?? -1] ?? '';
 }

@@ -3,7 +3,7 @@
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import type { RecordedStep, TextId } from '../observed-run/run-record.ts';
 import type { NodeName } from './kind.ts';
-import { callsOf, idsOf, stepsOf } from './queries.ts';
+import { endedCalls, fieldsOf, idsOf, isCut, parsed, stepsOf } from './queries.ts';
 
 /** Empty unless the text is a JSON object that the record has not cut. */
 export function fieldsIn(run: RecordedRun, text: TextId | undefined): Record<string, unknown> {
@@ -14,14 +14,13 @@ export function fieldsIn(run: RecordedRun, text: TextId | undefined): Record<str
 /** A submission names the fields of its messages as it likes, so a number may be anywhere in one. */
 export function mayMention({ record }: RecordedRun, id: TextId | undefined, number: number): boolean {
   const text = record.texts[id ?? -1] ?? '';
-  return text.endsWith('…') || new RegExp(`(?<!\\d)${number}(?!\\d)`).test(text);
+  return isCut(text) || new RegExp(`(?<!\\d)${number}(?!\\d)`).test(text);
 }
 
 /** The calls of one of Raft's methods that have returned, of one server or else of all. */
 export function answersOf(run: RecordedRun, method: 'getState' | 'start', name?: NodeName) {
-  return callsOf(run, name).flatMap(({ returned, result, ...call }) => {
-    if (call.method !== method || returned === undefined || result === undefined) return [];
-    const { term, index, isLeader }: Record<string, unknown> = result.endsWith('…') ? {} : Object(JSON.parse(result));
+  return endedCalls(run, method, name).map(({ returned, result, ...call }) => {
+    const { term, index, isLeader } = fieldsOf(parsed(result));
     return { ...call, event: returned.event, atMs: returned.atMs, term, index, isLeader };
   });
 }
@@ -41,13 +40,7 @@ interface SeenRole {
 export function rolesOf(run: RecordedRun, name: NodeName, since = 0): SeenRole[] {
   const shown = stepsOf(run, name).flatMap(({ event, atMs, role }) => (role ? { event, atMs, ...role } : []));
   const told = [answersOf(run, 'getState', name), answersOf(run, 'start', name).filter(({ isLeader }) => isLeader)];
-  const current = (roles: SeenRole[]) =>
-    roles.slice(
-      Math.max(
-        0,
-        roles.findLastIndex(({ event }) => event <= since),
-      ),
-    );
+  const current = (roles: SeenRole[]) => fromLast(roles, ({ event }) => event <= since);
   return [shown, ...told].flatMap(current).sort((a, b) => a.event - b.event);
 }
 
@@ -62,18 +55,21 @@ export function isCutOff(run: RecordedRun, name: NodeName): boolean {
 
 /** The steps of a server since it has last started. */
 export function sinceBoot(run: RecordedRun, name: NodeName): RecordedStep[] {
-  const steps = stepsOf(run, name);
-  return steps.slice(
-    Math.max(
-      0,
-      steps.findLastIndex(({ told }) => told === 'boot'),
-    ),
-  );
+  return fromLast(stepsOf(run, name), ({ told }) => told === 'boot');
+}
+
+/** The last item that fits, and those after it. If none fits, these are all items. */
+function fromLast<Item>(items: readonly Item[], fits: (item: Item) => boolean): Item[] {
+  return items.slice(Math.max(0, items.findLastIndex(fits)));
 }
 
 /** The indices of the entries and snapshots that some steps have handed to the service. */
 export function deliveredIn(steps: readonly RecordedStep[]): number[] {
   return steps.flatMap(({ applies = [], installs = [] }) => [...installs, ...applies].map(({ index }) => index));
+}
+
+export function lastIndexIn(delivered: readonly { index: number }[], least = 0): number {
+  return delivered.reduce((last, { index }) => Math.max(last, index), least);
 }
 
 /** A server may have got anywhere with a snapshot from its disk, or with one whose index nobody sees. */

@@ -3,6 +3,7 @@
 import { aCall, isCall, type NamedCall, type ReturnedCall, returnsOf, showCall, showReturn } from './calls.ts';
 import { kind, type NodeName, seconds } from './kind.ts';
 import { callsOf, stepsOf } from './queries.ts';
+import { lastIndexIn } from './raft-queries.ts';
 
 export const REPLICATION = {
   /** `read` is the last of the reads that have looked for the `text` of the write. */
@@ -30,9 +31,7 @@ export const REPLICATION = {
         servers.flatMap((name) => stepsOf(run, name)).filter((step) => step.applies),
       );
       const lengthOf = (steps: (typeof logs)[number], until: number) =>
-        steps
-          .flatMap(({ event, applies = [] }) => (event <= until ? applies : []))
-          .reduce((most, { index }) => Math.max(most, index), 0);
+        lastIndexIn(steps.flatMap(({ event, applies = [] }) => (event <= until ? applies : [])));
       // The check looks when the call returns.
       const last = run.record.steps.at(-1);
       return returnsOf(seen, run).some(

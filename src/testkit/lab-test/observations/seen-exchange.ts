@@ -1,7 +1,7 @@
 import type { Body } from '../observed-run/maelstrom-message.ts';
 import { exchangesOf, hasGaps, PIPE_MS, type RecordedExchange } from '../observed-run/recorded-exchanges.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
-import type { Kind, NodeName } from './kind.ts';
+import { kindUnless, type NodeName } from './kind.ts';
 import { formatBody } from './maelstrom-words.ts';
 import { ROUNDING_MS } from './queries.ts';
 
@@ -40,10 +40,8 @@ export function findExchange(run: RecordedRun, seen: SeenExchange): FoundExchang
   return reply && { ...found, reply: reply.body };
 }
 
-/** A kind whose verifier needs all lines of a run. A record that lacks some refutes nothing. */
-export function kindOfLines<Values>({ words, holdsIn }: Kind<Values>): Kind<Values> {
-  return { words, holdsIn: (values, run) => hasGaps(run) || holdsIn(values, run) };
-}
+/** A kind whose verifier needs all lines of a run. */
+export const kindOfLines = kindUnless(hasGaps);
 
 /** The requests of one type, in the record. */
 export function requestsOf(run: RecordedRun, type: string): RecordedExchange[] {

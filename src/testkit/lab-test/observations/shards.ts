@@ -4,9 +4,8 @@ import { key2shard } from '../../../sdk/shardkv.ts';
 import type { ShardConfig } from '../../../sdk/shardkv1.ts';
 import type { RecordedRun } from '../observed-run/recorded-run.ts';
 import { rpcsOf } from './calls.ts';
-import { parsed } from './config-values.ts';
 import { kind, type NodeName, seconds } from './kind.ts';
-import { type Call, callsOf, idsOf, ROUNDING_MS } from './queries.ts';
+import { type Call, callsOf, endedCalls, idsOf, isCut, parsed, ROUNDING_MS, savedSnapshot } from './queries.ts';
 
 /** The gid of each node, by its id. Both sharded labs name their servers as the course's tester does. */
 function gidsOf({ record }: RecordedRun): number[] {
@@ -22,9 +21,7 @@ function firstArgOf({ args }: Call): unknown {
 }
 
 function answeredGets(run: RecordedRun, afterEvent: number): Call[] {
-  return callsOf(run).filter(
-    ({ method, called, returned }) => method === 'get' && called.event > afterEvent && returned,
-  );
+  return endedCalls(run, 'get').filter(({ called }) => called.event > afterEvent);
 }
 
 const SLOW_CAUSES =
@@ -110,11 +107,11 @@ export const SHARDS = {
     }),
     holdsIn: ({ clerk, key, gid }, run) => {
       const gids = gidsOf(run);
-      const latest = callsOf(run).findLast(({ method, result }) => method === 'query' && result !== undefined);
-      const owner = (parsed(latest?.result ?? '') as ShardConfig | null | undefined)?.shards[key2shard(key)];
+      const latest = endedCalls(run, 'query').at(-1);
+      const owner = (parsed(latest?.result) as ShardConfig | null | undefined)?.shards[key2shard(key)];
       const move = callsOf(run).findLast(({ method }) => method === 'move');
       const isOwner = (owner ?? gid) === gid || move?.args === `[${key2shard(key)},${gid}]`;
-      const get = callsOf(run, clerk).find(({ method, returned }) => method === 'get' && returned);
+      const [get] = endedCalls(run, 'get', clerk);
       return isOwner && get !== undefined && !rpcsOf(get, run).some(({ to, replied }) => gids[to] === gid && replied);
     },
   }),
@@ -169,20 +166,15 @@ export const SHARDS = {
       actual: `the value of ${JSON.stringify(key)} is still there after ${puts} more puts`,
     }),
     holdsIn: ({ gid, shard, num, text, puts }, run) => {
-      const { steps, texts } = run.record;
       const calls = callsOf(run);
       const change = calls.findLast((call) => {
         const config = call.method === 'changeConfigTo' ? (firstArgOf(call) as ShardConfig | undefined) : undefined;
         return config?.num === num && config.shards[shard] !== gid;
       });
       const end = change?.returned?.event ?? Number.POSITIVE_INFINITY;
-      const keepsIt = (id: number) => {
-        const saves = steps.flatMap(({ node, persists = [] }) => (node === id ? persists : []));
-        const snapshot = texts[saves.findLast((save) => save.snapshot !== undefined)?.snapshot ?? -1] ?? '';
-        return snapshot.includes(text) || snapshot.endsWith('…');
-      };
+      const snapshots = serversOf(run, gid).map((id) => savedSnapshot(run, id));
       const later = calls.filter(({ method, called }) => method === 'put' && called.event > end);
-      return later.length >= puts && serversOf(run, gid).every(keepsIt);
+      return later.length >= puts && snapshots.every((snapshot) => snapshot.includes(text) || isCut(snapshot));
     },
   }),
 };

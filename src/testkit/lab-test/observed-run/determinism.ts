@@ -9,17 +9,10 @@ import type { RunFailure, TestRun } from '../test-run.ts';
 
 const SHOWN_CHARS = 200;
 
-/** Ends the second run, because it differs from the first. */
-class Divergence extends Error {
-  override name = 'Divergence';
-  readonly entry: TraceEntry;
-  readonly before: string;
-
-  constructor(entry: TraceEntry, before: string) {
-    super(`event ${entry.event} differs`);
-    this.entry = entry;
-    this.before = before;
-  }
+/** The first event of the second run that differs, and what the first run had in its place. */
+interface Divergence {
+  entry: TraceEntry;
+  before: string;
 }
 
 /**
@@ -36,8 +29,9 @@ export async function runTwice(run: (options: Partial<RunOptions>) => Promise<Te
     onTrace: (entry) => {
       const before = events[entry.event - 1];
       if (divergence !== undefined || before === asText(entry)) return;
-      divergence = new Divergence(entry, before ?? 'the run was over');
-      throw divergence;
+      divergence = { entry, before: before ?? 'the run was over' };
+      // This ends the run.
+      throw new Error(`event ${entry.event} differs`);
     },
   });
   if (divergence === undefined && second.digest === first.digest) return first;

@@ -1,7 +1,8 @@
-import { type AnyFault, kindOf } from '../../../harness/faults/registry.ts';
+import type { AnyFault } from '../../../harness/faults/registry.ts';
 import type { World } from '../../../harness/world.ts';
 import type { RunOptions } from '../run-test.ts';
 import { LOG_DATE, type LogEntry, printedText } from './log-entry.ts';
+import { describeFault } from './recorded-fault.ts';
 import { rounded } from './run-recorder.ts';
 
 /** The options with which a run hands over its prints and faults as they happen. */
@@ -11,11 +12,10 @@ export function logging(write: (entry: LogEntry) => void): Pick<RunOptions, 'onW
     const moment = world.budget.events + (kind === 'fault' ? 0.5 : 0);
     write({ kind, moment, atMs: rounded(world.nowMs), who, text });
   };
-  const describe = (fault: AnyFault) => kindOf(fault).describe(fault, (id) => world.node(id).spec.name);
   return {
     onWorld: (made) => {
       world = made;
-      world.observers.add({ onFault: (fault) => add('fault', '', describe(fault as AnyFault)) });
+      world.observers.add({ onFault: (fault) => add('fault', '', describeFault(fault as AnyFault, world)) });
     },
     onLog: ({ node, level, text }) => add('print', node, printedText({ level, text: text.replace(LOG_DATE, '') })),
   };

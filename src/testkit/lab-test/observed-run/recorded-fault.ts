@@ -1,25 +1,9 @@
 import { type AnyFault, kindOf } from '../../../harness/faults/registry.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { World } from '../../../harness/world.ts';
-import type { RecordedFault } from './run-record.ts';
 
-/** A fault that has just been injected, with its effect on who can talk with whom. */
-export function recordedFault(
-  fault: AnyFault,
-  isRepair: boolean,
-  world: World,
-  servers: readonly SimNode[],
-): RecordedFault {
-  const kind = kindOf(fault);
-  return {
-    event: world.budget.events,
-    atMs: world.nowMs,
-    text: kind.describe(fault, (id) => world.node(id).spec.name),
-    kind: fault.kind,
-    groups: kind.groups(fault),
-    isRepair,
-    cutOff: servers.filter((server) => isCutOff(server, world, servers)).map(({ id }) => id),
-  };
+export function describeFault(fault: AnyFault, world: World): string {
+  return kindOf(fault).describe(fault, (id) => world.node(id).spec.name);
 }
 
 /** Tells whether a server can talk with no majority of its group. */

@@ -3,7 +3,7 @@ import { lastPosition } from '../../../base/last-position.ts';
 import { goMethod } from '../go-names.ts';
 import { type Json, readJson } from './read-json.ts';
 import type { RecordedMessage, RecordedStep, Role, RunRecord, TextId } from './run-record.ts';
-import { SavedTexts } from './saved-texts.ts';
+import { SavedTexts } from './saved-text.ts';
 
 export type { Json };
 

@@ -1,6 +1,6 @@
 import { known } from '../../../base/assert.ts';
 import { shownText } from '../../../base/shown-text.ts';
-import type { AnyFault } from '../../../harness/faults/registry.ts';
+import { type AnyFault, kindOf } from '../../../harness/faults/registry.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import { type EffectSink, placesOf, readEffects } from '../../../harness/nodes/effects/read-effects.ts';
 import { EVENT, type NodeEvent, ProtocolViolation, STANDALONE } from '../../../harness/nodes/protocol.ts';
@@ -16,8 +16,8 @@ import { waitingGoroutines } from '../waiting-goroutines.ts';
 import { CodeRecorder } from './code-recorder.ts';
 import { LastReadings } from './last-readings.ts';
 import { LOG_DATE } from './log-entry.ts';
-import { recordedFault } from './recorded-fault.ts';
-import type { RecordedMessage, RecordedStep, RunRecord, TextId } from './run-record.ts';
+import { describeFault, isCutOff } from './recorded-fault.ts';
+import type { RecordedMessage, RecordedStep, RunRecord } from './run-record.ts';
 import { TextTable } from './text-table.ts';
 
 /** Maximum number of characters kept per printed line. */
@@ -85,17 +85,14 @@ export class RunRecorder implements Observer {
       const message = this.#messages[this.#byRpc.get(rpcId) ?? -1];
       if (message !== undefined) message.lost = { what: direction, why: 'chance' };
     }
-    for (const message of this.#messages) {
-      const { arrived, failed, lost } = message;
-      if (failed !== undefined && arrived === undefined && lost === undefined) {
-        message.lost = { what: 'request', why: 'down' };
-      }
-    }
+    for (const message of this.#messages)
+      if (message.failed !== undefined && message.arrived === undefined)
+        message.lost ??= { what: 'request', why: 'down' };
     return {
       endMs: this.#world.nowMs,
       nodes: this.#world.nodes.map((node) => ({
         name: node.spec.name,
-        kind: kindOf(node),
+        kind: kindOfNode(node),
         ...(node.spec.program === STANDALONE && { isStandalone: true }),
       })),
       steps: this.#steps,
@@ -110,13 +107,21 @@ export class RunRecorder implements Observer {
   }
 
   onStop({ id }: SimNode): void {
-    this.#stops.push({ event: this.#event, atMs: rounded(this.#world.nowMs), node: id });
+    this.#stops.push({ event: this.#world.event, atMs: rounded(this.#world.nowMs), node: id });
   }
 
-  onFault(fault: { readonly kind: string }, isRepair: boolean): void {
-    const servers = this.#world.nodes.filter((node) => kindOf(node) === 'server');
-    const recorded = recordedFault(fault as AnyFault, isRepair, this.#world, servers);
-    this.#faults.push({ ...recorded, atMs: rounded(recorded.atMs) });
+  onFault(given: { readonly kind: string }, isRepair: boolean): void {
+    const [world, fault] = [this.#world, given as AnyFault];
+    const servers = world.nodes.filter((node) => kindOfNode(node) === 'server');
+    this.#faults.push({
+      event: world.event,
+      atMs: rounded(world.nowMs),
+      text: describeFault(fault, world),
+      kind: fault.kind,
+      groups: kindOf(fault).groups(fault),
+      isRepair,
+      cutOff: servers.filter((server) => isCutOff(server, world, servers)).map(({ id }) => id),
+    });
   }
 
   onSend(rpc: Rpc): void {
@@ -126,7 +131,7 @@ export class RunRecorder implements Observer {
       to: to.id,
       method,
       args: this.#texts.idOf(args),
-      sent: this.#event,
+      sent: this.#world.event,
     };
     const why = this.#obstacle(from, to);
     if (why !== undefined) message.lost = { what: 'request', why };
@@ -141,13 +146,13 @@ export class RunRecorder implements Observer {
       const { from, to, method, args, sent } = this.#messageAt(original);
       place = this.#addMessage(rpc, { from, to, method, args, sent, isCopy: true });
     }
-    this.#messageAt(place).arrived = this.#event;
+    this.#messageAt(place).arrived = this.#world.event;
   }
 
   onReply(rpc: Rpc, value: string): void {
     const place = this.#placeOf(rpc.id);
     const message = this.#messageAt(place);
-    message.replied = this.#event;
+    message.replied = this.#world.event;
     message.value = this.#texts.idOf(value);
     if (!rpc.isDuplicate && this.#isReplyCutOff(rpc)) message.lost = { what: 'reply', why: 'cut off' };
     this.#note('replies', place);
@@ -159,15 +164,15 @@ export class RunRecorder implements Observer {
     // The hand-outs since 2023 save the snapshot again with every state.
     const isNew = snapshot !== undefined && snapshot !== (this.#snapshots.get(id) ?? '');
     if (isNew) this.#snapshots.set(id, snapshot);
-    this.#note('persists', isNew ? { ...save, snapshot: this.#textOf(snapshot) } : save);
+    this.#note('persists', isNew ? { ...save, snapshot: this.#texts.idOf(snapshot) } : save);
   }
 
   onApply(_node: SimNode, index: number, command: string): void {
-    this.#note('applies', { index, command: this.#textOf(command) });
+    this.#note('applies', { index, command: this.#texts.idOf(command) });
   }
 
   onApplySnapshot(_node: SimNode, index: number, term: number, snapshot: string): void {
-    this.#note('installs', { index, term, snapshot: this.#textOf(snapshot) });
+    this.#note('installs', { index, term, snapshot: this.#texts.idOf(snapshot) });
   }
 
   onRole(_node: SimNode, term: number, isLeader: boolean): void {
@@ -175,32 +180,24 @@ export class RunRecorder implements Observer {
   }
 
   onReturn(_node: SimNode, method: string, _args: string, value: string, callId: number): void {
-    const calledAt = this.#calls.get(callId) ?? this.#event;
-    this.#note('returns', { method, value: this.#textOf(value), calledAt });
+    const calledAt = this.#calls.get(callId) ?? this.#world.event;
+    this.#note('returns', { method, value: this.#texts.idOf(value), calledAt });
   }
 
   onObserve(_node: SimNode, topic: string, value: string): void {
-    this.#note('observes', { topic, value: this.#textOf(value) });
+    this.#note('observes', { topic, value: this.#texts.idOf(value) });
   }
 
-  get #event(): number {
-    return this.#world.budget.events;
+  onRequest(_node: SimNode, requestId: number, operation: string, args: string): void {
+    if (requestId === REPORTED) this.#note('requests', { operation, args: this.#texts.idOf(args) });
   }
 
-  #textOf(text: string): TextId {
-    return this.#texts.idOf(text);
-  }
-
-  #note<Name extends 'sends' | 'replies' | 'persists' | 'applies' | 'installs' | 'returns' | 'observes'>(
+  #note<Name extends 'sends' | 'replies' | 'persists' | 'applies' | 'installs' | 'returns' | 'observes' | 'requests'>(
     name: Name,
     value: NonNullable<Effects[Name]>[number],
   ): void {
     const list = (this.#effects[name] ??= []) as (typeof value)[];
     list.push(value);
-  }
-
-  onRequest(_node: SimNode, requestId: number, operation: string, args: string): void {
-    if (requestId === REPORTED) (this.#effects.requests ??= []).push({ operation, args: this.#textOf(args) });
   }
 
   #messageAt(place: number): RecordedMessage {
@@ -237,7 +234,7 @@ export class RunRecorder implements Observer {
     if (ends[0] !== undefined) step.ends = ends[0];
     for (const timer of timers) this.#timers.set(`${node} ${timer}`, event);
     if (requests.length > 0) {
-      step.requests = requests.map(({ operation, args }) => ({ operation, args: this.#textOf(args) }));
+      step.requests = requests.map(({ operation, args }) => ({ operation, args: this.#texts.idOf(args) }));
     }
     const places = this.#placesIn(effects, notes);
     if (places.length > 0) step.places = places;
@@ -253,7 +250,7 @@ export class RunRecorder implements Observer {
       if (setBy !== undefined) step.setBy = setBy;
     }
     if (kind === EVENT.call) {
-      step.call = { method, args: this.#textOf(json) };
+      step.call = { method, args: this.#texts.idOf(json) };
       this.#calls.set(id, step.event);
     }
     if (kind === EVENT.reply) {
@@ -292,7 +289,7 @@ export function rounded(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }
 
-function kindOf({ spec }: SimNode): 'server' | 'client' {
+function kindOfNode({ spec }: SimNode): 'server' | 'client' {
   return /(clerk|client|wallet)$/i.test(spec.program) ? 'client' : 'server';
 }
 

@@ -17,7 +17,7 @@ import type { Trigger } from '../triggers.ts';
 import { ClientPool } from './client-pool.ts';
 import { expectKeptUp, playRounds, type ReplicatedLoad, SERVICE_PREMISES } from './rounds.ts';
 import { Texts } from './texts.ts';
-import { UnansweredRequests } from './unanswered-requests.ts';
+import { watchUnanswered } from './unanswered-requests.ts';
 import type { StoreWorkload } from './workloads.ts';
 
 type Group<Clerk extends Reader> = ServiceGroup<Clerk, { op: string; key: string }, unknown>;
@@ -46,7 +46,7 @@ class ServiceLoad<Clerk extends Reader> implements ReplicatedLoad {
   readonly pool: ClientPool<Clerk>;
   readonly #group: Group<Clerk>;
   readonly #workload: StoreWorkload<Clerk>;
-  readonly #requests: UnansweredRequests | undefined;
+  readonly #expectAllAnswered: (() => Promise<void>) | undefined;
   readonly #askedKeys: string[] = [];
   #commits = 0;
 
@@ -56,7 +56,7 @@ class ServiceLoad<Clerk extends Reader> implements ReplicatedLoad {
     const { servers, watch } = group;
     this.#group = group;
     this.#workload = lab.makeWorkload(() => group.clerk(), draws, texts);
-    this.#requests = lab.answersAll ? new UnansweredRequests(group) : undefined;
+    this.#expectAllAnswered = lab.answersAll ? watchUnanswered(group) : undefined;
     this.pool = new ClientPool(group, this.#workload, { size, servers, serves: (server) => watch.leads(server) });
   }
 
@@ -98,7 +98,7 @@ class ServiceLoad<Clerk extends Reader> implements ReplicatedLoad {
   }
 
   async inspect(): Promise<void> {
-    await this.#requests?.expectNone();
+    await this.#expectAllAnswered?.();
     for (let entry = 0; entry < TRIMMING.entries && !isTrimmed(this.#group); entry++) {
       await this.commit();
       await this.#group.sleep(TRIMMING.pauseMs);

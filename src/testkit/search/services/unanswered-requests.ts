@@ -8,26 +8,19 @@ import type { ServerGroup } from '../../servers/server-group.ts';
 const PATIENCE_MS = 30_000;
 
 /**
- * The requests of clients whose handlers have not returned. A clerk that gives up on a server hides a call of `submit()`
+ * Checks that the handlers of clients' requests return. A clerk that gives up on a server hides a call of `submit()`
  * that is blocked for ever. The links of the clients must never be disabled: the network then discards replies unseen.
+ *
+ * @returns the check. Call it when every server has applied an entry of the latest term.
  */
-export class UnansweredRequests {
-  readonly #group: ServerGroup;
-  readonly #open: OpenRequests;
-
-  constructor(group: ServerGroup) {
-    this.#group = group;
-    this.#open = new OpenRequests(group.world, ({ from }) => !group.servers.includes(from));
-  }
-
-  /** Call it when every server has applied an entry of the latest term. @throws PropertyViolated if a handler stays blocked. */
-  async expectNone(): Promise<void> {
-    const group = this.#group;
+export function watchUnanswered(group: ServerGroup): () => Promise<void> {
+  const open = new OpenRequests(group.world, ({ from }) => !group.servers.includes(from));
+  return async () => {
     const answered = new Promise<void>((resolve) => {
-      this.#open.onAnswered = resolve;
+      open.onAnswered = resolve;
     });
-    if (this.#open.all.size > 0) await within(group.world, PATIENCE_MS, answered);
-    const [first] = this.#open.all;
+    if (open.all.size > 0) await within(group.world, PATIENCE_MS, answered);
+    const [first] = open.all;
     if (first === undefined) return;
     const [{ from, to, method, deliveredAtMs }, event] = first;
     group.fail(submissionsReturn, {
@@ -42,5 +35,5 @@ export class UnansweredRequests {
         evidence('mistake', { node: to, event }, `gets ${method} from ${from.spec.name}, and does not answer`),
       ],
     });
-  }
+  };
 }

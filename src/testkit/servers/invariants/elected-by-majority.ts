@@ -1,3 +1,4 @@
+import { remembered } from '../../../base/remembered.ts';
 import { leaderNeedsMajority } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
@@ -6,9 +7,6 @@ import { type Clock, evidence, type Sighting } from '../../lab-test/evidence.ts'
 import { PropertyViolated } from '../../lab-test/failure.ts';
 import { asVoteRequest, isVoteRequest, saysWhetherGranted } from './figure-2.ts';
 import type { LearnedRequests } from './learned/learned-requests.ts';
-
-/** The servers that have voted for a candidate, and when. */
-type Votes = Map<SimNode, Sighting>;
 
 /**
  * Whoever leads in a term was granted the votes of a majority in that term.
@@ -20,8 +18,8 @@ export class ElectedByMajority implements Observer {
   readonly #clock: Clock;
   /** Number of servers in the group. */
   readonly #size: number;
-  /** Server → term → votes. A server may ask again for votes of a term that it has given up. */
-  readonly #candidacies = new Map<SimNode, Map<number, Votes>>();
+  /** By candidate and term: the voters, and when they voted. A server may ask again for votes of a term that it has given up. */
+  readonly #votesFor = remembered((_candidate: SimNode) => remembered((_term: number) => new Map<SimNode, Sighting>()));
   /** Undefined before the first answer to a request for a vote. */
   #isFigure2: boolean | undefined;
   readonly #learned: LearnedRequests | undefined;
@@ -37,27 +35,19 @@ export class ElectedByMajority implements Observer {
     if (asVoteRequest(method, args) === undefined) this.#isFigure2 = false;
   }
 
-  #votesFor(candidate: SimNode, term: number): Votes {
-    let terms = this.#candidacies.get(candidate);
-    if (terms === undefined) this.#candidacies.set(candidate, (terms = new Map()));
-    let votes = terms.get(term);
-    if (votes === undefined) terms.set(term, (votes = new Map()));
-    return votes;
-  }
-
   onReply({ from, to, method, args }: Rpc, value: string): void {
     const request = asVoteRequest(method, args);
     if (request === undefined) return;
     const isGranted = saysWhetherGranted(value);
     this.#isFigure2 = isGranted !== undefined && this.#isFigure2 !== false;
     if (!isGranted) return;
-    const votes = this.#votesFor(from, request.term);
+    const votes = this.#votesFor(from)(request.term);
     if (!votes.has(to)) votes.set(to, { node: to, event: this.#clock.event });
   }
 
   onRole(node: SimNode, term: number, isLeader: boolean): void {
     if (!isLeader) return;
-    const votes = this.#isFigure2 ? [...this.#votesFor(node, term).values()] : this.#learned?.votersOf(node, term);
+    const votes = this.#isFigure2 ? [...this.#votesFor(node)(term).values()] : this.#learned?.votersOf(node, term);
     if (votes === undefined) return;
     // The server's own vote is one of them.
     const count = votes.length + 1;

@@ -1,3 +1,4 @@
+import { withoutType } from '../../lab-test/go-names.ts';
 import { isWhole } from '../../lab-test/is-whole.ts';
 import { parseMessage } from '../rules/parse-message.ts';
 
@@ -21,7 +22,7 @@ export interface AppendRequest {
 const VOTE_REQUEST_FIELDS = ['candidateId', 'lastLogIndex', 'lastLogTerm', 'term'];
 
 export function isVoteRequest(method: string): boolean {
-  return baseName(method) === 'RequestVote';
+  return withoutType(method) === 'RequestVote';
 }
 
 /** The arguments of RequestVote if they are those of Figure 2 and nothing else (so no pre-vote in disguise). */
@@ -47,7 +48,7 @@ export function saysWhetherGranted(value: string): boolean | undefined {
 
 /** The arguments of AppendEntries with at least one entry, as far as Figure 2 names them. */
 export function asAppendRequest(method: string, args: string): AppendRequest | undefined {
-  if (baseName(method) !== 'AppendEntries' || args.includes('"entries":[]')) return undefined;
+  if (withoutType(method) !== 'AppendEntries' || args.includes('"entries":[]')) return undefined;
   const fields = parseMessage(args);
   if (fields === undefined) return undefined;
   const { term, prevLogIndex, entries } = fields;
@@ -69,7 +70,7 @@ export function isSuccess(request: AppendRequest, value: string): boolean {
 
 /** The index that an InstallSnapshot covers, if the message has the names of Figure 13. */
 export function snapshotIndex(method: string, args: string): number | undefined {
-  if (baseName(method) !== 'InstallSnapshot') return undefined;
+  if (withoutType(method) !== 'InstallSnapshot') return undefined;
   const index = parseMessage(args)?.lastIncludedIndex;
   return isWhole(index) ? index : undefined;
 }
@@ -85,12 +86,8 @@ export const SHORT_MESSAGE_CHARS = 400;
  */
 export function messageTerm({ method, args }: { method: string; args: string }, text: string): number | undefined {
   if (text.length > SHORT_MESSAGE_CHARS) return undefined;
-  if (!['RequestVote', 'AppendEntries', 'InstallSnapshot'].includes(baseName(method))) return undefined;
+  if (!['RequestVote', 'AppendEntries', 'InstallSnapshot'].includes(withoutType(method))) return undefined;
   if (isVoteRequest(method) && asVoteRequest(method, args) === undefined) return undefined;
   const term = parseMessage(text)?.term;
   return isWhole(term) ? term : undefined;
-}
-
-function baseName(method: string): string {
-  return method.slice(method.lastIndexOf('.') + 1);
 }

@@ -1,4 +1,5 @@
 import { known } from '../../../base/assert.ts';
+import { remembered } from '../../../base/remembered.ts';
 import { persistBeforeReply } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
@@ -52,7 +53,7 @@ class Server {
  * was last written before n. What the server put into its log itself does not count as heard.
  */
 export class PersistBeforeReply implements Observer {
-  readonly #servers = new Map<SimNode, Server>();
+  readonly #of = remembered((_node: SimNode) => new Server());
   readonly #group: readonly SimNode[] | undefined;
   readonly #clock: Clock;
   readonly #elections: ElectionSafety;
@@ -214,15 +215,6 @@ export class PersistBeforeReply implements Observer {
           evidence('mistake', { node, event }, `replies, and has not persisted ${what}`),
         ],
       });
-  }
-
-  #of(node: SimNode): Server {
-    let server = this.#servers.get(node);
-    if (server === undefined) {
-      server = new Server();
-      this.#servers.set(node, server);
-    }
-    return server;
   }
 }
 

@@ -1,3 +1,4 @@
+import { remembered } from '../../../base/remembered.ts';
 import { termMonotonic } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
@@ -19,7 +20,7 @@ interface Terms {
 
 /** A term that a server has told others is never left for an earlier one, not even by a crash. */
 export class TermMonotonic implements Observer {
-  readonly #terms = new Map<SimNode, Terms>();
+  readonly #of = remembered((_node: SimNode): Terms => ({ current: 0, told: 0, toldBeforeBoot: undefined, event: 0 }));
   readonly #clock: Clock;
   readonly #reader: MessageReader;
 
@@ -29,8 +30,8 @@ export class TermMonotonic implements Observer {
   }
 
   onBoot(node: SimNode): void {
-    if (!node.isRestarted) this.#terms.delete(node);
     const terms = this.#of(node);
+    if (!node.isRestarted) Object.assign(terms, { told: 0, event: 0 });
     terms.current = 0;
     terms.toldBeforeBoot = terms.told;
   }
@@ -73,14 +74,5 @@ export class TermMonotonic implements Observer {
     if (term <= terms.told) return;
     if (term > terms.current) terms.event = this.#clock.event;
     terms.told = term;
-  }
-
-  #of(node: SimNode): Terms {
-    let terms = this.#terms.get(node);
-    if (terms === undefined) {
-      terms = { current: 0, told: 0, toldBeforeBoot: undefined, event: 0 };
-      this.#terms.set(node, terms);
-    }
-    return terms;
   }
 }

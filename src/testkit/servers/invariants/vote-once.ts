@@ -1,3 +1,4 @@
+import { remembered } from '../../../base/remembered.ts';
 import { voteOnce } from '../../../contract/raft.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
@@ -19,7 +20,7 @@ interface Vote {
 /** A server never grants its vote of one term to two candidates, whatever becomes of its replies. */
 export class VoteOnce implements Observer {
   /** Per server: term → the candidate that was granted the vote, and in which incarnation. */
-  readonly #votes = new Map<SimNode, Map<number, Vote>>();
+  readonly #votesOf = remembered((_voter: SimNode) => new Map<number, Vote>());
   readonly #clock: Clock;
   readonly #elections: ElectionSafety;
   readonly #reader: MessageReader;
@@ -35,27 +36,16 @@ export class VoteOnce implements Observer {
   checkCandidacy(rpc: Rpc): void {
     const node = rpc.from;
     const request = this.#reader.vote(rpc);
-    const earlier = request && this.#votes.get(node)?.get(request.term);
+    const earlier = request && this.#votesOf(node).get(request.term);
     if (request === undefined || earlier === undefined || earlier.isLate) return;
     if (earlier.candidateId === request.candidateId) return;
-    const { term } = request;
-    throw new PropertyViolated(voteOnce, {
-      kind: 'two-votes',
-      node: node.spec.name,
-      term,
-      first: { candidateId: earlier.candidateId, event: earlier.event },
-      second: { candidateId: request.candidateId, event: this.#clock.event },
-      isCandidacy: true,
-      isAfterRestart: earlier.incarnation !== node.incarnation,
-      evidence: [
-        evidence(
-          'before',
-          { node, event: earlier.event },
-          `votes for candidate ${earlier.candidateId} in term ${term}`,
-        ),
-        evidence('mistake', { node, event: this.#clock.event }, `asks for votes in term ${term}`),
-      ],
-    });
+    const own = {
+      candidateId: request.candidateId,
+      incarnation: node.incarnation,
+      event: this.#clock.event,
+      isLate: false,
+    };
+    throw twoVotes(node, request.term, [earlier, own], { isCandidacy: true });
   }
 
   onReply(rpc: Rpc, value: string): void {
@@ -73,29 +63,32 @@ export class VoteOnce implements Observer {
   }
 
   #count(voter: SimNode, term: number, vote: Vote): void {
-    const votes = this.#votes.get(voter) ?? new Map<number, Vote>();
-    this.#votes.set(voter, votes);
+    const votes = this.#votesOf(voter);
     const other = votes.get(term) ?? vote;
-    const [earlier, { candidateId, incarnation, event, isLate }] =
-      other.event <= vote.event ? [other, vote] : [vote, other];
+    const [earlier, later] = other.event <= vote.event ? [other, vote] : [vote, other];
     votes.set(term, earlier);
-    if (earlier.candidateId === candidateId || isLate) return;
-    throw new PropertyViolated(voteOnce, {
-      kind: 'two-votes',
-      node: voter.spec.name,
-      term,
-      first: { candidateId: earlier.candidateId, event: earlier.event },
-      second: { candidateId, event },
-      isCandidacy: false,
-      isAfterRestart: earlier.incarnation !== incarnation,
-      evidence: [
-        evidence(
-          'before',
-          { node: voter, event: earlier.event },
-          `votes for candidate ${earlier.candidateId} in term ${term}`,
-        ),
-        evidence('mistake', { node: voter, event }, `also votes for candidate ${candidateId} in term ${term}`),
-      ],
-    });
+    if (earlier.candidateId !== later.candidateId && !later.isLate) throw twoVotes(voter, term, [earlier, later]);
   }
+}
+
+function twoVotes(
+  node: SimNode,
+  term: number,
+  [first, second]: [Vote, Vote],
+  { isCandidacy = false } = {},
+): PropertyViolated {
+  const again = isCandidacy ? 'asks for votes' : `also votes for candidate ${second.candidateId}`;
+  return new PropertyViolated(voteOnce, {
+    kind: 'two-votes',
+    node: node.spec.name,
+    term,
+    first,
+    second,
+    isCandidacy,
+    isAfterRestart: first.incarnation !== second.incarnation,
+    evidence: [
+      evidence('before', { node, event: first.event }, `votes for candidate ${first.candidateId} in term ${term}`),
+      evidence('mistake', { node, event: second.event }, `${again} in term ${term}`),
+    ],
+  });
 }

@@ -70,12 +70,9 @@ export class NotedCode {
 
   /** Gives the steps their statements and changes, if these are complete. */
   finish(): RecordedCode | undefined {
-    const { code } = this.#recorder;
-    if (!code?.reached.length || code.fullAt !== undefined) return undefined;
+    const code = this.#recorder.reachedCode;
+    if (code === undefined || code.fullAt !== undefined) return undefined;
     for (const [step, part] of this.#parts) Object.assign(step, part);
-    // A page shows every file that has a site, and must not show a hidden test.
-    const fileOf = (frame = '') => frame.slice(0, frame.lastIndexOf(':'));
-    const files = new Set(code.reached.map((site) => fileOf(code.sites[site]?.frame)));
-    return { ...code, sites: code.sites.map((site) => (files.has(fileOf(site.frame)) ? site : { frame: '' })) };
+    return code;
   }
 }

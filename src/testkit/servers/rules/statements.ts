@@ -1,4 +1,7 @@
-/** The rules that a single step can break, as a hint or a note states them. They fit both languages. */
+/**
+ * The rules that a single step can break, as a hint or a note states them. They fit both languages. Their suspicions aim the
+ * nemesis, so a new rule, or a change of when one is raised, changes the digests.
+ */
 export const STEP_RULES = {
   'grant-vote':
     'votedFor is empty at first and in every new term, and a candidate whose log is as up-to-date as the voter’s gets the vote (Figure 2, RequestVote)',

@@ -1,3 +1,4 @@
+import { remembered } from '../../../../base/remembered.ts';
 import type { Rpc } from '../../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../../harness/nodes/sim-node.ts';
 import { type Contents, contentsOf, requestContents } from './contents.ts';
@@ -41,7 +42,7 @@ export class LearnedEntries {
   readonly #places = new Map<unknown, Place[]>();
   readonly #entries = new WeakMap<Contents, CarriedEntry[]>();
   /** By server and command. Null: the server has accepted that command from the test, or has applied it. */
-  readonly #deliveries = new Map<SimNode, Map<string, Deliveries | null>>();
+  readonly #deliveriesTo = remembered((_server: SimNode) => new Map<string, Deliveries | null>());
   /** The greatest index that any server has applied, and the same when the last snapshot was saved. */
   #applied = 0;
   #compacted = 0;
@@ -152,11 +153,5 @@ export class LearnedEntries {
 
   #placesIn({ numbers, others }: Contents): Place[] {
     return [...numbers.values(), ...others.values()].flatMap((value) => this.#places.get(value) ?? []);
-  }
-
-  #deliveriesTo(node: SimNode): Map<string, Deliveries | null> {
-    let deliveries = this.#deliveries.get(node);
-    if (deliveries === undefined) this.#deliveries.set(node, (deliveries = new Map()));
-    return deliveries;
   }
 }

@@ -1,3 +1,4 @@
+import { remembered } from '../../../../base/remembered.ts';
 import type { Rpc } from '../../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../../harness/nodes/sim-node.ts';
 import type { Observer } from '../../../../harness/observer.ts';
@@ -34,7 +35,7 @@ class Server {
   sent = 0;
   /** The arguments of the requests that it has sent as a candidate. */
   readonly asked = new Set<string>();
-  readonly candidacies = new Map<number, Candidacy>();
+  readonly candidacyIn = remembered((_term: number): Candidacy => ({ replies: [], wasAsked: false }));
   /** The servers that have answered a request of this one which could not be read. Each may have voted for it. */
   readonly mayHaveVoted = new Map<SimNode, Sighting>();
 }
@@ -136,7 +137,7 @@ export class LearnedRequests implements Observer {
     const server = this.#servers.get(node);
     if (server === undefined || !this.#isConfirmed || !this.#voteShape) return undefined;
     const voters = new Map(server.mayHaveVoted);
-    for (const reply of server.candidacies.get(term)?.replies ?? [])
+    for (const reply of server.candidacyIn(term).replies)
       if (!this.grants.isNo(reply) && !voters.has(reply.node)) voters.set(reply.node, reply);
     voters.delete(node);
     return [...voters.values()];
@@ -154,7 +155,7 @@ export class LearnedRequests implements Observer {
   onArrival(rpc: Rpc): void {
     const term = this.voteTerm(rpc);
     const server = this.#servers.get(rpc.to);
-    if (term !== undefined && server !== undefined && rpc.from !== rpc.to) candidacyOf(server, term).wasAsked = true;
+    if (term !== undefined && server !== undefined && rpc.from !== rpc.to) server.candidacyIn(term).wasAsked = true;
   }
 
   onReply(rpc: Rpc, value: string): void {
@@ -168,7 +169,7 @@ export class LearnedRequests implements Observer {
     const sighting = { node: rpc.to, event: this.#world.event };
     if (term === undefined) caller.mayHaveVoted.set(rpc.to, sighting);
     else if (rpc.to !== rpc.from)
-      candidacyOf(caller, term).replies.push({ ...this.reply(rpc, value, term), ...sighting });
+      caller.candidacyIn(term).replies.push({ ...this.reply(rpc, value, term), ...sighting });
   }
 
   onRole(node: SimNode, term: number, isLeader: boolean): void {
@@ -179,7 +180,7 @@ export class LearnedRequests implements Observer {
     Object.assign(server, { term, isLeader, sent: 0 });
     if (!isLeader || server.ledIn === term) return;
     server.ledIn = term;
-    this.#learnFromVictory(candidacyOf(server, term));
+    this.#learnFromVictory(server.candidacyIn(term));
   }
 
   onStepEnd(node: SimNode): void {
@@ -245,10 +246,4 @@ export class LearnedRequests implements Observer {
     const shape = contents && this.#shapes.get(method + contents.shape);
     return contents && shape ? [shape, contents] : [undefined, undefined];
   }
-}
-
-function candidacyOf({ candidacies }: Server, term: number): Candidacy {
-  let candidacy = candidacies.get(term);
-  if (candidacy === undefined) candidacies.set(term, (candidacy = { replies: [], wasAsked: false }));
-  return candidacy;
 }
