@@ -254,11 +254,12 @@ export class RunDriver {
   }
 
   async #perform(measured: Measured): Promise<void> {
+    const [node, request] = [this.#nodeOf(measured.client), measured.request];
     measured.callAtMs = this.world.nowMs;
     this.#pending++;
     let outcome: Measured['outcome'];
     try {
-      outcome = await this.#system.perform(this.#nodeOf(measured.client), measured.request);
+      outcome = await (this.#system.perform?.(node, request) ?? this.#deployment.request(node, request));
     } catch (error) {
       this.#fail(error);
     }

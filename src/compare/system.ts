@@ -8,7 +8,7 @@ import type { Topology } from './topology.ts';
 export interface DeployedLectureSystem {
   servers: readonly SimNode[];
   clients: readonly SimNode[];
-  /** Lets a client make a request. Undefined when nobody will ever know whether the request took effect. */
+  /** Lets a client make a request, if that takes more than {@link Deployment.request}. */
   perform?(client: SimNode, request: Request): Promise<Outcome | undefined>;
   /** Time for the system to settle before anything is asked of it, ms. */
   warmUpMs: number;
@@ -18,7 +18,6 @@ export interface DeployedLectureSystem {
 
 /** A system of comparisons that has been put on a topology. */
 export interface DeployedSystem extends DeployedLectureSystem {
-  perform(client: SimNode, request: Request): Promise<Outcome | undefined>;
   /** Number and bytes of the one-sided operations so far, which count as messages. */
   oneSided?(): { operations: number; bytes: number };
   /**
@@ -30,7 +29,7 @@ export interface DeployedSystem extends DeployedLectureSystem {
   leaders?(): readonly SimNode[];
   /**
    * Deeds of an adversary against this system, beyond crashes and the network, by the id of the fault plan that asks for
-   * it. A effect returns the function that ends it.
+   * it. An action returns the function that ends it.
    */
   actions?: Readonly<Record<string, () => () => void>>;
   /** Work to do after that time, before clients make requests. */

@@ -83,7 +83,8 @@ export class Stage extends Cluster {
 
   /** Requests are for systems that take part in comparisons. */
   async request(client: SimNode, ...steps: Step[]): Promise<Outcome> {
-    const outcome = await this.system.perform?.(client, { id: `r${this.#requests++}`, steps });
+    const request = { id: `r${this.#requests++}`, steps };
+    const outcome = await (this.system.perform?.(client, request) ?? this.deployment.request(client, request));
     if (outcome === undefined) throw new Error(`${client.spec.name} has stopped`);
     return outcome;
   }

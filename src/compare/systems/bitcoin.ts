@@ -83,22 +83,15 @@ export function bitcoinWith(changes: Partial<BitcoinSettings>): System {
       const memo = { register: 'treasury', value: '' };
       const grants = TILLS.map((seed) => ({ seed, amount: TREASURY, memo }));
       const { peers, attacker } = addPeers(deployment, settings, grants);
+      const walletOf = (i: number) => ({
+        peers: [...peers.slice(i % PEERS), ...peers.slice(0, i % PEERS)].map(({ id }) => id),
+        confirmations,
+        pollMs: blockIntervalMs / 10,
+        tillSeeds: TILLS,
+      });
       return {
         servers: peers,
-        clients: Array.from({ length: clients }, (_, i) =>
-          deployment.add({
-            name: `wallet ${i}`,
-            program: 'wallet',
-            site: deployment.siteAt(i),
-            options: {
-              peers: [...peers.slice(i % PEERS), ...peers.slice(0, i % PEERS)].map(({ id }) => id),
-              confirmations,
-              pollMs: blockIntervalMs / 10,
-              tillSeeds: TILLS,
-            },
-          }),
-        ),
-        perform: (client, request) => deployment.request(client, request),
+        clients: deployment.addClients(clients, walletOf, 'wallet'),
         roles: { peer: () => known(peers[0], 'peer') },
         actions: {
           'attacker-majority': () => {

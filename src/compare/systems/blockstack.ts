@@ -1,7 +1,7 @@
 import { known } from '../../base/assert.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Deployment } from '../deployment.ts';
-import type { DeployedSystem, System } from '../system.ts';
+import type { DeployedLectureSystem, System } from '../system.ts';
 import { addPeers, type BitcoinSettings, bitcoin } from './bitcoin.ts';
 
 const { blockIntervalMs, confirmations, ...settings } = bitcoin.settings as unknown as BitcoinSettings;
@@ -18,29 +18,25 @@ export function addBlockstack(
   deployment: Deployment,
   users: readonly string[],
   serverOf = (user: number) => user,
-): Omit<DeployedSystem, 'roles'> {
+): DeployedLectureSystem {
   const { sites } = deployment;
   const grants = users.map((seed) => ({ seed, amount: COINS }));
   const { peers, chain } = addPeers(deployment, { ...settings, blockIntervalMs, confirmations }, grants);
-  const add = (name: string, program: string, options: object, i = 0) =>
-    deployment.add({ name, program, options, site: deployment.siteAt(i) });
   const nameServers = sites.map((_, i) => {
     const neighbours = [peers[i], peers[(i + 1) % peers.length]].map((peer) => (peer as SimNode).id);
-    return add(`name server ${i}`, 'nameServer', { neighbours, chain, confirmations }, i);
+    return deployment.add(`name server ${i}`, 'nameServer', { neighbours, chain, confirmations }, i);
   });
-  const firstAtlas = deployment.nextId;
-  const ids = sites.map((_, i) => firstAtlas + i);
-  const atlases = ids.map((me, i) => add(`atlas ${i}`, 'atlas', { others: ids.filter((id) => id !== me) }, i));
-  const [gaia, otherGaia] = [0, 1].map((i) => add(`gaia ${i}`, 'gaia', {}, i)) as [SimNode, SimNode];
+  const ids = deployment.nextIds(sites.length);
+  const atlases = ids.map((me, i) => deployment.add(`atlas ${i}`, 'atlas', { others: ids.filter((id) => id !== me) }, i));
+  const [gaia, otherGaia] = [0, 1].map((i) => deployment.add(`gaia ${i}`, 'gaia', {}, i)) as [SimNode, SimNode];
   const clients = users.map((seed, i) => {
     const nameServer = known(nameServers[serverOf(i) % sites.length], 'name server').id;
     const atlas = known(atlases[i % sites.length], 'Atlas server').id;
-    return add(seed, 'client', { seed, nameServer, atlas, gaia: gaia.id, blockIntervalMs, confirmations }, i);
+    return deployment.add(seed, 'client', { seed, nameServer, atlas, gaia: gaia.id, blockIntervalMs, confirmations }, i);
   });
   return {
     servers: [...nameServers, ...atlases, gaia, otherGaia, ...peers],
     clients,
-    perform: (client, request) => deployment.request(client, request),
     warmUpMs: 1_000,
   };
 }
@@ -58,10 +54,8 @@ export const blockstack: System = {
   clientNodes: 9,
   programs: { module: 'blockstack' },
   deploy(deployment, clients) {
-    const deployed = addBlockstack(
-      deployment,
-      Array.from({ length: clients }, (_, i) => `user ${i}`),
-    );
+    const users = Array.from({ length: clients }, (_, i) => `user ${i}`);
+    const deployed = addBlockstack(deployment, users);
     return { ...deployed, roles: { 'name server': () => known(deployed.servers[0], 'name server') } };
   },
 };

@@ -1,5 +1,4 @@
 import { known } from '../../base/assert.ts';
-import { SERVER } from '../../harness/machine/machine.ts';
 import type { System } from '../system.ts';
 
 const SERVERS = 3;
@@ -21,20 +20,15 @@ function replicated(id: string, title: string, roles: Readonly<Record<string, nu
     programs: { module: 'chain' },
     sizes: { of: 'servers', usual: SERVERS, all: [2, 3, 5, 7] },
     deploy(deployment, clients, size = SERVERS) {
-      const { world, topology } = deployment;
-
-      const servers = Array.from({ length: size }, (_, i) => deployment.nextId + i);
-      const managers = Array.from({ length: MANAGERS }, (_, i) => deployment.nextId + size + i);
-      const add = (name: string, program: string, i: number, options: object) =>
-        deployment.add({
-          name,
-          program,
-          site: deployment.siteAt(i),
-          machine: SERVER,
-          options: { managers, servers, ...options },
-        });
-      const replicas = servers.map((me, i) => add(`server ${i}`, 'replica', i, { scheme: id, me }));
-      const configurationService = managers.map((_, me) => add(`manager ${me}`, 'configuration', me, { me }));
+      const { world } = deployment;
+      const servers = deployment.nextIds(size);
+      const managers = deployment.nextIds(MANAGERS, size);
+      const replicas = servers.map((me, i) =>
+        deployment.addServer(`server ${i}`, 'replica', { managers, servers, scheme: id, me }, i),
+      );
+      const configurationService = managers.map((_, me) =>
+        deployment.addServer(`manager ${me}`, 'configuration', { managers, servers, me }, me),
+      );
       let configuration = { number: 0, nodes: servers };
       world.observers.add({
         onObserve(_node, _topic, value) {
@@ -42,26 +36,17 @@ function replicated(id: string, title: string, roles: Readonly<Record<string, nu
           if (next.number > configuration.number) configuration = next;
         },
       });
+      const nodeAt = (position: number) =>
+        world.node(configuration.nodes.at(position) ?? known(configuration.nodes[0], 'node in the chain'));
       return {
         servers: [...replicas, ...configurationService],
-        clients: deployment.addClients(clients, (site) => ({
+        clients: deployment.addClients(clients, (client) => ({
           scheme: id,
           managers,
           servers,
-          nearest: servers
-            .map((node, i) => ({ node, ms: topology.latencyMs(deployment.siteAt(site), deployment.siteAt(i))[0] }))
-            .sort((a, b) => a.ms - b.ms)
-            .map(({ node }) => node),
+          nearest: deployment.nearestFirst(servers, client),
         })),
-        perform: (client, request) => deployment.request(client, request),
-        roles: Object.fromEntries(
-          Object.entries(roles).map(([role, position]) => {
-            return [
-              role,
-              () => world.node(configuration.nodes.at(position) ?? known(configuration.nodes[0], 'node in the chain')),
-            ];
-          }),
-        ),
+        roles: Object.fromEntries(Object.entries(roles).map(([role, position]) => [role, () => nodeAt(position)])),
         warmUpMs: ELECTION_MS,
       };
     },

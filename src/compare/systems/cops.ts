@@ -1,6 +1,5 @@
 import { known } from '../../base/assert.ts';
-import { SERVER } from '../../harness/machine/machine.ts';
-import type { DeployedSystem, System } from '../system.ts';
+import type { System } from '../system.ts';
 
 const SHARDS = 2;
 
@@ -26,34 +25,21 @@ function cops({ id, title, claims, hasTransactions, isEventual }: Variant): Syst
     sizes: { of: 'servers per data centre', usual: SHARDS, all: [1, 2, 4, 8] },
     deploy(deployment, clients, size = SHARDS) {
       const { sites } = deployment;
-      const idOf = (site: number, shard: number) => site * size + shard;
-      const servers = sites.flatMap((name, site) =>
-        Array.from({ length: size }, (_, shard) =>
-          deployment.add({
-            name: `${name} shard ${shard}`,
-            program: 'server',
-            site: name,
-            machine: SERVER,
-            options: {
-              number: idOf(site, shard),
-              local: Array.from({ length: size }, (_, other) => idOf(site, other)),
-              remote: sites.flatMap((_, other) => (other === site ? [] : [idOf(other, shard)])),
-              isEventual,
-            },
-          }),
-        ),
+      const centres = sites.map((_, site) => deployment.nextIds(size, site * size));
+      const servers = centres.flatMap((local, site) =>
+        local.map((number, shard) => {
+          const remote = centres.filter((centre) => centre !== local).map((centre) => centre[shard]);
+          const options = { number, local, remote, isEventual };
+          return deployment.addServer(`${sites[site]} shard ${shard}`, 'server', options, site);
+        }),
       );
       return {
         servers,
-        clients: deployment.addClients(clients, (site) => ({
-          local: Array.from({ length: size }, (_, shard) => idOf(site, shard)),
-          hasTransactions,
-        })),
-        perform: (client, request) => deployment.request(client, request),
+        clients: deployment.addClients(clients, (i) => ({ local: centres[i % sites.length], hasTransactions })),
         // All servers are alike: the first one has as many clients as any other.
         roles: { server: () => known(servers[0], 'server') },
         warmUpMs: 0,
-      } satisfies DeployedSystem;
+      };
     },
   };
 }

@@ -17,15 +17,9 @@ export const crawler: LectureSystem = {
   title: 'a web crawler',
   programs: { module: 'crawler' },
   deploy(deployment) {
-    const [home, ...sites] = deployment.sites as [string, ...string[]];
-    const servers = sites.map((site, i) =>
-      deployment.add({ name: `web server ${i}`, program: 'web', options: { pages: PAGES }, site }),
-    );
-    const options = { servers: servers.map(({ id }) => id) };
-    return {
-      servers,
-      clients: [deployment.add({ name: 'crawler', program: 'crawler', options, site: home })],
-      warmUpMs: 0,
-    };
+    const sites = deployment.sites.slice(1);
+    const servers = sites.map((_, i) => deployment.add(`web server ${i}`, 'web', { pages: PAGES }, i + 1));
+    const client = deployment.add('crawler', 'crawler', { servers: servers.map(({ id }) => id) });
+    return { servers, clients: [client], warmUpMs: 0 };
   },
 };

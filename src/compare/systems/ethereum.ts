@@ -37,9 +37,8 @@ export function addWallet(
   { confirmations, blockIntervalMs }: EthereumSettings,
 ): SimNode {
   const nearestFirst = peers.map((_, i) => known(peers[(place + i) % peers.length], 'peer').id);
-  const site = deployment.siteAt(place);
   const options = { peers: nearestFirst, seed, confirmations, pollMs: blockIntervalMs / 4 };
-  return deployment.add({ name: seed, program, site, options });
+  return deployment.add(seed, program, options, place);
 }
 
 export const ETHEREUM_BLOCK_INTERVAL_MS = 13_000;
@@ -77,7 +76,6 @@ export const ethereum: System = {
     return {
       servers: peers,
       clients,
-      perform: (client, request) => deployment.request(client, request),
       roles: { peer: () => known(peers[0], 'peer') },
       warmUpMs: 1_000,
       async prepare() {

@@ -1,3 +1,4 @@
+import { firstAlive } from '../deployment.ts';
 import { known } from '../../base/assert.ts';
 import { RDMA_SERVER } from '../../harness/machine/machine.ts';
 import { RdmaFabric } from '../../harness/network/rdma.ts';
@@ -23,32 +24,23 @@ export const farm: System = {
   clientNodes: 9,
   sizes: { of: 'machines', usual: MACHINES, all: [3, 6, 12, 24] },
   deploy(deployment, clients, size = MACHINES) {
-    const site = deployment.siteAt(0);
     const fabric = new RdmaFabric(deployment.world);
     deployment.world.observers.add(fabric);
     const manager = deployment.nextId;
-    const machines = Array.from({ length: size }, (_, i) => manager + 1 + i);
-    const coordinators = Array.from({ length: clients }, (_, i) => manager + 1 + size + i);
+    const machines = deployment.nextIds(size, 1);
+    const coordinators = deployment.nextIds(clients, 1 + size);
     const replicas = Array.from({ length: size }, (_, region) =>
       Array.from({ length: REPLICAS }, (_, i) => known(machines[(region + i) % size], 'machine')),
     );
     const add = (name: string, program: string, options: unknown) =>
-      deployment.add({ name, program, options, site, machine: RDMA_SERVER });
+      deployment.add(name, program, options, 0, RDMA_SERVER);
     const managerNode = add('manager', 'manager', { machines, coordinators, replicas });
     const servers = machines.map((me, i) => add(`machine ${i}`, 'machine', { me, manager }));
     return {
       servers,
       clients: coordinators.map((me, i) => add(`client ${i}`, 'client', { me, manager, replicas })),
-      perform: (client, request) => deployment.request(client, request),
       oneSided: () => ({ operations: fabric.reads + fabric.appends, bytes: fabric.bytes }),
-      roles: {
-        primary: () =>
-          known(
-            servers.find(({ isAlive }) => isAlive),
-            'server that runs',
-          ),
-        manager: () => managerNode,
-      },
+      roles: { primary: () => firstAlive(servers), manager: () => managerNode },
       warmUpMs: 10,
     };
   },

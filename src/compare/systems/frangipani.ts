@@ -1,5 +1,4 @@
 import { known } from '../../base/assert.ts';
-import { SERVER } from '../../harness/machine/machine.ts';
 import { LeaderWatch } from '../leader-watch.ts';
 import type { System } from '../system.ts';
 
@@ -21,23 +20,20 @@ export const frangipani: System = {
   clientNodes: 9,
   sizes: { of: 'pairs of Petal’s servers', usual: PAIRS, all: [1, 2, 4, 7] },
   deploy(deployment, clients, size = PAIRS) {
-    const site = deployment.siteAt(0);
-    const first = deployment.nextId;
-    const managers = Array.from({ length: LOCK_SERVERS }, (_, me) => first + me);
-    const pairs = Array.from({ length: size }, (_, pair) => [0, 1].map((i) => first + LOCK_SERVERS + 2 * pair + i));
-    const add = (name: string, program: string, options: unknown) =>
-      deployment.add({ name, program, options, site, machine: SERVER });
-    const lockServers = managers.map((_, me) => add(`lock server ${me}`, 'lock-server', { managers, me, pairs }));
+    const managers = deployment.nextIds(LOCK_SERVERS);
+    const pairs = Array.from({ length: size }, (_, pair) => deployment.nextIds(2, LOCK_SERVERS + 2 * pair));
+    const lockServers = managers.map((_, me) =>
+      deployment.addServer(`lock server ${me}`, 'lock-server', { managers, me, pairs }),
+    );
     const petal = pairs.flatMap((ids, pair) =>
-      ids.map((me, i) => add(`petal ${pair}${'ab'[i]}`, 'petal', { managers, me, pair })),
+      ids.map((me, i) => deployment.addServer(`petal ${pair}${'ab'[i]}`, 'petal', { managers, me, pair })),
     );
     const watch = new LeaderWatch(deployment.world);
     return {
       servers: [...lockServers, ...petal],
       clients: Array.from({ length: clients }, (_, i) =>
-        deployment.add({ name: `workstation ${i}`, program: 'client', options: { managers, pairs }, site }),
+        deployment.add(`workstation ${i}`, 'client', { managers, pairs }),
       ),
-      perform: async (client, request) => (await deployment.request(client, request)) ?? undefined,
       roles: { 'lock-server': () => watch.leaderOf(lockServers), petal: () => known(petal[0], 'server of Petal') },
       warmUpMs: ELECTION_MS,
     };

@@ -1,5 +1,4 @@
 import { known } from '../../base/assert.ts';
-import { SERVER } from '../../harness/machine/machine.ts';
 import type { System } from '../system.ts';
 
 const CHUNKSERVERS = 5;
@@ -17,27 +16,15 @@ export const gfs: System = {
   sizes: { of: 'chunkservers', usual: CHUNKSERVERS, all: [3, 5, 10, 20] },
   deploy(deployment, clients, size = CHUNKSERVERS) {
     const { sites, nextId: id } = deployment;
-    const ids = Array.from({ length: size }, (_, i) => id + 1 + i);
-    const site = deployment.siteAt(0);
-    const options = { chunkservers: ids };
-    const coordinator = deployment.add({ name: 'coordinator', program: 'coordinator', site, machine: SERVER, options });
-    const chunkservers = ids.map((_, i) =>
-      deployment.add({
-        name: `chunkserver ${i}`,
-        program: 'chunkserver',
-        site: deployment.siteAt(i),
-        machine: SERVER,
-        options: { coordinator: id },
-      }),
-    );
+    const ids = deployment.nextIds(size, 1);
+    const coordinator = deployment.addServer('coordinator', 'coordinator', { chunkservers: ids });
+    const chunkservers = ids.map((_, i) => deployment.addServer(`chunkserver ${i}`, 'chunkserver', { coordinator: id }, i));
     return {
       servers: [coordinator, ...chunkservers],
-      clients: deployment.addClients(clients, (at) => {
-        const isNear = (_: number, i: number) => i % sites.length === at;
-        const near = ids.filter(isNear);
+      clients: deployment.addClients(clients, (client) => {
+        const near = ids.filter((_, i) => i % sites.length === client % sites.length);
         return { coordinator: id, chunkservers: [...near, ...ids.filter((server) => !near.includes(server))] };
       }),
-      perform: (client, request) => deployment.request(client, request),
       roles: { coordinator: () => coordinator, chunkserver: () => known(chunkservers[0], 'chunkserver') },
       warmUpMs: REPORTS_MS,
     };

@@ -41,63 +41,44 @@ export function memcacheWith({ clusters = 1, coldCluster = 0, gutter = 1, region
     sizes: { of: 'cache servers per cluster', usual: SERVERS, all: [1, 2, 4, 8] },
     deploy(deployment, clients, size = SERVERS) {
       const { sites } = deployment;
-      const ids = (first: number, count: number) => Array.from({ length: count }, (_, i) => first + i);
       const perRegion = SERVERS + clusters * size + gutter + regionalPool;
-      const regions = sites.map((site, region) => {
-        const first = deployment.nextId + region * perRegion;
-        const [gutterAt, poolAt] = [first + SERVERS + clusters * size, first + perRegion - regionalPool];
+      const regions = sites.map((_, place) => {
+        const ids = (count: number, skipped: number) => deployment.nextIds(count, place * perRegion + skipped);
         return {
-          site,
-          databases: ids(first, SERVERS),
-          clusters: ids(0, clusters).map((cluster) => ids(first + SERVERS + cluster * size, size)),
-          gutter: ids(gutterAt, gutter),
-          regionalPool: ids(poolAt, regionalPool),
+          databases: ids(SERVERS, 0),
+          clusters: Array.from({ length: clusters }, (_, cluster) => ids(size, SERVERS + cluster * size)),
+          gutter: ids(gutter, SERVERS + clusters * size),
+          regionalPool: ids(regionalPool, perRegion - regionalPool),
         };
       });
       const isCold = (cluster: number) => coldCluster === 1 && cluster === clusters - 1;
-      const [primary] = regions as [(typeof regions)[0]];
-      const servers = regions.flatMap((region) => {
-        const { site, databases, regionalPool: pool } = region;
-        const groups = [...region.clusters, ...(pool.length > 0 ? [pool] : [])];
-        const addCache = (name: string, options: { expiryMs: number | null; holdOffMs: number }) =>
-          deployment.add({ name: `${site} ${name}`, program: 'cache', site, machine: CACHE, options });
-        const usual = { expiryMs: null, holdOffMs: 0 };
+      const primary = known(regions[0], 'primary region');
+      const servers = regions.flatMap((region, place) => {
+        const { databases, regionalPool: pool } = region;
+        const caches = [...region.clusters, ...(pool.length > 0 ? [pool] : [])];
+        const addCache = (name: string, changes?: { expiryMs?: number; holdOffMs?: number }) =>
+          deployment.add(`${sites[place]} ${name}`, 'cache', { expiryMs: null, holdOffMs: 0, ...changes }, place, CACHE);
         return [
-          ...databases.map((_, shard) =>
-            deployment.add({
-              ...{ name: `${site} database ${shard}`, program: 'database', site, machine: DATABASE },
-              options: {
-                replicas: region === primary ? regions.slice(1).map((other) => other.databases[shard]) : [],
-                caches: groups,
-              },
-            }),
-          ),
+          ...databases.map((_, shard) => {
+            const replicas = region === primary ? regions.slice(1).map((other) => other.databases[shard]) : [];
+            return deployment.add(`${sites[place]} database ${shard}`, 'database', { replicas, caches }, place, DATABASE);
+          }),
           ...region.clusters.flatMap((cluster, number) =>
-            cluster.map((_, i) =>
-              addCache(`cluster ${number} cache ${i}`, isCold(number) ? { ...usual, holdOffMs: HOLD_OFF_MS } : usual),
-            ),
+            cluster.map((_, i) => addCache(`cluster ${number} cache ${i}`, { holdOffMs: isCold(number) ? HOLD_OFF_MS : 0 })),
           ),
-          ...region.gutter.map((_, i) => addCache(`gutter ${i}`, { ...usual, expiryMs: GUTTER_EXPIRY_MS })),
-          ...pool.map((_, i) => addCache(`regional pool ${i}`, usual)),
+          ...region.gutter.map((_, i) => addCache(`gutter ${i}`, { expiryMs: GUTTER_EXPIRY_MS })),
+          ...pool.map((_, i) => addCache(`regional pool ${i}`)),
         ];
       });
-      const webServers = ids(0, clients).map((client) => {
-        const { site, ...region } = known(regions[client % sites.length], 'region');
+      const webServers = deployment.addClients(clients, (client) => {
+        const region = known(regions[client % sites.length], 'region');
         const cluster = Math.floor(client / sites.length) % clusters;
-        return deployment.add({
-          ...{ name: `client ${client}`, program: 'client', site },
-          options: {
-            ...region,
-            cluster: region.clusters[cluster],
-            warmCluster: isCold(cluster) ? region.clusters[0] : [],
-            primary: primary.databases,
-          },
-        });
+        const warmCluster = isCold(cluster) ? region.clusters[0] : [];
+        return { ...region, cluster: region.clusters[cluster], warmCluster, primary: primary.databases };
       });
       return {
         servers,
         clients: webServers,
-        perform: (client, request) => deployment.request(client, request),
         roles: { database: () => known(servers[0], 'database'), cache: () => known(servers[SERVERS], 'cache') },
         warmUpMs: 0,
       };

@@ -1,5 +1,4 @@
 import { HashPower } from '../../harness/machine/hash-power.ts';
-import { SERVER } from '../../harness/machine/machine.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Deployment } from '../deployment.ts';
 
@@ -29,16 +28,9 @@ export function addMiners<Rules>(deployment: Deployment, miners: Miners, rules: 
   if (adversary !== undefined) names.push(adversary.name);
   const peers = names.map((name, i): SimNode => {
     const neighbours = neighboursOf(i, names.length).map((peer) => first + peer);
-    const site = deployment.siteAt(i);
     const share = i < honest ? undefined : adversary?.share;
     const program = share === undefined ? 'peer' : name;
-    const node = deployment.add({
-      name,
-      program,
-      site,
-      machine: SERVER,
-      options: { neighbours, chain, minerSeed: name },
-    });
+    const node = deployment.addServer(name, program, { neighbours, chain, minerSeed: name }, i);
     power.setPower(node, share === undefined ? HASHES_PER_MS : (share / (1 - share)) * honest * HASHES_PER_MS);
     return node;
   });

@@ -11,17 +11,9 @@ export const singleDecree: LectureSystem = {
   title: 'Paxos for one value',
   programs: { module: 'paxos' },
   deploy(deployment) {
-    const acceptors = [0, 1, 2].map((i) => deployment.nextId + i);
-    const proposers = acceptors.map((id) => id + acceptors.length);
+    const [acceptors, proposers] = [deployment.nextIds(3), deployment.nextIds(3, 3)];
     const add = (letter: string, program: string, ids: readonly number[]) =>
-      ids.map((me, i) =>
-        deployment.add({
-          name: `${letter}${i + 1}`,
-          program,
-          options: { me, acceptors, proposers },
-          site: deployment.siteAt(i),
-        }),
-      );
+      ids.map((me, i) => deployment.add(`${letter}${i + 1}`, program, { me, acceptors, proposers }, i));
     return { servers: add('S', 'acceptor', acceptors), clients: add('P', 'proposer', proposers), warmUpMs: 0 };
   },
 };

@@ -1,5 +1,4 @@
-import { known } from '../../base/assert.ts';
-import { SERVER } from '../../harness/machine/machine.ts';
+import { firstAlive } from '../deployment.ts';
 import type { System } from '../system.ts';
 
 const WORKERS = 4;
@@ -14,22 +13,14 @@ export const ray: System = {
   severalSteps: 'never',
   programs: { module: 'ray' },
   deploy(deployment, clients) {
-    const workers = Array.from({ length: WORKERS }, (_, i) => deployment.nextId + i);
-    const add = (name: string) =>
-      deployment.add({
-        name,
-        program: 'worker',
-        options: { me: deployment.nextId, workers },
-        site: deployment.siteAt(0),
-        machine: SERVER,
-      });
+    const workers = deployment.nextIds(WORKERS);
+    const add = (name: string) => deployment.addServer(name, 'worker', { me: deployment.nextId, workers });
     const nodes = workers.map((_, i) => add(`worker ${i}`));
     const driver = add('driver');
     return {
       servers: [...nodes, driver],
       clients: deployment.addClients(clients, () => ({ driver: driver.id })),
-      perform: (client, request) => deployment.request(client, request),
-      roles: { worker: () => known(nodes.find(({ isAlive }) => isAlive) ?? nodes[0], 'worker'), driver: () => driver },
+      roles: { worker: () => firstAlive(nodes), driver: () => driver },
       warmUpMs: 0,
     };
   },

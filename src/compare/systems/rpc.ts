@@ -1,4 +1,3 @@
-import { SERVER } from '../../harness/machine/machine.ts';
 import type { FaultClass, System } from '../system.ts';
 
 interface Variant {
@@ -19,19 +18,10 @@ function oneServer({ id, title, tolerates, isBestEffort, handlerMs = 0 }: Varian
     severalSteps: 'never',
     programs: { module: 'rpc' },
     deploy(deployment, clients) {
-      const site = deployment.siteAt(0);
-      const server = deployment.add({
-        name: 'server',
-        program: 'server',
-        options: { handlerMs },
-        site,
-        machine: SERVER,
-      });
+      const server = deployment.addServer('server', 'server', { handlerMs });
       return {
         servers: [server],
         clients: deployment.addClients(clients, () => ({ server: server.id, isBestEffort })),
-        // A call that has failed may have been executed, or may be executed later.
-        perform: async (client, request) => (await deployment.request(client, request)) ?? undefined,
         roles: { server: () => server },
         warmUpMs: 0,
       };

@@ -1,8 +1,6 @@
 import { known } from '../../base/assert.ts';
 import { LabsError } from '../../base/errors.ts';
-import { SERVER } from '../../harness/machine/machine.ts';
 import { synchronizeClocks } from '../../harness/machine/time-masters.ts';
-import type { Deployment } from '../deployment.ts';
 import { LeaderWatch } from '../leader-watch.ts';
 import type { System } from '../system.ts';
 import type { Topology } from '../topology.ts';
@@ -66,24 +64,16 @@ export function spannerWith({
     clientNodes: 48,
     deploy(deployment, clients) {
       const { world } = deployment;
-
-      const groups = Array.from({ length: groupCount }, (_, group) =>
-        Array.from({ length: replicaCount }, (_, me) => deployment.nextId + group * replicaCount + me),
-      );
+      const groups = Array.from({ length: groupCount }, (_, i) => deployment.nextIds(replicaCount, i * replicaCount));
       const promises = { promiseEveryMs, promiseAheadMs: aheadMsIn(deployment.topology) };
       const servers = groups.flatMap((replicas, group) =>
-        replicas.map((_, me) =>
-          deployment.add({
-            name: `group ${group} replica ${me}`,
-            program: 'replica',
-            site: deployment.siteAt(me),
-            machine: SERVER,
-            options: { group, me, groups, uncertaintyMs, ...promises },
-          }),
-        ),
+        replicas.map((_, me) => {
+          const options = { group, me, groups, uncertaintyMs, ...promises };
+          return deployment.addServer(`group ${group} replica ${me}`, 'replica', options, me);
+        }),
       );
-      const clientNodes = deployment.addClients(clients, (site) => ({
-        groups: groups.map((replicas) => nearestFirst(deployment, replicas, deployment.siteAt(site))),
+      const clientNodes = deployment.addClients(clients, (client) => ({
+        groups: groups.map((replicas) => deployment.nearestFirst(replicas, client)),
         uncertaintyMs,
       }));
       synchronizeClocks(world, [...servers, ...clientNodes], uncertaintyMs);
@@ -91,7 +81,6 @@ export function spannerWith({
       return {
         servers,
         clients: clientNodes,
-        perform: (client, request) => deployment.request(client, request),
         leaders: () => watch.leadersAmong(servers),
         roles: { leader: () => watch.leaderOf(servers) },
         warmUpMs: ELECTION_MS,
@@ -113,10 +102,4 @@ function promiseDelayMs({ sites, latencyMs }: Topology, replicas: number): numbe
     return 4 * known(oneWayMs[Math.floor(replicas / 2)], 'last replica of a majority') + Math.max(...oneWayMs);
   });
   return Math.max(...delays);
-}
-
-function nearestFirst(deployment: Deployment, replicas: readonly number[], site: string): number[] {
-  const distanceMs = (id: number) =>
-    deployment.topology.latencyMs(site, deployment.siteOf(deployment.world.node(id)))[0];
-  return [...replicas].sort((a, b) => distanceMs(a) - distanceMs(b));
 }

@@ -1,5 +1,4 @@
-import { known } from '../../base/assert.ts';
-import { SERVER } from '../../harness/machine/machine.ts';
+import { firstAlive } from '../deployment.ts';
 import type { System } from '../system.ts';
 
 const WORKERS = 4;
@@ -18,31 +17,20 @@ export const spark: System = {
   programs: { module: 'spark' },
   sizes: { of: 'workers', usual: WORKERS, all: [1, 2, 4, 8] },
   deploy(deployment, clients, size = WORKERS) {
-    const site = deployment.siteAt(0);
     const coordinator = deployment.nextId;
-    const chunkservers = Array.from({ length: CHUNKSERVERS }, (_, i) => coordinator + 1 + i);
-    const workers = Array.from({ length: size }, (_, i) => coordinator + 1 + CHUNKSERVERS + i);
+    const chunkservers = deployment.nextIds(CHUNKSERVERS, 1);
+    const workers = deployment.nextIds(size, 1 + CHUNKSERVERS);
     const files = { coordinator, chunkservers };
-    const add = (name: string, program: string, options: unknown) =>
-      deployment.add({ name, program, options, site, machine: SERVER });
     const gfs = [
-      add('coordinator', 'coordinator', { chunkservers }),
-      ...chunkservers.map((_, i) => add(`chunkserver ${i}`, 'chunkserver', { coordinator })),
+      deployment.addServer('coordinator', 'coordinator', { chunkservers }),
+      ...chunkservers.map((_, i) => deployment.addServer(`chunkserver ${i}`, 'chunkserver', { coordinator })),
     ];
-    const workerNodes = workers.map((me, i) => add(`worker ${i}`, 'worker', { ...files, me }));
-    const driver = add('driver', 'driver', { ...files, workers });
+    const workerNodes = workers.map((me, i) => deployment.addServer(`worker ${i}`, 'worker', { ...files, me }));
+    const driver = deployment.addServer('driver', 'driver', { ...files, workers });
     return {
       servers: [...gfs, ...workerNodes, driver],
       clients: deployment.addClients(clients, () => ({ driver: driver.id })),
-      perform: (client, request) => deployment.request(client, request),
-      roles: {
-        worker: () =>
-          known(
-            workerNodes.find(({ isAlive }) => isAlive),
-            'worker that runs',
-          ),
-        driver: () => driver,
-      },
+      roles: { worker: () => firstAlive(workerNodes), driver: () => driver },
       warmUpMs: REPORTS_MS,
     };
   },

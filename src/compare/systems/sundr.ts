@@ -1,7 +1,6 @@
-import { SERVER } from '../../harness/machine/machine.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Deployment } from '../deployment.ts';
-import type { DeployedSystem, System } from '../system.ts';
+import type { DeployedLectureSystem, System } from '../system.ts';
 
 /** Time in which the superuser makes the file system, ms. */
 const FORMAT_MS = 1_000;
@@ -18,27 +17,15 @@ export function addUsers(
   deployment: Deployment,
   users: readonly SundrUser[],
   { isLog = false } = {},
-): Omit<DeployedSystem, 'roles'> {
-  const { nextId: server } = deployment;
-  const add = (name: string, program: string, options: object, i = 0) =>
-    deployment.add({
-      name,
-      program,
-      options: { user: name, server, ...options },
-      site: deployment.siteAt(i),
-    });
-  const site = deployment.siteAt(0);
-  const servers = [deployment.add({ name: 'server', program: 'server', options: { isLog }, site, machine: SERVER })];
+): DeployedLectureSystem {
+  const server = deployment.addServer('server', 'server', { isLog });
+  const add = (name: string, program: string, options: object, place = 0) =>
+    deployment.add(name, program, { user: name, server: server.id, ...options }, place);
   const clients = users.map(([name, options = {}, program = isLog ? 'strawman' : 'client'], i) =>
     add(name, program, options, i),
   );
   if (!isLog) clients.push(add('root', 'superuser', { users: users.map(([name]) => name) }));
-  return {
-    servers,
-    clients,
-    perform: (client, request) => deployment.request(client, request),
-    warmUpMs: FORMAT_MS,
-  };
+  return { servers: [server], clients, warmUpMs: FORMAT_MS };
 }
 
 /** The users are numbered as the clients of a comparison, so that their version vectors can be checked. */

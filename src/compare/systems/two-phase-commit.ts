@@ -1,5 +1,4 @@
 import { known } from '../../base/assert.ts';
-import { SERVER } from '../../harness/machine/machine.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { System } from '../system.ts';
 
@@ -31,38 +30,25 @@ export function twoPhaseCommitWith({ coordinatorReplicas = 1, simpleLocking = 0 
     programs: { module: 'two-phase-commit' },
     sizes: { of: 'participants', usual: PARTICIPANTS, all: [1, 3, 6, 12] },
     deploy(deployment, clients, size = PARTICIPANTS) {
-      const { sites, nextId, world } = deployment;
-
-      const participants = Array.from({ length: size }, (_, i) => nextId + i);
-      const coordinators = sites.map((_, number) =>
-        Array.from({ length: coordinatorReplicas }, (_, i) => nextId + size + number * coordinatorReplicas + i),
-      );
-      const machine = SERVER;
-      const shards = participants.map((_, i) =>
-        deployment.add({
-          ...{ name: `participant ${i}`, program: 'participant', site: deployment.siteAt(i), machine },
-          options: { coordinators },
-        }),
-      );
+      const { sites, world } = deployment;
+      const participants = deployment.nextIds(size);
+      const coordinators = sites.map((_, i) => deployment.nextIds(coordinatorReplicas, size + i * coordinatorReplicas));
+      const shards = participants.map((_, i) => deployment.addServer(`participant ${i}`, 'participant', { coordinators }, i));
       const servers = coordinators.map((group, number) =>
-        group.map((_, me) =>
-          deployment.add({
-            name: coordinatorReplicas === 1 ? `coordinator ${number}` : `coordinator ${number} replica ${me}`,
-            ...{ program: 'coordinator', site: deployment.siteAt(number + me), machine },
-            options: { number, participants, servers: group, me },
-          }),
-        ),
+        group.map((_, me) => {
+          const name = coordinatorReplicas === 1 ? `coordinator ${number}` : `coordinator ${number} replica ${me}`;
+          return deployment.addServer(name, 'coordinator', { number, participants, servers: group, me }, number + me);
+        }),
       );
       const leads = new Map<number, boolean>();
       world.observers.add({ onRole: (node, _term, isLeader) => void leads.set(node.id, isLeader) });
       const [first] = servers as [SimNode[]];
       return {
         servers: [...shards, ...servers.flat()],
-        clients: deployment.addClients(clients, (site) => ({
-          coordinator: coordinators[site],
+        clients: deployment.addClients(clients, (client) => ({
+          coordinator: coordinators[client % sites.length],
           locking: simpleLocking === 0 ? 'two-phase' : 'simple',
         })),
-        perform: (client, request) => deployment.request(client, request),
         roles: {
           coordinator: () => first.find(({ id }) => leads.get(id)) ?? known(first[0], 'coordinator'),
           participant: () => known(shards[0], 'participant'),

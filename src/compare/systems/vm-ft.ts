@@ -1,4 +1,3 @@
-import { SERVER } from '../../harness/machine/machine.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Deployment } from '../deployment.ts';
 import type { DeployedLectureSystem, LectureSystem, System } from '../system.ts';
@@ -12,16 +11,10 @@ interface DeployedVmFt extends DeployedLectureSystem {
 function deployGuest(deployment: Deployment, clients: number, guest: string, guestOptions: unknown): DeployedVmFt {
   const { nextId } = deployment;
   const [first, second, disk] = [nextId, nextId + 1, nextId + 2];
-  const machine = (me: number, other: number) =>
-    deployment.add({
-      name: me === first ? 'machine A' : 'machine B',
-      program: 'machine',
-      options: { me, other, disk, isFirst: me === first, guest, guestOptions },
-      site: deployment.siteAt(me - first),
-      machine: SERVER,
-    });
-  const servers = [machine(first, second), machine(second, first)] as const;
-  deployment.add({ name: 'disk server', program: 'disk', options: null, site: deployment.siteAt(0), machine: SERVER });
+  const machine = (name: string, me: number, other: number) =>
+    deployment.addServer(name, 'machine', { me, other, disk, isFirst: me === first, guest, guestOptions }, me - first);
+  const servers = [machine('machine A', first, second), machine('machine B', second, first)] as const;
+  deployment.addServer('disk server', 'disk', null);
   return {
     servers,
     clients: deployment.addClients(clients, () => ({ machines: [first, second], guest })),
@@ -58,7 +51,6 @@ export const vmFt: System = {
     return {
       ...deployed,
       servers,
-      perform: async (client, request) => (await deployment.request(client, request)) ?? undefined,
       roles: {
         primary: () => primary,
         backup: () => (primary === servers[0] ? servers[1] : servers[0]),

@@ -1,5 +1,4 @@
 import { known } from '../../base/assert.ts';
-import { SERVER } from '../../harness/machine/machine.ts';
 import { LeaderWatch } from '../leader-watch.ts';
 import type { System } from '../system.ts';
 
@@ -19,23 +18,14 @@ export const zooKeeper: System = {
   sizes: { of: 'servers', usual: SERVERS, all: [3, 5, 7] },
   deploy(deployment, clients, size = SERVERS) {
     const { sites, world } = deployment;
-    const ensemble = Array.from({ length: size }, (_, me) => deployment.nextId + me);
-    const servers = ensemble.map((_, me) =>
-      deployment.add({
-        name: `server ${me}`,
-        program: 'server',
-        site: deployment.siteAt(me),
-        machine: SERVER,
-        options: { me, ensemble },
-      }),
-    );
+    const ensemble = deployment.nextIds(size);
+    const servers = ensemble.map((_, me) => deployment.addServer(`server ${me}`, 'server', { me, ensemble }, me));
     const watch = new LeaderWatch(world);
-    let client = 0;
     return {
       servers,
-      clients: deployment.addClients(clients, (site) => {
-        const local = ensemble.filter((_, me) => me % sites.length === site);
-        const own = known(local[Math.floor(client++ / sites.length) % local.length], 'server at the site');
+      clients: deployment.addClients(clients, (client) => {
+        const local = ensemble.filter((_, me) => me % sites.length === client % sites.length);
+        const own = known(local[Math.floor(client / sites.length) % local.length], 'server at the site');
         return { servers: [own, ...ensemble.filter((id) => id !== own)], sessionTimeoutMs: SESSION_TIMEOUT_MS };
       }),
       async perform(node, request) {

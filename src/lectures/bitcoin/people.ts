@@ -24,20 +24,12 @@ export function peopleWith(changes: Partial<BitcoinSettings>): LectureSystem {
     deploy(deployment) {
       const settings = { ...(bitcoin.settings as unknown as BitcoinSettings), ...changes };
       const { peers, attacker, chain } = addPeers(deployment, settings, [{ seed: 'Y', amount: 100 }]);
-      const clients = NAMES.map((seed, i) =>
-        deployment.add({
-          name: seed,
-          program: 'lightClient',
-          site: deployment.siteAt(i),
-          options: {
-            peers: [...peers, attacker].map(({ id }) => id),
-            chain,
-            seed,
-            confirmations: settings.confirmations,
-          },
-        }),
-      );
-      return { servers: peers, clients, warmUpMs: 1_000, chain: { peers: [...peers, attacker], people: NAMES } };
+      const all = [...peers, attacker];
+      const clients = NAMES.map((seed, i) => {
+        const options = { peers: all.map(({ id }) => id), chain, seed, confirmations: settings.confirmations };
+        return deployment.add(seed, 'lightClient', options, i);
+      });
+      return { servers: peers, clients, warmUpMs: 1_000, chain: { peers: all, people: NAMES } };
     },
   };
 }

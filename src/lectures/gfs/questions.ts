@@ -35,10 +35,8 @@ const twoReplicas: LectureSystem = {
   title: 'a storage service with two replicas',
   programs: { module: 'two-replicas' },
   deploy(deployment) {
-    const options = { servers: [deployment.nextId, deployment.nextId + 1] };
-    const servers = ['S1', 'S2'].map((name) =>
-      deployment.add({ name, program: 'server', options, site: deployment.siteAt(0) }),
-    );
+    const options = { servers: deployment.nextIds(2) };
+    const servers = ['S1', 'S2'].map((name) => deployment.add(name, 'server', options));
     return { servers, clients: deployment.addClients(4, () => options), warmUpMs: 1 };
   },
 };

@@ -26,32 +26,19 @@ export function wordCountWith({
     title: 'MapReduce',
     programs: { module: 'map-reduce' },
     deploy(deployment) {
-      const ids = Array.from({ length: workers }, (_, i) => deployment.nextId + 1 + i);
+      const ids = deployment.nextIds(workers, 1);
       const shared = { files: deployment.nextId + 1 + workers, partitions: workers };
       const replicas = Array.from({ length: splits }, (_, split) =>
         [1, 2].map((i) => ids[(workers * splits - split + i) % workers]),
       );
-      const site = deployment.siteAt(0);
-      const coordinator = deployment.add({
-        name: 'coordinator',
-        program: 'coordinator',
-        site,
-        options: { ...shared, workers: ids, replicas },
-      });
+      const coordinator = deployment.add('coordinator', 'coordinator', { ...shared, workers: ids, replicas });
       const servers = ids.map((me, i) => {
         const input = Object.fromEntries(
           replicas.flatMap((holders, split) => (holders.includes(me) ? [[split, text]] : [])),
         );
-        const machine = { ...SERVER, sendBytesPerMs };
-        return deployment.add({
-          name: `W${i + 1}`,
-          program: 'worker',
-          site,
-          machine,
-          options: { ...shared, me, input },
-        });
+        return deployment.add(`W${i + 1}`, 'worker', { ...shared, me, input }, 0, { ...SERVER, sendBytesPerMs });
       });
-      deployment.add({ name: 'GFS', program: 'files', site, options: null });
+      deployment.add('GFS', 'files', null);
       return { servers, clients: [coordinator], warmUpMs: 1 };
     },
   };

@@ -37,22 +37,14 @@ export function raftWith({
     title: 'Raft',
     programs: { module: 'raft' },
     deploy(deployment) {
-      const ids = names.map((_, me) => deployment.nextId + me);
+      const ids = deployment.nextIds(names.length);
       const byName = Object.fromEntries(names.map((name, me) => [name, ids[me]]));
       const program = clients > 0 ? 'keyValue' : 'log';
       return {
-        servers: names.map((name, me) => {
-          const options = { ...shared, servers: ids, me, log: logs[name] };
-          return deployment.add({ name, program, options, site: deployment.siteAt(me), ...(machine && { machine }) });
-        }),
-        clients: numbered('C', clients).map((name, i) =>
-          deployment.add({
-            name,
-            program: 'client',
-            options: { id: name, servers: byName },
-            site: deployment.siteAt(i),
-          }),
+        servers: names.map((name, me) =>
+          deployment.add(name, program, { ...shared, servers: ids, me, log: logs[name] }, me, machine),
         ),
+        clients: numbered('C', clients).map((id, i) => deployment.add(id, 'client', { id, servers: byName }, i)),
         warmUpMs: 1,
       };
     },
