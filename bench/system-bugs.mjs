@@ -5,7 +5,7 @@
 import { findConditions, findSystem } from '../dist/cli/compare/compare-choice.js';
 import { runOnSeeds } from '../dist/cli/compare/compare-systems.js';
 import { bundleSystem } from '../dist/compare/bundle-system.js';
-import { plansFor } from '../dist/compare/faults/registry.js';
+import { plansFor } from '../dist/compare/fault-plans.js';
 import { planOf } from '../dist/compare/run-plan.js';
 import { playQuestion } from '../dist/lectures/play-question.js';
 import { LECTURES } from '../dist/lectures/registry.js';

@@ -1,11 +1,11 @@
 import { LabsError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
-import { ALL_FAULTS, FAULT_PLANS } from '../../compare/faults/registry.ts';
+import { ALL_FAULTS, FAULT_PLANS } from '../../compare/fault-plans.ts';
 import type { RunPlan } from '../../compare/run-plan.ts';
 import { rolesOf } from '../../compare/run-system.ts';
 import { SEVERAL_STEPS, type SeveralSteps, type System } from '../../compare/system.ts';
 import { SYSTEMS } from '../../compare/systems/registry.ts';
-import { TOPOLOGIES } from '../../compare/topologies/registry.ts';
+import { TOPOLOGIES } from '../../compare/topology.ts';
 import type { Workload } from '../../compare/workload.ts';
 import { WORKLOADS } from '../../compare/workloads/registry.ts';
 

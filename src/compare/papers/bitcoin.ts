@@ -1,5 +1,5 @@
 import { BLOCK_INTERVAL_MS, bitcoin } from '../systems/bitcoin.ts';
-import { threeRegions } from '../topologies/three-regions.ts';
+import { threeRegions } from '../topology.ts';
 import { doubleSpendShare, type Race } from './double-spend-race.ts';
 import { type PaperClaim, trialsOf } from './paper-claim.ts';
 

@@ -1,7 +1,6 @@
 import { copsGt, eventual } from '../systems/cops.ts';
 import { spanner } from '../systems/spanner.ts';
-import { datacenter } from '../topologies/datacenter.ts';
-import { threeRegions } from '../topologies/three-regions.ts';
+import { datacenter, threeRegions } from '../topology.ts';
 import { readOnly } from '../workloads/key-value.ts';
 import { type PaperClaim, trial, trialsOf } from './paper-claim.ts';
 import { writesOf } from './writes-of.ts';

@@ -1,6 +1,6 @@
-import { primaryCrash } from '../faults/primary-crash.ts';
+import { primaryCrash } from '../fault-plans.ts';
 import { farm } from '../systems/farm.ts';
-import { rack } from '../topologies/rack.ts';
+import { rack } from '../topology.ts';
 import { type PaperClaim, trial } from './paper-claim.ts';
 import { THREE_REPLICAS } from './spanner.ts';
 

@@ -1,5 +1,5 @@
 import type { ComparedSystem } from '../comparison.ts';
-import { none } from '../faults/none.ts';
+import { none } from '../fault-plans.ts';
 import { planOf, type RunPlan } from '../run-plan.ts';
 import type { System } from '../system.ts';
 import { writeHeavy } from '../workloads/key-value.ts';

@@ -1,5 +1,5 @@
 import { spannerWith } from '../systems/spanner.ts';
-import { oneMillisecond } from '../topologies/one-millisecond.ts';
+import { oneMillisecond } from '../topology.ts';
 import { type PaperClaim, type Trial, trial } from './paper-claim.ts';
 import { writesOf } from './writes-of.ts';
 

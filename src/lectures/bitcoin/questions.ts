@@ -1,6 +1,5 @@
 import { known } from '../../base/assert.ts';
-import { rack } from '../../compare/topologies/rack.ts';
-import { threeRegions } from '../../compare/topologies/three-regions.ts';
+import { rack, threeRegions } from '../../compare/topology.ts';
 import { askedAbout } from '../question.ts';
 import type { Stage } from '../stage.ts';
 import { blocks, chainOf, nameParties, Person, people, peopleWith, showBlock } from './people.ts';

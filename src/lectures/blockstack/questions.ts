@@ -1,4 +1,4 @@
-import { threeRegions } from '../../compare/topologies/three-regions.ts';
+import { threeRegions } from '../../compare/topology.ts';
 import { askedAbout, type RuleOff } from '../question.ts';
 import { allTrustMallory, ask, bobWrites, malloryWrites, ownersOf, people, seenByMallory, settle } from './people.ts';
 

@@ -1,5 +1,5 @@
 import { known } from '../../base/assert.ts';
-import { threeRegions } from '../../compare/topologies/three-regions.ts';
+import { threeRegions } from '../../compare/topology.ts';
 import { askedAbout } from '../question.ts';
 import { blocks, company, Person, paidOf, people, peopleWith, viewOf } from './people.ts';
 

@@ -1,5 +1,5 @@
 import { farm } from '../../compare/systems/farm.ts';
-import { rack } from '../../compare/topologies/rack.ts';
+import { rack } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { ManualTransaction } from '../manual-transaction.ts';
 import { askedAbout } from '../question.ts';

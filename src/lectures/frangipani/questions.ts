@@ -1,6 +1,5 @@
 import { frangipani } from '../../compare/systems/frangipani.ts';
-import { datacenter } from '../../compare/topologies/datacenter.ts';
-import { rack } from '../../compare/topologies/rack.ts';
+import { datacenter, rack } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { askedAbout, type RuleOff } from '../question.ts';
 import type { Stage } from '../stage.ts';

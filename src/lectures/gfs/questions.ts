@@ -1,7 +1,6 @@
 import type { LectureSystem } from '../../compare/system.ts';
 import { gfs } from '../../compare/systems/gfs.ts';
-import { datacenter } from '../../compare/topologies/datacenter.ts';
-import { rack } from '../../compare/topologies/rack.ts';
+import { datacenter, rack } from '../../compare/topology.ts';
 import { clock } from '../../harness/faults/clock.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { askedAbout } from '../question.ts';

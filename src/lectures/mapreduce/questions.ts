@@ -1,4 +1,4 @@
-import { rack } from '../../compare/topologies/rack.ts';
+import { rack } from '../../compare/topology.ts';
 import { askedAbout } from '../question.ts';
 import { firstReducer, outputOf, runJob, slowDown, wordCountWith } from './word-count.ts';
 

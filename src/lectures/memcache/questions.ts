@@ -1,5 +1,5 @@
 import { memcache, memcacheWith } from '../../compare/systems/memcache.ts';
-import { threeRegions } from '../../compare/topologies/three-regions.ts';
+import { threeRegions } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { askedAbout } from '../question.ts';
 import { countersOf, nameEurope, nameParties, queriesOf, storeV1, valueOfK, webServersAt } from './cast.ts';

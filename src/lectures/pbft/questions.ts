@@ -1,5 +1,5 @@
 import { pbft } from '../../compare/systems/pbft.ts';
-import { rack } from '../../compare/topologies/rack.ts';
+import { rack } from '../../compare/topology.ts';
 import { within } from '../../testkit/lab-test/within.ts';
 import { askedAbout } from '../question.ts';
 import { castOf, corrupt, inspect, SUSPECTED_MS, tellTwoExplanations } from './cast.ts';

@@ -1,5 +1,5 @@
 import { ray } from '../../compare/systems/ray.ts';
-import { rack } from '../../compare/topologies/rack.ts';
+import { rack } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { within } from '../../testkit/lab-test/within.ts';
 import { askedAbout } from '../question.ts';

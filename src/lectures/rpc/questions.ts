@@ -1,7 +1,6 @@
 import { crawler } from '../../compare/systems/crawler.ts';
 import { atMostOnce, bestEffort, slowServer } from '../../compare/systems/rpc.ts';
-import { rack } from '../../compare/topologies/rack.ts';
-import { threeRegions } from '../../compare/topologies/three-regions.ts';
+import { rack, threeRegions } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { askedAbout } from '../question.ts';
 import type { Stage } from '../stage.ts';

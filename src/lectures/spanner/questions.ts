@@ -1,9 +1,7 @@
 import { known } from '../../base/assert.ts';
 import { timeText } from '../../compare/figures.ts';
 import { spanner, spannerWith } from '../../compare/systems/spanner.ts';
-import { datacenter } from '../../compare/topologies/datacenter.ts';
-import { rack } from '../../compare/topologies/rack.ts';
-import { threeRegions } from '../../compare/topologies/three-regions.ts';
+import { datacenter, rack, threeRegions } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { ManualTransaction } from '../manual-transaction.ts';
 import { askedAbout } from '../question.ts';

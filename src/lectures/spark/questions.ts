@@ -1,5 +1,5 @@
 import { spark } from '../../compare/systems/spark.ts';
-import { datacenter } from '../../compare/topologies/datacenter.ts';
+import { datacenter } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { askedAbout } from '../question.ts';
 import { counted, driverOf, LINES, linksIn, pointsIn, run, tasksOf } from './cluster.ts';

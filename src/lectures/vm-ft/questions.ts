@@ -1,5 +1,5 @@
 import { guestOnVmFt, vmFt } from '../../compare/systems/vm-ft.ts';
-import { rack } from '../../compare/topologies/rack.ts';
+import { rack } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { askedAbout } from '../question.ts';
 import { recordsIn } from '../rpc/records-in.ts';

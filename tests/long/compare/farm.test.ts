@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Evidence, Vote } from '../../../reference/systems/farm/messages.ts';
 import { decide } from '../../../reference/systems/farm/recovery.ts';
 import { farm } from '../../../src/compare/systems/farm.ts';
-import { rack } from '../../../src/compare/topologies/rack.ts';
+import { rack } from '../../../src/compare/topology.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
 import { ManualTransaction } from '../../../src/lectures/manual-transaction.ts';
 import { onStage, type Stage } from '../../../src/lectures/stage.ts';

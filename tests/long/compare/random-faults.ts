@@ -4,7 +4,7 @@ import { historyOf, type Measured } from '../../../src/compare/measurements.ts';
 import type { LectureSystem } from '../../../src/compare/system.ts';
 import { chain, craq, primaryBackup } from '../../../src/compare/systems/chain.ts';
 import { vmFt } from '../../../src/compare/systems/vm-ft.ts';
-import { datacenter } from '../../../src/compare/topologies/datacenter.ts';
+import { datacenter } from '../../../src/compare/topology.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
 import { onStage, type Stage } from '../../../src/lectures/stage.ts';
 import type { Step } from '../../../src/sdk/baseline.ts';

@@ -1,10 +1,10 @@
 import { bundleSystem } from '../../../src/compare/bundle-system.ts';
 import { type ComparedSystem, compareSystem } from '../../../src/compare/comparison.ts';
-import { FAULT_PLANS } from '../../../src/compare/faults/registry.ts';
+import { FAULT_PLANS } from '../../../src/compare/fault-plans.ts';
 import { planOf } from '../../../src/compare/run-plan.ts';
 import { runSystem } from '../../../src/compare/run-system.ts';
 import { SYSTEMS } from '../../../src/compare/systems/registry.ts';
-import { TOPOLOGIES } from '../../../src/compare/topologies/registry.ts';
+import { TOPOLOGIES } from '../../../src/compare/topology.ts';
 import { WORKLOADS } from '../../../src/compare/workloads/registry.ts';
 import { VmHost } from '../../../src/harness/nodes/vm-host.ts';
 import type { SourcePatch } from '../../../src/submission/source-patch.ts';

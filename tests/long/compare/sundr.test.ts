@@ -5,7 +5,7 @@ import { RandomStream } from '../../../src/base/random.ts';
 import { forkConsistency } from '../../../src/checker/levels/fork-consistency.ts';
 import { historyOf, type Measured } from '../../../src/compare/measurements.ts';
 import { sundr } from '../../../src/compare/systems/sundr.ts';
-import { rack } from '../../../src/compare/topologies/rack.ts';
+import { rack } from '../../../src/compare/topology.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
 import { onStage, type Stage } from '../../../src/lectures/stage.ts';
 import { begin, change, programmers, strawman, takeOver } from '../../../src/lectures/sundr/programmers.ts';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { FAULT_PLANS } from '../../../src/compare/faults/registry.ts';
+import { FAULT_PLANS } from '../../../src/compare/fault-plans.ts';
 import type { System } from '../../../src/compare/system.ts';
 import { blockstack } from '../../../src/compare/systems/blockstack.ts';
 import { frangipani } from '../../../src/compare/systems/frangipani.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LectureSystem } from '../../../src/compare/system.ts';
 import { zooKeeper } from '../../../src/compare/systems/zookeeper.ts';
-import { rack } from '../../../src/compare/topologies/rack.ts';
+import { rack } from '../../../src/compare/topology.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
 import { onStage } from '../../../src/lectures/stage.ts';
 import { runUnderPlan } from './run-under-plan.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { fileSystemModel } from '../../../src/checker/file-system-model.ts';
 import { frangipani } from '../../../src/compare/systems/frangipani.ts';
-import { datacenter } from '../../../src/compare/topologies/datacenter.ts';
+import { datacenter } from '../../../src/compare/topology.ts';
 import type { SimNode } from '../../../src/harness/nodes/sim-node.ts';
 import { onStage } from '../../../src/lectures/stage.ts';
 

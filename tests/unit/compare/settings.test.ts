@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findSystem } from '../../../src/cli/compare/compare-choice.ts';
 import { SYSTEMS } from '../../../src/compare/systems/registry.ts';
-import { threeRegions } from '../../../src/compare/topologies/three-regions.ts';
+import { threeRegions } from '../../../src/compare/topology.ts';
 
 test('a system’s name may say what is set up differently, and mistakes in it are told', () => {
   const { id, title, settings } = findSystem('bitcoin:confirmations=1,blockIntervalMs=60000');
