@@ -5,7 +5,7 @@ import type { World } from '../harness/world.ts';
 import type { Request } from '../sdk/baseline.ts';
 import { latenciesOf, type Measured } from './measurements.ts';
 import type { RunPlan } from './run-plan.ts';
-import type { RequestSource } from './workload.ts';
+import type { Turn, Workload } from './workload.ts';
 
 type Perform = (measured: Measured) => Promise<void>;
 
@@ -27,7 +27,7 @@ export class Load {
     this.#perform = perform;
     this.#clients = Array.from(
       { length: plan.clients },
-      (_, number) => new Client(number, plan.workload.client(number, world.stream(`workload ${number}`))),
+      (_, number) => new Client(number, plan.workload, world.stream(`workload ${number}`)),
     );
   }
 
@@ -107,7 +107,7 @@ export class Load {
     client.waiting++;
     client.turn = client.turn.then(async () => {
       if (!this.#isStopped) await this.#perform(measured);
-      if (client.goesOn && this.#plan.ratePerS !== undefined && !this.#isStopped) void this.#begin(client);
+      if (client.followUps.length > 0 && this.#plan.ratePerS !== undefined && !this.#isStopped) void this.#begin(client);
       client.waiting--;
       this.#ended++;
       this.#onEnded();
@@ -122,24 +122,26 @@ class Client {
   turn = Promise.resolve();
   /** Number of requests that are not done. */
   waiting = 0;
-  readonly #source: RequestSource;
+  readonly followUps: Turn['followUps'] = [];
+  readonly #workload: Workload;
+  readonly #random: RandomStream;
   #requests = 0;
 
-  constructor(number: number, source: RequestSource) {
+  constructor(number: number, workload: Workload, random: RandomStream) {
     this.number = number;
-    this.#source = source;
+    this.#workload = workload;
+    this.#random = random;
   }
 
   get isBusy(): boolean {
     return this.waiting > 0;
   }
 
-  get goesOn(): boolean {
-    return this.#source.goesOn ?? false;
-  }
-
-  next() {
-    return this.#source.next(`c${this.number}-${this.#requests++}`);
+  next(): Request {
+    const { number: client, followUps } = this;
+    const id = `c${client}-${this.#requests++}`;
+    const planned = followUps.shift();
+    return { id, steps: planned ? [planned(id)] : this.#workload.next({ id, client, random: this.#random, followUps }) };
   }
 }
 

@@ -72,7 +72,7 @@ export class RunDriver {
     await this.world.sleep(this.#system.warmUpMs);
     await this.#system.prepare?.();
     const setUp: Measured[] = [];
-    for (const request of this.#plan.workload.setUp()) setUp.push(await this.#ask(0, request));
+    for (const request of this.#plan.workload.setUp ?? []) setUp.push(await this.#ask(0, request));
     this.#guard.phase = 'load';
     const before = this.#counters();
     const startMs = this.world.nowMs;

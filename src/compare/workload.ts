@@ -1,12 +1,15 @@
 import type { RandomStream } from '../base/random.ts';
-import type { Request } from '../sdk/baseline.ts';
+import type { Request, Step } from '../sdk/baseline.ts';
 import type { SeveralSteps, StepKind } from './system.ts';
 
-/** The behaviour of one client: an endless series of requests. */
-export interface RequestSource {
-  next(id: string): Request;
-  /** True while the client has more to do at once, as the list after a new photo. */
-  readonly goesOn?: boolean;
+/** A client that is about to make a request. */
+export interface Turn {
+  /** The id of the request, which also serves as a value that nobody else writes. */
+  id: string;
+  client: number;
+  random: RandomStream;
+  /** The workload may add what the client does right afterwards, as the list after a new photo. Each step is a request. */
+  followUps: ((id: string) => Step)[];
 }
 
 export interface Workload {
@@ -22,8 +25,9 @@ export interface Workload {
    */
   usualRequests: number;
   /** Requests to make before the workload begins. */
-  setUp(): readonly Request[];
-  client(number: number, random: RandomStream): RequestSource;
+  setUp?: readonly Request[];
+  /** The steps of a client's next request. */
+  next(turn: Turn): Step[];
 }
 
 export function isReadOnly({ steps }: Request): boolean {

@@ -30,8 +30,8 @@ const IN_REGIONS = { topology: threeRegions, isProbed: false };
 const ON_CHAIN = { ...IN_REGIONS, clients: 3, requests: 30, ratePerS: 1.5 };
 const OWN_FILE: Workload = {
   ...readOnly,
-  setUp: () => [{ id: 'set-up', steps: [{ op: 'write', key: 'file', value: 'text' }] }],
-  client: () => ({ next: (id) => ({ id, steps: [{ op: 'read', key: 'file' }] }) }),
+  setUp: [{ id: 'set-up', steps: [{ op: 'write', key: 'file', value: 'text' }] }],
+  next: () => [{ op: 'read', key: 'file' }],
 };
 
 /** The claims about systems that have only one or two. */

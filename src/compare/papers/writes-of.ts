@@ -8,12 +8,6 @@ export function writesOf(keys: number): Workload {
     steps: ['read', 'write'],
     severalSteps: keys > 1 ? 'always' : 'never',
     usualRequests: 100,
-    setUp: () => [],
-    client: (number) => ({
-      next: (id) => ({
-        id,
-        steps: Array.from({ length: keys }, (_, i) => ({ op: 'write', key: `key ${number}/${i}`, value: id })),
-      }),
-    }),
+    next: ({ id, client }) => Array.from({ length: keys }, (_, i) => ({ op: 'write', key: `key ${client}/${i}`, value: id })),
   };
 }

@@ -6,7 +6,7 @@ const BALANCE = 1_000;
 const AUDIT_SHARE = 0.2;
 const AUDITED = 4;
 
-const account = (number: number) => `account ${number}`;
+const NAMES = Array.from({ length: ACCOUNTS }, (_, i) => `account ${i}`);
 
 /** Transfers between two accounts, and audits that read several accounts (lectures 11 and 13). */
 export const bank: Workload = {
@@ -15,29 +15,15 @@ export const bank: Workload = {
   steps: ['read', 'add'],
   severalSteps: 'always',
   usualRequests: 500,
-  setUp: () =>
-    Array.from({ length: ACCOUNTS }, (_, i) => ({
-      id: `open ${i}`,
-      steps: [{ op: 'add', key: account(i), amount: BALANCE }],
-    })),
-  client(_number, random) {
-    const accounts = Array.from({ length: ACCOUNTS }, (_, i) => account(i));
-    return {
-      next(id) {
-        const chosen = random.shuffle(accounts);
-        if (random.chance(AUDIT_SHARE)) {
-          return { id, steps: chosen.slice(0, AUDITED).map((key) => ({ op: 'read', key })) };
-        }
-        const [from, to] = chosen as [string, string];
-        const amount = random.int(1, 10);
-        return {
-          id,
-          steps: [
-            { op: 'add', key: from, amount: -amount },
-            { op: 'add', key: to, amount },
-          ],
-        };
-      },
-    };
+  setUp: NAMES.map((key, i) => ({ id: `open ${i}`, steps: [{ op: 'add', key, amount: BALANCE }] })),
+  next({ random }) {
+    const chosen = random.shuffle(NAMES);
+    if (random.chance(AUDIT_SHARE)) return chosen.slice(0, AUDITED).map((key) => ({ op: 'read', key }));
+    const [from, to] = chosen as [string, string];
+    const amount = random.int(1, 10);
+    return [
+      { op: 'add', key: from, amount: -amount },
+      { op: 'add', key: to, amount },
+    ];
   },
 };

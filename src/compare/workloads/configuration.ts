@@ -10,14 +10,9 @@ export const configuration: Workload = {
   steps: ['read', 'write', 'watch'],
   severalSteps: 'never',
   usualRequests: 2_000,
-  setUp: () => [],
-  client(_number, random) {
-    return {
-      next(id) {
-        const key = `file ${random.int(1, FILES)}`;
-        if (random.chance(WRITE_SHARE)) return { id, steps: [{ op: 'write', key, value: id }] };
-        return { id, steps: [{ op: random.chance(0.5) ? 'read' : 'watch', key }] };
-      },
-    };
+  next({ id, random }) {
+    const key = `file ${random.int(1, FILES)}`;
+    if (random.chance(WRITE_SHARE)) return [{ op: 'write', key, value: id }];
+    return [{ op: random.chance(0.5) ? 'read' : 'watch', key }];
   },
 };

@@ -9,13 +9,8 @@ export const counters: Workload = {
   steps: ['read', 'add'],
   severalSteps: 'never',
   usualRequests: 400,
-  setUp: () => [],
-  client(_number, random) {
-    return {
-      next(id) {
-        const key = `counter ${random.int(1, COUNTERS)}`;
-        return { id, steps: [random.chance(0.5) ? { op: 'read', key } : { op: 'add', key, amount: 1 }] };
-      },
-    };
+  next({ random }) {
+    const key = `counter ${random.int(1, COUNTERS)}`;
+    return [random.chance(0.5) ? { op: 'read', key } : { op: 'add', key, amount: 1 }];
   },
 };

@@ -11,12 +11,7 @@ export const jobs: Workload = {
   steps: ['call batch-job'],
   severalSteps: 'never',
   usualRequests: 100,
-  setUp: () => [],
-  client(_number, random) {
-    return {
-      next: (id) => ({ id, steps: [{ op: 'call', object: 'batch-job', input: jobOf(random) }] }),
-    };
-  },
+  next: ({ random }) => [{ op: 'call', object: 'batch-job', input: jobOf(random) }],
 };
 
 function jobOf(random: RandomStream) {

@@ -1,5 +1,4 @@
-import type { Workload } from '../workload.ts';
-import { padded } from '../workload.ts';
+import { padded, type Workload } from '../workload.ts';
 import { scrambledZipf } from './zipf.ts';
 
 const KEYS = 1_000;
@@ -13,15 +12,9 @@ function keyValue(id: string, title: string, readShare: number): Workload {
     steps: ['read', 'write'],
     severalSteps: 'never',
     usualRequests: 2_000,
-    setUp: () => [],
-    client(_number, random) {
-      return {
-        next(requestId) {
-          const key = `key ${scrambledZipf(random, KEYS)}`;
-          if (random.chance(readShare)) return { id: requestId, steps: [{ op: 'read', key }] };
-          return { id: requestId, steps: [{ op: 'write', key, value: padded(requestId, VALUE_BYTES) }] };
-        },
-      };
+      next({ id, random }) {
+      const key = `key ${scrambledZipf(random, KEYS)}`;
+      return [random.chance(readShare) ? { op: 'read', key } : { op: 'write', key, value: padded(id, VALUE_BYTES) }];
     },
   };
 }

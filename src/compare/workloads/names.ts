@@ -9,13 +9,8 @@ export const names: Workload = {
   steps: ['read', 'create'],
   severalSteps: 'never',
   usualRequests: 100,
-  setUp: () => [],
-  client(_number, random) {
-    return {
-      next(id) {
-        const key = `name-${random.int(0, NAMES - 1)}`;
-        return { id, steps: [random.chance(0.5) ? { op: 'read', key } : { op: 'create', key, value: id }] };
-      },
-    };
+  next({ id, random }) {
+    const key = `name-${random.int(0, NAMES - 1)}`;
+    return [random.chance(0.5) ? { op: 'read', key } : { op: 'create', key, value: id }];
   },
 };

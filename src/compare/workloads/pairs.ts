@@ -13,21 +13,16 @@ export const pairs: Workload = {
   steps: ['read', 'add'],
   severalSteps: 'always',
   usualRequests: 100,
-  setUp: () =>
-    Array.from({ length: 2 * PAIRS }, (_, i) => ({
+  setUp:    Array.from({ length: 2 * PAIRS }, (_, i) => ({
       id: `open ${i}`,
       steps: [{ op: 'add', key: `account ${i}`, amount: BALANCE }],
     })),
-  client(_number, random) {
-    return {
-      next(id) {
-        const pair = 2 * random.int(0, PAIRS - 1);
-        const [one, other] = random.shuffle([`account ${pair}`, `account ${pair + 1}`]) as [string, string];
-        const read = (key: string) => ({ op: 'read', key }) as const;
-        const add = (key: string) => ({ op: 'add', key, amount: random.int(-10, 10) }) as const;
-        if (random.chance(0.5)) return { id, steps: [read(one), add(other)] };
-        return { id, steps: random.chance(0.5) ? [add(one), add(other)] : [read(one), read(other)] };
-      },
-    };
+  next({ random }) {
+    const pair = 2 * random.int(0, PAIRS - 1);
+    const [one, other] = random.shuffle([`account ${pair}`, `account ${pair + 1}`]) as [string, string];
+    const read = (key: string) => ({ op: 'read', key }) as const;
+    const add = (key: string) => ({ op: 'add', key, amount: random.int(-10, 10) }) as const;
+    if (random.chance(0.5)) return [read(one), add(other)];
+    return random.chance(0.5) ? [add(one), add(other)] : [read(one), read(other)];
   },
 };

@@ -1,5 +1,4 @@
-import type { Workload } from '../workload.ts';
-import { padded } from '../workload.ts';
+import { padded, type Workload } from '../workload.ts';
 
 const FILES = 100;
 const RECORD_BYTES = 100;
@@ -12,14 +11,8 @@ export const records: Workload = {
   steps: ['read', 'append'],
   severalSteps: 'never',
   usualRequests: 2_000,
-  setUp: () => [],
-  client(_number, random) {
-    return {
-      next(id) {
-        const key = `file ${random.int(0, FILES - 1)}`;
-        if (random.chance(READ_SHARE)) return { id, steps: [{ op: 'read', key }] };
-        return { id, steps: [{ op: 'append', key, value: padded(id, RECORD_BYTES) }] };
-      },
-    };
+  next({ id, random }) {
+    const key = `file ${random.int(0, FILES - 1)}`;
+    return [random.chance(READ_SHARE) ? { op: 'read', key } : { op: 'append', key, value: padded(id, RECORD_BYTES) }];
   },
 };
