@@ -1,3 +1,4 @@
+import { describeValue } from '../checker/describe.ts';
 import { assert } from '../base/assert.ts';
 import { checkLinearizable } from '../checker/check-linearizable.ts';
 import type { Vocabulary } from '../checker/level.ts';
@@ -70,15 +71,10 @@ function checkConvergence(finalReads: readonly Measured[]): Verdict {
       const seen = first.get(key);
       if (seen === undefined) first.set(key, { client, value });
       else if (JSON.stringify(seen.value) !== JSON.stringify(value)) {
-        const reason = `after all writes have ended, client ${seen.client} reads ${shown(seen.value)} from ${key}, and client ${client} reads ${shown(value)}`;
+        const reason = `after all writes have ended, client ${seen.client} reads ${describeValue(seen.value)} from ${key}, and client ${client} reads ${describeValue(value)}`;
         return { outcome: 'illegal', anomaly: 'divergence', reason, culprits: [], witness: [] };
       }
     }
   }
   return { outcome: 'ok' };
-}
-
-function shown(value: unknown): string {
-  const text = JSON.stringify(value) ?? 'nothing';
-  return text.length > 24 ? `${text.slice(0, 20)}…"` : text;
 }

@@ -77,9 +77,8 @@ export class RunDriver {
     const before = this.#counters();
     const startMs = this.world.nowMs;
     const leaderSites = this.#system.leaders?.().map((node) => this.#deployment.siteOf(node)) ?? [];
-    const cluster = new Cluster(this.world);
     const load = new Load(this.world, this.#plan, (measured) => this.#perform(measured));
-    const faultPeriod = this.#injectFaults(cluster, load);
+    const faultPeriod = this.#injectFaults(new Cluster(this.world), load);
     await Promise.race([
       load.run(),
       this.world.sleep(this.#plan.durationMs + GRACE_MS * this.#timeScale),
@@ -97,13 +96,11 @@ export class RunDriver {
       startMs,
       endMs,
       faultPeriodMs,
-      faults: cluster.faults.schedule,
       durationMs: lastAnswerMs(measured) - startMs,
       messages: after.messages - before.messages,
       bytes: after.bytes - before.bytes,
       diskWrites: after.diskWrites - before.diskWrites,
       busiestCpuMs: Math.max(...after.cpuMs.map((ms, node) => ms - (before.cpuMs[node] ?? 0))),
-      events: this.world.budget.events,
       digest: this.world.digest(),
       setting: this.#setting(endMs - startMs, leaderSites),
     };

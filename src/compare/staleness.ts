@@ -1,3 +1,4 @@
+import { groupBy } from '../base/group-by.ts';
 import { describeValue } from '../checker/describe.ts';
 import { type ClientId, type History, isCompleted, type Value } from '../checker/history.ts';
 import type { Verdict } from '../checker/verdict.ts';
@@ -10,28 +11,12 @@ export interface Staleness {
   longestMs: number;
 }
 
-/**
- * A value counts as replaced when another write of its key was called after the value's own write had returned, and had
- * returned itself. Of concurrent writes nobody knows which came last.
- *
- * @returns null when no register was read.
- */
+/** @returns null when no register was read. */
 export function stalenessOf(history: History): Staleness | null {
-  const writes = writesByKey(history);
-  let reads = 0;
-  let stale = 0;
-  let longestMs = 0;
-  for (const operation of history.filter(isCompleted)) {
-    for (const access of operation.accesses) {
-      if (access.op !== 'read' || access.value === undefined || Array.isArray(access.value)) continue;
-      reads++;
-      const replacedAt = replacementOf(writes.get(access.key) ?? [], access.value as Value)?.returnAt ?? Infinity;
-      if (replacedAt >= operation.callAt) continue;
-      stale++;
-      longestMs = Math.max(longestMs, operation.callAt - replacedAt);
-    }
-  }
-  return reads === 0 ? null : { share: stale / reads, longestMs };
+  const reads = readsOf(history, writesByKey(history));
+  const agesMs = reads.flatMap(({ callAt, replaced }) => (replaced === undefined ? [] : callAt - replaced.returnAt));
+  const longestMs = agesMs.reduce((longest, ageMs) => Math.max(longest, ageMs), 0);
+  return reads.length === 0 ? null : { share: agesMs.length / reads.length, longestMs };
 }
 
 /**
@@ -41,19 +26,9 @@ export function stalenessOf(history: History): Staleness | null {
  */
 export function oldValueIn(history: History, finalReads: History): string | null {
   const writes = writesByKey(history);
-  const reads = (operations: History) =>
-    operations.filter(isCompleted).flatMap(({ client, accesses, callAt }) =>
-      accesses.flatMap((access) => {
-        if (access.op !== 'read' || access.value === undefined || Array.isArray(access.value)) return [];
-        const { key, value } = access;
-        const replaced = replacementOf(writes.get(key) ?? [], value as Value);
-        return replaced === undefined || replaced.returnAt >= callAt ? [] : [{ client, key, value, replaced }];
-      }),
-    );
-  const [lost] = reads(finalReads);
-  const [own] = reads(history).filter(({ client, replaced }) => client === replaced.client);
-  const found = lost ?? own;
-  if (found === undefined) return null;
+  const lost = readsOf(finalReads, writes).find(({ replaced }) => replaced !== undefined);
+  const found = lost ?? readsOf(history, writes).find(({ client, replaced }) => client === replaced?.client);
+  if (found?.replaced === undefined) return null;
   const { client, key, value, replaced } = found;
   const written = `client ${replaced.client} had written ${describeValue(replaced.value)} to ${key}`;
   const older = value === null ? 'finds no value' : `reads the older ${describeValue(value)}`;
@@ -76,31 +51,42 @@ export function checkSettled(history: History, finalReads: History): Verdict {
     : { outcome: 'illegal', anomaly: 'stale', reason, culprits: [], witness: [] };
 }
 
-interface Write {
+/** A write or a read of a register. */
+interface RegisterAccess {
   readonly client: ClientId;
+  readonly key: string;
   readonly value: Value;
   readonly callAt: number;
   readonly returnAt: number;
+  /** Of a stale read: the first write that had replaced its value when it began. */
+  readonly replaced?: RegisterAccess | undefined;
 }
 
-/** The completed writes of every key, in the order of their returns. */
-function writesByKey(history: History): Map<string, Write[]> {
-  const writes = new Map<string, Write[]>();
-  for (const { client, accesses, callAt, returnAt = Infinity } of history) {
-    for (const { op, key, value } of accesses) {
-      if (op !== 'write') continue;
-      const ofKey = writes.get(key) ?? [];
-      writes.set(key, ofKey);
-      ofKey.push({ client, value, callAt, returnAt });
-    }
-  }
-  for (const ofKey of writes.values()) ofKey.sort((a, b) => a.returnAt - b.returnAt);
-  return writes;
+type Writes = ReadonlyMap<string, readonly RegisterAccess[]>;
+
+function accessesOf(history: History, wanted: 'read' | 'write'): RegisterAccess[] {
+  return history.flatMap(({ client, accesses, callAt, returnAt = Infinity }) =>
+    accesses
+      .filter(({ op, value }) => op === wanted && value !== undefined && !Array.isArray(value))
+      .map(({ key, value }) => ({ client, key, value: value as Value, callAt, returnAt })),
+  );
 }
 
-/** The first completed write that has certainly replaced a value. */
-function replacementOf(writes: readonly Write[], value: Value): Write | undefined {
-  const own = writes.find((write) => write.value === value);
-  const writtenAt = value === null ? -Infinity : (own?.returnAt ?? Infinity);
-  return writes.find(({ callAt, returnAt }) => callAt > writtenAt && returnAt < Infinity);
+/** The writes of every key, in the order of their returns. */
+function writesByKey(history: History): Writes {
+  const writes = accessesOf(history, 'write').sort((a, b) => a.returnAt - b.returnAt);
+  return groupBy(writes, ({ key }) => key);
+}
+
+/**
+ * A value counts as replaced when another write of its key was called after the value's own write had returned, and had
+ * returned itself. Of concurrent writes nobody knows which came last.
+ */
+function readsOf(history: History, writes: Writes): RegisterAccess[] {
+  return accessesOf(history.filter(isCompleted), 'read').map((read) => {
+    const ofKey = writes.get(read.key) ?? [];
+    const own = ofKey.find(({ value }) => value === read.value);
+    const writtenAt = read.value === null ? -Infinity : (own?.returnAt ?? Infinity);
+    return { ...read, replaced: ofKey.find(({ callAt, returnAt }) => callAt > writtenAt && returnAt < read.callAt) };
+  });
 }

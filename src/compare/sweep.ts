@@ -3,8 +3,7 @@ import type { RunPlan } from './run-plan.ts';
 import type { System } from './system.ts';
 
 /** The quantities that can vary in a series of runs. */
-export const SWEEPS = ['load', 'nodes'] as const;
-export type SweepId = (typeof SWEEPS)[number];
+export type SweepId = 'load' | 'nodes';
 
 /** A system's runs, one for each value of the varied quantity. */
 export interface SweptSystem {
@@ -57,7 +56,7 @@ export async function sweepSystem(system: System, sweep: SweepId, plan: RunPlan,
     id: system.id,
     title: system.title,
     isOwn: 'entry' in system.programs,
-    unit: unitOf(system, sweep),
+    unit: sweep === 'load' ? 'requests per second' : (system.sizes?.of ?? ''),
     ...worstOf(points),
     points,
     limit,
@@ -101,10 +100,6 @@ async function raiseLoad(system: System, plan: RunPlan, run: Run): Promise<Pick<
 /** Tells whether a system can be varied in this way. */
 export function canSweep({ sizes }: System, sweep: SweepId): boolean {
   return sweep === 'load' || sizes !== undefined;
-}
-
-function unitOf({ sizes }: System, sweep: SweepId): string {
-  return sweep === 'load' ? 'requests per second' : (sizes?.of ?? '');
 }
 
 function worstOf(points: readonly SweepPoint[]): Pick<SweptSystem, 'claims' | 'verdict' | 'reason'> {

@@ -1,4 +1,3 @@
-import type { InjectedFault } from '../harness/faults/injector.ts';
 import type { BlockTree } from './block-tree.ts';
 import type { Measured } from './measurements.ts';
 import type { Costs } from './probe.ts';
@@ -18,7 +17,6 @@ export interface SystemRun {
    * has found nothing to disturb.
    */
   faultPeriodMs: readonly [number, number] | null;
-  faults: readonly InjectedFault[];
   /** Time from the first request to the last answer. */
   durationMs: number;
   messages: number;
@@ -28,7 +26,6 @@ export interface SystemRun {
   busiestCpuMs: number;
   /** The useless work for which the run was stopped early, in words; null for a run that went to its end. */
   spinning: string | null;
-  events: number;
   digest: string;
   setting: Setting;
   /** Null with faults, and unless the plan is probed. */

@@ -5,11 +5,11 @@ import { comparisonFigures } from '../../compare/page/comparison-figures.ts';
 import { comparisonHeadline, sweepHeadline } from '../../compare/page/headline.ts';
 import { sweepCharts } from '../../compare/page/sweep-charts.ts';
 import { comparisonTable, sweepTable } from '../../compare/page/verdict-table.ts';
-import { type Proportion, proportionsOf } from '../../compare/papers/proportions.ts';
+import { proportionsOf } from '../../compare/papers/proportions.ts';
 import { hasBursts, type RunPlan } from '../../compare/run-plan.ts';
 import type { SweepId, SweptSystem } from '../../compare/sweep.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
-import { sweptRows, tableHeading, tableLegend, tableRow } from './compare-table.ts';
+import { sweptRows, type TableKind, tableHeading, tableLegend, tableRow } from './compare-table.ts';
 
 /** The plan of a comparison and the form of its report. */
 export interface CompareReportOptions {
@@ -19,7 +19,7 @@ export interface CompareReportOptions {
   subject?: string;
   sweep?: SweepId | undefined;
   /** True when all systems are below their limits. */
-  isUsualLoad: boolean;
+  isUsualLoad?: boolean;
   /** Shortens the text of a run without faults, so that the user's services and the baselines fit one screen. */
   isBrief?: boolean;
   isText: boolean;
@@ -41,7 +41,7 @@ export class CompareReport {
     if (!options.isText) return;
     if (options.subject !== undefined) console.log(`${options.subject}\n`);
     const conditions = this.#conditions().filter(([name]) => !(options.isBrief && name === 'faults'));
-    console.log(tableHeading(conditions, { hasFault: this.#hasFault(), sweep: options.sweep }));
+    console.log(tableHeading(conditions, this.#kind()));
   }
 
   add(result: ComparedSystem): void {
@@ -62,10 +62,10 @@ export class CompareReport {
 
   /** @returns the exit code. */
   end(): number {
-    const { isText, htmlPath, sweep } = this.#options;
+    const { isText, htmlPath } = this.#options;
     const rows = [...this.#results, ...this.#swept];
     const hasOwn = rows.some(({ isOwn }) => isOwn);
-    if (isText) console.log(tableLegend({ hasFault: this.#hasFault(), hasOwn, sweep }));
+    if (isText) console.log(tableLegend(this.#kind(), hasOwn));
     else process.stdout.write(`${JSON.stringify(this.#document(), null, 2)}\n`);
     if (htmlPath !== undefined) writeOutput(htmlPath, this.#page());
     const verdicts = rows.map(({ verdict }) => verdict);
@@ -73,13 +73,14 @@ export class CompareReport {
     return verdicts.includes('unknown') ? EXIT.inconclusive : EXIT.passed;
   }
 
-  #hasFault(): boolean {
-    return this.#options.plan.faults.inject !== undefined;
+  #kind(): TableKind {
+    const { sweep, plan } = this.#options;
+    return sweep ?? (plan.faults.inject === undefined ? 'costs' : 'fault');
   }
 
   /** The JSON document. A change of its shape needs a new version. */
   #document(): Record<string, unknown> {
-    const { plan, seeds, sweep } = this.#options;
+    const { plan, seeds, sweep, isUsualLoad } = this.#options;
     return {
       version: 2,
       workload: plan.workload.id,
@@ -92,16 +93,9 @@ export class CompareReport {
       ratePerS: plan.ratePerS ?? null,
       sweep: sweep ?? null,
       systems: sweep === undefined ? this.#results : this.#swept,
-      proportions: this.#proportions(),
+      // The lectures' statements about costs hold only for systems that are below their limits.
+      proportions: this.#kind() === 'costs' && isUsualLoad ? proportionsOf(this.#results) : [],
     };
-  }
-
-  /**
-   * The lectures' statements about costs. They hold for systems that are below their limits, so there are none with
-   * faults or a rate of one's own.
-   */
-  #proportions(): Proportion[] {
-    return !this.#hasFault() && this.#options.isUsualLoad ? proportionsOf(this.#results) : [];
   }
 
   #page(): string {

@@ -21,56 +21,49 @@ export const LINE = 80;
 /** Share of its time from which a CPU counts as the limit. */
 const SATURATED_SHARE = 0.7;
 const LONGEST_NOTE = 600;
-export const LABEL_WIDTH = 13;
 const NAME_WIDTH = 10;
 const WIDTHS = [NAME_WIDTH, 29, 8, 8, 11, 9];
 const SWEEP_WIDTHS = [25, 11, 10, 10, 10, 10];
+
+/** What a table shows besides latencies. */
+export type TableKind = 'costs' | 'fault' | SweepId;
+
+const SWEEP_LEGEND = [
+  'per s        requests answered per second',
+  '99 %         latency within which 99 % of the reads or writes were answered',
+];
+const LEGENDS: Readonly<Record<TableKind, readonly string[]>> = {
+  costs: [
+    'messages     caused by one read / one write; an RPC is two messages',
+    'idle         messages per second without any request',
+  ],
+  fault: [
+    'answered     requests sent and answered during the fault, relative to no fault',
+    'recovery     time from a crash or partition until new writes are answered',
+  ],
+  load: SWEEP_LEGEND,
+  nodes: SWEEP_LEGEND,
+};
 
 /**
  * The lines above the rows.
  *
  * @param conditions what is the same for all systems, each with its name.
  */
-export function tableHeading(
-  conditions: readonly (readonly [string, string])[],
-  { hasFault, sweep }: { hasFault: boolean; sweep: SweepId | undefined },
-): string {
+export function tableHeading(conditions: readonly (readonly [string, string])[], kind: TableKind): string {
   const facts = conditions.map(([name, value]) => wrapText(`${chalk.bold(name.padEnd(9))} `, value, LINE));
-  const costs = hasFault ? ['answered', 'recovery'] : ['messages', 'idle'];
+  const costs = kind === 'fault' ? ['answered', 'recovery'] : ['messages', 'idle'];
   const columns =
-    sweep === undefined
+    kind === 'fault' || kind === 'costs'
       ? cells(['system', 'promise', 'read', 'write', ...costs], WIDTHS)
-      : cells([sweep === 'load' ? 'offered load' : 'size', 'per s', 'read', '99 %', 'write', '99 %'], SWEEP_WIDTHS);
+      : cells([kind === 'load' ? 'offered load' : 'size', 'per s', 'read', '99 %', 'write', '99 %'], SWEEP_WIDTHS);
   return [...facts, '', chalk.bold(columns)].join('\n');
 }
 
 /** The meaning of the columns. It stands below the rows, so that the results come first. */
-export function tableLegend({
-  hasFault,
-  hasOwn,
-  sweep,
-}: {
-  hasFault: boolean;
-  hasOwn: boolean;
-  sweep: SweepId | undefined;
-}): string {
-  const costs = hasFault
-    ? [
-        'answered     requests sent and answered during the fault, relative to no fault',
-        'recovery     time from a crash or partition until new writes are answered',
-      ]
-    : sweep === undefined
-      ? [
-          'messages     caused by one read / one write; an RPC is two messages',
-          'idle         messages per second without any request',
-        ]
-      : [
-          'per s        requests answered per second',
-          '99 %         latency within which 99 % of the reads or writes were answered',
-        ];
-  return ['', `read, write  median latency, in virtual time${hasOwn ? ' (* marks your code)' : ''}`, ...costs].join(
-    '\n',
-  );
+export function tableLegend(kind: TableKind, hasOwn: boolean): string {
+  const latencies = `read, write  median latency, in virtual time${hasOwn ? ' (* marks your code)' : ''}`;
+  return ['', latencies, ...LEGENDS[kind]].join('\n');
 }
 
 /** A system's row. In a table of faults, a run that none has touched has no figures about them. */
@@ -149,16 +142,8 @@ function limitOf(points: SweptSystem['points']): string[] {
 /** A sentence below its row, broken into lines. The JSON report has the whole text. */
 function note(text: string): string {
   const shown = text.length <= LONGEST_NOTE ? text : `${text.slice(0, LONGEST_NOTE)}… (in full: --reporter json)`;
-  const lines = [''];
-  for (const word of shown.split(' ')) {
-    const longer = `${lines.at(-1)} ${word}`;
-    if (longer.length + INDENT.length > LINE) lines.push(` ${word}`);
-    else lines[lines.length - 1] = longer;
-  }
-  return lines.map((line) => INDENT + line).join('\n');
+  return wrapText('    ', shown, LINE);
 }
-
-const INDENT = '   ';
 
 function cells(texts: readonly string[], widths: readonly number[]): string {
   const isLeft = (i: number) => i === 0 || (i === 1 && widths === WIDTHS);

@@ -142,15 +142,7 @@ async function sweep(
     });
   }
   if (fixed.length > 0) printNotes('note', [lack]);
-  const isText = reporter === 'text';
-  const report = new CompareReport({
-    plan,
-    seeds: running.seeds,
-    sweep: id,
-    isText,
-    htmlPath: html,
-    isUsualLoad: false,
-  });
+  const report = new CompareReport({ plan, seeds: running.seeds, sweep: id, isText: reporter === 'text', htmlPath: html });
   for (const system of systems.filter((each) => canSweep(each, id))) {
     const swept = await sweepSystem(system, id, plan, (at) => runOnSeeds(system, at, running)).catch(leaveOut);
     if (swept) report.addSwept(swept);
@@ -171,7 +163,6 @@ async function showPlantedBug(
     plan: { ...planOfBug(bug), seed },
     seeds: 1,
     subject: `${bug.id} ${bug.name}: ${bug.bug}`,
-    isUsualLoad: false,
     isText: reporter === 'text',
     htmlPath: html,
   });

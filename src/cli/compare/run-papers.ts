@@ -14,8 +14,10 @@ import { SYSTEMS } from '../../compare/systems/registry.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
 import { find } from './compare-choice.ts';
 import { type ComparisonOptions, runOnSeeds } from './compare-systems.ts';
-import { LABEL_WIDTH, LINE } from './compare-table.ts';
+import { LINE } from './compare-table.ts';
 import { nothingToCompare, readySystems } from './ready-systems.ts';
+
+const LABEL_WIDTH = 13;
 
 /** `labs compare --papers`. The exit code is 1 if a figure differs for no known reason. */
 export async function runPapers(
