@@ -13,15 +13,9 @@ export function describeOperation({ client, accesses, callAt, returnAt, aborted 
   return `${aborted ? 'aborted ' : ''}${what} by ${who} [${callAt}, ${until}`;
 }
 
-export function describeAccess(access: Access): string {
-  switch (access.op) {
-    case 'read':
-      return `read ${access.key} → ${access.value === undefined ? '?' : describeValue(access.value)}`;
-    case 'write':
-      return `write ${access.key} ${describeValue(access.value)}`;
-    case 'append':
-      return `append ${access.key} ${describeValue(access.value)}`;
-  }
+export function describeAccess({ op, key, value }: Access): string {
+  if (op !== 'read') return `${op} ${key} ${describeValue(value)}`;
+  return `read ${key} → ${value === undefined ? '?' : describeValue(value)}`;
 }
 
 /** A value as JSON. The middle of a long value is left out, since an end says more than a middle. */

@@ -1,3 +1,5 @@
+import { groupBy } from '../base/group-by.ts';
+
 /** The client that issued an operation. */
 export type ClientId = number | string;
 
@@ -77,17 +79,16 @@ export function isCompleted({ returnAt, aborted }: Operation): boolean {
  * @throws HistoryError for times that no execution can have.
  */
 export function sessionsOf(history: History): Map<ClientId, number[]> {
-  const sessions = new Map<ClientId, number[]>();
-  for (const [place, { client, callAt, returnAt }] of history.entries()) {
+  for (const [place, { callAt, returnAt }] of history.entries()) {
     if (!Number.isFinite(callAt)) throw new HistoryError(place, `it is called at ${callAt}, which is not a valid time`);
     if (returnAt !== undefined && !(returnAt >= callAt)) {
       throw new HistoryError(place, `it returns at ${returnAt}, before its call at ${callAt}`);
     }
-    const session = sessions.get(client);
-    if (session === undefined) sessions.set(client, [place]);
-    else session.push(place);
   }
-  const callOf = (place: number) => history[place]!.callAt;
-  for (const session of sessions.values()) session.sort((a, b) => callOf(a) - callOf(b) || a - b);
-  return sessions;
+  const sessions = groupBy(history.keys(), (place) => history[place]!.client);
+  return new Map([...sessions].map(([client, places]) => [client, inCallOrder(history, places)]));
+}
+
+export function inCallOrder(history: History, places: Iterable<number>): number[] {
+  return [...places].sort((a, b) => history[a]!.callAt - history[b]!.callAt || a - b);
 }

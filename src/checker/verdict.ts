@@ -20,6 +20,16 @@ export interface Illegal {
   readonly witness: readonly number[];
 }
 
+/** @param witness by default the culprits, in the order of the history. */
+export function illegal(
+  anomaly: string,
+  reason: string,
+  culprits: readonly number[],
+  witness: readonly number[] = culprits.toSorted((a, b) => a - b),
+): Illegal {
+  return { outcome: 'illegal', anomaly, reason, culprits, witness };
+}
+
 /** A budget ran out, or the history does not say enough. */
 export interface Unknown {
   readonly outcome: 'unknown';

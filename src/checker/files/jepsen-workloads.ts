@@ -66,17 +66,8 @@ export function asObjectOperations(history: JepsenHistory, object: string): Line
       const { line, process: clientId, f, key, callAt, returnAt } = operation;
       const [input, output] = calls.get(f)?.(operation) ?? [];
       if (input === undefined) throw new ParseError(line, `an operation of a ${object}`, `:${f}`);
-      const seen = returnAt === undefined ? undefined : output;
-      return {
-        line,
-        operation: {
-          clientId,
-          callAt,
-          returnAt,
-          input: key === undefined ? input : Object.assign(input, { key }),
-          output: seen,
-        },
-      };
+      if (key !== undefined) Object.assign(input, { key });
+      return { line, operation: { clientId, callAt, returnAt, input, output: returnAt === undefined ? undefined : output } };
     });
 }
 

@@ -1,3 +1,6 @@
+import type { TextSink } from './jepsen-events.ts';
+import { isMap } from './jepsen-values.ts';
+import { OuterMaps } from './outer-maps.ts';
 import leven from 'leven';
 import { LineReader, type Operation, ParseError } from 'porcupine-ts';
 import type { SharedObject } from '../objects.ts';
@@ -15,57 +18,39 @@ const LONG_INTEGER = /^-?\d{16,}$/;
 
 const OBJECT_LINE_MEMBERS = ['client', 'call', 'return', 'input', 'output'];
 
-/**
- * Reads a file of JSON objects, one per line, piece by piece. Empty lines, and those that begin with `#`, are skipped.
- *
- * @param parse makes an operation of an object, or throws a text: what was expected.
- */
-export class JsonLinesParser<Operation> {
-  readonly #reader: LineReader;
-  readonly #operations: Lined<Operation>[] = [];
-
-  constructor(parse: (line: JsonObject) => Operation) {
-    const parseLine = lineParser(parse);
-    this.#reader = new LineReader((text, line) => {
-      const start = text.slice(0, START_LENGTH).trimStart();
-      if (start === '' ? text.trim() === '' : start.startsWith('#')) return;
-      this.#operations.push({ line, operation: parseLine(text, line) });
-    });
-  }
-
-  /** @throws ParseError with the line and what was expected there. */
-  push(chunk: string): void {
-    this.#reader.push(chunk);
-  }
-
-  end(): Lined<Operation>[] {
-    this.#reader.end();
-    return this.#operations;
-  }
-}
-
 export type JsonObject = Readonly<Record<string, unknown>>;
 
 const START_LENGTH = 100;
 
-/** Returns the function that makes an operation of the text of each object in one file. That function throws ParseError. */
-export function lineParser<Operation>(
+/**
+ * Reads JSON objects piece by piece: one list of them, or one per line. Empty lines, and those that begin with `#`, are skipped.
+ *
+ * @param start the beginning of the text, which tells its form.
+ * @param parse makes an operation of an object, or throws {@link Unexpected}.
+ */
+export function jsonOperations<Operation>(
+  start: string,
   parse: (line: JsonObject) => Operation,
-): (text: string, line: number) => Operation {
+  onOperation: (lined: Lined<Operation>) => void,
+): TextSink {
   const times = new TimeLine();
-  return (text, line) => {
+  const onObject = (text: string, line: number): void => {
     try {
       const value = parseExactJson(text);
-      if (typeof value !== 'object' || value === null || Array.isArray(value)) throw new Unexpected('a JSON object');
-      const members = value as Record<string, unknown>;
-      for (const name of ['call', 'return']) if (name in members) members[name] = times.numberOf(members[name]);
-      return parse(members);
+      if (!isMap(value)) throw new Unexpected('a JSON object');
+      for (const name of ['call', 'return']) if (name in value) value[name] = times.numberOf(value[name]);
+      onOperation({ line, operation: parse(value) });
     } catch (error) {
       if (error instanceof SyntaxError) throw new ParseError(line, 'a JSON object', text);
       if (error instanceof Unexpected) throw new ParseError(line, error.message, text);
       throw error;
     }
   };
+  if (start.trimStart().startsWith('[')) return new OuterMaps('a JSON object', onObject);
+  return new LineReader((text, line) => {
+    const first = text.slice(0, START_LENGTH).trimStart();
+    if (first === '' ? text.trim() !== '' : !first.startsWith('#')) onObject(text, line);
+  });
 }
 
 export interface Interval {

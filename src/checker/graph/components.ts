@@ -11,6 +11,10 @@ export interface Components {
   readonly sizeOf: readonly number[];
 }
 
+export function hasCycle(graph: Graph): boolean {
+  return components(graph).sizeOf.some((size) => size > 1);
+}
+
 /**
  * The strongly connected components of a graph: a component of several nodes holds a cycle, one of a single node none.
  *

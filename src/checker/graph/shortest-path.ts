@@ -14,7 +14,7 @@ export class PathFinder {
   readonly #via: Int32Array;
   #visited: number[] = [];
 
-  constructor(graph: Graph, components: Components, counts: KindFilter) {
+  constructor(graph: Graph, components: Components, counts: KindFilter = () => true) {
     this.#graph = graph;
     this.#components = components;
     this.#counts = counts;

@@ -2,7 +2,7 @@ import { describeOperation, describeValue } from '../describe.ts';
 import { firstIndex } from '../first-index.ts';
 import { type Access, type History, isCompleted, sessionsOf, type Value } from '../history.ts';
 import type { Level } from '../level.ts';
-import type { Illegal, Verdict } from '../verdict.ts';
+import { type Illegal, type Verdict, illegal } from '../verdict.ts';
 
 export const watchesFirst: Level = {
   id: 'watches-first',
@@ -119,13 +119,7 @@ function problemOf(
     if (change === undefined) continue;
     const reason = `since ${describeOperation(history[watch.place]!)} the client watched ${watched}, but before it was told of ${describeOperation(history[change]!)} it saw ${key} = ${describeValue(value)} in ${describeOperation(history[place]!)}`;
     const culprits = [watch.place, change, place];
-    return {
-      outcome: 'illegal',
-      anomaly: 'late-watch',
-      reason,
-      culprits,
-      witness: [...new Set([...culprits, writer])],
-    };
+    return illegal('late-watch', reason, culprits, [...new Set([...culprits, writer])]);
   }
   return undefined;
 }

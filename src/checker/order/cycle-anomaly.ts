@@ -1,5 +1,5 @@
 import { known } from '../../base/assert.ts';
-import { components, type KindFilter } from '../graph/components.ts';
+import { components, hasCycle, type KindFilter } from '../graph/components.ts';
 import { EDGE, type EdgeKind } from '../graph/graph.ts';
 import { PathFinder } from '../graph/shortest-path.ts';
 import type { Illegal } from '../verdict.ts';
@@ -24,7 +24,7 @@ interface Stage {
  * @see Kingsbury & Alvaro 2020, "Elle: inferring isolation anomalies from experimental observations"
  */
 export function cycleAnomaly(dependencies: DependencyGraph): Illegal | undefined {
-  if (!components(dependencies.graph).sizeOf.some((size) => size > 1)) return undefined;
+  if (!hasCycle(dependencies.graph)) return undefined;
   for (const stage of stages(dependencies)) {
     const cycle = stage.isSingle ? singleCycle(dependencies, stage.kinds) : shortestCycle(dependencies, stage.kinds);
     if (cycle !== undefined) return describeCycle(dependencies, stepsOf(dependencies, cycle));

@@ -1,10 +1,10 @@
 import { known } from '../../base/assert.ts';
 import { describeValue, labels } from '../describe.ts';
-import { components } from '../graph/components.ts';
+import { components, hasCycle } from '../graph/components.ts';
 import { EDGE, Graph } from '../graph/graph.ts';
 import { PathFinder } from '../graph/shortest-path.ts';
-import type { History } from '../history.ts';
-import { budgetsOf, type CheckOptions, type Illegal, type Verdict } from '../verdict.ts';
+import { type History, inCallOrder } from '../history.ts';
+import { budgetsOf, type CheckOptions, type Illegal, type Verdict, illegal } from '../verdict.ts';
 import { CausalPast, directPast, ThreadWrites } from './causal-past.ts';
 import { ambiguousRead, isVerdict, type Observations, observe } from './observations.ts';
 import { NONE } from './versions.ts';
@@ -27,7 +27,7 @@ export function decideCausal(history: History, convergent: boolean, options: Che
     return { outcome: 'unknown', reason };
   }
   const past = new CausalPast(observed);
-  if (past.order.length < observed.isEffective.filter(Boolean).length) return circularPast(observed);
+  if (past.order.length < observed.isEffective.filter(Boolean).length) return circle(observed, graphOfPast(observed), 'CyclicCO');
   const conflicts: Conflict[] = [];
   const writes = new ThreadWrites(observed, past);
   for (const place of past.order) {
@@ -59,7 +59,7 @@ function isCircular(conflicts: readonly Conflict[], past: CausalPast): boolean {
       if (later === earlier || past.isBefore(later, earlier)) graph.addEdge(at, next, EDGE.forced);
     }
   }
-  return components(graph).sizeOf.some((size) => size > 1);
+  return hasCycle(graph);
 }
 
 /** `reader` should have seen `newer`, on which it depends. */
@@ -74,7 +74,7 @@ function lateRead(observed: Observations, reader: number, version: number, newer
   const told = chain.map((place, at) => dependence(observed, at === 0 ? newer : chain[at - 1]!, place)).join('; ');
   const reason = `${label(reader)} read ${seen}, which is stale: it depends on ${label(newer)}. ${told}`;
   const anomaly = isInitial ? 'WriteCOInitRead' : 'WriteCORead';
-  return { outcome: 'illegal', anomaly, reason, culprits, witness: inCallOrder(history, culprits) };
+  return illegal(anomaly, reason, culprits, inCallOrder(history, culprits));
 }
 
 /** The direct dependence of `after` on `before`, in words. */
@@ -86,47 +86,41 @@ function dependence({ history, versions, reads }: Observations, before: number, 
   return `${label(after)} read ${what} from ${label(before)}`;
 }
 
-/** The operations from `before` (left out) to `after`, each of which depends on the one in front directly. */
-function dependencyChain(observed: Observations, before: number, after: number): number[] {
+function graphOfPast(observed: Observations): Graph {
   const graph = new Graph(observed.history.length);
   for (const [from, to] of directPast(observed)) graph.addEdge(from, to, EDGE.session);
-  // One component for all: the path finder stays inside a component.
-  const everything = { componentOf: new Int32Array(graph.nodes), sizeOf: [graph.nodes] };
-  const path = new PathFinder(graph, everything, () => true).find(before, after) ?? [];
-  return path.map((edge) => graph.to[edge]!);
+  return graph;
 }
 
-function circularPast(observed: Observations): Illegal {
-  const graph = new Graph(observed.history.length);
-  for (const [from, to] of directPast(observed)) graph.addEdge(from, to, EDGE.session);
-  return circle(observed, graph, 'CyclicCO', (edge) => dependence(observed, graph.from[edge]!, graph.to[edge]!));
+/** The operations from `before` (left out) to `after`, each of which depends on the one in front directly. */
+function dependencyChain(observed: Observations, before: number, after: number): number[] {
+  const graph = graphOfPast(observed);
+  // One component for all: the path finder stays inside a component.
+  const everything = { componentOf: new Int32Array(graph.nodes), sizeOf: [graph.nodes] };
+  const path = new PathFinder(graph, everything).find(before, after) ?? [];
+  return path.map((edge) => graph.to[edge]!);
 }
 
 /** Writes that have to come before each other in a circle, because clients saw them in different orders. */
 function disagreement(observed: Observations, conflicts: readonly Conflict[]): Illegal | undefined {
-  const graph = new Graph(observed.history.length);
-  for (const [from, to] of directPast(observed)) graph.addEdge(from, to, EDGE.session);
+  const graph = graphOfPast(observed);
   for (const [newer, writer, reader] of conflicts) graph.addEdge(newer, writer, EDGE.forced, reader);
-  if (!components(graph).sizeOf.some((size) => size > 1)) return undefined;
+  return hasCycle(graph) ? circle(observed, graph, 'CyclicCF') : undefined;
+}
+
+function circle(observed: Observations, graph: Graph, anomaly: string): Illegal {
   const label = labels(observed.history);
-  return circle(observed, graph, 'CyclicCF', (edge) => {
+  const tell = (edge: number): string => {
     const [from, to, reader] = [graph.from[edge]!, graph.to[edge]!, graph.first[edge]!];
     if (graph.kind[edge] === EDGE.session) return dependence(observed, from, to);
     return `${label(to)} is the later one for ${label(reader)}, which depends on ${label(from)} and read the other`;
-  });
-}
-
-function circle(observed: Observations, graph: Graph, anomaly: string, tell: (edge: number) => string): Illegal {
+  };
   const found = components(graph);
-  const finder = new PathFinder(graph, found, () => true);
+  const finder = new PathFinder(graph, found);
   const start = found.componentOf.findIndex((component) => found.sizeOf[component]! > 1);
   const cycle = known(finder.find(start, start), 'circle in a component of several nodes');
   const readers = cycle.filter((edge) => graph.kind[edge] === EDGE.forced).map((edge) => graph.first[edge]!);
   const culprits = [...new Set([...cycle.map((edge) => graph.from[edge]!), ...readers])];
   const reason = `these form a dependency cycle: ${cycle.map(tell).join('; ')}`;
-  return { outcome: 'illegal', anomaly, reason, culprits, witness: inCallOrder(observed.history, culprits) };
-}
-
-function inCallOrder(history: History, places: readonly number[]): number[] {
-  return [...places].sort((a, b) => history[a]!.callAt - history[b]!.callAt || a - b);
+  return illegal(anomaly, reason, culprits, inCallOrder(observed.history, culprits));
 }

@@ -1,13 +1,13 @@
 import { describeValue, labels } from '../describe.ts';
-import { components } from '../graph/components.ts';
+import { hasCycle } from '../graph/components.ts';
 import type { History, Operation } from '../history.ts';
-import { budgetsOf, type CheckOptions, type Illegal, type Verdict } from '../verdict.ts';
+import { budgetsOf, type CheckOptions, type Illegal, type Verdict, illegal } from '../verdict.ts';
 import { cycleAnomaly } from './cycle-anomaly.ts';
 import type { DependencyGraph, Rules } from './dependency-graph.ts';
 import { forceWrites } from './force-writes.ts';
 import { knownDependencies } from './known-dependencies.ts';
 import { isVerdict, type Observations, observe } from './observations.ts';
-import { findSchedule } from './schedule.ts';
+import { findSchedule, type ScheduleBudget } from './schedule.ts';
 import { AMBIGUOUS } from './versions.ts';
 
 /** The budget of the quick search, which comes before anything is inferred. */
@@ -28,20 +28,21 @@ const SHRINK_MAX = 64;
 export function decideOrder(history: History, rules: Rules, options: CheckOptions = {}): Verdict {
   const observed = observe(history);
   if (isVerdict(observed)) return observed;
-  const { maxSteps, maxMemoryBytes } = budgetsOf(options);
+  const budget = budgetsOf(options);
+  const { maxSteps, maxMemoryBytes } = budget;
   const dependencies = knownDependencies(observed, rules, maxMemoryBytes);
   const cycle = (rules.snapshot ? lostUpdate(dependencies) : undefined) ?? cycleAnomaly(dependencies);
   if (cycle !== undefined) return cycle;
 
-  const quick = strictOrder(observed, rules, options) ?? quickOrder(dependencies, options);
+  const quick = strictOrder(observed, rules, budget) ?? quickOrder(dependencies, budget);
   if (quick !== undefined) return { outcome: 'ok', order: quick };
   forceWrites(dependencies, maxMemoryBytes);
   const forced = cycleAnomaly(dependencies);
   if (forced !== undefined) return forced;
 
-  const search = findSchedule(dependencies, { maxSteps, maxMemoryBytes });
+  const search = findSchedule(dependencies, budget);
   if (search.outcome === 'found') return { outcome: 'ok', order: search.order };
-  if (search.outcome === 'impossible') return noOrder(history, rules, options);
+  if (search.outcome === 'impossible') return noOrder(history, rules, budget);
   const reason = `the search for an order of ${history.length} operations ran out of its budget of ${maxSteps} steps or ${maxMemoryBytes} bytes`;
   return { outcome: 'unknown', reason };
 }
@@ -51,49 +52,47 @@ export function decideOrder(history: History, rules: Rules, options: CheckOption
  * snapshot isolation: they are quickly found where there are any. Most systems keep more than they promise, most of the
  * time.
  */
-function strictOrder(observed: Observations, rules: Rules, options: CheckOptions): readonly number[] | undefined {
-  const { maxMemoryBytes } = budgetsOf(options);
+function strictOrder(observed: Observations, rules: Rules, budget: ScheduleBudget): readonly number[] | undefined {
   const stricter: Rules[] = [];
   if (rules.realtime !== 'all') stricter.push({ ...rules, realtime: 'all', snapshot: false });
   if (rules.snapshot) stricter.push({ ...rules, snapshot: false });
   for (const rule of stricter) {
-    const order = quickOrder(knownDependencies(observed, rule, maxMemoryBytes), options);
+    const order = quickOrder(knownDependencies(observed, rule, budget.maxMemoryBytes), budget);
     if (order !== undefined) return order;
   }
   return undefined;
 }
 
-function quickOrder(dependencies: DependencyGraph, options: CheckOptions): readonly number[] | undefined {
-  const { maxSteps, maxMemoryBytes } = budgetsOf(options);
+function quickOrder(dependencies: DependencyGraph, budget: ScheduleBudget): readonly number[] | undefined {
   const few = QUICK_STEPS_PER_OPERATION * dependencies.observed.history.length;
-  const schedule = findSchedule(dependencies, { maxSteps: Math.min(maxSteps, few), maxMemoryBytes });
+  const schedule = findSchedule(dependencies, { ...budget, maxSteps: Math.min(budget.maxSteps, few) });
   return schedule.outcome === 'found' ? schedule.order : undefined;
 }
 
-function noOrder(history: History, rules: Rules, options: CheckOptions): Illegal {
+function noOrder(history: History, rules: Rules, budget: ScheduleBudget): Illegal {
   const all = [...history.keys()];
-  const witness = history.length <= SHRINK_MAX ? shrink(history, all, rules, options) : all;
+  const witness = history.length <= SHRINK_MAX ? shrink(history, all, rules, budget) : all;
   const reason = `no order of the operations explains what they read; these ${witness.length} are enough to show it`;
-  return { outcome: 'illegal', anomaly: 'no-order', reason, culprits: witness, witness };
+  return illegal('no-order', reason, witness);
 }
 
-function shrink(history: History, all: readonly number[], rules: Rules, options: CheckOptions): number[] {
+function shrink(history: History, all: readonly number[], rules: Rules, budget: ScheduleBudget): number[] {
   let kept = [...all];
   for (const place of all) {
     const fewer = kept.filter((other) => other !== place);
     const part: Operation[] = fewer.map((other) => history[other]!);
-    if (isWithoutOrder(part, rules, options)) kept = fewer;
+    if (isWithoutOrder(part, rules, budget)) kept = fewer;
   }
   return kept;
 }
 
 /** True when a search finds that there is no order. Reads of operations that were left out do not count. */
-function isWithoutOrder(history: History, rules: Rules, options: CheckOptions): boolean {
+function isWithoutOrder(history: History, rules: Rules, budget: ScheduleBudget): boolean {
   const observed = observe(history);
   if (isVerdict(observed)) return false;
-  const dependencies = knownDependencies(observed, rules, budgetsOf(options).maxMemoryBytes);
-  if (components(dependencies.graph).sizeOf.some((size) => size > 1)) return true;
-  return findSchedule(dependencies, budgetsOf(options)).outcome === 'impossible';
+  const dependencies = knownDependencies(observed, rules, budget.maxMemoryBytes);
+  if (hasCycle(dependencies.graph)) return true;
+  return findSchedule(dependencies, budget).outcome === 'impossible';
 }
 
 /**
@@ -114,13 +113,7 @@ function lostUpdate({ observed, readersOf }: DependencyGraph): Illegal | undefin
     const isInitial = version < versions.keys.length;
     const what = isInitial ? 'before any write' : `= ${describeValue(versions.valueAt[version])}`;
     const reason = `${first} and ${second} both read ${versions.keys[key]} ${what} and both overwrote it: one of the updates is lost`;
-    return {
-      outcome: 'illegal',
-      anomaly: 'lost-update',
-      reason,
-      culprits,
-      witness: [...culprits].sort((a, b) => a - b),
-    };
+    return illegal('lost-update', reason, culprits);
   }
   return undefined;
 }

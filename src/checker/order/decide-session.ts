@@ -1,6 +1,6 @@
 import { labels } from '../describe.ts';
 import { type History, isCompleted, sessionsOf } from '../history.ts';
-import type { Illegal, Verdict } from '../verdict.ts';
+import { type Illegal, type Verdict, illegal } from '../verdict.ts';
 import { ambiguousRead, isVerdict, type Observations, observe } from './observations.ts';
 import { VersionOrder } from './version-order.ts';
 import { keyNamed, NONE, versionOf } from './versions.ts';
@@ -79,5 +79,5 @@ function dirtyWrite({ history, versions, nextOf }: Observations): Illegal | unde
   const culprits = [writerOf[version]!, writerOf[nextOf[version]!]!];
   const [first, second] = culprits.map(labels(history));
   const reason = `${second} appended to ${keys[keyOf[version]!]} between two appends of ${first}`;
-  return { outcome: 'illegal', anomaly: 'G0', reason, culprits, witness: culprits.toSorted((a, b) => a - b) };
+  return illegal('G0', reason, culprits);
 }

@@ -1,6 +1,7 @@
+import { inCallOrder } from '../history.ts';
 import { describeValue, labels } from '../describe.ts';
 import { EDGE, type EdgeKind } from '../graph/graph.ts';
-import type { Illegal } from '../verdict.ts';
+import { type Illegal, illegal } from '../verdict.ts';
 import type { DependencyGraph } from './dependency-graph.ts';
 import { evidence } from './writes-in-time.ts';
 
@@ -26,15 +27,8 @@ export function describeCycle(dependencies: DependencyGraph, steps: readonly Cyc
       `${names.get(step.before)} comes before ${names.get(step.after)}, because ${because(dependencies, step, names)}`,
   );
   const also = steps.flatMap((step) => supporters(dependencies, step));
-  const anomaly = nameOf(dependencies, steps);
-  const witness = [...new Set([...culprits, ...also])].sort((a, b) => history[a]!.callAt - history[b]!.callAt || a - b);
-  return {
-    outcome: 'illegal',
-    anomaly,
-    reason: `these form a cycle: ${list}. ${told.join('; ')}`,
-    culprits,
-    witness,
-  };
+  const reason = `these form a cycle: ${list}. ${told.join('; ')}`;
+  return illegal(nameOf(dependencies, steps), reason, culprits, inCallOrder(history, new Set([...culprits, ...also])));
 }
 
 /** Operations without which a step would not be understood. */

@@ -3,7 +3,7 @@ import { isUpdate } from '../history.ts';
 import { CausalPast, ThreadWrites } from './causal-past.ts';
 import { DependencyGraph, type RegisterVersions, type Rules } from './dependency-graph.ts';
 import type { Observations } from './observations.ts';
-import { addSessionOrder } from './session-order.ts';
+import { successors } from './session-order.ts';
 import { NONE } from './versions.ts';
 import { addWritesInTime } from './writes-in-time.ts';
 
@@ -51,7 +51,9 @@ function addReads(dependencies: DependencyGraph): void {
 
 function addRules(dependencies: DependencyGraph): void {
   const { session, realtime } = dependencies.rules;
-  if (session) addSessionOrder(dependencies);
+  const { history, isEffective } = dependencies.observed;
+  for (const [before, after] of session ? successors(history, isEffective) : [])
+    dependencies.addDependency(before, after, EDGE.session);
   if (realtime !== 'none') addRealTime(dependencies, realtime);
 }
 

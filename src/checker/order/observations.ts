@@ -78,11 +78,7 @@ function versionsMadeBy(accesses: readonly Access[], versions: Versions): number
 
 function finalWrites(accesses: readonly Access[], versions: Versions): number[] {
   const last = new Map<number, number>();
-  for (const access of accesses) {
-    if (access.op === 'read') continue;
-    const key = keyNamed(versions, access.key);
-    last.set(key, versionOf(versions, key, access.value));
-  }
+  for (const version of versionsMadeBy(accesses, versions)) last.set(versions.keyOf[version]!, version);
   return [...last.values()];
 }
 

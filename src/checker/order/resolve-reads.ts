@@ -1,6 +1,6 @@
 import { describeValue, labels } from '../describe.ts';
 import { type Access, type History, isCompleted, type Value } from '../history.ts';
-import type { Illegal } from '../verdict.ts';
+import { type Illegal, illegal } from '../verdict.ts';
 import { keyNamed, NONE, type Versions, versionOf } from './versions.ts';
 
 /**
@@ -214,8 +214,4 @@ export class ReadResolver {
   #told(key: number, value: Access['value']): string {
     return `${this.#versions.keys[key]} = ${describeValue(value)}`;
   }
-}
-
-function illegal(anomaly: string, reason: string, culprits: readonly number[]): Illegal {
-  return { outcome: 'illegal', anomaly, reason, culprits, witness: [...culprits].sort((a, b) => a - b) };
 }

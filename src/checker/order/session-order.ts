@@ -1,6 +1,4 @@
-import { EDGE } from '../graph/graph.ts';
 import { type ClientId, type History, sessionsOf } from '../history.ts';
-import type { DependencyGraph } from './dependency-graph.ts';
 
 /**
  * Pairs of places that follow each other in their client's order. What is pending comes after what the client did
@@ -18,9 +16,4 @@ export function successors(history: History, isEffective: readonly boolean[]): [
     }
   }
   return pairs;
-}
-
-export function addSessionOrder(graph: DependencyGraph): void {
-  const { history, isEffective } = graph.observed;
-  for (const [before, after] of successors(history, isEffective)) graph.addDependency(before, after, EDGE.session);
 }

@@ -1,9 +1,10 @@
+import { inCallOrder } from '../history.ts';
 import { known } from '../../base/assert.ts';
 import { describeValue, labels } from '../describe.ts';
 import { components } from '../graph/components.ts';
 import { EDGE, Graph } from '../graph/graph.ts';
 import { PathFinder } from '../graph/shortest-path.ts';
-import type { Illegal } from '../verdict.ts';
+import { type Illegal, illegal } from '../verdict.ts';
 import type { Observations } from './observations.ts';
 import { AMBIGUOUS, NONE } from './versions.ts';
 
@@ -62,7 +63,7 @@ export class VersionOrder {
   /** @param isStrict false when an event may have the very version that is in its past. */
   cycle(anomaly: string, { isStrict }: { isStrict: boolean }): Illegal | undefined {
     const found = components(this.#graph);
-    const finder = new PathFinder(this.#graph, found, () => true);
+    const finder = new PathFinder(this.#graph, found);
     const path = (from: number, to: number) => known(finder.find(from, to), 'path inside a component');
     const firstIn = new Int32Array(found.sizeOf.length).fill(NONE);
     for (const [node, component] of found.componentOf.entries()) {
@@ -103,8 +104,6 @@ export class VersionOrder {
         places.add(before).add(after);
         return `${label(before)} was followed by ${label(after)} at the same client, so that of ${name} ${told(newer)} is newer than ${told(older)}`;
       });
-    const culprits = [...places];
-    const witness = culprits.toSorted((a, b) => history[a]!.callAt - history[b]!.callAt || a - b);
-    return { outcome: 'illegal', anomaly, reason: steps.join('; '), culprits, witness };
+    return illegal(anomaly, steps.join('; '), [...places], inCallOrder(history, places));
   }
 }

@@ -8,8 +8,7 @@ import { showNumber } from '../../base/show-number.ts';
 import { suggest } from '../../base/suggest.ts';
 import { type JepsenHistory, JepsenParser } from '../../checker/files/jepsen.ts';
 import { looksLikeJepsen } from '../../checker/files/jepsen-events.ts';
-import { JsonLinesParser, type JsonObject, type Lined, lineParser } from '../../checker/files/json-lines.ts';
-import { OuterMaps } from '../../checker/files/outer-maps.ts';
+import { type JsonObject, jsonOperations, type Lined } from '../../checker/files/json-lines.ts';
 
 const CHUNK_BYTES = 2 ** 20;
 const BYTES_MAX = INPUT_BYTES_MAX.history;
@@ -139,36 +138,29 @@ export async function readJsonLines<Operation>(
   file: OpenedFile,
   parse: (line: JsonObject) => Operation,
 ): Promise<Lined<Operation>[]> {
-  if (!file.start.trimStart().startsWith('[')) return await drain(file, new JsonLinesParser(parse));
   const operations: Lined<Operation>[] = [];
-  const parseLine = lineParser(parse);
-  const maps = new OuterMaps('a JSON object', (text, line) => {
-    operations.push({ line, operation: parseLine(text, line) });
-  });
-  const end = (): Lined<Operation>[] => {
-    maps.end();
-    return operations;
-  };
-  return await drain(file, { push: (chunk) => maps.push(chunk), end });
+  const parser = jsonOperations(file.start, parse, (lined) => operations.push(lined));
+  await drain(file, parser);
+  return refusingNone(file, operations);
 }
 
 /** Reads the operations of a test of Jepsen. */
-export function readJepsen(file: OpenedFile): Promise<JepsenHistory> {
-  return drain(file, new JepsenParser(file.start));
+export async function readJepsen(file: OpenedFile): Promise<JepsenHistory> {
+  return refusingNone(file, await drain(file, new JepsenParser(file.start)));
 }
 
 /** Reads the operations of a text format. Its times are line numbers. */
 export async function readOperations(file: OpenedFile): Promise<ReturnType<HistoryParser<unknown, unknown>['end']>> {
   const parser = file.format === 'porcupine' ? porcupineKvParser() : jepsenEtcdParser();
-  return await drain(file, parser as HistoryParser<unknown, unknown>);
+  return refusingNone(file, await drain(file, parser as HistoryParser<unknown, unknown>));
 }
 
-async function drain<Operation>(
-  { name, chunks }: OpenedFile,
-  parser: { push(chunk: string): void; end(): Operation[] },
-): Promise<Operation[]> {
-  for await (const chunk of chunks) parser.push(chunk);
-  const operations = parser.end();
+async function drain<Result>(file: OpenedFile, parser: { push(chunk: string): void; end(): Result }): Promise<Result> {
+  for await (const chunk of file.chunks) parser.push(chunk);
+  return parser.end();
+}
+
+function refusingNone<Operation>({ name }: OpenedFile, operations: Operation[]): Operation[] {
   if (operations.length > 0) return operations;
   throw new LabsError('empty-history', `${name} holds no operations of clients`, {
     hint: 'a history has at least one operation: if the file has some, choose its format with --format',

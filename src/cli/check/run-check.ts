@@ -159,30 +159,10 @@ function indented(title: string, lines: readonly string[]): string {
   return wrapText(`  ${title.padEnd(8)} `, lines.map((line) => shownText(line, ERROR_MAX)).join('\n'), windowColumns());
 }
 
-function asJson(report: Report): string {
-  const {
-    name,
-    format = null,
-    model = null,
-    outcome,
-    operations = null,
-    anomaly = null,
-    reason = null,
-    witness,
-  } = report;
-  const document = {
-    version: 1,
-    tool: 'labs',
-    file: name,
-    format,
-    model,
-    operations,
-    outcome,
-    anomaly,
-    reason,
-    witness,
-  };
-  return `${JSON.stringify(document, null, 2)}\n`;
+/** What a report lacks is null. */
+function asJson({ name: file, format, model, operations, outcome, anomaly, reason, witness }: Report): string {
+  const document = { version: 1, tool: 'labs', file, format, model, operations, outcome, anomaly, reason, witness };
+  return `${JSON.stringify(document, (_, value) => value ?? null, 2)}\n`;
 }
 
 function listSubjects(): string {

@@ -1,3 +1,4 @@
+import { groupsOf } from '../../../base/group-by.ts';
 import { ParseError } from 'porcupine-ts';
 import type { Value } from '../../history.ts';
 import type { Verdict } from '../../verdict.ts';
@@ -50,16 +51,11 @@ export function checkWorkload(
   history: JepsenHistory,
   options: WorkloadOptions,
 ): Verdict {
-  const byKey = new Map<string | undefined, JepsenOperation[]>();
-  const hasKeys = history.some(({ key }) => key !== undefined);
-  for (const operation of history) {
-    const { line, f, key } = operation;
-    if (!names.includes(f)) throw new ParseError(line, `an operation of ${id}: ${names.join(', ')}`, `:${f}`);
-    // A read without a key has not returned.
-    if (key === undefined && hasKeys) continue;
-    if (byKey.get(key)?.push(operation) === undefined) byKey.set(key, [operation]);
-  }
-  const results = [...byKey.values()].map((operations) => judge(operations, options));
+  const other = history.find(({ f }) => !names.includes(f));
+  if (other !== undefined) throw new ParseError(other.line, `an operation of ${id}: ${names.join(', ')}`, `:${other.f}`);
+  // Among operations with keys, a read without one has not returned.
+  const keyed = history.filter(({ key }) => key !== undefined);
+  const results = groupsOf(keyed.length > 0 ? keyed : history, ({ key }) => key).map((ofKey) => judge(ofKey, options));
   const finding = results.find((result) => typeof result === 'object');
   if (finding !== undefined) {
     const { anomaly, reason } = finding;
