@@ -23,6 +23,10 @@ export class ManualTransaction {
     await this.#call('txWrite', key, value);
   }
 
+  async increment(key: string): Promise<void> {
+    await this.write(key, String(Number(await this.read(key)) + 1));
+  }
+
   /** @returns false when the transaction has been aborted. */
   commit(): Promise<boolean> {
     return this.#call('txCommit') as Promise<boolean>;

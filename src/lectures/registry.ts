@@ -18,7 +18,7 @@ import { LINEARIZABILITY_QUESTIONS } from './raft/linearizability.ts';
 import { LOG_QUESTIONS } from './raft/logs.ts';
 import { PERSISTENCE_QUESTIONS } from './raft/persistence.ts';
 import { RAY_QUESTIONS } from './ray/questions.ts';
-import { RPC_QUESTIONS } from './rpc/questions.ts';
+import { RPC_QUESTIONS, THREAD_QUESTIONS } from './rpc/questions.ts';
 import { SPANNER_QUESTIONS } from './spanner/questions.ts';
 import { SPARK_QUESTIONS } from './spark/questions.ts';
 import { SUNDR_QUESTIONS } from './sundr/questions.ts';
@@ -30,7 +30,7 @@ import { ZOOKEEPER_QUESTIONS } from './zookeeper/questions.ts';
 /** All lectures that have questions, in the order of the course. */
 export const LECTURES: readonly Lecture[] = [
   { number: 1, subject: 'mapreduce', title: 'MapReduce', questions: MAPREDUCE_QUESTIONS },
-  { number: 2, subject: 'rpc', title: 'RPC and threads', questions: RPC_QUESTIONS },
+  { number: 2, subject: 'rpc', title: 'RPC and threads', questions: [...THREAD_QUESTIONS, ...RPC_QUESTIONS] },
   { number: 3, subject: 'gfs', title: 'GFS, record append', questions: GFS_QUESTIONS },
   { number: 4, subject: 'vm-ft', title: 'primary/backup replication, VMware FT', questions: VM_FT_QUESTIONS },
   { number: 5, subject: 'raft', title: 'Raft: majorities and elections', questions: ELECTION_QUESTIONS },

@@ -1,3 +1,4 @@
+import { known } from '../base/assert.ts';
 import { bundleSystem } from '../compare/bundle-system.ts';
 import { Deployment } from '../compare/deployment.ts';
 import type { DeployedLectureSystem, LectureSystem } from '../compare/system.ts';
@@ -8,7 +9,7 @@ import { World } from '../harness/world.ts';
 import type { Outcome, Step } from '../sdk/baseline.ts';
 import type { SourcePatch } from '../submission/source-patch.ts';
 import type { RunRecorder } from '../testkit/lab-test/observed-run/run-recorder.ts';
-import { Cluster } from '../testkit/servers/cluster.ts';
+import { Cluster, idsOf } from '../testkit/servers/cluster.ts';
 
 /** A system on a topology, with clients that a script directs step by step. */
 export class Stage extends Cluster {
@@ -34,6 +35,11 @@ export class Stage extends Cluster {
     const found = this.world.nodes.find(({ spec }) => spec.name === name);
     if (found !== undefined) return found;
     throw new Error(`no node is named ${name}: ${this.world.nodes.map(({ spec }) => spec.name).join(', ')}`);
+  }
+
+  /** The servers that run one of these programs. */
+  running(...programs: string[]): SimNode[] {
+    return this.system.servers.filter(({ spec }) => programs.includes(spec.program));
   }
 
   /**
@@ -62,11 +68,18 @@ export class Stage extends Cluster {
     this.unwanted.push(pattern);
   }
 
+  clientsAt(site: string): SimNode[] {
+    return this.system.clients.filter((node) => this.deployment.siteOf(node) === site);
+  }
+
   /** The first client at a site. */
   clientAt(site: string): SimNode {
-    const client = this.system.clients.find((node) => this.deployment.siteOf(node) === site);
-    if (client === undefined) throw new Error(`no client stands at ${site}`);
-    return client;
+    return known(this.clientsAt(site)[0], `client at ${site}`);
+  }
+
+  /** Cuts the links between a node and some others. */
+  isolate(node: SimNode, from: readonly SimNode[]): void {
+    this.faults.inject({ kind: 'isolate', node: node.id, from: idsOf(from) });
   }
 
   /** Gives messages from one node to another a latency, in ms. Replies the other way keep theirs. */

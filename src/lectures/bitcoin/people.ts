@@ -40,7 +40,7 @@ export const people = peopleWith({});
 const WORDS = new WeakMap<Payment, string>();
 
 /** Directs the light client of one of the people. */
-export class Person {
+class Person {
   readonly #stage: Stage;
   readonly #name: Name;
   readonly #client: SimNode;
@@ -124,10 +124,11 @@ export async function showBlock(stage: Stage, peer: number, block: unknown, what
 export function nameParties(
   stage: Stage,
   groups: Readonly<Record<string, readonly number[]>> = { peers: [0, 1, 2, 3, 4] },
-): void {
+): Record<'y' | 'z' | 'q', Person> {
   // The notes and the picture of the chain say these things better.
   stage.leaveOut(/^(\w+\(|block \d|transaction$)/);
   for (const client of stage.system.clients) stage.name({ [client.spec.name]: client });
   for (const [name, peers] of Object.entries(groups))
     stage.name({ [name]: peers.map((peer) => stage.node(`peer ${peer}`)) });
+  return { y: new Person(stage, 'Y'), z: new Person(stage, 'Z'), q: new Person(stage, 'Q') };
 }

@@ -2,7 +2,7 @@ import { known } from '../../base/assert.ts';
 import { rack, threeRegions } from '../../compare/topology.ts';
 import { askedAbout } from '../question.ts';
 import type { Stage } from '../stage.ts';
-import { blocks, chainOf, nameParties, Person, people, peopleWith, showBlock } from './people.ts';
+import { blocks, chainOf, nameParties, people, peopleWith, showBlock } from './people.ts';
 
 /** Some of the attacker's shares in the paper's table. */
 const ATTACKER_SHARES = [0.1, 0.2, 0.3, 0.4];
@@ -33,8 +33,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     id: 'theft',
     question: 'Q knows Y’s public key, and signs a payment of Y’s coin to Q. Does Q get the coin?',
     async play(stage) {
-      nameParties(stage);
-      const thief = new Person(stage, 'Q');
+      const { q: thief } = nameParties(stage);
       const payment = await thief.signs('Q', 'Y');
       const refusal = await thief.sends(payment);
       if (refusal !== null) return `no: ${refusal}`;
@@ -61,8 +60,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     question:
       'Y pays the same bitcoin to Z and to Q, and sends one payment to some peers and the other to the rest. Z and Q wait for six confirmations. Who accepts the payment?',
     async play(stage) {
-      nameParties(stage, { 'some peers': [0, 1], others: [2, 3, 4] });
-      const [y, z, q] = [new Person(stage, 'Y'), new Person(stage, 'Z'), new Person(stage, 'Q')];
+      const { y, z, q } = nameParties(stage, { 'some peers': [0, 1], others: [2, 3, 4] });
       const [toZ, toQ] = [await y.signs('Z'), await y.signs('Q')];
       await Promise.all([y.sends(toZ, 0), y.sends(toQ, 2)]);
       await blocks(stage, 15);
@@ -113,8 +111,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     question:
       'Y pays Z, but the payment is only in a fork that loses: it appears, and disappears. Y does not spend the coin again. Is Z ever paid?',
     async play(stage) {
-      nameParties(stage, { majority: [0, 1, 2], minority: [3, 4] });
-      const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
+      const { y, z } = nameParties(stage, { majority: [0, 1, 2], minority: [3, 4] });
       const payment = await y.signs('Z');
       stage.partition([stage.node('peer 3'), stage.node('peer 4'), stage.node('Y')]);
       await y.sends(payment, 3);
@@ -145,8 +142,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     question:
       'Z’s Bitcoin peer has a fifth of the CPU power, and is cut off for three hours. Y pays Z there, and pays Q the same coin at the other peers. Z ships after six confirmations. Is Z cheated?',
     async play(stage) {
-      nameParties(stage, { others: [0, 1, 2, 3], 'Z’s peer': [4] });
-      const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
+      const { y, z } = nameParties(stage, { others: [0, 1, 2, 3], 'Z’s peer': [4] });
       const [toZ, toQ] = [await y.signs('Z'), await y.signs('Q')];
       // Z's client reaches only the lonely peer.
       stage.partition([stage.node('peer 4'), stage.node('Z')]);
@@ -206,10 +202,9 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     question:
       'Y removes the payment Y→Z from an old block, and shows the block to a new Bitcoin peer. Does the newcomer notice?',
     async play(stage) {
-      nameParties(stage, { peers: [0, 1, 2, 3], newcomer: [4] });
+      const { y } = nameParties(stage, { peers: [0, 1, 2, 3], newcomer: [4] });
       const newcomer = stage.node('peer 4');
       stage.crash(newcomer);
-      const y = new Person(stage, 'Y');
       await y.sends(await y.signs('Z'));
       await blocks(stage, 10);
       const { blocks: chain } = await chainOf(stage, 0);
@@ -277,8 +272,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
       'Y pays Z, who ships after six confirmations. Meanwhile an accomplice of Y, with a tenth of all CPU power, mines a secret fork without that payment. Does the fork win?',
     system: peopleWith({ attackerShare: 0.1 }),
     async play(stage) {
-      nameParties(stage);
-      const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
+      const { y, z } = nameParties(stage);
       const payment = await y.signs('Z');
       void stage.call(stage.node('attacker'), 'attack', { seeds: ['Y'], confirmations: 7 });
       await y.sends(payment);
@@ -393,8 +387,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     question:
       'Z’s phone has only the headers of Bitcoin’s blocks. A corrupt peer claims that Y’s payment to Z is in the last block. Does Z believe it?',
     async play(stage) {
-      nameParties(stage);
-      const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
+      const { y, z } = nameParties(stage);
       const neverSent = await y.signs('Z');
       await blocks(stage, 10);
       const isBelieved = (await z.confirmations(neverSent)) > 0;
@@ -425,8 +418,7 @@ export const BITCOIN_QUESTIONS = askedAbout({ system: people, topology: threeReg
     question:
       'Z’s phone asks one honest Bitcoin peer and two that collude: Y’s payment to Z is confirmed only in their own short fork. Does Z believe that it is paid?',
     async play(stage) {
-      nameParties(stage, { 'good peers': [0, 1, 2], colluders: [3, 4] });
-      const [y, z] = [new Person(stage, 'Y'), new Person(stage, 'Z')];
+      const { y, z } = nameParties(stage, { 'good peers': [0, 1, 2], colluders: [3, 4] });
       const [toZ, toQ] = [await y.signs('Z'), await y.signs('Q')];
       const nodes = (...names: string[]) => names.map((name) => stage.node(name));
       stage.leaveOut(/^partition/);

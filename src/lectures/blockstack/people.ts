@@ -73,7 +73,6 @@ export async function malloryWrites(stage: Stage): Promise<void> {
 }
 
 function nameParties(stage: Stage): void {
-  const running = (program: string) => stage.system.servers.filter(({ spec }) => spec.program === program);
   const people = { Alice: stage.node('alice'), Bob: stage.node('bob'), Mallory: stage.node('mallory') };
-  stage.name({ ...people, BNS: running('nameServer'), Atlas: running('atlas'), Gaia: running('gaia') });
+  stage.name({ ...people, BNS: stage.running('nameServer'), Atlas: stage.running('atlas'), Gaia: stage.running('gaia') });
 }

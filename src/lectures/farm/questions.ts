@@ -1,3 +1,4 @@
+import { known } from '../../base/assert.ts';
 import { farm } from '../../compare/systems/farm.ts';
 import { rack } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
@@ -22,19 +23,32 @@ function crashWithMessages(stage: Stage, ...nodes: readonly SimNode[]): void {
   stage.crash(...nodes);
 }
 
+type Clients = [SimNode, SimNode, SimNode];
+
+/** Gives the first clients these names. */
+function nameClients(stage: Stage, names: readonly string[]): Clients {
+  const clients = stage.system.clients as Clients;
+  for (const [i, name] of names.entries()) stage.name({ [name]: known(clients[i], 'client') });
+  return clients;
+}
+
 /** Names the clients, and the replicas of x with the configuration manager CM. */
-function nameReplicas(stage: Stage, clients: Readonly<Record<string, SimNode>>): void {
+function nameReplicas(stage: Stage, ...names: string[]): Clients {
+  const clients = nameClients(stage, names);
   const [primary, ...backups] = replicasOf(stage);
-  stage.name({ ...clients, primary, backups, CM: stage.node('manager') });
+  stage.name({ primary, backups, CM: stage.node('manager') });
+  return clients;
 }
 
 /** Names the clients, and the primaries of x and y. */
-function namePrimaries(stage: Stage, clients: Readonly<Record<string, SimNode>>): void {
-  stage.name({ ...clients, 'x’s primary': stage.node('machine 3'), 'y’s primary': stage.node('machine 4') });
+function namePrimaries(stage: Stage, ...names: string[]): Clients {
+  const clients = nameClients(stage, names);
+  stage.name({ 'x’s primary': stage.node('machine 3'), 'y’s primary': stage.node('machine 4') });
   // The results of the clients' reads say enough.
   stage.leaveOut(/^(RDMA read|read \w+$|write \w+ = \w+$)/);
   // The primary of y is a backup of x, too. The lecture leaves replication aside at this point.
   stage.leaveOut(/^(COMMIT-BACKUP|TRUNCATE|y’s primary: x )/);
+  return clients;
 }
 
 /** Sets keys to 0, and begins the picture. */
@@ -49,12 +63,10 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     id: 'in-step',
     question: 'x is 0. T1 and T2 both do x = x + 1, in lockstep. How many are told “committed”, and what is x?',
     async play(stage) {
-      const [one, two, reader] = stage.system.clients as [SimNode, SimNode, SimNode];
-      namePrimaries(stage, { T1: one, T2: two, reader });
+      const [one, two, reader] = namePrimaries(stage, 'T1', 'T2', 'reader');
       await beginWithZeros(stage, reader, 'x');
       const hands = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
-      const increment = async (hand: ManualTransaction) => hand.write('x', String(Number(await hand.read('x')) + 1));
-      await Promise.all(hands.map(increment));
+      await Promise.all(hands.map((hand) => hand.increment('x')));
       const committed = (await Promise.all(hands.map((hand) => hand.commit()))).filter(Boolean).length;
       const { x } = await stage.read(reader, 'x');
       return `${committed} told “committed”, x = ${Number(x ?? 0)}`;
@@ -70,13 +82,11 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     question:
       'x is 0, and T2 reads it, to add 1. Then T1 does all of x = x + 1, and releases the lock. Now T2 wants to lock x. Does T2 commit?',
     async play(stage) {
-      const [one, two, reader] = stage.system.clients as [SimNode, SimNode, SimNode];
-      namePrimaries(stage, { T1: one, T2: two, reader });
+      const [one, two, reader] = namePrimaries(stage, 'T1', 'T2', 'reader');
       await beginWithZeros(stage, reader, 'x');
       const [t1, t2] = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
-      const increment = async (hand: ManualTransaction) => hand.write('x', String(Number(await hand.read('x')) + 1));
-      await increment(t2);
-      await increment(t1);
+      await t2.increment('x');
+      await t1.increment('x');
       await t1.commit();
       const isCommitted = await t2.commit();
       const { x } = await stage.read(reader, 'x');
@@ -107,8 +117,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     id: 'validate',
     question: 'x and y are 0. T1: if x is 0, then y = 1. T2: if y is 0, then x = 1. Can both be 1 in the end?',
     async play(stage) {
-      const [one, two, reader] = stage.system.clients as [SimNode, SimNode, SimNode];
-      namePrimaries(stage, { T1: one, T2: two, reader });
+      const [one, two, reader] = namePrimaries(stage, 'T1', 'T2', 'reader');
       await beginWithZeros(stage, reader, 'x', 'y');
       const run = async (client: SimNode, reads: string, writes: string) => {
         const hand = new ManualTransaction(stage, client);
@@ -131,8 +140,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     question:
       'x is 1 and y is 0. A transaction only reads, x and then y, without locks. In between, another one moves 1 from x to y. What does the reader get?',
     async play(stage) {
-      const [writer, reader] = stage.system.clients as [SimNode, SimNode];
-      namePrimaries(stage, { writer, reader });
+      const [writer, reader] = namePrimaries(stage, 'writer', 'reader');
       const hand = new ManualTransaction(stage, reader);
       await stage.request(writer, { op: 'write', key: 'x', value: '1' }, { op: 'write', key: 'y', value: '0' });
       await stage.sleep(1);
@@ -163,8 +171,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     question:
       'FaRM transaction T1 has locked y to write it, and then finds that x, which it has read, has changed. What becomes of T1, and of y?',
     async play(stage) {
-      const [one, two, reader] = stage.system.clients as [SimNode, SimNode, SimNode];
-      namePrimaries(stage, { T1: one, T2: two, reader });
+      const [one, two, reader] = namePrimaries(stage, 'T1', 'T2', 'reader');
       const hand = new ManualTransaction(stage, one);
       await hand.read('x');
       await hand.write('y', 'from the aborted one');
@@ -184,8 +191,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     question:
       'A client was told that its transaction has committed. Then the primary crashes, for good. Is the write still there?',
     async play(stage) {
-      const [writer, reader] = stage.system.clients as [SimNode, SimNode];
-      nameReplicas(stage, { TC: writer, reader });
+      const [writer, reader] = nameReplicas(stage, 'TC', 'reader');
       await stage.write(writer, KEY, 'value');
       stage.crash(replicasOf(stage)[0]);
       await stage.sleep(100);
@@ -202,8 +208,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     question:
       'FaRM’s backups receive a write in their logs, which are later truncated. The primary crashes long after that. Where is the write?',
     async play(stage) {
-      const [writer, reader] = stage.system.clients as [SimNode, SimNode];
-      nameReplicas(stage, { TC: writer, reader });
+      const [writer, reader] = nameReplicas(stage, 'TC', 'reader');
       await stage.write(writer, KEY, 'value');
       await stage.sleep(100);
       stage.crash(replicasOf(stage)[0]);
@@ -225,8 +230,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     question:
       'The coordinator tells its application “committed”. At that moment, it crashes together with all backups. Is the write still there?',
     async play(stage) {
-      const [writer, reader] = stage.system.clients as [SimNode, SimNode];
-      nameReplicas(stage, { TC: writer, reader });
+      const [writer, reader] = nameReplicas(stage, 'TC', 'reader');
       await stage.write(writer, KEY, 'value');
       crashWithMessages(stage, writer, ...replicasOf(stage).slice(1));
       await stage.sleep(100);
@@ -249,8 +253,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     question:
       'In FaRM, only the primary has been told to commit a transaction. It crashes together with the coordinator, just after the coordinator has said “committed”. What do the backups do?',
     async play(stage) {
-      const [writer, reader] = stage.system.clients as [SimNode, SimNode];
-      nameReplicas(stage, { TC: writer, reader });
+      const [writer, reader] = nameReplicas(stage, 'TC', 'reader');
       await stage.write(writer, KEY, 'value');
       crashWithMessages(stage, writer, replicasOf(stage)[0]);
       await stage.sleep(100);
@@ -277,8 +280,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     question:
       'A transaction has all its locks. Its coordinator crashes before it could see that something it read has changed. Does recovery commit?',
     async play(stage) {
-      const [one, two, reader] = stage.system.clients as [SimNode, SimNode, SimNode];
-      nameReplicas(stage, { T1: one, T2: two, reader });
+      const [one, two, reader] = nameReplicas(stage, 'T1', 'T2', 'reader');
       const hand = new ManualTransaction(stage, one);
       await hand.read('y');
       await hand.write(KEY, 'based on an old y');
@@ -310,8 +312,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     id: 'locked-for-ever',
     question: 'A coordinator crashes while it holds the lock on x, and never comes back. Is x locked forever?',
     async play(stage) {
-      const [one, two] = stage.system.clients as [SimNode, SimNode];
-      nameReplicas(stage, { T1: one, T2: two });
+      const [one, two] = nameReplicas(stage, 'T1', 'T2');
       const hand = new ManualTransaction(stage, one);
       await hand.write(KEY, 'never committed');
       void hand.commit();
@@ -343,8 +344,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     question:
       'A FaRM client and a primary are cut off together. The others choose a new primary, and write a new value. One-sided reads bypass the server’s CPU: what does the client read?',
     async play(stage) {
-      const [writer, stranded] = stage.system.clients as [SimNode, SimNode];
-      nameReplicas(stage, { TC: writer, client: stranded });
+      const [writer, stranded] = nameReplicas(stage, 'TC', 'client');
       await stage.write(writer, KEY, 'old');
       stage.begin();
       stage.partition([stranded, replicasOf(stage)[0]]);
@@ -375,8 +375,7 @@ export const FARM_QUESTIONS = askedAbout({ system: farm, topology: rack }, [
     question:
       'FaRM confirms a write when it is in the RAM of three machines, and on no disk. Then the power fails, for all of them at once. What is left?',
     async play(stage) {
-      const [writer, reader] = stage.system.clients as [SimNode, SimNode];
-      nameReplicas(stage, { TC: writer, reader });
+      const [writer, reader] = nameReplicas(stage, 'TC', 'reader');
       await stage.write(writer, 'x', 'value');
       await stage.sleep(100);
       stage.leaveOut(/crashes$|restarts$|^gone|lease/);

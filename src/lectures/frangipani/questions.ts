@@ -15,8 +15,7 @@ const LEASE_OVER_MS = 3_000;
 
 function workstationsOf(stage: Stage): [ws1: SimNode, ws2: SimNode, ws3: SimNode, ws4: SimNode] {
   const [WS1, WS2, WS3, WS4] = stage.system.clients as [SimNode, SimNode, SimNode, SimNode];
-  const running = (program: string) => stage.system.servers.filter(({ spec }) => spec.program === program);
-  stage.name({ WS1, LS: running('lock-server'), Petal: running('petal'), WS2, WS3, WS4 });
+  stage.name({ WS1, LS: stage.running('lock-server'), Petal: stage.running('petal'), WS2, WS3, WS4 });
   return [WS1, WS2, WS3, WS4];
 }
 

@@ -8,11 +8,6 @@ import type { Stage } from '../stage.ts';
 
 const FILE = 'log';
 
-/** The chunkservers of the first chunk. The first one is its primary, and each stands in a rack of its own. */
-function replicasOf(stage: Stage): readonly [SimNode, SimNode, SimNode] {
-  return [stage.node('chunkserver 0'), stage.node('chunkserver 1'), stage.node('chunkserver 2')];
-}
-
 /** The records that a client finds when it opens the file, in the order of the nearest replica, each once. */
 async function recordsAt(stage: Stage, client: SimNode): Promise<string> {
   await stage.call(client, 'open', FILE);
@@ -23,10 +18,23 @@ function told(records: readonly string[] = []): string {
   return records.length === 0 ? 'nothing' : records.join(', ');
 }
 
-/** Names the clients, the coordinator CO, and the chunkservers S1 to S4. */
-function nameParties(stage: Stage, clients: Readonly<Record<string, SimNode>>): void {
-  const [S1, S2, S3] = replicasOf(stage);
-  stage.name({ ...clients, S1, S2, S3, S4: stage.node('chunkserver 3'), CO: stage.node('coordinator') });
+/** The clients, and the chunkservers of the first chunk. s1 is its primary, and each stands in a rack of its own. */
+type Cast = Record<'c1' | 'c2' | 's1' | 's2' | 's3', SimNode>;
+
+/** Names the clients, the coordinator CO, and the chunkservers S1 to S4. C1 stands beside S1. */
+function castOf(stage: Stage, rackOfC2 = 'rack-2'): Cast {
+  const [c1, c2] = [stage.clientAt('rack-1'), stage.clientAt(rackOfC2)];
+  const [s1, s2, s3, s4] = stage.running('chunkserver') as [SimNode, SimNode, SimNode, SimNode];
+  stage.name({ C1: c1, C2: c2, S1: s1, S2: s2, S3: s3, S4: s4, CO: stage.node('coordinator') });
+  return { c1, c2, s1, s2, s3 };
+}
+
+/** Lets C1 append the first record, and begins the picture. */
+async function fileWith(stage: Stage, record: string, rackOfC2?: string): Promise<Cast> {
+  const cast = castOf(stage, rackOfC2);
+  await stage.call(cast.c1, 'append', FILE, record);
+  stage.begin();
+  return cast;
 }
 
 const twoReplicas: LectureSystem = {
@@ -90,9 +98,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     id: 'same-time',
     question: 'Two clients append a record at exactly the same time. Do they overwrite each other’s records?',
     async play(stage) {
-      const [c1, c2] = [stage.clientAt('rack-1'), stage.clientAt('rack-2')];
-      nameParties(stage, { C1: c1, C2: c2 });
-      await stage.call(c1, 'append', FILE, 'a');
+      const { c1, c2 } = await fileWith(stage, 'a');
       await stage.call(c2, 'append', FILE, 'b');
       stage.begin();
       await Promise.all([stage.call(c1, 'append', FILE, 'c'), stage.call(c2, 'append', FILE, 'd')]);
@@ -123,11 +129,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     question:
       'The secondary S3 does not hear the primary S1 any more. C1 appends b, and is told that this has succeeded. Then C2, whose nearest replica is S3, opens the file. Does C2 see b?',
     async play(stage) {
-      const [primary, , secondary] = replicasOf(stage);
-      const [c1, c2] = [stage.clientAt('rack-1'), stage.clientAt('rack-3')];
-      nameParties(stage, { C1: c1, C2: c2 });
-      await stage.call(c1, 'append', FILE, 'a');
-      stage.begin();
+      const { c1, c2, s1: primary, s3: secondary } = await fileWith(stage, 'a', 'rack-3');
       stage.drop({ from: primary, to: secondary });
       await stage.call(c1, 'append', FILE, 'b');
       return (await recordsAt(stage, c2)).includes('b') ? 'yes: C2 sees b' : 'no: C2 misses b';
@@ -143,11 +145,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     question:
       'A file has the record a. The secondary S3 misses the append of b, so the primary reports an error to C1. How often does a reader at the primary find b in the end?',
     async play(stage) {
-      const [primary, , secondary] = replicasOf(stage);
-      const c1 = stage.clientAt('rack-1');
-      nameParties(stage, { C1: c1 });
-      await stage.call(c1, 'append', FILE, 'a');
-      stage.begin();
+      const { c1, s1: primary, s3: secondary } = await fileWith(stage, 'a');
       stage.drop({ from: primary, to: secondary });
       await stage.call(c1, 'append', FILE, 'b');
       await stage.call(c1, 'open', FILE);
@@ -169,10 +167,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     question:
       'C1 has cached that S1 is the primary. S1 was down, and another server is the primary now. C1 sends the record c to S1. Is c in the file when C1 is told “ok”?',
     async play(stage) {
-      const [old] = replicasOf(stage);
-      const [c1, c2] = [stage.clientAt('rack-1'), stage.clientAt('rack-2')];
-      nameParties(stage, { C1: c1, C2: c2 });
-      await stage.call(c1, 'append', FILE, 'a');
+      const { c1, c2, s1: old } = await fileWith(stage, 'a');
       // No other server is there that could take its place.
       stage.crash(old, stage.node('chunkserver 3'), stage.node('chunkserver 4'));
       await stage.call(c2, 'append', FILE, 'b');
@@ -204,11 +199,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     question:
       'A file has the record a, and C2 has cached which servers have it. The nearest one, S3, misses the append of b. Which records does C2 find, duplicates aside, and which after it opens the file again?',
     async play(stage) {
-      const [, , nearest] = replicasOf(stage);
-      const [c1, reader] = [stage.clientAt('rack-1'), stage.clientAt('rack-3')];
-      nameParties(stage, { C1: c1, C2: reader });
-      await stage.call(c1, 'append', FILE, 'a');
-      stage.begin();
+      const { c1, c2: reader, s3: nearest } = await fileWith(stage, 'a', 'rack-3');
       await stage.call(reader, 'open', FILE);
       stage.crash(nearest);
       await stage.call(c1, 'append', FILE, 'b');
@@ -236,10 +227,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     id: 'coordinator-restarts',
     question: 'A file has the record a. The coordinator crashes and restarts. Has it forgotten the file?',
     async play(stage) {
-      const c1 = stage.clientAt('rack-1');
-      nameParties(stage, { C1: c1 });
-      await stage.call(c1, 'append', FILE, 'a');
-      stage.begin();
+      const { c1 } = await fileWith(stage, 'a');
       stage.crash(stage.node('coordinator'));
       stage.restart(stage.node('coordinator'));
       const found = await recordsAt(stage, c1);
@@ -279,11 +267,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     question:
       'A file has the record a. The coordinator cannot reach the primary S1, but clients can. C2 asks the coordinator for a primary and appends b, and C1 appends c at S1. Does a split brain lose one of them?',
     async play(stage) {
-      const [primary] = replicasOf(stage);
-      const [c1, c2] = [stage.clientAt('rack-1'), stage.clientAt('rack-2')];
-      nameParties(stage, { C1: c1, C2: c2 });
-      await stage.call(c1, 'append', FILE, 'a');
-      stage.begin();
+      const { c1, c2, s1: primary } = await fileWith(stage, 'a');
       stage.dropBothWays(stage.node('coordinator'), primary);
       await stage.sleep(500);
       await stage.call(c2, 'append', FILE, 'b');
@@ -317,11 +301,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     question:
       'A file has the record a. S3 is down, and misses the append of b. Then S1 and S2 crash, and S3 comes back first. Does the coordinator use its old copy?',
     async play(stage) {
-      const [s1, s2, s3] = replicasOf(stage);
-      const [c1, reader] = [stage.clientAt('rack-1'), stage.clientAt('rack-3')];
-      nameParties(stage, { C1: c1, C2: reader });
-      await stage.call(c1, 'append', FILE, 'a');
-      stage.begin();
+      const { c1, c2: reader, s1, s2, s3 } = await fileWith(stage, 'a', 'rack-3');
       stage.crash(s3);
       await stage.call(c1, 'append', FILE, 'b');
       stage.crash(s1, s2);
@@ -345,11 +325,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     question:
       'A chunkserver is lost for good. The coordinator copies its chunk to another server while clients go on appending. Does the new replica miss a record?',
     async play(stage) {
-      const [s1, s2, s3] = replicasOf(stage);
-      const c1 = stage.clientAt('rack-1');
-      nameParties(stage, { C1: c1 });
-      await stage.call(c1, 'append', FILE, '0');
-      stage.begin();
+      const { c1, s1, s2, s3 } = await fileWith(stage, '0');
       stage.crash(s3);
       for (let i = 1; i < 40; i++) {
         await stage.call(c1, 'append', FILE, `${i}`);
@@ -372,10 +348,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
       'A client is told that its record is appended. Then the whole building loses power, and all servers restart. Is the record still there?',
     async play(stage) {
       const { servers } = stage.system;
-      const c1 = stage.clientAt('rack-1');
-      nameParties(stage, { C1: c1 });
-      await stage.call(c1, 'append', FILE, 'a');
-      stage.begin();
+      const { c1 } = await fileWith(stage, 'a');
       stage.crash(...servers);
       stage.restart(...servers);
       const found = await Promise.race([recordsAt(stage, c1), stage.sleep(2_000).then(() => 'no answer')]);
@@ -397,9 +370,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
       'A chunk with the record a gets a new lease, and so a new version number. Before the next append, all machines lose power. Can the chunk be read when the servers are back?',
     async play(stage) {
       const { servers } = stage.system;
-      const [c1, c2] = [stage.clientAt('rack-1'), stage.clientAt('rack-2')];
-      nameParties(stage, { C1: c1, C2: c2 });
-      await stage.call(c1, 'append', FILE, 'a');
+      const { c1, c2 } = await fileWith(stage, 'a');
       await stage.sleep(LEASE_EXPIRED_MS);
       stage.begin();
       stage.delay(stage.node('coordinator'), c2, 100);
@@ -430,11 +401,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     question:
       'The disk of the nearest replica, S1, has changed a letter of the record “hello”. What does a reader get?',
     async play(stage) {
-      const [nearest] = replicasOf(stage);
-      const c1 = stage.clientAt('rack-1');
-      nameParties(stage, { C1: c1 });
-      await stage.call(c1, 'append', FILE, 'hello');
-      stage.begin();
+      const { c1, s1: nearest } = await fileWith(stage, 'hello');
       const [handle] = (await stage.call<number[]>(nearest, 'handles')) ?? [];
       await stage.call(nearest, 'corrupt', handle);
       return `the reader gets ${await recordsAt(stage, c1)}`;
@@ -461,10 +428,8 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
       'What if the coordinator’s clock ran three times as fast as the others? S1 has the only replica, and the lease. S3 comes up to take a copy, and C1 appends b. Then C2, whose nearest server is S3, opens the file.',
     whatIf: true,
     async play(stage) {
-      const [s1, , s3] = replicasOf(stage);
-      const [c1, c2] = [stage.clientAt('rack-1'), stage.clientAt('rack-3')];
-      nameParties(stage, { C1: c1, C2: c2 });
-      stage.crash(...stage.system.servers.filter((server) => server !== s1 && server.spec.program === 'chunkserver'));
+      const { c1, c2, s1, s3 } = castOf(stage, 'rack-3');
+      stage.crash(...stage.running('chunkserver').filter((server) => server !== s1));
       await stage.sleep(1_500);
       await stage.call(c1, 'append', FILE, 'a');
       stage.begin();
@@ -488,11 +453,7 @@ export const GFS_QUESTIONS = askedAbout({ system: gfs, topology: datacenter }, [
     question:
       'A file is deleted while one of its chunkservers is down. That one comes back. Does it keep its chunk forever?',
     async play(stage) {
-      const [, , down] = replicasOf(stage);
-      const client = stage.clientAt('rack-1');
-      nameParties(stage, { C1: client });
-      await stage.call(client, 'append', FILE, 'a');
-      stage.begin();
+      const { c1: client, s3: down } = await fileWith(stage, 'a');
       stage.crash(down);
       await stage.call(client, 'delete', FILE);
       stage.restart(down);

@@ -11,17 +11,13 @@ export interface Cast {
 
 /** Stores v1 under `k`. No cache has the key. */
 export async function storeV1(stage: Stage): Promise<Cast> {
-  const [one, two] = webServersAt(stage, 'us-east') as [SimNode, SimNode];
+  const [one, two] = stage.clientsAt('us-east') as [SimNode, SimNode];
   await stage.write(one, 'k', 'v1');
   await stage.sleep(500);
   const [database, cache] = [stage.node('us-east database 0'), stage.node('us-east cluster 0 cache 0')];
   nameParties(stage);
   stage.begin();
   return { one, two, database, cache };
-}
-
-export function webServersAt({ system, deployment }: Stage, site: string): SimNode[] {
-  return system.clients.filter((client) => deployment.siteOf(client) === site);
 }
 
 export async function valueOfK(stage: Stage, client: SimNode): Promise<string | null | undefined> {
@@ -45,7 +41,7 @@ export async function countersOf(stage: Stage): Promise<{ gets: number; values: 
 
 /** Names the first two web servers of the primary region, and the servers there. A cluster's caches share a lane. */
 export function nameParties(stage: Stage): void {
-  const [C1, C2] = webServersAt(stage, 'us-east') as [SimNode, SimNode];
+  const [C1, C2] = stage.clientsAt('us-east') as [SimNode, SimNode];
   const all = (kind: string) => stage.system.servers.filter(({ spec }) => spec.name.startsWith(`us-east ${kind}`));
   const clusters =
     all('cluster 1').length === 0
@@ -55,8 +51,8 @@ export function nameParties(stage: Stage): void {
 }
 
 /** Names the parties of a write from Europe, in the place of those of the primary region. */
-export function nameEurope(stage: Stage): void {
-  const [C1, C2] = webServersAt(stage, 'eu') as [SimNode, SimNode];
+export function nameEurope(stage: Stage): [c1: SimNode, c2: SimNode] {
+  const [C1, C2] = stage.clientsAt('eu') as [SimNode, SimNode];
   stage.names.clear();
   stage.name({
     C1,
@@ -65,4 +61,5 @@ export function nameEurope(stage: Stage): void {
     'local DB': stage.node('eu database 0'),
     'primary DB': stage.node('us-east database 0'),
   });
+  return [C1, C2];
 }

@@ -2,7 +2,7 @@ import { memcache, memcacheWith } from '../../compare/systems/memcache.ts';
 import { threeRegions } from '../../compare/topology.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import { askedAbout } from '../question.ts';
-import { countersOf, nameEurope, nameParties, queriesOf, storeV1, valueOfK, webServersAt } from './cast.ts';
+import { countersOf, nameEurope, nameParties, queriesOf, storeV1, valueOfK } from './cast.ts';
 
 export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: threeRegions }, [
   {
@@ -76,8 +76,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
       'k is v1. C1 in Europe writes v2 to the primary region, in America, and reads k. The write has not been replicated to Europe yet. What does C1 see?',
     async play(stage) {
       await storeV1(stage);
-      nameEurope(stage);
-      const [c1] = webServersAt(stage, 'eu') as [SimNode];
+      const [c1] = nameEurope(stage);
       stage.delay(stage.node('us-east database 0'), stage.node('eu database 0'), 2_000);
       await stage.write(c1, 'k', 'v2');
       return `C1 reads ${await valueOfK(stage, c1)}`;
@@ -95,8 +94,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     whatIf: true,
     async play(stage) {
       await storeV1(stage);
-      nameEurope(stage);
-      const [c1, c2] = webServersAt(stage, 'eu') as [SimNode, SimNode];
+      const [c1, c2] = nameEurope(stage);
       const first = stage.write(c1, 'k', 'v2');
       await stage.sleep(20);
       await stage.write(c2, 'k', 'v3');
@@ -363,7 +361,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     system: memcacheWith({ clusters: 2, coldCluster: 1 }),
     async play(stage) {
       nameParties(stage);
-      const [old, fresh] = webServersAt(stage, 'us-east') as [SimNode, SimNode];
+      const [old, fresh] = stage.clientsAt('us-east') as [SimNode, SimNode];
       const keys = Array.from({ length: 50 }, (_, i) => `key ${i}`);
       await stage.read(old, ...keys);
       stage.begin();
@@ -435,7 +433,7 @@ export const MEMCACHE_QUESTIONS = askedAbout({ system: memcache, topology: three
     async play(stage) {
       nameParties(stage);
       stage.name({ pool: stage.system.servers.filter(({ spec }) => spec.name.startsWith('us-east regional')) });
-      const [one, two] = webServersAt(stage, 'us-east') as [SimNode, SimNode];
+      const [one, two] = stage.clientsAt('us-east') as [SimNode, SimNode];
       const photos = Array.from({ length: 20 }, (_, i) => `photo ${i}`);
       await stage.read(one, ...photos);
       await stage.read(two, ...photos);

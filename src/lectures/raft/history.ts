@@ -2,7 +2,7 @@ import { checkClaim } from '../../compare/claims.ts';
 import type { Measured } from '../../compare/measurements.ts';
 import type { DeployedLectureSystem, LectureSystem } from '../../compare/system.ts';
 import type { Stage } from '../stage.ts';
-import type { Group } from './group.ts';
+import { Group } from './group.ts';
 
 /** The moment at which a wrong definition of linearizability lets every operation take effect. */
 type Moment = 'callAtMs' | 'returnAtMs';
@@ -19,33 +19,35 @@ export function judgedAt(moment: Moment, system: LectureSystem): LectureSystem {
 /** Lets clients write and read x, and has the checker of `labs check` judge what they saw. S1 is the leader. */
 export class History {
   readonly #stage: Stage;
-  readonly #group: Group;
+  readonly group: Group;
   readonly #operations: Measured[] = [];
   readonly #reads: string[] = [];
 
-  constructor(stage: Stage, group: Group) {
+  private constructor(stage: Stage, group: Group) {
     this.#stage = stage;
-    this.#group = group;
-    stage.name({
-      C1: stage.node('C1'),
-      C2: stage.node('C2'),
-      C3: stage.node('C3'),
-      S1: stage.node('S1'),
-      S3: stage.node('S3'),
-    });
+    this.group = group;
+    for (const name of ['C1', 'C2', 'C3', 'S1', 'S3']) stage.name({ [name]: stage.node(name) });
+  }
+
+  /** A history whose picture begins when C1 has written a first value. */
+  static async after(stage: Stage, value: string): Promise<History> {
+    const history = new History(stage, await Group.ledByS1(stage));
+    await history.write('C1', value);
+    stage.begin();
+    return history;
   }
 
   async write(client: string, value: string): Promise<void> {
     const callAtMs = this.#stage.world.nowMs;
-    await this.#group.ask(client, 'put', 'S1', 'x', value);
+    await this.group.ask(client, 'put', 'S1', 'x', value);
     await this.#add(callAtMs, 'write', value);
   }
 
   /** A client that a follower sends away asks the leader. */
   async read(client: string, server = 'S1'): Promise<void> {
     const callAtMs = this.#stage.world.nowMs;
-    const first = await this.#group.ask(client, 'get', server, 'x');
-    const value = first === 'not the leader' ? await this.#group.ask(client, 'resend', 'S1') : first;
+    const first = await this.group.ask(client, 'get', server, 'x');
+    const value = first === 'not the leader' ? await this.group.ask(client, 'resend', 'S1') : first;
     this.#reads.push(`Rx${value}`);
     await this.#add(callAtMs, 'read', value);
   }

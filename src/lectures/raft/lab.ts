@@ -1,7 +1,7 @@
 import { oneMillisecond } from '../../compare/topology.ts';
 import { askedAbout } from '../question.ts';
 import { Group, HEARTBEATS_MS } from './group.ts';
-import { changedRaft, figureOf, raftWith } from './raft-with.ts';
+import { changedRaft, onLogs, raftWith } from './raft-with.ts';
 
 const LOGS_WITH_S3_BEHIND = { S1: [1, 1], S2: [1, 1], S3: [1] };
 
@@ -33,9 +33,8 @@ export const LAB_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMil
     id: 'timer-reset',
     question:
       'What if every RequestVote restarted the election timer, even a rejected one? S3 has too short a log to win, and starts an election every 300 ms.',
-    figure: figureOf(LOGS_WITH_S3_BEHIND),
     whatIf: true,
-    system: raftWith({ servers: LOGS_WITH_S3_BEHIND, hasTimers: true }),
+    ...onLogs(LOGS_WITH_S3_BEHIND, { hasTimers: true }),
     async play(stage) {
       const group = new Group(stage);
       for (let attempt = 0; attempt < 10; attempt++) {

@@ -11,11 +11,8 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
       'Wx1 writes 1 to x, and Rx1 reads 1. The read that began first sees the newer value. Is this history linearizable?',
     figure: ['|-Wx1-|   |---Wx2---|', '        |------Rx2------|', '         |-Rx1-|'],
     async play(stage) {
-      const group = await Group.ledByS1(stage);
-      const history = new History(stage, group);
-      await history.write('C1', '1');
-      stage.begin();
-      group.delay('C2', 'S1', 30);
+      const history = await History.after(stage, '1');
+      history.group.delay('C2', 'S1', 30);
       const slowRead = history.read('C2');
       await stage.sleep(1);
       const quickRead = history.read('C3');
@@ -39,12 +36,9 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
     figure: ['|-Wx1-| |--------Wx2--------|', '          |-Rx2-|', '                  |-Rx1-|'],
     whatIf: true,
     async play(stage) {
-      const group = await Group.ledByS1(stage);
-      const history = new History(stage, group);
-      await history.write('C1', '1');
-      stage.begin();
-      group.delay('S1', 'C1', 50);
-      group.delay('S1', 'S3', 50);
+      const history = await History.after(stage, '1');
+      history.group.delay('S1', 'C1', 50);
+      history.group.delay('S1', 'S3', 50);
       const slowWrite = history.write('C1', '2');
       await stage.sleep(5);
       await history.read('C2');
@@ -68,11 +62,8 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
       'The write of 2 begins after the write of 1, but a reader sees first 2 and then 1. Is this history linearizable?',
     figure: ['|-Wx0-| |----------Wx1----------|', '          |-Wx2-|', '                  |-Rx2-|         |-Rx1-|'],
     async play(stage) {
-      const group = await Group.ledByS1(stage);
-      const history = new History(stage, group);
-      await history.write('C1', '0');
-      stage.begin();
-      group.delay('C1', 'S1', 30);
+      const history = await History.after(stage, '0');
+      history.group.delay('C1', 'S1', 30);
       const slowWrite = history.write('C1', '1');
       await stage.sleep(1);
       await history.write('C2', '2');
@@ -97,11 +88,8 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
     figure: ['|-Wx1-|', '        |-Wx2-|', '                |-Rx1-|'],
     whatIf: true,
     async play(stage) {
-      const group = await Group.ledByS1(stage);
-      const history = new History(stage, group);
-      await history.write('C1', '1');
-      stage.begin();
-      group.delay('S1', 'S3', 50);
+      const history = await History.after(stage, '1');
+      history.group.delay('S1', 'S3', 50);
       await history.write('C1', '2');
       await history.read('C2', 'S3');
       return history.verdict();
@@ -121,11 +109,8 @@ export const LINEARIZABILITY_QUESTIONS = askedAbout({ system: raftWith({ clients
     question: 'The reply to a read takes long, and says 3 when x has been 4 for a while. Is this history linearizable?',
     figure: ['C1: |-Wx3-|     |-Wx4-|', 'C2:         |-Rx3-------------|'],
     async play(stage) {
-      const group = await Group.ledByS1(stage);
-      const history = new History(stage, group);
-      await history.write('C1', '3');
-      stage.begin();
-      group.delay('S1', 'C2', 50);
+      const history = await History.after(stage, '3');
+      history.group.delay('S1', 'C2', 50);
       const slowRead = history.read('C2');
       await stage.sleep(5);
       await history.write('C1', '4');

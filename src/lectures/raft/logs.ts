@@ -1,7 +1,7 @@
 import { oneMillisecond } from '../../compare/topology.ts';
 import { askedAbout } from '../question.ts';
 import { Group } from './group.ts';
-import { changedRaft, figureOf, type Logs, raftWith } from './raft-with.ts';
+import { changedRaft, onLogs, type Logs, raftWith } from './raft-with.ts';
 
 /** Ongaro & Ousterhout 2014, Figure 7. L is the leader of term 8, at the top. */
 const FIGURE_7: Logs = {
@@ -28,15 +28,14 @@ const LOGS_OF_TERM_1 = { S1: [1, 1], S2: [1, 1], S3: [1] };
 const endingIn = (term: number): number[] => [4, ...Array.from({ length: 10 }, () => term)];
 const DIVERGED_LOGS = { S1: endingIn(5), S2: endingIn(6), S3: endingIn(6) };
 
-const ON_FIGURE_7 = raftWith({ servers: FIGURE_7, term: 8 });
+const ON_FIGURE_7 = onLogs(FIGURE_7, { term: 8 });
 
-export const LOG_QUESTIONS = askedAbout({ system: ON_FIGURE_7, topology: oneMillisecond }, [
+export const LOG_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMillisecond }, [
   {
     id: 'roll-back',
     question:
       'The logs show the term of each entry. S3 is elected for term 6, and appends an entry. What does the log of S2 hold afterwards?',
-    figure: figureOf(LOGS_BEFORE_TERM_6),
-    system: raftWith({ servers: LOGS_BEFORE_TERM_6 }),
+    ...onLogs(LOGS_BEFORE_TERM_6),
     async play(stage) {
       const group = new Group(stage);
       await group.elect('S3');
@@ -57,9 +56,8 @@ export const LOG_QUESTIONS = askedAbout({ system: ON_FIGURE_7, topology: oneMill
     id: 'longest-log',
     question:
       'Why not elect the server with the longest log? The entry of term 8 is on a majority, and may be committed. S1, whose log is longer but lacks that entry, starts an election.',
-    figure: figureOf(LOGS_AFTER_TERM_8),
     whatIf: true,
-    system: raftWith({ servers: LOGS_AFTER_TERM_8 }),
+    ...onLogs(LOGS_AFTER_TERM_8),
     async play(stage) {
       const group = new Group(stage);
       await group.timeOut('S1');
@@ -81,8 +79,7 @@ export const LOG_QUESTIONS = askedAbout({ system: ON_FIGURE_7, topology: oneMill
     id: 'next-term',
     question:
       'S1 was elected for terms 6 and 7, but replicated no entry from those terms. It crashes, and S2 and S3 reboot with logs that end in term 5. For which term is S2 elected?',
-    figure: figureOf(LOGS_AFTER_TERM_7),
-    system: raftWith({ servers: LOGS_AFTER_TERM_7, term: 7 }),
+    ...onLogs(LOGS_AFTER_TERM_7, { term: 7 }),
     async play(stage) {
       const group = new Group(stage);
       group.crash('S1');
@@ -105,8 +102,7 @@ export const LOG_QUESTIONS = askedAbout({ system: ON_FIGURE_7, topology: oneMill
     id: 'same-last-term',
     question:
       'All logs end in term 1, and entry 2 is committed. S1 is down. Can S3, which lacks that entry, be elected?',
-    figure: figureOf(LOGS_OF_TERM_1),
-    system: raftWith({ servers: LOGS_OF_TERM_1 }),
+    ...onLogs(LOGS_OF_TERM_1),
     async play(stage) {
       const group = new Group(stage);
       group.crash('S1');
@@ -129,7 +125,7 @@ export const LOG_QUESTIONS = askedAbout({ system: ON_FIGURE_7, topology: oneMill
     id: 'figure-7',
     question:
       'Figure 7 of the Raft paper: the leader L is dead, and a candidate needs four of seven votes. Which servers could be elected?',
-    figure: figureOf(FIGURE_7),
+    ...ON_FIGURE_7,
     async play(stage) {
       const group = new Group(stage);
       const candidates = ['a', 'b', 'c', 'd', 'e', 'f'];
@@ -163,7 +159,7 @@ export const LOG_QUESTIONS = askedAbout({ system: ON_FIGURE_7, topology: oneMill
     id: 'no-veto',
     question:
       'Figure 7 of the Raft paper: the leader is dead, and server (a) starts an election. The log of (d) has a higher last term, and its rejection arrives first. Can (d) keep (a) from winning?',
-    figure: figureOf(FIGURE_7),
+    ...ON_FIGURE_7,
     async play(stage) {
       const group = new Group(stage);
       group.crash('L');
@@ -187,9 +183,8 @@ export const LOG_QUESTIONS = askedAbout({ system: ON_FIGURE_7, topology: oneMill
     id: 'figure-8',
     question:
       'Figure 8: S1 leads term 4, and replicates its old entry from term 2 to S3. What if it committed the entry now, since a majority has it? Then S1 crashes, and S5 starts an election.',
-    figure: figureOf(FIGURE_8),
     whatIf: true,
-    system: raftWith({ servers: FIGURE_8 }),
+    ...onLogs(FIGURE_8),
     async play(stage) {
       const group = new Group(stage);
       group.partition(['S1', 'S2', 'S3'], ['S4', 'S5']);
@@ -216,8 +211,7 @@ export const LOG_QUESTIONS = askedAbout({ system: ON_FIGURE_7, topology: oneMill
     id: 'own-term-commits',
     question:
       'Figure 8: S1 leads term 4, and gets its entry of term 2 and a new one of term 4 onto S2 and S3. Then it crashes. Can S5 still overwrite the entry of term 2?',
-    figure: figureOf(FIGURE_8),
-    system: raftWith({ servers: FIGURE_8 }),
+    ...onLogs(FIGURE_8),
     async play(stage) {
       const group = new Group(stage);
       group.partition(['S1', 'S2', 'S3'], ['S4', 'S5']);
@@ -243,8 +237,7 @@ export const LOG_QUESTIONS = askedAbout({ system: ON_FIGURE_7, topology: oneMill
     id: 'fast-backup',
     question:
       'S2 is elected. S1 has ten entries of term 5 that must be overwritten. With the fast backup of the lecture, how many AppendEntries does S1 reject?',
-    figure: figureOf(DIVERGED_LOGS),
-    system: raftWith({ servers: DIVERGED_LOGS }),
+    ...onLogs(DIVERGED_LOGS),
     async play(stage) {
       const group = new Group(stage);
       let refusals = 0;

@@ -1,3 +1,4 @@
+import type { Stage } from '../stage.ts';
 import { oneMillisecond } from '../../compare/topology.ts';
 import { SERVER, STORAGE } from '../../harness/machine/machine.ts';
 import { askedAbout } from '../question.ts';
@@ -5,6 +6,17 @@ import { Group, HEARTBEATS_MS } from './group.ts';
 import { changedRaft, raftWith } from './raft-with.ts';
 
 const TIMED_PUTS = 10;
+
+/** Lets all servers reboot after put(x, 1), and reads x at the next leader. */
+async function readAfterReboot(stage: Stage): Promise<string> {
+      const group = await Group.ledByS1(stage);
+      await group.ask('C1', 'put', 'S1', 'x', '1');
+      await stage.sleep(HEARTBEATS_MS);
+      await group.restart('S1', 'S2', 'S3');
+      await group.elect('S2');
+      const x = await group.ask('C1', 'get', 'S2', 'x');
+      return x === '1' ? 'yes: C1 reads x = 1' : `no: C1 reads ${x || 'nothing'}`;
+}
 
 export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMillisecond }, [
   {
@@ -146,15 +158,7 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
     question:
       'The key/value table is only in memory. After put(x, 1), all servers lose power and reboot. Is x still there?',
     system: raftWith({ clients: 1 }),
-    async play(stage) {
-      const group = await Group.ledByS1(stage);
-      await group.ask('C1', 'put', 'S1', 'x', '1');
-      await stage.sleep(HEARTBEATS_MS);
-      await group.restart('S1', 'S2', 'S3');
-      await group.elect('S2');
-      const x = await group.ask('C1', 'get', 'S2', 'x');
-      return x === '1' ? 'yes: C1 reads x = 1' : `no: C1 reads ${x || 'nothing'}`;
-    },
+    play: readAfterReboot,
     answer: 'yes: C1 reads x = 1',
     ruleOff: {
       rule: 'lastApplied starts at 0, so the service gets the whole log again (lecture 7)',
@@ -188,15 +192,7 @@ export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology
     question:
       'The servers have taken snapshots, and have discarded put(x, 1) from their logs. All of them reboot. Is x still there?',
     system: raftWith({ clients: 1, maxRaftState: 1 }),
-    async play(stage) {
-      const group = await Group.ledByS1(stage);
-      await group.ask('C1', 'put', 'S1', 'x', '1');
-      await stage.sleep(HEARTBEATS_MS);
-      await group.restart('S1', 'S2', 'S3');
-      await group.elect('S2');
-      const x = await group.ask('C1', 'get', 'S2', 'x');
-      return x === '1' ? 'yes: C1 reads x = 1' : `no: C1 reads ${x || 'nothing'}`;
-    },
+    play: readAfterReboot,
     answer: 'yes: C1 reads x = 1',
     ruleOff: {
       rule: 'after a restart, the service reads the snapshot from the disk (lecture 7)',

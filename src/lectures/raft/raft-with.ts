@@ -1,3 +1,4 @@
+import type { Question } from '../question.ts';
 import type { LectureSystem } from '../../compare/system.ts';
 import type { Machine } from '../../harness/machine/machine.ts';
 import type { SourcePatch } from '../../submission/source-patch.ts';
@@ -55,9 +56,10 @@ function numbered(letter: string, count: number): string[] {
   return Array.from({ length: count }, (_, i) => `${letter}${i + 1}`);
 }
 
-/** Logs as the lines of a question's figure. */
-export function figureOf(logs: Logs): string[] {
-  return Object.entries(logs).map(([name, terms]) => `${name}: ${terms.join(' ')}`);
+/** The system of a question whose servers begin with these logs, and the figure that shows them. */
+export function onLogs(logs: Logs, settings: Settings = {}): Pick<Question, 'system' | 'figure'> {
+  const figure = Object.entries(logs).map(([name, terms]) => `${name}: ${terms.join(' ')}`);
+  return { system: raftWith({ ...settings, servers: logs }), figure };
 }
 
 /** Puts a Raft of `reference/planted-bugs/lectures` in the place of the reference. The build has compiled it. */

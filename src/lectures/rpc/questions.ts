@@ -28,15 +28,20 @@ async function crawl({ world, system }: Stage, style: 'serial' | 'mutex' | 'chan
   return { isDone, ms, fetched: fetched.flatMap((urls) => JSON.parse(urls as string) as string[]) };
 }
 
+function castOf(stage: Stage): Record<'client' | 'server' | 'reader', SimNode> {
+  const [client, reader] = stage.system.clients as [SimNode, SimNode];
+  const cast = { client, server: stage.node('server'), reader };
+  stage.name(cast);
+  return cast;
+}
+
 /**
  * A client puts x = 10 and then x = 20. The first request is on its way for a second, so that the client sends it again.
  *
  * @returns the value in the end.
  */
 async function lateRequest(stage: Stage): Promise<string> {
-  const [server] = stage.system.servers as [SimNode];
-  const [client, reader] = stage.system.clients as [SimNode, SimNode];
-  stage.name({ client, server: stage.system.servers, reader });
+  const { server, client, reader } = castOf(stage);
   stage.delay(client, server, 1_000);
   const first = stage.write(client, 'x', '10');
   await stage.sleep(1);
@@ -47,14 +52,12 @@ async function lateRequest(stage: Stage): Promise<string> {
   return `x = ${(await stage.read(reader, 'x')).x}`;
 }
 
-export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, [
+export const THREAD_QUESTIONS = askedAbout({ system: crawler, topology: threeRegions }, [
   {
     id: 'go-in-front',
     question:
       'The serial crawler fetches one page after the other. What if we just put a “go” in front of its recursive call?',
     whatIf: true,
-    system: crawler,
-    topology: threeRegions,
     async play(stage) {
       const { fetched } = await crawl(stage, 'serial');
       return `it ends with ${fetched.length} of 8 pages`;
@@ -74,8 +77,6 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     question:
       'A page has two links to another one, so two threads ask at the same moment whether that one has been fetched. What if we leave out Lock() and Unlock()?',
     whatIf: true,
-    system: crawler,
-    topology: threeRegions,
     async play(stage) {
       const { fetched } = await crawl(stage, 'mutex');
       return new Set(fetched).size === fetched.length ? 'each page is fetched once' : 'a page is fetched twice';
@@ -96,8 +97,6 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     id: 'at-the-same-time',
     question:
       'A fetch takes 60 to 80 ms. The home page links to three other pages, and these to four more. How long does the crawler with a thread for each link take?',
-    system: crawler,
-    topology: threeRegions,
     async play(stage) {
       const { ms } = await crawl(stage, 'mutex');
       return `it takes ${Math.round(ms / 100) / 10} seconds`;
@@ -115,8 +114,6 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     id: 'how-many-threads',
     question:
       'The crawler starts a thread for each link. The home page links to three other pages, and these to four more. All fetches take about equally long. How many are in flight at the busiest moment?',
-    system: crawler,
-    topology: threeRegions,
     async play(stage) {
       let [underWay, most] = [0, 0];
       stage.world.observers.add({
@@ -143,8 +140,6 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     id: 'last-worker',
     question:
       'The coordinator of the channel crawler receives links from a channel that nobody closes. Does it ever notice that it is done?',
-    system: crawler,
-    topology: threeRegions,
     async play(stage) {
       const { isDone, fetched } = await crawl(stage, 'channel');
       const found = isDone ? `it ends with ${fetched.length} pages` : 'it waits forever';
@@ -164,8 +159,6 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     question:
       'The channel crawler starts a thread that only sends the first URL into the channel. What if the coordinator sent that URL itself?',
     whatIf: true,
-    system: crawler,
-    topology: threeRegions,
     async play(stage) {
       const { isDone, fetched } = await crawl(stage, 'channel');
       return isDone ? `it ends with ${fetched.length} pages` : 'it waits forever';
@@ -178,7 +171,9 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     },
     anomaly: 'it waits forever',
   },
+]);
 
+export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, [
   {
     id: 'late-put',
     question:
@@ -201,9 +196,7 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
       'With best-effort RPC, the reply to Put("x", 10) gets lost, and the server executes the put a second time. There is no other write of x. Is best effort good enough here?',
     system: bestEffort,
     async play(stage) {
-      const [server] = stage.system.servers as [SimNode];
-      const [client] = stage.system.clients as [SimNode];
-      stage.name({ client, server });
+      const { server, client } = castOf(stage);
       const replies = stage.drop({ from: server, to: client });
       const writing = stage.write(client, 'x', '10');
       await stage.sleep(1);
@@ -233,9 +226,7 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     question:
       'The server has appended a record, but its reply gets lost, and the client sends the request again. How many records are there?',
     async play(stage) {
-      const [server] = stage.system.servers as [SimNode];
-      const [client, reader] = stage.system.clients as [SimNode, SimNode];
-      stage.name({ client, server: stage.system.servers, reader });
+      const { server, client, reader } = castOf(stage);
       const replies = stage.drop({ from: server, to: client });
       const appending = stage.request(client, { op: 'append', key: 'list', value: 'record' });
       await stage.sleep(1);
@@ -274,9 +265,7 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     question:
       'A client has made a hundred requests. How many results does the server keep in case a duplicate arrives?',
     async play(stage) {
-      const [server] = stage.system.servers as [SimNode];
-      const [client] = stage.system.clients as [SimNode];
-      stage.name({ client, server });
+      const { server, client } = castOf(stage);
       for (let i = 0; i < 100; i++) await stage.write(client, 'x', String(i));
       const kept = await stage.call(server, 'remembered');
       stage.note(`results in the server’s table: ${kept}`);
@@ -311,8 +300,7 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
       'The handler of an append takes a second. The client times out, and retries while the server has no result yet. How many records are there in the end?',
     system: slowServer,
     async play(stage) {
-      const [client, reader] = stage.system.clients as [SimNode, SimNode];
-      stage.name({ client, server: stage.system.servers, reader });
+      const { client, reader } = castOf(stage);
       await stage.request(client, { op: 'append', key: 'list', value: 'record' });
       return recordsIn(stage, reader);
     },
@@ -331,9 +319,7 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     question:
       'The server has appended a record to its disk, and crashes before it could reply. The client asks the restarted server again. How many records are there?',
     async play(stage) {
-      const [server] = stage.system.servers as [SimNode];
-      const [client, reader] = stage.system.clients as [SimNode, SimNode];
-      stage.name({ client, server: stage.system.servers, reader });
+      const { server, client, reader } = castOf(stage);
       stage.crashAfter(server, 'persist');
       const appending = stage.request(client, { op: 'append', key: 'list', value: 'record' });
       await stage.sleep(100);
@@ -362,9 +348,8 @@ export const RPC_QUESTIONS = askedAbout({ system: atMostOnce, topology: rack }, 
     question:
       'The reply to an append gets lost. The server replaces its log by a snapshot, and restarts. Then the client sends the append again. How many records are there?',
     async play(stage) {
-      const [server] = stage.system.servers as [SimNode];
-      const [client, reader, other] = stage.system.clients as [SimNode, SimNode, SimNode];
-      stage.name({ client, server, reader });
+      const { server, client, reader } = castOf(stage);
+      const other = stage.node('client 2');
       const appending = stage.request(client, { op: 'append', key: 'list', value: 'record' });
       await stage.sleep(0.001);
       stage.partition([client]);

@@ -22,8 +22,7 @@ async function leaderOf(stage: Stage, key: keyof typeof GROUPS): Promise<SimNode
     const state = await stage.call<{ term: number; isLeader: boolean }>(replica, 'getState');
     if (state?.isLeader && state.term > latest) [leader, latest] = [replica, state.term];
   }
-  if (leader === undefined) throw new Error(`the group of ${key} has no leader`);
-  return leader;
+  return known(leader, `leader of ${key}`);
 }
 
 /** Names the clients, and gives each Paxos group one lane, as the lecture does. */
@@ -31,20 +30,11 @@ function nameParties(stage: Stage, clients: Parameters<Stage['name']>[0]): void 
   stage.name({ ...clients, 'x’s group': replicasOf(stage, 'x'), 'y’s group': replicasOf(stage, 'y') });
 }
 
-/** The clients, from the one with the slowest clock to the one with the fastest. */
-function byClock({ world }: Stage, clients: readonly SimNode[]): SimNode[] {
-  const timeOf = ({ clock }: SimNode) => clock?.localMs(world.nowMs) ?? world.nowMs;
-  return clients.toSorted((a, b) => timeOf(a) - timeOf(b));
-}
-
-/** The clients at the site of the leader of x, by their clocks. */
+/** The clients at the site of the leader of x, from the one with the slowest clock to the one with the fastest. */
 async function clientsAtLeader(stage: Stage): Promise<SimNode[]> {
-  const { deployment, system } = stage;
-  const site = deployment.siteOf(await leaderOf(stage, 'x'));
-  return byClock(
-    stage,
-    system.clients.filter((client) => deployment.siteOf(client) === site),
-  );
+  const { deployment, world } = stage;
+  const timeOf = ({ clock }: SimNode) => clock?.localMs(world.nowMs) ?? world.nowMs;
+  return stage.clientsAt(deployment.siteOf(await leaderOf(stage, 'x'))).sort((a, b) => timeOf(a) - timeOf(b));
 }
 
 /** Tells whether the reader with the slowest clock sees a write that has just been confirmed. */
@@ -58,46 +48,29 @@ async function seesConfirmedWrite(stage: Stage): Promise<boolean> {
   return (await stage.read(reader, 'x')).x === 'new';
 }
 
-/** A transfer of 1 from x to y, which the leader of x coordinates, and a reader of both. */
-class Transfer {
-  readonly writer: SimNode;
-  readonly reader: SimNode;
-  readonly #stage: Stage;
+/** Writes both keys in a transaction, which the leader of x coordinates. */
+function writeBoth(stage: Stage, client: SimNode, x: string, y: string): Promise<unknown> {
+  return stage.request(client, { op: 'write', key: 'x', value: x }, { op: 'write', key: 'y', value: y });
+}
 
-  private constructor(stage: Stage, [reader, writer]: readonly SimNode[]) {
-    this.#stage = stage;
-    this.reader = known(reader, 'reader');
-    this.writer = known(writer, 'writer');
-  }
+/** Sets x = 1 and y = 0, before a transfer of 1 from x to y, and begins the picture. */
+async function beforeTransfer(stage: Stage): Promise<Record<'writer' | 'reader', SimNode>> {
+  const [reader, writer] = (await clientsAtLeader(stage)) as [SimNode, SimNode];
+  nameParties(stage, { writer, reader });
+  await writeBoth(stage, writer, '1', '0');
+  await stage.sleep(1_000);
+  stage.begin();
+  return { writer, reader };
+}
 
-  /** Sets x = 1 and y = 0, and begins the picture. */
-  static async prepare(stage: Stage): Promise<Transfer> {
-    const transfer = new Transfer(stage, await clientsAtLeader(stage));
-    nameParties(stage, { writer: transfer.writer, reader: transfer.reader });
-    await transfer.#write('1', '0');
-    await stage.sleep(1_000);
-    stage.begin();
-    return transfer;
-  }
+/** Makes a node's messages to the group of y slow. */
+function delayToY(stage: Stage, from: SimNode): void {
+  for (const replica of replicasOf(stage, 'y')) stage.delay(from, replica, SLOW_MS);
+}
 
-  /** Makes a node's messages to the group of y slow. */
-  delayToY(from: SimNode): void {
-    for (const replica of replicasOf(this.#stage, 'y')) this.#stage.delay(from, replica, SLOW_MS);
-  }
-
-  run(): Promise<unknown> {
-    return this.#write('0', '1');
-  }
-
-  /** Reads x and y, and returns the answer to the question. */
-  async audit(): Promise<string> {
-    const { x, y } = await this.#stage.read(this.reader, 'x', 'y');
-    return Number(x) + Number(y) === 1 ? 'x and y add up' : 'the reader sees half a transfer';
-  }
-
-  #write(x: string, y: string): Promise<unknown> {
-    return this.#stage.request(this.writer, { op: 'write', key: 'x', value: x }, { op: 'write', key: 'y', value: y });
-  }
+async function audit(stage: Stage, reader: SimNode): Promise<string> {
+  const { x, y } = await stage.read(reader, 'x', 'y');
+  return Number(x) + Number(y) === 1 ? 'x and y add up' : 'the reader sees half a transfer';
 }
 
 const SLOW_MS = 200;
@@ -110,11 +83,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
       'Two doctors are on call, x and y. In one transaction, each checks whether the other is on call, and if so goes home. Both do it at the same time. Who is left?',
     async play(stage) {
       const [one, two] = [stage.clientAt('us-east'), stage.clientAt('eu')];
-      await stage.request(
-        one,
-        { op: 'write', key: 'x', value: 'on call' },
-        { op: 'write', key: 'y', value: 'on call' },
-      );
+      await writeBoth(stage, one, 'on call', 'on call');
       await stage.sleep(1_000);
       const [t1, t2] = [new ManualTransaction(stage, one), new ManualTransaction(stage, two)];
       nameParties(stage, { 'doctor x': one, 'doctor y': two });
@@ -152,10 +121,9 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
       nameParties(stage, { T1: one, T2: two });
       await stage.write(one, 'x', '0');
       stage.begin();
-      const increment = async (hand: ManualTransaction) => hand.write('x', String(Number(await hand.read('x')) + 1));
-      await increment(t1);
+      await t1.increment('x');
       stage.crash(await leaderOf(stage, 'x'));
-      await increment(t2);
+      await t2.increment('x');
       const committed = [await t2.commit(), await t1.commit()].filter(Boolean).length;
       return `${committed} committed, x = ${(await stage.read(two, 'x')).x}`;
     },
@@ -175,7 +143,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
       nameParties(stage, { client });
       // The group of y can vote, but hears nothing.
       const dropped = stage.drop({ from: coordinator, to: replicasOf(stage, 'y') });
-      await stage.request(client, { op: 'write', key: 'x', value: '1' }, { op: 'write', key: 'y', value: '1' });
+      await writeBoth(stage, client, '1', '1');
       stage.crash(coordinator);
       dropped.stop();
       await stage.sleep(10_000);
@@ -243,11 +211,11 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     whatIf: true,
     topology: datacenter,
     async play(stage) {
-      const transfer = await Transfer.prepare(stage);
-      transfer.delayToY(transfer.reader);
-      const seen = transfer.audit();
+      const { writer, reader } = await beforeTransfer(stage);
+      delayToY(stage, reader);
+      const seen = audit(stage, reader);
       await stage.sleep(20);
-      await transfer.run();
+      await writeBoth(stage, writer, '0', '1');
       return seen;
     },
     answer: 'x and y add up',
@@ -274,7 +242,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
         reader: stage.clientAt(deployment.siteOf(replica)),
       });
       stage.begin();
-      stage.faults.inject({ kind: 'isolate', node: replica.id, from: stage.system.servers.map(({ id }) => id) });
+      stage.isolate(replica, stage.system.servers);
       await stage.write(writer, 'x', 'new');
       const { x } = await stage.read(stage.clientAt(deployment.siteOf(replica)), 'x');
       return x === 'new' ? 'the reader gets the new value all the same' : 'the reader gets the old value';
@@ -292,10 +260,10 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     whatIf: true,
     topology: datacenter,
     async play(stage) {
-      const transfer = await Transfer.prepare(stage);
-      transfer.delayToY(await leaderOf(stage, 'x'));
-      await transfer.run();
-      return transfer.audit();
+      const { writer, reader } = await beforeTransfer(stage);
+      delayToY(stage, await leaderOf(stage, 'x'));
+      await writeBoth(stage, writer, '0', '1');
+      return audit(stage, reader);
     },
     answer: 'x and y add up',
     ruleOff: 'T04',
@@ -310,11 +278,11 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     whatIf: true,
     topology: datacenter,
     async play(stage) {
-      const transfer = await Transfer.prepare(stage);
-      transfer.delayToY(transfer.writer);
-      void transfer.run();
+      const { writer, reader } = await beforeTransfer(stage);
+      delayToY(stage, writer);
+      void writeBoth(stage, writer, '0', '1');
       await stage.sleep(SLOW_MS / 2);
-      return transfer.audit();
+      return audit(stage, reader);
     },
     answer: 'x and y add up',
     ruleOff: {
@@ -433,8 +401,7 @@ export const SPANNER_QUESTIONS = askedAbout({ system: spanner, topology: threeRe
     system: spannerWith({ uncertaintyMs: 1, promiseAheadMs: 0 }),
     topology: rack,
     async play(stage) {
-      const [client] = stage.system.clients;
-      if (client === undefined) throw new Error('there is no client');
+      const client = stage.clientAt('rack');
       nameParties(stage, { client });
       const beganMs = stage.world.nowMs;
       const WRITES_IN_TURN = 10;

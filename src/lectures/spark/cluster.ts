@@ -9,9 +9,8 @@ export function driverOf(stage: Stage): SimNode {
 
 /** Runs a program, and returns its result with its time, ms. The picture shows the last program that has run. */
 export async function run<T>(stage: Stage, program: string, input: object): Promise<{ result: T; ms: number }> {
-  const running = (...programs: string[]) => stage.system.servers.filter(({ spec }) => programs.includes(spec.program));
-  const workers = Object.fromEntries(running('worker').map((worker, i) => [`W${i + 1}`, worker]));
-  stage.name({ driver: driverOf(stage), ...workers, GFS: running('coordinator', 'chunkserver') });
+  const workers = Object.fromEntries(stage.running('worker').map((worker, i) => [`W${i + 1}`, worker]));
+  stage.name({ driver: driverOf(stage), ...workers, GFS: stage.running('coordinator', 'chunkserver') });
   // The state of GFS’s servers.
   stage.leaveOut(/^GFS: /);
   stage.begin();

@@ -185,7 +185,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
       'Four workers have eight partitions of cached points. One crashes. How many partitions are read from GFS again?',
     async play(stage) {
       const files = await pointsIn(stage);
-      const workers = [0, 1, 2, 3].map((i) => stage.node(`worker ${i}`));
+      const workers = stage.running('worker');
       const read = async (some: readonly SimNode[]) => {
         const all = await Promise.all(some.map((worker) => stage.call<number>(worker, 'filesRead')));
         return all.reduce<number>((sum, files) => sum + (files ?? 0), 0);
@@ -281,7 +281,7 @@ export const SPARK_QUESTIONS = askedAbout({ system: spark, topology: datacenter 
     id: 'task-twice',
     question: 'A job counts 64 words, and every task reaches its worker twice. Are words counted twice?',
     async play(stage) {
-      const workers = [0, 1, 2, 3].map((i) => stage.node(`worker ${i}`));
+      const workers = stage.running('worker');
       stage.changeLinks({ duplicateProbability: 1, duplicateDelayMs: [0, 0.01] }, driverOf(stage), workers);
       const { result } = await run<Record<string, number>>(stage, 'wordCount', { lines: LINES });
       const found = counted(result);

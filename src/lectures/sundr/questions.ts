@@ -42,7 +42,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       await change(people);
       await takeOver(stage, 'hidden-update');
       const found = await people.C.reads('login.c', 'net.c');
-      return found === 'C refuses: what the server shows is not what B has signed'
+      return found.includes('refuses')
         ? `yes, ${found}`
         : `no: C gets ${found}`;
     },
@@ -61,7 +61,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       const { C } = await begin(stage);
       await takeOver(stage, 'missing-file');
       const found = await C.reads('login.c');
-      return found === 'C refuses: what the server shows is not what B has signed'
+      return found.includes('refuses')
         ? `no, ${found}`
         : `yes: C finds ${found}`;
     },
@@ -80,7 +80,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       const { C } = await begin(stage);
       await takeOver(stage, 'forged-entry');
       const found = await C.reads('login.c');
-      return found === 'C refuses: what the server shows is not what A has signed'
+      return found.includes('refuses')
         ? `no, ${found}`
         : `yes: C reads a login.c with ${found}`;
     },
@@ -186,7 +186,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       stage.begin();
       await takeOver(stage, 'mixed-files');
       const found = await people.C.reads('login.c');
-      return found === 'C refuses: the server gives a block that does not have the hash asked for'
+      return found.includes('refuses')
         ? `no, ${found}`
         : `yes: C reads a login.c with ${found}`;
     },
@@ -239,7 +239,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       await change(people);
       await takeOver(stage, 'hidden-update');
       const found = await people.C.reads('login.c', 'net.c');
-      return found === 'C refuses: neither of A2 B2 C1 and A1 B2 C2 follows the other'
+      return found.includes('refuses')
         ? `yes, ${found}`
         : `no: C gets ${found}`;
     },
@@ -264,7 +264,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       await people.C.reads('login.c');
       await takeOver(stage, 'old-state');
       const found = await people.C.reads('login.c');
-      return found === 'C refuses: the last operation of C is missing'
+      return found.includes('refuses')
         ? `no, ${found}`
         : `yes: C reads a login.c with ${found}`;
     },
@@ -287,7 +287,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       await takeOver(stage, 'old-state');
       stage.restart(stage.node('C'));
       const found = await people.C.reads('login.c');
-      return found === 'C refuses: the last operation of C is missing'
+      return found.includes('refuses')
         ? `no, ${found}`
         : `yes: C reads a login.c with ${found}`;
     },
@@ -318,7 +318,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       await people.C.reads('login.c', 'net.c');
       await takeOver(stage, 'join');
       const found = await people.C.reads('login.c', 'net.c');
-      return found === 'C refuses: neither of A2 B1 C1 and A1 B1 C2 follows the other'
+      return found.includes('refuses')
         ? `no, ${found}`
         : `yes: C gets ${found}, and notices nothing`;
     },

@@ -204,8 +204,8 @@ export const VM_FT_QUESTIONS = askedAbout({ system: vmFt, topology: rack }, [
       'Primary and backup are both alive, but cannot talk to each other, so that each believes that the other is dead. One client reaches only the first, another one only the second. Who is served?',
     async play(stage) {
       const { primary, backup, one, two } = machinesOf(stage);
-      stage.faults.inject({ kind: 'isolate', node: primary.id, from: [backup.id, two.id] });
-      stage.faults.inject({ kind: 'isolate', node: backup.id, from: [one.id] });
+      stage.isolate(primary, [backup, two]);
+      stage.isolate(backup, [one]);
       const served = await Promise.all(
         [one, two].map((client) => endsWithin(stage, 3_000, stage.write(client, 'x', client.spec.name))),
       );
