@@ -107,7 +107,8 @@ export class Load {
     client.waiting++;
     client.turn = client.turn.then(async () => {
       if (!this.#isStopped) await this.#perform(measured);
-      if (client.followUps.length > 0 && this.#plan.ratePerS !== undefined && !this.#isStopped) void this.#begin(client);
+      if (client.followUps.length > 0 && this.#plan.ratePerS !== undefined && !this.#isStopped)
+        void this.#begin(client);
       client.waiting--;
       this.#ended++;
       this.#onEnded();
@@ -141,7 +142,10 @@ class Client {
     const { number: client, followUps } = this;
     const id = `c${client}-${this.#requests++}`;
     const planned = followUps.shift();
-    return { id, steps: planned ? [planned(id)] : this.#workload.next({ id, client, random: this.#random, followUps }) };
+    return {
+      id,
+      steps: planned ? [planned(id)] : this.#workload.next({ id, client, random: this.#random, followUps }),
+    };
   }
 }
 

@@ -2,7 +2,7 @@ import { known } from '../base/assert.ts';
 import { bundleSystem } from '../compare/bundle-system.ts';
 import { Deployment } from '../compare/deployment.ts';
 import type { DeployedLectureSystem, LectureSystem } from '../compare/system.ts';
-import { threeRegions, type Topology } from '../compare/topology.ts';
+import { type Topology, threeRegions } from '../compare/topology.ts';
 import type { SimNode } from '../harness/nodes/sim-node.ts';
 import { type Bundle, VmHost } from '../harness/nodes/vm-host.ts';
 import { World } from '../harness/world.ts';

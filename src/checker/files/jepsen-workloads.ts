@@ -67,7 +67,10 @@ export function asObjectOperations(history: JepsenHistory, object: string): Line
       const [input, output] = calls.get(f)?.(operation) ?? [];
       if (input === undefined) throw new ParseError(line, `an operation of a ${object}`, `:${f}`);
       if (key !== undefined) Object.assign(input, { key });
-      return { line, operation: { clientId, callAt, returnAt, input, output: returnAt === undefined ? undefined : output } };
+      return {
+        line,
+        operation: { clientId, callAt, returnAt, input, output: returnAt === undefined ? undefined : output },
+      };
     });
 }
 

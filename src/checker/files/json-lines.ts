@@ -1,10 +1,10 @@
-import type { TextSink } from './jepsen-events.ts';
-import { isMap } from './jepsen-values.ts';
-import { OuterMaps } from './outer-maps.ts';
 import leven from 'leven';
 import { LineReader, type Operation, ParseError } from 'porcupine-ts';
 import type { SharedObject } from '../objects.ts';
 import { parseExactJson, Unexpected } from './exact-json.ts';
+import type { TextSink } from './jepsen-events.ts';
+import { isMap } from './jepsen-values.ts';
+import { OuterMaps } from './outer-maps.ts';
 
 /** One operation of a file, and the line that tells it (from 1). */
 export interface Lined<Operation> {

@@ -2,7 +2,7 @@ import { describeOperation, describeValue } from '../describe.ts';
 import { firstIndex } from '../first-index.ts';
 import { type Access, type History, isCompleted, sessionsOf, type Value } from '../history.ts';
 import type { Level } from '../level.ts';
-import { type Illegal, type Verdict, illegal } from '../verdict.ts';
+import { type Illegal, illegal, type Verdict } from '../verdict.ts';
 
 export const watchesFirst: Level = {
   id: 'watches-first',

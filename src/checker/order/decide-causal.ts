@@ -4,7 +4,7 @@ import { components, hasCycle } from '../graph/components.ts';
 import { EDGE, Graph } from '../graph/graph.ts';
 import { PathFinder } from '../graph/shortest-path.ts';
 import { type History, inCallOrder } from '../history.ts';
-import { budgetsOf, type CheckOptions, type Illegal, type Verdict, illegal } from '../verdict.ts';
+import { budgetsOf, type CheckOptions, type Illegal, illegal, type Verdict } from '../verdict.ts';
 import { CausalPast, directPast, ThreadWrites } from './causal-past.ts';
 import { ambiguousRead, isVerdict, type Observations, observe } from './observations.ts';
 import { NONE } from './versions.ts';
@@ -27,7 +27,8 @@ export function decideCausal(history: History, convergent: boolean, options: Che
     return { outcome: 'unknown', reason };
   }
   const past = new CausalPast(observed);
-  if (past.order.length < observed.isEffective.filter(Boolean).length) return circle(observed, graphOfPast(observed), 'CyclicCO');
+  if (past.order.length < observed.isEffective.filter(Boolean).length)
+    return circle(observed, graphOfPast(observed), 'CyclicCO');
   const conflicts: Conflict[] = [];
   const writes = new ThreadWrites(observed, past);
   for (const place of past.order) {

@@ -1,7 +1,7 @@
 import { describeValue, labels } from '../describe.ts';
 import { hasCycle } from '../graph/components.ts';
 import type { History, Operation } from '../history.ts';
-import { budgetsOf, type CheckOptions, type Illegal, type Verdict, illegal } from '../verdict.ts';
+import { budgetsOf, type CheckOptions, type Illegal, illegal, type Verdict } from '../verdict.ts';
 import { cycleAnomaly } from './cycle-anomaly.ts';
 import type { DependencyGraph, Rules } from './dependency-graph.ts';
 import { forceWrites } from './force-writes.ts';

@@ -1,6 +1,6 @@
 import { labels } from '../describe.ts';
 import { type History, isCompleted, sessionsOf } from '../history.ts';
-import { type Illegal, type Verdict, illegal } from '../verdict.ts';
+import { type Illegal, illegal, type Verdict } from '../verdict.ts';
 import { ambiguousRead, isVerdict, type Observations, observe } from './observations.ts';
 import { VersionOrder } from './version-order.ts';
 import { keyNamed, NONE, versionOf } from './versions.ts';

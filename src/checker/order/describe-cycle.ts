@@ -1,6 +1,6 @@
-import { inCallOrder } from '../history.ts';
 import { describeValue, labels } from '../describe.ts';
 import { EDGE, type EdgeKind } from '../graph/graph.ts';
+import { inCallOrder } from '../history.ts';
 import { type Illegal, illegal } from '../verdict.ts';
 import type { DependencyGraph } from './dependency-graph.ts';
 import { evidence } from './writes-in-time.ts';

@@ -142,7 +142,13 @@ async function sweep(
     });
   }
   if (fixed.length > 0) printNotes('note', [lack]);
-  const report = new CompareReport({ plan, seeds: running.seeds, sweep: id, isText: reporter === 'text', htmlPath: html });
+  const report = new CompareReport({
+    plan,
+    seeds: running.seeds,
+    sweep: id,
+    isText: reporter === 'text',
+    htmlPath: html,
+  });
   for (const system of systems.filter((each) => canSweep(each, id))) {
     const swept = await sweepSystem(system, id, plan, (at) => runOnSeeds(system, at, running)).catch(leaveOut);
     if (swept) report.addSwept(swept);

@@ -8,6 +8,7 @@ export function writesOf(keys: number): Workload {
     steps: ['read', 'write'],
     severalSteps: keys > 1 ? 'always' : 'never',
     usualRequests: 100,
-    next: ({ id, client }) => Array.from({ length: keys }, (_, i) => ({ op: 'write', key: `key ${client}/${i}`, value: id })),
+    next: ({ id, client }) =>
+      Array.from({ length: keys }, (_, i) => ({ op: 'write', key: `key ${client}/${i}`, value: id })),
   };
 }

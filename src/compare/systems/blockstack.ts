@@ -27,12 +27,19 @@ export function addBlockstack(
     return deployment.add(`name server ${i}`, 'nameServer', { neighbours, chain, confirmations }, i);
   });
   const ids = deployment.nextIds(sites.length);
-  const atlases = ids.map((me, i) => deployment.add(`atlas ${i}`, 'atlas', { others: ids.filter((id) => id !== me) }, i));
+  const atlases = ids.map((me, i) =>
+    deployment.add(`atlas ${i}`, 'atlas', { others: ids.filter((id) => id !== me) }, i),
+  );
   const [gaia, otherGaia] = [0, 1].map((i) => deployment.add(`gaia ${i}`, 'gaia', {}, i)) as [SimNode, SimNode];
   const clients = users.map((seed, i) => {
     const nameServer = known(nameServers[serverOf(i) % sites.length], 'name server').id;
     const atlas = known(atlases[i % sites.length], 'Atlas server').id;
-    return deployment.add(seed, 'client', { seed, nameServer, atlas, gaia: gaia.id, blockIntervalMs, confirmations }, i);
+    return deployment.add(
+      seed,
+      'client',
+      { seed, nameServer, atlas, gaia: gaia.id, blockIntervalMs, confirmations },
+      i,
+    );
   });
   return {
     servers: [...nameServers, ...atlases, gaia, otherGaia, ...peers],

@@ -18,7 +18,9 @@ export const gfs: System = {
     const { sites, nextId: id } = deployment;
     const ids = deployment.nextIds(size, 1);
     const coordinator = deployment.addServer('coordinator', 'coordinator', { chunkservers: ids });
-    const chunkservers = ids.map((_, i) => deployment.addServer(`chunkserver ${i}`, 'chunkserver', { coordinator: id }, i));
+    const chunkservers = ids.map((_, i) =>
+      deployment.addServer(`chunkserver ${i}`, 'chunkserver', { coordinator: id }, i),
+    );
     return {
       servers: [coordinator, ...chunkservers],
       clients: deployment.addClients(clients, (client) => {

@@ -57,14 +57,28 @@ export function memcacheWith({ clusters = 1, coldCluster = 0, gutter = 1, region
         const { databases, regionalPool: pool } = region;
         const caches = [...region.clusters, ...(pool.length > 0 ? [pool] : [])];
         const addCache = (name: string, changes?: { expiryMs?: number; holdOffMs?: number }) =>
-          deployment.add(`${sites[place]} ${name}`, 'cache', { expiryMs: null, holdOffMs: 0, ...changes }, place, CACHE);
+          deployment.add(
+            `${sites[place]} ${name}`,
+            'cache',
+            { expiryMs: null, holdOffMs: 0, ...changes },
+            place,
+            CACHE,
+          );
         return [
           ...databases.map((_, shard) => {
             const replicas = region === primary ? regions.slice(1).map((other) => other.databases[shard]) : [];
-            return deployment.add(`${sites[place]} database ${shard}`, 'database', { replicas, caches }, place, DATABASE);
+            return deployment.add(
+              `${sites[place]} database ${shard}`,
+              'database',
+              { replicas, caches },
+              place,
+              DATABASE,
+            );
           }),
           ...region.clusters.flatMap((cluster, number) =>
-            cluster.map((_, i) => addCache(`cluster ${number} cache ${i}`, { holdOffMs: isCold(number) ? HOLD_OFF_MS : 0 })),
+            cluster.map((_, i) =>
+              addCache(`cluster ${number} cache ${i}`, { holdOffMs: isCold(number) ? HOLD_OFF_MS : 0 }),
+            ),
           ),
           ...region.gutter.map((_, i) => addCache(`gutter ${i}`, { expiryMs: GUTTER_EXPIRY_MS })),
           ...pool.map((_, i) => addCache(`regional pool ${i}`)),

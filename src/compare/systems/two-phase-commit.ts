@@ -33,7 +33,9 @@ export function twoPhaseCommitWith({ coordinatorReplicas = 1, simpleLocking = 0 
       const { sites, world } = deployment;
       const participants = deployment.nextIds(size);
       const coordinators = sites.map((_, i) => deployment.nextIds(coordinatorReplicas, size + i * coordinatorReplicas));
-      const shards = participants.map((_, i) => deployment.addServer(`participant ${i}`, 'participant', { coordinators }, i));
+      const shards = participants.map((_, i) =>
+        deployment.addServer(`participant ${i}`, 'participant', { coordinators }, i),
+      );
       const servers = coordinators.map((group, number) =>
         group.map((_, me) => {
           const name = coordinatorReplicas === 1 ? `coordinator ${number}` : `coordinator ${number} replica ${me}`;

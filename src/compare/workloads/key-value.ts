@@ -12,7 +12,7 @@ function keyValue(id: string, title: string, readShare: number): Workload {
     steps: ['read', 'write'],
     severalSteps: 'never',
     usualRequests: 2_000,
-      next({ id, random }) {
+    next({ id, random }) {
       const key = `key ${scrambledZipf(random, KEYS)}`;
       return [random.chance(readShare) ? { op: 'read', key } : { op: 'write', key, value: padded(id, VALUE_BYTES) }];
     },

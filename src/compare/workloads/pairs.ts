@@ -13,10 +13,10 @@ export const pairs: Workload = {
   steps: ['read', 'add'],
   severalSteps: 'always',
   usualRequests: 100,
-  setUp:    Array.from({ length: 2 * PAIRS }, (_, i) => ({
-      id: `open ${i}`,
-      steps: [{ op: 'add', key: `account ${i}`, amount: BALANCE }],
-    })),
+  setUp: Array.from({ length: 2 * PAIRS }, (_, i) => ({
+    id: `open ${i}`,
+    steps: [{ op: 'add', key: `account ${i}`, amount: BALANCE }],
+  })),
   next({ random }) {
     const pair = 2 * random.int(0, PAIRS - 1);
     const [one, other] = random.shuffle([`account ${pair}`, `account ${pair + 1}`]) as [string, string];

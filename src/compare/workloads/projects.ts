@@ -13,12 +13,12 @@ export const projects: Workload = {
   steps: ['call file-system'],
   severalSteps: 'never',
   usualRequests: 1_000,
-  setUp:    Array.from({ length: PROJECTS }, (_, i) => ['', '/src', '/doc'].map((below) => `/project-${i}${below}`))
-      .flat()
-      .map((path) => ({
-        id: `mkdir ${path}`,
-        steps: [{ op: 'call', object: 'file-system', input: { op: 'mkdir', path } }],
-      })),
+  setUp: Array.from({ length: PROJECTS }, (_, i) => ['', '/src', '/doc'].map((below) => `/project-${i}${below}`))
+    .flat()
+    .map((path) => ({
+      id: `mkdir ${path}`,
+      steps: [{ op: 'call', object: 'file-system', input: { op: 'mkdir', path } }],
+    })),
   next({ client, random }) {
     const project = `/project-${random.chance(SHARED) ? random.int(0, PROJECTS - 1) : client % PROJECTS}`;
     return [{ op: 'call', object: 'file-system', input: systemCall(project, random) }];

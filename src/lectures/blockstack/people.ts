@@ -74,5 +74,10 @@ export async function malloryWrites(stage: Stage): Promise<void> {
 
 function nameParties(stage: Stage): void {
   const people = { Alice: stage.node('alice'), Bob: stage.node('bob'), Mallory: stage.node('mallory') };
-  stage.name({ ...people, BNS: stage.running('nameServer'), Atlas: stage.running('atlas'), Gaia: stage.running('gaia') });
+  stage.name({
+    ...people,
+    BNS: stage.running('nameServer'),
+    Atlas: stage.running('atlas'),
+    Gaia: stage.running('gaia'),
+  });
 }

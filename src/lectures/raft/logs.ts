@@ -1,7 +1,7 @@
 import { oneMillisecond } from '../../compare/topology.ts';
 import { askedAbout } from '../question.ts';
 import { Group } from './group.ts';
-import { changedRaft, onLogs, type Logs, raftWith } from './raft-with.ts';
+import { changedRaft, type Logs, onLogs, raftWith } from './raft-with.ts';
 
 /** Ongaro & Ousterhout 2014, Figure 7. L is the leader of term 8, at the top. */
 const FIGURE_7: Logs = {

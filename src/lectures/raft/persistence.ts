@@ -1,7 +1,7 @@
-import type { Stage } from '../stage.ts';
 import { oneMillisecond } from '../../compare/topology.ts';
 import { SERVER, STORAGE } from '../../harness/machine/machine.ts';
 import { askedAbout } from '../question.ts';
+import type { Stage } from '../stage.ts';
 import { Group, HEARTBEATS_MS } from './group.ts';
 import { changedRaft, raftWith } from './raft-with.ts';
 
@@ -9,13 +9,13 @@ const TIMED_PUTS = 10;
 
 /** Lets all servers reboot after put(x, 1), and reads x at the next leader. */
 async function readAfterReboot(stage: Stage): Promise<string> {
-      const group = await Group.ledByS1(stage);
-      await group.ask('C1', 'put', 'S1', 'x', '1');
-      await stage.sleep(HEARTBEATS_MS);
-      await group.restart('S1', 'S2', 'S3');
-      await group.elect('S2');
-      const x = await group.ask('C1', 'get', 'S2', 'x');
-      return x === '1' ? 'yes: C1 reads x = 1' : `no: C1 reads ${x || 'nothing'}`;
+  const group = await Group.ledByS1(stage);
+  await group.ask('C1', 'put', 'S1', 'x', '1');
+  await stage.sleep(HEARTBEATS_MS);
+  await group.restart('S1', 'S2', 'S3');
+  await group.elect('S2');
+  const x = await group.ask('C1', 'get', 'S2', 'x');
+  return x === '1' ? 'yes: C1 reads x = 1' : `no: C1 reads ${x || 'nothing'}`;
 }
 
 export const PERSISTENCE_QUESTIONS = askedAbout({ system: raftWith({}), topology: oneMillisecond }, [

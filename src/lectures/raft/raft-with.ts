@@ -1,7 +1,7 @@
-import type { Question } from '../question.ts';
 import type { LectureSystem } from '../../compare/system.ts';
 import type { Machine } from '../../harness/machine/machine.ts';
 import type { SourcePatch } from '../../submission/source-patch.ts';
+import type { Question } from '../question.ts';
 
 /** Name of a server → the terms of its entries. */
 export type Logs = Readonly<Record<string, readonly number[]>>;

@@ -42,9 +42,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       await change(people);
       await takeOver(stage, 'hidden-update');
       const found = await people.C.reads('login.c', 'net.c');
-      return found.includes('refuses')
-        ? `yes, ${found}`
-        : `no: C gets ${found}`;
+      return found.includes('refuses') ? `yes, ${found}` : `no: C gets ${found}`;
     },
     answer: 'yes, C refuses: what the server shows is not what B has signed',
     ruleOff: ONLY_CONTENTS_SIGNED,
@@ -61,9 +59,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       const { C } = await begin(stage);
       await takeOver(stage, 'missing-file');
       const found = await C.reads('login.c');
-      return found.includes('refuses')
-        ? `no, ${found}`
-        : `yes: C finds ${found}`;
+      return found.includes('refuses') ? `no, ${found}` : `yes: C finds ${found}`;
     },
     answer: 'no, C refuses: what the server shows is not what B has signed',
     ruleOff: ONLY_CONTENTS_SIGNED,
@@ -80,9 +76,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       const { C } = await begin(stage);
       await takeOver(stage, 'forged-entry');
       const found = await C.reads('login.c');
-      return found.includes('refuses')
-        ? `no, ${found}`
-        : `yes: C reads a login.c with ${found}`;
+      return found.includes('refuses') ? `no, ${found}` : `yes: C reads a login.c with ${found}`;
     },
     answer: 'no, C refuses: what the server shows is not what A has signed',
     ruleOff: {
@@ -186,9 +180,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       stage.begin();
       await takeOver(stage, 'mixed-files');
       const found = await people.C.reads('login.c');
-      return found.includes('refuses')
-        ? `no, ${found}`
-        : `yes: C reads a login.c with ${found}`;
+      return found.includes('refuses') ? `no, ${found}` : `yes: C reads a login.c with ${found}`;
     },
     answer: 'no, C refuses: the server gives a block that does not have the hash asked for',
     ruleOff: {
@@ -239,9 +231,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       await change(people);
       await takeOver(stage, 'hidden-update');
       const found = await people.C.reads('login.c', 'net.c');
-      return found.includes('refuses')
-        ? `yes, ${found}`
-        : `no: C gets ${found}`;
+      return found.includes('refuses') ? `yes, ${found}` : `no: C gets ${found}`;
     },
     answer: 'yes, C refuses: neither of A2 B2 C1 and A1 B2 C2 follows the other',
     ruleOff: {
@@ -264,9 +254,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       await people.C.reads('login.c');
       await takeOver(stage, 'old-state');
       const found = await people.C.reads('login.c');
-      return found.includes('refuses')
-        ? `no, ${found}`
-        : `yes: C reads a login.c with ${found}`;
+      return found.includes('refuses') ? `no, ${found}` : `yes: C reads a login.c with ${found}`;
     },
     answer: 'no, C refuses: the last operation of C is missing',
     ruleOff: 'J02',
@@ -287,9 +275,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       await takeOver(stage, 'old-state');
       stage.restart(stage.node('C'));
       const found = await people.C.reads('login.c');
-      return found.includes('refuses')
-        ? `no, ${found}`
-        : `yes: C reads a login.c with ${found}`;
+      return found.includes('refuses') ? `no, ${found}` : `yes: C reads a login.c with ${found}`;
     },
     answer: 'no, C refuses: the last operation of C is missing',
     ruleOff: {
@@ -318,9 +304,7 @@ export const SUNDR_QUESTIONS = askedAbout({ system: programmers, topology: three
       await people.C.reads('login.c', 'net.c');
       await takeOver(stage, 'join');
       const found = await people.C.reads('login.c', 'net.c');
-      return found.includes('refuses')
-        ? `no, ${found}`
-        : `yes: C gets ${found}, and notices nothing`;
+      return found.includes('refuses') ? `no, ${found}` : `yes: C gets ${found}, and notices nothing`;
     },
     answer: 'no, C refuses: neither of A2 B1 C1 and A1 B1 C2 follows the other',
     ruleOff: 'J03',

@@ -1,5 +1,5 @@
-import { groupsOf } from '../../../base/group-by.ts';
 import { ParseError } from 'porcupine-ts';
+import { groupsOf } from '../../../base/group-by.ts';
 import type { Value } from '../../history.ts';
 import type { Verdict } from '../../verdict.ts';
 import type { JepsenHistory, JepsenOperation } from '../jepsen.ts';
@@ -52,7 +52,8 @@ export function checkWorkload(
   options: WorkloadOptions,
 ): Verdict {
   const other = history.find(({ f }) => !names.includes(f));
-  if (other !== undefined) throw new ParseError(other.line, `an operation of ${id}: ${names.join(', ')}`, `:${other.f}`);
+  if (other !== undefined)
+    throw new ParseError(other.line, `an operation of ${id}: ${names.join(', ')}`, `:${other.f}`);
   // Among operations with keys, a read without one has not returned.
   const keyed = history.filter(({ key }) => key !== undefined);
   const results = groupsOf(keyed.length > 0 ? keyed : history, ({ key }) => key).map((ofKey) => judge(ofKey, options));
