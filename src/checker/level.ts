@@ -4,15 +4,13 @@ import type { CheckOptions, Verdict } from './verdict.ts';
 /** The kinds of operations that a level may understand. */
 export type Vocabulary = 'registers' | 'lists' | 'transactions' | 'watches' | 'version vectors';
 
-/** A promise about what clients may see, with the check that tells whether a history keeps it. */
+/** A promise about what clients may see, with its check. `docs/reference/check.md` names the paper that defines it. */
 export interface Level {
   /** The level's name on the command line. */
   readonly id: string;
   readonly title: string;
   /** The promise in one sentence. */
   readonly promise: string;
-  /** The paper and the lecture that define the level. */
-  readonly source: string;
   readonly takes: readonly Vocabulary[];
   /** @throws HistoryError for a history that the level cannot judge. */
   check(history: History, options?: CheckOptions): Verdict;

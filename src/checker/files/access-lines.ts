@@ -1,5 +1,6 @@
 import type { Access, Operation, Value } from '../history.ts';
 import { Unexpected } from './exact-json.ts';
+import { isMap } from './jepsen-values.ts';
 import { type JsonObject, type OtherMembers, parseInterval } from './json-lines.ts';
 
 const MEMBERS = [
@@ -21,9 +22,11 @@ const EXPECTED_ACCESS = '"op": "read", "write" or "append", with "key" and "valu
 export function parseAccessLine(line: JsonObject, others: OtherMembers): Operation {
   others.note(line, MEMBERS, lacksValue(line, line));
   const { client, callAt, returnAt } = parseInterval(line);
-  const aborted = parseAborted(line.aborted);
-  const vector = parseVector(line.vector);
-  const notified = parseNotified(line.notified);
+  const { aborted, vector, notified } = line;
+  if (aborted !== undefined && typeof aborted !== 'boolean') throw new Unexpected('"aborted": true or false');
+  if (vector !== undefined && !isVector(vector))
+    throw new Unexpected('"vector": an object with a whole number for every client');
+  if (notified !== undefined && !isKeyList(notified)) throw new Unexpected('"notified": a list of keys');
   return { client, accesses: parseAccesses(line, others), callAt, returnAt, aborted, notified, vector };
 }
 
@@ -60,23 +63,10 @@ function isValue(value: unknown): value is Value {
   return value === null || typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
 }
 
-function parseAborted(aborted: unknown): boolean | undefined {
-  if (aborted === undefined || typeof aborted === 'boolean') return aborted;
-  throw new Unexpected('"aborted": true or false');
+function isKeyList(keys: unknown): keys is string[] {
+  return Array.isArray(keys) && keys.every((key) => typeof key === 'string');
 }
 
-function parseNotified(notified: unknown): string[] | undefined {
-  if (notified === undefined || (Array.isArray(notified) && notified.every((key) => typeof key === 'string'))) {
-    return notified;
-  }
-  throw new Unexpected('"notified": a list of keys');
-}
-
-function parseVector(vector: unknown): Record<string, number> | undefined {
-  if (vector === undefined) return undefined;
-  const isObject = typeof vector === 'object' && vector !== null && !Array.isArray(vector);
-  if (isObject && Object.values(vector).every((count) => Number.isInteger(count) && count >= 0)) {
-    return vector as Record<string, number>;
-  }
-  throw new Unexpected('"vector": an object with a whole number for every client');
+function isVector(vector: unknown): vector is Record<string, number> {
+  return isMap(vector) && Object.values(vector).every((count) => Number.isInteger(count) && Number(count) >= 0);
 }

@@ -1,5 +1,4 @@
-import type { Level } from '../level.ts';
-import { refuseLists } from '../level.ts';
+import { type Level, refuseLists } from '../level.ts';
 import { decideCausal } from '../order/decide-causal.ts';
 
 export const causalConsistency: Level = {
@@ -7,7 +6,6 @@ export const causalConsistency: Level = {
   title: 'causal consistency',
   promise:
     'a client that has seen a write has seen all of its causal dependencies, and never reads a value that they overwrote',
-  source: 'Ahamad et al. 1995; Bouajjani et al. 2017, CC; lecture 17',
   takes: ['registers', 'transactions'],
   check: (history, options) => decideCausal(refuseLists(history, 'causal-consistency'), false, options),
 };

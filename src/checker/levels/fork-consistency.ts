@@ -1,7 +1,6 @@
 import { describeOperation, describeValue } from '../describe.ts';
 import { type History, HistoryError, isCompleted, type Operation, type Value } from '../history.ts';
-import type { Level } from '../level.ts';
-import { refuseLists } from '../level.ts';
+import { type Level, refuseLists } from '../level.ts';
 import { successors } from '../order/session-order.ts';
 import type { Illegal, Verdict } from '../verdict.ts';
 
@@ -10,7 +9,6 @@ export const forkConsistency: Level = {
   title: 'fork consistency (SUNDR)',
   promise:
     'each client sees a single linear history; two clients’ histories may fork, but after a fork neither sees any later operation of the other',
-  source: 'Li, Krohn, Mazières & Shasha 2004, §3; Mazières & Shasha 2002; lecture 18',
   takes: ['registers', 'transactions', 'version vectors'],
   check: (history) => decideForks(refuseLists(history, 'fork-consistency')),
 };

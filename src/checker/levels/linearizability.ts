@@ -10,7 +10,6 @@ export const linearizability: Level = {
   id: 'linearizability',
   title: 'linearizability',
   promise: 'every operation takes effect atomically between its call and its return',
-  source: 'Herlihy & Wing 1990; lecture 7',
   takes: ['registers', 'lists'],
   check(history, options) {
     const { places, operations } = asModelOperations(history);

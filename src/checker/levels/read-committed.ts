@@ -5,7 +5,6 @@ export const readCommitted: Level = {
   id: 'read-committed',
   title: 'read committed',
   promise: 'no aborted or intermediate reads, and no cyclic information flow (G1a, G1b, G1c)',
-  source: 'Adya 1999, PL-2',
   takes: ['registers', 'lists', 'transactions'],
   check: (history) => decideFlow(history, { allowsDirtyReads: false, session: false, realtime: 'none' }),
 };

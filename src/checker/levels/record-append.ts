@@ -9,7 +9,6 @@ export const recordAppend: Level = {
   title: 'record append (GFS)',
   promise:
     'a read that starts after an append has returned finds its record at least once; records may repeat, in any order',
-  source: 'Ghemawat, Gobioff & Leung 2003, §2.7; lecture 3',
   takes: ['lists'],
   check: decideRecordAppend,
 };

@@ -5,7 +5,6 @@ export const repeatableRead: Level = {
   id: 'repeatable-read',
   title: 'repeatable read',
   promise: 'serializability except for predicate reads, which these histories do not have',
-  source: 'Adya 1999, PL-2.99',
   takes: ['registers', 'lists', 'transactions'],
   check: serializability.check,
 };

@@ -5,7 +5,6 @@ export const sequentialConsistency: Level = {
   id: 'sequential-consistency',
   title: 'sequential consistency',
   promise: 'a single order of all operations explains their results, and preserves each client’s program order',
-  source: 'Lamport 1979, "How to make a multiprocessor computer that correctly executes multiprocess programs"',
   takes: ['registers', 'lists', 'transactions'],
   check: (history, options) => decideOrder(history, { session: true, realtime: 'none', snapshot: false }, options),
 };

@@ -6,7 +6,6 @@ export const snapshotIsolation: Level = {
   title: 'snapshot isolation',
   promise:
     'a transaction reads from a snapshot taken when it began, and concurrent transactions never write the same key',
-  source: 'Berenson et al. 1995; Adya 1999, PL-SI; Cerone & Gotsman 2016; lecture 13',
   takes: ['registers', 'lists', 'transactions'],
   check: (history, options) => decideOrder(history, { session: false, realtime: 'none', snapshot: true }, options),
 };

@@ -5,7 +5,6 @@ export const strictSerializability: Level = {
   id: 'strict-serializability',
   title: 'strict serializability (external consistency)',
   promise: 'transactions give the results of running one at a time, in an order that respects real time',
-  source: 'Papadimitriou 1979; Herlihy & Wing 1990; lecture 13',
   takes: ['registers', 'lists', 'transactions'],
   check: (history, options) => decideOrder(history, { session: false, realtime: 'all', snapshot: false }, options),
 };

@@ -5,7 +5,6 @@ export const strongReadCommitted: Level = {
   id: 'strong-read-committed',
   title: 'strong read committed',
   promise: 'read committed, and a transaction comes after all that had returned when it was called',
-  source: 'Elle, strong-PL-2',
   takes: ['registers', 'lists', 'transactions'],
   check: (history) => decideFlow(history, { allowsDirtyReads: false, session: false, realtime: 'all' }),
 };

@@ -5,7 +5,6 @@ export const strongReadUncommitted: Level = {
   id: 'strong-read-uncommitted',
   title: 'strong read uncommitted',
   promise: 'read uncommitted, and a transaction comes after all that had returned when it was called',
-  source: 'Elle, strong-PL-1',
   takes: ['registers', 'lists', 'transactions'],
   check: (history) => decideFlow(history, { allowsDirtyReads: true, session: false, realtime: 'all' }),
 };

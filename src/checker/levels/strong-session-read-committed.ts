@@ -5,7 +5,6 @@ export const strongSessionReadCommitted: Level = {
   id: 'strong-session-read-committed',
   title: 'strong session read committed',
   promise: 'read committed, and a transaction comes after the earlier ones of its client',
-  source: 'Elle, strong-session-PL-2',
   takes: ['registers', 'lists', 'transactions'],
   check: (history) => decideFlow(history, { allowsDirtyReads: false, session: true, realtime: 'none' }),
 };

@@ -5,7 +5,6 @@ export const strongSessionReadUncommitted: Level = {
   id: 'strong-session-read-uncommitted',
   title: 'strong session read uncommitted',
   promise: 'read uncommitted, and a transaction comes after the earlier ones of its client',
-  source: 'Elle, strong-session-PL-1',
   takes: ['registers', 'lists', 'transactions'],
   check: (history) => decideFlow(history, { allowsDirtyReads: true, session: true, realtime: 'none' }),
 };

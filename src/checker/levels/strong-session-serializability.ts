@@ -5,7 +5,6 @@ export const strongSessionSerializability: Level = {
   id: 'strong-session-serializability',
   title: 'strong session serializability',
   promise: 'serializability, and a transaction comes after the earlier ones of its client',
-  source: 'Daudjee & Salem 2004',
   takes: ['registers', 'lists', 'transactions'],
   check: sequentialConsistency.check,
 };

@@ -5,7 +5,6 @@ export const strongSessionSnapshotIsolation: Level = {
   id: 'strong-session-snapshot-isolation',
   title: 'strong session snapshot isolation',
   promise: 'snapshot isolation, and a snapshot holds the earlier transactions of its client',
-  source: 'Daudjee & Salem 2006',
   takes: ['registers', 'lists', 'transactions'],
   check: (history, options) => decideOrder(history, { session: true, realtime: 'none', snapshot: true }, options),
 };

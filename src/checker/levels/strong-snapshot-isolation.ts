@@ -5,7 +5,6 @@ export const strongSnapshotIsolation: Level = {
   id: 'strong-snapshot-isolation',
   title: 'strong snapshot isolation',
   promise: 'snapshot isolation, and a snapshot holds all that had returned when its transaction was called',
-  source: 'Daudjee & Salem 2006',
   takes: ['registers', 'lists', 'transactions'],
   check: (history, options) => decideOrder(history, { session: false, realtime: 'all', snapshot: true }, options),
 };

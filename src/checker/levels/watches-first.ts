@@ -8,7 +8,6 @@ export const watchesFirst: Level = {
   id: 'watches-first',
   title: 'delivery of a watch’s notification before any newer data (ZooKeeper)',
   promise: 'a client that watches a key is notified of a change before it sees anything written after that change',
-  source: 'Hunt et al. 2010, §2.3; lecture 9',
   takes: ['registers', 'transactions', 'watches'],
   check: decideWatches,
 };

@@ -54,22 +54,16 @@ export async function runLecture(name: string | undefined, options: LectureOptio
     listQuestions(lectures);
     printNext('next:', `${namesIn(lectures)[0]}`, 'shows the answer and its run');
     printNext('  or:', `${name} --all`, 'prints all the answers');
-  } else return playPaced(lectures, options);
+  } else {
+    checkPages(lectures, options);
+    const enter = options.ask && new EnterKey();
+    return playAll(lectures, options, enter).finally(() => enter?.close());
+  }
   return EXIT.passed;
 }
 
 function printNext(label: string, args: string, purpose: string): void {
   console.log(`${label} labs lecture ${args}   ${chalk.dim(`# ${purpose}`)}`);
-}
-
-async function playPaced(lectures: readonly Lecture[], options: LectureOptions): Promise<number> {
-  checkPages(lectures, options);
-  const enter = options.ask && new EnterKey();
-  try {
-    return await playAll(lectures, options, enter);
-  } finally {
-    enter?.close();
-  }
 }
 
 async function playAll(
