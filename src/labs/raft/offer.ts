@@ -3,15 +3,14 @@ import { lagOf } from '../../testkit/servers/lag.ts';
 import type { Offer, OwnVerbs } from '../../testkit/servers/playground.ts';
 import { RaftCluster } from './cluster.ts';
 import { RAFT_ENTRY } from './entry.ts';
+import type { Features } from './features.ts';
 
-/** @param needs what the part requires of a solution. */
-export function raftOffer(...needs: ('log' | 'persistence' | 'snapshots')[]): Offer {
-  const [persists, takesSnapshots] = [needs.includes('persistence'), needs.includes('snapshots')];
+export function raftOffer({ hasCommands, crashes: persists, takesSnapshots }: Features): Offer {
   return {
     entry: RAFT_ENTRY,
     options: ['servers', 'unreliable'],
     build(world, shape) {
-      const cluster = new RaftCluster(world, { ...shape, persists, takesSnapshots, isServiceSlow: false });
+      const cluster = new RaftCluster(world, { ...shape, persists, takesSnapshots });
       return {
         cluster,
         group: cluster,
@@ -20,7 +19,7 @@ export function raftOffer(...needs: ('log' | 'persistence' | 'snapshots')[]): Of
         isVolatile: !persists,
         verbs: logVerbs(cluster),
         probe: () =>
-          needs.includes('log') ? cluster.agreeInMajority('probe', undefined, new Map()) : cluster.leaderOfMajority(),
+          hasCommands ? cluster.agreeInMajority('probe', undefined, new Map()) : cluster.leaderOfMajority(),
         lag: () => (cluster.running.length === 0 ? undefined : lagOf(cluster)),
         counts: () => cluster.counts,
       };

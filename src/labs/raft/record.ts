@@ -4,6 +4,7 @@ import { ELECTION_MS } from './cluster.ts';
 import { tests as election } from './election/course.ts';
 import { tests as electionExtra } from './election/extra.ts';
 import { RAFT_ENTRY } from './entry.ts';
+import { FEATURES } from './features.ts';
 import * as limits from './limits.ts';
 import { tests as log } from './log/course.ts';
 import { tests as logExtra } from './log/extra.ts';
@@ -25,11 +26,11 @@ export const raft: LabRecord = {
   ],
   tests: [election, electionExtra, log, logExtra, persistence, persistenceExtra, snapshots, snapshotsExtra],
   scenarios: {
-    'raft/election': raftOffer(),
-    'raft/log': raftOffer('log'),
-    'raft/persistence': raftOffer('log', 'persistence'),
-    'raft/snapshots': raftOffer('log', 'persistence', 'snapshots'),
+    'raft/election': raftOffer(FEATURES.election),
+    'raft/log': raftOffer(FEATURES.log),
+    'raft/persistence': raftOffer(FEATURES.persistence),
+    'raft/snapshots': raftOffer(FEATURES.snapshots),
   },
-  searches: RAFT_SEARCHES,
+  searches: Object.values(RAFT_SEARCHES),
   limits: () => ({ ...limits, ELECTION_MS }),
 };

@@ -1,38 +1,24 @@
-import type { Rule } from '../../contract/contract.ts';
 import { drawsHolds } from '../../harness/holds.ts';
 import type { TestDefinition } from '../../testkit/lab-test/define-test.ts';
+import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';
 import { LeaderChanges } from '../../testkit/servers/leader-changes.ts';
 import type { RaftCluster } from './cluster.ts';
 import type { Features } from './features.ts';
-import { PATIENTLY } from './final-phases/expect-caught-up.ts';
+import { PATIENTLY } from './final-phase.ts';
 import type { RaftScenario } from './lab.ts';
 import { expectLeader } from './search/bare-majority.ts';
-import type { RaftPart } from './short-runs/parts.ts';
 
 /** Runs with holds of goroutines have neither a final phase nor short runs, and change leaders more often instead. */
 const LEADER_CHANGES = { usual: 3, withHolds: 16 };
 
-interface SwarmOptions {
-  title: string;
-  property: Rule;
-  part: RaftPart;
-}
+export type SwarmTest = Omit<TestDefinition<RaftScenario>, 'title' | 'property'>;
 
 /** The test that has a part's short runs. */
-export function swarmTest({
-  title,
-  property,
-  part: { features, shortRuns },
-}: SwarmOptions): TestDefinition<RaftScenario> {
-  const { hasCommands, takesSnapshots } = features;
+export function swarmTest(features: Features, shortRuns: readonly ShortRuns[]): SwarmTest {
   return {
-    title,
-    property,
     servers: 5,
-    takesSnapshots,
-    isExtra: true,
     faults: ['leaders replaced', 'rigged elections', 'delayed messages', 'random faults'],
-    minimum: { commits: hasCommands ? 2 : 0, elections: 1 },
+    minimum: { commits: features.hasCommands ? 2 : 0, elections: 1 },
     run: ({ cluster }) => changeLeaders(cluster, features),
     shortRuns,
   };

@@ -1,6 +1,6 @@
 import type { Features } from '../../../src/labs/raft/features.ts';
 import { situationRun } from '../../../src/labs/raft/short-runs/situation-runs.ts';
-import { evenGroup } from '../../../src/labs/raft/short-runs/situations/even-group.ts';
+import { evenGroup } from '../../../src/labs/raft/short-runs/situations/elections.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
 import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 

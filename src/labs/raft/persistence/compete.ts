@@ -1,6 +1,6 @@
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { RaftCluster } from '../cluster.ts';
-import { PATIENTLY } from '../final-phases/expect-caught-up.ts';
+import { PATIENTLY } from '../final-phase.ts';
 
 /** Step (c): lets the next leader bring the older command to S3. */
 type Spread = (cluster: RaftCluster, s3: SimNode, command: string) => Promise<void>;

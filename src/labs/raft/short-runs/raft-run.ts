@@ -9,44 +9,35 @@ import { repair } from '../../../testkit/servers/repair.ts';
 import { RuleWatch } from '../../../testkit/servers/rules/rule-watch.ts';
 import type { RaftCluster } from '../cluster.ts';
 import type { Features } from '../features.ts';
-import { expectCaughtUp, PATIENTLY } from '../final-phases/expect-caught-up.ts';
-import { RAFT } from '../lab.ts';
+import { expectCaughtUp, PATIENTLY } from '../final-phase.ts';
+import { RAFT, type RaftScenario } from '../lab.ts';
 import { expectLeader } from '../search/bare-majority.ts';
 import { CommitReach } from '../search/commit-reach.ts';
 
-export const LIMITS = { virtualMs: 600_000, events: 150_000 };
+const LIMITS = { virtualMs: 600_000, events: 150_000 };
 const SNAPSHOT_INTERVALS = [2, 3, 5];
 /** So many commands lead to a snapshot. */
 export const UNTIL_SNAPSHOT: number = Math.max(...SNAPSHOT_INTERVALS);
 
-/** A small scenario for a new group. It ends by following up the rules of the paper that were broken in it, as the search does. */
-export function raftRun(features: Features, servers: number, play: (run: RaftRun) => Promise<void>): ShortRun {
-  const { hasCommands, crashes, takesSnapshots } = features;
-  const prepare: ShortRun['prepare'] = (world) => {
-    let finalPhase: FinalPhase;
-    const prepared = RAFT.prepare(world, {
-      persists: crashes,
-      servers,
-      takesSnapshots,
-      minimum: {},
-      async run({ cluster }) {
-        const run = new RaftRun(cluster, features, (story) => {
-          finalPhase.note = `${SHORT_RUN}${story}`;
-        });
-        await play(run);
-        await run.followBrokenRules();
-      },
-    });
-    return {
-      ...prepared,
-      run(phase) {
-        finalPhase = phase;
-        return prepared.run(phase);
-      },
-    };
+/** A small scenario for a new group with the features of a part. */
+export function shortRun(features: Features, servers: number, run: RaftScenario['run']): ShortRun {
+  const { hasCommands, crashes: persists, takesSnapshots } = features;
+  return {
+    prepare: (world) => RAFT.prepare(world, { servers, persists, takesSnapshots, minimum: {}, run }),
+    property: hasCommands ? stateMachineSafety : leaderElection,
+    limits: LIMITS,
+    skewsClocks: true,
   };
-  const property = hasCommands ? stateMachineSafety : leaderElection;
-  return { prepare, property, limits: LIMITS, skewsClocks: true, watch: (world) => new RuleWatch(world) };
+}
+
+/** A short run that ends by following up the rules of the paper that were broken in it, as the search does. */
+export function raftRun(features: Features, servers: number, play: (run: RaftRun) => Promise<void>): ShortRun {
+  const short = shortRun(features, servers, async ({ cluster, phase }) => {
+    const run = new RaftRun(cluster, features, phase);
+    await play(run);
+    await run.followBrokenRules();
+  });
+  return { ...short, watch: (world) => new RuleWatch(world) };
 }
 
 /** The steps that Raft's short runs share. They demand progress only of a connected majority, and give it ample time. */
@@ -56,13 +47,13 @@ export class RaftRun {
   readonly #reach: CommitReach;
   readonly #counterexamples: Counterexamples;
   readonly #story: string[] = [];
-  readonly #onStory: (story: string) => void;
+  readonly #phase: FinalPhase;
 
-  constructor(cluster: RaftCluster, features: Features, onStory: (story: string) => void) {
+  constructor(cluster: RaftCluster, features: Features, phase: FinalPhase) {
     const { world, faults, service, servers, random } = cluster;
     this.cluster = cluster;
     this.#features = features;
-    this.#onStory = onStory;
+    this.#phase = phase;
     this.#reach = new CommitReach(cluster);
     const options = {
       groups: () => [cluster],
@@ -83,7 +74,7 @@ export class RaftRun {
   /** Adds a clause to the story that a failure shows. */
   tell(clause: string): void {
     this.#story.push(clause);
-    this.#onStory(this.#story.join('; '));
+    this.#phase.note = `${SHORT_RUN}${this.#story.join('; ')}`;
   }
 
   /** Gives a server commands without waiting for them, if the part has any. */

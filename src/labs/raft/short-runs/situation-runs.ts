@@ -1,14 +1,10 @@
-import { leaderElection, stateMachineSafety } from '../../../contract/raft.ts';
 import { SHORT_RUN } from '../../../testkit/lab-test/failure.ts';
 import type { FinalPhase } from '../../../testkit/lab-test/final-phase.ts';
 import type { ShortRun, ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
 import type { RaftCluster } from '../cluster.ts';
 import type { Features } from '../features.ts';
-import { PATIENTLY } from '../final-phases/expect-caught-up.ts';
-import { RAFT } from '../lab.ts';
-import { LIMITS } from './raft-run.ts';
-
-const PATIENCE = 4;
+import { PATIENCE, PATIENTLY } from '../final-phase.ts';
+import { shortRun } from './raft-run.ts';
 
 /** Draws the workload of a situation, and names its stages. */
 export interface Stages extends Pick<FinalPhase, 'draw' | 'deck'> {
@@ -33,35 +29,22 @@ export function situationRuns(features: Features, situations: readonly Situation
 }
 
 export function situationRun(features: Features, situation: Situation): ShortRun {
-  const { hasCommands, crashes, takesSnapshots } = features;
   const { servers = 3, beginsAtBoot = false, drawsOrder = false, play } = situation;
+  const short = shortRun(features, servers, async ({ cluster, phase }) => {
+    const stages = stagesIn(phase);
+    stages.begin(`${servers} servers start`);
+    if (!beginsAtBoot) {
+      await cluster.leader(PATIENCE);
+      if (features.hasCommands) await cluster.agree(PATIENTLY);
+    }
+    await play(cluster, stages, features);
+  });
   const prepare: ShortRun['prepare'] = (world) => {
     // Servers learn of this when they boot.
     world.drawsOrder ||= drawsOrder;
-    let stages: Stages;
-    const prepared = RAFT.prepare(world, {
-      persists: crashes,
-      servers,
-      takesSnapshots,
-      minimum: {},
-      async run({ cluster }) {
-        stages.begin(`${servers} servers start`);
-        if (!beginsAtBoot) {
-          await cluster.leader(PATIENCE);
-          if (hasCommands) await cluster.agree(PATIENTLY);
-        }
-        await play(cluster, stages, features);
-      },
-    });
-    return {
-      ...prepared,
-      run(phase) {
-        stages = stagesIn(phase);
-        return prepared.run(phase);
-      },
-    };
+    return short.prepare(world);
   };
-  return { prepare, property: hasCommands ? stateMachineSafety : leaderElection, limits: LIMITS, skewsClocks: true };
+  return { ...short, prepare };
 }
 
 function stagesIn(phase: FinalPhase): Stages {
