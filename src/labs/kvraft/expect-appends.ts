@@ -1,6 +1,11 @@
 import { durableWrites, exactlyOnce, linearizability } from '../../contract/services.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 
+/** For each client, so many texts that it can append. */
+export function textsToAppend(clients: number, each: number): string[][] {
+  return Array.from({ length: clients }, (_, client) => Array.from({ length: each }, (_, i) => `x ${client} ${i} y`));
+}
+
 /**
  * Checks a value to which several clients have appended texts, each client one after the other.
  *

@@ -11,7 +11,6 @@ const PASSERS_BY = 115;
 const passersBy = situation(KVRAFT, {
   what: `${PASSERS_BY} new clients append once each, which fails if two of them pick the same client id`,
   property: durableWrites,
-  servers: 3,
   minimum: { operations: PASSERS_BY },
   async run({ cluster }) {
     const texts = Array.from({ length: PASSERS_BY }, (_, client) => `x guest ${client} y`);

@@ -6,12 +6,7 @@ export const CLERKS = 2_000;
 /** One entry for every tenth client may have other reasons. */
 export const KEPT_PER_CLERK = 0.1;
 
-/** @throws PropertyViolated when the server grows while a crowd of clerks writes the key `k`, which must be new. */
-export async function expectMemoryless(cluster: KvsrvCluster): Promise<void> {
-  expectFewKept(cluster, await keptForCrowd(cluster));
-}
-
-/** Lets a crowd of clerks write the key `k`. @returns the number of new entries in the server's tables. */
+/** Lets a crowd of clerks write the key `k`, which must be new. @returns the number of new entries in the server's tables. */
 export async function keptForCrowd(
   cluster: KvsrvCluster,
   wait: (puts: Promise<string | undefined>) => Promise<string | undefined> = (puts) => cluster.soon(puts),

@@ -2,7 +2,6 @@ import { expectSnapshot } from '../../testkit/key-value/premises.ts';
 import { withFurtherChecks } from '../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
 import { type Least, minimumsOf, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
-import { lagOf } from '../../testkit/servers/lag.ts';
 import { askWithoutMinorities } from '../../testkit/servers/without-minorities.ts';
 import { RsmCluster } from './cluster.ts';
 import { RSM_ENTRY } from './entry.ts';
@@ -40,9 +39,7 @@ export const RSM: Lab<RsmScenario> = {
         await expectSnapshot(cluster, phase, () => cluster.submit());
         cluster.submissions.check();
       },
-      judge: () => cluster.submissions.check(),
-      lag: () => lagOf(cluster),
-      stats: () => cluster.statsWith(servers, cluster.submissions.succeeded),
+      ...cluster.observed,
     };
   },
 };

@@ -12,7 +12,6 @@ import { Nemesis } from '../../testkit/search/nemesis.ts';
 import { Calls } from '../../testkit/search/services/calls.ts';
 import { playRounds, type ReplicatedLoad, SERVICE_PREMISES } from '../../testkit/search/services/rounds.ts';
 import type { Trigger } from '../../testkit/search/triggers.ts';
-import { lagOf } from '../../testkit/servers/lag.ts';
 import { RsmCluster } from './cluster.ts';
 import { RSM_ENTRY } from './entry.ts';
 
@@ -108,15 +107,6 @@ export class SubmitLoad implements ReplicatedLoad {
     return background(Promise.all(calls));
   }
 
-  get observed(): Pick<PreparedTest, 'judge' | 'lag' | 'stats'> {
-    const cluster = this.#cluster;
-    return {
-      judge: () => cluster.submissions.check(),
-      lag: () => lagOf(cluster),
-      stats: () => cluster.statsWith(cluster.servers.length, cluster.submissions.succeeded),
-    };
-  }
-
   async #submit(node: SimNode, request: 'inc' | 'null'): Promise<boolean | undefined> {
     const { world } = this.#cluster;
     const call = { node, event: world.event, atMs: world.nowMs };
@@ -150,7 +140,7 @@ function prepare(world: World, maxRaftState: number): PreparedTest {
       await load.calls.during(playRounds(cluster, nemesis, { load, draws }));
       requireMinimum([{ what: 'requests', least: 6, count: cluster.submissions.counts[1] }]);
     },
-    ...load.observed,
+    ...cluster.observed,
   };
 }
 

@@ -10,7 +10,7 @@ import {
   within,
 } from '../../../testkit/verbs.ts';
 import type { KvCluster } from '../cluster.ts';
-import { expectAppends } from '../expect-appends.ts';
+import { expectAppends, textsToAppend } from '../expect-appends.ts';
 import { genericTest } from '../generic-test.ts';
 import { KVRAFT } from '../lab.ts';
 import { COMPLETION_MS } from '../limits.ts';
@@ -38,9 +38,7 @@ tests.add('unreliable-one-key', {
   async run({ cluster }) {
     const reader = cluster.clerk();
     await cluster.soon(reader.put('k', ''));
-    const appends = Array.from({ length: CLIENTS }, (_, client) =>
-      Array.from({ length: APPENDS }, (_, i) => `x ${client} ${i} y`),
-    );
+    const appends = textsToAppend(CLIENTS, APPENDS);
     const clients = appends.map(async (texts) => {
       const clerk = cluster.clerk();
       for (const text of texts) await cluster.soon(clerk.append('k', text));
@@ -70,51 +68,35 @@ tests.add('one-partition', {
     await cluster.soon(inMajority.put('1', '14'));
     await cluster.expectValue(inMajority, '1', '14');
 
-    const latePut = watched(cluster.clerk(minority), (clerk) => clerk.put('1', '15'));
-    const lateGet = watched(cluster.clerk(minority), (clerk) => clerk.get('1'));
+    const writer = cluster.clerk(minority);
+    const latePut = background(writer.put('1', '15'));
+    const reader = cluster.clerk(minority);
+    const lateGet = background(reader.get('1'));
     await cluster.sleep(SILENCE_MS);
-    expectNoneDone(cluster, latePut, lateGet);
+    expectWaiting(cluster, writer, reader);
     await cluster.expectValue(inMajority, '1', '14');
     await cluster.soon(inMajority.put('1', '16'));
     await cluster.expectValue(inMajority, '1', '16');
-    beyondCourse(cluster.world, 'further check', () => expectNoneDone(cluster, latePut, lateGet));
+    beyondCourse(cluster.world, 'further check', () => expectWaiting(cluster, writer, reader));
 
     cluster.heal();
     for (const clerk of cluster.clerks) cluster.limit(clerk, cluster.servers);
-    await cluster.soon(latePut.promise, COMPLETION_MS);
+    await cluster.soon(latePut, COMPLETION_MS);
     // The course's tester never waits for the get.
-    if ((await within(cluster.world, COMPLETION_MS, lateGet.promise)) === undefined) {
-      const waiting = unfinished(cluster.world, lateGet.clerk.node.spec.name, COMPLETION_MS);
+    if ((await within(cluster.world, COMPLETION_MS, lateGet)) === undefined) {
+      const waiting = unfinished(cluster.world, reader.node.spec.name, COMPLETION_MS);
       cluster.failBeyondCourse('further check', progress, waiting);
     }
     await cluster.expectValue(everywhere, '1', '15');
   },
 });
 
-function expectNoneDone(cluster: KvCluster, put: Watched<unknown>, get: Watched<unknown>): void {
-  const done = [get, put].find(({ isDone }) => isDone());
+function expectWaiting(cluster: KvCluster, writer: KvClerk, reader: KvClerk): void {
+  const waiting = cluster.history.pending.map(({ client }) => client);
+  const done = [reader, writer].find(({ node }) => !waiting.includes(node.spec.name));
   if (done === undefined) return;
-  const rule = done === get ? freshReads : noMinorityProgress;
-  cluster.fail(rule, { kind: 'returned-without-majority', ...lastCall(cluster, done.clerk) });
-}
-
-interface Watched<T> {
-  clerk: KvClerk;
-  promise: Promise<T>;
-  isDone: () => boolean;
-}
-
-function watched<T>(clerk: KvClerk, call: (clerk: KvClerk) => Promise<T>): Watched<T> {
-  const operation = call(clerk);
-  let isDone = false;
-  const promise = background(
-    // A malformed result is not in the history, and fails the test when the promise is awaited.
-    operation.then((result) => {
-      isDone = true;
-      return result;
-    }),
-  );
-  return { clerk, promise, isDone: () => isDone };
+  const rule = done === reader ? freshReads : noMinorityProgress;
+  cluster.fail(rule, { kind: 'returned-without-majority', ...lastCall(cluster, done) });
 }
 
 tests.add('many-partitions-one-client', genericTest({ clients: 1, partitions: true }));

@@ -4,8 +4,12 @@ import {
   APPENDS,
   anomalyIn,
   background,
+  bringBackDeposed,
+  cutOffLeader,
   ELECTION_MS,
   type KvClerk,
+  type LinkQuality,
+  ODD_TEXTS,
   perRound,
   requireMinimum,
   serviceInputs,
@@ -15,13 +19,11 @@ import {
   within,
 } from '../../../testkit/verbs.ts';
 import { KvCluster } from '../cluster.ts';
-import { expectAppends } from '../expect-appends.ts';
+import { expectAppends, textsToAppend } from '../expect-appends.ts';
 import { KVRAFT } from '../lab.ts';
-import { expectOddTexts, ODD_TEXT_COUNT, writeOddTexts } from '../odd-texts.ts';
 import { KVRAFT_SEARCHES } from '../search.ts';
 import { SERVICE_SITUATIONS } from '../situations.ts';
-import { appendUnanswered } from '../unanswered-append.ts';
-import { untilStored } from '../until-stored.ts';
+import { appendUnanswered, expectOddTexts, untilStored, writeOddTexts } from '../steps.ts';
 
 /** Our own tests of the key/value service. */
 export const tests = new TestList(KVRAFT, 'kvraft/service', { isExtra: true });
@@ -31,7 +33,6 @@ const ANSWER_MS = 60;
 
 const INDEX_REUSE_ROUNDS = 3;
 const INDEX_REUSE_OTHERS = 5;
-const HEARTBEATS_MS = 250;
 
 tests.add('index-reuse', {
   title: 'a pending request does not succeed when a different entry commits at its log index',
@@ -56,11 +57,7 @@ tests.add('index-reuse', {
 
       const put = late.put('k', `late ${round}`);
       await untilStored(cluster, leader);
-      // The old leader must hear of the new one from the new entries, not from a reply to a call of its own.
-      cluster.heal();
-      cluster.mute(leader);
-      await cluster.sleep(HEARTBEATS_MS);
-      cluster.heal();
+      await bringBackDeposed(cluster, leader);
       cluster.limit(late, cluster.servers);
       await cluster.soon(put);
       await cluster.expectValue(everywhere, 'k', `late ${round}`);
@@ -82,8 +79,7 @@ tests.add('deposed-leader', {
     let value = 'x start y';
     await cluster.soon(clerk.put('k', value));
     for (let round = 0; round < DEPOSED_LEADER_ROUNDS; round++) {
-      const leader = await cluster.leader();
-      cluster.partition([leader], cluster.others(leader));
+      const { leader, others } = await cutOffLeader(cluster);
       cluster.limit(clerk, [leader]);
       const append = clerk.append('k', `x ${round} y`);
       await untilStored(cluster, leader);
@@ -91,7 +87,7 @@ tests.add('deposed-leader', {
       await cluster.until(
         progress,
         async () => (await cluster.leader()) !== leader,
-        (since) => cluster.noLeader(cluster.others(leader), since, [leader]),
+        (since) => cluster.noLeader(others, since, [leader]),
       );
 
       // No other entry ever takes the index of the request. The new term alone must tell the old leader that it has
@@ -116,9 +112,7 @@ tests.add('stale-read', {
       const reader = cluster.clerk();
       await cluster.soon(reader.put('k', `old ${round}`));
       await cluster.soon(reader.get('k'));
-      const leader = await cluster.leader();
-      const others = cluster.others(leader);
-      cluster.partition([leader], others);
+      const { leader, others } = await cutOffLeader(cluster);
       cluster.limit(reader, [leader]);
       await cluster.soon(cluster.clerk(others).put('k', `new ${round}`));
 
@@ -267,19 +261,22 @@ tests.add('duplicated-requests', {
   property: exactlyOnce,
   minimum: { operations: DUPLICATED_CLIENTS * DUPLICATED_APPENDS + 1, faults: { 'link-quality': DUPLICATED_CLIENTS } },
   async run({ cluster }) {
-    const appends = Array.from({ length: DUPLICATED_CLIENTS }, (_, client) =>
-      Array.from({ length: DUPLICATED_APPENDS }, (_, i) => `x ${client} ${i} y`),
-    );
-    const clients = appends.map(async (texts) => {
-      const clerk = cluster.clerk();
-      // A copy may be there before the request is answered, or when the client is at its next one.
-      cluster.changeLinks({ duplicateProbability: 0.5, duplicateDelayMs: [0, 100] }, [clerk.node]);
-      for (const text of texts) await clerk.append('k', text);
-    });
-    await cluster.soon(Promise.all(clients));
+    const appends = textsToAppend(DUPLICATED_CLIENTS, DUPLICATED_APPENDS);
+    // A copy may be there before the request is answered, or when the client is at its next one.
+    await cluster.soon(appendAll(cluster, appends, { duplicateProbability: 0.5, duplicateDelayMs: [0, 100] }));
     expectAppends('k', await cluster.soon(cluster.clerk().get('k')), appends);
   },
 });
+
+/** New clerks append their texts to the key `k`, over links that are changed in this way. */
+function appendAll(cluster: KvCluster, appends: string[][], change: LinkQuality['change']): Promise<unknown> {
+  const clients = appends.map(async (texts) => {
+    const clerk = cluster.clerk();
+    cluster.changeLinks(change, clerk.node);
+    for (const text of texts) await clerk.append('k', text);
+  });
+  return Promise.all(clients);
+}
 
 const LATE_COPIES_ROUNDS = 10;
 
@@ -323,15 +320,8 @@ tests.add('held-back-requests', {
     faults: { 'link-quality': HELD_BACK_CLIENTS, crash: 2 },
   },
   async run({ cluster }) {
-    const appends = Array.from({ length: HELD_BACK_CLIENTS }, (_, client) =>
-      Array.from({ length: HELD_BACK_APPENDS }, (_, i) => `x ${client} ${i} y`),
-    );
-    const clients = appends.map(async (texts) => {
-      const clerk = cluster.clerk();
-      cluster.changeLinks({ holdProbability: 0.5, holdDelayMs: [600, 3_000] }, [clerk.node]);
-      for (const text of texts) await clerk.append('k', text);
-    });
-    const allDone = background(Promise.all(clients));
+    const appends = textsToAppend(HELD_BACK_CLIENTS, HELD_BACK_APPENDS);
+    const allDone = background(appendAll(cluster, appends, { holdProbability: 0.5, holdDelayMs: [600, 3_000] }));
     for (let crash = 0; crash < 2; crash++) {
       await cluster.sleep(1_500);
       const leader = await cluster.leader();
@@ -350,7 +340,7 @@ tests.add('odd-texts', {
   title: 'any string works as a key or value: empty, __proto__, multi-line',
   property: wholeValues,
   faults: ['all servers restarted'],
-  minimum: { operations: 4 * ODD_TEXT_COUNT, faults: { restart: 3 } },
+  minimum: { operations: 4 * ODD_TEXTS.length, faults: { restart: 3 } },
   shortRuns: serviceInputs({ group: KvCluster, operations: APPENDS, takesSnapshots: false }),
   async run({ cluster }) {
     const clerk = cluster.clerk();
@@ -387,15 +377,12 @@ tests.add('same-texts', {
   },
 });
 
-interface ExpectedText {
-  key: string;
-  text: string;
-  /** The usual causes of another text. */
-  causes: string;
-}
-
-/** Nothing fails in this test, so a text that is missing has not been lost. */
-async function expectText(cluster: KvCluster, clerk: KvClerk, { key, text, causes }: ExpectedText): Promise<void> {
+/** Nothing fails in this test, so a text that is missing has not been lost. `causes` are the usual ones of another text. */
+async function expectText(
+  cluster: KvCluster,
+  clerk: KvClerk,
+  { key, text, causes }: Record<'key' | 'text' | 'causes', string>,
+): Promise<void> {
   const value = await cluster.soon(clerk.get(key));
   if (value === text) return;
   withCauses(new Map([[wholeValues, causes]]), () => cluster.fail(wholeValues, clerk.wrongValue(key, value, text)));

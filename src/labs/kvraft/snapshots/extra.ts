@@ -1,13 +1,20 @@
 import { progress } from '../../../contract/replicated.ts';
 import { durableWrites, exactlyOnce, wholeValues } from '../../../contract/services.ts';
-import { APPENDS, ELECTION_MS, expectSizes, serviceInputs, serviceSwarm, TestList } from '../../../testkit/verbs.ts';
+import {
+  APPENDS,
+  cutOffLeader,
+  ELECTION_MS,
+  expectSizes,
+  ODD_TEXTS,
+  serviceInputs,
+  serviceSwarm,
+  TestList,
+} from '../../../testkit/verbs.ts';
 import { KvCluster } from '../cluster.ts';
 import { genericTest } from '../generic-test.ts';
 import { KVRAFT } from '../lab.ts';
-import { expectOddTexts, ODD_TEXT_COUNT, writeOddTexts } from '../odd-texts.ts';
 import { KVRAFT_SEARCHES } from '../search.ts';
-import { appendUnanswered, fillLog } from '../unanswered-append.ts';
-import { untilStored } from '../until-stored.ts';
+import { appendUnanswered, expectOddTexts, fillLog, untilStored, writeOddTexts } from '../steps.ts';
 
 /** Our own tests of the key/value service with snapshots. */
 export const tests = new TestList(KVRAFT, 'kvraft/snapshots', { isExtra: true, maxRaftState: 1000 });
@@ -88,9 +95,7 @@ tests.add('request-overtaken-by-snapshot', {
   async run({ cluster }) {
     const clerk = cluster.clerk();
     await cluster.soon(clerk.put('k', 'x start y'));
-    const leader = await cluster.leader();
-    const others = cluster.others(leader);
-    cluster.partition([leader], others);
+    const { leader, others } = await cutOffLeader(cluster);
     cluster.limit(clerk, [leader]);
     const append = clerk.append('k', 'x once y');
     await untilStored(cluster, leader);
@@ -115,7 +120,7 @@ tests.add('odd-texts-in-snapshots', {
   title: 'any string survives a snapshot, as a key and as a value',
   property: wholeValues,
   faults: ['all servers restarted from their snapshots'],
-  minimum: { operations: 3 * ODD_TEXT_COUNT, faults: { restart: 3 } },
+  minimum: { operations: 3 * ODD_TEXTS.length, faults: { restart: 3 } },
   shortRuns: serviceInputs({ group: KvCluster, operations: APPENDS, takesSnapshots: true }),
   async run({ cluster }) {
     const clerk = cluster.clerk();

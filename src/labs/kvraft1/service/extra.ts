@@ -2,6 +2,7 @@ import { knownOutcome, maybeAfterRetry } from '../../../contract/kvsrv.ts';
 import { durableWrites, freshReads, linearizability } from '../../../contract/services.ts';
 import {
   background,
+  cutOffLeader,
   lastCall,
   perRound,
   requireMinimum,
@@ -30,9 +31,7 @@ tests.add('stale-read', {
     for (let round = 0; round < STALE_READ_ROUNDS; round++) {
       const reader = cluster.clerk();
       await cluster.write(reader, 'k', `old ${round}`);
-      const leader = await cluster.leader();
-      const others = cluster.others(leader);
-      cluster.partition([leader], others);
+      const { leader, others } = await cutOffLeader(cluster);
       cluster.limit(reader, [leader]);
       await cluster.write(cluster.clerk(others), 'k', `new ${round}`);
 

@@ -1,7 +1,6 @@
 import { catchUpBySnapshot, smallSnapshots } from '../../../contract/replicated.ts';
 import {
   ELECTION_MS,
-  expectFound,
   expectSizes,
   expectSmallSnapshots,
   type SimNode,
@@ -21,14 +20,14 @@ const maxRaftState = 1_000;
 /** The course's tests of the key/value service with snapshots, in its order. */
 export const tests = new TestList(KVRAFT1_COURSE, 'kvraft1/snapshots', { goName: 'Test<name><part>', maxRaftState });
 
-const SNAPSHOT_RPC_PUTS = 50;
+const PUTS = 50;
 /** The log of all puts would be longer than a trimmed log may be. */
 const VALUE_CHARS = 150;
 
 tests.add('snapshot-rpc', {
   title: 'InstallSnapshot RPC: a lagging server catches up from a snapshot',
   property: catchUpBySnapshot,
-  minimum: { operations: SNAPSHOT_RPC_PUTS, faults: { partition: 3 } },
+  minimum: { operations: PUTS, faults: { partition: 3 } },
   async run({ cluster }) {
     const [first, second, third] = cluster.servers as [SimNode, SimNode, SimNode];
     const create = (clerk: VersionedClerk, key: string) =>
@@ -40,7 +39,7 @@ tests.add('snapshot-rpc', {
 
     cluster.partition([first, second], [third]);
     const withoutThird = cluster.clerk([first, second]);
-    for (let i = 0; i < SNAPSHOT_RPC_PUTS; i++) await create(withoutThird, String(i));
+    for (let i = 0; i < PUTS; i++) await create(withoutThird, String(i));
     await cluster.sleep(ELECTION_MS);
     const b = await create(withoutThird, 'b');
     expectSizes(cluster);
@@ -60,7 +59,7 @@ tests.add('snapshot-rpc', {
     if (cluster.log.installedBy(...cluster.servers) > 0) return;
     phase.stage('no snapshot was installed yet, so a server misses fifty long values');
     await settle(cluster);
-    await catchUpOnLongValues(cluster, 'long ');
+    await catchUpOnLongValues(cluster);
   },
 });
 
@@ -68,25 +67,23 @@ function textOf(i: number): string {
   return String(i).padEnd(VALUE_CHARS, '.');
 }
 
-/** A server misses more than a trimmed log holds. @param prefix makes the keys new ones. */
-async function catchUpOnLongValues(cluster: Kvraft1Cluster, prefix = ''): Promise<void> {
-  const PUTS = 50;
-  const judge = () => cluster.expectLinearizable();
+/** A server misses more than a trimmed log holds. */
+async function catchUpOnLongValues(cluster: Kvraft1Cluster): Promise<void> {
   const [first, second, third] = cluster.servers as [SimNode, SimNode, SimNode];
   const everywhere = cluster.clerk();
-  await cluster.write(everywhere, `${prefix}a`, 'A');
+  await cluster.write(everywhere, 'long a', 'A');
 
   cluster.partition([first, second], [third]);
   const withoutThird = cluster.clerk([first, second]);
-  for (let i = 0; i < PUTS; i++) await cluster.write(withoutThird, `${prefix}${i}`, textOf(i));
+  for (let i = 0; i < PUTS; i++) await cluster.write(withoutThird, `long ${i}`, textOf(i));
   expectSizes(cluster);
 
   // Nothing is committed now without the server that has missed so much.
   cluster.partition([first, third], [second]);
   const withThird = cluster.clerk([first, third]);
-  await cluster.write(withThird, `${prefix}b`, 'B');
+  await cluster.write(withThird, 'long b', 'B');
   for (let i = 0; i < PUTS; i++) {
-    await expectFound(cluster, withThird, { key: `${prefix}${i}`, value: textOf(i), version: 1 }, judge);
+    await expectEntry(cluster, withThird, { key: `long ${i}`, value: textOf(i), version: 1 });
   }
   const { log } = cluster;
   if (log.isObserving && log.installedBy(third) === 0) {
@@ -98,8 +95,8 @@ async function catchUpOnLongValues(cluster: Kvraft1Cluster, prefix = ''): Promis
   }
 
   cluster.heal();
-  await cluster.write(everywhere, `${prefix}c`, 'C');
-  await expectFound(cluster, everywhere, { key: `${prefix}b`, value: 'B', version: 1 }, judge);
+  await cluster.write(everywhere, 'long c', 'C');
+  await expectEntry(cluster, everywhere, { key: 'long b', value: 'B', version: 1 });
 }
 
 const SNAPSHOT_SIZE_PUTS = 400;

@@ -12,7 +12,6 @@ import {
 import { locksAreFree, mutualExclusion } from './contract.ts';
 import { LOCK, LOCK_COURSE, type LockScenario } from './lab.ts';
 import type { LockClient, LockCluster } from './lock-cluster.ts';
-import { takeOnce } from './take-once.ts';
 
 /** The course's tests of the lock, in its order. */
 export const tests = new TestList(LOCK_COURSE, 'kvsrv', { goName: 'Test<name>' });
@@ -138,7 +137,7 @@ async function takeInRounds(cluster: LockCluster, clients: number): Promise<void
   const endMs = cluster.world.nowMs + WORK_MS;
   const everybody = Array.from({ length: clients }, async () => {
     const client = cluster.newClient();
-    while (cluster.world.nowMs < endMs) await takeOnce(cluster, client, 'l');
+    while (cluster.world.nowMs < endMs) await cluster.takeOnce(client, 'l');
   });
   await cluster.soon(Promise.all(everybody));
 }

@@ -2,7 +2,6 @@ import { background, TestList } from '../../../testkit/verbs.ts';
 import { mutualExclusion } from './contract.ts';
 import { LOCK } from './lab.ts';
 import { LOCK_RUNS } from './short-runs.ts';
-import { takeOnce } from './take-once.ts';
 
 /** Our own tests of the lock. */
 export const tests = new TestList(LOCK, 'kvsrv', { isExtra: true });
@@ -28,7 +27,7 @@ tests.add('lock-lost-replies', {
     const clients = Array.from({ length: CLIENTS }, () => cluster.newClient());
     let isOver = false;
     const work = clients.map(async (client) => {
-      while (!isOver) await takeOnce(cluster, client, 'l');
+      while (!isOver) await cluster.takeOnce(client, 'l');
     });
     const allDone = background(Promise.all(work));
     const isEnough = (turn: number) => turn >= TURNS && (turn >= TURNS_MAX || cluster.uses.completed >= USES_MIN);

@@ -3,7 +3,6 @@ import type { Lab, Scenario } from '../../../testkit/lab-test/define-test.ts';
 import { type Least, minimumsOf, requireMinimum } from '../../../testkit/lab-test/require-minimum.ts';
 import { LOCK_ENTRY } from '../entry.ts';
 import { LockCluster } from './lock-cluster.ts';
-import { takeOnce } from './take-once.ts';
 
 export interface LockScenario extends Scenario {
   minimum: Least<'uses'>;
@@ -26,7 +25,7 @@ export const LOCK: Lab<LockScenario> = {
         if (!world.network.isReliable)
           cluster.faults.inject({ kind: 'network-mode', isReliable: true, isReorderingReplies: false });
         for (const client of [cluster.newClient(), cluster.newClient()])
-          await cluster.soon(takeOnce(cluster, client, 'l'));
+          await cluster.soon(cluster.takeOnce(client, 'l'));
       },
       stats: () => cluster.statsWith(1, cluster.uses.completed),
     };

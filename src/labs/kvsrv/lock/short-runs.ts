@@ -25,11 +25,7 @@ function takeLock(run: PointRun, { isHeld }: { isHeld: boolean }): SmallWorkload
   const settled = new Promise<void>((resolve) => {
     letGo = resolve;
   });
-  const use = async (user: LockClient, holdMs = 0) => {
-    await user.acquire(lock);
-    await cluster.sleep(holdMs);
-    await user.release(lock);
-  };
+  const use = (user: LockClient, holdMs = 0) => cluster.takeOnce(user, lock, holdMs);
   /** Resolves when the client has the lock, which it keeps until the fault is over. */
   const keep = (holder: LockClient) => {
     const acquired = holder.acquire(lock);

@@ -1,5 +1,5 @@
 import { submissionsReturn } from '../../../contract/rsm.ts';
-import { TestList } from '../../../testkit/verbs.ts';
+import { cutOffLeader, TestList } from '../../../testkit/verbs.ts';
 import { RSM } from '../lab.ts';
 import { swarmTest } from '../swarm-test.ts';
 
@@ -17,9 +17,7 @@ tests.add('overtaken-by-snapshot', {
   minimum: { sums: SUMS + 1, faults: { partition: 2 } },
   async run({ cluster }) {
     await cluster.submit();
-    const leader = await cluster.leader();
-    const others = cluster.others(leader);
-    cluster.partition([leader], others);
+    const { leader, others } = await cutOffLeader(cluster);
     const waiting = cluster.submitManyAt(leader, SUBMISSIONS);
     for (let sum = 0; sum < SUMS; sum++) await cluster.submit('inc', others);
     cluster.heal();

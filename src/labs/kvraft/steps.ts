@@ -1,9 +1,22 @@
+import { known } from '../../base/assert.ts';
 import { progress } from '../../contract/replicated.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { asKeys, ODD_TEXTS } from '../../testkit/key-value/everyday-texts.ts';
 import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
 import { asJson, namedCall } from '../../testkit/lab-test/observations/calls.ts';
 import { deafen } from '../../testkit/servers/lose-answers.ts';
 import type { KvCluster } from './cluster.ts';
+
+const ARRIVAL_MS_MAX = 500;
+const POLL_MS = 5;
+
+/** Waits until a request has reached a leader, which then saves its longer log. */
+export async function untilStored(cluster: KvCluster, { disk }: SimNode): Promise<void> {
+  const before = disk.writes;
+  for (let waitedMs = 0; disk.writes === before && waitedMs < ARRIVAL_MS_MAX; waitedMs += POLL_MS) {
+    await cluster.sleep(POLL_MS);
+  }
+}
 
 const FILLERS = 45;
 /** All fillers together make a log that is longer than a trimmed log may be. */
@@ -54,4 +67,24 @@ export async function fillLog(cluster: KvCluster, clerk: KvClerk): Promise<void>
   for (let i = 0; i < FILLERS; i++) {
     await cluster.soon(clerk.put(`filler ${i % 3}`, String(i).padEnd(FILLER_CHARS, '.')));
   }
+}
+
+/** Writes every odd text once as a key and once as a value. A key that nobody has written is empty. */
+export async function writeOddTexts(cluster: KvCluster, clerk: KvClerk): Promise<void> {
+  const keys = asKeys(cluster.world, ODD_TEXTS);
+  for (const key of keys) await cluster.expectValue(clerk, key, '');
+  for (const [i, key] of keys.entries()) {
+    if (i % 2 === 0) await cluster.soon(clerk.put(key, valueUnder(i)));
+    else await cluster.soon(clerk.append(key, valueUnder(i)));
+  }
+}
+
+/** Reads the values that {@link writeOddTexts} wrote. */
+export async function expectOddTexts(cluster: KvCluster, clerk: KvClerk): Promise<void> {
+  for (const [i, key] of asKeys(cluster.world, ODD_TEXTS).entries())
+    await cluster.expectValue(clerk, key, valueUnder(i));
+}
+
+function valueUnder(key: number): string {
+  return known(ODD_TEXTS[(key + 1) % ODD_TEXTS.length], `odd text after ${key}`);
 }
