@@ -2,9 +2,10 @@ import { known } from '../../base/assert.ts';
 import { exactlyOnce, exactPlacement, immutableHistory, membership, queryBeyond } from '../../contract/shardctrler.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
+import { beyondCourse } from '../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { answerOf } from '../../testkit/lab-test/observations/config-values.ts';
 import {
+  about,
   expectCounted,
   expectFresh,
   expectGroups,
@@ -25,15 +26,12 @@ export class Admin {
   readonly clerk: CtrlerClerk;
   /** Every configuration since {@link start} or {@link takeOver}, in order. */
   readonly history: Config[] = [];
-  readonly #checkMoves: ((check: () => void) => void) | undefined;
+  readonly #countsMoves: boolean;
 
-  /**
-   * @param checkMoves makes the check for needless moves. The course's tester overlooks them, so only tests of that
-   * property have it.
-   */
-  constructor(clerk: CtrlerClerk, checkMoves?: (check: () => void) => void) {
+  /** @param countsMoves true if needless moves fail. The course's tester overlooks them, so only tests of that property mind. */
+  constructor(clerk: CtrlerClerk, countsMoves = false) {
     this.clerk = clerk;
-    this.#checkMoves = checkMoves;
+    this.#countsMoves = countsMoves;
   }
 
   get latest(): Config {
@@ -46,10 +44,9 @@ export class Admin {
     if (config.num !== 0) {
       throw new PropertyViolated(membership, {
         kind: 'wrong-config',
-        config: answerOf(config),
+        ...about(config),
         asked: -1,
         demands: [{ num: 0 }],
-        subject: config.num,
       });
     }
     expectGroups(config, {}, this.clerk.world);
@@ -98,10 +95,7 @@ export class Admin {
     const first = this.latest.num;
     const latest = await this.clerk.query(-1);
     expectCounted(this.latest, latest, changes);
-    for (let num = first + 1; num <= latest.num; num++) {
-      const config = await this.clerk.query(num);
-      this.#add(config);
-    }
+    for (let num = first + 1; num <= latest.num; num++) this.#add(await this.clerk.query(num));
     expectSame(immutableHistory, latest, this.latest, { asked: -1 });
     expectGroups(this.latest, groups, this.clerk.world);
   }
@@ -136,7 +130,7 @@ export class Admin {
 
   #add(config: Config): void {
     expectRebalanced(this.latest, config, this.clerk.world);
-    this.#checkMoves?.(() => expectLeastMoves(this.latest, config));
+    if (this.#countsMoves) beyondCourse(this.clerk.world, 'further check', () => expectLeastMoves(this.latest, config));
     this.history.push(config);
   }
 }

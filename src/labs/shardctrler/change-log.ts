@@ -12,7 +12,7 @@ import type { Config } from '../../sdk/shardctrler.ts';
 import type { Evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import { answerOf, type SeenChange } from '../../testkit/lab-test/observations/config-values.ts';
-import { expectGroups, expectLeastMoves, expectNumber, expectRebalanced, goingOnIn } from './config-checks.ts';
+import { about, expectGroups, expectLeastMoves, expectNumber, expectRebalanced, goingOnIn } from './config-checks.ts';
 import { type Groups, gidsOf, groupsText, movedShards } from './config-rules.ts';
 
 export type Change =
@@ -104,12 +104,12 @@ export class ChangeLog {
     const repeated = fitting.at(-1);
     if (repeated?.num !== undefined) {
       expectNumbers(configs);
+      const change = seen(repeated.change);
       throw new PropertyViolated(exactlyOnce, {
         kind: 'misapplied-change',
-        change: seen(repeated.change),
-        config: answerOf(after),
+        change,
+        ...about(after),
         alsoNum: repeated.num,
-        subject: after.num,
       });
     }
     const isRegrouped = groupsText(before.groups) !== groupsText(after.groups);
@@ -117,9 +117,8 @@ export class ChangeLog {
     throw new PropertyViolated(isRegrouped ? membership : exactPlacement, {
       kind: 'unrequested-change',
       before: answerOf(before),
-      config: answerOf(after),
+      ...about(after),
       open: open.slice(0, 3).map(({ change }) => seen(change)),
-      subject: after.num,
     });
   }
 

@@ -3,9 +3,11 @@ import type { World } from '../../harness/world.ts';
 import type { ClerkOptions } from '../../sdk/programs/clerk.ts';
 import type { ShardCtrlerOptions } from '../../sdk/programs/kvserver.ts';
 import { observingBeyondCourse } from '../../testkit/lab-test/checks.ts';
+import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
 import { AnswerLog } from '../../testkit/servers/answer-log.ts';
 import { type Cluster, idsOf } from '../../testkit/servers/cluster.ts';
 import { CommitCheck } from '../../testkit/servers/commit-check.ts';
+import { lagOf } from '../../testkit/servers/lag.ts';
 import { ServerGroup } from '../../testkit/servers/server-group.ts';
 import { CtrlerClerk } from './ctrler-clerk.ts';
 
@@ -21,6 +23,11 @@ export class CtrlerCluster extends ServerGroup {
     this.#commits = observingBeyondCourse(world, 'further check', new CommitCheck(world, [this.log]));
     this.#answers = new AnswerLog(world, [this.log]);
     for (const observer of [this.#commits, this.#answers]) world.observers.add(observer);
+  }
+
+  /** @param commits counts what clerks have done. */
+  observed(commits: () => number): Pick<PreparedTest, 'lag' | 'stats'> {
+    return { lag: () => lagOf(this), stats: () => this.statsWith(this.servers.length, commits()) };
   }
 
   /** A clerk that knows all servers, in random order. */

@@ -33,9 +33,8 @@ export function expectGroups(config: Config, groups: Groups, world?: World): voi
   if (groupsText(config.groups) !== groupsText(groups)) {
     throw new PropertyViolated(membership, {
       kind: 'wrong-config',
-      config: answerOf(config),
+      ...about(config),
       demands: [{ groups: keptText(groupsText(groups)) }],
-      subject: config.num,
     });
   }
   goingOnIn(world, () => expectServed(config));
@@ -56,24 +55,13 @@ export function expectRebalanced(before: Config, after: Config, world?: World): 
 /** @throws PropertyViolated unless the answer to a query for an existing configuration has that number. */
 export function expectNumber(config: Config, asked: number): void {
   if (config.num === asked) return;
-  throw new PropertyViolated(immutableHistory, {
-    kind: 'wrong-config',
-    config: answerOf(config),
-    demands: [{ num: asked }],
-    subject: config.num,
-  });
+  throw new PropertyViolated(immutableHistory, { kind: 'wrong-config', ...about(config), demands: [{ num: asked }] });
 }
 
 /** @throws PropertyViolated if the latest configuration is older than the answer to an earlier query. */
 export function expectFresh(before: Config, latest: Config): void {
   if (latest.num >= before.num) return;
-  throw new PropertyViolated(freshQueries, {
-    kind: 'stale-config',
-    config: answerOf(latest),
-    asked: -1,
-    leastNum: before.num,
-    subject: latest.num,
-  });
+  throw new PropertyViolated(freshQueries, { kind: 'stale-config', ...about(latest), asked: -1, leastNum: before.num });
 }
 
 /** @throws PropertyViolated unless each of so many joins and leaves has made one configuration. */
@@ -102,11 +90,7 @@ export function expectSpread(config: Config): void {
 export function expectBalanced(after: Config): void {
   const counts = shardsPerGroup(after);
   if (counts.length > 0 && Math.max(...counts) - Math.min(...counts) > 1) {
-    throw new PropertyViolated(balance, {
-      kind: 'unbalanced-config',
-      config: answerOf(after),
-      subject: after.num,
-    });
+    throw new PropertyViolated(balance, { kind: 'unbalanced-config', ...about(after) });
   }
 }
 
@@ -133,10 +117,9 @@ export function expectLeastMoves(before: Config, after: Config): void {
     throw new PropertyViolated(minimalTransfer, {
       kind: 'needless-moves',
       before: answerOf(before),
-      config: answerOf(after),
+      ...about(after),
       moved,
       most: least,
-      subject: after.num,
     });
   }
 }
@@ -170,10 +153,10 @@ export function goingOnIn(world: World | undefined, check: () => void): void {
 function expectServed(config: Config): void {
   const misplaced = misplacedShards(config);
   if (misplaced.length === 0) return;
-  throw new PropertyViolated(everyShardServed, {
-    kind: 'misplaced-shards',
-    config: answerOf(config),
-    misplaced,
-    subject: config.num,
-  });
+  throw new PropertyViolated(everyShardServed, { kind: 'misplaced-shards', ...about(config), misplaced });
+}
+
+/** The fields of a failure that is about one configuration. */
+export function about(config: Config): { config: ReturnType<typeof answerOf>; subject: number } {
+  return { config: answerOf(config), subject: config.num };
 }

@@ -7,12 +7,13 @@ import {
   replicaAgreement,
 } from '../../contract/shardctrler.ts';
 import { SHARDS } from '../../sdk/shardctrler.ts';
-import { type SimNode, TestList } from '../../testkit/verbs.ts';
+import { crashAllFor, type SimNode, TestList } from '../../testkit/verbs.ts';
+import type { Admin } from './admin.ts';
 import { gidsOf } from './config-rules.ts';
 import { SHARDCTRLER_COURSE } from './lab.ts';
-import { LATE_GIDS, testBasicUpTo } from './originals/test-basic.ts';
+import { LATE_GIDS, TEST_BASIC } from './originals/test-basic.ts';
 import { testMinimalAgain } from './originals/test-minimal-again.ts';
-import { testMultiUpTo } from './originals/test-multi.ts';
+import { TEST_MULTI } from './originals/test-multi.ts';
 
 /** The sections of the course's TestBasic, and then those of its TestMulti. */
 export const tests = new TestList(SHARDCTRLER_COURSE, 'shardctrler');
@@ -22,26 +23,25 @@ tests.add('basic-leave-join', {
   sectionOf: 'TestBasic',
   property: membership,
   minimum: { configs: 4 },
-  run: ({ tester }) => tester.play(testBasicUpTo('leaveJoin')),
-  async goOn({ admin }) {
-    await admin.join({ 1: ['x', 'y', 'z'] });
-    await admin.join({ 2: ['a', 'b', 'c'] });
-    await admin.leave(1);
-    await admin.leave(2);
-  },
+  run: ({ tester }) => tester.play(TEST_BASIC, 'leaveJoin'),
+  goOn: ({ admin }) => joinAndLeave(admin),
 });
+
+async function joinAndLeave(admin: Admin): Promise<void> {
+  await admin.join({ 1: ['x', 'y', 'z'] });
+  await admin.join({ 2: ['a', 'b', 'c'] });
+  await admin.leave(1);
+  await admin.leave(2);
+}
 
 tests.add('historical-queries', {
   title: 'Historical queries (TestBasic): old configurations never change',
   sectionOf: 'TestBasic',
   property: immutableHistory,
   minimum: { configs: 5, faults: { crash: 6, restart: 6 } },
-  run: ({ tester }) => tester.play(testBasicUpTo('history')),
+  run: ({ tester }) => tester.play(TEST_BASIC, 'history'),
   async goOn({ cluster, admin }) {
-    await admin.join({ 1: ['x', 'y', 'z'] });
-    await admin.join({ 2: ['a', 'b', 'c'] });
-    await admin.leave(1);
-    await admin.leave(2);
+    await joinAndLeave(admin);
 
     for (const server of cluster.servers) {
       cluster.crash(server);
@@ -49,9 +49,7 @@ tests.add('historical-queries', {
       cluster.restart(server);
     }
 
-    cluster.crashAll();
-    await cluster.sleep(1_000);
-    cluster.restartAll();
+    await crashAllFor(cluster, 1_000);
     await admin.reread(immutableHistory);
     await admin.join({ 3: ['j', 'k', 'l'] });
     await admin.reread(immutableHistory);
@@ -66,7 +64,7 @@ tests.add('move', {
   sectionOf: 'TestBasic',
   property: exactPlacement,
   minimum: { configs: 2 + SHARDS / 2 },
-  run: ({ tester }) => tester.play(testBasicUpTo('moves')),
+  run: ({ tester }) => tester.play(TEST_BASIC, 'moves'),
   async goOn({ admin }) {
     await admin.join({ [FIRST]: ['3a', '3b', '3c'] });
     await admin.join({ [SECOND]: ['4a', '4b', '4c'] });
@@ -84,7 +82,7 @@ tests.add('concurrent-leave-join', {
   title: 'Concurrent leave/join (TestBasic)',
   sectionOf: 'TestBasic',
   property: membership,
-  run: ({ tester }) => tester.play(testBasicUpTo('concurrent')),
+  run: ({ tester }) => tester.play(TEST_BASIC, 'concurrent'),
 });
 
 tests.add('minimal-transfers-after-joins', {
@@ -94,7 +92,7 @@ tests.add('minimal-transfers-after-joins', {
   property: minimalTransfer,
   countsMoves: true,
   minimum: { configs: 3 },
-  run: ({ tester, year }) => tester.play(year === 2024 ? [testMinimalAgain] : testBasicUpTo('lateJoins')),
+  run: ({ tester, year }) => (year === 2024 ? testMinimalAgain(tester) : tester.play(TEST_BASIC, 'lateJoins')),
   reviews: LATE_GIDS.length + 1,
 });
 
@@ -104,7 +102,7 @@ tests.add('minimal-transfers-after-leaves', {
   property: minimalTransfer,
   countsMoves: true,
   minimum: { configs: 3 },
-  run: ({ tester }) => tester.play(testBasicUpTo('lateLeaves')),
+  run: ({ tester }) => tester.play(TEST_BASIC, 'lateLeaves'),
   reviews: LATE_GIDS.length,
 });
 
@@ -113,7 +111,7 @@ tests.add('multi-leave-join', {
   sectionOf: 'TestMulti',
   property: membership,
   minimum: { configs: 4 },
-  run: ({ tester }) => tester.play(testMultiUpTo('leaveJoin')),
+  run: ({ tester }) => tester.play(TEST_MULTI, 'leaveJoin'),
   async goOn({ admin }) {
     await admin.join({ 1: ['x', 'y', 'z'], 2: ['a', 'b', 'c'] });
     await admin.join({ 3: ['j', 'k', 'l'] });
@@ -126,7 +124,7 @@ tests.add('concurrent-multi-leave-join', {
   title: 'Concurrent multi leave/join (TestMulti)',
   sectionOf: 'TestMulti',
   property: membership,
-  run: ({ tester }) => tester.play(testMultiUpTo('concurrent')),
+  run: ({ tester }) => tester.play(TEST_MULTI, 'concurrent'),
 });
 
 // As in the course's tester, needless moves do not fail the next two sections. The short runs look for them.
@@ -134,7 +132,7 @@ tests.add('minimal-transfers-after-multijoins', {
   title: 'Minimal transfers after multijoins (TestMulti)',
   sectionOf: 'TestMulti',
   property: membership,
-  run: ({ tester }) => tester.play(testMultiUpTo('lateJoin')),
+  run: ({ tester }) => tester.play(TEST_MULTI, 'lateJoin'),
   // Back to the last configuration that has no more groups than shards.
   reviews: 2,
 });
@@ -143,7 +141,7 @@ tests.add('minimal-transfers-after-multileaves', {
   title: 'Minimal transfers after multileaves (TestMulti)',
   sectionOf: 'TestMulti',
   property: membership,
-  run: ({ tester }) => tester.play(testMultiUpTo('lateLeave')),
+  run: ({ tester }) => tester.play(TEST_MULTI, 'lateLeave'),
   reviews: 3,
 });
 
@@ -154,7 +152,7 @@ tests.add('same-config-on-servers', {
   sectionOf: 'TestMulti',
   property: replicaAgreement,
   minimum: { configs: 7, faults: { crash: 6, restart: 6 } },
-  run: ({ tester }) => tester.play(testMultiUpTo('sameConfig')),
+  run: ({ tester }) => tester.play(TEST_MULTI, 'sameConfig'),
   async goOn({ cluster, admin }) {
     await admin.leave(...gidsOf(admin.latest.groups));
     // The gids are in no order, so that a replica that depends on the order of its own map shows.

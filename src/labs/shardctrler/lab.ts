@@ -1,11 +1,8 @@
 import { immutableHistory } from '../../contract/shardctrler.ts';
 import type { World } from '../../harness/world.ts';
-import { beyondCourse } from '../../testkit/lab-test/checks.ts';
 import type { Lab, Scenario } from '../../testkit/lab-test/define-test.ts';
 import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
-import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
 import { type Least, minimumsOf, requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
-import { lagOf } from '../../testkit/servers/lag.ts';
 import { askWithoutMinorities } from '../../testkit/servers/without-minorities.ts';
 import { Admin } from './admin.ts';
 import { CtrlerCluster } from './cluster.ts';
@@ -72,8 +69,7 @@ export const SHARDCTRLER_COURSE: Lab<CourseScenario> = {
 
 function prepareGroup(world: World, scenario: Omit<ShardCtrlerScenario, 'run'>) {
   const cluster = new CtrlerCluster(world, SERVERS);
-  const further = (check: () => void) => beyondCourse(world, 'further check', check);
-  const admin = new Admin(cluster.clerk(), scenario.countsMoves ? further : undefined);
+  const admin = new Admin(cluster.clerk(), scenario.countsMoves);
   world.network.isReliable = !scenario.isUnreliable;
   const tester = new Tester(cluster, admin.clerk);
   const administer = async (change: ShardCtrlerScenario['run'], phase: FinalPhase) => {
@@ -91,9 +87,6 @@ function prepareGroup(world: World, scenario: Omit<ShardCtrlerScenario, 'run'>) 
       ask: async ({ num, groups }) => expectGroups(await clerk.query(num), groups, world),
     });
   };
-  const observed: Pick<PreparedTest, 'lag' | 'stats'> = {
-    lag: () => lagOf(cluster),
-    stats: () => cluster.statsWith(SERVERS, tester.changes + Math.max(0, admin.history.length - 1)),
-  };
+  const observed = cluster.observed(() => tester.changes + Math.max(0, admin.history.length - 1));
   return { admin, tester, administer, end, observed };
 }

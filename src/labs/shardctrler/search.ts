@@ -1,9 +1,11 @@
 import { known } from '../../base/assert.ts';
-import { exactlyOnce } from '../../contract/shardctrler.ts';
+import { exactlyOnce, replicaAgreement } from '../../contract/shardctrler.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import { type Config, SHARDS } from '../../sdk/shardctrler.ts';
+import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
+import { answerOf } from '../../testkit/lab-test/observations/config-values.ts';
 import { requireMinimum } from '../../testkit/lab-test/require-minimum.ts';
 import { defineSearch } from '../../testkit/search/define-search.ts';
 import { Draws } from '../../testkit/search/draws.ts';
@@ -11,10 +13,9 @@ import { Nemesis } from '../../testkit/search/nemesis.ts';
 import { ClientPool, type Workload } from '../../testkit/search/services/client-pool.ts';
 import { playRounds, type ReplicatedLoad, SERVICE_PREMISES } from '../../testkit/search/services/rounds.ts';
 import type { Trigger } from '../../testkit/search/triggers.ts';
-import { lagOf } from '../../testkit/servers/lag.ts';
 import { type Change, ChangeLog } from './change-log.ts';
 import { CtrlerCluster } from './cluster.ts';
-import { ConfigHistory } from './config-history.ts';
+import { configText } from './config-rules.ts';
 import type { CtrlerClerk } from './ctrler-clerk.ts';
 import { SHARDCTRLER_ENTRY } from './entry.ts';
 
@@ -29,7 +30,8 @@ export class Administrators implements Workload<CtrlerClerk>, ReplicatedLoad {
   readonly pool: ClientPool<CtrlerClerk>;
   readonly #cluster: CtrlerCluster;
   readonly #draws: Draws;
-  readonly #seen: ConfigHistory;
+  /** Number → the first configuration with it that a clerk was told of. */
+  readonly #told = new Map<number, { config: Config; to: string; atMs: number }>();
   readonly #configs: Config[] = [];
   /** The groups that no change in progress names, by whether they have joined. */
   readonly #absent: number[];
@@ -43,10 +45,9 @@ export class Administrators implements Workload<CtrlerClerk>, ReplicatedLoad {
 
   constructor(cluster: CtrlerCluster, draws: Draws) {
     const { random } = draws;
-    const { servers, watch, world } = cluster;
+    const { servers, watch } = cluster;
     this.#cluster = cluster;
     this.#draws = draws;
-    this.#seen = new ConfigHistory(() => world.nowMs);
     this.#absent = random.shuffle(GIDS).slice(0, random.pick([2, 4, 7, GIDS.length]));
     this.#mix = ['join', 'leave', ...draws.some(['join', 'leave', 'move', 'move', 'query', 'query'] as const)];
     this.#atOnce = random.pick([1, 3, GIDS.length]);
@@ -146,16 +147,29 @@ export class Administrators implements Workload<CtrlerClerk>, ReplicatedLoad {
     const onAnswer = this.log.onQuery(num);
     const config = await clerk.queryAsIs(num);
     onAnswer(config, clerk.wrongAnswer(config));
-    this.#seen.observe(config, clerk.node.spec.name);
+    this.#expectAgreed(config, clerk.node.spec.name);
     this.#latest = Math.max(this.#latest, config.num);
     return config;
+  }
+
+  /** @throws PropertyViolated when somebody was told of another configuration with this number. */
+  #expectAgreed(config: Config, to: string): void {
+    const second = { config, to, atMs: this.#cluster.world.nowMs };
+    const first = this.#told.get(config.num) ?? second;
+    this.#told.set(config.num, first);
+    if (configText(first.config) === configText(config)) return;
+    throw new PropertyViolated(replicaAgreement, {
+      kind: 'two-configs',
+      first: { ...first, config: answerOf(first.config) },
+      second: { ...second, config: answerOf(config) },
+      subject: config.num,
+    });
   }
 }
 
 function prepare(world: World): PreparedTest {
   const draws = new Draws(world);
-  const servers = draws.servers();
-  const cluster = new CtrlerCluster(world, servers);
+  const cluster = new CtrlerCluster(world, draws.servers());
   const load = new Administrators(cluster, draws);
   const nemesis = new Nemesis(cluster, {
     groups: () => [cluster],
@@ -168,8 +182,7 @@ function prepare(world: World): PreparedTest {
       await load.pool.calls.during(playRounds(cluster, nemesis, { load, draws }));
       requireMinimum([{ what: 'joins, leaves and moves', least: 2, count: load.log.changes }]);
     },
-    lag: () => lagOf(cluster),
-    stats: () => cluster.statsWith(servers, load.log.completed),
+    ...cluster.observed(() => load.log.completed),
   };
 }
 

@@ -1,24 +1,28 @@
 import { known } from '../../base/assert.ts';
 import { KvHistory } from '../../checker/kv-history.ts';
+import type { Rule } from '../../contract/contract.ts';
+import { durableWrites, exactlyOnce, freshReads } from '../../contract/services.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { ShardKVClerkOptions } from '../../sdk/programs/clerk.ts';
 import type { ShardKVOptions } from '../../sdk/programs/kvserver.ts';
 import type { Config } from '../../sdk/shardctrler.ts';
+import { expectLinearizable } from '../../testkit/key-value/expect-linearizable.ts';
 import { expectSoon } from '../../testkit/key-value/expect-soon.ts';
 import { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
 import { observingBeyondCourse } from '../../testkit/lab-test/checks.ts';
+import { withCauses } from '../../testkit/lab-test/failure.ts';
+import type { PreparedTest } from '../../testkit/lab-test/lab-test.ts';
 import { asJson, namedCall } from '../../testkit/lab-test/observations/calls.ts';
 import type { Observation } from '../../testkit/lab-test/observations/observation.ts';
 import { AnswerLog } from '../../testkit/servers/answer-log.ts';
 import { Cluster } from '../../testkit/servers/cluster.ts';
 import { CommitCheck } from '../../testkit/servers/commit-check.ts';
+import { lagOfGroups } from '../../testkit/servers/lag.ts';
 import { ServerGroup } from '../../testkit/servers/server-group.ts';
 import { CtrlerCluster } from '../shardctrler/cluster.ts';
 import type { CtrlerClerk } from '../shardctrler/ctrler-clerk.ts';
 import { shardProgress } from './contract.ts';
-import { expectLinearizable } from './expect-linearizable.ts';
-import { type IsPassage, PassageWatch } from './passage-watch.ts';
 import { ShardOwners } from './shard-owners.ts';
 
 /** The gids of Go's groups 0, 1 and 2. */
@@ -37,13 +41,26 @@ const HANDOVER_LATENCY_MS = [30, 45] as const;
 /** Shards are on their way this long after a change. */
 const PASSAGE_MS = 400;
 
+/** The usual causes where groups disagree, and not replicas. */
+const CAUSES = new Map<Rule, string>([
+  [exactlyOnce, 'the duplicate table does not migrate with the shard, or overwrites newer entries at the new owner'],
+  [
+    durableWrites,
+    'a group checks that it owns a shard when a request arrives, but not when its entry is applied; it skips a configuration; a late copy of a shard overwrites newer writes',
+  ],
+  [
+    freshReads,
+    'a group serves a shard before its data has arrived, or after it has applied the configuration that gives the shard away',
+  ],
+]);
+
 export interface ShardKvClusterOptions {
   maxRaftState: number;
   isReliable: boolean;
   /** Number of operations that clients complete before a test is worth its verdict. */
-  leastOperations: number;
+  leastOperations?: number;
   /** Is there one clerk from before the first group to the end, as in the course's tests? */
-  hasMainClerk: boolean;
+  hasMainClerk?: boolean;
   /** The number of groups, and of servers in each; absent: three. */
   groups?: number;
   servers?: number;
@@ -74,14 +91,13 @@ export class ShardKvCluster extends Cluster {
   readonly #firstClerk: KvClerk | undefined;
   readonly #commits: CommitCheck;
   readonly #answers: AnswerLog;
-  readonly #passages: PassageWatch;
   readonly #owners: ShardOwners;
   readonly #directory: Record<string, number> = {};
   #clerks = 0;
 
   constructor(world: World, options: ShardKvClusterOptions) {
     super(world);
-    const { maxRaftState, isReliable, leastOperations, servers: size = SERVERS_PER_GROUP } = options;
+    const { maxRaftState, isReliable, leastOperations = 0, servers: size = SERVERS_PER_GROUP } = options;
     const gids = GIDS.slice(0, options.groups);
     this.maxRaftState = maxRaftState;
     this.leastOperations = leastOperations;
@@ -94,24 +110,34 @@ export class ShardKvCluster extends Cluster {
       }
     }
     this.groups = new Map(gids.map((gid) => [gid, this.#addGroup(gid, size)]));
-    const groups = [...this.groups.values()];
-    const logs = groups.map(({ log }) => log);
+    const logs = [...this.groups.values()].map(({ log }) => log);
     this.#commits = observingBeyondCourse(world, 'further check', new CommitCheck(world, logs));
     this.#answers = new AnswerLog(world, logs);
-    this.#passages = new PassageWatch(groups);
     const servers = [...this.groups].map(([gid, group]) => [gid, group.servers] as const);
     this.#owners = observingBeyondCourse(
       world,
       'further check',
       new ShardOwners({ now: () => world.nowMs, history: this.history, groups: servers }),
     );
-    for (const observer of [this.#commits, this.#answers, this.#passages, this.#owners]) world.observers.add(observer);
+    for (const observer of [this.#commits, this.#answers, this.#owners]) world.observers.add(observer);
     this.admin = this.ctrlers.clerk('admin');
     this.#firstClerk = options.hasMainClerk ? this.clerk() : undefined;
   }
 
   group(gid: Gid): ServerGroup {
     return known(this.groups.get(gid), `group ${gid}`);
+  }
+
+  groupOf(node: SimNode): ServerGroup | undefined {
+    return [...this.groups.values()].find(({ servers }) => servers.includes(node));
+  }
+
+  get observed(): Pick<PreparedTest, 'judge' | 'lag' | 'stats'> {
+    return {
+      judge: () => this.expectLinearizable(),
+      lag: () => lagOfGroups([this.ctrlers, ...this.groups.values()]),
+      stats: () => this.statsWith(this.servers.length, this.history.completed),
+    };
   }
 
   /** The servers of all groups. */
@@ -190,19 +216,24 @@ export class ShardKvCluster extends Cluster {
   }
 
   /**
-   * Acts at the next message between groups that `isIt` picks, or some time from now when there is none.
+   * Acts at the next message from one group to another that `isIt` picks, before its receiver has seen it, or some time from now
+   * when there is none. A shard travels with a request or with a reply, whether a submission pushes shards or pulls them.
    *
-   * @returns when it has acted.
+   * @param act may cut links, and stop servers of the sending group, but not of the other.
    */
-  async disturbPassage(isIt: IsPassage, act: () => void): Promise<void> {
-    let hasActed = false;
-    const actOnce = () => {
-      if (!hasActed) act();
-      hasActed = true;
+  async disturbPassage<T>(isIt: (from: ServerGroup, to: ServerGroup) => boolean, act: () => T): Promise<T> {
+    let acted: { result: T } | undefined;
+    const actOnce = () => (acted ??= { result: act() }).result;
+    const onPassage = (sender: SimNode, receiver: SimNode) => {
+      const [from, to] = [this.groupOf(sender), this.groupOf(receiver)];
+      if (from && to && from !== to && isIt(from, to)) actOnce();
     };
-    this.#passages.atNext(isIt, actOnce);
+    this.world.observers.add({
+      onArrival: ({ from, to }) => acted ?? onPassage(from, to),
+      onReply: ({ from, to }) => acted ?? onPassage(to, from),
+    });
     await this.sleep(PASSAGE_MS);
-    actOnce();
+    return actOnce();
   }
 
   /**
@@ -216,10 +247,8 @@ export class ShardKvCluster extends Cluster {
 
   /** @throws PropertyViolated when the history so far is not linearizable. */
   expectLinearizable(): void {
-    expectLinearizable(
-      this.history.operations(),
-      [...this.groups.values()].map(({ log }) => log),
-    );
+    const logs = [...this.groups.values()].map(({ log }) => log);
+    withCauses(CAUSES, () => expectLinearizable(this.history.operations(), logs));
   }
 
   /** Reads every key that was written once more. The get must show what all the writes before have made. */
@@ -242,12 +271,8 @@ export class ShardKvCluster extends Cluster {
 
   /** Waits for something that clients do and nothing hinders. @throws PropertyViolated when it takes too long. */
   soon<T>(promise: Promise<T>, property = shardProgress): Promise<T> {
-    return expectSoon(promise, {
-      world: this.world,
-      history: this.history,
-      answers: this.#answers,
-      property,
-    });
+    const { world, history } = this;
+    return expectSoon(promise, { world, history, answers: this.#answers, property });
   }
 
   #addGroup(gid: Gid, size: number): ServerGroup {

@@ -1,30 +1,28 @@
 import { durableWrites, linearizability } from '../../contract/services.ts';
 import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../contract/sharding.ts';
 import { background, expectSizes, type ServerGroup, TestList, within } from '../../testkit/verbs.ts';
-import { appendToOwnKey, ClientLoad } from './client-load.ts';
-import type { ShardKvCluster } from './cluster.ts';
+import { appendToOwnKey, ClientLoad, type Step } from './client-load.ts';
+import { read, type ShardKvCluster } from './cluster.ts';
 import { shardProgress } from './contract.ts';
-import { KnownKeys } from './known-keys.ts';
+import { KEYS, KnownKeys, putKeys } from './known-keys.ts';
 import { SHARDKV } from './lab.ts';
 import { DELETION_KEYS, HOT_KEYS, NEXT_ANSWER_MS, STORED_MAX_BYTES, VALUE_BYTES } from './limits.ts';
 
 /** The course's tests of the sharded service, in its order. */
 export const tests = new TestList(SHARDKV, 'shardkv', { goName: 'Test<name>', hasMainClerk: true });
 
-const CLIENTS = 10;
-
-const STATIC_KEYS = 10;
+/** Each has a key of its own. */
+const CLIENTS = KEYS;
 
 tests.add('static-shards', {
   title: 'static shards: with one group down, only the other group’s keys are served',
   goNameIn: { 2024: 'TestStaticShards5A' },
   property: shardsAreSpread,
-  minimum: { operations: 3.5 * STATIC_KEYS, faults: { crash: 3, restart: 3 } },
+  minimum: { operations: 3.5 * KEYS, faults: { crash: 3, restart: 3 } },
   async run({ cluster }) {
     await cluster.join(100);
     await cluster.join(101);
-    const known = new KnownKeys(cluster, STATIC_KEYS);
-    await known.put(20);
+    const known = await putKeys(cluster, { bytes: 20 });
     await known.check();
 
     expectSizes(cluster);
@@ -38,17 +36,8 @@ async function askAll(cluster: ShardKvCluster, known: KnownKeys): Promise<void> 
   cluster.group(101).crashAll();
   const afterEvent = cluster.world.event;
   const answered: string[] = [];
-  const waiting = new Map(
-    known.keys.map((key) => [
-      key,
-      background(
-        cluster
-          .clerk()
-          .get(key)
-          .then(() => key),
-      ),
-    ]),
-  );
+  const ask = async (key: string) => (await read(cluster.clerk(), key)).key;
+  const waiting = new Map(known.keys.map((key) => [key, background(ask(key))]));
   for (;;) {
     const key = await within(cluster.world, NEXT_ANSWER_MS, Promise.race(waiting.values()));
     if (key === undefined) break;
@@ -56,30 +45,27 @@ async function askAll(cluster: ShardKvCluster, known: KnownKeys): Promise<void> 
     waiting.delete(key);
   }
   cluster.expectLinearizable();
-  if (answered.length !== STATIC_KEYS / 2) {
-    cluster.fail(answered.length < STATIC_KEYS / 2 ? shardProgress : shardsAreSpread, {
+  if (answered.length !== KEYS / 2) {
+    cluster.fail(answered.length < KEYS / 2 ? shardProgress : shardsAreSpread, {
       kind: 'gets-while-down',
       gid: 101,
       afterEvent,
-      gets: STATIC_KEYS,
+      gets: KEYS,
       answered,
-      due: { answers: STATIC_KEYS / 2, pauseMs: NEXT_ANSWER_MS },
+      due: { answers: KEYS / 2, pauseMs: NEXT_ANSWER_MS },
     });
   }
   cluster.group(101).restartAll();
 }
 
-const JOIN_LEAVE_KEYS = 10;
-
 tests.add('join-leave', {
   title: 'join then leave',
   goNameIn: { 2024: 'TestJoinLeave5B' },
   property: durableWrites,
-  minimum: { operations: 7 * JOIN_LEAVE_KEYS, faults: { crash: 3 } },
+  minimum: { operations: 7 * KEYS, faults: { crash: 3 } },
   async run({ cluster }) {
     await cluster.join(100);
-    const known = new KnownKeys(cluster, JOIN_LEAVE_KEYS);
-    await known.put(5);
+    const known = await putKeys(cluster);
     await known.check();
 
     await cluster.join(101);
@@ -104,8 +90,7 @@ tests.add('snapshot', {
   minimum: { operations: 8 * SNAPSHOT_KEYS, faults: { crash: 9, restart: 9 } },
   async run({ cluster }) {
     await cluster.join(100);
-    const known = new KnownKeys(cluster, SNAPSHOT_KEYS, { appendBytes: 20 });
-    await known.put(20);
+    const known = await putKeys(cluster, { count: SNAPSHOT_KEYS, bytes: 20, appendBytes: 20 });
     await known.check();
 
     await cluster.join(101);
@@ -126,18 +111,15 @@ tests.add('snapshot', {
   },
 });
 
-const MISS_CHANGE_KEYS = 10;
-
 tests.add('miss-change', {
   title: 'servers miss configuration changes',
   goNameIn: { 2024: 'TestMissChange5B' },
   property: durableWrites,
   maxRaftState: 1000,
-  minimum: { operations: 10 * MISS_CHANGE_KEYS, faults: { crash: 6, restart: 6 } },
+  minimum: { operations: 10 * KEYS, faults: { crash: 6, restart: 6 } },
   async run({ cluster }) {
     await cluster.join(100);
-    const known = new KnownKeys(cluster, MISS_CHANGE_KEYS, { appendBytes: 20 });
-    await known.put(20);
+    const known = await putKeys(cluster, { bytes: 20, appendBytes: 20 });
     await known.check();
 
     await cluster.join(101);
@@ -174,7 +156,7 @@ tests.add('concurrent-1', {
   minimum: { operations: 3 * CLIENTS, faults: { crash: 9, restart: 9 } },
   async run({ cluster }) {
     await cluster.join(100);
-    await new KnownKeys(cluster, CLIENTS).put(5);
+    await putKeys(cluster);
     const load = new ClientLoad(cluster, { clients: CLIENTS, pauseMs: 10 }, appendToOwnKey);
 
     await cluster.sleep(150);
@@ -214,7 +196,7 @@ tests.add('concurrent-2', {
     await cluster.join(101);
     await cluster.join(100);
     await cluster.join(102);
-    await new KnownKeys(cluster, CLIENTS).put(1);
+    await putKeys(cluster, { bytes: 1 });
     const load = new ClientLoad(cluster, { clients: CLIENTS, pauseMs: 50 }, appendToOwnKey);
 
     await cluster.leave(100);
@@ -252,7 +234,7 @@ tests.add('concurrent-3', {
   minimum: { operations: 3 * CLIENTS, faults: { crash: 45, restart: 45 } },
   async run({ cluster }) {
     await cluster.join(100);
-    await new KnownKeys(cluster, CLIENTS).put(1);
+    await putKeys(cluster, { bytes: 1 });
     const load = new ClientLoad(cluster, { clients: CLIENTS, pauseMs: 40 }, appendToOwnKey);
 
     const endMs = cluster.world.nowMs + DURATION_MS;
@@ -273,19 +255,16 @@ tests.add('concurrent-3', {
   },
 });
 
-const UNRELIABLE_1_KEYS = 10;
-
 tests.add('unreliable-1', {
   title: 'unreliable 1: writes survive joins and leaves on a lossy network',
   goNameIn: { 2024: 'TestUnreliable1_5B' },
   property: durableWrites,
   maxRaftState: 100,
   isUnreliable: true,
-  minimum: { operations: 7 * UNRELIABLE_1_KEYS },
+  minimum: { operations: 7 * KEYS },
   async run({ cluster }) {
     await cluster.join(100);
-    const known = new KnownKeys(cluster, UNRELIABLE_1_KEYS);
-    await known.put(5);
+    const known = await putKeys(cluster);
     await cluster.join(101);
     await cluster.join(102);
     await cluster.leave(100);
@@ -307,18 +286,16 @@ tests.add('unreliable-2', {
   isUnreliable: true,
   minimum: { operations: 3 * CLIENTS },
   async run({ cluster }) {
-    await cluster.join(100);
-    await new KnownKeys(cluster, CLIENTS).put(5);
-    const load = new ClientLoad(cluster, { clients: CLIENTS, pauseMs: 0 }, appendToOwnKey);
-    await changeOnTheWay(cluster);
-    cluster.faults.inject({ kind: 'network-mode', isReliable: true });
-    await load.stop(0);
+    await changeUnderLoad(cluster, appendToOwnKey);
     await cluster.readAll();
   },
 });
 
 /** Makes six configurations while clients go on. Every group gets shards, loses them, and gets some again. */
-async function changeOnTheWay(cluster: ShardKvCluster): Promise<void> {
+async function changeUnderLoad(cluster: ShardKvCluster, step: Step): Promise<void> {
+  await cluster.join(100);
+  await putKeys(cluster);
+  const load = new ClientLoad(cluster, { clients: CLIENTS, pauseMs: 0 }, step);
   await cluster.sleep(150);
   await cluster.join(101);
   await cluster.sleep(500);
@@ -331,6 +308,8 @@ async function changeOnTheWay(cluster: ShardKvCluster): Promise<void> {
   await cluster.join(101);
   await cluster.join(100);
   await cluster.sleep(2_000);
+  cluster.faults.inject({ kind: 'network-mode', isReliable: true });
+  await load.stop(0);
 }
 
 tests.add('unreliable-3', {
@@ -343,20 +322,14 @@ tests.add('unreliable-3', {
   isUnreliable: true,
   minimum: { operations: 2 * CLIENTS },
   async run({ cluster }) {
-    const KEYS = 10;
-    await cluster.join(100);
-    await new KnownKeys(cluster, KEYS).put(5);
     const { random } = cluster;
-    const load = new ClientLoad(cluster, { clients: CLIENTS, pauseMs: 0 }, (clerk, client, n) => {
+    await changeUnderLoad(cluster, (clerk, client, n) => {
       const key = String(random.int(0, KEYS - 1));
       const text = `x ${client} ${n} y`;
       const draw = random.float();
       if (draw < 0.5) return clerk.append(key, text);
       return draw < 0.55 ? clerk.put(key, text) : clerk.get(key);
     });
-    await changeOnTheWay(cluster);
-    cluster.faults.inject({ kind: 'network-mode', isReliable: true });
-    await load.stop(0);
     // The course's test reads nothing more. The final phase does.
   },
 });
@@ -409,8 +382,6 @@ tests.add('challenge-1-delete', {
   },
 });
 
-const UNAFFECTED_KEYS = 10;
-
 tests.add('challenge-2-unaffected', {
   title: 'unaffected shard access (challenge 2): shards that do not move stay available',
   points: 2,
@@ -418,11 +389,10 @@ tests.add('challenge-2-unaffected', {
   property: unaffectedShards,
   maxRaftState: 100,
   isUnreliable: true,
-  minimum: { operations: 3 * UNAFFECTED_KEYS, faults: { crash: 3 } },
+  minimum: { operations: 3 * KEYS, faults: { crash: 3 } },
   async run({ cluster }) {
     await cluster.join(100);
-    const known = new KnownKeys(cluster, UNAFFECTED_KEYS);
-    await known.put(3);
+    const known = await putKeys(cluster, { bytes: 3 });
     await cluster.join(101);
     const shards = await cluster.shardsOf(101);
     const owned = known.in(shards);
@@ -438,8 +408,6 @@ tests.add('challenge-2-unaffected', {
   },
 });
 
-const PARTIAL_KEYS = 10;
-
 tests.add('challenge-2-partial', {
   title: 'partial migration shard access (challenge 2): a shard is served once it arrives',
   points: 2,
@@ -447,12 +415,11 @@ tests.add('challenge-2-partial', {
   property: unaffectedShards,
   maxRaftState: 100,
   isUnreliable: true,
-  minimum: { operations: PARTIAL_KEYS + 9, faults: { crash: 3 } },
+  minimum: { operations: KEYS + 9, faults: { crash: 3 } },
   async run({ cluster }) {
     await cluster.join(100, 101, 102);
     await cluster.sleep(1_000);
-    const known = new KnownKeys(cluster, PARTIAL_KEYS);
-    await known.put(3);
+    const known = await putKeys(cluster, { bytes: 3 });
     const arriving = known.in(await cluster.shardsOf(102));
 
     // Group 101 gets all shards. Those of group 102 arrive, and those of group 100 never do.

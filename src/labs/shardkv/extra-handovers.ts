@@ -4,13 +4,11 @@ import { background, deafen, type LinkQuality, perRound, TestList, within } from
 import { appendToOwnKey, ClientLoad } from './client-load.ts';
 import { GIDS, type Gid } from './cluster.ts';
 import { shardProgress } from './contract.ts';
-import { KnownKeys } from './known-keys.ts';
+import { KEYS, KnownKeys, putKeys } from './known-keys.ts';
 import { SHARDKV } from './lab.ts';
 
 /** Our own tests of requests and messages that cross the handover of a shard. */
 export const tests = new TestList(SHARDKV, 'shardkv', { isExtra: true });
-
-const KEYS = 10;
 
 tests.add('config-burst', {
   title: 'configurations that change faster than groups poll are all processed, in order',
@@ -20,8 +18,7 @@ tests.add('config-burst', {
   minimum: { operations: 7 * KEYS, faults: { crash: 3, restart: 3 } },
   async run({ cluster }) {
     await cluster.join(100);
-    const known = new KnownKeys(cluster, KEYS);
-    await known.put(5);
+    const known = await putKeys(cluster);
 
     await cluster.join(101);
     await cluster.leave(100);
@@ -134,8 +131,7 @@ tests.add('crossing-moves', {
   minimum: { operations: (2 * CROSSING_MOVES_ROUNDS + 1) * KEYS, faults: { 'link-quality': 2 } },
   async run({ cluster }) {
     await cluster.join(100, 101);
-    const known = new KnownKeys(cluster, KEYS);
-    await known.put(5);
+    const known = await putKeys(cluster);
     cluster.slowHandovers();
 
     // Shards cross in both directions, faster than any of them arrives; in every other round they go back.
@@ -164,8 +160,7 @@ tests.add('crossing-handovers', {
     /** A group takes a configuration in this time, and hands over a shard where it can. */
     const HANDOVER_MS = 400;
     await cluster.join(100, 101);
-    const known = new KnownKeys(cluster, KEYS);
-    await known.put(5);
+    const known = await putKeys(cluster);
     const [first, second] = [[...(await cluster.shardsOf(100))], [...(await cluster.shardsOf(101))]];
 
     for (let round = 0; round < CROSSING_HANDOVERS_ROUNDS; round++) {
@@ -205,15 +200,12 @@ tests.add('away-again', {
       await known.put(5);
 
       // The second group takes the shard in, and the first one does not hear of it.
-      let letHear = () => {};
       const disturbed = cluster.disturbPassage(
         (from, to) => from === first && to === second,
-        () => {
-          letHear = cluster.drop({ from: second.servers, to: first.servers }).stop;
-        },
+        () => cluster.drop({ from: second.servers, to: first.servers }).stop,
       );
       await cluster.move(shard, 101);
-      await disturbed;
+      const letHear = await disturbed;
       await cluster.sleep(HANDOVER_MS);
 
       // The shard comes back, and the first group cannot ask about the first departure.
@@ -246,7 +238,7 @@ tests.add('late-copies', {
   async run({ cluster }) {
     const LATE_MS = [20, 2_000] as const;
     await cluster.join(100);
-    const known = new KnownKeys(cluster, KEYS);
+    const known = new KnownKeys(cluster);
     const { servers } = cluster;
     for (const from of [servers, [known.client]]) {
       cluster.changeLinks({ duplicateProbability: 1, duplicateDelayMs: LATE_MS }, from, servers);
@@ -354,8 +346,7 @@ tests.add('retry-at-new-owner', {
   minimum: { operations: 2 * KEYS + 10, faults: { cut: 2, crash: 6 } },
   async run({ cluster }) {
     await cluster.join(100, 101);
-    const known = new KnownKeys(cluster, KEYS);
-    await known.put(5);
+    const known = await putKeys(cluster);
     const moving = await cluster.shardsOf(100);
     const keys = known.in(moving);
 

@@ -5,6 +5,19 @@ import type { KvClerk } from '../../testkit/key-value/kv-clerk.ts';
 import type { ShardKvCluster } from './cluster.ts';
 import { shardProgress } from './contract.ts';
 
+/** Ten keys lie in ten different shards. */
+export const KEYS = 10;
+
+/** Makes known keys, and puts a value of so many bytes under each. */
+export async function putKeys(
+  cluster: ShardKvCluster,
+  { count = KEYS, bytes = 5, appendBytes = 5 } = {},
+): Promise<KnownKeys> {
+  const known = new KnownKeys(cluster, count, { appendBytes });
+  await known.put(bytes);
+  return known;
+}
+
 /** Keys that only one clerk writes, one after the other, so that their values are known. */
 export class KnownKeys {
   readonly keys: readonly string[];
@@ -14,8 +27,8 @@ export class KnownKeys {
   #writes = 0;
   readonly #appendBytes: number;
 
-  /** The keys are '0', '1' and so on. Ten of them lie in ten different shards. */
-  constructor(cluster: ShardKvCluster, count: number, { appendBytes = 5 } = {}) {
+  /** The keys are '0', '1' and so on. */
+  constructor(cluster: ShardKvCluster, count = KEYS, { appendBytes = 5 } = {}) {
     this.#appendBytes = appendBytes;
     this.#cluster = cluster;
     this.#clerk = cluster.mainClerk();

@@ -11,7 +11,7 @@ export const SHARDKV_OFFER: Offer = {
   entry: SHARDKV_ENTRY,
   options: ['servers', 'unreliable', 'maxRaftState'],
   build(world, shape) {
-    const cluster = new ShardKvCluster(world, { ...shape, leastOperations: 0, hasMainClerk: false });
+    const cluster = new ShardKvCluster(world, shape);
     const { ctrlers, admin } = cluster;
     const groups = [ctrlers, ...cluster.groups.values()];
     return {

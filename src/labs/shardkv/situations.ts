@@ -2,18 +2,16 @@ import { durableWrites, linearizability } from '../../contract/services.ts';
 import { shardsAreSpread } from '../../contract/sharding.ts';
 import { key2shard } from '../../sdk/shardkv.ts';
 import { situation } from '../../testkit/fault-points/situation.ts';
-import { EVERYDAY_TEXTS } from '../../testkit/key-value/everyday-texts.ts';
+import { asKeys, EVERYDAY_TEXTS, ODD_TEXTS } from '../../testkit/key-value/everyday-texts.ts';
 import { background } from '../../testkit/lab-test/background.ts';
 import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import type { ShortRuns } from '../../testkit/lab-test/lab-test.ts';
 import { within } from '../../testkit/lab-test/within.ts';
 import { type Gid, read, type ShardKvCluster } from './cluster.ts';
-import { KnownKeys } from './known-keys.ts';
+import { putKeys } from './known-keys.ts';
 import { SHARDKV } from './lab.ts';
-import { moveOddTexts } from './move-odd-texts.ts';
 import { withoutGroups } from './without-groups.ts';
 
-const KEYS = 10;
 /** The groups have finished a handover by then. */
 const SETTLING_MS = 1_000;
 /** A get of a shard that is served takes far less. */
@@ -23,8 +21,7 @@ const SILENCE_MS = 5_000;
 async function askEachHalf(cluster: ShardKvCluster): Promise<void> {
   await cluster.join(100);
   await cluster.join(101);
-  const known = new KnownKeys(cluster, KEYS);
-  await known.put(20);
+  const known = await putKeys(cluster, { bytes: 20 });
   await known.check();
   await cluster.sleep(SETTLING_MS);
   const served = known.in(await cluster.shardsOf(100));
@@ -93,7 +90,31 @@ async function moveTexts(cluster: ShardKvCluster, phase: FinalPhase): Promise<vo
   await cluster.readAll();
   cluster.group(101).restartAll();
   await cluster.readAll();
-  await moveOddTexts(cluster, { from: 101, to: 100 });
+  await moveOddTexts(cluster);
+}
+
+/** Go and TypeScript agree on the shard of a key only if it is empty or begins with an ASCII character. */
+const ODD_KEYS = ODD_TEXTS.filter((text) => /^($|[ -~])/.test(text));
+
+/** Reads odd keys before they exist, and again after a write, a handover and a restart. Group 101 must be the only one. */
+async function moveOddTexts(cluster: ShardKvCluster): Promise<void> {
+  const keys = asKeys(cluster.world, ODD_KEYS);
+  const clerk = cluster.clerk();
+  const read = async (): Promise<void> => {
+    for (const key of keys) await cluster.soon(clerk.get(key));
+    cluster.expectLinearizable();
+  };
+  await read();
+  for (const key of keys) await cluster.soon(clerk.append(key, `x ${key} y`));
+  await read();
+  await cluster.join(100);
+  await cluster.leave(101);
+  await read();
+  // This value makes the group take a snapshot.
+  await cluster.soon(clerk.put('filler', '.'.repeat(2 * cluster.maxRaftState)));
+  await read();
+  cluster.group(100).restartAll();
+  await read();
 }
 
 export const writesBehindConfig: ShortRuns = situation(SHARDKV, {

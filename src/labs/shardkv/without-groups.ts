@@ -2,7 +2,6 @@ import type { FinalPhase } from '../../testkit/lab-test/final-phase.ts';
 import { GIDS, type Gid, type ShardKvCluster } from './cluster.ts';
 import { KnownKeys } from './known-keys.ts';
 
-const KEYS = 10;
 /** Every group has taken a new configuration by then. */
 const PAUSE_MS = [700, 1_500] as const;
 
@@ -12,7 +11,7 @@ const PAUSE_MS = [700, 1_500] as const;
  */
 export async function withoutGroups(cluster: ShardKvCluster, phase: FinalPhase): Promise<void> {
   await cluster.join(...GIDS);
-  const known = new KnownKeys(cluster, KEYS);
+  const known = new KnownKeys(cluster);
   const pause = () => cluster.sleep(phase.draw('pauseMs', PAUSE_MS));
   const handOver = async (from: readonly Gid[], to: Gid, meanwhile: () => void) => {
     await known.put(5);

@@ -1,20 +1,18 @@
 import { known } from '../../base/assert.ts';
 import { shardsAreSpread } from '../../contract/sharding.ts';
 import { changesEnd, configChanges } from '../../contract/shardkv1.ts';
-import { key2shard, SHARDS, type ShardConfig } from '../../sdk/shardkv1.ts';
+import { key2shard, type ShardConfig } from '../../sdk/shardkv1.ts';
 import { failGet } from '../../testkit/key-value/versioned/expect-answer.ts';
 import type { VersionedClerk } from '../../testkit/key-value/versioned/versioned-clerk.ts';
 import { background } from '../../testkit/lab-test/background.ts';
 import { asFurtherCheck, beyondCourse } from '../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
-import { outlineOf } from '../../testkit/lab-test/observations/config-values.ts';
 import { within } from '../../testkit/lab-test/within.ts';
 import { awaitAnswer } from '../../testkit/servers/await-answer.ts';
-import type { KnownValues, Shardkv1Cluster } from './cluster.ts';
+import { type KnownValues, type Shardkv1Cluster, spreadValues } from './cluster.ts';
 import { FIRST_GID } from './configs.ts';
-import type { Controller } from './controller.ts';
+import { type Controller, wrongConfig } from './controller.ts';
 
-export const KEYS = 5 * SHARDS;
 const BETWEEN_CHANGES_MS = 200;
 const SILENCE_MS = 2_000;
 
@@ -23,11 +21,6 @@ export type Wait = <T>(call: Promise<T>) => Promise<T>;
 
 /** For a controller that the test keeps from getting on. */
 export const unlimited: Wait = (call) => call;
-
-/** The keys that a port writes. */
-function spreadValues(sizeBytes = 20): KnownValues {
-  return new Map(Array.from({ length: KEYS }, (_, i) => [`k${i}`, `value ${i}`.padEnd(sizeBytes, '.')]));
-}
 
 export function isMember({ shards }: ShardConfig, gid: number): boolean {
   return shards.includes(gid);
@@ -46,7 +39,7 @@ export class ShardTester {
   }
 
   /** A tester whose clerk has put the keys and read them (Go: `SpreadPuts`). */
-  static async withValues(cluster: Shardkv1Cluster, sizeBytes?: number): Promise<ShardTester> {
+  static async withValues(cluster: Shardkv1Cluster, sizeBytes = 20): Promise<ShardTester> {
     const tester = new ShardTester(cluster);
     tester.values = spreadValues(sizeBytes);
     for (const [key, value] of tester.values) {
@@ -124,23 +117,17 @@ export class ShardTester {
   /** The controller's last query does not show that a group has joined, or has left. */
   failMembership({ latest }: Controller, gid: number): never {
     const config = known(latest, 'answer to a query');
-    return this.cluster.fail(configChanges, {
-      kind: 'wrong-config',
-      config: outlineOf(config),
-      after: { op: 'changeConfigTo' },
-      demands: [{ member: { gid, hasShards: !isMember(config, gid) } }],
-    });
+    return this.cluster.fail(
+      configChanges,
+      wrongConfig(config, { member: { gid, hasShards: !isMember(config, gid) } }, 'changeConfigTo'),
+    );
   }
 
   /** @throws PropertyViolated unless the current configuration has this number. */
   async expectNumber(controller: Controller, expected: number): Promise<void> {
     const config = await this.wait(controller.query());
     if (config.num === expected) return;
-    this.cluster.fail(configChanges, {
-      kind: 'wrong-config',
-      config: outlineOf(config),
-      demands: [{ num: expected }],
-    });
+    this.cluster.fail(configChanges, wrongConfig(config, { num: expected }));
   }
 
   /**

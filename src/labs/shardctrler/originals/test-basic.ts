@@ -1,7 +1,7 @@
 import { exactPlacement, immutableHistory } from '../../../contract/shardctrler.ts';
 import { SHARDS } from '../../../sdk/shardctrler.ts';
 import { expectNewConfig, expectSame } from '../config-checks.ts';
-import type { Section, Tester } from './tester.ts';
+import type { Tester } from './tester.ts';
 
 /** Five groups that join when there are ten already, so that no shard needs to move. */
 export const LATE_GIDS = [11, 12, 13, 14, 15];
@@ -76,10 +76,5 @@ async function lateLeaves(tester: Tester): Promise<void> {
   await tester.query();
 }
 
-const SECTIONS = { leaveJoin, history, moves, concurrent, lateJoins, lateLeaves };
-
-/** The course's `TestBasic`, up to a section. */
-export function testBasicUpTo(last: keyof typeof SECTIONS): Section[] {
-  const sections = Object.values(SECTIONS);
-  return sections.slice(0, sections.indexOf(SECTIONS[last]) + 1);
-}
+/** The sections of the course's `TestBasic`, in order. */
+export const TEST_BASIC = { leaveJoin, history, moves, concurrent, lateJoins, lateLeaves };

@@ -3,6 +3,7 @@ import { type Config, SHARDS } from '../../../sdk/shardctrler.ts';
 import { goingOn } from '../../../testkit/lab-test/checks.ts';
 import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
 import { answerOf } from '../../../testkit/lab-test/observations/config-values.ts';
+import { about } from '../config-checks.ts';
 import { movedShards } from '../config-rules.ts';
 import type { Tester } from './tester.ts';
 
@@ -30,10 +31,9 @@ function expectOnlyMovesOf(gid: number, before: Config, after: Config): void {
   throw new PropertyViolated(minimalTransfer, {
     kind: 'needless-moves',
     before: answerOf(before),
-    config: answerOf(after),
+    ...about(after),
     moved,
     most: MOVES_MAX,
     gid,
-    subject: after.num,
   });
 }

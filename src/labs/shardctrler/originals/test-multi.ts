@@ -1,7 +1,7 @@
 import { leaderElection } from '../../../contract/raft.ts';
 import { replicaAgreement } from '../../../contract/shardctrler.ts';
 import { LATE_GIDS } from './test-basic.ts';
-import type { Section, Tester } from './tester.ts';
+import type { Tester } from './tester.ts';
 
 async function leaveJoin(tester: Tester): Promise<void> {
   await tester.query();
@@ -56,10 +56,5 @@ async function sameConfig(tester: Tester): Promise<void> {
   cluster.restart(leader);
 }
 
-const SECTIONS = { leaveJoin, concurrent, lateJoin, lateLeave, sameConfig };
-
-/** The course's `TestMulti`, up to a section. */
-export function testMultiUpTo(last: keyof typeof SECTIONS): Section[] {
-  const sections = Object.values(SECTIONS);
-  return sections.slice(0, sections.indexOf(SECTIONS[last]) + 1);
-}
+/** The sections of the course's `TestMulti`, in order. */
+export const TEST_MULTI = { leaveJoin, concurrent, lateJoin, lateLeave, sameConfig };

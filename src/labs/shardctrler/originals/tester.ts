@@ -8,7 +8,7 @@ import type { Groups } from '../config-rules.ts';
 import type { CtrlerClerk } from '../ctrler-clerk.ts';
 
 /** A section of one of the course's tests. It begins where the section before it has ended. */
-export type Section = (tester: Tester) => Promise<void>;
+type Section = (tester: Tester) => Promise<void>;
 
 /**
  * Plays one of the course's tests up to a section. Only that section is judged: the earlier ones are tests of their own,
@@ -30,10 +30,11 @@ export class Tester {
     this.clerk = clerk;
   }
 
-  async play(sections: readonly Section[]): Promise<void> {
-    for (const section of sections) {
-      this.isJudged = section === sections.at(-1);
+  async play<Name extends string>(test: Record<Name, Section>, last: NoInfer<Name>): Promise<void> {
+    for (const [name, section] of Object.entries<Section>(test)) {
+      this.isJudged = name === last;
       await section(this);
+      if (this.isJudged) return;
     }
   }
 

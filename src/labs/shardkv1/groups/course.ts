@@ -2,15 +2,14 @@ import { durableWrites, linearizability } from '../../../contract/services.ts';
 import { shardDeletion, shardsAreSpread, unaffectedShards } from '../../../contract/sharding.ts';
 import { configChanges } from '../../../contract/shardkv1.ts';
 import { key2shard, type ShardConfig } from '../../../sdk/shardkv1.ts';
-import { outlineOf, scenario, type TestDefinition, TestList, within } from '../../../testkit/verbs.ts';
-import type { KnownValues, Shardkv1Cluster } from '../cluster.ts';
+import { endsWithin, outlineOf, scenario, type TestDefinition, TestList, within } from '../../../testkit/verbs.ts';
+import { joinAndLeave, KEY, raceOnOneKey, workOnAllShards } from '../clients.ts';
+import { KEYS, type KnownValues, type Shardkv1Cluster } from '../cluster.ts';
 import { FIRST_GID, firstConfig, nextConfig } from '../configs.ts';
-import type { Controller } from '../controller.ts';
+import { type Controller, wrongConfig } from '../controller.ts';
 import { SHARDKV1, SHARDKV1_COURSE, type Shardkv1Scenario } from '../lab.ts';
 import { GETS_MIN, GETS_MS, PROGRESS_GETS_MS, SLACK_BYTES } from '../limits.ts';
-import { KEY, raceOnOneKey } from '../one-key-clients.ts';
-import { isMember, KEYS, ShardTester } from '../shard-tester.ts';
-import { joinAndLeave, workOnAllShards } from '../work-on-all-shards.ts';
+import { isMember, ShardTester } from '../shard-tester.ts';
 
 /** The course's tests of shard groups, in its order. */
 export const tests = new TestList(SHARDKV1_COURSE, 'shardkv1/groups', { goName: 'Test<name><part>' });
@@ -31,11 +30,7 @@ async function expectFirstConfig(cluster: Shardkv1Cluster, controller: Controlle
   const { num, shards, groups } = config;
   const gids = Object.keys(groups).join(', ');
   if (num === 1 && shards.every((gid) => gid === FIRST_GID) && gids === String(FIRST_GID)) return;
-  cluster.fail(configChanges, {
-    kind: 'wrong-config',
-    config: outlineOf(config),
-    demands: [outlineOf(firstConfig([]))],
-  });
+  cluster.fail(configChanges, wrongConfig(config, outlineOf(firstConfig([]))));
 }
 
 tests.add('static-one-shard-group', {
@@ -144,8 +139,6 @@ tests.add('many-join-leave-unreliable', {
   isUnreliable: true,
 });
 
-const SHUTDOWN_KEYS = 60;
-
 tests.add('shutdown', {
   title: 'shutdown: data survives a crash and restart of all groups',
   holdRuns: 1,
@@ -163,9 +156,9 @@ tests.add('shutdown', {
   },
   withHolds: scenario(SHARDKV1, {
     groups: 3,
-    minimum: { operations: 2 * SHUTDOWN_KEYS, faults: { crash: 9, restart: 9 } },
+    minimum: { operations: 2 * KEYS, faults: { crash: 9, restart: 9 } },
     async run({ cluster, controller }) {
-      const values = await cluster.putAll(SHUTDOWN_KEYS);
+      const values = await cluster.putAll();
       cluster.start(2, 3);
       await cluster.changed(controller.join(2, 3));
       const groups = [...cluster.groups.values()];
@@ -189,8 +182,7 @@ tests.add('progress-shutdown', {
     const running = new Set<number | undefined>(gids.slice(2));
     const served = new Map([...tester.values].filter(([key]) => running.has(shards[key2shard(key)])));
     const countGets = tester.countGets();
-    const gets = tester.expectValues(served).then(() => true);
-    if (await within(cluster.world, GETS_MS, gets)) return;
+    if (await endsWithin(cluster.world, GETS_MS, tester.expectValues(served))) return;
     cluster.failOrWarn(unaffectedShards, {
       kind: 'too-few-gets',
       ...countGets(),

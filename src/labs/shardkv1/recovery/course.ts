@@ -1,10 +1,11 @@
 import { changesEnd, changeWaitsForGroups, controllerFailure } from '../../../contract/shardkv1.ts';
-import { background, scenario, situation, TestList, within } from '../../../testkit/verbs.ts';
-import type { Shardkv1Cluster } from '../cluster.ts';
+import { background, endsWithin, scenario, situation, TestList } from '../../../testkit/verbs.ts';
+import { KEYS, type Shardkv1Cluster } from '../cluster.ts';
+import type { Controller } from '../controller.ts';
 import { SHARDKV1, SHARDKV1_COURSE } from '../lab.ts';
 import { RESUME_MS } from '../limits.ts';
 import { GROUPS_PER_TURN, partitionController } from '../partition-controller.ts';
-import { KEYS, ShardTester, unlimited } from '../shard-tester.ts';
+import { ShardTester, unlimited } from '../shard-tester.ts';
 import { OUTAGE_RUNS, RECOVERY_RUNS } from '../short-runs/series.ts';
 
 /** The course's tests of a controller that fails, in its order. */
@@ -13,7 +14,6 @@ export const tests = new TestList(SHARDKV1_COURSE, 'shardkv1/recovery', {
   omittedChecks: [],
 });
 
-const JOIN_LEAVE_KEYS = 60;
 /** A change whose groups all answer takes far less. */
 const HANGING_MS = 3_000;
 
@@ -28,14 +28,7 @@ tests.add('join-leave', {
     const tester = await ShardTester.withValues(cluster);
     const expectPrompt = async (change: Promise<void>, gid: number) => {
       cluster.group(gid).restartAll();
-      if (
-        await within(
-          cluster.world,
-          RESUME_MS,
-          change.then(() => true),
-        )
-      )
-        return;
+      if (await endsWithin(cluster.world, RESUME_MS, change)) return;
       cluster.fail(changesEnd, {
         ...cluster.slowChange(RESUME_MS),
         restarted: gid,
@@ -49,13 +42,7 @@ tests.add('join-leave', {
 
     cluster.group(2).crashAll();
     const leaving = background(tester.leave(controller, 1, unlimited));
-    if (
-      await within(
-        cluster.world,
-        RESUME_MS,
-        leaving.then(() => true),
-      )
-    ) {
+    if (await endsWithin(cluster.world, RESUME_MS, leaving)) {
       cluster.failUnawaited(2);
     }
     await expectPrompt(leaving, 2);
@@ -67,37 +54,31 @@ tests.add('join-leave', {
       what: 'a group joins while the one that must give up shards is down',
       property: changeWaitsForGroups,
       groups: 2,
-      async run({ cluster, controller }) {
-        await cluster.putAll(JOIN_LEAVE_KEYS);
-        cluster.start(2);
-        const joined = await changeWhileDown(cluster, { gid: 1, change: () => controller.join(2) });
-        await cluster.expectConfig(controller, joined);
-      },
+      run: ({ cluster, controller }) => cluster.putAll().then(() => joinWhileDown(cluster, controller)),
     }),
   ],
   withHolds: scenario(SHARDKV1, {
     groups: 2,
-    minimum: { operations: 2 * JOIN_LEAVE_KEYS, faults: { crash: 6, restart: 6 } },
+    minimum: { operations: 2 * KEYS, faults: { crash: 6, restart: 6 } },
     async run({ cluster, controller }) {
-      const values = await cluster.putAll(JOIN_LEAVE_KEYS);
-      cluster.start(2);
-      const joined = await changeWhileDown(cluster, { gid: 1, change: () => controller.join(2) });
-      await cluster.expectConfig(controller, joined);
-      const left = await changeWhileDown(cluster, { gid: 2, change: () => controller.leave(2) });
-      await cluster.expectConfig(controller, left);
+      const values = await cluster.putAll();
+      await joinWhileDown(cluster, controller);
+      await cluster.expectConfig(controller, await changeWhileDown(cluster, 2, () => controller.leave(2)));
       await cluster.expectAll(values);
     },
   }),
 });
 
+async function joinWhileDown(cluster: Shardkv1Cluster, controller: Controller): Promise<void> {
+  cluster.start(2);
+  await cluster.expectConfig(controller, await changeWhileDown(cluster, 1, () => controller.join(2)));
+}
+
 /** Begins a change that needs a group which is down. It must end when the group is back, and not before. */
-async function changeWhileDown<T>(
-  cluster: Shardkv1Cluster,
-  { gid, change }: { gid: number; change: () => Promise<T> },
-): Promise<T> {
+async function changeWhileDown<T>(cluster: Shardkv1Cluster, gid: number, change: () => Promise<T>): Promise<T> {
   cluster.group(gid).crashAll();
   const changing = background(change());
-  if ((await within(cluster.world, HANGING_MS, changing)) !== undefined) cluster.failUnawaited(gid);
+  if (await endsWithin(cluster.world, HANGING_MS, changing)) cluster.failUnawaited(gid);
   cluster.group(gid).restartAll();
   return cluster.changed(changing);
 }

@@ -9,7 +9,7 @@ import type { Observation } from '../../../testkit/lab-test/observations/observa
 import type { ServerGroup } from '../../../testkit/servers/server-group.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
 import { FIRST_GID, firstConfig } from '../configs.ts';
-import type { Controller } from '../controller.ts';
+import { type Controller, wrongConfig } from '../controller.ts';
 
 /**
  * The configurations that controllers were asked for, and those that queries have returned. Like the course's tester, it
@@ -90,10 +90,7 @@ export class ConfigLog {
   expectMade(controller: Controller, proposed: ShardConfig, current: ShardConfig): void {
     if (describe(current) === describe(proposed)) return;
     this.#cluster.fail(configChanges, {
-      kind: 'wrong-config',
-      config: outlineOf(current),
-      after: { op: 'changeConfigTo' },
-      demands: [outlineOf(proposed)],
+      ...wrongConfig(current, outlineOf(proposed), 'changeConfigTo'),
       evidence: this.#evidenceOf(controller, current),
     });
   }

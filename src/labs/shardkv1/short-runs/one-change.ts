@@ -1,8 +1,11 @@
+import { unaffectedShards } from '../../../contract/sharding.ts';
 import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
 import type { PointFault, PointRun } from '../../../testkit/fault-points/point-run.ts';
 import { type DrawnEvent, type SmallWorkload, watchRpcs } from '../../../testkit/fault-points/small-workload.ts';
 import { StoreClients } from '../../../testkit/fault-points/store-clients.ts';
+import { PropertyViolated } from '../../../testkit/lab-test/failure.ts';
+import { awaitAnswer } from '../../../testkit/servers/await-answer.ts';
 import type { Shardkv1Cluster } from '../cluster.ts';
 import type { Controller } from '../controller.ts';
 import { Changes } from './changes.ts';
@@ -163,3 +166,21 @@ export const crashedController: PointFault<OneChange> = {
     run.calls.add(changes.takeOver());
   },
 };
+
+/** A controller stalls with one shard frozen, and a clerk uses two other shards of that group. */
+export function stalledMove(run: PointRun): SmallWorkload {
+  const changes = new Changes(run);
+  const clients = new StoreClients(changes.store, run);
+  const waits = (withinMs: number) => new PropertyViolated(unaffectedShards, changes.cluster.waitingClerk(withinMs));
+  return {
+    ...clients.workload,
+    async setUp() {
+      await clients.open();
+      await clients.writeAll();
+      const finishMove = await changes.beginMove(clients.key);
+      for (const key of clients.otherKeys) await awaitAnswer(run.world, clients.write(key), waits);
+      await finishMove();
+    },
+    act: () => changes.cluster.sleep(0),
+  };
+}

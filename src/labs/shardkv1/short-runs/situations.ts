@@ -3,23 +3,22 @@ import { knownOutcome } from '../../../contract/kvsrv.ts';
 import { linearizability } from '../../../contract/services.ts';
 import { unaffectedShards } from '../../../contract/sharding.ts';
 import { changesEnd, shardProgress } from '../../../contract/shardkv1.ts';
-import { key2shard, type ShardConfig } from '../../../sdk/shardkv1.ts';
+import { key2shard } from '../../../sdk/shardkv1.ts';
 import { situation } from '../../../testkit/fault-points/situation.ts';
 import { certainRefusal } from '../../../testkit/key-value/versioned/certain-refusal.ts';
 import { background } from '../../../testkit/lab-test/background.ts';
 import type { ShortRuns } from '../../../testkit/lab-test/lab-test.ts';
-import { outlineOf } from '../../../testkit/lab-test/observations/config-values.ts';
-import { type KnownValues, keysOf, type Shardkv1Cluster } from '../cluster.ts';
+import { joinAndLeave, workOnAllShards } from '../clients.ts';
+import type { Shardkv1Cluster } from '../cluster.ts';
 import { FIRST_GID, nextConfig } from '../configs.ts';
-import type { Controller } from '../controller.ts';
+import { type Controller, wrongConfig } from '../controller.ts';
 import { SHARDKV1 } from '../lab.ts';
 import { CONTROLLERS, LEAST_SHARE, MOST_WORK_MS } from '../limits.ts';
-import { KEYS } from '../shard-tester.ts';
-import { joinAndLeave, workOnAllShards } from '../work-on-all-shards.ts';
+import { gidsOf } from '../search/config-log.ts';
 
 /** Writes keys in all shards, and lets a second group join. */
 async function spreadOverTwo(cluster: Shardkv1Cluster, controller: Controller) {
-  const values = await cluster.putAll(KEYS);
+  const values = await cluster.putAll();
   cluster.start(2);
   return { values, config: await cluster.changed(controller.join(2)) };
 }
@@ -47,29 +46,17 @@ const undelayedGets = situation(SHARDKV1, {
   what: 'a third group joins and leaves without a pause, and gets must be half as fast as before',
   property: unaffectedShards,
   groups: 3,
-  async run({ cluster, controller }) {
-    cluster.start(3);
-    await expectUndelayedGets(cluster, { controller, gid: 3, ...(await spreadOverTwo(cluster, controller)) });
-  },
+  run: ({ cluster, controller }) => expectUndelayedGets(cluster, controller),
 });
 
-interface Changes {
-  controller: Controller;
-  values: KnownValues;
-  /** The current configuration, and a running group that is not in it. */
-  config: ShardConfig;
-  gid: number;
-}
-
 /** @throws PropertyViolated when gets of shards that stay are much slower while the configuration changes. */
-async function expectUndelayedGets(cluster: Shardkv1Cluster, changes: Changes): Promise<void> {
-  const { controller, values, config, gid } = changes;
+async function expectUndelayedGets(cluster: Shardkv1Cluster, controller: Controller): Promise<void> {
+  cluster.start(3);
+  const { values, config } = await spreadOverTwo(cluster, controller);
   // The group joins and leaves without a pause. What it never gets stays where it is.
-  const names = cluster.namesOf(gid);
-  const joined = nextConfig(config, { ...config.groups, [gid]: names });
-  const unmoved = Object.keys(config.groups)
-    .map(Number)
-    .flatMap((owner) => keysOf(values, joined, owner).filter((key) => keysOf(values, config, owner).includes(key)));
+  const joined = nextConfig(config, { ...config.groups, 3: cluster.namesOf(3) });
+  const staysAt = (gid: number, key: string) => [config, joined].every(({ shards }) => shards[key2shard(key)] === gid);
+  const unmoved = gidsOf(config).flatMap((gid) => [...values.keys()].filter((key) => staysAt(gid, key)));
   const clerk = cluster.clerk();
   const getUntil = async (endMs: number) => {
     let gets = 0;
@@ -143,31 +130,23 @@ export const contest: ShortRuns = situation(SHARDKV1, {
   property: changesEnd,
   groups: 1 + CONTROLLERS,
   async run({ cluster, controller }) {
-    const values = await cluster.putAll(KEYS);
-    const { num } = await cluster.changed(controller.query());
-    await changeConcurrently(cluster, { controller, gids: cluster.gids.slice(1), num });
+    const values = await cluster.putAll();
+    await changeConcurrently(cluster, controller);
     await cluster.expectAll(values);
   },
 });
 
-interface Contest {
-  controller: Controller;
-  /** A group for each controller, which does not run yet. */
-  gids: readonly number[];
-  /** The number of the current configuration. */
-  num: number;
-}
-
 /** @throws PropertyViolated when controllers that work at the same time keep each other from changing anything. */
-async function changeConcurrently(cluster: Shardkv1Cluster, { controller, gids, num: first }: Contest): Promise<void> {
+async function changeConcurrently(cluster: Shardkv1Cluster, controller: Controller): Promise<void> {
   const WORK_MS = 2_000;
+  const { num: first } = await cluster.changed(controller.query());
   const startMs = cluster.world.nowMs;
   let configurations = 0;
   const goesOn = () => {
     const workedMs = cluster.world.nowMs - startMs;
     return workedMs < WORK_MS || (configurations < CONTROLLERS && workedMs < MOST_WORK_MS);
   };
-  const work = gids.map(async (gid) => {
+  const work = cluster.gids.slice(1).map(async (gid) => {
     cluster.start(gid);
     const own = cluster.newController();
     await own.initController();
@@ -180,10 +159,6 @@ async function changeConcurrently(cluster: Shardkv1Cluster, { controller, gids, 
   await cluster.changed(Promise.all(work), MOST_WORK_MS + 60_000);
   const config = await cluster.changed(controller.query());
   if (config.num - first + 1 < CONTROLLERS) {
-    cluster.fail(changesEnd, {
-      kind: 'wrong-config',
-      config: outlineOf(config),
-      demands: [{ leastNum: first + CONTROLLERS - 1 }],
-    });
+    cluster.fail(changesEnd, wrongConfig(config, { leastNum: first + CONTROLLERS - 1 }));
   }
 }
