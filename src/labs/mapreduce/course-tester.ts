@@ -7,9 +7,9 @@ import {
   sequentialEquivalence,
 } from '../../contract/mapreduce.ts';
 import type { SimNode } from '../../harness/nodes/sim-node.ts';
+import { endsWithin } from '../../testkit/lab-test/ends-within.ts';
 import type { Sought } from '../../testkit/lab-test/observations/job-output.ts';
 import { TESTERS_FILES } from '../../testkit/lab-test/observations/output-files.ts';
-import { within } from '../../testkit/lab-test/within.ts';
 import { JOB_MS, type MapReduceCluster } from './cluster.ts';
 import { errorExit } from './process-log.ts';
 
@@ -43,8 +43,7 @@ export class CourseTester {
   /** @returns false if the script's time is over first. */
   async #wait(promise: Promise<unknown>): Promise<boolean> {
     const { world } = this.cluster;
-    const done = promise.then(() => true);
-    this.#isLate = !(await within(world, Math.max(0, this.#limitMs - world.nowMs), done));
+    this.#isLate = !(await endsWithin(world, Math.max(0, this.#limitMs - world.nowMs), promise));
     if (this.#isLate && !this.isScript) this.#failLate();
     return !this.#isLate;
   }
@@ -54,7 +53,7 @@ export class CourseTester {
   }
 
   untilFirstExit(): Promise<boolean> {
-    return this.#wait(this.cluster.processes.firstExit());
+    return this.#wait(this.cluster.processes.firstExit);
   }
 
   async untilCoordinatorEnds(): Promise<void> {

@@ -92,11 +92,7 @@ export function prepareJob(world: World, scenario: Omit<MapReduceScenario, 'run'
         node,
         text: `the test’s ${kind} function keeps ${node.spec.name} busy`,
       })),
-    stats: () =>
-      cluster.statsWith(
-        1 + cluster.workers.length,
-        cluster.tasks.calls.filter(({ state }) => state === 'finished').length,
-      ),
+    stats: () => cluster.statsWith(1 + cluster.workers.length, cluster.tasks.finished().length),
   };
   return { cluster, finish, conclude, observed };
 }

@@ -15,7 +15,7 @@ export const MAPREDUCE_OFFER: Offer = {
     const { coordinator, workers, tasks } = cluster;
     const crashed = new Set<SimNode>();
     const finished = (node: SimNode, kind: TaskKind): string[] =>
-      tasks.callsOf(kind).flatMap(({ worker, state, name }) => (worker === node && state === 'finished' ? name : []));
+      tasks.finished(kind).flatMap(({ worker, name }) => (worker === node ? name : []));
     return {
       cluster,
       groups: [],
@@ -47,10 +47,7 @@ export const MAPREDUCE_OFFER: Offer = {
       lastingFault: () =>
         coordinator.isAlive && crashed.size === workers.length ? 'the job has no worker' : undefined,
       // Processes also end by themselves.
-      counts: () => ({
-        crashes: crashed.size,
-        operations: tasks.calls.filter(({ state }) => state === 'finished').length,
-      }),
+      counts: () => ({ crashes: crashed.size, operations: tasks.finished().length }),
     };
   },
 };

@@ -17,11 +17,7 @@ export class JobOutput {
   readonly #witness: (key: string) => readonly Evidence[];
 
   /** @param witness tells who made the output of a key. */
-  constructor(
-    files: SharedFolder,
-    expected: readonly string[],
-    witness: (key: string) => readonly Evidence[] = () => [],
-  ) {
+  constructor(files: SharedFolder, expected: readonly string[], witness: (key: string) => readonly Evidence[]) {
     this.#witness = witness;
     this.#files = files;
     this.expected = expected;

@@ -21,8 +21,11 @@ export class ProcessLog implements Observer {
   readonly endings: Ending[] = [];
   readonly #world: World;
   readonly #waiting = new Map<SimNode, (() => void)[]>();
-  #firstExit: Ending | undefined;
-  #firstExitResolvers: ((ending: Ending) => void)[] = [];
+  #onExit: (ending: Ending) => void = () => {};
+  /** The first process that ends by itself, at the moment when it does. */
+  readonly firstExit = new Promise<Ending>((resolve) => {
+    this.#onExit = resolve;
+  });
 
   constructor(world: World) {
     this.#world = world;
@@ -38,12 +41,6 @@ export class ProcessLog implements Observer {
     return new Promise((resolve) => this.#waiting.set(process, [...(this.#waiting.get(process) ?? []), resolve]));
   }
 
-  /** The first process that ends by itself, at the moment when it does. */
-  firstExit(): Promise<Ending> {
-    if (this.#firstExit !== undefined) return Promise.resolve(this.#firstExit);
-    return new Promise((resolve) => this.#firstExitResolvers.push(resolve));
-  }
-
   onStop(process: SimNode): void {
     this.endings.push({ process, atMs: this.#world.nowMs, exitCode: undefined });
     for (const resolve of this.#waiting.get(process) ?? []) resolve();
@@ -54,9 +51,7 @@ export class ProcessLog implements Observer {
   onExit(process: SimNode, exitCode: number): void {
     const ending = this.endingOf(process) as Ending;
     ending.exitCode = exitCode;
-    if (this.#firstExit !== undefined) return;
-    this.#firstExit = ending;
-    for (const resolve of this.#firstExitResolvers) resolve(ending);
+    this.#onExit(ending);
     this.#world.wakeDriver();
   }
 }

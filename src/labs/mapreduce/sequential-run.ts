@@ -1,3 +1,4 @@
+import { groupBy } from '../../base/group-by.ts';
 import type { Application } from '../../sdk/programs/applications.ts';
 import type { TextFile } from './texts.ts';
 
@@ -8,13 +9,10 @@ import type { TextFile } from './texts.ts';
  * @returns the sorted lines `key result` that a job must write.
  */
 export function sequentialRun(application: Application, files: readonly TextFile[]): string[] {
-  const values = new Map<string, string[]>();
-  for (const { name, content } of files) {
-    for (const { key, value } of application.map(name, content)) {
-      const known = values.get(key);
-      if (known === undefined) values.set(key, [value]);
-      else known.push(value);
-    }
-  }
-  return [...values].map(([key, all]) => `${key} ${application.reduce(key, all)}`).sort();
+  const pairs = files.flatMap(({ name, content }) => application.map(name, content));
+  const lines = [...groupBy(pairs, ({ key }) => key)].map(([key, alike]) => {
+    const values = alike.map(({ value }) => value);
+    return `${key} ${application.reduce(key, values)}`;
+  });
+  return lines.sort();
 }

@@ -81,6 +81,11 @@ export class TaskLog implements Observer {
     return this.calls.filter((call) => call.kind === kind && (name === undefined || call.name === name));
   }
 
+  /** The calls that have finished, by default of both kinds. */
+  finished(kind?: TaskKind): TaskCall[] {
+    return this.calls.filter((call) => call.state === 'finished' && call.kind === (kind ?? call.kind));
+  }
+
   hasFinished(kind: TaskKind, name: string): boolean {
     return this.callsOf(kind, name).some(({ state }) => state === 'finished');
   }

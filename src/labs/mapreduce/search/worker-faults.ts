@@ -151,7 +151,7 @@ export class WorkerFaults implements Observer {
     this.#resume(worker);
   }
 
-  #resume({ id, deferred }: SimNode): void {
-    if (deferred !== undefined) this.#cluster.faults.inject({ kind: 'pause', node: id, isPaused: false });
+  #resume(worker: SimNode): void {
+    if (worker.deferred !== undefined) this.#cluster.resume(worker);
   }
 }
