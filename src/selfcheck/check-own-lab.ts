@@ -36,19 +36,18 @@ export interface Check {
   problems: string[];
 }
 
+interface Play {
+  seeds?: PlanRequest['seeds'];
+  patches?: SourcePatch[];
+  rules?: ScheduleRules;
+}
+
 /** Tries a lab's solution and stubs unless `isOnlyBugs`, and then its bugs. Runs are judged as in grading. */
 export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnlyBugs: boolean): AsyncGenerator<Check> {
   const { config, jobs, solutionSeeds } = options;
   const { course, limits } = config;
-  async function play(
-    code: 'solution' | 'stubs',
-    tests: readonly LabTest[],
-    {
-      seeds = options.seeds,
-      patches = [],
-      rules = {},
-    }: { seeds?: PlanRequest['seeds']; patches?: SourcePatch[]; rules?: ScheduleRules } = {},
-  ): Promise<FinishedRun[]> {
+  async function play(code: 'solution' | 'stubs', tests: readonly LabTest[], how: Play): Promise<FinishedRun[]> {
+    const { seeds = options.seeds, patches = [], rules = {} } = how;
     const entries = [...new Set(tests.map(({ entry }) => entry))];
     const submission = await new TypeScriptSubmission(join(lab.folder, code), {}).load(entries, { patches });
     const plannedRuns = withSeeds(tests, { course, seed: 1, seeds });
@@ -62,7 +61,7 @@ export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnl
 
   if (!isOnlyBugs && solutionSeeds > 0) {
     const runs = await play('solution', lab.tests, { seeds: solutionSeeds });
-    const problems = firstOfEachTest(runs, ['failed', 'undecided']).map(describe);
+    const problems = firstOfEachTest(runs, ['failed', 'undecided']).map(describeRun);
     const summary = `passes ${lab.tests.length - problems.length} of ${lab.tests.length} tests, in ${runs.length} runs`;
     yield { id: 'solution', isOk: problems.length === 0, summary, problems };
   }
@@ -72,7 +71,7 @@ export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnl
     const statusesOf = (test: LabTest) =>
       runs.flatMap(({ plannedRun, run }) => (plannedRun.test === test ? run.status : []));
     const unfailed = runs.filter(({ plannedRun }) => verdictOn(statusesOf(plannedRun.test)) !== 'failed');
-    const problems = firstOfEachTest(unfailed, ['passed', 'undecided']).map(describe);
+    const problems = firstOfEachTest(unfailed, ['passed', 'undecided']).map(describeRun);
     const summary = `fail ${graded.length - problems.length} of ${graded.length} tests with points`;
     yield { id: 'stubs', isOk: problems.length === 0, summary, problems };
   }
@@ -84,7 +83,7 @@ export async function* checkOwnLab(lab: CheckedLab, options: CheckOptions, isOnl
     });
     const [caught] = firstOfEachTest(runs, ['failed']);
     const summary = caught ? `fails ${caught.plannedRun.test.id}` : `is not caught by ${test ?? 'any test'}: ${title}`;
-    const problems = caught ? [] : firstOfEachTest(runs, ['undecided']).map(describe);
+    const problems = caught ? [] : firstOfEachTest(runs, ['undecided']).map(describeRun);
     yield { id, isOk: caught !== undefined, summary, problems };
   }
 }
@@ -94,6 +93,6 @@ function firstOfEachTest(runs: readonly FinishedRun[], verdicts: readonly Verdic
   return matching.filter(({ plannedRun }, place) => matching[place - 1]?.plannedRun.test !== plannedRun.test);
 }
 
-function describe({ plannedRun: { test, seed }, run }: FinishedRun): string {
+export function describeRun({ plannedRun: { test, seed }, run }: FinishedRun): string {
   return `${test.id} at seed ${seed}: ${run.failure?.message ?? run.status}`;
 }

@@ -1,10 +1,11 @@
 import { known } from '../base/assert.ts';
 import type { Course } from '../labs/courses/course.ts';
 import type { LabTest } from '../testkit/lab-test/lab-test.ts';
-import type { BugEntry, CatchesOfTest, SelfcheckDocument } from './document.ts';
+import type { SelfcheckDocument } from './document.ts';
 import type { LabBug } from './planted-bug.ts';
+import type { BugEntry, CatchesOfTest } from './selfcheck.ts';
 
-/** The page of `labs selfcheck --page`, which shows for every planted bug the tests that catch it. */
+/** The page of `labs selfcheck --page`, which shows for every planted bug the tests that catch it. @param bugs those of the document. */
 export function selfcheckPage(
   document: SelfcheckDocument,
   bugs: readonly LabBug[],
@@ -29,15 +30,7 @@ export function selfcheckPage(
     '',
     '| bug | mistake | its test | caught with | events until the failure | reported properties | only a warning in |',
     '| --- | --- | --- | --- | --- | --- | --- |',
-    ...document.plantedBugs.map((entry) =>
-      row(
-        entry,
-        known(
-          bugs.find(({ id }) => id === entry.id),
-          `planted bug ${entry.id}`,
-        ),
-      ),
-    ),
+    ...bugs.map((bug, at) => row(known(document.plantedBugs[at], `result of ${bug.id}`), bug)),
     '',
     ...matrix(document.plantedBugs, course.tests),
     ...idle(document.idleTests),

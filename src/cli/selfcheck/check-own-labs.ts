@@ -65,14 +65,8 @@ function labsOf({ scenarioFiles = [], course }: LoadedConfig): Map<string, Check
       });
     }
     const tests = course.tests.filter(({ entry }) => entry.name === lab.name);
-    labs.set(lab.name, {
-      folder,
-      tests,
-      bugs: readLabBugs(
-        folder,
-        tests.map(({ id }) => id),
-      ),
-    });
+    const ids = tests.map(({ id }) => id);
+    labs.set(lab.name, { folder, tests, bugs: readLabBugs(folder, ids) });
   }
   return labs;
 }

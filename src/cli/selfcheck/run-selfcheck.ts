@@ -14,13 +14,13 @@ import { type Course, testsOf } from '../../labs/courses/course.ts';
 import { RAFT_ENTRY } from '../../labs/raft/entry.ts';
 import { openConfig } from '../../plan/open-config.ts';
 import { parseCount, parseJobs } from '../../plan/parse-count.ts';
+import { describeRun } from '../../selfcheck/check-own-lab.ts';
 import { isSound, type ReferenceReport, type SelfcheckDocument, selfcheckDocument } from '../../selfcheck/document.ts';
 import { loadReference } from '../../selfcheck/load-reference.ts';
 import { selfcheckPage } from '../../selfcheck/page.ts';
 import { bugsOf, type LabBug } from '../../selfcheck/planted-bug.ts';
-import { type BugReport, checkBug } from '../../selfcheck/selfcheck.ts';
+import { type BugEntry, checkBug, loadSolution } from '../../selfcheck/selfcheck.ts';
 import type { Variant } from '../../selfcheck/variant.ts';
-import { findSubmission } from '../../submission/find-submission.ts';
 import type { LoadOptions } from '../../submission/submission.ts';
 import type { PlannedRun } from '../../verdict/planned-run.ts';
 import { checkOutput, writeOutput } from '../output-file.ts';
@@ -35,75 +35,39 @@ export async function runSelfcheck(what: readonly string[], given: SelfcheckComm
   const options = { seeds: '20', ...given };
   const config: LoadedConfig = { ...loadConfig(packagePath(), { course: options.course }), entries: {} };
   const { course } = config;
-  const all = await bugsOf(course);
-  const { bugs, parts } = await choose(what, all, course);
+  const { bugs, parts } = await choose(what, course);
   const seeds = Array.from({ length: parseCount('--seeds', options.seeds, 10_000) }, (_, i) => i + 1);
-  const partSeeds = partSeedsOf(options);
+  const partSeeds = parseCount('--part-seeds', options.partSeeds ?? options.seeds, 10_000, 0);
   const jobs = parseJobs(options.jobs);
   if (options.page !== undefined) checkOutput(options.page);
   const isText = options.reporter === 'text';
   const startMs = performance.now();
 
-  const reports = await inParallel(bugs, jobs, async (bug) => {
-    const report = await checkBug(bug, {
-      course,
-      seeds,
-      partSeeds,
-      limits: config.limits,
-      load: (_, tests) =>
-        findSubmission(referencePath('labs'), config).load([...new Set(tests.map(({ entry }) => entry))], {
-          patches: bug.patches,
-        }),
-    });
-    if (isText) console.log(line(report));
-    return report;
+  const entries = await inParallel(bugs, jobs, async (bug) => {
+    const entry = await checkBug(bug, { config, seeds, partSeeds });
+    if (isText) console.log(line(entry, bug));
+    return entry;
   });
   const references = await checkReferences(parts, options, config, jobs);
   // A test is idle only if it ran. With 0 part seeds, only the directed tests ran.
-  const document = selfcheckDocument(
-    reports,
-    references,
-    partSeeds === 0 ? [] : parts.flatMap((part) => testsOf(course, part).map(({ id }) => id)),
-  );
+  const tests = partSeeds === 0 ? [] : parts.flatMap((part) => testsOf(course, part).map(({ id }) => id));
+  const document = selfcheckDocument(entries, references, tests);
   if (options.page !== undefined) {
     const seconds = (performance.now() - startMs) / 1_000;
-    const command = commandLine(what, options, partSeeds);
+    const year = options.course === undefined ? [] : [`--course ${options.course}`];
+    const counts = `--seeds ${options.seeds} --part-seeds ${partSeeds} --reference-seeds ${options.referenceSeeds}`;
+    const command = ['labs selfcheck', ...what, ...year, counts].join(' ');
     const machine = `${availableParallelism()} cores`;
-    writeOutput(options.page, selfcheckPage(document, all, { course, command, machine, seconds }));
+    writeOutput(options.page, selfcheckPage(document, bugs, { course, command, machine, seconds }));
   }
   if (isText) printSummary(document);
   else process.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
   return isSound(document) ? EXIT.passed : EXIT.failed;
 }
 
-/** Number of seeds for the other tests of a part; 0 runs only the directed test of each bug. */
-function partSeedsOf({ seeds, partSeeds = seeds }: SelfcheckCommandOptions & { seeds: string }): number {
-  return parseCount('--part-seeds', partSeeds, 10_000, 0);
-}
-
-function commandLine(
-  what: readonly string[],
-  { course, seeds, referenceSeeds }: SelfcheckCommandOptions,
-  partSeeds: number,
-): string {
-  const flags = [
-    ...(course === undefined ? [] : ['--course', course]),
-    '--seeds',
-    seeds,
-    '--part-seeds',
-    partSeeds,
-    '--reference-seeds',
-    referenceSeeds,
-  ];
-  return ['labs selfcheck', ...what, ...flags].join(' ');
-}
-
 /** The planted bugs with these ids, and all bugs of the named parts. */
-async function choose(
-  what: readonly string[],
-  all: readonly LabBug[],
-  course: Course,
-): Promise<{ bugs: readonly LabBug[]; parts: string[] }> {
+async function choose(what: readonly string[], course: Course): Promise<{ bugs: readonly LabBug[]; parts: string[] }> {
+  const all = await bugsOf(course);
   const known = course.parts.map(({ id }) => id);
   if (what.length === 0) return { bugs: all, parts: known };
   const chosen = new Set<LabBug>();
@@ -160,21 +124,10 @@ async function checkReference(
   jobs: number,
   options: LoadOptions = {},
 ): Promise<ReferenceReport> {
-  const entries = [...new Set(plannedRuns.map(({ test }) => test.entry))];
-  const submission = await findSubmission(referencePath('labs'), config).load(entries, options);
-  const results = await runPlan({
-    submission,
-    plannedRuns,
-    jobs,
-    limits: config.limits,
-    consoleFd: undefined,
-  });
-  const failed = results
-    .filter(({ run }) => run.status !== 'passed')
-    .map(
-      ({ plannedRun, run }) =>
-        `${plannedRun.test.id} at seed ${plannedRun.seed}: ${run.failure?.message ?? run.status}`,
-    );
+  const tests = plannedRuns.map(({ test }) => test);
+  const submission = await loadSolution(config, tests, options);
+  const results = await runPlan({ submission, plannedRuns, jobs, limits: config.limits, consoleFd: undefined });
+  const failed = results.filter(({ run }) => run.status !== 'passed').map(describeRun);
   return { id, runs: results.length, failures: failed.length, failed };
 }
 
@@ -190,17 +143,16 @@ async function inParallel<T, R>(items: readonly T[], jobs: number, work: (item: 
   return results;
 }
 
-function line(report: BugReport): string {
-  const { bug, seeds } = report;
-  const entry = selfcheckDocument([report], [], []).plantedBugs[0];
+function line(entry: BugEntry, bug: LabBug): string {
+  const { seeds, catches, properties, warnedBy } = entry;
   const name = `${bug.id} ${bug.name}`.padEnd(32);
-  const isRight = entry?.asExpected === true;
-  const mark = isRight ? chalk.green('✓') : entry?.onlyWarned ? chalk.yellow('!') : chalk.red('✗');
-  if (bug.control !== undefined) return `${mark} ${name} control: ${report.partCaught} of ${seeds} seeds failed`;
-  const counts = `test ${report.scenarioCaughtAsExpected}/${seeds}, part ${report.partCaughtAsExpected}/${seeds}`;
-  const others = entry?.properties.filter((property) => !bug.expected.includes(property)) ?? [];
+  const mark = entry.asExpected ? chalk.green('✓') : entry.onlyWarned ? chalk.yellow('!') : chalk.red('✗');
+  if (entry.isControl) return `${mark} ${name} control: ${entry.partCaught} of ${seeds} seeds failed`;
+  const directed = catches.find(({ test }) => test === bug.scenario)?.seedsAsExpected ?? 0;
+  const counts = `test ${directed}/${seeds}, part ${entry.partCaughtAsExpected}/${seeds}`;
+  const others = properties.filter((property) => !bug.expected.includes(property));
   const aside = others.length === 0 ? '' : chalk.dim(`; also reported: ${others.join(', ')}`);
-  const warned = entry?.warnedBy.length ? chalk.dim(`; only a warning in ${entry.warnedBy.join(', ')}`) : '';
+  const warned = warnedBy.length === 0 ? '' : chalk.dim(`; only a warning in ${warnedBy.join(', ')}`);
   return `${mark} ${name} ${counts}${aside}${warned}`;
 }
 

@@ -4,12 +4,9 @@ import { known } from '../../../src/base/assert.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { loadConfig } from '../../../src/config/load-config.ts';
 import { definedTest } from '../../../src/labs/registry.ts';
-import type { LabBug } from '../../../src/selfcheck/planted-bug.ts';
 import { bugsOf } from '../../../src/selfcheck/planted-bug.ts';
-import { checkBug } from '../../../src/selfcheck/selfcheck.ts';
-import { findSubmission } from '../../../src/submission/find-submission.ts';
+import { checkBug, loadSolution } from '../../../src/selfcheck/selfcheck.ts';
 import { readBundle } from '../../../src/submission/read-bundle.ts';
-import type { LabTest } from '../../../src/testkit/lab-test/lab-test.ts';
 import { judgeRun } from '../../../src/verdict/run-rulings.ts';
 import { observeWhole } from '../../play-whole.ts';
 import { SELFCHECK_COURSES } from '../../selfcheck-courses.ts';
@@ -18,16 +15,11 @@ const config = { ...loadConfig(packagePath()), entries: {} };
 const BUGS = LAB_BUGS.filter(({ control }) => control === undefined);
 const CONTROLS = LAB_BUGS.filter(({ control }) => control !== undefined);
 
-function load({ patches }: LabBug, tests: readonly LabTest[]) {
-  const entries = [...new Set(tests.map(({ entry }) => entry))];
-  return findSubmission(packagePath('reference', 'labs'), config).load(entries, { patches });
-}
-
 // Most of these runs are shorter than the start of the process that `labs selfcheck` gives to each bug.
 describe('a planted bug costs the points of its own test, for what it breaks', () => {
   test.each(BUGS)('$id $name', async (bug) => {
     const labTest = definedTest(bug.scenario);
-    const { bundleFiles } = await load(bug, [labTest]);
+    const { bundleFiles } = await loadSolution(config, [labTest], { patches: bug.patches });
     const bundle = readBundle(known(bundleFiles[labTest.entry.name], 'bundle'));
     const play = async (main) => (await observeWhole(bundle, main)).run;
     const plannedRun = { test: labTest, seed: 1 };
@@ -41,7 +33,7 @@ describe('a control passes all tests of its part', () => {
   test.each(CONTROLS)('$id $name', async ({ id, part }) => {
     const { course } = known(SELFCHECK_COURSES.get(part), `course with ${part}`);
     const control = (await bugsOf(course)).find((bug) => bug.id === id);
-    const options = { course, seeds: [1], partSeeds: 1, limits: config.limits, load };
+    const options = { config: { ...config, course }, seeds: [1], partSeeds: 1 };
     expect((await checkBug(known(control, id), options)).catches).toEqual([]);
   });
 });
