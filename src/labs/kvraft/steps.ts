@@ -22,29 +22,21 @@ const FILLERS = 45;
 /** All fillers together make a log that is longer than a trimmed log may be. */
 const FILLER_CHARS = 150;
 
-export interface UnansweredAppend {
-  /** The clerk that waits for the answer. It reaches no server any more. */
-  clerk: KvClerk;
-  append: Promise<void>;
-  /** The value of the key `k`, with the append. */
-  value: string;
-}
-
 /**
  * Makes an append that takes effect, and whose client does not hear of it and cannot ask again.
  *
  * @param working the servers that do the work. The client reaches only these.
+ * @returns what lets the client retry at some servers, and expects that the append has taken effect once.
  */
 export async function appendUnanswered(
   cluster: KvCluster,
   working: readonly SimNode[] = cluster.servers,
-): Promise<UnansweredAppend> {
+): Promise<(reachable: readonly SimNode[]) => Promise<void>> {
   const reader = cluster.clerk(working);
   const clerk = cluster.clerk(working);
   await cluster.soon(clerk.put('k', 'x start y'));
   const letHear = deafen(cluster, { from: [clerk.node], to: cluster.servers, text: 'x once y' });
   const append = clerk.append('k', 'x once y');
-  const value = 'x start yx once y';
   let found = '';
   const isVisible = async () => {
     found = await cluster.soon(reader.get('k'));
@@ -59,7 +51,11 @@ export async function appendUnanswered(
   }));
   cluster.limit(clerk, []);
   letHear();
-  return { clerk, append, value };
+  return async (reachable) => {
+    cluster.limit(clerk, reachable);
+    await cluster.soon(append);
+    await cluster.expectValue(clerk, 'k', 'x start yx once y');
+  };
 }
 
 /** Makes the log so long that the servers must trim everything before. */

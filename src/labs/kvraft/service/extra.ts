@@ -242,14 +242,12 @@ tests.add('late-retry', {
   hint: 'a client’s entry in the duplicate table expires or is evicted while that client still retries',
   minimum: { operations: LATE_RETRY_OTHERS + 4, faults: { cut: 2, mute: 1 } },
   async run({ cluster }) {
-    const { clerk, append, value } = await appendUnanswered(cluster);
+    const retryAt = await appendUnanswered(cluster);
     for (let client = 0; client < LATE_RETRY_OTHERS; client++) {
       await cluster.soon(cluster.clerk().append('other', `x ${client} y`));
       await cluster.sleep(PAUSE_MS);
     }
-    cluster.limit(clerk, cluster.servers);
-    await cluster.soon(append);
-    await cluster.expectValue(clerk, 'k', value);
+    await retryAt(cluster.servers);
   },
 });
 

@@ -45,16 +45,14 @@ tests.add('retry-after-restore', {
   property: exactlyOnce,
   minimum: { operations: 49, faults: { cut: 2, restart: 3 } },
   async run({ cluster }) {
-    const { clerk, append, value } = await appendUnanswered(cluster);
+    const retryAt = await appendUnanswered(cluster);
     await fillLog(cluster, cluster.clerk());
     expectSizes(cluster);
 
     cluster.crashAll();
     cluster.restartAll();
     await cluster.leader();
-    cluster.limit(clerk, cluster.servers);
-    await cluster.soon(append);
-    await cluster.expectValue(clerk, 'k', value);
+    await retryAt(cluster.servers);
   },
 });
 
@@ -67,7 +65,7 @@ tests.add('retry-after-install', {
     const late = cluster.others(leader)[0] ?? leader;
     const others = cluster.others(late);
     cluster.partition([late], others);
-    const { clerk, append, value } = await appendUnanswered(cluster, others);
+    const retryAt = await appendUnanswered(cluster, others);
     await fillLog(cluster, cluster.clerk(others));
     expectSizes(cluster);
 
@@ -82,9 +80,7 @@ tests.add('retry-after-install', {
       async () => (await cluster.leader()) === late,
       (since) => cluster.noLeader([late], since, others),
     );
-    cluster.limit(clerk, [late]);
-    await cluster.soon(append);
-    await cluster.expectValue(clerk, 'k', value);
+    await retryAt([late]);
   },
 });
 
@@ -113,7 +109,7 @@ tests.add('request-overtaken-by-snapshot', {
 
 tests.add('restarts-under-load', {
   holdRuns: 1,
-  ...genericTest({ isExtra: true, isUnreliable: true, restartsUnderLoad: true, keepsClerks: true, maxRaftState: 1000 }),
+  ...genericTest({ isUnreliable: true, restartsUnderLoad: true, keepsClerks: true, maxRaftState: 1000 }),
 });
 
 tests.add('odd-texts-in-snapshots', {
