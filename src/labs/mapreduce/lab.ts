@@ -1,4 +1,5 @@
-import { sequentialEquivalence } from '../../contract/mapreduce.ts';
+import { parallelMaps, sequentialEquivalence } from '../../contract/mapreduce.ts';
+import type { SimNode } from '../../harness/nodes/sim-node.ts';
 import type { World } from '../../harness/world.ts';
 import type { ApplicationName } from '../../sdk/programs/applications.ts';
 import type { Lab } from '../../testkit/lab-test/define-test.ts';
@@ -8,7 +9,6 @@ import { type Least, type Minimum, minimumsOf, requireMinimum } from '../../test
 import { JOB_MS, type JobOptions, MapReduceCluster } from './cluster.ts';
 import { CourseTester } from './course-tester.ts';
 import { MAPREDUCE_ENTRY } from './entry.ts';
-import { LoneWorkers } from './lone-workers.ts';
 
 /** Time for a job, for the workers' last long call, and for their exit. */
 const TEST_MS = JOB_MS + 120_000;
@@ -74,14 +74,14 @@ export function prepareJob(world: World, scenario: Omit<MapReduceScenario, 'run'
   const job = typeof application === 'string' ? { application, nReduce, hasLongInput } : application(world);
   const cluster = new MapReduceCluster(world, job);
   cluster.tasks.mustRunOnce = scenario.mustRunOnce ?? false;
-  const loneWorkers = new LoneWorkers(world, cluster.job.texts.length);
+  const expectNoLoneWorker = watchLoneWorkers(world, cluster.job.texts.length);
   const finish = async () => {
     await cluster.finish();
     scenario.check?.({ cluster });
   };
   const conclude = async () => {
     await finish();
-    loneWorkers.expectNone();
+    expectNoLoneWorker();
     // A job in Go may talk through sockets alone, where no reply can be lost.
     const isOutOfReach = scenario.minimum?.faults?.cut && world.sockets && world.network.counters.rpcs === 0;
     requireMinimum([...work(cluster), ...(isOutOfReach ? [] : minimumsOf(scenario.minimum ?? {}, {}, cluster.faults))]);
@@ -111,4 +111,30 @@ function work({ tasks, output, job }: MapReduceCluster): Minimum[] {
     },
     { what: 'keys given to reduce', least: output.expected.length, count: keys.size, owedTo: sequentialEquivalence },
   ];
+}
+
+/**
+ * Every test presumes a job that is divided into tasks. A quick worker may get all of them. But a worker that maps every file and
+ * goes on to reduce, without a message in between, runs a sequential program.
+ *
+ * @param files the number of the job's inputs.
+ * @returns what throws PropertyViolated if a worker has done the job on its own.
+ */
+function watchLoneWorkers(world: World, files: number): () => void {
+  /** Worker → the files that it has mapped since its last message. */
+  const mapped = new Map<SimNode, Set<string>>();
+  let lone: SimNode | undefined;
+  world.observers.add({
+    onSend: ({ from }) => void mapped.delete(from),
+    onObserve(worker, topic, name) {
+      if (topic === 'map-begin') mapped.set(worker, (mapped.get(worker) ?? new Set<string>()).add(name));
+      if (topic === 'reduce-begin' && files > 1 && mapped.get(worker)?.size === files) lone ??= worker;
+    },
+  });
+  // A job in Go may talk through sockets alone.
+  if (world.sockets) world.observers.add({ device: 'socket', onRequest: (node) => void mapped.delete(node) });
+  return () => {
+    if (lone !== undefined)
+      throw new PropertyViolated(parallelMaps, { kind: 'lone-worker', node: lone.spec.name, files });
+  };
 }

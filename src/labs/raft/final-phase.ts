@@ -19,10 +19,7 @@ const POLL_MS = 100;
  * Waits, without a new command, until every connected server has applied what its leader has. A new leader may know of
  * less than an earlier one, until it commits an entry of its own (Raft §5.4.2).
  */
-export async function expectCaughtUp(
-  cluster: RaftCluster,
-  { withinMs }: { withinMs: number } = PATIENTLY,
-): Promise<void> {
+export async function expectCaughtUp(cluster: RaftCluster, withinMs: number = PATIENTLY.withinMs): Promise<void> {
   const { world, log } = cluster;
   const appliedBy = (server: SimNode) => log.progressOf(server)?.index ?? 0;
   const deadlineMs = world.nowMs + withinMs;
@@ -34,7 +31,7 @@ export async function expectCaughtUp(
     const behind = cluster.connected.find((server) => appliedBy(server) < index);
     if (behind === undefined) return;
     if (world.nowMs < deadlineMs) continue;
-    cluster.timeOut(catchUp, log.behind(behind, index, withinMs), () => expectCaughtUp(cluster, { withinMs }));
+    cluster.timeOut(catchUp, log.behind(behind, index, withinMs), () => expectCaughtUp(cluster, withinMs));
   }
 }
 

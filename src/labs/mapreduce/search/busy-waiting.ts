@@ -1,7 +1,5 @@
 import { pause } from '../../../harness/faults/pause.ts';
-import type { Rpc } from '../../../harness/network/rpc.ts';
 import type { SimNode } from '../../../harness/nodes/sim-node.ts';
-import type { Observer } from '../../../harness/observer.ts';
 import type { World } from '../../../harness/world.ts';
 
 /** So many equal RPCs in a row, each at most so long after the last one, are busy waiting. */
@@ -12,28 +10,20 @@ const DESCHEDULED_MS = 400;
  * Deschedules a worker that asks for tasks without a pause, as a busy machine would. Such a worker is correct, and would
  * spend a run's events while it waits for a timeout.
  */
-export class BusyWaiting implements Observer {
-  readonly device = 'files';
-  readonly #world: World;
-  readonly #streaks = new Map<SimNode, { rpcs: number; lastMs: number; request: string }>();
-
-  constructor(world: World) {
-    this.#world = world;
-  }
-
-  onRequest(node: SimNode): void {
-    this.#streaks.delete(node);
-  }
-
-  onSend({ from, method, args }: Rpc): void {
-    const world = this.#world;
-    const streak = this.#streaks.get(from);
-    const request = `${method} ${args}`;
-    const rpcs = streak?.request === request && world.nowMs - streak.lastMs <= SPINNING.gapMs ? streak.rpcs + 1 : 1;
-    this.#streaks.set(from, { rpcs, lastMs: world.nowMs, request });
-    if (rpcs < SPINNING.rpcs || from.deferred !== undefined) return;
-    const set = (isPaused: boolean) => pause.inject({ kind: 'pause', node: from.id, isPaused }, world);
-    set(true);
-    world.scheduler.scheduleTask(DESCHEDULED_MS, () => set(false));
-  }
+export function descheduleBusyWaiters(world: World): void {
+  const streaks = new Map<SimNode, { rpcs: number; lastMs: number; request: string }>();
+  world.observers.add({
+    device: 'files',
+    onRequest: (node) => void streaks.delete(node),
+    onSend({ from, method, args }) {
+      const streak = streaks.get(from);
+      const request = `${method} ${args}`;
+      const rpcs = streak?.request === request && world.nowMs - streak.lastMs <= SPINNING.gapMs ? streak.rpcs + 1 : 1;
+      streaks.set(from, { rpcs, lastMs: world.nowMs, request });
+      if (rpcs < SPINNING.rpcs || from.deferred !== undefined) return;
+      const set = (isPaused: boolean) => pause.inject({ kind: 'pause', node: from.id, isPaused }, world);
+      set(true);
+      world.scheduler.scheduleTask(DESCHEDULED_MS, () => set(false));
+    },
+  });
 }

@@ -10,10 +10,11 @@ import type { Features } from '../../features.ts';
 import { expectCaughtUp, PATIENCE, PATIENTLY } from '../../final-phase.ts';
 import { compete } from '../../persistence/compete.ts';
 import { SNAPSHOT_INTERVAL } from '../../snapshot-service.ts';
-import type { Stages } from '../situation-runs.ts';
+import type { Situation, Stages } from '../situation-runs.ts';
+import { evenGroup } from './elections.ts';
 
 /** The start of the log is a special case in most code, and scenarios have passed it before their first fault. */
-export async function firstEntryAlone(cluster: RaftCluster, stages: Stages): Promise<void> {
+async function firstEntryAlone(cluster: RaftCluster, stages: Stages): Promise<void> {
   const ALONE_MS = 1_000;
   stages.begin('the test disconnects the first leader, and gives it the first command');
   const leader = await cluster.leader(PATIENCE);
@@ -34,7 +35,7 @@ export async function firstEntryAlone(cluster: RaftCluster, stages: Stages): Pro
  * A refused RequestVote must not restart the election timer (Figure 2). Copies show that without a slow clock, which no
  * instructions name.
  */
-export async function repeatedRequest(cluster: RaftCluster, stages: Stages): Promise<void> {
+async function repeatedRequest(cluster: RaftCluster, stages: Stages): Promise<void> {
   /** A server that is cut off has stood for election by then. */
   const CAMPAIGN_MS = 3_000;
   /** Shorter than any usual election timeout. */
@@ -70,7 +71,7 @@ export async function repeatedRequest(cluster: RaftCluster, stages: Stages): Pro
  * The answers of one follower are late, and the leader's calls reach it at once. The follower has no reason to stand for
  * election, unless the leader sends it nothing while it waits. One such election may be chance.
  */
-export async function lateAnswers(cluster: RaftCluster, stages: Stages): Promise<void> {
+async function lateAnswers(cluster: RaftCluster, stages: Stages): Promise<void> {
   const ROUNDS = 2;
   /** The course's network holds answers back for up to 2.2 s. */
   const LATE_MS = [2_000, 2_200] as const;
@@ -127,7 +128,7 @@ export async function longConflict(cluster: RaftCluster, stages: Stages, { takes
 }
 
 /** A leader that is deposed during `start` must append nothing in the new term. */
-export async function startWhileDeposed(cluster: RaftCluster, stages: Stages): Promise<void> {
+async function startWhileDeposed(cluster: RaftCluster, stages: Stages): Promise<void> {
   /** Less than a goroutine may wait between two locks. */
   const AHEAD_MS = 0.1;
   const ROUNDS = 10;
@@ -161,7 +162,7 @@ export async function startWhileDeposed(cluster: RaftCluster, stages: Stages): P
 }
 
 /** An old call reaches one of five servers, whose later entries are committed without its knowledge. */
-export async function copyBeforeCommit(cluster: RaftCluster, stages: Stages): Promise<void> {
+async function copyBeforeCommit(cluster: RaftCluster, stages: Stages): Promise<void> {
   /** The follower has confirmed the later entries by then, and is cut off. */
   const LATE_MS = [1_000, 1_200] as const;
   const ENTRIES = [1, 5] as const;
@@ -200,7 +201,7 @@ const OLDER_ENTRIES = [
   [70, 140],
 ] as const;
 
-export async function olderEntries(cluster: RaftCluster, stages: Stages): Promise<void> {
+async function olderEntries(cluster: RaftCluster, stages: Stages): Promise<void> {
   for (const range of OLDER_ENTRIES) {
     const entries = stages.draw('operations', range);
     stages.begin(
@@ -290,3 +291,19 @@ export async function variedAbsences(cluster: RaftCluster, stages: Stages, { cra
   await cluster.submit(await cluster.currentLeader(), cluster.freshCommand().padEnd(chars, '.'));
   await cluster.agree(PATIENTLY);
 }
+
+export const LOG_SITUATIONS: readonly Situation[] = [
+  { play: firstEntryAlone, beginsAtBoot: true },
+  { play: evenGroup, servers: 4 },
+  { play: repeatedRequest },
+  { play: lateAnswers },
+  { play: longConflict },
+  { play: startWhileDeposed, beginsAtBoot: true, drawsOrder: true },
+  { play: variedAbsences, servers: 5 },
+];
+
+export const PERSISTENCE_SITUATIONS: readonly Situation[] = [
+  { play: copyBeforeCommit, servers: 5 },
+  { play: olderEntries, servers: 5 },
+  { play: variedAbsences, servers: 5 },
+];

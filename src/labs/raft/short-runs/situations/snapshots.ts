@@ -1,13 +1,15 @@
 import { catchUp, electionRestriction, termMonotonic } from '../../../../contract/raft.ts';
 import type { SimNode } from '../../../../harness/nodes/sim-node.ts';
+import { background } from '../../../../testkit/lab-test/background.ts';
 import { type Evidence, evidence } from '../../../../testkit/lab-test/evidence.ts';
+import { loseAnswersTo } from '../../../../testkit/servers/lose-answers.ts';
 import { repair } from '../../../../testkit/servers/repair.ts';
-import { background, loseAnswersTo } from '../../../../testkit/verbs.ts';
 import type { RaftCluster } from '../../cluster.ts';
 import { expectCaughtUp, PATIENTLY } from '../../final-phase.ts';
 import { SNAPSHOT_INTERVAL } from '../../snapshot-service.ts';
 import { agreeUntilDue } from '../../snapshots/snapshot-rounds.ts';
-import type { Stages } from '../situation-runs.ts';
+import type { Situation, Stages } from '../situation-runs.ts';
+import { longConflict, variedAbsences } from './log.ts';
 
 /** Every lost call has failed by then, so the leader sends again at the next command. */
 const FAILED_MS = 7_500;
@@ -19,7 +21,7 @@ const SLOW_RATE = 0.01;
 const SAVES = 3;
 
 /** Crashes a follower after each of the saves with which it catches up. */
-export async function crashAtInstall(cluster: RaftCluster, stages: Stages): Promise<void> {
+async function crashAtInstall(cluster: RaftCluster, stages: Stages): Promise<void> {
   for (let skip = 0; skip < SAVES; skip++) {
     const leader = await cluster.currentLeader();
     const [follower, other] = cluster.random.shuffle(cluster.others(leader)) as [SimNode, SimNode];
@@ -45,7 +47,7 @@ export async function crashAtInstall(cluster: RaftCluster, stages: Stages): Prom
 }
 
 /** A snapshot arrives that is later than the follower's own, and earlier than what the follower has applied. */
-export async function snapshotBehindService(cluster: RaftCluster, stages: Stages): Promise<void> {
+async function snapshotBehindService(cluster: RaftCluster, stages: Stages): Promise<void> {
   stages.begin('a follower that takes no snapshots receives the leader’s snapshot after applying later entries');
   await agreeUntilDue(cluster, 1);
   const leader = await cluster.currentLeader();
@@ -65,7 +67,7 @@ export async function snapshotBehindService(cluster: RaftCluster, stages: Stages
 }
 
 /** A snapshot is the first that a follower hears of a term. Usually a heartbeat comes before it. */
-export async function snapshotBringsTerm(cluster: RaftCluster, stages: Stages): Promise<void> {
+async function snapshotBringsTerm(cluster: RaftCluster, stages: Stages): Promise<void> {
   const { log, watch } = cluster;
   const follower = cluster.random.pick(cluster.others(await cluster.currentLeader()));
   stages.begin(`${follower.spec.name} misses an election, and the new leader sends it a snapshot`);
@@ -94,7 +96,7 @@ export async function snapshotBringsTerm(cluster: RaftCluster, stages: Stages): 
 }
 
 /** A server needs a snapshot, and no command follows that could make up for a mistake. */
-export async function quietAtSnapshots(cluster: RaftCluster, stages: Stages): Promise<void> {
+async function quietAtSnapshots(cluster: RaftCluster, stages: Stages): Promise<void> {
   /** The place of the last entry, and the number of commands that would make the next snapshot due then. */
   const PLACES = [
     ['just before', 1],
@@ -131,7 +133,7 @@ export async function quietAtSnapshots(cluster: RaftCluster, stages: Stages): Pr
  * Two of five servers have the same uncommitted entries. One of them installs a snapshot that conflicts with these, and the
  * other asks for its vote. No majority can elect that candidate, so only the reply shows a mistake.
  */
-export async function voteAfterInstall(cluster: RaftCluster, stages: Stages): Promise<void> {
+async function voteAfterInstall(cluster: RaftCluster, stages: Stages): Promise<void> {
   /** These reach beyond the snapshot that the others take meanwhile. */
   const TAIL = [2 * SNAPSHOT_INTERVAL, 4 * SNAPSHOT_INTERVAL] as const;
   /** Lost RPCs fail after up to 7 s. */
@@ -229,7 +231,7 @@ export async function entriesBeforeSnapshot(cluster: RaftCluster, stages: Stages
   }
 }
 
-export async function firstEntriesAgain(cluster: RaftCluster, stages: Stages): Promise<void> {
+async function firstEntriesAgain(cluster: RaftCluster, stages: Stages): Promise<void> {
   /** The group has its first snapshot by then, even if only heartbeats carry entries. */
   const LATE_MS = [3_000, 4_000] as const;
   stages.begin('the first RPCs are delivered again after the whole log has been compacted');
@@ -240,3 +242,14 @@ export async function firstEntriesAgain(cluster: RaftCluster, stages: Stages): P
   await cluster.sleep(LATE_MS[1]);
   await cluster.agree(PATIENTLY);
 }
+
+export const SNAPSHOT_SITUATIONS: readonly Situation[] = [
+  { play: firstEntriesAgain, beginsAtBoot: true },
+  { play: crashAtInstall },
+  { play: snapshotBehindService },
+  { play: snapshotBringsTerm },
+  { play: quietAtSnapshots },
+  { play: voteAfterInstall, servers: 5 },
+  { play: longConflict },
+  { play: variedAbsences, servers: 5 },
+];
