@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { appendFileSync, createReadStream } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { asJsonLine } from '../base/json-line.ts';
 import type { RunRecord } from '../testkit/lab-test/observed-run/run-record.ts';
 
 const LISTS = ['steps', 'messages', 'texts', 'stacks'] as const;
@@ -14,10 +15,7 @@ type Line = [name: (typeof LISTS)[number], entries: never[]] | [name: 'code', co
 export function storeRecord(record: RunRecord, folder: string): RunRecord {
   if (record.restIn !== undefined) return record;
   const restIn = join(folder, `${randomUUID()}.jsonl`);
-  // Node 24 also ends a line at the separators of Unicode, which JSON leaves as they are.
-  const escaped = (json: string) => json.replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029');
-  const write = (name: Line[0], value: unknown) =>
-    appendFileSync(restIn, `${escaped(JSON.stringify([name, value]))}\n`);
+  const write = (name: Line[0], value: unknown) => appendFileSync(restIn, asJsonLine([name, value]));
   write('code', record.code);
   for (const name of LISTS)
     for (let from = 0; from < record[name].length; from += ENTRIES_PER_LINE)

@@ -1,5 +1,6 @@
 // The program of an `AnalysisProcess`. It reads a submission's files, but runs none of them.
 import { readSync, writeSync } from 'node:fs';
+import { asJsonLine } from '../../base/json-line.ts';
 import { remembered } from '../../base/remembered.ts';
 import { loadRecord } from '../../execution/record-file.ts';
 import { explainRun, type FullExplanation } from '../../failures/explain/explain-run.ts';
@@ -96,7 +97,7 @@ function parentsMap(): StackMap {
 
 /** The question and its answer are each one line of JSON. */
 function askParent(stack: string): ReturnType<StackMap['mapStack']> {
-  const question = Buffer.from(`${JSON.stringify(stack)}\n`);
+  const question = Buffer.from(asJsonLine(stack));
   for (let sent = 0; sent < question.length; ) sent += writeSync(QUESTIONS_FD, question, sent);
   const pieces: Buffer[] = [];
   while (pieces.at(-1)?.at(-1) !== NEWLINE) {
