@@ -94,10 +94,10 @@ export class QueueWorker {
     );
     const id = randomUUID();
     const announce = () => {
-      if (redis.status === 'ready')
-        Promise.all([announceWorker(redis, id, tools), ...this.#workers.map((each) => renewQueue(redis, each))]).catch(
-          tell,
-        );
+      if (redis.status === 'ready') {
+        const renewals = this.#workers.map((worker) => renewQueue(redis, worker));
+        Promise.all([announceWorker(redis, id, tools), ...renewals]).catch(tell);
+      }
       this.#removeSolutions().catch(tell);
     };
     redis.on('ready', announce);
