@@ -62,10 +62,8 @@ export function parseFileOperation(operation: string, json: string): FileRequest
 /** The same for the directory of nodes in TypeScript, which has no folders, and only writes of whole files. */
 export function parsePlainOperation(operation: string, json: string): FileRequest {
   const request = parseFileOperation(operation, json);
-  const names = [request.first, request.second].slice(
-    0,
-    operation === 'write' ? 1 : ARGUMENT_COUNTS[request.operation],
-  );
+  const count = operation === 'write' ? 1 : ARGUMENT_COUNTS[request.operation];
+  const names = [request.first, request.second].slice(0, count);
   if (request.at !== undefined || !names.every((name) => FILE_NAME.test(name))) throw malformed(operation, json);
   return request;
 }
