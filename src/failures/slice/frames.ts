@@ -10,6 +10,9 @@ import { byTime, type Execution, endOf, type Trace } from './trace.ts';
 
 const HELPER_STATEMENTS_MAX = 3;
 
+/** A frame's note is what the title of its stack says that the goroutine has done, such as "took the lock". */
+type Stack = readonly (SourcePlace & { note?: string | undefined })[];
+
 type Failed = Pick<FailureValues, 'event' | 'kind' | 'cause'>;
 
 /** The innermost frame is often a small function that indexes a list, and its callers have the wrong index. */
@@ -20,7 +23,7 @@ const FRAMES_MAX = 4;
  *
  * @param stacks each with its innermost frame first.
  */
-export function leadsOfStacks(trace: Trace, stacks: readonly (readonly SourcePlace[])[], failure: Failed): Lead[] {
+export function leadsOfStacks(trace: Trace, stacks: readonly Stack[], failure: Failed): Lead[] {
   const { event } = failure;
   const isCrash = failure.kind === 'crash' && failure.cause !== 'deadlock';
   return stacks.flatMap((stack, place) => {
@@ -31,7 +34,13 @@ export function leadsOfStacks(trace: Trace, stacks: readonly (readonly SourcePla
     const [inner, ...outer] = frames.filter(({ stmt }) => stmt.kind !== 'go');
     if (inner === undefined) return [];
     const callers = outer.flatMap((each, depth): Lead[] => [blame(0.8 * power(0.7, depth), each)]);
-    return scaled(power(0.6, place), [...ofFrame(trace, inner, isCrash), ...callers]);
+    const [{ line, note } = {}] = stack;
+    // A goroutine that has only taken a lock, or was paused, neither blocks nor fails there.
+    const own =
+      note !== undefined && trace.program.does(inner.stmt, 'lock', 'unlock', 'wait')
+        ? [blame(0.9, inner, inner.stmt.line === line ? note : undefined)]
+        : ofFrame(trace, inner, isCrash && note === undefined);
+    return scaled(power(0.6, place), [...own, ...callers]);
   });
 }
 
