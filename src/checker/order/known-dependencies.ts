@@ -52,8 +52,10 @@ function addReads(dependencies: DependencyGraph): void {
 function addRules(dependencies: DependencyGraph): void {
   const { session, realtime } = dependencies.rules;
   const { history, isEffective } = dependencies.observed;
-  for (const [before, after] of session ? successors(history, isEffective) : [])
-    dependencies.addDependency(before, after, EDGE.session);
+  if (session) {
+    for (const [before, after] of successors(history, isEffective))
+      dependencies.addDependency(before, after, EDGE.session);
+  }
   if (realtime !== 'none') addRealTime(dependencies, realtime);
 }
 

@@ -192,7 +192,7 @@ function ofReturn(trace: Trace, step: RecordedStep, field: string | undefined): 
     .filter(({ stmt }) => stmt.kind === 'return' && stmt.parent !== undefined && stmt.func !== last.stmt.func)
     .slice(-2);
   return [
-    ...inner.flatMap((execution): Lead[] => [askWhyRan(0.6, execution, { isLocal: true })]),
+    ...inner.map((execution) => askWhyRan(0.6, execution, { isLocal: true })),
     ...ofResult(last, method, field),
     ...(funcs.includes(last.stmt.func) ? [] : [askWhyRan(0.9, last)]),
   ];
