@@ -11,9 +11,9 @@ import { DOWNLOAD_OF_CLASSROOM_50 } from '../people/classroom50.ts';
 import { archiveEnding } from './archive/extract-archive.ts';
 import { asSubmission, type FoundSubmission, joinUploads, looksLikeDownload, type Place } from './found-submission.ts';
 import { gradescopeSubmissions } from './gradescope-export.ts';
+import { nameOfWork } from './open-upload.ts';
 import { GRADESCOPE_LIST, platformName, studentsAmong, withKnownAddress } from './platform-name.ts';
 import { unpackInSandbox } from './read-in-sandbox.ts';
-import { nameOfWork } from './source-kinds.ts';
 import type { HandoutLayout } from './student-files.ts';
 
 export interface Search {

@@ -4,8 +4,8 @@ import { EntryRefused } from './archive/archive-entry.ts';
 import { readZip } from './archive/read-zip.ts';
 import { SafeFolder } from './archive/safe-folder.ts';
 import { keepGitFiles } from './git/keep-git-files.ts';
+import { ARCHIVE_LIMITS } from './open-upload.ts';
 import { platformName, studentsAmong } from './platform-name.ts';
-import { ARCHIVE_LIMITS } from './source-kinds.ts';
 
 export interface Download {
   /** A zip that may be the download of a platform. */

@@ -1,8 +1,8 @@
 import { showNumber } from '../../base/show-number.ts';
 import type { Json } from '../../testkit/lab-test/observed-run/read-json.ts';
 import type { RecordedRun } from '../../testkit/lab-test/observed-run/recorded-run.ts';
-import type { RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
-import { describeStep, nameOf, shorten, showCall, showCommand } from '../record/describe-step.ts';
+import type { RecordedMessage, RecordedStep } from '../../testkit/lab-test/observed-run/run-record.ts';
+import { describeStep, field, nameOf, shorten, showCall, showCommand } from '../record/describe-step.ts';
 import { speaksMaelstrom } from '../record/maelstrom-steps.ts';
 import type { Execution } from '../slice/trace.ts';
 import { isOfRaft } from '../source/is-of-raft.ts';
@@ -36,7 +36,7 @@ function arrivalOf(run: RecordedRun, step: RecordedStep): string | undefined {
   const show = (text: number | undefined) => showMessage(run.spelled(text));
   if (step.told === 'rpc') return `${name} ${show(message.args)} from ${run.name(message.from)}`;
   if (message.returned !== step.event) return `its ${name} to ${receiver} got no reply`;
-  return `${receiver}’s reply ${show(message.value)} to ${name}`;
+  return `${receiver}’s reply ${show(message.value)} to ${staleRequest(run, message, step) ?? name}`;
 }
 
 function showTestsCall(run: RecordedRun, { method, args }: NonNullable<RecordedStep['call']>): string {
@@ -44,6 +44,13 @@ function showTestsCall(run: RecordedRun, { method, args }: NonNullable<RecordedS
   // This call goes to our map or reduce function, and not to the student's code.
   const endsStall = method === 'release' && Array.isArray(values) && (values[0] === 'map' || values[0] === 'reduce');
   return endsStall ? 'its stall' : `a call of ${showCall(run.method(method), values)}`;
+}
+
+/** The words for a request whose sender has reached a later term before the reply arrives. */
+function staleRequest(run: RecordedRun, message: RecordedMessage, { node, event }: RecordedStep): string | undefined {
+  const [sent, now] = [field(run.value(message.args), 'term'), run.statusAt(node, event - 1).role?.term];
+  if (typeof sent !== 'number' || now === undefined || now <= sent) return undefined;
+  return `its ${nameOf(message)} of term ${sent}; ${run.name(node)} was in term ${now} by then`;
 }
 
 /** A long message loses the contents of its lists and objects, so that its other fields stay whole. */

@@ -39,7 +39,7 @@ export function* wrongAppends(run: RecordedRun): Generator<Damage> {
     const isComparable = isWhole && list.parts.size - (head ?? 0) >= call.lastIndex;
     const kept = call.isAccepted && isComparable ? keptConflict(run, answered, head ?? 0) : undefined;
     const unstored = isWhole && !isComparable ? notStored(run, answered) : undefined;
-    const wrong = staleWrite(run, answered) ?? unstored ?? (matches > 0 ? kept : undefined);
+    const wrong = staleWrite(run, answered) ?? unstored ?? keptTail(run, answered) ?? (matches > 0 ? kept : undefined);
     matches += Number(call.isAccepted === true && isComparable && kept === undefined);
     if (wrong === undefined || isWrittenByAnother(run, answered)) continue;
     const isKnown = modelOf(run, node)?.suspicions.some((each) => each.event === event && each.isSure);
@@ -86,6 +86,15 @@ function notStored(run: RecordedRun, { call, list, path }: Answered): KeyEvent |
     return undefined;
   const what = `acknowledges index ${call.lastIndex}, but leaves ${showPath(path.slice(1))} at length ${size}`;
   return { ...mistake(run, call.replied, what, 'append-new'), variable: path };
+}
+
+/** The terms in a log never decrease. */
+function keptTail(run: RecordedRun, { call, list, path }: Answered): KeyEvent | undefined {
+  const [last, newest] = [termOf(list.parts?.get(`[${list.parts.size - 1}]`), call), termIn(call, call.lastIndex)];
+  if (list.writer.event !== call.replied || !call.isAccepted || !(last < newest && last > 0)) return undefined;
+  if (![...(list.parts?.values() ?? [])].some((entry) => termOf(entry, call) === newest)) return undefined;
+  const what = `stores an entry of term ${newest}, and keeps one of term ${last} after it in ${showPath(path.slice(1))}`;
+  return { ...mistake(run, call.replied, what, 'truncate-all'), site: list.writer.site };
 }
 
 /** @param head the number of elements in front of index 1. */
