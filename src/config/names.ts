@@ -136,7 +136,7 @@ function testsNamed(course: Course, id: string): LabTest[] {
   if (own.length > 1) throw ambiguous(id, own);
   if (own.length > 0) return own;
   const part = /\d[A-D]?$/.exec(id)?.[0] ?? partOf(id);
-  const sameParts = tests.filter((candidate) => partOf(candidate.id) === part);
+  const sameParts = tests.filter(({ id, name }) => [partOf(id), partOf(name)].includes(part));
   throw new LabsError('unknown-test', `there is no test '${id}'`, {
     hint:
       namesakesHint(course, id) ??
