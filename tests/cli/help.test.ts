@@ -108,6 +108,13 @@ test('every page is reached by its name, and shows no markup', () => {
   }
 });
 
+test('a link in the instructions of a lecturer’s lab names a file in that lab’s folder', async () => {
+  const cwd = folderWith({});
+  await labs(['init', '.', '--example-lab'], { cwd });
+  const { stdout } = await labs(['help', 'pb'], { cwd });
+  expect(stdout).toMatch(/lab\.ts\s+\(\S+\/pb\/lab\.ts\)/);
+});
+
 test('a page is laid out for the window', () => {
   const markdown = [
     '# Title\n',

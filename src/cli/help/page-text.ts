@@ -1,6 +1,7 @@
-import { posix } from 'node:path';
+import { join, posix } from 'node:path';
 import chalk from 'chalk';
 import { packagePath } from '../../base/package-path.ts';
+import { shownLine } from '../../base/shown-text.ts';
 import { textWidth } from '../../base/text-width.ts';
 import { wrapText } from '../../base/wrap-text.ts';
 import type { Topic } from './topics.ts';
@@ -19,6 +20,7 @@ export function pageText(page: Topic, topics: readonly Topic[], columns: number)
     if (file === '') return '';
     const path = posix.join(posix.dirname(page.path), file);
     const topic = topics.find((each) => each.path === path);
+    if (topic === undefined && page.folder !== undefined) return ` (${shownLine(join(page.folder, file))})`;
     if (topic === undefined) return ` (${page.path.startsWith('instructions/') ? path : packagePath(path)})`;
     linksToTopic = true;
     return ` ${chalk.cyan(`[${topic.name}]`)}`;

@@ -12,6 +12,8 @@ export interface Topic {
   name: string;
   /** `docs/guide/go.md` in the package, or `instructions/raft.md` in a workspace. */
   path: string;
+  /** The folder of a lecturer's lab, from which the links of its page start. */
+  folder?: string | undefined;
   title: string;
   /** The page as a reader sees it, without the comments that generate its output. */
   markdown: string;
@@ -37,20 +39,22 @@ const FOLDERS = ['docs', 'instructions', 'docs/guide', 'docs/teaching', 'docs/re
 export function topicsOf({ course, scenarioFiles = [] }: Labs, commands: readonly string[]): Topic[] {
   const manual = [...filesBelow(packagePath(), 'docs').filter((path) => path.endsWith('.md')), 'CHANGELOG.md'];
   const rank = ({ path }: { path: string }): number => FOLDERS.indexOf(posix.dirname(path));
-  const pages = [
+  const labFolders = new Map(scenarioFiles.map(({ lab, labFolder }) => [lab?.name, labFolder]));
+  const pages: { path: string; text: string; folder?: string | undefined }[] = [
     ...manual.map((path) => ({ path, text: readFileSync(packagePath(path), 'utf8') })),
     ...[...instructionsOf(course), ...new Map(scenarioFiles.flatMap(ownInstructions))].map(([lab, text]) => ({
       path: `instructions/${lab}.md`,
       text,
+      folder: labFolders.get(lab),
     })),
   ].sort((a, b) => rank(a) - rank(b));
   const taken = new Set(commands);
-  return pages.map(({ path, text }) => {
+  return pages.map(({ path, text, folder }) => {
     const short = NAMES[path] ?? posix.basename(path, '.md');
     const name = taken.has(short) ? longName(path) : short;
     taken.add(name);
     const markdown = text.replaceAll('\r', '').replaceAll(/^<!--.*?-->\n/gms, '');
-    return { name, path, title: /^# (.*)/m.exec(markdown)?.[1]?.replaceAll('`', '') ?? name, markdown };
+    return { name, path, folder, title: /^# (.*)/m.exec(markdown)?.[1]?.replaceAll('`', '') ?? name, markdown };
   });
 }
 
