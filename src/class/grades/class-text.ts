@@ -13,6 +13,9 @@ const REVIEW_ITEM_CHARS = 300;
 /** Longest id and name: one long name must not push all scores off the screen. */
 const NAME_CHARS = 40;
 
+/** The lines in which a compiler shows the code of an error. They cannot be read when they are joined. */
+const QUOTED_CODE = /\n +\d* [│╵].*/g;
+
 /** The result of a class as people read it: one line per submission, then a summary of the class. */
 export function classText(document: ClassDocument, paint: ChalkInstance): string {
   const { submissions } = document;
@@ -120,6 +123,9 @@ function nameOf({ id, student }: SubmissionGrade): string {
 
 /** The beginning of a text, on one line and fit for a terminal. */
 function cut(text: string, chars: number): string {
-  const line = shownLine(text.replaceAll('\n\n', '; '), 2 * chars);
+  const line = shownLine(
+    text.replaceAll(QUOTED_CODE, '').replaceAll('\n\n', '; ').replaceAll('\n    ', ': '),
+    2 * chars,
+  );
   return line.length <= chars ? line : `${line.slice(0, chars - 1)}…`;
 }

@@ -2,7 +2,7 @@ import { Chalk } from 'chalk';
 import { expect, it } from 'vitest';
 import { classText } from '../../../../src/class/grades/class-text.ts';
 import { classPage } from '../../../../src/class/pages/class-page.ts';
-import { classOf, type Student } from './small-class.ts';
+import { classOf, run, type Student } from './small-class.ts';
 
 /** A student who passes the tests with these names. */
 function student(id: string, ...passed: string[]): Student {
@@ -44,6 +44,15 @@ it('a row accounts for the points that only a stricter check has cost', () => {
     '  a  1 of 3         2A 1/3  course 2/2 (stricter checks fail in 1 of them)',
     '  b  1 of 3         2A 1/3  course 1/2',
   ]);
+});
+
+it('a row has a build error without the code that the compiler quotes', () => {
+  const actual = 'raft.ts:62:9: Unexpected ";"\n  62 │ start(a,;\n     ╵         ^';
+  const failure = { ...run('failed', 'd', 'the submission does not build').failure, kind: 'build', actual };
+  const document = classOf([{ id: 'a', fate: () => 'build-error', runFacts: { failure } }]);
+  expect(classText(document, new Chalk({ level: 0 }))).toMatch(
+    /^ {2}a .* the submission does not build: raft.ts:62:9: Unexpected ";"\n/,
+  );
 });
 
 it('the reason for a missing verdict stands in the review, and not in the row too', () => {
