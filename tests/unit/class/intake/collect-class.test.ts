@@ -287,3 +287,16 @@ test('Canvas’s test student is not missing, whatever the course’s language',
   const { students } = await collected({ 'class/ann/raft.ts': RAFT }, { rosters: [roster] });
   expect(students).toEqual(['1 | raft.ts | Ann', '2 |  | nothing was submitted | Bob']);
 });
+
+test('a start without submissions does not forget that one of them may be a missing student’s', async () => {
+  const files = { 'a.csv': 'id\nann\nbob', 'class/ann/raft.ts': RAFT, 'class/bobby/raft.ts': RAFT };
+  const home = write(mkdtempSync(join(tmpdir(), 'class-')), files);
+  const options = { extensions: [], policy: null, entries: {}, codeFolder: join(home, 'code'), sandbox };
+  const rosters = [readRoster(join(home, 'a.csv'), null)];
+  const first = await collectClass({ ...options, paths: [join(home, 'class')], rosters, before: [] });
+  const second = await collectClass({ ...options, paths: [], rosters: [], before: first.entries });
+  expect(second.entries.map(({ problem }) => problem)).toEqual([
+    null,
+    'nothing was found under this name, but 1 submitted under a name that is not in the roster',
+  ]);
+});
