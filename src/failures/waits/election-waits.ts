@@ -80,7 +80,10 @@ function startsNoElection({ run, calls, since }: Group, node: number): Wait {
   }
   const isMute = run.record.messages.every(({ from }) => from !== node);
   const after = led?.role && heard.length > 0 ? `it was the leader of term ${led.role.term}` : timeOf(run, quiet);
-  const text = isMute ? 'starts and never sends an RPC' : `starts no election after ${after}`;
+  // The text may be shown at the time of the server's last step.
+  const hasRunLater = last !== undefined && last.atMs > msAt(run, lastBoot);
+  const silence = hasRunLater ? 'never sends an RPC' : 'starts and never sends an RPC';
+  const text = isMute ? silence : `starts no election after ${after}`;
   const isAlone = isOverdue && last !== undefined && calls.every(({ sent }) => sent <= overdue);
   return {
     node,

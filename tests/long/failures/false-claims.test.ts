@@ -24,6 +24,13 @@ test('a deposed leader without a timer is not accused of resetting it', async ()
   expect(screen).not.toMatch(/while such RPCs keep arriving|timer only/);
 });
 
+test('a silent server is not said to start when its timer fires', async () => {
+  const head = 'export function startElection(server: Server): void {';
+  const bug = inFile('raft/candidate.ts')(head, `${head}\n  if (server.role === 'follower') return;`);
+  const screen = await screenOf('raft/election/initial-election', [bug]);
+  expect(screen).toMatch(/server \d never sends an RPC/);
+});
+
 test('a refused copy of a request is not called its second application', async () => {
   const store = inFile('kvraft/kv-store.ts');
   const full = await explained('kvraft/service/duplicated-requests', [
