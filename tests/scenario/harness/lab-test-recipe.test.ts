@@ -25,7 +25,7 @@ test('the lab test that docs/internals/add-a-lab-test.md shows runs, and the ref
     ),
   );
   const labTest: LabTest = (await import(file)).tests.all.at(-1);
-  expect(code).toContain(`name: '${labTest.name}'`);
+  expect(labTest.name).toBe('raft/log/minority-commits-nothing');
   const run = await runRaft(await raftBundle(), labTest, 1);
   expect(run).toMatchObject({ status: 'passed', failure: null });
 });
