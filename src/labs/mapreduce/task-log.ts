@@ -11,6 +11,7 @@ import { type Evidence, evidence } from '../../testkit/lab-test/evidence.ts';
 import { PropertyViolated } from '../../testkit/lab-test/failure.ts';
 import type { Task } from '../../testkit/lab-test/observations/job-state.ts';
 import { cut } from '../../testkit/lab-test/observations/queries.ts';
+import { REASSIGNED_MS } from './limits.ts';
 
 /** The lab's time for a task. The coordinator reassigns it after that. */
 export const TASK_TIMEOUT_MS = 10_000;
@@ -75,6 +76,17 @@ export class TaskLog implements Observer {
 
   get running(): readonly TaskCall[] {
     return [...this.#running];
+  }
+
+  /** True if a worker has stalled or ended before it could report its task, and no other worker has got that task in time. */
+  get hasNeglectedTask(): boolean {
+    const lastCalls = new Map(this.calls.map((call) => [call.worker, call]));
+    return [...lastCalls.values()].some(
+      (call) =>
+        (call.state === 'running' || this.#isAbandoned(call)) &&
+        this.#world.nowMs - call.beginMs > REASSIGNED_MS &&
+        this.callsOf(call.kind, call.name).at(-1) === call,
+    );
   }
 
   callsOf(kind: TaskKind, name?: string): TaskCall[] {

@@ -78,6 +78,11 @@ test.each([
     { 'idle.push(task)': '{}' },
     { 'mapreduce/job-count': 'passed', 'mapreduce/crash': 're-execution', 'mapreduce/straggler': 're-execution' },
   ],
+  [
+    'a map task whose report is never counted',
+    { 'tasks[id].isDone = true;': 'tasks[id].isDone = id > 0;' },
+    { 'mapreduce/crash': 'job completion' },
+  ],
   ['impatience', { '10_000': '1_500' }, { 'mapreduce/wc': 'passed', 'mapreduce/job-count': 'tasks run once' }],
   [
     'completed tasks run again',
