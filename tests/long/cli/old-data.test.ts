@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { describe, expect, test } from 'vitest';
+import { labsVersion } from '../../../src/base/labs-version.ts';
 import { packagePath } from '../../../src/base/package-path.ts';
 import { makeProgram } from '../../../src/cli/main.ts';
 import { labs } from '../../cli/in-process.ts';
@@ -79,9 +80,9 @@ describe.each([
   });
 
   test('shows the stored reasons for a mark', async () => {
-    expect(await run(commit, 'verify', 'term/lab3a', '--student', 'alice')).toMatch(
-      new RegExp(`^0: .*labs ${release}`, 's'),
-    );
+    const output = await run(commit, 'verify', 'term/lab3a', '--student', 'alice');
+    expect(output).toMatch(/^0: alice.*: \d+ of \d+/);
+    expect(output.includes(`labs ${release}`), 'only another release is named').toBe(release !== labsVersion());
   });
 });
 
