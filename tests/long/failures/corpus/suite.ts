@@ -18,7 +18,6 @@ const REPORTED = 3;
 /** The bugs whose renamed copies get other lines. In R02, only its name tells that a number on the disk is the vote. */
 const NEEDS_NAMES = [
   'typescript/R02',
-  'typescript/R50',
   'typescript/R62',
   // Its renamed copy plays another run, and fails another check.
   'typescript/Q04',
