@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { EDITION } from '../../../src/base/edition.ts';
 import { openProject } from '../../../src/cli/ui/open-project.ts';
 import { studentState } from '../../../src/ui/student/student-state.ts';
 import { Tester } from '../../../src/ui/student/tester.ts';
@@ -74,7 +75,7 @@ describe.skipIf(!hasGo())('in a handout with a stricter, a renamed and an added 
   test.each([
     ['shrink', '2A/TestPreVote2A@1'],
     ['fuzz', 'TestPreVote2A'],
-    ['replay', '2A/TestPreVote2A@1~holds.1'],
+    ['replay', `2A/TestPreVote2A@1v${EDITION}-wasm~holds.1`],
   ])('labs %s refuses %s', async (...words) => {
     expect(await labs(words, { cwd })).toMatchObject({
       exitCode: 2,
