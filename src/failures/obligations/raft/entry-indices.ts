@@ -85,7 +85,9 @@ function firstMisplaced(run: RecordedRun, log: Path, shift: number): Misplaced |
     const entries = list?.parts;
     if (step.persists?.some(({ snapshot }) => snapshot !== undefined)) withSnapshot.add(node);
     const [group] = groupOf(run, node);
-    if (told === 'boot' && !firsts.has(group)) firsts.set(group, entries?.size ? 0 : 1);
+    // A server that is paused while it starts has no Raft yet, so its first log shows only in a later step.
+    const hasRaft = variableAt(variables, log.slice(0, -1)) !== undefined;
+    if (hasRaft && !firsts.has(group)) firsts.set(group, entries?.size ? 0 : 1);
     const first = firsts.get(group);
     const trimmed = Math.max(0, numberAt(variables, snapshotIndex));
     const isTrim = told !== 'boot' && trimmed > (offsets.get(node) ?? 0);
