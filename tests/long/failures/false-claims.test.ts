@@ -88,7 +88,7 @@ test('an output file with a wrong name is not called temporary', async () => {
     'writeAtomically(env, outputName(number),',
     "env.files.write('mr-out' + number,",
   );
-  const { hint } = await explained('mapreduce/crash', [named]);
+  const { hint } = await explained('mapreduce/crash-in-write', [named]);
   expect(hint).toMatch(/writes mr-out\d\n/);
   expect(hint).not.toContain('temporary');
 });
