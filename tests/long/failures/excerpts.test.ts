@@ -33,7 +33,7 @@ describe('in TypeScript', () => {
 
   test('a wrong step without a place shows the predicate that its check has asked, with its values', async () => {
     const report = await reportOf(buggyReference(commitsOldTerms), '2C/figure-8-commit', '--seeds', '1');
-    expect(report).toMatch(/in mayCommitByCounting\n(.*\n)*.*return index > 0;\n │ ───── 2\n/);
+    expect(report).toMatch(/in mayCommitByCounting \(a guess\)\n(.*\n)*.*return index > 0;\n │ ───── 2\n/);
   });
 });
 
