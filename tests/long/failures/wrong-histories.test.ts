@@ -3,7 +3,7 @@ import { labBug } from '../../../reference/planted-bugs/labs/index.ts';
 import { runScenario } from '../../scenario/services/run-scenario.ts';
 import { explanationIn, planted } from './explain-bug.ts';
 
-const REPEATS = ['K03', 'K04', 'K08', 'K14', 'K26', 'K32', 'K33', 'S03', 'S20', 'S22', 'KA01'];
+const REPEATS = ['K03', 'K04', 'K08', 'K26', 'K32', 'K33', 'S03', 'S20', 'S22', 'KA01'];
 /** The other bugs that would lose a write are caught before a client can see it, or make the store hang. */
 const LOSES = ['K09', 'K18', 'K28', 'K29', 'K30', 'S06', 'S13', 'S14', 'S25', 'S26', 'KA07', 'H05', 'H12', 'Q06'];
 
@@ -43,6 +43,12 @@ test('each execution of a repeated write has its server, its index and its ids',
 
 test('a put whose repetition no history can prove is seen in the server’s variables', async () => {
   expect(await tableOf('KA03')).toMatch(/^The history of key "k", in which put\(.*\) is executed twice\n/);
+});
+
+test('a put that comes back is called overwritten, since only the server’s variables show its repetition', async () => {
+  const { failure } = await runScenario(labBug('K14'));
+  expect(failure.message).toBe('a get returned a value that a later put had overwritten');
+  expect(await tableOf('K14')).toMatch(/^The history of key "put 0", in which put\(.*\) is executed twice\n/);
 });
 
 test.each(['K09', 'S13'])('the lost write of %s is not said to be executed twice', async (id) => {

@@ -383,7 +383,8 @@ async function expectText(
 ): Promise<void> {
   const value = await cluster.soon(clerk.get(key));
   if (value === text) return;
-  withCauses(new Map([[wholeValues, causes]]), () => cluster.fail(wholeValues, clerk.wrongValue(key, value, text)));
+  const seen = cluster.wrongLastGet() ?? clerk.wrongValue(key, value, text);
+  withCauses(new Map([[wholeValues, causes]]), () => cluster.fail(wholeValues, seen));
 }
 
 tests.add(
