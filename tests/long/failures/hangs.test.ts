@@ -40,7 +40,7 @@ test('a controller that answers every query is not reported for its log', async 
   expect(text).toMatch(/^clerk 0: Query to controller \d got configuration 5.*; it gives shard 5 to gid 102$/m);
   expect(text).toMatch(/^faults: none\nserver-102-\d: leads term \d.*; config 5; held has 0-4/m);
   expect(failure.actual).not.toContain('controller');
-  expect(failure.expected).toContain('while its shard’s group and the controller each have a connected majority');
+  expect(failure.statement).toContain('when its shard’s group and the controller each have a connected majority');
 });
 
 test('of two groups that wait for each other, a server is credited only with its own RPCs', async () => {
@@ -57,7 +57,7 @@ const VALUES = 'const values = new Map<string, string>();';
 const CLERKS = {
   'never returns a good reply': [
     [inStore(RETURNS, `if (sequence === 3) await new Promise(() => {});\n${RETURNS}`)],
-    /in ask: .*\n.* await new Promise[^\n]*→ waits since/s,
+    /in ask \(may be correct\): .*\n.* await new Promise[^\n]*→ waits since/s,
   ],
   'backs off from a wrong refusal': [
     [
@@ -66,7 +66,7 @@ const CLERKS = {
       inStore(RETURNS, "if (typeof answer === 'string') return answer;"),
       inStore('pause(RETRY_PAUSE_MS)', 'pause(ms)'),
     ],
-    /in Get: server rejects .*'ErrBusy' \}; +→ yes/s,
+    /in Get \(may be correct\): server rejects .*'ErrBusy' \}; +→ yes/s,
   ],
 };
 

@@ -19,7 +19,7 @@ import { labs } from '../../cli/in-process.ts';
 import { changedReference, resultIn } from '../../go/changed-reference.ts';
 import { hasGo } from '../../go/has-go.ts';
 import { testOnlyPorts } from '../../go/only-ports.ts';
-import { type Bug, buggyReference, followerDoesNotPersist } from '../../scenario/search/buggy.ts';
+import { type Bug, buggyReference } from '../../scenario/search/buggy.ts';
 import { explained, textOf } from '../../scenario/search/explained.ts';
 import { explanationIn } from './explain-bug.ts';
 
@@ -121,10 +121,15 @@ test('no commit is called unacknowledged if the entries travel in a struct of th
 });
 
 test('what the course’s tester would fail comes first, although a stricter check ends the run earlier', async () => {
-  const cwd = buggyReference(followerDoesNotPersist, bug('raft/append-entries', 'args.leaderCommit, args', '0, args'));
+  const termFalls = bug(
+    'raft',
+    'return { term: ',
+    "return { term: server.log.lastIndex > 0 && server.role !== 'leader' ? 0 : ",
+  );
+  const cwd = buggyReference(termFalls, bug('raft/append-entries', 'args.leaderCommit, args', '0, args'));
   const { stdout } = await labs(['test', '2C/persist-2', '--seeds', '1', '--report', 'json=out.json'], { cwd });
   const [{ failure, courseFailure }] = JSON.parse(readFileSync(join(cwd, 'out.json'), 'utf8')).parts[0].tests;
-  expect(failure.property).toBe('persist before reply');
+  expect(failure.property).toBe('term monotonicity');
   expect(courseFailure.event).toBeGreaterThan(failure.event);
   expect(courseFailure.replay).toContain('--suite course');
   expect(stdout.slice(stdout.lastIndexOf('error: '))).toContain(courseFailure.message);
