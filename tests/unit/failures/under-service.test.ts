@@ -110,13 +110,16 @@ test.each([
     ['nil', '"b"', '"a"'],
     [expect.stringMatching(/at index 2 .* at index 1$/)],
   ],
-])('the sentinel of a log %s, after a group that keeps its log elsewhere', (_, ofFollower, expected) => {
+])('the sentinel of a log %s, after another group and a paused start', (_, ofFollower, expected) => {
   const entry = (command) => ({ kind: 'struct', keys: ['Command'], items: [command] });
   const logOf = (...commands) => ({ changes: [[['.log'], { kind: 'list', keys: [], items: commands.map(entry) }, 0]] });
   const role = { term: 0, isLeader: false };
   const steps = [
     ...[0, 1].map((node) => ({ node, told: 'boot', role })),
-    ...[2, 3].map((node) => ({ node, told: 'boot', role, ...logOf('nil') })),
+    // The first group keeps its log elsewhere, and this server is paused before it has appended its sentinel.
+    { node: 2, told: 'boot', ...logOf() },
+    { node: 3, told: 'boot', role, ...logOf('nil') },
+    { node: 2, role, ...logOf('nil') },
     { ...leads(0), sends: [0] },
     { ...leads(2), sends: [1], ...logOf('nil', '"a"') },
     { node: 3, told: 'rpc', message: 1, replies: [1], ...logOf(...ofFollower), role: { ...role, term: 1 } },
@@ -125,8 +128,8 @@ test.each([
   ];
   const call = { method: 'Raft.AppendEntries', args: 0 };
   const messages = [
-    { ...call, from: 0, to: 1, sent: 5 },
-    { ...call, from: 2, to: 3, sent: 6, arrived: 7, replied: 7, returned: 8, value: 1 },
+    { ...call, from: 0, to: 1, sent: 6 },
+    { ...call, from: 2, to: 3, sent: 7, arrived: 8, replied: 8, returned: 9, value: 1 },
   ];
   const texts = [
     '{"term":1,"leaderId":0,"prevLogIndex":0,"prevLogTerm":0,"entries":[{"term":1,"command":"a"}],"leaderCommit":0}',

@@ -77,6 +77,8 @@ function firstMisplaced(run: RecordedRun, log: Path, shift: number): Misplaced |
   const origins = new Map<string, Origin[]>();
   const offsets = new Map<number, number>();
   const withSnapshot = new Set<number>();
+  /** The servers that have told their role, so that their Raft is complete. */
+  const started = new Set<number>();
   /** By group, since a controller may keep its Raft in another variable than a store does. */
   const firsts = new Map<number | undefined, number>();
   for (const [step, variables] of withVariables(run)) {
@@ -85,8 +87,9 @@ function firstMisplaced(run: RecordedRun, log: Path, shift: number): Misplaced |
     const entries = list?.parts;
     if (step.persists?.some(({ snapshot }) => snapshot !== undefined)) withSnapshot.add(node);
     const [group] = groupOf(run, node);
-    // A server that is paused while it starts has no Raft yet, so its first log shows only in a later step.
-    const hasRaft = variableAt(variables, log.slice(0, -1)) !== undefined;
+    if (step.role !== undefined) started.add(node);
+    // A server that is paused while it starts may lack its Raft, or the unused first element of its log.
+    const hasRaft = started.has(node) && variableAt(variables, log.slice(0, -1)) !== undefined;
     if (hasRaft && !firsts.has(group)) firsts.set(group, entries?.size ? 0 : 1);
     const first = firsts.get(group);
     const trimmed = Math.max(0, numberAt(variables, snapshotIndex));
