@@ -114,6 +114,8 @@ function withMistake(facts: Facts, trail: Trail | undefined): Diagnosed {
   if (run.record.original && inRaft?.every(({ role }) => role !== 'mistake')) inRaft.push(...(anyRule(facts) ?? []));
   const ofRaft = (each: KeyEvent): KeyEvent => (each.rule ? { ...each, isOfRaft: true } : each);
   if (inRaft?.length) return { keyEvents: merged(ending, inRaft.map(ofRaft)) };
+  // The step at which a test has found that too little happened is no nearer to a cause than any other.
+  if (failure.kind === 'vacuous') return { keyEvents: [] };
   const shown = (named.length > 0 ? named : lastStep(run, failure, trail)).map((each) =>
     focusEvidence(run, failure, each),
   );

@@ -179,7 +179,7 @@ test('an output that was not computed by map and reduce does not count', async (
   const runs = await runLab({ '(await env.reduce(key, all))': 'all.length' }, ['mapreduce/wc']);
   expect(runs['mapreduce/wc']?.failure).toMatchObject({
     property: sequentialEquivalence.name,
-    expected: expect.stringMatching(/^at least \d+ keys given to reduce$/),
+    expected: expect.stringMatching(/^\d+ or more keys given to reduce$/),
     actual: '0',
   });
 });

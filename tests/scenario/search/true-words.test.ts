@@ -21,6 +21,13 @@ test('a failed file operation has the line that asked for it, and its step is ma
   expect(full.explanation.keyEvents.at(-1).event).toBe(full.failure.event);
 });
 
+test('a run in which too little happened quotes no code', async () => {
+  const full = await explained('raft/election/later-term', [], 1, { omittedKinds: ['clock'] });
+  expect(full.failure.kind).toBe('vacuous');
+  const { lines, excerpts, lastMoments } = rootCauseOf(full.failure, new SourceFiles(full.folder), full);
+  expect({ lines, excerpts, lastMoments }).toEqual({ lines: [] });
+});
+
 test('only a line with nothing but a print is left out', async () => {
   const prints = inFile('raft/request-vote.ts')(
     '  return { term: server.currentTerm',

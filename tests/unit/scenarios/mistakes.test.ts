@@ -246,9 +246,14 @@ test.for([
 
 test.for([
   ["await $.agree('x');", 'raft/log', { commits: 1, elections: 1 }, null],
-  ["await $.agree('x');", 'raft/log', { commits: 2 }, { expected: 'at least 2 committed commands', actual: '1' }],
+  ["await $.agree('x');", 'raft/log', { commits: 2 }, { expected: '2 or more committed commands', actual: '1' }],
   ["$.crashAfter(await $.leader(), 'send'); await $.sleep(500);", 'raft/log', { crashes: 1 }, null],
-  ["$.crashAfter(await $.leader(), 'apply'); await $.sleep(500);", 'raft/log', { crashes: 1 }, { actual: '0' }],
+  [
+    "$.crashAfter(await $.leader(), 'apply'); await $.sleep(500);",
+    'raft/log',
+    { crashes: 1 },
+    { expected: '1 or more crashes', actual: '0' },
+  ],
   ["await $.clerk().get('x');", 'kvsrv', { operations: 1 }, null],
   ['', 'kvsrv', { commits: 1 }, { message: expect.stringContaining("kvsrv does not count 'commits'") }],
 ])('%s in %s gets a verdict only with its minimum %j', async ([body, part, minimum, failure]) => {

@@ -167,7 +167,7 @@ export const LIMITS = {
   'too-few': kind<{ what: Demanded; count: number; least: number; among?: readonly string[] }>({
     words: ({ what, count, least }) => ({
       message: `the test counted fewer ${what} than the lab requires`,
-      expected: `at least ${least} ${what}`,
+      expected: `${least} or more ${what}`,
       actual: `${count}`,
     }),
     holdsIn: ({ what, count, least, among = [] }, run) => count < least && DEMANDED[what](run, among) <= count,
